@@ -26,6 +26,7 @@ from bot.operations.keeping import Keeper
 from bot.operations.organisers import way_of
 from bot.operations.unfit import check_is_whole
 from bot.pages import page_routes
+from bot.threads import run_in_thread
 from storage.database import Busy
 
 if TYPE_CHECKING:
@@ -70,7 +71,7 @@ async def _opened(settings: Settings, metrics: CollectorRegistry) -> App:
     token = settings.bot_token.get_secret_value()
     proxy = settings.proxy_url.get_secret_value()
     client = connect(token or NO_BOT, api_url=settings.telegram_api_url, proxy_url=proxy)
-    await asyncio.to_thread(check_is_whole, settings)
+    await run_in_thread(check_is_whole, settings)
     database = await opening.opened(settings)
     now = clock(settings.test_clock_file)
     try:

@@ -16,6 +16,7 @@ import structlog
 from bot.core.channel import Failure, NotDelivered, Outcome
 from bot.core.housekeeping import TURNS_BETWEEN_SWEEPS
 from bot.core.loop import Loop
+from bot.threads import run_in_thread
 from storage.files import Sent
 
 if TYPE_CHECKING:
@@ -75,7 +76,7 @@ class Shelf:
     async def keep(self, sent: Sent, content: bytes) -> None:
         """Write the bytes first: what the database names is there."""
         number = sha256(content).hexdigest()
-        await asyncio.to_thread(self._write, number, content)
+        await run_in_thread(self._write, number, content)
         await self._database.transaction(lambda store: store.files.keep(sent, number))
 
     async def read(self, reference: str) -> Content | None:
@@ -83,7 +84,7 @@ class Shelf:
         file = await self._database.read(lambda store: store.files.find(reference, by=""))
         if file is None or not file.sha256:
             return None
-        content = await asyncio.to_thread(self._read, file.sha256)
+        content = await run_in_thread(self._read, file.sha256)
         return Content(file.name, content) if content is not None else None
 
     async def bring(self, reference: str) -> bytes:
@@ -169,9 +170,9 @@ class Fetching(Loop):
 
     async def sweep(self) -> None:
         """Delete bytes that belong to no file any more."""
-        for path in await asyncio.to_thread(self._shelf.list_kept):
+        for path in await run_in_thread(self._shelf.list_kept):
             if not await self._database.read(partial(_is_needed, path.name)):
-                await asyncio.to_thread(path.unlink)
+                await run_in_thread(path.unlink)
 
 
 def _is_needed(sha256: str, store: Store) -> bool:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Callable
 from datetime import datetime, timedelta
 
@@ -14,6 +13,7 @@ from bot.core.loop import Loop
 from bot.operations.archives import FILES, make_archive
 from bot.operations.copies import copies_of, delete_old, new_copy
 from bot.operations.erasures import remember_erased
+from bot.threads import run_in_thread
 from storage.database import Database
 from storage.sql import EPOCH
 
@@ -42,7 +42,7 @@ class Keeper(Loop):
         await self._follow_erasures()
         if self._now() >= self._looks_at:
             self._looks_at = self._now() + BETWEEN_LOOKS
-            await asyncio.to_thread(self._copy_daily)
+            await run_in_thread(self._copy_daily)
 
     async def _follow_erasures(self) -> None:
         """Note who was erased, and take what they left out of the log of changes."""

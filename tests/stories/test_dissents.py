@@ -9,6 +9,7 @@ from tests.acts import accepted, enter, own_file
 from tests.stories.assembling import CERAMICS, MAKER, PEOPLE, approve, gather, run
 from tests.stories.assembling import call as call_meeting
 from tests.stories.balloting import FIRST, TITLE, call, everybody_votes, seat_voters
+from tests.stories.pressing import answers_to
 from tests.stories.putting import finish, hold, prepare, put, vote
 from tests.world import World
 
@@ -89,3 +90,8 @@ async def test_a_ballot_without_a_meeting_takes_one_for_three_days(world: World)
     world.telegram.press(FIRST + 4, newest, "bh:1:3")
     await world.settle()
     assert "within 3 days" in world.alert(FIRST + 4)
+
+
+async def test_notes_on_an_item_that_is_not_on_the_agenda_are_refused(cluster: World) -> None:
+    for alert, _ in await answers_to(cluster, cast.ORGANISER, ["mf:1:z", "yk:1:z:noted"]):
+        assert "Такого пункта в повестке нет" in alert

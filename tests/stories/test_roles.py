@@ -190,3 +190,9 @@ def test_what_changes_who_takes_part_and_who_decides_is_for_organisers_alone():
     assert not {action for action, roles in RIGHTS.items() if Role.SECRETARY in roles} & alone
     votes = {Action.REPLY_TO_MEETINGS, Action.HAND_OVER}
     assert all(not RIGHTS[action] & (AT_MEETING | {Role.GUEST, Role.SECRETARY}) for action in votes)
+
+
+async def test_a_secretary_without_an_organisation_opens_a_participant_card(cluster: World) -> None:
+    await give(cluster, "Назначить секретаря")
+    assert "Эндопротезы" in await cluster.says(CLERK, "/participants", "ООО «Обь-Имплант»")
+    assert cluster.labels(CLERK)[0] == "К списку"

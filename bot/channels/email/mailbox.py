@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import imaplib
 from contextlib import asynccontextmanager, suppress
 from time import monotonic
@@ -14,6 +13,7 @@ from imap_tools.consts import MailMessageFlags
 from imap_tools.errors import ImapToolsError
 
 from bot.config.allowed import is_loopback
+from bot.threads import run_in_thread
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Awaitable, Callable
@@ -41,28 +41,28 @@ class Mailbox:
     async def empty(self, take: Callable[[MailMessage], Awaitable[bool]]) -> None:
         """Hand over the unread letters; one that was taken is marked as read, others wait."""
         async with self._opened() as box:
-            unread = await asyncio.to_thread(box.uids, AND(seen=False))
+            unread = await run_in_thread(box.uids, AND(seen=False))
             due = [uid for uid in unread if self._again_at.get(uid, 0.0) <= monotonic()]
             for uid in due[:AT_ONCE]:
-                found = await asyncio.to_thread(_one, box, uid)
+                found = await run_in_thread(_one, box, uid)
                 if all([await take(letter) for letter in found]):
-                    await asyncio.to_thread(box.flag, uid, MailMessageFlags.SEEN, True)  # noqa: FBT003
+                    await run_in_thread(box.flag, uid, MailMessageFlags.SEEN, True)  # noqa: FBT003
                 else:
                     self._again_at[uid] = monotonic() + LEFT_FOR
 
     async def try_out(self) -> int:
         """Log in, and return how many letters are unread."""
         async with self._opened() as box:
-            return len(await asyncio.to_thread(box.uids, AND(seen=False)))
+            return len(await run_in_thread(box.uids, AND(seen=False)))
 
     @asynccontextmanager
     async def _opened(self) -> AsyncIterator[BaseMailBox]:
-        box = await asyncio.to_thread(self._logged_in)
+        box = await run_in_thread(self._logged_in)
         try:
             yield box
         finally:
             with suppress(*FAILURES):
-                await asyncio.to_thread(box.logout)
+                await run_in_thread(box.logout)
 
     def _logged_in(self) -> BaseMailBox:
         host, is_tls = self._url.hostname or "", self._url.scheme == "imaps"

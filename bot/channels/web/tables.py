@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import TYPE_CHECKING
@@ -16,6 +15,7 @@ from bot.papers.table import workbook
 from bot.people.exporting.views import OpenTables
 from bot.people.participants.views import OpenList
 from bot.roadmap.milestones.views import OpenRoadmap
+from bot.threads import run_in_thread
 from bot.ui.access import Action
 from bot.ui.presses import Press
 from bot.ui.request import Sender
@@ -158,7 +158,7 @@ class Tables:
             return self._pages.place.lead("/now")
         found = View.asked_by(asked.query_params).of_table(table, self._cards(table))
         chosen = replace(table, rows=tuple(row for row, _ in found), opens=())
-        content = await asyncio.to_thread(workbook, chosen)
+        content = await run_in_thread(workbook, chosen)
         name = f"{table.title} {table.made_at:%d.%m.%Y}.xlsx"
         return handed([(name, content)], self._pages.place.headers)
 

@@ -34,6 +34,7 @@ from bot.meetings.replies.rules import Answer, replied
 from bot.papers import assembly as paper
 from bot.people.organisations.views import ground_of
 from bot.people.silent.views import with_source
+from bot.refusal import Refusal
 from bot.ui.request import Occasion
 from bot.ui.screen import Text
 from bot.ui.texts import Language
@@ -141,8 +142,10 @@ def _present(
 
 
 def item_of(course: Course, number: int, say: Say) -> paper.Item:
-    """Return the course of one item."""
-    item = next(each for each in course.items if each.number == number)
+    """Return the course of one item; raise Refusal if the agenda has no such number."""
+    item = next((each for each in course.items if each.number == number), None)
+    if item is None:
+        raise Refusal("course-no-such-item")
     written = {part: course.texts.get((item.number, part), "") for part in Part}
     voted = [one for one in course.voted if one.ballot.item == number]
     resolved = (

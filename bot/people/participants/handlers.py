@@ -211,7 +211,9 @@ def _acquaintance(
 ) -> tuple[Text | None, Button | None]:
     """Return how far the actor's organisation has got acquainted with another, and what is next."""
     store = request.store
-    own = next(o for o in store.organisations.list_of(request.actor.id) if o.is_confirmed)
+    own = next((o for o in store.organisations.list_of(request.actor.id) if o.is_confirmed), None)
+    if own is None:
+        return None, None
     latest = store.acquaintances.find_latest(of=own.id, to=organisation.id)
     team = store.organisations.list_representatives(organisation.id)
     giver = next(

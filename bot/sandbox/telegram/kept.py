@@ -11,6 +11,7 @@ from pydantic import TypeAdapter
 
 from bot.sandbox.telegram.records import World
 from bot.sandbox.telegram.standin import Telegram
+from bot.threads import run_in_thread
 
 SECONDS_BETWEEN_SAVES = 2.0
 NUMBERS_SKIPPED_ON_LOAD = 1000
@@ -63,7 +64,7 @@ class Kept:
                 await asyncio.sleep(SECONDS_BETWEEN_SAVES)
                 if self._telegram.revision != self._saved_revision:
                     self._saved_revision = self._telegram.revision
-                    await asyncio.to_thread(self._write, *self._snapshot())
+                    await run_in_thread(self._write, *self._snapshot())
         finally:
             self.save()
 
