@@ -17,7 +17,7 @@ from structlog.typing import Processor
 from bot.config.settings import Settings
 
 HIDDEN = "«hidden»"
-TOKEN_SHAPED = re.compile(r"\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
+TOKEN_SHAPED = re.compile(r"(?<!\d)\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
 SHORTEST_SECRET = 6  # a shorter one would take ordinary words out of the log with it
 TALKATIVE = frozenset(
     {"aiohttp", "aiosqlite", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"},

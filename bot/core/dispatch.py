@@ -11,7 +11,7 @@ from bot.address import Address, telegram_account
 from bot.core.cut_messages import CutMessages
 from bot.core.documents import Documents
 from bot.core.flood import Flood, Reaction
-from bot.core.incoming import Incoming, InGroup, Pressed, Reached, Said
+from bot.core.incoming import Incoming, InGroup, Pressed, Reached, Said, text_length
 from bot.core.reply import Reply, is_document, note_screen
 from bot.core.rights import offered
 from bot.core.router import Router, Routing
@@ -21,6 +21,7 @@ from bot.ui.presses import UnknownPress, is_lasting
 from bot.ui.request import Request, Sender
 from bot.ui.screen import Screen, Text, screen
 from bot.ui.texts import Language, guessed
+from bot.ui.typed.answers import LONGEST_MESSAGE
 from storage.database import Busy
 
 if TYPE_CHECKING:
@@ -35,6 +36,7 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 _MOST_PEOPLE = 1_000
+_TEXT_TOO_LONG = Screen((Text.of("text-too-long", limit=LONGEST_MESSAGE),), kept=True, refused=True)
 T = TypeVar("T")
 
 log = structlog.get_logger(__name__)
@@ -108,7 +110,10 @@ class Dispatch:
                 return self._reply(request, warning, incoming.said) if is_private else None
         if isinstance(incoming.said, Pressed | Command):
             self._note_press(who, request.now)
-        answer = self._router.answered(request, incoming, draft, is_new=is_new)
+        if text_length(incoming.said) > LONGEST_MESSAGE:
+            answer: Screen | None = _TEXT_TOO_LONG
+        else:
+            answer = self._router.answered(request, incoming, draft, is_new=is_new)
         if answer is not None and answer.refused:
             self._flood.charge(who)
         if answer is None:

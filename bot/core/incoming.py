@@ -9,6 +9,7 @@ from bot.address import Address
 from bot.ui.feature import Command, Placed
 from bot.ui.presses import is_lasting
 from bot.ui.request import Sender, Speaker
+from bot.ui.typed.written import words
 
 
 @dataclass(frozen=True)
@@ -161,3 +162,15 @@ class Incoming:
     def album(self) -> str:
         """The album that this is a part of, or nothing."""
         return self.said.album if isinstance(self.said, SentFile) else ""
+
+
+def text_length(said: Said | None) -> int:
+    """Return the number of characters in a message, caption or command argument; 0 for others."""
+    match said:
+        case Typed(text=text) | Mailed(text=text) | Command(payload=text):
+            return len(text)
+        case SentFile(caption=caption):
+            return len(words(caption))
+        case Edited(now=message):
+            return text_length(message)
+    return 0

@@ -35,7 +35,7 @@ _TAPPED = re.compile(
 _EMAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
 """An address of mail is there to be copied, so it is left as it is."""
 
-_TAGS = re.compile(r"</?[a-z][^>]*>")
+_TAGS = re.compile(r"</?[a-z][^<>]*>")
 _ENDS = "\ue001"
 _SECOND_STOP = re.compile(rf"{_ENDS}+((?:</[a-z]+>)*)\.")
 """A full stop behind a value that brought its own: «2027 г.» at the end of a sentence."""

@@ -4,6 +4,7 @@ press-out-of-date = This button is out of date. Here is what you can do now.
 not-understood = There was no question to answer just now. Press a button in the menu below or open the help: /help.
 not-understood-file = Photos, files and voice messages are accepted only when they are asked for. To contact the organisers, write a text message.
 command-unknown = There is no such command, or it is not available to you. The menu below shows everything you can do; help: /help.
+text-too-long = The text is too long. The character limit is { $limit }. Shorten it and send it again.
 flood-warning = Too many actions in a row. Please wait a minute: there will be no answer until then.
 apology = Something went wrong on our side. Nothing was changed or lost. Try again; if that does not help, give the organisers this code: { $code }.
 fault-notice = <b>Error in the bot, code { $code }. Pass it on to whoever maintains the bot.</b>

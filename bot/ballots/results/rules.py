@@ -78,7 +78,7 @@ def matter_of(title: str) -> str:
 
 
 _ROUND = re.compile(
-    r"(?:\s+\((?:повторное|repeated|второй тур|run-off)(?:\s\d+)?\))+$", re.IGNORECASE
+    r"(?<!\s)(?:\s+\((?:повторное|repeated|второй тур|run-off)(?:\s\d+)?\))+$", re.IGNORECASE
 )
 
 _ASKS = re.compile(

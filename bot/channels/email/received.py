@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from imap_tools import MailAttachment, MailMessage
 
 LONGEST_NAME = 300
+MAX_SUBJECT_LENGTH = 500
 SMALLEST_PICTURE = 10 * 1024
 """What a letter shows inside and is smaller belongs to a signature."""
 
@@ -66,10 +67,11 @@ def read(letter: MailMessage) -> Received:
     if not re.fullmatch(r"<[!-~]+>", name) or len(name) > LONGEST_NAME:
         name = f"<{sha256(headers.as_bytes()).hexdigest()}@unnamed>"
     named = f"{headers.get('References', '')} {headers.get('In-Reply-To', '')}"
+    subject = letter.subject[:MAX_SUBJECT_LENGTH]
     return Received(
         Address(EMAIL, parseaddr(letter.from_)[1].strip().lower()),
         name,
-        re.sub(r"^(?:\s*(?:re|ответ|fwd?)\s*:)+", "", letter.subject, flags=re.IGNORECASE).strip(),
+        re.sub(r"^(?:\s*(?:re|ответ|fwd?)\s*:)+", "", subject, flags=re.IGNORECASE).strip(),
         answer_in(letter.text or words_of_page(letter.html)),
         tuple(dict.fromkeys(reversed(_OURS.findall(named)))),
         tuple(_enclosed(each) for each in letter.attachments if not _is_ornament(each)),

@@ -53,7 +53,7 @@ _NOT_CONNECTED = (
     aiohttp_socks.ProxyConnectionError,
     aiohttp_socks.ProxyTimeoutError,
 )
-_TOKEN = re.compile(r"\d+(?::|%3[Aa])[A-Za-z0-9_-]{6,}")
+_TOKEN = re.compile(r"(?<!\d)\d+(?::|%3[Aa])[A-Za-z0-9_-]{6,}")
 _DETAIL_LIMIT = 200
 
 

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 Markup = InlineKeyboardMarkup | ReplyKeyboardMarkup | ReplyKeyboardRemove
 
-_TAG = re.compile(r"<[^>]*>")
+_TAG = re.compile(r"<[^<>]*>")
 _SAFE_CUT = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two of Telegram's units
 
 

@@ -21,6 +21,7 @@ from bot.core.incoming import Incoming, Pressed, SentFile, Typed
 from bot.ui.feature import Command
 from bot.ui.forms.views import Complete
 from bot.ui.request import Sender
+from bot.ui.typed.answers import LONGEST_MESSAGE
 from storage.database import Busy
 
 if TYPE_CHECKING:
@@ -42,6 +43,9 @@ if TYPE_CHECKING:
 
 _WHOLE = 1_000
 """Counts the last fact of a form: that its parts are all."""
+
+_MAX_REFILLED_LENGTH = 4 * LONGEST_MESSAGE
+"""Characters of a refused text that are put back into its field for the user to shorten."""
 
 _COMMAND = re.compile(r"/([a-z_]+)(?: (.*))?")
 
@@ -74,16 +78,20 @@ class Acts:
         """Answer a form of another page."""
         return await self.again(request, visitor, "page-out-of-date")
 
+    async def refuse_long_text(self, request: Request, visitor: Visitor) -> Response:
+        return await self.again(request, visitor, "text-too-long", limit=LONGEST_MESSAGE)
+
     async def find_nothing(self, request: Request, visitor: Visitor) -> Response:
         """Answer a mistyped address."""
         return await self.again(request, visitor, "page-none-such")
 
     async def again(
-        self, request: Request, visitor: Visitor, key: str, *, at: str = "/now"
+        self, request: Request, visitor: Visitor, key: str, *, at: str = "/now", **params: object
     ) -> Response:
         """Say why nothing happened, above what there is now; what was typed stays in its field."""
         member, typed = await self._pages.member(visitor, request), await field(request, "text")
-        self._sheets.say(visitor.key, self._pages.say(key, member.language), typed=typed)
+        alert = self._pages.say(key, member.language, **params)
+        self._sheets.say(visitor.key, alert, typed=typed[:_MAX_REFILLED_LENGTH])
         return self._pages.place.lead(at)
 
     async def press(self, request: Request, visitor: Visitor) -> Response:

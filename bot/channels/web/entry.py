@@ -6,6 +6,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 from urllib.parse import quote, urlsplit
 
+from bot.ui.typed.answers import LONGEST_MESSAGE
 from storage.database import Busy
 
 if TYPE_CHECKING:
@@ -35,10 +36,12 @@ class Entry:
         self._place = place
         self.now = now
 
-    def known(self, answer: Answer, *, refuse: Answer) -> Callable[[Request], Awaitable[Response]]:
+    def known(
+        self, answer: Answer, *, refuse: Answer, refuse_long_text: Answer
+    ) -> Callable[[Request], Awaitable[Response]]:
         """Let only those in who have proved by which address they come.
 
-        A form that comes from another page than ours is refused.
+        A form that comes from another page than ours is refused, and so is text over the limit.
         """
 
         async def answered(request: Request) -> Response:
@@ -48,6 +51,8 @@ class Entry:
                 return self._place.lead(f"/login?next={quote(request.url.path)}{left}")
             if request.method == "POST" and not await self._is_own(request, visitor):
                 return await refuse(request, visitor)
+            if await _has_long_text(request):
+                return await refuse_long_text(request, visitor)
             return await answer(request, visitor)
 
         async def closed(request: Request) -> Response:
@@ -107,4 +112,17 @@ def is_same_site(request: Request) -> bool:
 
 
 async def field(request: Request, name: str) -> str:
-    return str((await request.form()).get(name, "")).strip()
+    return _normalised((await request.form()).get(name, ""))
+
+
+def _normalised(value: object) -> str:
+    """Strip a field and make each line break one character: browsers send CRLF."""
+    return str(value).replace("\r\n", "\n").strip()
+
+
+async def _has_long_text(request: Request) -> bool:
+    """Tell whether any path parameter, query parameter or form field is over the limit."""
+    values = [*request.path_params.values(), *request.query_params.values()]
+    if request.method == "POST":
+        values.extend((await request.form()).values())
+    return any(len(_normalised(value)) > LONGEST_MESSAGE for value in values)

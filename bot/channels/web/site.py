@@ -67,7 +67,7 @@ class Site:
             dispatch, database, pages, entry, shelf, self._sheets, committed=committed
         )
         self._known: Callable[[Answer], Callable[..., object]] = partial(
-            entry.known, refuse=self._acts.refuse
+            entry.known, refuse=self._acts.refuse, refuse_long_text=self._acts.refuse_long_text
         )
 
     @cached_property

@@ -15,7 +15,7 @@ LONGEST_TITLE = 300
 LONGEST_SPEAKER = 150
 LONGEST_MINUTES = 600
 
-_DASH = re.compile(r"\s+(?:[—–-]|--)\s+")
+_DASH = re.compile(r"(?<!\s)\s+(?:[—–-]|--)\s+")
 _LENGTH = r"[0-9]{1,4}\s*(?:мин|min)[а-яa-z]*\.?"
 _MINUTES = re.compile(r"([0-9]{1,4})\s*(?:мин(?:ут[аы]?)?|min(?:utes?)?)?\.?", re.IGNORECASE)
 _REPORTS = r"(?:(?:со)?докладчик[иа]?|докладывает|выступает|speaker|presented by)\s*[:—–-]?\s+"

@@ -13,7 +13,7 @@ from bot.ui.typed.calendar.words import MONTHS, SHIFTS, WEEKDAYS
 
 LONGEST = 3000
 MOST_AT_ONCE = 20
-_BETWEEN = re.compile(r"\s+[—–-]+\s+|\s*;\s*")
+_BETWEEN = re.compile(r"(?<!\s)\s+[—–-]+\s+|;\s*")
 _PARTS = 3
 _DAY = (
     r"\d{4}-\d\d-\d\d|\d{1,2}[./]\d{1,2}(?:[./]\d{2,4})?"
@@ -21,10 +21,11 @@ _DAY = (
     rf"|{'|'.join((*WEEKDAYS, *SHIFTS))}"
 )
 _UNTIL = re.compile(
-    rf"[\s,(]*\b(?:в срок )?(?:до|к|не позднее|срок|by|until)\s+({_DAY})(?!\w)[.,;)]*",
+    r"(?<![\s,(])[\s,(]*\b(?:в срок )?"
+    rf"(?:до|к|не позднее|срок|by|until)\s+({_DAY})(?!\w)[.,;)]*",
     re.IGNORECASE,
 )
-_TASK = re.compile(r"\s+(?=[а-яё]+(?:ть|ти|чь)(?:ся|сь)?(?!\w))|\s+to\s+")
+_TASK = re.compile(r"(?<!\s)\s+(?=[а-яё]+(?:ть|ти|чь)(?:ся|сь)?(?!\w))|(?<!\s)\s+to\s+")
 """Where the task begins: Russian names it by an infinitive."""
 
 

@@ -30,7 +30,7 @@ class Body(StrEnum):
 _BODIES = {
     Body.FOUNDERS: re.compile("учредит|founder", re.IGNORECASE),
     Body.COUNCIL: re.compile(r"\bсовет(?!ован)|\bcouncil", re.IGNORECASE),
-    Body.GROUP: re.compile(r"рабоч\w+ групп|working group", re.IGNORECASE),
+    Body.GROUP: re.compile(r"рабоч\w{1,3} групп|working group", re.IGNORECASE),
 }
 
 

@@ -30,7 +30,7 @@ from bot.ui.forms.engine import Asked, Form
 from bot.ui.forms.questions import attachment
 from bot.ui.screen import Text
 from bot.ui.texts import Language, Texts, matches
-from bot.ui.typed.answers import characters, tidy
+from bot.ui.typed.answers import LONGEST_MESSAGE, characters, tidy
 from bot.ui.typed.cells import (
     first_of_several,
     heading_words,
@@ -206,6 +206,9 @@ class _Reader:
         return Entry(number, answers, is_guessed=typed.get("short_name") != given), flaws
 
     def _cell(self, key: str, typed: str, answers: Mapping[str, str]) -> str:
+        if len(typed) > LONGEST_MESSAGE:
+            excess = len(typed) - LONGEST_MESSAGE
+            raise Refusal("answers-too-long", limit=LONGEST_MESSAGE, excess=excess)
         if key == "legal_form":
             return self._chosen(key, typed) or legal_form_in(_abbreviated(typed)) or "other"
         if key in CHOICES:

@@ -18,7 +18,8 @@ _PHONE_LABEL = re.compile(r"^(?:телефон|тел|моб|phone|tel)[.:\s]*",
 _PHONE_SIGNS = "[\\s().\\-\u2010-\u2015\u2212]"
 _PHONE = re.compile(rf"\+?{_PHONE_SIGNS}*[0-9](?:[0-9]|{_PHONE_SIGNS})*")
 _EXTENSION = re.compile(
-    r"[\s,;(]*(?:добавочный|доб|внутр|вн|extension|ext|x|#)[\s.:=]*(?P<digits>[0-9]{1,7})[).]*$",
+    r"(?<![\s,;(])[\s,;(]*(?:добавочный|доб|внутр|вн|extension|ext|x|#)"
+    r"[\s.:=]*(?P<digits>[0-9]{1,7})[).]*$",
     re.IGNORECASE,
 )
 _PLUS_EIGHT = re.compile(r"\+8(?=[\s(-])")  # a slip for +7 or 8: taken for +84 it would be Vietnam
@@ -37,7 +38,7 @@ _EMAIL_LABEL = re.compile(r"^(?:mailto|e-?mail|почта)\s*:\s*", re.IGNORECAS
 _AT_IN_WORDS = re.compile(r"[(\[](?:at|собака)[)\]]", re.IGNORECASE)
 _PART = re.compile("[^@.]+")
 _TWO_SCRIPTS = re.compile("(?=.*[a-z])(?=.*[а-яё])", re.IGNORECASE)
-_RUSSIAN_BEFORE_LATIN = re.compile(r"[^@]*[а-яё][^@]*@(?!.*xn--)[^а-яё]*", re.IGNORECASE)
+_RUSSIAN_BEFORE_LATIN = re.compile(r"[^@а-яё]*[а-яё][^@]*@(?!.*xn--)[^а-яё]*", re.IGNORECASE)
 """No post office gives such an address out: whoever typed it forgot to change the keyboard."""
 
 _LATIN = str.maketrans("АВЕКМНОРСТУХаеорсухіѕ", "ABEKMHOPCTYXaeopcyxis")

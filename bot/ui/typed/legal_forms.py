@@ -16,11 +16,6 @@ class LegalForm:
     short: str
     words: str
 
-    def rest_of(self, name: str, *, of: str) -> str | None:
-        """Return what follows the form in a name, or None when the name begins otherwise."""
-        found = re.match(rf"{re.escape(of)}(?![\w-])[\s,]*", _even(name), re.IGNORECASE)
-        return name[found.end() :] if found else None
-
 
 _STATE = "государственное"
 _EDUCATIONAL = "образовательное учреждение"
@@ -82,6 +77,13 @@ def _even(name: str) -> str:
     return name.replace("ё", "е").replace("Ё", "Е").replace("\u2011", "-")
 
 
+_PREFIXES = tuple(
+    (form, re.compile(rf"{re.escape(_even(spelling))}(?![\w-])[\s,]*", re.IGNORECASE))
+    for form in LEGAL_FORMS
+    for spelling in (form.words, form.short)
+)
+
+
 def legal_form(name: str) -> str:
     """Return the id of the legal form that a name says, or nothing."""
     found = _found(tidy(name))
@@ -105,9 +107,8 @@ def full_name(name: str) -> str:
 
 def _found(name: str) -> tuple[LegalForm, str] | None:
     """Return the form with which a name begins, and the rest of the name."""
-    for form in LEGAL_FORMS:
-        for said in (form.words, form.short):
-            rest = form.rest_of(name, of=_even(said))
-            if rest is not None:
-                return form, rest
+    normalised = _even(name)
+    for form, prefix in _PREFIXES:
+        if match := prefix.match(normalised):
+            return form, name[match.end() :]
     return None

@@ -16,10 +16,10 @@ _LETTER = r"[А-ЯЁ]\.\s?"
 _NAME = re.compile(
     rf"(?<!\w)(?:{_WORD}\s+{_WORD}\s+{_WORD}(?:вич|вна|чна|ьич|оглы|кызы)"
     rf"|{_WORD}\s+{_LETTER}[А-ЯЁ]\.|{_LETTER}{_LETTER}{_WORD}"
-    r"|[А-ЯЁ-]{2,}\s+[А-ЯЁ]{2,}\s+[А-ЯЁ]+(?:ВИЧ|ВНА|ЧНА))(?!\w)"
+    r"|[А-ЯЁ-]{2,100}\s+[А-ЯЁ]{2,}\s+[А-ЯЁ]+(?:ВИЧ|ВНА|ЧНА))(?!\w)"
 )
 _PLAIN_NAME = re.compile(rf"{_WORD}(?:\s+{_WORD}){{1,2}}|[A-Z][a-z]+(?:\s+[A-Z][a-z.]*){{1,2}}")
-_BETWEEN = re.compile(r"\s*[,;\n]\s*|\s+[-–—]\s+")
+_BETWEEN = re.compile(r"[,;]\s*|(?<!\s)(?:\s*[,;\n]\s*|\s+[-–—]\s+)")
 _EDGES = " .,;:/|–—-()"
 GENERAL = re.compile("руководител|ф.?и.?о|должность|head", re.IGNORECASE)
 

@@ -12,7 +12,8 @@ _DATE = re.compile(
 )
 _AROUND = re.compile(
     r"^\W*(?:доверенность|power of attorney)?\W*(?:№|no\.?|n)?\s*"
-    r"|[\s,;:(]*(?:от|of|dated)?[\s,;:(]*$",
+    r"|(?:(?<![\s,;:(])[\s,;:(]++)?(?:от|of|dated)[\s,;:(]*+$"
+    r"|(?<![\s,;:(])[\s,;:(]++$",
     re.IGNORECASE,
 )
 

@@ -12,7 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from bot.refusal import Refusal
-from bot.ui.typed.answers import tidy
+from bot.ui.typed.answers import LONGEST_MESSAGE, tidy
 from bot.ui.typed.contacts import email, phone
 from bot.ui.typed.headings import Heading, Part, parts_of
 from bot.ui.typed.identifiers import is_inn, is_kpp, is_ogrn, plain_digits
@@ -24,13 +24,13 @@ LONGEST_NAME, LONGEST_SHORT_NAME, LONGEST_ADDRESS = 300, 100, 300
 
 _NUMBER = re.compile(r"(?<![\w.+])[0-9]+(?:[  \u2009][0-9]+)*(?!\w)")
 _KPP = re.compile(r"(?<!\w)[0-9]{4}[0-9A-Z]{2}[0-9]{3}(?!\w)")
-_ADDRESS_OF_MAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
+_ADDRESS_OF_MAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
 _PHONE = re.compile(
     r"(?:\+?[78][\s(-]{0,3})?\(?[0-9]{3,5}\)?[\s-]{0,2}[0-9][0-9\s-]{4,9}[0-9](?:\s*,?\s*доб\.?\s*[0-9]{1,5})?"
 )
 _QUOTED = r"[«\"“„'][^\n\t;]{2,120}?[»\"”“'](?:[»\"”“'])?"
 _NAMED = re.compile(rf"(?<!\w)(?:{ABBREVIATIONS})(?!\w)[^\n\t;,«\"“„']{{0,60}}{_QUOTED}")
-_POSTCODE = re.compile(r"(?<![0-9])[1-6][0-9]{5},? +[^\n\t;]*[^\W\d_]{3}[^\n\t;]*")
+_POSTCODE = re.compile(r"(?<![0-9])[1-6][0-9]{5},? [^\n\t;]{0,300}[^\W\d_]{3}[^\n\t;]*")
 _OPENING, _CLOSING = re.compile(r"(?:(?<=[ («])|^)\"(?=\w)"), re.compile(r"(?<=\S)\"")
 
 
@@ -67,7 +67,8 @@ def read(text: str, *, inn: str = "") -> Requisites:
     """Read a pasted text or a visiting card; `inn` is the organisation's own where it is known."""
     if is_card(text):
         name, position = owner(text)
-        return replace(read(headed(text), inn=inn), person=Person(tidy(name), tidy(position)))
+        fields = headed(text)[:LONGEST_MESSAGE]
+        return replace(read(fields, inn=inn), person=Person(tidy(name), tidy(position)))
     parts = parts_of(plain_digits(text))
     inns = (inn,) if inn else _own_inns(parts)
     known = inns[0] if len(inns) == 1 else ""

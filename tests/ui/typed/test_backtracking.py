@@ -1,0 +1,33 @@
+"""Patterns stay linear on repetitive text: a quadratic one runs into the test time-out."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from bot.config import logs
+from bot.meetings.duties import forms
+from bot.ui.typed import contacts, people, powers, requisites
+
+
+@pytest.mark.parametrize(
+    ("pattern", "character"),
+    [
+        (requisites._ADDRESS_OF_MAIL, "a"),
+        (contacts._EXTENSION, ","),
+        (people._BETWEEN, " "),
+        (forms._UNTIL, ","),
+        (logs.TOKEN_SHAPED, "1"),
+    ],
+    ids=["email", "extension", "separator", "deadline", "token"],
+)
+def test_a_search_through_a_million_equal_characters_ends(
+    pattern: re.Pattern[str], character: str
+) -> None:
+    assert pattern.search(character * 1_000_000) is None
+
+
+def test_a_power_of_attorney_number_full_of_separators_is_read() -> None:
+    number = f"1{',' * 100_000}2"
+    assert powers.power_of_attorney(f"№ {number}, от 05.07.2016").number == number
