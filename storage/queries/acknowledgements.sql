@@ -27,8 +27,10 @@ WHERE id = :id AND state = 'ready' AND maybe > 0 AND EXISTS (
 SELECT at FROM acknowledgements WHERE announcement_id = :announcement_id AND person_id = :person_id;
 
 -- name: was_addressed$
--- Whether an announcement was for a person.
-SELECT 1 FROM deliveries WHERE kind = 'announcement' AND about = :about AND person_id = :person_id;
+-- Whether an announcement was for a person. A cancelled delivery counts only if it may have arrived:
+-- after an attempt with an unknown outcome, or before a backup was restored.
+SELECT 1 FROM deliveries WHERE kind = 'announcement' AND about = :about AND person_id = :person_id
+  AND (state <> 'cancelled' OR maybe > 0 OR why = 'restored');
 
 -- name: count_informed^
 -- How many organisations a campaign went to, how many know of it, and of how many organisers noted that; nothing where it does not ask.

@@ -79,6 +79,8 @@ def objectors(request: Request, ballot: Ballot) -> dict[int, str]:
 def choose_objector(request: Request, press: views.ChooseObjector) -> Screen:
     """Let an organiser say whose opinion it is; nobody is asked where only one was against."""
     ballot = request.store.ballots.get(press.ballot_id)
+    if not ballot.verdict:
+        raise Refusal("votes-only-after-the-end")
     found = objectors(request, ballot)
     if len(found) == 1:
         return ask_for_opinion(request, views.Object(ballot.id, next(iter(found))))
@@ -131,6 +133,8 @@ def show_after(request: Request, number: int) -> Screen:
 
 def _opinions(request: Request, ballot_id: int) -> Screen:
     ballot = request.store.ballots.get(ballot_id)
+    if not request.may(Action.SEE_BALLOTS) or ballot.called_at is None:
+        raise Refusal("ballot-none-such")
     return views.opinions(ballot, request.store.dissents.list_of_ballot(ballot.id))
 
 

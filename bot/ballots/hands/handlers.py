@@ -25,6 +25,8 @@ def open_hands(request: Request, press: OfBallot) -> Screen:
 def pick_hands(request: Request, press: views.PickHands | views.EnterHand) -> Screen:
     """Show the organisations, to press those that raised their hand."""
     ballot, hands = _given(request, press)
+    if press.choice not in ballot.choices:
+        raise Refusal("ballot-no-such-choice")
     return views.organisations(ballot, hands, press.choice, page=press.page)
 
 
@@ -50,6 +52,7 @@ def pick_voter(request: Request, press: views.PickVoter) -> Screen:
 
 def _voters(request: Request, press: OfBallot, ground: Ground, *, page: int = 0) -> Screen:
     """List whose vote may be entered, those without one first."""
+    _check_ground(ground)
     ballot, hands = _given(request, press)
     able = {hand.organisation_id: hand for hand in hands if hand.is_enterable}
     order = sorted(able, key=lambda id_: able[id_].vote is not None)
@@ -59,6 +62,7 @@ def _voters(request: Request, press: OfBallot, ground: Ground, *, page: int = 0)
 
 def pick_vote(request: Request, press: views.PickVote | views.EnterVote) -> Screen:
     """Ask what an organisation has voted."""
+    _check_ground(press.ground)
     ballot, hands = _given(request, press)
     hand = rules.check_may_enter(ballot, hands, press.organisation_id, ballot.choices[0])
     return views.vote_of(ballot, hand, press.ground)
@@ -66,6 +70,7 @@ def pick_vote(request: Request, press: views.PickVote | views.EnterVote) -> Scre
 
 def enter_vote(request: Request, press: views.EnterVote) -> Screen:
     """Enter a vote that came on paper or by telephone."""
+    _check_ground(press.ground)
     ballot, hands = _given(request, press)
     hand = rules.check_may_enter(ballot, hands, press.organisation_id, press.choice)
     vote = _enter(request, ballot, hand, press.choice, press.ground)
@@ -74,6 +79,11 @@ def enter_vote(request: Request, press: views.EnterVote) -> Screen:
 
 def show_voters(request: Request, press: views.EnterVote) -> Screen:
     return _voters(request, press, press.ground)
+
+
+def _check_ground(ground: Ground) -> None:
+    if ground not in views.WITHOUT_A_HALL:
+        raise Refusal("press-out-of-date")
 
 
 def _given(request: Request, press: OfBallot) -> tuple[Ballot, list[Hand]]:

@@ -46,9 +46,7 @@ def open_ballot(request: Request, press: views.OfBallot) -> Screen:
 
     To organisers the turnout is kept up to date, until the result takes its place.
     """
-    ballot = _get_called(request, press)
-    if not request.may(Action.SEE_BALLOTS):
-        raise _why_not(request, ballot)
+    ballot = _get_visible(request, press)
     if ballot.verdict:
         return _result(request, ballot)
     shown = _card(request, ballot, seats_at(request, ballot))
@@ -114,13 +112,13 @@ def take_letter(request: Request, press: views.TakeLetter) -> Screen:
 
 
 def open_rules(request: Request, press: views.OpenRules) -> Screen:
-    ballot = _get_called(request, press)
+    ballot = _get_visible(request, press)
     return rules(ballot, request.store.ballots.count_eligible(ballot))
 
 
 def check_roll(request: Request, press: views.CheckRoll) -> Screen:
     """Compare question, rules and roll with those of the opening."""
-    ballot = _get_called(request, press)
+    ballot = _get_visible(request, press)
     if not ballot.is_opened:
         raise Refusal("ballot-not-on")
     roll = request.store.ballots.get_roll(ballot)
@@ -169,6 +167,14 @@ def _get_called(request: Request, press: views.OfBallot) -> Ballot:
     ballot = request.store.ballots.get(press.ballot_id)
     if ballot.called_at is None:
         raise Refusal("ballot-not-on")
+    return ballot
+
+
+def _get_visible(request: Request, press: views.OfBallot) -> Ballot:
+    """Return a called ballot; refuse anyone who may not see ballots."""
+    ballot = _get_called(request, press)
+    if not request.may(Action.SEE_BALLOTS):
+        raise _why_not(request, ballot)
     return ballot
 
 

@@ -184,6 +184,8 @@ def note(request: Request, press: views.NoteAt) -> Screen:
 def make_opinion(request: Request, press: views.MakeOpinion) -> Screen:
     """Move what was noted last from what was said to the dissenting opinions."""
     ballot = request.store.ballots.get(press.ballot_id)
+    if not ballot.verdict:
+        raise Refusal("votes-only-after-the-end")
     spoke = _writable(request, Place(ballot.meeting_id or 0, ballot.item, Part.SPOKE).number)
     if request.store.minutes.find_latest(spoke) != press.written:
         raise Refusal("course-changed-meanwhile")

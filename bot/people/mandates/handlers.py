@@ -114,8 +114,11 @@ def _tell_of_end(
 
 
 def open_ended(request: Request, press: views.GiveBack) -> Screen:
-    """Show what has become of a mandate that was ended."""
+    """Show what has become of a mandate that was ended, to organisers and colleagues only."""
     ended = request.store.mandates.get(press.ended_id)
+    is_colleague = any(r.person_id == request.actor.id for r in _team(request, ended))
+    if not is_colleague and not _is_organiser(request):
+        raise Refusal("mandate-not-yours")
     organisation = request.store.organisations.get(ended.organisation_id)
     if ended.given_back_at is not None:
         return views.given_back(organisation, ended)

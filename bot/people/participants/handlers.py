@@ -13,7 +13,7 @@ from bot.people.exporting.views import tables_button
 from bot.people.invitations.views import invite_all_button
 from bot.people.lists.views import send_button
 from bot.people.membership.views import absent_button, acts_on
-from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.people.organisations.rules import CLUSTER_ROLES, Basis, Organisation, Representative
 from bot.people.participants import rules, views
 from bot.people.participants.rules import Matches, Part, Search
 from bot.people.proposals.due_work import list_prospects
@@ -150,6 +150,8 @@ def choose_role(request: Request, press: views.ChooseRole) -> Screen:
 
 def list_of_role(request: Request, press: views.OfRole) -> Screen:
     """Show the same search among one cluster role; without a search, everybody of that role."""
+    if press.cluster_role and press.cluster_role not in CLUSTER_ROLES:
+        raise Refusal("press-out-of-date")
     searches, person = request.store.searches, request.actor.id
     sought = searches.get(press.search_id, person).words if press.search_id else ""
     search = searches.begin(person, sought, request.now, cluster_role=press.cluster_role)
