@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ssl
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
@@ -33,6 +34,9 @@ async def _server(settings: Settings) -> Finding:
 async def _mailbox(settings: Settings) -> Finding:
     try:
         unread = await Mailbox(settings.mailbox_url.get_secret_value()).try_out()
+    except ssl.SSLCertVerificationError as error:
+        words = f"MAILBOX_URL: the certificate is not trusted ({error.verify_message})"
+        return Finding("mailbox", words, is_well=False)
     except FAILURES as trouble:
         words = f"MAILBOX_URL: no way in ({type(trouble).__name__}): check host, name and password"
         return Finding("mailbox", words, is_well=False)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import imaplib
+import ssl
 from contextlib import asynccontextmanager, suppress
 from time import monotonic
 from typing import TYPE_CHECKING
@@ -64,11 +65,17 @@ class Mailbox:
             with suppress(*FAILURES):
                 await run_in_thread(box.logout)
 
-    def _logged_in(self) -> BaseMailBox:
+    def _connect(self) -> BaseMailBox:
         host, is_tls = self._url.hostname or "", self._url.scheme == "imaps"
-        encrypted = MailBox if is_tls else MailBoxStartTls
-        kind = MailBoxUnencrypted if is_loopback(host) and not is_tls else encrypted
-        box: BaseMailBox = kind(host, self._url.port or (993 if is_tls else 143), timeout=PATIENCE)
+        port = self._url.port or (993 if is_tls else 143)
+        if is_loopback(host) and not is_tls:
+            return MailBoxUnencrypted(host, port, timeout=PATIENCE)
+        # Without an explicit context, imaplib verifies neither the certificate nor the host name.
+        client_class = MailBox if is_tls else MailBoxStartTls
+        return client_class(host, port, timeout=PATIENCE, ssl_context=ssl.create_default_context())
+
+    def _logged_in(self) -> BaseMailBox:
+        box = self._connect()
         try:
             return box.login(unquote(self._url.username or ""), unquote(self._url.password or ""))
         except BaseException:
