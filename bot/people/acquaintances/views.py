@@ -78,7 +78,7 @@ def request(acquaintance: Acquaintance, asking: Organisation, own: Representativ
     return screen(
         head,
         *_words(acquaintance),
-        business_of(asking),
+        *business_of(asking),
         goes,
         buttons=[[_give(acquaintance)], [_not_now(acquaintance)]],
     )

@@ -118,12 +118,12 @@ def card_of(organisation: Organisation) -> tuple[Text, ...]:
     return head, Text.of("lines", lines=lines)
 
 
-def business_of(organisation: Organisation) -> Text:
-    """Return the lines that a possible partner looks for."""
+def business_of(organisation: Organisation) -> list[Text]:
+    """Return the paragraph that a possible partner looks for, or none if nothing is known."""
     p = organisation.particulars
     told = (("specialisation", p.specialisation), ("offers", p.offers), ("needs", p.needs))
-    lines = (_line(label, said) for label, said in (*told, ("address", p.address)) if said)
-    return Text.of("lines", lines=tuple(lines))
+    lines = tuple(_line(label, said) for label, said in (*told, ("address", p.address)) if said)
+    return [Text.of("lines", lines=lines)] if lines else []
 
 
 def representatives(

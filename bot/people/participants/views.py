@@ -114,6 +114,8 @@ def _line(organisation: Organisation, part: Part, search: Search) -> Text:
         Part.NEEDS: ("participants-line-needs", p.needs),
     }
     key, text = told.get(part, ("participants-line", p.specialisation))
+    if not text:
+        return Text.of("participants-line-name", name=p.short_name)
     return Text.of(key, name=p.short_name, about=excerpt(text, search.words))
 
 
@@ -147,13 +149,15 @@ def choose_role(search: Search, roles: Mapping[str, int]) -> Screen:
 
 def _roles(head: Text, search_id: int, roles: Mapping[str, int]) -> Screen:
     """List the cluster roles that somebody has, with how many do."""
+    roles = {role: count for role, count in roles.items() if role}
     lines = [
         Text.of("participants-role", role=Text(f"cluster-role-{role}"), count=count)
         for role, count in roles.items()
     ]
     said, buttons = numbered(lines, [OfRole(search_id, role) for role in roles], first=1)
     everybody = Button(Text("participants-all"), OpenList(0))
-    return screen(head, said, buttons=[*buttons, [everybody], [menu_button()]])
+    body = said if roles else Text("participants-no-roles")
+    return screen(head, body, buttons=[*buttons, [everybody], [menu_button()]])
 
 
 def participant_rows(
@@ -190,14 +194,15 @@ def participant(
     head = Text.of(
         "participants-card",
         name=p.short_name,
-        role=Text(f"cluster-role-{p.cluster_role}"),
+        role=Text(f"cluster-role-{p.cluster_role}" if p.cluster_role else "participants-no-role"),
         vote=Text("organisation-votes" if organisation.votes else "organisation-observes"),
     )
     who = [_speaker(speaker)] if speaker else []
-    numbers = Text.of("participants-numbers", full_name=p.full_name, inn=p.inn, ogrn=p.ogrn)
+    numbers_key = "participants-numbers" if p.ogrn else "participants-inn"
+    numbers = Text.of(numbers_key, full_name=p.full_name, inn=p.inn, ogrn=p.ogrn)
     return screen(
         head,
-        business_of(organisation),
+        *business_of(organisation),
         *who,
         *([contact] if contact else []),
         numbers,
