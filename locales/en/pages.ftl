@@ -2,7 +2,10 @@ page-enter = Log in
 page-enter-how = Enter your e-mail address. We will send you a link that logs you in.
 page-email = E-mail address
 page-send-letter = Send me the link
-page-letter-sent = We have sent an e-mail to { $address }. The link in it works for 20 minutes. If nothing arrives within a few minutes, check your spam folder.
+page-letter-sent = We have sent an e-mail to { $address }. The link in it works for { $minutes } { $minutes ->
+        [one] minute
+       *[other] minutes
+    }. If nothing arrives within a few minutes, check your spam folder.
 page-letter-wait = An e-mail has just been sent to this address. You can ask for another in a minute.
 page-letter-many = No e-mail was sent: this computer has asked for too many. Wait a few minutes and try again.
 page-send-again = No e-mail has been sent yet. Check the address and press “Send me the link”.
@@ -37,7 +40,10 @@ page-letter-body =
 
     { $link }
 
-    It works once, for 20 minutes. If you did not ask for it, do nothing.
+    It works once, for { $minutes } { $minutes ->
+        [one] minute
+       *[other] minutes
+    }. If you did not ask for it, do nothing.
 page-letter-failed = The e-mail to { $address } could not be sent. Check the address and try again.
 page-attached = File { $number }
 letter-ending = You can answer on your page: open a link in this e-mail and log in with the same address. There you also choose what is sent to you.

@@ -43,6 +43,11 @@ async def test_a_slip_in_the_address_is_corrected_on_the_page(office: Office) ->
     assert len(letters["info@пример.рф"]) == 1
 
 
+async def test_page_and_email_state_the_link_lifetime(office: Office) -> None:
+    assert "действует 20 минут. Если" in await asked(office.browser(), VERA)
+    assert "действует 20 минут и один раз" in office.mail.letters[VERA][0].text
+
+
 async def test_letters_are_few_for_an_address_and_for_a_computer(office: Office) -> None:
     vera = office.browser()
     await asked(vera, VERA)

@@ -12,7 +12,7 @@ from starlette.routing import Route
 from bot.address import by_mail
 from bot.channels.email.letters import letter_with_link
 from bot.channels.web.entry import field, is_same_site
-from bot.channels.web.visitors import LINK_LIVES
+from bot.channels.web.visitors import LINK_LIVES, LINK_MINUTES
 from bot.core.channel import NotDelivered
 from bot.core.flood import Reaction
 from bot.refusal import Refusal
@@ -119,7 +119,8 @@ class Login:
 
     def _letter(self, language: Language, link: str) -> Letter:
         say = self._pages.say
-        said, label = say("page-letter-body", language, link=link), say("page-come-in", language)
+        said = say("page-letter-body", language, link=link, minutes=LINK_MINUTES)
+        label = say("page-come-in", language)
         return letter_with_link(say("page-letter-subject", language), said, link=link, label=label)
 
     async def _offer(self, request: Request) -> Response:
@@ -156,7 +157,7 @@ class Login:
 
     def _page(self, request: Request, key: str, *, address: str = "", **given: object) -> Response:
         language = self._pages.spoken(request)
-        said = self._pages.say(key, language, address=address) if key else ""
+        said = self._pages.say(key, language, address=address, minutes=LINK_MINUTES) if key else ""
         onward = inside(request.query_params.get("next", ""))
         title = self._pages.say("page-enter", language)
         given = {"said": said, "address": address, "next": onward, "title": title} | given

@@ -17,7 +17,8 @@ if TYPE_CHECKING:
     from starlette.requests import Request
     from starlette.responses import Response
 
-LINK_LIVES = timedelta(minutes=20)
+LINK_MINUTES = 20
+LINK_LIVES = timedelta(minutes=LINK_MINUTES)
 _BYTES = 16
 
 
