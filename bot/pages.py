@@ -5,10 +5,8 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING
 
-from starlette.middleware import Middleware
 from starlette.routing import Mount, Route
 
-from bot.channels.web.bodies import Limited
 from bot.channels.web.drawing import Pages
 from bot.channels.web.entry import Entry
 from bot.channels.web.login import Login
@@ -29,6 +27,7 @@ if TYPE_CHECKING:
     from bot.channels.email.letters import Letter
 
 TELEGRAM_ON_THE_WEB = "https://web.telegram.org"
+MAX_FORM_BYTES = 256 * 1024
 BY_BROWSER = 0
 """Stands for the bot in the list of facts that were taken in: no bot has this number."""
 
@@ -82,4 +81,4 @@ def page_routes(
 
 
 def _limited(routes: Sequence[BaseRoute]) -> Sequence[BaseRoute]:
-    return [Mount("", routes=routes, middleware=[Middleware(Limited)])]
+    return [Mount("", routes=routes, max_body_size=MAX_FORM_BYTES)]

@@ -28,6 +28,8 @@ from bot.sandbox.transcript import transcript
 
 Note = dict[str, str] | str
 DRAWN_IN_PLACE = frozenset({"image/png", "image/jpeg", "image/gif", "image/webp"})
+LARGEST_UPLOAD = 21 * 1024 * 1024
+LARGEST_BODY = 64 * 1024
 LONGEST_STEP = 366 * 24 * 60 * 60
 ACTIONS: dict[str, Callable[..., Message | str | None]] = {
     "start": Telegram.start,
@@ -81,7 +83,6 @@ class Control:
             ("GET", "/people/{person:int}/transcript", self.write_transcript),
             ("GET", "/people/{person:int}/page", self.open_page),
             ("GET", "/people/{person:int}/answers/{query}", self.show_answer),
-            ("POST", "/people/{person:int}/file", self.send_file),
             ("POST", "/people/{person:int}/{action}", self.act),
             ("GET", "/files/{file_id}", self.give_file),
             ("GET", "/faults", self.list_faults),
@@ -94,8 +95,15 @@ class Control:
             ("POST", "/reset", self.start_over),
             ("GET", "/events", self.streams.answer),
         ]
+        upload = Route(
+            "/people/{person:int}/file",
+            self.send_file,
+            methods=["POST"],
+            max_body_size=LARGEST_UPLOAD,
+        )
         return Starlette(
-            routes=[Route(path, act, methods=[method]) for method, path, act in pages],
+            routes=[upload, *(Route(path, act, methods=[method]) for method, path, act in pages)],
+            max_body_size=LARGEST_BODY,
             exception_handlers={KeyError: _unknown, ValueError: _refused, HTTPException: _worded},
         )
 

@@ -8,8 +8,6 @@ from starlette.datastructures import Headers, MutableHeaders
 from starlette.responses import JSONResponse
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-LARGEST_UPLOAD = 21 * 1024 * 1024
-LARGEST_BODY = 64 * 1024
 CONTROL = "/sandbox/"
 BOT_API = ("/bot", "/file/bot")
 
@@ -77,10 +75,6 @@ def _foreign(headers: Headers) -> tuple[int, str] | None:
 
 def _unfit(headers: Headers) -> tuple[int, str] | None:
     kind = headers.get("content-type", "").partition(";")[0].strip().lower()
-    limits = {"application/json": LARGEST_BODY, "multipart/form-data": LARGEST_UPLOAD}
-    if kind not in limits:
+    if kind not in {"application/json", "multipart/form-data"}:
         return 415, "the body must be JSON, or a form with a file"
-    length = headers.get("content-length", "")
-    if not re.fullmatch(r"\d{1,12}", length, re.ASCII):
-        return 411, "the length of the body must be told"
-    return (413, "the body is too large") if int(length) > limits[kind] else None
+    return None

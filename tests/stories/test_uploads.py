@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from bot.channels.web.site import MAX_UPLOAD_BYTES
+from bot.pages import MAX_FORM_BYTES
 from tests import cast
 from tests.acts import seat_organisers
 from tests.browser import ADDRESS, Browser, Mail, Office
@@ -47,6 +49,17 @@ async def test_a_scan_goes_with_its_sender(world: World, anna: Browser) -> None:
     assert await world.rows(FILES) == []
     await world.app.fetching.sweep()
     assert world.app.shelf.list_kept() == []
+
+
+async def test_upload_may_exceed_the_form_limit(world: World, anna: Browser) -> None:
+    await anna.attaches("scan.pdf", content=b"%PDF-1.7" + b" " * MAX_FORM_BYTES)
+    assert await world.rows(FILES) == [("scan.pdf",)]
+
+
+async def test_upload_over_its_own_limit_is_rejected(anna: Browser) -> None:
+    files = {"file": ("scan.pdf", b" " * MAX_UPLOAD_BYTES)}
+    answer = await anna.client.post("/say", data=anna.field.fields, files=files)
+    assert answer.status_code == 413
 
 
 async def test_a_program_is_no_scan(world: World, anna: Browser) -> None:

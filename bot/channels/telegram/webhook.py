@@ -42,14 +42,16 @@ def webhook_route(path: str, *, secret: str, accept: Callable[[Update], Awaitabl
             return PlainTextResponse("busy\n", 503, headers={"Retry-After": "2"})
         return PlainTextResponse("kept\n")
 
-    return Route(path, receive, methods=["POST"])
+    return Route(path, receive, methods=["POST"], max_body_size=LARGEST_BODY)
 
 
 async def _read_update(request: Request, *, secret: str) -> Update:
     """Compare the secret first: the body of a stranger is not read."""
     _check_headers(request.headers, secret=secret)
     try:
-        update = json.loads(await _read_body(request))
+        update = json.loads(await request.body())
+    except ClientDisconnect:
+        raise Refused(400, "incomplete") from None
     except (ValueError, RecursionError):
         raise Refused(400, "not JSON") from None
     if not isinstance(update, dict) or type(update.get("update_id")) is not int:
@@ -63,18 +65,3 @@ def _check_headers(headers: Headers, *, secret: str) -> None:
         raise Refused(403, "forbidden")
     if headers.get("Content-Type", "").partition(";")[0].strip().lower() != "application/json":
         raise Refused(415, "application/json only")
-    if int(headers.get("Content-Length", "0")) > LARGEST_BODY:
-        raise Refused(413, "too large")
-
-
-async def _read_body(request: Request) -> bytes:
-    """Count what arrives: a Content-Length may be missing or false."""
-    body = bytearray()
-    try:
-        async for chunk in request.stream():
-            body += chunk
-            if len(body) > LARGEST_BODY:
-                raise Refused(413, "too large")
-    except ClientDisconnect:
-        raise Refused(400, "incomplete") from None
-    return bytes(body)

@@ -17,6 +17,7 @@ from bot.channels.web.drawing import HERE
 from bot.channels.web.files import handed, seen
 from bot.channels.web.sheets import Sheet, Sheets, sheet
 from bot.channels.web.tables import Tables
+from bot.core.files import LARGEST
 from bot.core.incoming import Pressed
 from bot.core.reply import files_of
 from bot.papers.scribe import NotWritten
@@ -37,6 +38,9 @@ if TYPE_CHECKING:
     from bot.core.incoming import Said
     from bot.ui.screen import Drawing, Paper
     from storage.database import Database
+
+MAX_UPLOAD_BYTES = 3 * LARGEST
+"""Allows several files at once, and lets an oversized file get an explanation instead of a 413."""
 
 
 class Site:
@@ -82,7 +86,7 @@ class Site:
             Route("/c/{name}/{code}", known(self._look_at_link)),
             Route("/notices", known(self._notices)),
             Route("/press", known(self._acts.press), methods=["POST"]),
-            Route("/say", known(self._acts.say), methods=["POST"]),
+            Route("/say", known(self._acts.say), methods=["POST"], max_body_size=MAX_UPLOAD_BYTES),
             Route("/paper", known(self._last_paper)),
             Route("/paper/c/{name}", known(self._paper)),
             Route("/paper/p/{data:path}", known(self._paper)),

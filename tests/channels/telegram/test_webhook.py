@@ -124,7 +124,8 @@ async def test_a_missing_or_a_second_secret_is_forbidden(door):
 
 async def test_a_stranger_is_answered_before_the_body_comes(door):
     head = ["POST /hook/7 HTTP/1.1", "Host: x", "Content-Type: application/json"]
-    assert "403" in await door.raw(*head, "Content-Length: 80000000")
+    assert "403" in await door.raw(*head, f"Content-Length: {LARGEST_BODY}")
+    assert "413" in await door.raw(*head, "Content-Length: 80000000")
     assert "403" in await door.raw(*head, "Transfer-Encoding: chunked")
 
 

@@ -99,11 +99,20 @@ async def test_a_body_of_another_kind_or_size_is_turned_away(page, content, kind
     assert answer.status_code == status
 
 
-async def test_a_body_of_untold_length_is_turned_away(page):
-    async def drip() -> AsyncIterator[bytes]:
+async def test_a_chunked_body_over_the_limit_is_rejected(page):
+    async def chunks() -> AsyncIterator[bytes]:
+        yield b" " * 65_536
         yield b"{}"
 
     answer = await page.post(
-        "/sandbox/reset", content=drip(), headers={"Content-Type": "application/json"}
+        "/sandbox/people", content=chunks(), headers={"Content-Type": "application/json"}
     )
-    assert answer.status_code == 411
+    assert answer.status_code == 413
+
+
+@pytest.mark.parametrize(("megabytes", "status"), [(1, 200), (21, 413)])
+async def test_uploads_have_a_higher_limit(page, megabytes, status):
+    person = (await page.get("/sandbox/people")).json()["people"][0]
+    files = {"file": ("scan.pdf", b"x" * megabytes * 1024 * 1024)}
+    answer = await page.post(f"/sandbox/people/{person['id']}/file", files=files)
+    assert answer.status_code == status
