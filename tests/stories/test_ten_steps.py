@@ -150,6 +150,13 @@ async def test_of_two_inns_people_choose_their_own(world: World) -> None:
     assert "ООО «Обь-Имплант»" in read
 
 
+async def test_vcard_file_in_windows_1251_is_read(world: World) -> None:
+    await enter(world, ME)
+    await world.presses(ME, "Подать заявку")
+    reply = await world.sends_file(ME, "petrov.vcf", CARD.encode("cp1251"), mime="text/vcard")
+    assert "Краткое название: ООО «Ромашка»" in reply
+
+
 async def test_a_visiting_card_is_read_whether_shared_or_sent_as_a_file(world: World) -> None:
     await enter(world, ME)
     await world.presses(ME, "Подать заявку")

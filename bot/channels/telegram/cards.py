@@ -26,4 +26,12 @@ async def with_card(speaker: Speaker, incoming: Incoming) -> Incoming:
         content = await speaker.fetch(said.reference)
     except NotDelivered:
         return incoming
-    return replace(incoming, said=replace(said, card=content.decode(errors="replace")))
+    return replace(incoming, said=replace(said, card=_decode(content)))
+
+
+def _decode(content: bytes) -> str:
+    """Decode as UTF-8, or else as windows-1251, which Outlook uses on Russian Windows."""
+    try:
+        return content.decode()
+    except UnicodeDecodeError:
+        return content.decode("windows-1251", errors="replace")

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
-import quopri
+import logging
 import re
 from collections.abc import Iterator
 
-_FOLD = re.compile(r"\r?\n[ \t]")
-_SOFT_BREAK = re.compile(r"=\r?\n")
-_ESCAPED = re.compile(r"\\([,;\\])")
+import vobject
+from vobject.base import ContentLine
+
+# vobject logs the lines that it skips, and they may contain personal data.
+logging.getLogger("vobject.base").disabled = True
+
+_BEGIN = re.compile("BEGIN:VCARD", re.IGNORECASE)
 _HEADINGS = {
     "ORG": "Организация",
     "TEL": "Телефон",
@@ -16,12 +20,10 @@ _HEADINGS = {
     "ADR": "Адрес",
     "NOTE": "",
 }
-_PLACES = (5, 6, 4, 3, 2)
-"""Postcode, country, region, town and street: their places in an address."""
 
 
 def is_card(text: str) -> bool:
-    return "BEGIN:VCARD" in text[:200].upper()
+    return _BEGIN.search(text[:200]) is not None
 
 
 def headed(card: str) -> str:
@@ -39,21 +41,34 @@ def owner(card: str) -> tuple[str, str]:
 
 
 def _fields(card: str) -> Iterator[tuple[str, str]]:
-    whole = _FOLD.sub("", _SOFT_BREAK.sub("", card))
-    for line in whole.splitlines():
-        head, colon, value = line.partition(":")
-        name, *details = head.upper().split(";")
-        if colon and value.strip("; "):
-            yield name.rpartition(".")[2], _value(name.rpartition(".")[2], value, details)
+    """Yield the name and text of each non-empty property of the first card."""
+    # A pasted card may follow other text or lack its last line.
+    body = _BEGIN.split(card)[1].strip()
+    try:
+        parsed = vobject.readOne(
+            f"BEGIN:VCARD\n{body}\nEND:VCARD", allowQP=True, ignoreUnreadable=True
+        )
+        fields = [(line.name, _value(line)) for line in parsed.lines()]
+    except Exception:  # noqa: BLE001 - on malformed input vobject raises built-in errors of any type
+        return
+    for name, text in fields:
+        if text:
+            # Charsets such as UTF-7 can produce lone surrogates, which cannot be stored.
+            yield name, text.encode(errors="replace").decode()
 
 
-def _value(name: str, value: str, details: list[str]) -> str:
-    if any("QUOTED-PRINTABLE" in detail for detail in details):
-        value = quopri.decodestring(value.encode()).decode(errors="replace")
-    parts = re.split(r"(?<!\\);", value)
-    if name == "ADR":
-        parts = [parts[place] for place in _PLACES if place < len(parts)]
-    if name == "ORG":
-        parts = parts[:1]
-    said = (" " if name == "N" else ", ").join(part.strip() for part in parts if part.strip())
-    return _ESCAPED.sub(r"\1", said.replace("\\n", "\n").replace("\\N", "\n"))
+def _value(line: ContentLine) -> str:
+    value = line.value
+    if line.name == "ADR":
+        return _join(", ", [value.code, value.country, value.region, value.city, value.street])
+    if line.name == "N":
+        return _join(" ", [value.family, value.given, value.additional, value.prefix, value.suffix])
+    if line.name == "ORG":
+        return _join(", ", value[:1])
+    return value.strip() if isinstance(value, str) else ""
+
+
+def _join(separator: str, parts: list[str | list[str]]) -> str:
+    """Join the non-empty parts; vobject returns a part with unescaped commas as a list."""
+    texts = [part if isinstance(part, str) else ",".join(part) for part in parts]
+    return separator.join(text.strip() for text in texts if text.strip())

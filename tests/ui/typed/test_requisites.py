@@ -230,6 +230,57 @@ def test_a_visiting_card():
     assert read(OLD_CARD).person.name == "Анна"
 
 
+def test_vcard_line_after_a_padded_base64_photo_is_read():
+    card = CARD.replace("TEL;", "PHOTO;ENCODING=b;TYPE=JPEG:/9j/4AA=\nTEL;")
+    assert read(card).phone == "+79130000001"
+
+
+def test_vcard_value_is_decoded_with_its_declared_charset():
+    name = "FN;CHARSET=windows-1251;ENCODING=QUOTED-PRINTABLE:=C0=ED=\n=ED=E0"
+    assert read(CARD.replace("FN:Пётр Петров", name)).person.name == "Анна"
+
+
+def test_vcard_lone_surrogate_is_replaced():
+    assert read("BEGIN:VCARD\nFN;CHARSET=utf-7;QUOTED-PRINTABLE:A+2AA-").person.name == "A?"
+
+
+def test_vcard_without_a_formatted_name_uses_the_structured_name():
+    assert read(CARD.replace("FN:Пётр Петров\n", "")).person.name == "Петров Пётр Петрович"
+
+
+@pytest.mark.parametrize(
+    "card",
+    [
+        pytest.param(f"\ufeff{CARD}", id="byte order mark"),
+        pytest.param(f"Визитка: {CARD}\nСпасибо", id="surrounding text"),
+        pytest.param(f"{CARD}\n{OLD_CARD}", id="second card"),
+        pytest.param(CARD.removesuffix("END:VCARD"), id="no end"),
+        pytest.param(CARD.replace("VERSION:3.0\n", ""), id="no version"),
+        pytest.param(CARD.replace("3.0", "2.1"), id="version 2.1"),
+        pytest.param(CARD.replace("3.0", "4.0"), id="version 4.0"),
+        pytest.param(CARD.replace("\\,", ","), id="unescaped comma"),
+        pytest.param(CARD.replace("TEL;", "Пётр Петров\nTEL;"), id="unreadable line"),
+    ],
+)
+def test_vcard_variants_are_read_and_not_logged(card, caplog):
+    assert read(card) == read(CARD)
+    assert not caplog.records
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "END:VEVENT",
+        "BEGIN:\nADR:x",
+        "FN;ENCODING=QUOTED-PRINTABLE,x:a",
+        "PHOTO;ENCODING=b:A",
+        "FN;CHARSET=unknown;QUOTED-PRINTABLE:=C0",
+    ],
+)
+def test_broken_vcard_yields_nothing(line):
+    assert read(f"BEGIN:VCARD\n{line}\nEND:VCARD") == read("")
+
+
 @pytest.mark.parametrize(
     ("name", "form", "short"),
     [
