@@ -18,12 +18,12 @@ from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 import docx
 from docx.document import Document as File
-from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
-from docx.oxml.table import CT_Row
 from docx.shared import Mm
-from docx.table import _Row
+from docx.styles.style import ParagraphStyle
 from docx.text.paragraph import Paragraph as Written
+from docx.text.run import Run
+from lxml.etree import Element, SubElement
 
 from bot.papers.limits import keep_within_limits
 from bot.papers.word import Document, Paragraph, Strong, Style, Table, Words, paragraph
@@ -54,14 +54,16 @@ def write(told: Document) -> bytes:
     """Return the file; the same words make the same bytes, on whatever day they are written."""
     file, content = docx.Document(str(BLANK)), BytesIO()
     _describe(file, told)
+    styles = {style.style_id: style for style in file.styles if isinstance(style, ParagraphStyle)}
     for part, following in zip(told.parts, (*told.parts[1:], None), strict=True):
         is_signed = isinstance(following, Paragraph) and following.style is Style.SIGNATURE
         if isinstance(part, Paragraph):
-            _fill(file.add_paragraph(), replace(part, is_bound=part.is_bound or is_signed))
+            bound = replace(part, is_bound=part.is_bound or is_signed)
+            _add_paragraph(file, bound, styles[part.style])
         else:
-            _add_table(file, part, is_signed=is_signed)
+            _add_table(file, part, styles[Style.CELL], is_signed=is_signed)
             gap = paragraph(style=Style.GAP, is_bound=is_signed)
-            _fill(file.add_paragraph(), gap)  # else two tables would become one
+            _add_paragraph(file, gap, styles[gap.style])  # else two tables would become one
     file.save(content)
     return _undated(content)
 
@@ -76,24 +78,24 @@ def _describe(file: File, told: Document) -> None:
         language.set(qn("w:val"), told.language)
 
 
-def _fill(written: Written, told: Paragraph) -> None:
-    written._p.style = told.style
+def _add_paragraph(file: File, told: Paragraph, style: ParagraphStyle) -> None:
+    written = file.add_paragraph(style=style)
     if told.is_bound:
         written.paragraph_format.keep_with_next = True
     if not told.is_numbered:
-        written._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = 0
+        _unnumber_last_paragraph(file)
     for words in told.words:
         _add_run(written, words)
 
 
 def _add_run(written: Written, words: Words) -> None:
     if isinstance(words, Strong):
-        written.add_run(clean(words.text))._r.style = "Strong"
+        written.add_run(clean(words.text), style="Strong")
     else:
         written.add_run(clean(words))
 
 
-def _add_table(file: File, told: Table, *, is_signed: bool) -> None:
+def _add_table(file: File, told: Table, cell_style: ParagraphStyle, *, is_signed: bool) -> None:
     """Add a table; nobody signs on a page without the end of what is signed."""
     shown = told.shown()
     shares = sum(told.columns[at].share for at in shown)
@@ -101,39 +103,45 @@ def _add_table(file: File, told: Table, *, is_signed: bool) -> None:
     table.autofit = False
     for at in shown:
         table.add_column(Mm(WIDTH.mm * told.columns[at].share / shares))
-    head = _blank(table.rows[0])
-    blank = deepcopy(head)
-    if any(told.columns[at].is_filled_by_hand for at in shown):
-        blank.trHeight_val = ROOM_TO_SIGN
-    for row in told.rows:  # python-docx would take three times as long to add each
-        table._tbl.append(_filled(deepcopy(blank), [row[at] for at in shown]))
-    _filled(head, [told.columns[at].head for at in shown])
-    head.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
-    for at in {0, len(told.rows)} if is_signed else {0}:
-        _bind(table._tbl.tr_lst[at])
-
-
-def _blank(row: _Row) -> CT_Row:
-    """Return a row that is ready to be filled, and is kept on one page."""
-    for cell in row.cells:
-        cell.paragraphs[0]._p.style = Style.CELL
+    for cell in table.rows[0].cells:
+        cell.paragraphs[0].style = cell_style
         cell.paragraphs[0].add_run()
-    row._tr.get_or_add_trPr().append(OxmlElement("w:cantSplit"))
-    return row._tr
+    header = [column.head for column in told.columns]
+    _fill_last_table(file, [[row[at] for at in shown] for row in (header, *told.rows)])
+    if any(told.columns[at].is_filled_by_hand for at in shown):
+        for row in table.rows[1:]:
+            row.height = ROOM_TO_SIGN
+    for at in {0, len(told.rows)} if is_signed else {0}:
+        for cell in table.rows[at].cells:
+            cell.paragraphs[0].paragraph_format.keep_with_next = True
 
 
-def _bind(row: CT_Row) -> None:
-    """Keep a row on the page of what follows."""
-    for written in row.iter(qn("w:pPr")):
-        written.get_or_add_keepNext()
+def _fill_last_table(file: File, rows: list[list[str]]) -> None:
+    """Replace the table's only row with filled copies; the first copy is the header.
+
+    This edits the XML: python-docx cannot repeat a header or keep a row on one page, and
+    styling each cell through it is ten times slower.
+    """
+    [template] = file.element.xpath("w:body/w:tbl[last()]/w:tr")
+    for index, texts in enumerate(rows):
+        row = deepcopy(template)
+        for run, text in zip(row.iter(qn("w:r")), texts, strict=True):
+            Run(run, file).text = clean(text)
+        properties = Element(qn("w:trPr"))
+        if sum(map(len, texts)) <= LONGEST_WHOLE:
+            SubElement(properties, qn("w:cantSplit"))
+        if index == 0:
+            SubElement(properties, qn("w:tblHeader"))
+        row.insert(0, properties)
+        template.addprevious(row)
+    template.getparent().remove(template)
 
 
-def _filled(row: CT_Row, cells: list[str]) -> CT_Row:
-    for run, text in zip(row.iter(qn("w:r")), cells, strict=True):
-        run.text = clean(text)
-    if sum(map(len, cells)) > LONGEST_WHOLE:
-        row.remove(row.get_or_add_trPr())
-    return row
+def _unnumber_last_paragraph(file: File) -> None:
+    """Turn off the style's numbering in the XML; python-docx has no API for it."""
+    [properties] = file.element.xpath("w:body/w:p[last()]/w:pPr")
+    numbering = SubElement(properties, qn("w:numPr"))
+    SubElement(numbering, qn("w:numId"), {qn("w:val"): "0"})
 
 
 def clean(text: str) -> str:

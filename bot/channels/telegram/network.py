@@ -16,9 +16,8 @@ from bot.channels.telegram.failures import clamped
 if TYPE_CHECKING:
     import ssl
 
-    from aiohttp.client_proto import ResponseHandler
+    from aiohttp.connector import Connection
     from aiohttp.tracing import Trace
-    from telegram._utils.types import ODVInput
 
 CONNECT_SECONDS = 10.0
 READ_SECONDS = 30.0
@@ -58,7 +57,7 @@ class Network(BaseRequest):
         url: str,
         method: str,
         request_data: RequestData | None = None,
-        read_timeout: ODVInput[float] = BaseRequest.DEFAULT_NONE,
+        read_timeout: object = BaseRequest.DEFAULT_NONE,
         *_: Any,  # noqa: ANN401 - the other patiences are ours
         **__: Any,  # noqa: ANN401
     ) -> tuple[int, bytes]:
@@ -119,14 +118,14 @@ class _Way(aiohttp.TCPConnector):
     Both come as the same exceptions, but after the first surely nothing was sent.
     """
 
-    async def _create_connection(
+    async def connect(
         self,
         req: aiohttp.ClientRequest,
         traces: list[Trace],
         timeout: aiohttp.ClientTimeout,  # noqa: ASYNC109 - as the one it takes the place of
-    ) -> ResponseHandler:
+    ) -> Connection:
         try:
-            return await super()._create_connection(req, traces, timeout)
+            return await super().connect(req, traces, timeout)
         except (aiohttp.ClientConnectorError, TimeoutError):
             raise
         except (aiohttp.ClientError, EOFError, OSError) as broken:

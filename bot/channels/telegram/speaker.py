@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
-from telegram import InputFile, InputMediaDocument, InputMediaPhoto, Message
+from telegram import InlineKeyboardMarkup, InputFile, InputMediaDocument, InputMediaPhoto, Message
 from telegram.constants import ChatAction
 
 from bot.channels.telegram.client import Client
@@ -65,8 +65,7 @@ class Speaker:
 
     async def close(self) -> None:
         """Close both pools of connections."""
-        for request in self._client._request:  # noqa: SLF001 - `shutdown` would want a call of getMe first
-            await request.shutdown()
+        await self._client.close_connections()
 
     async def send(self, chat_id: int, rendered: Rendered, *, repeat_mark: str = "") -> int:
         """Send a screen as new messages; return the id of the last one, which has the buttons."""
@@ -177,7 +176,13 @@ class Speaker:
         return True
 
     async def _edit(self, chat_id: int, message_id: int, part: Part) -> None:
-        await self._change(chat_id, lambda client: client.edit_part(chat_id, message_id, part))
+        markup = part.markup if isinstance(part.markup, InlineKeyboardMarkup) else None
+        await self._change(
+            chat_id,
+            lambda client: client.edit_message_text(
+                part.text, chat_id, message_id, parse_mode=part.parse_mode, reply_markup=markup
+            ),
+        )
 
     async def _change(self, chat_id: int, call: Callable[[Client], Awaitable[object]]) -> None:
         """Change an earlier message, in its turn."""

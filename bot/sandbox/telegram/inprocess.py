@@ -9,8 +9,6 @@ from typing import IO
 from urllib.parse import unquote, urlsplit
 
 import aiohttp
-from telegram._utils.defaultvalue import DefaultValue
-from telegram._utils.types import ODVInput
 from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
@@ -53,10 +51,10 @@ class WithoutSockets(BaseRequest):
         url: str,
         method: str,  # noqa: ARG002 - GET and POST are the same to the Bot API
         request_data: RequestData | None = None,
-        read_timeout: ODVInput[float] = BaseRequest.DEFAULT_NONE,
-        write_timeout: ODVInput[float] = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - nothing to write to
-        connect_timeout: ODVInput[float] = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - nor to connect
-        pool_timeout: ODVInput[float] = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - no pool
+        read_timeout: object = BaseRequest.DEFAULT_NONE,
+        write_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - nothing to write to
+        connect_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - nor to connect
+        pool_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - no pool
     ) -> tuple[int, bytes]:
         place, token, name = _parts(url)
         await asyncio.sleep(0)
@@ -82,10 +80,10 @@ class WithoutSockets(BaseRequest):
         if answer.lost:
             raise _broken(aiohttp.ServerDisconnectedError("Server disconnected"))
 
-    def _seconds(self, given: ODVInput[float]) -> float:
-        if isinstance(given, DefaultValue):
-            return self._read_timeout
-        return float("inf") if given is None else given
+    def _seconds(self, given: object) -> float:
+        if isinstance(given, int | float):
+            return given
+        return float("inf") if given is None else self._read_timeout
 
 
 def _broken(cause: aiohttp.ClientError) -> NetworkError:
