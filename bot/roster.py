@@ -54,7 +54,6 @@ from bot.meetings.presence.handlers import FEATURE as PRESENCE
 from bot.meetings.reminders.handlers import FEATURE as MEETING_REMINDERS
 from bot.meetings.repeating.handlers import FEATURE as REPEATING
 from bot.meetings.replies.handlers import FEATURE as REPLIES
-from bot.people.accounts.handlers import FEATURE as ACCOUNTS
 from bot.people.acquaintances.handlers import FEATURE as ACQUAINTANCES
 from bot.people.amendments.handlers import FEATURE as AMENDMENTS
 from bot.people.applications.applying.handlers import FEATURE as APPLICATIONS
@@ -108,7 +107,6 @@ FEATURES = (
     EXCLUSIONS,
     SILENT,
     MEMBERSHIP,
-    ACCOUNTS,
     MEETINGS,
     REPLIES,
     CONVENING,

@@ -37,7 +37,6 @@ from storage.meetings.offices import MeetingRoles
 from storage.meetings.preparation import Preparation
 from storage.meetings.replies import Replies
 from storage.notices import Notices
-from storage.people.accounts import Accounts
 from storage.people.acquaintances import Acquaintances
 from storage.people.amendments import Amendments
 from storage.people.applications import Applications
@@ -78,7 +77,6 @@ def _of(kind: Callable[[Sql], R]) -> cached_property[R]:
 class Store:
     """All records, reached by one connection."""
 
-    accounts = _of(Accounts)
     acknowledgements = _of(Acknowledgements)
     acquaintances = _of(Acquaintances)
     amendments = _of(Amendments)

@@ -46,13 +46,6 @@ class Organisations(Records):
     def find_by_inn(self, inn: str) -> Organisation | None:
         return self._sql.find("find_organisation_by_inn", organisation, inn=inn)
 
-    def find_named(self, typed: str) -> Organisation | None:
-        """Return the organisation of this ИНН or name, as people type them."""
-        digits = "".join(filter(str.isdigit, typed))
-        known = self.find_by_inn(digits) if digits else None
-        name = folded(typed)
-        return known or self._sql.find("find_organisation_named", organisation, folded_name=name)
-
     def list_confirmed(
         self, *, many: int, skipped: int = 0, cluster_role: str = ""
     ) -> list[Organisation]:

@@ -79,26 +79,6 @@ class People(Records):
         kept = {"person_id": person_id, "verified_at": now, **address._asdict()}
         return self._sql.change("keep_address", **kept) > 0
 
-    def exchange_accounts(self, one: int, other: int, now: datetime, *, channel: str) -> None:
-        """Let two people come by one another's Telegram account; what they look at is let go.
-
-        So it is with the addresses of a `channel` by which the new one came. Consents go along.
-        Whoever gets the account of before asks for no part in the cluster any more.
-        """
-        people = {one: other, other: one}
-        came_by = {person: self.list_identities(person) for person in people}
-        for person in people:
-            for door in {TELEGRAM, channel}:
-                self._sql.change("take_address_away", person_id=person, channel=door)
-            self._sql.change("close_live_cards_of", person_id=person)
-        self._sql.change("withdraw_applications_of", person_id=other, at=now)
-        for person, successor in people.items():
-            for known in came_by[person]:
-                if known.channel in {TELEGRAM, channel}:
-                    self.link(successor, Address(known.channel, known.address), now)
-                    agreed = {"person_id": person, "channel": known.channel}
-                    self._sql.change("share_consent", **agreed, successor=successor)
-
     def join(self, person_id: int, other: int, now: datetime) -> None:
         """Let a person come by the addresses of another one, who was the same and is erased."""
         for known in self.list_identities(other):
@@ -154,7 +134,6 @@ class People(Records):
         self._sql.change("erase_representatives_of", person_id=person_id, at=at)
         self._sql.change("erase_ended_mandates_of", person_id=person_id)
         self._sql.change("erase_powers_of", person_id=person_id)
-        self._sql.change("drop_claims_of", person_id=person_id, at=at)
         self._sql.change("end_organiser", person_id=person_id, at=at)
         self._sql.change("end_roles_of", person_id=person_id, at=at)
         self._sql.change("end_offices_of", person_id=person_id, at=at)

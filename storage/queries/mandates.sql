@@ -2,10 +2,6 @@
 -- Whoever holds a mandate now.
 SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name,
     EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.settled_at IS NULL) AS is_unchecked,
-    EXISTS (
-        SELECT 1 FROM account_claims c
-        WHERE c.person_id = r.person_id AND c.linked_at IS NOT NULL AND c.settled_at IS NULL
-    ) AS rests,
     COALESCE((
         SELECT d.channel FROM open_doors d WHERE d.person_id = r.person_id ORDER BY d.is_preferred DESC, d.id LIMIT 1
     ), 'none') AS door

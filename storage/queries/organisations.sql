@@ -19,10 +19,6 @@ SELECT * FROM organisations WHERE id = :id;
 -- The organisation with this ИНН.
 SELECT * FROM organisations WHERE inn = :inn;
 
--- name: find_organisation_named^
--- The oldest organisation of this name.
-SELECT * FROM organisations WHERE folded_name = :folded_name ORDER BY id LIMIT 1;
-
 -- name: list_doubles
 -- Organisations that may be the same one under another ИНН.
 SELECT * FROM organisations WHERE ogrn = :ogrn AND inn <> :inn
@@ -101,10 +97,6 @@ RETURNING id;
 -- Who is on the card of an organisation: the voting representative, then the others by age, then contacts.
 SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name,
     EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.settled_at IS NULL) AS is_unchecked,
-    EXISTS (
-        SELECT 1 FROM account_claims c
-        WHERE c.person_id = r.person_id AND c.linked_at IS NOT NULL AND c.settled_at IS NULL
-    ) AS rests,
     COALESCE((
         SELECT d.channel FROM open_doors d WHERE d.person_id = r.person_id ORDER BY d.is_preferred DESC, d.id LIMIT 1
     ), 'none') AS door

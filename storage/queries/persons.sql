@@ -1,13 +1,9 @@
 -- name: find_standing^
 -- Who somebody that comes by this address is to the cluster now; no row before they agreed to this door.
--- An organiser whose new account only one organiser has confirmed is none for a day.
 -- CROSS JOIN keeps the order: from the person to its organisations, not through all confirmed ones.
 SELECT
     p.id, p.ref, p.name, p.language,
-    EXISTS (SELECT 1 FROM organisers o WHERE o.person_id = p.id AND o.ended_at IS NULL) AND NOT EXISTS (
-        SELECT 1 FROM account_claims c
-        WHERE c.person_id = p.id AND c.linked_at IS NOT NULL AND c.settled_at IS NULL
-    ) AS is_organiser,
+    EXISTS (SELECT 1 FROM organisers o WHERE o.person_id = p.id AND o.ended_at IS NULL) AS is_organiser,
     (
         SELECT MAX(o.votes)
         FROM representatives r
@@ -52,6 +48,10 @@ RETURNING id, ref, name, language;
 INSERT INTO identities (person_id, channel, address, verified_at)
 VALUES (:person_id, :channel, :value, :verified_at)
 ON CONFLICT DO NOTHING;
+
+-- name: take_address_away!
+-- Delete a person's identity on one channel, and with it its sessions.
+DELETE FROM identities WHERE person_id = :person_id AND channel = :channel;
 
 -- name: move_address!
 -- Another person comes by this address now, and stays logged in.

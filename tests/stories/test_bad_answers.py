@@ -72,7 +72,6 @@ async def test_a_registered_inn_leads_to_joining_that_organisation(world: World)
     assert world.labels(cast.COLLEAGUE) == [
         "Стать представителем",
         "Представитель нам неизвестен",
-        "Сменился Telegram",
         "Указать другой ИНН",
         "Меню",
     ]

@@ -80,26 +80,6 @@ async def test_whoever_confirmed_in_the_chat_finds_everything_at_once(world: Wor
     assert "Нет, не я" not in anna.words
 
 
-async def test_whoever_has_lost_telegram_goes_on_by_the_address_of_their_card(world: World) -> None:
-    anna = await Office(world).browser().logs_in(WHO.email)
-    said = await anna.presses("Telegram больше нет", "Согласен(на)")
-    code = said.partition("Ваш код: ")[2][:4]
-    await world.settle()
-    assert "новый вход по почте" in world.screen(BOSS)
-    assert code in world.screen(BOSS)
-    assert WHO.email in world.screen(ANNA)
-    await world.presses(BOSS, "Код верный")
-    assert (
-        "Всё ваше участие в кластере теперь здесь" in anna.office.mail.letters[WHO.email][-1].text
-    )
-    world.clock.tick(minutes=2)
-    anna = await Office(world).browser().logs_in(WHO.email)
-    assert WHO.short_name in await anna.opens("/c/organisation")
-    await world.presses(ANNA, "Это не я")
-    assert WHO.short_name in await world.says(ANNA, "/organisation")
-    assert WHO.short_name not in await anna.opens("/c/organisation")
-
-
 async def test_whoever_registered_by_both_doors_becomes_one_person(world: World) -> None:
     """By the page she only agreed; in Telegram she acts for her organisation."""
     page = await Office(world).browser().logs_in("vera@ministry.example")

@@ -46,7 +46,7 @@ def _check_acts(request: Request, organisation_id: int) -> None:
     if own is None:
         raise Refusal("dissent-only-against")
     organisation = store.get(organisation_id)
-    voter = Voter(organisation, own.authority, on_roll=True, rests=own.rests)
+    voter = Voter(organisation, own.authority, on_roll=True)
     check_may_act(voter, request.today)
 
 

@@ -207,7 +207,6 @@ def _voter(request: Request, ballot: Ballot, organisation: Organisation) -> Vote
         own.authority,
         on_roll=store.ballots.is_on_roll(ballot.id, organisation.id),
         checked_in=meeting is not None and store.attendance.is_present(meeting, organisation.id),
-        rests=own.rests,
     )
 
 

@@ -65,14 +65,13 @@ class OwnVote:
 class Voter:
     """An organisation that somebody would vote for, and by what authority, at this moment.
 
-    `checked_in` matters only at a meeting. Whoever `rests` has just come by another account.
+    `checked_in` matters only at a meeting.
     """
 
     organisation: Organisation
     authority: Authority
     on_roll: bool
     checked_in: bool = False
-    rests: bool = False
 
 
 class Change(StrEnum):
@@ -114,8 +113,6 @@ def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today:
 def check_may_act(voter: Voter, today: date) -> None:
     """Refuse before the registration at a meeting, which would mend nothing here."""
     check_acts(voter.authority)
-    if voter.rests:
-        raise Refusal("account-rests")
     if not is_in_force(voter.authority, today):
         name, until = voter.organisation.particulars.short_name, voter.authority.valid_until
         raise Refusal("ballot-authority-expired", name=name, until=until)

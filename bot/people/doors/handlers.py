@@ -6,10 +6,8 @@ from dataclasses import replace
 from functools import partial
 
 from bot.address import EMAIL, TELEGRAM, Address, by_mail
-from bot.people.accounts.rules import WITHOUT_TELEGRAM
 from bot.people.doors import rules, views
 from bot.people.doors.forms import PERSON_NAME
-from bot.people.entrance.views import greeting
 from bot.people.organisers.rules import new_code
 from bot.people.privacy.rules import Person
 from bot.refusal import Refusal
@@ -18,8 +16,10 @@ from bot.ui.feature import Feature, FormRoute, MenuEntry, Route, always
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.filling import open_form
 from bot.ui.presses import Press
-from bot.ui.request import Occasion, Request
+from bot.ui.request import Due, Occasion, Request
 from bot.ui.screen import Screen, Text
+
+RECOVERY_CANCELLED = "recovery cancelled"
 
 
 def show_doors(request: Request, _press: Press) -> Screen:
@@ -60,12 +60,6 @@ def person_of(request: Request) -> Person | None:
 def _owner(request: Request) -> Person | None:
     address = request.sender.address
     return request.store.doors.find_owner(address.value) if address.channel == EMAIL else None
-
-
-def come_anew(request: Request, _press: views.ComeAnew) -> Screen:
-    """Let somebody in who has lost their Telegram; organisers then confirm who they are."""
-    door = request.actor.address.channel
-    return greeting(request.house, door, request.language, WITHOUT_TELEGRAM)
 
 
 def ask_in_chat(request: Request, _press: views.AskInChat) -> Screen:
@@ -202,6 +196,21 @@ def is_asked(occasion: Occasion, person_id: int, _about: str) -> bool:
     return all(door.channel != EMAIL for door in doors)
 
 
+def notify_recovery_cancelled(due: Due) -> None:
+    """Tell both accounts and the organisers that the upgrade undid an account recovery.
+
+    Migration 0046 schedules this job, with `about` set to "claim id:owner id:claimant id".
+    """
+    claim_id, owner_id, claimant_id = map(int, due.about.split(":"))
+    owner, claimant = due.store.people.get(owner_id), due.store.people.get(claimant_id)
+    about = due.enter("account refused", claim=claim_id)
+    due.tell(owner, views.recovery_cancelled_for_owner(), kind=RECOVERY_CANCELLED, about=about)
+    notice = views.recovery_cancelled_for_claimant()
+    due.tell(claimant, notice, kind=RECOVERY_CANCELLED, about=about)
+    notice = views.recovery_cancelled_for_organisers(owner.name)
+    due.tell_organisers(notice, kind=RECOVERY_CANCELLED, about=about, of=owner.id)
+
+
 def _show_again(request: Request, _subject: int) -> Screen:
     return request.house.home(request, None)
 
@@ -213,7 +222,6 @@ FEATURE = Feature(
         Route(views.NotMine, refuse, Action.USE_OWN_DATA, fresh=show_doors),
         Route(views.AskInChat, ask_in_chat, Action.ENTER, begins=True),
         Route(views.ComeBack, come_back, Action.ENTER),
-        Route(views.ComeAnew, come_anew, Action.ENTER),
         Route(views.SayName, ask_name, Action.USE_OWN_DATA, fresh=show_doors),
         Route(views.Prefer, prefer, Action.USE_OWN_DATA, fresh=show_doors),
         Route(views.MakeCode, make_code, Action.USE_OWN_DATA, fresh=show_doors),
@@ -227,5 +235,6 @@ FEATURE = Feature(
     ),
     links=follow_code,
     menu=(MenuEntry("menu-doors", views.OpenDoors(), Action.USE_OWN_DATA, 89, door=EMAIL),),
-    still={"door asked for": is_asked, "door opened": always},
+    due_work={RECOVERY_CANCELLED: notify_recovery_cancelled},
+    still={"door asked for": is_asked, "door opened": always, RECOVERY_CANCELLED: always},
 )

@@ -7,8 +7,9 @@ from typing import Annotated
 
 from bot.address import EMAIL, TELEGRAM
 from bot.home.menu.views import OpenMenu, menu_button
+from bot.home.questions.views import ask_button
 from bot.people.doors.rules import preferred
-from bot.people.entrance.views import CODE_LENGTH, NotMe
+from bot.people.entrance.views import CODE_LENGTH, ChooseLanguage, NotMe
 from bot.people.privacy.rules import Identity
 from bot.ui.presses import Press
 from bot.ui.screen import Button, Screen, Tappable, Text, screen
@@ -33,10 +34,6 @@ class AskInChat(Press, tag="wdc"):
 
 class ComeBack(Press, tag="wdk"):
     """I have answered in the chat that it is me."""
-
-
-class ComeAnew(Press, tag="wde"):
-    """I came by e-mail and have no Telegram any more."""
 
 
 class SayName(Press, tag="wds"):
@@ -108,7 +105,7 @@ def _line(identity: Identity, *, is_chosen: bool) -> Text:
 def known_by_mail(name: str, language: Language, *, has_chat: bool) -> Screen:
     """Tell somebody who came by e-mail that the cluster knows this address."""
     other = Button(Text.of("entrance-not-me", name=name), NotMe(language))
-    anew = Button(Text("door-no-telegram" if has_chat else "door-yes"), ComeAnew())
+    anew = Button(Text("door-join-anew"), ChooseLanguage(language, ""))
     if not has_chat:
         return screen(Text.of("door-known-by-page", name=name), buttons=[[anew], [other]])
     ask = Button(Text("door-ask-in-chat"), AskInChat())
@@ -149,3 +146,15 @@ def joined(address: str) -> Screen:
 def telegram_connected(name: str) -> Screen:
     """Tell by the other door that Telegram is connected now."""
     return screen(Text.of("door-telegram-connected", name=name), buttons=[[menu_button()]])
+
+
+def recovery_cancelled_for_owner() -> Screen:
+    return screen(Text("recovery-cancelled-owner"), buttons=[[ask_button()], [menu_button()]])
+
+
+def recovery_cancelled_for_claimant() -> Screen:
+    return screen(Text("recovery-cancelled-claimant"), buttons=[[ask_button()], [menu_button()]])
+
+
+def recovery_cancelled_for_organisers(name: str) -> Screen:
+    return screen(Text.of("recovery-cancelled-organisers", name=name), buttons=[[menu_button()]])

@@ -33,5 +33,5 @@ def may_change(
     The main representative may, and organisers who do not act for the organisation themselves.
     """
     own = next((r for r in team if r.person_id == person_id), None)
-    has_power = is_organiser if own is None else own.is_voting and not own.rests
+    has_power = is_organiser if own is None else own.is_voting
     return has_power and holder != person_id

@@ -9,7 +9,6 @@ from bot.people.organisations.rules import (
     Organisation,
     OrganisationStatus,
     Representative,
-    check_rests_not,
     is_in_force,
 )
 from bot.refusal import Refusal
@@ -40,7 +39,6 @@ def check_may_leave(
     voting = next((one for one in team if one.is_voting), None)
     if voting is None or voting.person_id != person_id:
         raise Refusal("membership-voting-leaves")
-    check_rests_not(voting)
     if not is_in_force(voting.authority, today):
         raise Refusal("membership-authority-over")
     if organisation.status in OUT:

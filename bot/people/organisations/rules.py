@@ -129,8 +129,7 @@ class Representative:
     """A person on the card of an organisation; at most one is the main representative.
 
     `source` says from where a contact is known, `named_by` who named them. `is_unchecked` says that
-    an organiser has still to look at the authority that they stated. Whoever `rests` comes by a new
-    account that only one organiser has confirmed: they decide nothing for a day. `door` is where
+    an organiser has still to look at the authority that they stated. `door` is where
     they get messages now, "none" where nothing arrives, and empty where nobody has asked.
     """
 
@@ -149,7 +148,6 @@ class Representative:
     named_by: int | None = None
     verified_at: datetime | None = None
     is_unchecked: bool = False
-    rests: bool = False
     door: str = ""
 
 
@@ -213,12 +211,6 @@ def check_acts(authority: Authority) -> None:
         raise Refusal("organisation-contact-only")
 
 
-def check_rests_not(representative: Representative) -> None:
-    """Refuse to let somebody decide who has just come by another account."""
-    if representative.rests:
-        raise Refusal("account-rests")
-
-
 def check_may_hand_over(
     representatives: Sequence[Representative], *, from_person: int, to: int
 ) -> Representative:
@@ -226,7 +218,6 @@ def check_may_hand_over(
     holder = next((r for r in representatives if r.is_voting), None)
     if holder is None or holder.person_id != from_person:
         raise Refusal("organisation-vote-not-yours")
-    check_rests_not(holder)
     colleague = next((r for r in representatives if r.id == to and not r.is_voting), None)
     if colleague is None or colleague.authority.basis is Basis.CONTACT:
         raise Refusal("organisation-no-such-colleague")

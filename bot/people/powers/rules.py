@@ -62,7 +62,7 @@ def may_check(
     for the organisation themselves, and its main representative.
     """
     own = next((one for one in team if one.person_id == person_id), None)
-    has_power = is_organiser if own is None else own.is_voting and not own.rests
+    has_power = is_organiser if own is None else own.is_voting
     contacts = [each for each in team if each.authority.basis is Basis.CONTACT]
     has_named = any(each.person_id == holder and each.named_by == person_id for each in contacts)
     return has_power and holder != person_id and not has_named

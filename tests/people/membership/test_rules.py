@@ -55,7 +55,6 @@ def test_only_the_voting_representative_takes_an_organisation_out():
     for team, person, why in (
         ([VOTING], 2, "membership-voting-leaves"),
         ([], 1, "membership-voting-leaves"),
-        ([replace(VOTING, rests=True)], 1, "account-rests"),
         ([replace(VOTING, authority=expired)], 1, "membership-authority-over"),
     ):
         with pytest.raises(Refusal, match=why):

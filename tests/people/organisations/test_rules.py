@@ -109,8 +109,3 @@ def test_the_history_tells_a_first_coming_from_a_return():
     ]
     assert [turn for _, turn in turns_of(changes[:1], votes=True)] == ["came"]
     assert [turn for _, turn in turns_of(changes[:1], votes=False)] == ["observes"]
-
-
-def test_whoever_has_just_changed_the_account_does_not_hand_the_vote_over():
-    with pytest.raises(Refusal, match="account-rests"):
-        check_may_hand_over([replace(CHAIR, rests=True)], from_person=CHAIR.person_id, to=2)

@@ -47,7 +47,6 @@ def test_nobody_checks_their_own_authority():
     assert not may_check(team, 1, 1, is_organiser=True)
     assert not may_check(team, 1, 2, is_organiser=True)
     assert not may_check(team, 2, 9, is_organiser=False)
-    assert not may_check([replace(team[0], rests=True), team[1]], 2, 1, is_organiser=False)
 
 
 def test_whoever_named_a_contact_does_not_check_their_authority():

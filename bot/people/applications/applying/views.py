@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.home.menu.views import menu_button
-from bot.people.accounts.views import lost_button
 from bot.people.organisations.rules import Organisation
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.views import delete_button, resume_button
@@ -37,7 +36,7 @@ def already_known(organisation: Organisation) -> Screen:
     claim = Button(Text("application-claim"), Claim(organisation.id))
     other = Button(Text("application-other-inn"), Apply())
     text = Text.of("application-known", inn=organisation.particulars.inn)
-    return screen(text, buttons=[[join], [claim], [lost_button()], [other], [menu_button()]])
+    return screen(text, buttons=[[join], [claim], [other], [menu_button()]])
 
 
 def acts_already(card: Screen) -> Screen:
