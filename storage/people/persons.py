@@ -79,6 +79,15 @@ class People(Records):
         kept = {"person_id": person_id, "verified_at": now, **address._asdict()}
         return self._sql.change("keep_address", **kept) > 0
 
+    def move_identity(self, person_id: int, address: Address, *, to: int, now: datetime) -> None:
+        """Give an identity and its consent to another person, and end its sessions."""
+        identity = {"person_id": person_id, "channel": address.channel}
+        self._sql.change("take_address_away", **identity)
+        self._sql.change("close_live_cards_of", person_id=person_id)
+        self.link(to, address, now)
+        self._sql.change("share_consent", **identity, successor=to)
+        self._sql.change("replace_consent", **identity, at=now)
+
     def join(self, person_id: int, other: int, now: datetime) -> None:
         """Let a person come by the addresses of another one, who was the same and is erased."""
         for known in self.list_identities(other):

@@ -29,6 +29,7 @@ def show_doors(request: Request, _press: Press) -> Screen:
         identities,
         email=request.store.doors.own_email(mine),
         missing=rules.missing(identities, request.house.doors),
+        can_link_telegram=_can_link_telegram(request),
         is_on_pages=request.store.sessions.is_anywhere(mine, request.now),
         pages=request.house.pages,
         name="" if request.store.organisations.list_of(mine) else request.actor.name,
@@ -116,12 +117,54 @@ def prefer(request: Request, press: views.Prefer) -> Screen:
 
 
 def make_code(request: Request, press: views.MakeCode) -> Screen:
-    """Make a link that connects Telegram once."""
-    if TELEGRAM not in request.house.doors or not request.house.identity.link:
+    """Make a link that connects Telegram once, in place of any account linked before."""
+    if not _can_link_telegram(request) or not request.house.identity.link:
         return show_doors(request, press)
     code = new_code()
     request.store.doors.keep_code(request.actor.id, code, request.now)
     return views.code(f"{request.house.identity.link}?start={code}")
+
+
+def _can_link_telegram(request: Request) -> bool:
+    return TELEGRAM in request.house.doors and request.actor.address.channel != TELEGRAM
+
+
+def unlink_old_telegram(request: Request, person: Person) -> bool:
+    """Make room for the sender's Telegram account by unlinking the one that `person` has.
+
+    The old account becomes a separate person without roles, so that it can be notified and can
+    write to the organisers. Returns False if there is nothing to replace.
+    """
+    people = request.store.people
+    addresses = {each.channel: each.address for each in people.list_identities(person.id)}
+    if request.actor.address.channel != TELEGRAM or TELEGRAM not in addresses:
+        return False
+    old_address = Address(TELEGRAM, addresses[TELEGRAM])
+    old_account = people.name_contact(
+        ref=request.house.new_ref(),
+        name=f"Telegram {old_address.value}",
+        language=person.language,
+        now=request.now,
+    )
+    people.move_identity(person.id, old_address, to=old_account.id, now=request.now)
+    about = request.enter("door closed", person=person.ref, door=TELEGRAM)
+    notice = views.telegram_replaced(request.sender.name)
+    request.tell(old_account, notice, kind="telegram replaced", about=about, of=person.id)
+    return True
+
+
+def finish_linking(request: Request, person: Person, *, replaced: bool) -> None:
+    """Use up the link code and confirm the new Telegram account by email.
+
+    An account that `replaced` another receives messages, unless the person has chosen email.
+    """
+    store = request.store
+    store.doors.use_codes(person.id, request.now)
+    if replaced and not any(each.is_preferred for each in store.people.list_identities(person.id)):
+        store.people.prefer(person.id, TELEGRAM)
+    notice, about = views.telegram_connected(request.sender.name), f"{person.ref}:{request.now}"
+    request.tell(person, notice, kind="door opened", about=about)
+    store.letters.prefer(person.id, kind="door opened", about=about)
 
 
 def follow_code(request: Request, code: str) -> Screen | None:
@@ -147,10 +190,12 @@ def join(request: Request, press: views.Join) -> Screen:
     if other is None or other.id == mine.id:
         raise Refusal("press-out-of-date")
     address, people = _shown(request, other), sorted((other, mine), key=partial(_part, request))
+    replaced = unlink_old_telegram(request, other)
     doors = [store.people.list_identities(person.id) for person in people]
     rules.check_may_join(*doors, parts=[_part(request, person) for person in people])
     gone, stays = people
     store.people.join(stays.id, gone.id, request.now)
+    finish_linking(request, stays, replaced=replaced)
     request.enter("people joined", person=stays.ref, other=gone.ref)
     return views.joined(address)
 
@@ -236,5 +281,10 @@ FEATURE = Feature(
     links=follow_code,
     menu=(MenuEntry("menu-doors", views.OpenDoors(), Action.USE_OWN_DATA, 89, door=EMAIL),),
     due_work={RECOVERY_CANCELLED: notify_recovery_cancelled},
-    still={"door asked for": is_asked, "door opened": always, RECOVERY_CANCELLED: always},
+    still={
+        "door asked for": is_asked,
+        "door opened": always,
+        "telegram replaced": always,
+        RECOVERY_CANCELLED: always,
+    },
 )

@@ -65,6 +65,7 @@ def doors(
     *,
     email: str,
     missing: Sequence[str],
+    can_link_telegram: bool,
     is_on_pages: bool,
     pages: str,
     name: str,
@@ -77,7 +78,8 @@ def doors(
     lines = [_line(each, is_chosen=each.channel == chosen) for each in identities]
     can_mail = EMAIL in missing and email
     offers = [Button(Text("door-allow-mail"), AllowMail())] if can_mail else []
-    connects = [Button(Text("door-connect-telegram"), MakeCode())] if TELEGRAM in missing else []
+    link_label = Text("door-connect-telegram" if TELEGRAM in missing else "door-replace-telegram")
+    connects = [Button(link_label, MakeCode())] if can_link_telegram else []
     turns = [
         Button(Text(f"door-prefer-{each.channel}"), Prefer(each.channel))
         for each in identities
@@ -146,6 +148,12 @@ def joined(address: str) -> Screen:
 def telegram_connected(name: str) -> Screen:
     """Tell by the other door that Telegram is connected now."""
     return screen(Text.of("door-telegram-connected", name=name), buttons=[[menu_button()]])
+
+
+def telegram_replaced(name: str) -> Screen:
+    """Tell the old Telegram account that the account called `name` has taken its place."""
+    text = Text.of("door-telegram-replaced", name=name)
+    return screen(text, buttons=[[ask_button()], [menu_button()]])
 
 
 def recovery_cancelled_for_owner() -> Screen:

@@ -7,8 +7,7 @@ from dataclasses import replace
 from bot.people.arrivals.handlers import greet, open_link
 from bot.people.doors import rules
 from bot.people.doors.forms import PERSON_NAME
-from bot.people.doors.handlers import person_of, recognised
-from bot.people.doors.views import telegram_connected
+from bot.people.doors.handlers import finish_linking, person_of, recognised, unlink_old_telegram
 from bot.people.entrance import views
 from bot.people.organisers.rules import looks_like_code
 from bot.people.privacy.rules import CONSENT_VERSIONS, Consent, Person, fingerprint
@@ -87,12 +86,11 @@ def _known_elsewhere(request: Request, opener: Person | None) -> Person | None:
     """Return who opens a new door for themselves: by a code of theirs, or as a contact."""
     store, address = request.store, request.actor.address
     person = opener or person_of(request)
+    replaced = opener is not None and unlink_old_telegram(request, opener)
     if person is None or not store.people.link(person.id, address, request.now):
         return None
     if opener:
-        store.doors.use_codes(person.id, request.now)
-        said = telegram_connected(request.sender.name)
-        request.tell(person, said, kind="door opened", about=f"{person.ref}:{request.now}")
+        finish_linking(request, person, replaced=replaced)
     request.enter("door opened", person=person.ref, door=address.channel)
     return person
 
