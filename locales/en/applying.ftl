@@ -55,7 +55,7 @@ label-proxy_until = Valid until
 label-scan = Power of attorney scan
 
 application-known = <b>An organisation with the INN { $inn } is already in the cluster. You can become its representative.</b>
-    Its main representative will decide. If you do not know the present representative, or nobody asked them to act for the organisation, claim it: the organisers will decide. If there is a slip in the INN, give another one.
+    Its main representative will decide. If you do not know the present representative, or nobody asked them to act for the organisation, claim it: the organisers will decide. Do the same if you are the main representative and can no longer sign in. If there is a slip in the INN, give another one.
 application-claim = We do not know who acts
 application-another = Add an organisation
 application-you-act = <b>Your organisation is a participant of the cluster already.</b> No new application is needed.

@@ -34,6 +34,8 @@ mandate-not-yours = Only the organisation’s main representative, or an organis
 mandate-not-ended = There is nothing to restore: this person already represents the organisation again, or has erased their data.
 mandate-over = This person no longer represents the organisation.
 
+admission-replacement-proposed = <b>{ $organisation }: { $name } has been proposed as the new representative.</b>
+    Your mandate will end when a second organiser agrees, or otherwise on { $at }. If you object, write to the organisers.
 admission-entrusted = <b>{ $organisation } is now represented by { $name }.</b>
     Position: { $position }. This was decided by the organisers; the previous representatives’ mandates have ended.
 admission-acts-for-several = <b>{ $name } now represents several organisations:</b>

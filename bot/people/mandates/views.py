@@ -67,6 +67,19 @@ def colleague_joined(organisation: Organisation, application: Application) -> Sc
     return screen(text, buttons=_to(organisation))
 
 
+def replacement_proposed(
+    organisation: Organisation, application: Application, effective_at: datetime
+) -> Screen:
+    """Warn the current representatives that an applicant is about to replace them."""
+    text = Text.of(
+        "admission-replacement-proposed",
+        name=application.answers["name"],
+        organisation=organisation.particulars.short_name,
+        at=effective_at,
+    )
+    return screen(text, buttons=[[ask_button()], [menu_button()]])
+
+
 def entrusted(organisation: Organisation, application: Application) -> Screen:
     """Tell organisers and former representatives who acts for an organisation from now on."""
     text = Text.of(

@@ -26,7 +26,7 @@ from bot.people.applications.rules import (
     promised_by,
 )
 from bot.people.applications.waiting.views import decided, subject
-from bot.people.mandates.views import welcome
+from bot.people.mandates.views import replacement_proposed, welcome
 from bot.people.organisations.rules import Organisation, votes_by_default
 from bot.people.proposals.due_work import (
     carry_out,
@@ -143,6 +143,13 @@ def _propose_mandate(
     request.tell_all(
         [o for o in request.store.organisers.list_all() if o.person_id in seconds],
         views.application_card(case, waits_until=at),
+        kind="mandate proposed",
+        about=str(proposal.id),
+        of=application.person_id,
+    )
+    request.tell_all(
+        case.team,
+        replacement_proposed(organisation, application, at),
         kind="mandate proposed",
         about=str(proposal.id),
         of=application.person_id,
