@@ -1,6 +1,6 @@
 # The report of the delivery: by organisation, whom to phone, the table, the text of a letter.
 
-reports-finished = <b>Announcement No. { $number } has been sent to everybody.</b>
+reports-finished = <b>Sending of announcement No. { $number } has ended.</b>
 reports-by-organisation = By organisation
 reports-heading = <b>Announcement No. { $number }: who has received it</b>
     The figures are people in each organisation. Anyone who acts for two organisations is counted in both.

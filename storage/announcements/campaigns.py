@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from bot.announcements.audiences.rules import Reach, Scope
-from bot.announcements.card.rules import Announcement, Pause, State
+from bot.announcements.card.rules import Announcement, State
 from bot.announcements.corrections.rules import Corrected
 from bot.announcements.importance.rules import Importance, Topic
 from bot.announcements.reports.rules import Line
@@ -48,10 +48,6 @@ class Announcements(Records):
     def list_unsent(self, person_id: int) -> list[Announcement]:
         """Return what a person has written and not yet sent or planned, the oldest first."""
         return self._sql.list_of("list_unsent_announcements", _announcement, written_by=person_id)
-
-    def list_held(self, person_id: int) -> list[Announcement]:
-        """Return the announcements of a person whose sending is paused, the oldest first."""
-        return self._sql.list_of("list_held_announcements", _announcement, sent_by=person_id)
 
     def rewrite(self, announcement_id: int, html: str, *, file: str) -> bool:
         """Replace the text, also of a planned one; False once it is sent."""
@@ -220,5 +216,4 @@ def _announcement(row: Any) -> Announcement:  # noqa: ANN401 - a row of the driv
         row,
         audience=Scope(row["audience"]) if row["audience"] else None,
         by=row["sent_by"] or row["written_by"],
-        paused=Pause(row["paused_why"]) if row["paused_why"] else None,
     )

@@ -98,6 +98,6 @@ def _settings() -> Settings:
 
 
 def hold(file: Path, *, lane: int) -> None:
-    """Move the campaign to another lane, as a pause does."""
+    """Move the campaign to another lane."""
     with closing(sqlite3.connect(file)) as connection, connection:
         connection.execute("UPDATE deliveries SET lane = ? WHERE state = 'ready'", (lane,))

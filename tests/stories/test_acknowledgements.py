@@ -165,10 +165,10 @@ async def test_nobody_is_reminded_of_what_they_have_not_got(cluster: World) -> N
     for person in (ANNA, BORIS):
         fault = Fault("429", method="sendmessage", chat_id=person, retry_after=60)
         cluster.telegram.faults.add(fault)
-    await cluster.presses(BOSS, "Кнопка «Ознакомлен»: нет", "Отправить сейчас", "Приостановить")
+    await cluster.presses(BOSS, "Кнопка «Ознакомлен»: нет", "Отправить сейчас")
     await cluster.presses(BOSS, "Кто не ознакомился")
     assert "Напомнить" not in str(cluster.labels(BOSS))
-    await cluster.presses(BOSS, "К объявлению", "Продолжить")
+    await cluster.presses(BOSS, "К объявлению")
     cluster.clock.tick(minutes=2)
     await cluster.settle()
     await cluster.presses(BOSS, "Кто не ознакомился", "Напомнить")

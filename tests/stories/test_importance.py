@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.telegram.faults import Fault
 from tests import cast
 from tests.acts import accepted
 from tests.stories.announcing import ANNA, BORIS, BOSS, NEWS, SECOND, SUPPLIER, address, gather
@@ -78,10 +77,10 @@ async def test_nobody_looks_for_the_report_before_the_campaign_may_begin(cluster
     assert due_at == int(str(opens_at)) + 15_000_000
 
 
-async def test_what_waits_can_be_paused_stopped_and_taken_back(cluster: World) -> None:
+async def test_what_waits_can_be_withdrawn(cluster: World) -> None:
     cluster.clock.tick(**TO_FRIDAY_EVENING)
     await address(cluster)
-    await cluster.presses(BOSS, "Отправить после тихих часов", "Приостановить", "Продолжить")
+    await cluster.presses(BOSS, "Отправить после тихих часов")
     await cluster.settle()
     assert got(cluster, ANNA) == 0
     await cluster.presses(BOSS, "Отозвать", "Да, отозвать")
@@ -89,23 +88,6 @@ async def test_what_waits_can_be_paused_stopped_and_taken_back(cluster: World) -
     await cluster.settle()
     assert got(cluster, ANNA) == got(cluster, BORIS) == 0
     assert "отозвано" in cluster.screen(BOSS)
-
-
-async def test_what_was_paused_by_day_does_not_go_on_in_the_evening(cluster: World) -> None:
-    for person in (ANNA, BORIS):
-        cluster.telegram.faults.add(
-            Fault("429", method="sendmessage", chat_id=person, retry_after=60)
-        )
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас", "Приостановить")
-    cluster.clock.tick(**TO_FRIDAY_EVENING)
-    assert f"ждёт конца тихих часов: люди получат его {MONDAY}" in await cluster.presses(
-        BOSS, "Продолжить"
-    )
-    assert got(cluster, ANNA) == 0
-    cluster.clock.tick(**TO_MONDAY_NINE)
-    await cluster.settle()
-    assert got(cluster, ANNA) == got(cluster, BORIS) == 1
 
 
 async def test_a_reminder_to_acknowledge_waits_too(cluster: World) -> None:

@@ -11,13 +11,6 @@ from bot.announcements.importance.rules import Importance, Topic
 from bot.refusal import Refusal
 
 
-class Pause(StrEnum):
-    """Why a campaign is held: an organiser asked for it, or Telegram refused its words."""
-
-    ASKED = "asked"
-    REFUSED = "refused"
-
-
 class State(StrEnum):
     COMPOSED = "composed"
     PLANNED = "planned"
@@ -31,8 +24,8 @@ class Announcement:
     """A text as Telegram HTML, perhaps with files, and an audience (None until it is chosen).
 
     `version` grows with every change of text or audience. `by` is the row of the person who wrote
-    it, later of the one who sent or planned it. `chosen` counts the chosen organisations. The
-    campaign is held while `paused` says why; what still waited was given up at `stopped_at`. What
+    it, later of the one who sent or planned it. `chosen` counts the chosen organisations. Unsent
+    messages were cancelled at `stopped_at`. What
     was sent in quiet hours reaches people who keep them at `opens_at`. One that went out late was
     `meant_for` an earlier moment.
     """
@@ -52,7 +45,6 @@ class Announcement:
     voting_only: bool = False
     corrected_at: datetime | None = None
     asks_acknowledgement: bool = False
-    paused: Pause | None = None
     stopped_at: datetime | None = None
     importance: Importance = Importance.NORMAL
     topic: Topic = Topic.GENERAL

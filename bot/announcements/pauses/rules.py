@@ -1,4 +1,4 @@
-"""When a campaign may be held, go on or be given up, and when it is held by itself."""
+"""When an announcement may be stopped, and when it is stopped automatically."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ REFUSALS_OF_A_POISON = 3
 
 @dataclass(frozen=True)
 class Refused:
-    """How many messages Telegram has refused since the campaign last went on, and its reason."""
+    """How many messages Telegram has refused, and its reason."""
 
     times: int
     reason: str = ""
@@ -26,18 +26,7 @@ def check_may_be_stopped(announcement: Announcement, progress: Progress) -> None
         raise Refusal("pauses-nothing-waits")
 
 
-def check_may_be_paused(announcement: Announcement, progress: Progress) -> None:
-    check_may_be_stopped(announcement, progress)
-    if announcement.paused:
-        raise Refusal("pauses-already")
-
-
-def check_may_be_resumed(announcement: Announcement) -> None:
-    if announcement.state is not State.SENT or not announcement.paused:
-        raise Refusal("pauses-not-paused")
-
-
 def is_poison(announcement: Announcement, refused: Refused) -> bool:
-    """Tell whether a campaign must not go on before somebody has looked at it."""
-    is_going_on = announcement.state is State.SENT and not announcement.paused
-    return is_going_on and not announcement.stopped_at and refused.times >= REFUSALS_OF_A_POISON
+    """Tell whether Telegram has rejected an announcement often enough to stop sending it."""
+    is_going_on = announcement.state is State.SENT and not announcement.stopped_at
+    return is_going_on and refused.times >= REFUSALS_OF_A_POISON

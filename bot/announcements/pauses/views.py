@@ -1,4 +1,4 @@
-"""Holding a campaign: the buttons of its card, the question before a stop, and the notices."""
+"""Stopping an announcement: the button on its card, the confirmation and the notices."""
 
 from __future__ import annotations
 
@@ -6,14 +6,6 @@ from bot.announcements.card.rules import Announcement, State
 from bot.announcements.sending.rules import Progress
 from bot.announcements.writing.views import OfAnnouncement, card_button
 from bot.ui.screen import Button, Screen, Text, screen
-
-
-class Pause(OfAnnouncement, tag="wp"):
-    """Send nothing more for now."""
-
-
-class Resume(OfAnnouncement, tag="wg"):
-    """Go on sending."""
 
 
 class AskToStop(OfAnnouncement, tag="wq"):
@@ -25,11 +17,10 @@ class Stop(OfAnnouncement, tag="wx"):
 
 
 def lines(announcement: Announcement) -> list[Text]:
-    """Say that a campaign is held, or was stopped."""
+    """Say that a campaign was stopped."""
     if announcement.stopped_at:
         return [Text.of("pauses-stopped-at", at=announcement.stopped_at)]
-    is_held = announcement.state is State.SENT and announcement.paused
-    return [Text(f"pauses-is-held-{announcement.paused}")] if is_held else []
+    return []
 
 
 def buttons(announcement: Announcement, progress: Progress) -> list[Button]:
@@ -37,10 +28,7 @@ def buttons(announcement: Announcement, progress: Progress) -> list[Button]:
     is_under_way = announcement.state is State.SENT and not announcement.stopped_at
     if not is_under_way or not progress.waiting:
         return []
-    hold = Button(Text("pauses-pause"), Pause(announcement.id))
-    go_on = Button(Text("pauses-resume"), Resume(announcement.id))
-    stop = Button(Text("pauses-stop"), AskToStop(announcement.id))
-    return [go_on if announcement.paused else hold, stop]
+    return [Button(Text("pauses-stop"), AskToStop(announcement.id))]
 
 
 def sure_to_stop(announcement: Announcement, progress: Progress) -> Screen:
@@ -52,6 +40,11 @@ def sure_to_stop(announcement: Announcement, progress: Progress) -> Screen:
 
 
 def halted(announcement: Announcement, reason: str) -> Screen:
-    """Tell that a campaign is held because Telegram refuses its words."""
+    """Tell that a campaign was stopped because Telegram refuses its words."""
     said = Text.of("pauses-halted", number=announcement.number, reason=reason)
     return screen(said, buttons=[[card_button(announcement)]])
+
+
+def stopped_by_upgrade(announcement: Announcement) -> Screen:
+    text = Text.of("pauses-stopped-by-upgrade", number=announcement.number)
+    return screen(text, buttons=[[card_button(announcement)]])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from bot.announcements.card.rules import Announcement, State
 from bot.announcements.reports import rules, views
@@ -10,11 +10,11 @@ from bot.ui.request import Due, Occasion
 from bot.ui.screen import Screen
 
 
-def await_report(
-    occasion: Occasion, announcement_id: int, since: datetime, every: timedelta = rules.LOOKS_EVERY
-) -> None:
+def await_report(occasion: Occasion, announcement_id: int, since: datetime) -> None:
     """Look soon whether nothing waits any more."""
-    occasion.store.due_work.schedule("announcement report", str(announcement_id), since + every)
+    occasion.store.due_work.schedule(
+        "announcement report", str(announcement_id), since + rules.LOOKS_EVERY
+    )
 
 
 def report(due: Due) -> None:
@@ -24,9 +24,8 @@ def report(due: Due) -> None:
         return
     progress = due.store.announcements.progress(announcement.id, due.now)
     if progress.waiting:
-        every = rules.LOOKS_AT_HELD_EVERY if announcement.paused else rules.LOOKS_EVERY
         since = max(due.now, announcement.opens_at or due.now)
-        await_report(due, announcement.id, since, every)
+        await_report(due, announcement.id, since)
         return
     said = views.finished(announcement, progress)
     tell_concerned(due, announcement, said, kind="announcement report", about=due.about)

@@ -13,7 +13,6 @@ from bot.announcements.sending.rules import Progress
 from bot.refusal import Refusal
 
 LOOKS_EVERY = timedelta(seconds=15)
-LOOKS_AT_HELD_EVERY = timedelta(minutes=10)
 """How often a campaign is looked at, to report that nothing of it waits any more."""
 
 

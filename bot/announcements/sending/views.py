@@ -72,8 +72,7 @@ def counted(announcement: Announcement, progress: Progress, *, waits: bool = Fal
 def end(announcement: Announcement, progress: Progress, now: datetime) -> list[Text]:
     """Say at what time the last message will have gone at the present pace."""
     ends = expected_end(progress, began=announcement.sent_at or now, now=now)
-    is_known = ends and not announcement.paused
-    return [Text.of("sending-ends", at=f"{ends:%H:%M}")] if is_known else []
+    return [Text.of("sending-ends", at=f"{ends:%H:%M}")] if ends else []
 
 
 def missed(announcement: Announcement) -> Screen:
