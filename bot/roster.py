@@ -22,7 +22,6 @@ from bot.ballots.dissents.handlers import FEATURE as DISSENTS
 from bot.ballots.extending.handlers import FEATURE as EXTENDING_BALLOTS
 from bot.ballots.guide.handlers import FEATURE as GUIDE
 from bot.ballots.hands.handlers import FEATURE as HANDS
-from bot.ballots.headcounts.handlers import FEATURE as HEADCOUNTS
 from bot.ballots.motions.handlers import FEATURE as MOTIONS
 from bot.ballots.reminders.due_work import FEATURE as BALLOT_REMINDERS
 from bot.ballots.results.handlers import FEATURE as DECISIONS
@@ -149,7 +148,6 @@ FEATURES = (
     CALLING_BALLOTS,
     ADDITIONS,
     HANDS,
-    HEADCOUNTS,
     MOTIONS,
     EXTENDING_BALLOTS,
     DISSENTS,

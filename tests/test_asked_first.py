@@ -35,7 +35,6 @@ CANNOT_BE_UNDONE = {
 
 FORMS_THAT_WEIGH = {
     "inquiry_by_letter": "answer for the organisers, which anybody may have written in a letter",
-    "headcount": "record what a show of hands decided",
     "mandate_end": "end somebody's mandate",
     "meeting_cancel": "cancel a meeting",
     "milestone_cancel": "cancel a milestone",

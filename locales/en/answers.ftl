@@ -100,4 +100,4 @@ answers-date-day = There is no such date: { $month ->
         [one] day
        *[other] days
     }, but you entered { $day }. Check it and send it again.
-answers-reason-words = First write in words why the meeting decides this item. The numbers come later.
+answers-reason-words = Write in words why the meeting decides this item.

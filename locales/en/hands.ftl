@@ -11,15 +11,8 @@ hands-entered = Choose an option, then the organisations that raised a hand for 
 hands-left = Still without a vote: { $left }
 hands-nobody = There are no votes to enter yet: nobody is checked in. Tick those who came in the registration list.
 hands-who = <b>Who chose “{ $choice }”?</b> Press the names of the organisations. Each will be told at once and can change its vote while the ballot is open.
-hands-rest = { $count ->
-        [1] “{ $choice }”: { $names }
-       *[other] The other { $count }: “{ $choice }”
-    }
-hands-without = <b>In the hall without a phone and without a vote:</b> { $names }. The button below the names enters “{ $choice }”{ $count ->
-        [1] {""}
-       *[other] {" "}for all of them at once
-    }.
-hands-other-choice = Another option
+hands-rest = All others ({ $count }): “{ $choice }”
+hands-attendance-changed = The list of those present has changed, so no votes were entered. Check it and try again.
 hands-by-phone = By phone
 hands-by-paper = On paper
 hands-other-way = Another way

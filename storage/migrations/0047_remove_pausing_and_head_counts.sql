@@ -17,3 +17,7 @@ FROM announcements WHERE paused_at IS NOT NULL AND stopped_at IS NOT NULL;
 -- The columns paused_at, paused_why and resumed_at are unused from here on.
 UPDATE announcements SET paused_at = NULL, paused_why = '' WHERE paused_at IS NOT NULL;
 DROP INDEX announcements_paused;
+
+-- Head counts can no longer be entered. Recording one also closed its ballot, so the table headcounts stays as it is.
+-- An unconfirmed count is only a draft: its ballot was never opened and can still be put to the vote.
+DELETE FROM drafts WHERE form IN ('headcount', 'hands_added');

@@ -45,22 +45,16 @@ async def test_a_typed_question_becomes_a_ballot_in_three_presses(cluster: World
     assert done in await finish(cluster)
 
 
-async def test_hands_are_entered_in_numbers_and_stand_in_the_minutes(cluster: World) -> None:
+async def test_hands_are_entered_with_one_press_and_stand_in_the_minutes(cluster: World) -> None:
     await _move(cluster)
-    await cluster.presses(cast.ORGANISER, "Внести число рук")
-    assert "Рук больше, чем организаций" in await cluster.says(cast.ORGANISER, "12 2 1")
-    assert "Напишите три числа" in await cluster.says(cast.ORGANISER, "почти все за")
-    sure = await cluster.says(cast.ORGANISER, "за 2, против 0")
-    assert "Записать итог: решение принято?" in sure
-    assert "Подняты руки: «за» — 2, «против» — 0, «воздержались» — 0" in sure
+    await cluster.presses(cast.ORGANISER, "Открыть сейчас")
+    await run(cluster)
+    await cluster.presses(cast.ORGANISER, "Голоса из зала")
     again = await cluster.restart()
-    await again.presses(cast.ORGANISER, "Записать итог")
-    assert "Итог записан" in str(again.messages(cast.ORGANISER))
-    result = again.screen(THIRD)
-    assert "решение принято" in result
-    assert "Голосовали поднятием рук" in result
-    assert "Голоса поимённо" not in again.labels(THIRD)
-    assert not [m for m in again.messages(ONE) if "Открыто голосование" in m["text"]]
+    await again.presses(cast.ORGANISER, "Остальные (2): «За»")
+    await finish(again)
+    assert "решение принято" in again.screen(THIRD)
+    assert "Голоса поимённо" in again.labels(THIRD)
 
     await run(again)
     await again.presses(cast.ORGANISER, "Закрыть собрание")
@@ -71,16 +65,17 @@ async def test_hands_are_entered_in_numbers_and_stand_in_the_minutes(cluster: Wo
 
 async def test_two_organisers_record_one_result(cluster: World) -> None:
     await _move(cluster)
+    await cluster.presses(cast.ORGANISER, "Открыть сейчас")
     both = (cast.ORGANISER, cast.SECOND_ORGANISER)
     for organiser in both:
         await run(cluster, who=organiser)
-        await cluster.presses(organiser, "Число рук 2")
-        await cluster.says(organiser, "1 1 0")
+        await cluster.presses(organiser, "Голоса из зала", "Против")
     for organiser in both:
         newest = cluster.messages(organiser)[-1]["message_id"]
-        cluster.telegram.press_label(organiser, newest, "Записать итог")
+        cluster.telegram.press_label(organiser, newest, "Остальные (2): «Против»")
     await cluster.settle()
-    assert await cluster.rows("SELECT COUNT(*) FROM headcounts") == [(1,)]
+    assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(2,)]
+    await finish(cluster)
     results = [m for m in cluster.messages(ONE) if "завершено: решение не принято" in m["text"]]
     assert len(results) == 1
 
@@ -89,7 +84,7 @@ async def test_only_organisers_put_questions_and_only_at_a_meeting(cluster: Worl
     await enter(cluster, cast.STRANGER)
     for person in (cast.STRANGER, PEOPLE[OBSERVER], ONE):
         newest = cluster.messages(person)[-1]["message_id"]
-        for press in ("kf:1", "kg:1:2", "kb:1"):
+        for press in ("kf:1", "kg:1:2"):
             cluster.telegram.press(person, newest, press)
             await cluster.settle()
             assert "устарела" in cluster.alert(person)
@@ -113,12 +108,13 @@ async def test_hands_at_a_late_item_are_counted_for_a_reason_of_the_chair(world:
     await run(world)
     await world.presses(cast.ORGANISER, "Решить вопрос сейчас", "О бюджете")
     await world.says(cast.ORGANISER, WORDS)
-    asked = await world.presses(cast.ORGANISER, "Внести число рук")
+    asked = await world.presses(cast.ORGANISER, "Открыть сейчас")
     assert "Почему собрание решает этот вопрос?" in asked
-    assert "Числа понадобятся потом" in await world.says(cast.ORGANISER, "2 0 0")
+    assert "Напишите словами" in await world.says(cast.ORGANISER, "2 0 0")
     await world.says(cast.ORGANISER, "Все участники согласны")
-    await world.says(cast.ORGANISER, "2 0 0")
-    await world.presses(cast.ORGANISER, "Записать итог")
+    await run(world)
+    await world.presses(cast.ORGANISER, "Голоса из зала", "Остальные (2): «За»")
+    await finish(world)
     assert "решение принято" in world.screen(ONE)
     reasons = await world.rows("SELECT entry FROM journal")
     assert sum("late item admitted" in str(entry) for entry in reasons) == 1

@@ -42,10 +42,8 @@ async def test_who_has_no_telephone_in_the_hall_does_not_count_against_a_proposa
     assert MAKER_NAME not in str(cluster.labels(cast.ORGANISER)), "it votes by itself"
     await cluster.presses(cast.ORGANISER, CERAMICS_NAME)
     assert f"{CERAMICS_NAME} — Против" in cluster.labels(cast.ORGANISER)
-    third = cast.participant(4).short_name
-    left = await cluster.presses(cast.ORGANISER, "Другой вариант", "За")
-    assert f"Без телефона на месте и без голоса: {third}." in left
-    counted = await cluster.presses(cast.ORGANISER, f"«За»: {third}")
+    assert cast.participant(4).short_name in cluster.labels(cast.ORGANISER)
+    counted = await cluster.presses(cast.ORGANISER, "За", "Остальные (1): «За»")
     assert "За: 1\nПротив: 1\nВоздержаться: 0\nЕщё без голоса: 0" in counted
 
     assert f"Организатор внёс голос: {CERAMICS_NAME} — «Против»" in cluster.screen(TWO)
@@ -95,9 +93,32 @@ async def test_an_organiser_does_not_turn_the_vote_of_an_organisation(cluster: W
 async def test_only_organisers_enter_hands(cluster: World) -> None:
     for person in (PEOPLE[OBSERVER], ONE):
         newest = cluster.messages(person)[-1]["message_id"]
-        for press in ("kh:1", "kj:1:0:for", "kl:1:0:2:for", "kk:1:for"):
+        for press in ("kh:1", "kj:1:0:for", "kl:1:0:2:for", "kk:1:0:for"):
             cluster.telegram.press(person, newest, press)
             await cluster.settle()
             assert "устарела" in cluster.alert(person)
             cluster.clock.tick(seconds=10)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
+
+
+async def test_all_the_others_keeps_a_vote_cast_after_the_screen_was_shown(cluster: World) -> None:
+    await run(cluster)
+    await cluster.presses(cast.ORGANISER, "Голоса из зала")
+    await cluster.presses(TWO, "Против", "Подтвердить голос")
+    await cluster.presses(cast.ORGANISER, "Остальные (3): «За»")
+    votes = await cluster.rows("SELECT choice FROM votes ORDER BY organisation_id")
+    assert votes == [("for",), ("against",), ("for",)]
+    assert f"Организатор внёс голос: {MAKER_NAME} — «За»" in cluster.screen(ONE)
+    assert "Остальные" not in str(cluster.labels(cast.ORGANISER))
+
+
+async def test_all_the_others_is_refused_when_attendance_has_changed(cluster: World) -> None:
+    await run(cluster)
+    await cluster.presses(cast.ORGANISER, "Голоса из зала")
+    await run(cluster, who=cast.SECOND_ORGANISER)
+    await cluster.presses(cast.SECOND_ORGANISER, "Регистрация", CERAMICS_NAME)
+    await cluster.presses(cast.ORGANISER, "Остальные (3): «За»")
+    assert "Список присутствующих изменился" in cluster.alert(cast.ORGANISER)
+    assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
+    await cluster.presses(cast.ORGANISER, "Остальные (2): «За»")
+    assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(2,)]

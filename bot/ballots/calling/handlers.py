@@ -123,13 +123,9 @@ def _wants_reason(request: Request, ballot: Ballot, meeting_id: int) -> bool:
 
 
 def _puttable(request: Request, press: views.PutToVote | views.PutWithoutQuorum) -> Ballot:
-    rules.check_opens_at(_preparing(request, press.ballot_id), meeting_id=press.meeting_id)
-    return get_puttable(request, press.ballot_id)
-
-
-def get_puttable(request: Request, ballot_id: int) -> Ballot:
-    """Return a ballot that waits for a meeting, which must be going on."""
-    ballot = _preparing(request, ballot_id)
+    """Return a ballot that waits for this meeting, which must be going on."""
+    ballot = _preparing(request, press.ballot_id)
+    rules.check_opens_at(ballot, meeting_id=press.meeting_id)
     rules.check_may_put(request.store.meetings.find(ballot.meeting_id or 0))
     return ballot
 

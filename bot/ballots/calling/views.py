@@ -20,7 +20,6 @@ from bot.ballots.card.views import (
 )
 from bot.ballots.extending.rules import is_repeatable
 from bot.ballots.extending.views import Repeat
-from bot.ballots.headcounts.views import count_row
 from bot.ballots.results.views import span
 from bot.ballots.voting.views import OfBallot, OpenBallot, choice_buttons, until
 from bot.meetings.card.rules import Item, Meeting, MeetingStatus
@@ -96,12 +95,11 @@ def prepared_at(ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence
     """Show a ballot that waits for a meeting; it can be opened while registration is open."""
     is_open = meeting.status is MeetingStatus.REGISTRATION
     call = [Button(Text("ballot-call-now"), PutToVote(ballot.id, meeting.id))] if is_open else []
-    count = count_row(ballot) if is_open else []
     return screen(
         Text("ballot-prepared-now" if is_open else "ballot-prepared-at"),
         *described(ballot, eligible),
         *([] if is_open else _where(ballot, eligible, meeting, items)),
-        buttons=[call, count, *_changes(ballot), [_run(meeting.id)], to_list()],
+        buttons=[call, *_changes(ballot), [_run(meeting.id)], to_list()],
     )
 
 
@@ -150,7 +148,7 @@ def next_about(
     if ballot.called_at is not None:
         return [look_at(ballot)]
     put = Button(Text.of("ballot-put", **named), PutToVote(ballot.id, meeting.id))
-    return [[put], count_row(ballot, "headcount-at-item", **named)]
+    return [[put]]
 
 
 def look_at(ballot: Ballot) -> list[Button]:

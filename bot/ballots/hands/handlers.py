@@ -19,7 +19,9 @@ from bot.ui.screen import Screen
 def open_hands(request: Request, press: OfBallot) -> Screen:
     """Show how votes can be entered, with what was entered so far."""
     ballot, hands = _given(request, press)
-    return views.choices(ballot, hands)
+    if ballot.meeting_id is None:
+        return views.remote_entry(ballot, hands)
+    return views.organisations(ballot, hands, ballot.choices[0], page=0)
 
 
 def pick_hands(request: Request, press: views.PickHands | views.EnterHand) -> Screen:
@@ -38,9 +40,10 @@ def enter_hand(request: Request, press: views.EnterHand) -> Screen:
 
 
 def enter_rest(request: Request, press: views.EnterRest) -> Screen:
-    """Enter one choice for everybody without a telephone there whose vote is missing."""
+    """Enter one choice for every checked-in organisation that has no vote yet."""
     ballot, hands = _given(request, press)
-    for hand in rules.missing(hands):
+    rules.check_may_enter_rest(ballot, hands, press.attendance_checksum)
+    for hand in rules.silent(hands):
         rules.check_may_enter(ballot, hands, hand.organisation_id, press.choice)
         _enter(request, ballot, hand, press.choice, Ground.HAND)
     return open_hands(request, press)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import zlib
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -48,6 +49,20 @@ def silent_ids(hands: Sequence[Hand]) -> set[int]:
 def entered(hands: Sequence[Hand]) -> Mapping[str, int]:
     """Count the entered votes by choice."""
     return Counter(hand.vote.choice for hand in hands if hand.vote and hand.vote.is_entered)
+
+
+def attendance_checksum(hands: Sequence[Hand]) -> int:
+    """Return a number that identifies which organisations are present, whatever their votes."""
+    organisation_ids = sorted(hand.organisation_id for hand in hands)
+    return zlib.crc32(str(organisation_ids).encode())
+
+
+def check_may_enter_rest(ballot: Ballot, hands: Sequence[Hand], seen_checksum: int) -> None:
+    """Refuse a vote for "all the others" unless they are the attendees that the organiser saw."""
+    if ballot.meeting_id is None:
+        raise Refusal("hands-not-there")
+    if attendance_checksum(hands) != seen_checksum:
+        raise Refusal("hands-attendance-changed")
 
 
 def check_may_enter(

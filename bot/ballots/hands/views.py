@@ -8,7 +8,7 @@ from typing import Annotated
 
 from bot.ballots.card.rules import Ballot
 from bot.ballots.card.views import OpenHands, to_running
-from bot.ballots.hands.rules import Hand, entered, missing, silent
+from bot.ballots.hands.rules import Hand, attendance_checksum, entered, silent
 from bot.ballots.voting.rules import Ground, Vote
 from bot.ballots.voting.views import OfBallot, OpenBallot, OpenSeat, choice_text, until
 from bot.ui.lists import Page, numbered
@@ -33,8 +33,9 @@ class EnterHand(OfBallot, tag="kl"):
 
 
 class EnterRest(OfBallot, tag="kk"):
-    """Enter the same choice for all who have no telephone there and no vote."""
+    """Enter the same choice for every checked-in organisation that has no vote yet."""
 
+    attendance_checksum: int
     choice: Annotated[str, 16]
 
 
@@ -60,26 +61,13 @@ class EnterVote(OfBallot, tag="kr"):
     choice: Annotated[str, 16]
 
 
-def choices(ballot: Ballot, hands: Sequence[Hand]) -> Screen:
-    """Ask how a vote was given; at a meeting raised hands come first, by choice."""
-    head = {"number": ballot.number, "title": ballot.title, "question": ballot.question}
-    if ballot.meeting_id is None:
-        left = Text.of("hands-left", left=len(silent(hands)))
-        return screen(Text.of("hands-remote", **head), left, buttons=[_ways(ballot), _back(ballot)])
-    counts, left = entered(hands), Text.of("hands-left", left=len(silent(hands)))
-    lines = tuple(
-        Text.of("result-tally", choice=choice_text(ballot, choice), votes=counts.get(choice, 0))
-        for choice in ballot.choices
+def remote_entry(ballot: Ballot, hands: Sequence[Hand]) -> Screen:
+    """Ask how a vote was given in a ballot that is held without a meeting."""
+    heading = Text.of(
+        "hands-remote", number=ballot.number, title=ballot.title, question=ballot.question
     )
-    rows = [
-        [Button(choice_text(ballot, choice), PickHands(ballot.id, 0, choice))]
-        for choice in (ballot.choices if hands else ())
-    ]
-    return screen(
-        Text.of("hands", **head),
-        Text.of("hands-entered", lines=(*lines, left)) if hands else Text("hands-nobody"),
-        buttons=[*rows, _ways(ballot) if hands else [], _back(ballot)],
-    )
+    left = Text.of("hands-left", left=len(silent(hands)))
+    return screen(heading, left, buttons=[_ways(ballot), _back(ballot)])
 
 
 def _ways(ballot: Ballot) -> list[Button]:
@@ -123,25 +111,52 @@ def entered_for(ballot: Ballot, hand: Hand, vote: Vote, shown: Screen) -> Screen
 
 
 def organisations(ballot: Ballot, hands: Sequence[Hand], choice: str, *, page: int) -> Screen:
-    """Ask who made a choice: one press for each organisation, or one for all that are left."""
-    able = [hand for hand in hands if hand.is_enterable]
-    shown = able[page * PAGE : (page + 1) * PAGE]
-    left = [hand.name for hand in missing(hands)]
-    made = choice_text(ballot, choice)
-    what = {"count": len(left), "names": ", ".join(left), "choice": made}
-    rest = Button(Text.of("hands-rest", **what), EnterRest(ballot.id, choice))
-    is_more = len(able) > (page + 1) * PAGE
+    """Show the screen on which votes at a meeting are entered.
+
+    The selected `choice` is entered for one organisation, or for all that have no vote yet.
+    """
+    heading = Text.of("hands", number=ballot.number, title=ballot.title, question=ballot.question)
+    if not hands:
+        return screen(heading, Text("hands-nobody"), buttons=[_back(ballot)])
+    enterable = [hand for hand in hands if hand.is_enterable]
+    shown = enterable[page * PAGE : (page + 1) * PAGE]
+    is_more = len(enterable) > (page + 1) * PAGE
+    other_choices = [
+        Button(choice_text(ballot, other), PickHands(ballot.id, page, other))
+        for other in ballot.choices
+        if other != choice
+    ]
     return screen(
-        Text.of("hands-who", choice=made),
-        *([Text.of("hands-without", **what)] if left else []),
+        heading,
+        _entered_totals(ballot, hands),
+        Text.of("hands-who", choice=choice_text(ballot, choice)),
         buttons=[
+            *in_rows(other_choices, width=1 if ballot.options else 2),
             *([_hand(ballot, hand, choice, page)] for hand in shown),
             pages(page, is_more=is_more, to=lambda at: PickHands(ballot.id, at, choice)),
-            [rest] if left else [],
-            [Button(Text("hands-other-choice"), OpenHands(ballot.id))],
+            _rest_row(ballot, hands, choice),
+            _ways(ballot),
             _back(ballot),
         ],
     )
+
+
+def _entered_totals(ballot: Ballot, hands: Sequence[Hand]) -> Text:
+    counts = entered(hands)
+    totals = [
+        Text.of("result-tally", choice=choice_text(ballot, choice), votes=counts.get(choice, 0))
+        for choice in ballot.choices
+    ]
+    left = Text.of("hands-left", left=len(silent(hands)))
+    return Text.of("hands-entered", lines=(*totals, left))
+
+
+def _rest_row(ballot: Ballot, hands: Sequence[Hand], choice: str) -> list[Button]:
+    count = len(silent(hands))
+    if not count:
+        return []
+    label = Text.of("hands-rest", count=count, choice=choice_text(ballot, choice))
+    return [Button(label, EnterRest(ballot.id, attendance_checksum(hands), choice))]
 
 
 def _hand(ballot: Ballot, hand: Hand, choice: str, page: int) -> Button:

@@ -6,7 +6,15 @@ from dataclasses import replace
 
 import pytest
 
-from bot.ballots.hands.rules import Hand, check_may_enter, entered, missing, silent_ids
+from bot.ballots.hands.rules import (
+    Hand,
+    attendance_checksum,
+    check_may_enter,
+    check_may_enter_rest,
+    entered,
+    missing,
+    silent_ids,
+)
 from bot.refusal import Refusal
 from tests.ballots.card.papers import PROPOSAL, vote
 
@@ -39,3 +47,10 @@ def test_a_hand_is_entered_and_corrected():
 def test_nobody_votes_over_the_head_of_an_organisation(organisation, choice, key):
     with pytest.raises(Refusal, match=key):
         check_may_enter(PROPOSAL, ALL, organisation, choice)
+
+
+def test_votes_for_all_the_others_are_entered_only_at_a_meeting():
+    checksum = attendance_checksum(ALL)
+    check_may_enter_rest(replace(PROPOSAL, meeting_id=1), ALL, checksum)
+    with pytest.raises(Refusal, match="hands-not-there"):
+        check_may_enter_rest(replace(PROPOSAL, meeting_id=None), ALL, checksum)
