@@ -95,16 +95,18 @@ class Sandbox:
             take=self._take_letter,
         )
         server = await serve(doors, self._settings.http_host, self._settings.http_port)
-        await self._open()
-        saving = asyncio.create_task(self._kept.keep_saving())
-        _say(self._settings, self._token)
-        await stop.wait()
-        await self._close()
-        saving.cancel()
-        await asyncio.wait([saving])
-        streams.close()
-        bot_api.close()
-        await server.stop()
+        try:
+            await self._open()
+            saving = asyncio.create_task(self._kept.keep_saving())
+            _say(self._settings, self._token)
+            await stop.wait()
+            await self._close()
+            saving.cancel()
+            await asyncio.wait([saving])
+        finally:
+            streams.close()
+            bot_api.close()
+            await server.stop()
         return 0
 
     def _site(self, streams: Streams, bot_api: BotApi) -> Starlette:
