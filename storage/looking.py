@@ -38,7 +38,7 @@ def looking(path: Path) -> Iterator[sqlite3.Connection]:
 def look(path: Path, unit: Callable[[Store], T]) -> T:
     """Run a unit of work that only reads.
 
-    Raises OlderSchema or NewerSchema for the database of another version.
+    Raises OlderSchema, NewerSchema or UnsupportedSchemaError for the database of another version.
     """
     with looking(path) as connection:
         check_schema(connection)

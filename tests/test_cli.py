@@ -6,9 +6,11 @@ import json
 import os
 import signal
 import socket
+import sqlite3
 import subprocess
 import time
 from collections.abc import Callable
+from contextlib import closing
 from dataclasses import dataclass
 from multiprocessing.context import ForkServerProcess
 from pathlib import Path
@@ -19,6 +21,7 @@ import pytest
 from bot.config import datafolder
 from bot.config.settings import known_names
 from tests import forked
+from tests.legacy_data import unpack_data_folder
 from tests.stories.process import free_port
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
@@ -284,3 +287,28 @@ def test_an_unknown_fail_point_is_said_and_the_process_ends(console):
     done = console.type("run", BOT_TOKEN=TOKEN, VECHE_ENV="test", FAIL_POINT="nowhere")
     assert done.returncode == 2
     assert "FAIL_POINT: no such fail point" in done.stderr
+
+
+@pytest.mark.parametrize(
+    ("command", "folder", "token"),
+    [("run", "data", TOKEN), ("check", "data", ""), ("sandbox", "data/sandbox", "")],
+)
+def test_a_database_older_than_the_baseline_is_refused_unchanged(console, command, folder, token):
+    database = unpack_data_folder(console.folder / folder).database_path
+    database.with_name("ready").touch()  # marks a sandbox whose demo data is complete
+    with closing(sqlite3.connect(database)) as connection:
+        connection.execute("PRAGMA user_version = 44")
+    before = database.read_bytes()
+
+    result = console.type(
+        command,
+        BOT_TOKEN=token,
+        HTTP_PORT=str(console.port),
+        OPERATOR_NAME="АО «Пример»",
+        OPERATOR_ADDRESS="Новосибирск",
+    )
+
+    assert "0.6.0 (commit 1d91b8a0)" in result.stdout + result.stderr
+    assert "Traceback" not in result.stderr
+    assert result.returncode == 1
+    assert database.read_bytes() == before

@@ -16,7 +16,7 @@ from bot.core.channel import NotDelivered
 from bot.operations.unfit import check_is_whole, in_words
 from bot.people.privacy.rules import Identity
 from storage.looking import look
-from storage.migrations.migrate import NewerSchema, OlderSchema
+from storage.migrations.migrate import NewerSchema, OlderSchema, UnsupportedSchemaError
 from storage.store import Store
 
 T = TypeVar("T")
@@ -29,7 +29,7 @@ def looked(settings: Settings, unit: Callable[[Store], T]) -> T:
     check_is_whole(settings)
     try:
         return look(settings.database_path, unit)
-    except (NewerSchema, OlderSchema, sqlite3.DatabaseError) as error:
+    except (NewerSchema, OlderSchema, UnsupportedSchemaError, sqlite3.DatabaseError) as error:
         raise Halt(in_words(error, settings)) from None
 
 

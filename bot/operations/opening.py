@@ -15,7 +15,7 @@ from bot.operations.organisers import appoint
 from bot.operations.unfit import in_words, no_place
 from bot.people.organisers.rules import new_code
 from storage.database import Busy, Database, open_database
-from storage.migrations.migrate import NewerSchema
+from storage.migrations.migrate import NewerSchema, UnsupportedSchemaError
 from storage.store import Store
 
 
@@ -26,7 +26,7 @@ async def opened(settings: Settings) -> Database:
         path.chmod(0o600)
     try:
         return await open_database(path)
-    except (NewerSchema, sqlite3.DatabaseError) as error:
+    except (NewerSchema, UnsupportedSchemaError, sqlite3.DatabaseError) as error:
         raise Halt(in_words(error, settings)) from None
 
 

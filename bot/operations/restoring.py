@@ -27,7 +27,7 @@ from bot.people.privacy.due_work import erase
 from bot.ui.request import Occasion
 from storage.database import open_database
 from storage.looking import list_erased
-from storage.migrations.migrate import NewerSchema
+from storage.migrations.migrate import BASELINE_RELEASE, NewerSchema, UnsupportedSchemaError
 from storage.store import Store
 
 BESIDE = ("", "-wal", "-shm")
@@ -100,6 +100,11 @@ async def _prepared(copied: Copied, settings: Settings, now: datetime) -> None:
         database = await open_database(copied.path)
     except NewerSchema:
         raise Halt("the copy is of a newer version: install that version or newer") from None
+    except UnsupportedSchemaError:
+        raise Halt(
+            f"the backup is too old for this version: restore it with {BASELINE_RELEASE}, "
+            "then start this version"
+        ) from None
     try:
         await database.transaction(unit)
     finally:

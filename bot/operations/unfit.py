@@ -9,7 +9,12 @@ from bot.config.settings import Settings
 from bot.operations.copies import copies_of
 from storage.database import is_unavailable
 from storage.looking import find_damage
-from storage.migrations.migrate import NewerSchema, OlderSchema
+from storage.migrations.migrate import (
+    BASELINE_RELEASE,
+    NewerSchema,
+    OlderSchema,
+    UnsupportedSchemaError,
+)
 
 
 def in_words(error: Exception, settings: Settings) -> str:
@@ -19,6 +24,8 @@ def in_words(error: Exception, settings: Settings) -> str:
         return f"{path} was written by a newer version: install that version or newer"
     if isinstance(error, OlderSchema):
         return f"{path} was written by an older version: start the bot, which brings it up to date"
+    if isinstance(error, UnsupportedSchemaError):
+        return f"{path} is too old for this version: start {BASELINE_RELEASE} once to upgrade it"
     if is_unavailable(error):
         return no_place(path, error)
     return _damaged(str(error), settings)

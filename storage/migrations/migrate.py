@@ -7,6 +7,9 @@ from contextlib import closing
 from pathlib import Path
 
 HERE = Path(__file__).parent
+BASELINE_VERSION = 45
+BASELINE_RELEASE = "version 0.6.0 (commit 1d91b8a0)"
+"""The last release with the migrations that lead up to the baseline."""
 
 
 class NewerSchema(Exception):  # noqa: N818 - a state of the file, said in words
@@ -15,6 +18,10 @@ class NewerSchema(Exception):  # noqa: N818 - a state of the file, said in words
 
 class OlderSchema(Exception):  # noqa: N818 - a state of the file, said in words
     """The database was written by an older version, and nobody has started this one on it yet."""
+
+
+class UnsupportedSchemaError(Exception):
+    """The database predates the baseline schema; `BASELINE_RELEASE` must upgrade it first."""
 
 
 def files(folder: Path = HERE) -> list[tuple[int, Path]]:
@@ -27,8 +34,11 @@ def migrate(database: Path, folder: Path = HERE) -> list[int]:
 
     A database that holds data is first copied to a file beside it. All migrations are one
     transaction: a failure leaves the database as it was and raises sqlite3.Error. A database of a
-    newer version raises NewerSchema. Two processes may start at once: the second one waits.
+    newer version raises NewerSchema, one older than the baseline UnsupportedSchemaError; neither is
+    modified. Two processes may start at once: the second one waits.
     """
+    if database.exists():
+        _check_upgradable(database, folder)
     with closing(sqlite3.connect(database, isolation_level=None)) as connection:
         connection.execute("PRAGMA journal_mode = WAL")
         if not _missing(connection, folder):
@@ -48,15 +58,26 @@ def migrate(database: Path, folder: Path = HERE) -> list[int]:
 
 
 def check_schema(connection: sqlite3.Connection) -> None:
-    """Raise OlderSchema or NewerSchema for the database of another version; change nothing."""
+    """Raise OlderSchema, NewerSchema or UnsupportedSchemaError unless the schema is current."""
     if _missing(connection, HERE):
         raise OlderSchema
+
+
+def _check_upgradable(database: Path, folder: Path) -> None:
+    # A writable connection would merge an existing write-ahead log into the file when it closes.
+    # A read-only one would create a missing log and leave it behind.
+    mode = "ro" if database.with_name(f"{database.name}-wal").exists() else "rw"
+    uri = f"{database.absolute().as_uri()}?mode={mode}"
+    with closing(sqlite3.connect(uri, uri=True)) as connection:
+        _missing(connection, folder)
 
 
 def _missing(connection: sqlite3.Connection, folder: Path) -> list[tuple[int, Path]]:
     done, known = _applied(connection), files(folder)
     if done > max(number for number, _ in known):
         raise NewerSchema
+    if 0 < done < BASELINE_VERSION:
+        raise UnsupportedSchemaError
     return [(number, path) for number, path in known if number > done]
 
 

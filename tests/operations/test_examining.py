@@ -14,7 +14,7 @@ from bot.config.halt import Halt
 from bot.config.settings import Settings
 from bot.operations.examining import examine_database, list_organisers, verify_journal
 from storage.database import open_database
-from storage.migrations.migrate import files, migrate
+from storage.migrations.migrate import BASELINE_VERSION, files, migrate
 from tests.world import BEGINNING, settings_for
 
 
@@ -30,9 +30,9 @@ def everything_in(folder: Path) -> dict[str, bytes]:
     return {path.name: path.read_bytes() for path in folder.iterdir()}
 
 
-def as_of_an_older_version(path: Path) -> None:
+def older_than_the_baseline(path: Path) -> None:
     with closing(sqlite3.connect(path)) as connection:
-        connection.execute(f"PRAGMA user_version = {files()[-2][0]}")
+        connection.execute(f"PRAGMA user_version = {BASELINE_VERSION - 1}")
 
 
 def as_of_a_newer_version(path: Path) -> None:
@@ -56,7 +56,7 @@ def overwritten(path: Path) -> None:
 @pytest.mark.parametrize(
     ("happened", "way_out"),
     [
-        (as_of_an_older_version, "start the bot"),
+        (older_than_the_baseline, "commit 1d91b8a0"),
         (as_of_a_newer_version, "install that version"),
         (emptied, "restore FILE"),
         (damaged, "restore FILE"),
@@ -67,6 +67,18 @@ def test_what_is_wrong_with_the_database_is_said_with_the_way_out_and_left_as_it
     settings: Settings, happened: Callable[[Path], None], way_out: str
 ) -> None:
     happened(settings.database_path)
+    assert_reported_and_unchanged(settings, way_out)
+
+
+def test_a_pending_migration_is_reported_and_not_applied(
+    settings: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with_one_more = [*files(), (files()[-1][0] + 1, Path("pending.sql"))]
+    monkeypatch.setattr(f"{files.__module__}.{files.__name__}", lambda _folder: with_one_more)
+    assert_reported_and_unchanged(settings, "start the bot")
+
+
+def assert_reported_and_unchanged(settings: Settings, way_out: str) -> None:
     before = everything_in(settings.data_dir)
 
     for examined in (examine_database, verify_journal):

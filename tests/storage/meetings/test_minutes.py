@@ -1,26 +1,14 @@
-"""Numbers of minutes: each body counts its own within a year; what was numbered before stays."""
+"""Numbers of minutes: each body counts its own within a year."""
 
 from __future__ import annotations
 
-import shutil
-import sqlite3
-from contextlib import closing
 from datetime import date
-from pathlib import Path
 
 from bot.meetings.card.rules import Item
 from bot.meetings.minutes.rules import Body, Protocol
-from storage.migrations.migrate import files, migrate
 from storage.store import Store
 from tests.storage.cabinet import NOW, Cabinet
 from tests.storage.meetings.test_attendance import PLAN
-
-OF_MINUTES = next(number for number, path in files() if path.stem.endswith("_minutes"))
-CLOSED = """
-INSERT INTO meetings (id, ref, title, starts_at, place, reply_by, status, called_by, called_at,
-    settled_at, settled_by, minutes_year, minutes_number)
-VALUES (1, 'ref', 'Общее собрание', 2, 'Зал', 1, 'closed', 1, 0, 3, 1, 2026, 4)
-"""
 
 
 async def test_each_body_counts_its_own_minutes_within_a_year(cabinet: Cabinet):
@@ -66,18 +54,3 @@ def _begin(store: Store, body: Body, year: int, *, by: int) -> int:
 
 def _approve(store: Store, meeting: int, year: int, *, by: int) -> int | None:
     return store.minutes.approve(store.minutes.get(meeting), year=year, by=by, now=NOW)
-
-
-def test_minutes_of_an_earlier_version_keep_their_number(tmp_path: Path):
-    earlier, path = tmp_path / "earlier", tmp_path / "veche.db"
-    earlier.mkdir()
-    for number, file in files():
-        if number < OF_MINUTES:
-            shutil.copy(file, earlier)
-    migrate(path, earlier)
-    with closing(sqlite3.connect(path)) as connection, connection:
-        connection.execute(CLOSED)
-    migrate(path)
-    with closing(sqlite3.connect(path)) as connection:
-        kept = connection.execute("SELECT number, year, approved_at, is_brief FROM minutes")
-        assert kept.fetchall() == [(4, 2026, 3, 1)]

@@ -2,49 +2,18 @@
 
 from __future__ import annotations
 
-import sqlite3
-from contextlib import closing
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
 from bot.people.participants.rules import Part, Search
-from storage.database import open_database
-from storage.migrations.migrate import files, migrate
 from tests.storage.cabinet import NOW, OTHER_INN, TECHNOPARK, Cabinet
-
-BEFORE = 28
-OLD_CARD = """INSERT INTO organisations (
-    inn, ogrn, full_name, short_name, folded_name, legal_form, cluster_role, specialisation,
-    address, votes, status
-) VALUES (
-    '5499000018', '1165499000017', 'Общество «Луч»', 'ООО «Луч»', 'луч', 'ooo', 'science', 'Лазеры',
-    'Томск', 1, 'confirmed'
-)"""
 
 
 async def found(cabinet: Cabinet, words: str, **among: object) -> list[int]:
     search = replace(Search(0, words, "", Part.ANY, 0, NOW), **among)
     matches = await cabinet.do(lambda s: s.directory.search(search))
     return [] if matches.is_near else [match.organisation_id for match in matches.found]
-
-
-async def test_a_cluster_of_an_earlier_version_is_searched_as_well(tmp_path: Path) -> None:
-    earlier = tmp_path / "migrations"
-    earlier.mkdir()
-    for number, path in files():
-        if number < BEFORE:
-            (earlier / path.name).write_bytes(path.read_bytes())
-    file = tmp_path / "veche.db"
-    migrate(file, earlier)
-    with closing(sqlite3.connect(file)) as connection, connection:
-        connection.execute(OLD_CARD)
-    database = await open_database(file)
-    try:
-        assert await found(Cabinet(database, file), "лазир") == [1]
-    finally:
-        await database.close()
 
 
 async def test_what_is_changed_past_the_product_is_found_by_its_new_words(

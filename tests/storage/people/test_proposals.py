@@ -4,27 +4,15 @@ from __future__ import annotations
 
 import asyncio
 import sqlite3
-from contextlib import closing
 from datetime import datetime
-from pathlib import Path
 
 import pytest
 
 from bot.people.proposals.rules import Act, Proposal
 from bot.refusal import Refusal
-from storage.migrations.migrate import files, migrate
 from tests.storage.cabinet import MINUTE, NOW, OTHER_INN, Cabinet
 
 ANNA, BORIS = 1, 2
-ADDED = 21
-OF_BEFORE = """
-INSERT INTO people (id, ref, telegram_id, name, language, created_at)
-VALUES (1, 'a', 1, 'A', 'ru', 1);
-INSERT INTO organisations VALUES
-    (5, '5499000018', '1', '', 'a', 'a', 'a', 'ooo', 'science', '', '', '', '', 1, 'confirmed');
-INSERT INTO exclusions VALUES
-    (3, 5, 'Ликвидация', 1, 6, 1, 9, 0), (7, 5, 'Долги', 1, 8, NULL, NULL, NULL);
-"""
 
 
 @pytest.fixture
@@ -110,21 +98,3 @@ async def test_a_vote_and_an_exclusion_may_be_proposed_at_once(cabinet: Cabinet,
 
     await cabinet.do(lambda s: s.proposals.drop_about(organisation, NOW))
     assert await cabinet.do(lambda s: s.proposals.list_open()) == []
-
-
-def test_an_exclusion_proposed_before_the_update_goes_on(tmp_path: Path):
-    before, database = tmp_path / "before", tmp_path / "veche.db"
-    before.mkdir()
-    for number, path in files():
-        if number < ADDED:
-            (before / path.name).write_bytes(path.read_bytes())
-    migrate(database, before)
-    with closing(sqlite3.connect(database)) as connection:
-        connection.executescript(OF_BEFORE)
-    migrate(database)
-
-    with closing(sqlite3.connect(database)) as connection:
-        kept = connection.execute("SELECT id, act, reason, settled_at FROM proposals").fetchall()
-        assert kept == [(3, "exclusion", "Ликвидация", 9), (7, "exclusion", "Долги", None)]
-        due = connection.execute("SELECT kind, due_at, state FROM due_work").fetchall()
-        assert due == [("proposals", 8, "waiting")]
