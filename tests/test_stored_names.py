@@ -16,10 +16,18 @@ from tests.legacy_data import FIXTURES
 from tests.world import declared_kinds
 
 RETIRED: dict[str, set[str]] = {
-    "buttons": set(),
-    "jobs": set(),
-    "messages": set(),
-    "forms": set(),
+    "buttons": {"eb", "ec", "en", "eo", "er", "ey", "kb", "wde", "wg", "wp"},
+    "jobs": {"account awake"},
+    "messages": {
+        "account awake",
+        "account claimed",
+        "account linked",
+        "account objected",
+        "account refused",
+        "account to confirm",
+        "account unlinked",
+    },
+    "forms": {"hands_added", "headcount", "lost_account"},
 }
 """Names of removed features. They must never be used again."""
 
