@@ -30,15 +30,13 @@ from bot.core.files import FOLDER, Fetching, Shelf
 from bot.core.flood import Flood
 from bot.core.housekeeping import Housekeeping
 from bot.core.lists import ListReader
+from bot.core.open_forms import OpenForms
 from bot.core.outages import Outages
 from bot.core.outbox import Postman
 from bot.core.pacing import Pacing
 from bot.core.printing import Printing
-from bot.core.router import Routing, routing
 from bot.house import build_house, list_commands
 from bot.mail import letter_box
-from bot.roster import FEATURES
-from bot.ui.forms.handlers import ROUTES
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -47,7 +45,6 @@ if TYPE_CHECKING:
     from bot.channels.telegram.client import Client
     from bot.config.settings import Settings
     from bot.core.loop import Loop
-    from bot.ui.feature import Serve
     from bot.ui.house import House
     from storage.database import Database
 
@@ -73,7 +70,7 @@ class App:
     settings: Settings
     updates: Counter
     flood: Flood
-    routes: Routing
+    open_forms: OpenForms
     shelf: Shelf
     fetching: Fetching
     printing: Printing
@@ -157,8 +154,8 @@ def build(
     hire = partial(Postman, database, house=house, now=now, failpoints=failpoints, outages=outages)
     postman = hire(Door(speaker), pace, showed=flood.showed)
     office = office or _post_office(settings, now)
-    bot_id, routes = int(client.token.partition(":")[0]), routing(FEATURES, ROUTES)
-    dispatch = Dispatch(database, house, routes, now=now, flood=flood, bot_id=bot_id)
+    bot_id, open_forms = int(client.token.partition(":")[0]), OpenForms()
+    dispatch = Dispatch(database, house, open_forms, now=now, flood=flood, bot_id=bot_id)
     box = partial(letter_box, database, house, shelf, dispatch, is_answered=settings.has_mailbox)
     letters = hire(box(office), Pacing(LETTERS)) if office else None
     renewal = Renewal(database, speaker, pace, turns=Turns(), look=dispatch.look_again, now=now)
@@ -178,12 +175,12 @@ def build(
     intake = Intake(dispatch, answerer, speaker, failpoints=failpoints, committed=committed)
     introduction = Introduction(speaker, intake, house, commands, settings)
     clockwork = Clockwork(
-        database, house, _due_work(), now=now, failpoints=failpoints, committed=wake
+        database, house, house.features.jobs, now=now, failpoints=failpoints, committed=wake
     )
     lists = ListReader(database, house, shelf.bring, now=now, committed=wake)
     parts = (speaker, intake, postman, clockwork, renewal, housekeeping, lists, introduction)
     more = (*_of_files(shelf, database, house, now, wake), letters, office)
-    return App(database, house, *parts, settings, updates, flood, routes, *more)
+    return App(database, house, *parts, settings, updates, flood, open_forms, *more)
 
 
 def _of_files(
@@ -216,11 +213,6 @@ def _post_office(settings: Settings, now: Callable[[], datetime]) -> PostOffice 
 
 def _counter(metrics: CollectorRegistry) -> Counter:
     return Counter("veche_updates", "Updates that were committed", registry=metrics)
-
-
-def _due_work() -> dict[str, Serve]:
-    """Return what serves each kind of due work."""
-    return {kind: serve for feature in FEATURES for kind, serve in feature.due_work.items()}
 
 
 def _fail_points(name: str) -> FailPoints:

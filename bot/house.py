@@ -11,7 +11,7 @@ from bot.core.truth import OF_THE_HOUSE
 from bot.home.menu.handlers import commands_for, show_menu
 from bot.people.entrance.handlers import come_in
 from bot.roster import FEATURES
-from bot.ui.feature import Command
+from bot.ui.feature import Command, Feature, merge_features
 from bot.ui.forms.handlers import ROUTES
 from bot.ui.house import House, Identity
 from bot.ui.presses import Codec
@@ -25,6 +25,9 @@ if TYPE_CHECKING:
     from bot.ui.request import Request
     from bot.ui.screen import Screen
 
+_BUILT_IN = Feature(routes=ROUTES, before_send=OF_THE_HOUSE)
+ALL_FEATURES = merge_features((_BUILT_IN, *FEATURES))
+
 
 def build_house(settings: Settings) -> House:
     """Build what does not change while the process lives."""
@@ -35,28 +38,7 @@ def build_house(settings: Settings) -> House:
         zone=settings.time_zone,
         default_language=Language(settings.default_language),
         voice=Voice(Texts(settings.time_zone), _codec()),
-        forms={route.form.name: route for feature in FEATURES for route in feature.forms},
-        shows={
-            route.trigger: route.shows
-            for feature in FEATURES
-            for route in feature.routes
-            if not isinstance(route.trigger, str)
-        },
-        menu=tuple(entry for feature in FEATURES for entry in feature.menu),
-        desks=tuple(feature.desk for feature in FEATURES if feature.desk is not None),
-        ahead=tuple(feature.ahead for feature in FEATURES if feature.ahead is not None),
-        owed=tuple(feature.owed for feature in FEATURES if feature.owed is not None),
-        audiences=tuple(each for feature in FEATURES for each in feature.audiences),
-        offers=tuple(feature.offers for feature in FEATURES if feature.offers is not None),
-        awaits={f.awaits.matter: f.awaits for f in FEATURES if f.awaits is not None},
-        hears=tuple(feature.hears for feature in FEATURES if feature.hears is not None),
-        memories=tuple(feature.remember for feature in FEATURES if feature.remember),
-        tables={name: make for each in FEATURES for name, make in each.tables.items()},
-        still=OF_THE_HOUSE | {kind: f for each in FEATURES for kind, f in each.still.items()},
-        together={kind: f for each in FEATURES for kind, f in each.together.items()},
-        keeps=tuple(feature.keeps for feature in FEATURES if feature.keeps is not None),
-        links=tuple(feature.links for feature in FEATURES if feature.links is not None),
-        subjects={f.subject.kind: f.subject for f in FEATURES if f.subject is not None},
+        features=ALL_FEATURES,
         home=show_home,
         new_ref=lambda: secrets.token_hex(8),
         disguise=partial(_keyed_hash, _key_of(settings)),
@@ -78,7 +60,7 @@ def _keyed_hash(key: str, address: str) -> str:
 
 @cache  # the sandbox builds its product twice
 def _codec() -> Codec:
-    routes = (*ROUTES, *(route for feature in FEATURES for route in feature.routes))
+    routes = ALL_FEATURES.routes
     return Codec(route.trigger for route in routes if not isinstance(route.trigger, str))
 
 

@@ -40,7 +40,7 @@ def letter_box(
 def intake(app: App, office: Office, now: Callable[[], datetime]) -> Intake:
     """Return what takes in the letters that people write."""
     dispatch = Dispatch(
-        app.database, app.house, app.routes, now=now, flood=app.flood, bot_id=BY_LETTER
+        app.database, app.house, app.open_forms, now=now, flood=app.flood, bot_id=BY_LETTER
     )
     door = letter_box(app.database, app.house, app.shelf, dispatch, office, is_answered=True)
     return Intake(

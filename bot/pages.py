@@ -49,7 +49,7 @@ def page_routes(
     """
     is_secure = address.startswith("https:")
     dispatch = Dispatch(
-        app.database, app.house, app.routes, now=now, flood=app.flood, bot_id=BY_BROWSER
+        app.database, app.house, app.open_forms, now=now, flood=app.flood, bot_id=BY_BROWSER
     )
 
     def rooms(place: Place) -> tuple[Doorkeeper, Pages, Entry, Site]:

@@ -26,5 +26,5 @@ def kinds_of_messages() -> Iterator[str]:
 
 
 def test_every_message_that_waits_says_until_when_it_holds():
-    """Features declare each kind in `still`; tests/conftest.py finds those named elsewhere."""
+    """Each kind is declared in `before_send`; tests/conftest.py finds those named elsewhere."""
     assert {*kinds_of_messages()} - declared_kinds() == set()

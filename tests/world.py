@@ -21,10 +21,9 @@ from bot.channels.email.door import Office
 from bot.channels.telegram.client import connect
 from bot.config.settings import Settings
 from bot.core.pacing import Pacing
-from bot.core.truth import OF_THE_HOUSE
+from bot.house import ALL_FEATURES
 from bot.operations import changing
 from bot.operations.opening import seat_first_organisers
-from bot.roster import FEATURES
 from bot.sandbox.demo.stage import QuickTime, Stage
 from bot.sandbox.telegram.inprocess import WithoutSockets
 from bot.sandbox.telegram.standin import Telegram
@@ -188,7 +187,7 @@ def _as_one_file(database: bytes) -> bytes:
 
 def declared_kinds() -> set[str]:
     """Return the kinds of messages for which somebody says whether they still hold."""
-    return {*OF_THE_HOUSE, *(kind for feature in FEATURES for kind in feature.still)}
+    return set(ALL_FEATURES.before_send)
 
 
 def settings_for(folder: Path, **changes: object) -> Settings:

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.core.failpoints import FailPoints
-    from bot.ui.feature import Serve
+    from bot.ui.feature import JobHandler
     from bot.ui.house import House
     from storage.database import Database
     from storage.due_work import Work
@@ -45,7 +45,7 @@ class Clockwork(Loop):
         self,
         database: Database,
         house: House,
-        serves: Mapping[str, Serve],
+        serves: Mapping[str, JobHandler],
         *,
         now: Callable[[], datetime],
         failpoints: FailPoints,

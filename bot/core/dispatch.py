@@ -14,7 +14,7 @@ from bot.core.flood import Flood, Reaction
 from bot.core.incoming import Incoming, InGroup, Pressed, Reached, Said, text_length
 from bot.core.reply import Reply, is_document, note_screen
 from bot.core.rights import offered
-from bot.core.router import Router, Routing
+from bot.core.router import Router
 from bot.ui.access import Actor, actor_of
 from bot.ui.feature import Command
 from bot.ui.presses import UnknownPress, is_lasting
@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from datetime import datetime
 
+    from bot.core.open_forms import OpenForms
     from bot.people.privacy.rules import Standing
     from bot.ui.forms.engine import Draft
     from bot.ui.house import House
@@ -49,7 +50,7 @@ class Dispatch:
         self,
         database: Database,
         house: House,
-        routes: Routing,
+        open_forms: OpenForms,
         *,
         now: Callable[[], datetime],
         flood: Flood,
@@ -58,12 +59,12 @@ class Dispatch:
         """`now` is read once in each transaction, right after its BEGIN."""
         self._database = database
         self._house = house
-        self._router, self._presses = Router(house, routes), routes.presses
+        self._router = Router(house)
         self._now = now
         self._flood = flood
         self._cut_messages = CutMessages()
         self._documents = Documents()
-        self._forms = routes.open_forms
+        self._forms = open_forms
         self._pressed: dict[Address, datetime] = {}
         self._bot_id = bot_id
 
@@ -166,7 +167,7 @@ class Dispatch:
             press = self._house.voice.codec.read(data)
         except UnknownPress:
             return False
-        return self._presses[type(press)].only_shows
+        return self._house.routes[type(press)].only_shows
 
     def _costs(self, incoming: Incoming, draft: Draft | None, *, is_new: bool) -> bool:
         if not is_new:
@@ -196,7 +197,7 @@ class Dispatch:
             del self._pressed[next(iter(self._pressed))]
 
     def _reply(self, request: Request, answer: Screen, said: Said | None) -> Reply:
-        answer = offered(request, self._presses, answer)
+        answer = offered(request, answer)
         language = Language(answer.language) if answer.language else request.language
         rendered, lasts = request.rendered(answer, language), is_document(request, answer, said)
         return Reply(

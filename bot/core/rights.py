@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.ui.access import Role, has_part, is_allowed
@@ -18,7 +17,7 @@ def may_press(request: Request, route: Route, press: Press) -> bool:
     return is_allowed(request.actor, route.action, meeting_id=meeting_id)
 
 
-def offered(request: Request, routes: Mapping[type[Press], Route], answer: Screen) -> Screen:
+def offered(request: Request, answer: Screen) -> Screen:
     """Leave out the buttons of a door that the cluster does not have.
 
     Whoever has a part of the organisers' does not see those that only organisers may press.
@@ -28,7 +27,7 @@ def offered(request: Request, routes: Mapping[type[Press], Route], answer: Scree
     def is_offered(press: Press | None) -> bool:
         if press is None:
             return True
-        route = routes[type(press)]
+        route = request.house.routes[type(press)]
         has_door = not route.door or route.door in request.house.doors
         return has_door and (not is_helper or may_press(request, route, press))
 

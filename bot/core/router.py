@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from functools import partial
 
 from bot.core.form_answers import (
@@ -26,23 +26,12 @@ from bot.core.incoming import (
     Typed,
     Unreadable,
 )
-from bot.core.open_forms import OpenForms
 from bot.core.rights import may_press
 from bot.people.entrance.views import before_writing
 from bot.people.organisers.rules import code_in
 from bot.refusal import Refusal
 from bot.ui.access import is_allowed
-from bot.ui.feature import (
-    Claim,
-    Command,
-    Feature,
-    Handler,
-    Place,
-    Placed,
-    Quoted,
-    Route,
-    TakeReply,
-)
+from bot.ui.feature import Command, Handler, Placed, Quoted, Route
 from bot.ui.forms import engine as forms
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.filling import show_step
@@ -55,38 +44,12 @@ from bot.ui.texts import refused
 ALERT_LIMIT = 200
 
 
-@dataclass(frozen=True)
-class Routing:
-    """All routes of the house, by command and by press, and the forms that await an answer."""
-
-    commands: dict[str, Route] = field(default_factory=dict)
-    presses: dict[type[Press], Route] = field(default_factory=dict)
-    placed: list[Place] = field(default_factory=list)
-    claims: list[Claim] = field(default_factory=list)
-    replies: list[TakeReply] = field(default_factory=list)
-    open_forms: OpenForms = field(default_factory=OpenForms)
-
-
-def routing(features: Sequence[Feature], more: Sequence[Route] = ()) -> Routing:
-    found = Routing()
-    for route in [*more, *(route for feature in features for route in feature.routes)]:
-        if isinstance(route.trigger, str):
-            found.commands[route.trigger] = route
-        else:
-            found.presses[route.trigger] = route
-    found.placed.extend(feature.placed for feature in features if feature.placed)
-    found.claims.extend(feature.claims for feature in features if feature.claims)
-    found.replies.extend(feature.replies for feature in features if feature.replies)
-    return found
-
-
 class Router:
     """Finds the handler that answers, if its person has the right to ask."""
 
-    def __init__(self, house: House, routes: Routing) -> None:
+    def __init__(self, house: House) -> None:
         """Route inside this house."""
         self._house = house
-        self._routes = routes
 
     def answered(
         self, request: Request, incoming: Incoming, draft: Draft | None, *, is_new: bool
@@ -98,8 +61,8 @@ class Router:
             case Pressed(data=data):
                 return self._press(request, data, is_new=is_new)
             case Placed() as placed:
-                for hears in self._routes.placed if is_new else ():
-                    hears(request, placed)
+                for handler in self._house.features.on_chat_membership if is_new else ():
+                    handler(request, placed)
                 return None
             case Mailed():
                 return self._taken(request, incoming.said) if is_new else None
@@ -116,7 +79,7 @@ class Router:
             press = self._house.voice.codec.read(data)
         except UnknownPress:
             return self._out_of_date(request)
-        route = self._routes.presses[type(press)]
+        route = self._house.routes[type(press)]
         if not may_press(request, route, press):
             return self._out_of_date(request)
         answer = self._routed(request, route, press, is_new=is_new)
@@ -137,7 +100,7 @@ class Router:
         """Return what a button shows now; None when its reader may not see it any more."""
         try:
             press = self._house.voice.codec.read(data)
-            route = self._routes.presses[type(press)]
+            route = self._house.routes[type(press)]
             return route.shows(request, press) if may_press(request, route, press) else None
         except (UnknownPress, Refusal):
             return None
@@ -175,7 +138,7 @@ class Router:
     def _command(self, request: Request, command: Command, *, is_new: bool) -> Screen:
         if is_new and request.actor.person_id is not None:
             request.store.drafts.leave_all(request.actor.id)
-        route = self._routes.commands.get(command.name)
+        route = self._house.routes.get(command.name)
         if route is None or not is_allowed(request.actor, route.action):
             return self._home_after(request, Text("command-unknown"))
         try:
@@ -236,7 +199,8 @@ class Router:
         message = unasked(said)
         if message is None or request.actor.person_id is None:
             return None
-        return _first(request, [partial(c, request, message) for c in self._routes.claims])
+        handlers = self._house.features.message_handlers
+        return _first(request, [partial(handler, request, message) for handler in handlers])
 
     def _taken(self, request: Request, said: object) -> Screen | None:
         """Return the answer of the feature to which a reply to a message of ours belongs."""
@@ -246,7 +210,8 @@ class Router:
             return None
         presses = tuple(self._known(replied_to.buttons))
         quoted = Quoted(replied_to.message_id, replied_to.text, presses)
-        return _first(request, [partial(t, request, message, quoted) for t in self._routes.replies])
+        handlers = self._house.features.reply_handlers
+        return _first(request, [partial(handler, request, message, quoted) for handler in handlers])
 
     def _known(self, buttons: Iterable[str]) -> Iterable[Press]:
         for data in buttons:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.ui.feature import Still, always
+from bot.ui.feature import BeforeSend, always
 from bot.ui.texts import Language
 from storage.database import Busy
 from storage.deliveries import Said, Waiting, Words
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from bot.ui.request import Occasion
     from bot.ui.screen import Screen
 
-OF_THE_HOUSE: dict[str, Still] = {"receipt": always, "fault": always}
+OF_THE_HOUSE: dict[str, BeforeSend] = {"receipt": always, "fault": always}
 """Messages that no feature plans: what a formal act is answered with, and a bug."""
 
 log = structlog.get_logger("veche.outbox")
@@ -28,7 +28,7 @@ def true_words(occasion: Occasion) -> Words:
     """
 
     def say(waiting: Waiting) -> Said | None:
-        if occasion.house.still.get(waiting.kind, always) is always:
+        if occasion.house.features.before_send.get(waiting.kind, always) is always:
             return Said(waiting.body)
         try:
             return _say(occasion, waiting)
@@ -42,11 +42,11 @@ def true_words(occasion: Occasion) -> Words:
 
 
 def _say(occasion: Occasion, waiting: Waiting) -> Said | None:
-    still = occasion.house.still[waiting.kind]
+    still = occasion.house.features.before_send[waiting.kind]
     answer = still(occasion, waiting.person_id, waiting.about)
     if answer is False:
         return None
-    if (together := occasion.house.together.get(waiting.kind)) is not None:
+    if (together := occasion.house.features.digests.get(waiting.kind)) is not None:
         beside = occasion.store.deliveries.list_beside(waiting, occasion.now)
         if others := [w for w in beside if still(occasion, w.person_id, w.about)]:
             screen = together(occasion, waiting.person_id, [w.about for w in (waiting, *others)])

@@ -101,7 +101,7 @@ def write_table(settings: Settings, name: str, file: Path) -> int:
 
     def unit(store: Store) -> Table:
         occasion = Occasion(datetime.now(UTC), store, house)
-        return house.tables[name](occasion, house.default_language)
+        return house.features.exports[name](occasion, house.default_language)
 
     table = looked(settings, unit)
     drawn = separated(table) if file.suffix.lower() == ".csv" else workbook(table)

@@ -78,7 +78,6 @@ class Awaits:
     source. It refuses where the organisation has answered by itself.
     """
 
-    matter: Matter
     may_see: Callable[[Request, int], bool]
     look: Callable[[Occasion, int], Awaited]
     remind: Callable[[Occasion, int], Reminders]

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, fields
 from datetime import datetime
+from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from bot.ui.access import Action, Actor, Role, is_allowed
-from bot.ui.awaited import Awaits
+from bot.ui.awaited import Awaits, Matter
 from bot.ui.forms.engine import Draft, Form
 from bot.ui.presses import Press
 from bot.ui.request import Due, Occasion, Request, Speaker
@@ -20,17 +22,17 @@ if TYPE_CHECKING:
     from bot.papers.table import Table  # papers stand beside the words
 
 Handler = Callable[[Request, Any], Screen]
-Serve = Callable[[Due], None]
+JobHandler = Callable[[Due], None]
 Submit = Callable[[Request, Draft], Screen]
 Fresh = Callable[[Request, int], Screen]
 Check = Callable[[Request, Draft, str], Screen | None]
-Still = Callable[[Occasion, int, str], bool | Screen]
+BeforeSend = Callable[[Occasion, int, str], bool | Screen]
 """Whether a message to a person (their row) about something still holds.
 
 A Screen says it in other words, where those that were planned are not true any more.
 """
 
-Together = Callable[[Occasion, int, Sequence[str]], Screen]
+DigestBuilder = Callable[[Occasion, int, Sequence[str]], Screen]
 """Says in one message to a person what several would have said, each about something."""
 
 
@@ -62,7 +64,7 @@ class Placed:
     can_post: bool
 
 
-Place = Callable[[Request, Placed], None]
+ChatMembershipHandler = Callable[[Request, Placed], None]
 
 
 @dataclass(frozen=True)
@@ -88,10 +90,10 @@ class Unasked:
         return bool(self.letter[0])
 
 
-Claim = Callable[[Request, Unasked], Screen | None]
-Offer = Callable[[Request, int], Screen | None]
+MessageHandler = Callable[[Request, Unasked], Screen | None]
+MessageSuggester = Callable[[Request, int], Screen | None]
 """Returns what a text can become that answered no question, by the id under which it is kept."""
-FollowLink = Callable[[Request, str], Screen | None]
+DeepLinkHandler = Callable[[Request, str], Screen | None]
 """Answers a link of the bot by what follows `?start=`; None for one of another feature."""
 
 
@@ -104,8 +106,8 @@ class Quoted:
     presses: tuple[Press, ...]
 
 
-TakeReply = Callable[[Request, Unasked, Quoted], Screen | None]
-Hear = Callable[[Request, str, Quoted], Screen | None]
+ReplyHandler = Callable[[Request, Unasked, Quoted], Screen | None]
+ReplyHinter = Callable[[Request, str, Quoted], Screen | None]
 """Says of words that read like a formal act that they are none, with the buttons that are."""
 
 
@@ -113,11 +115,10 @@ Hear = Callable[[Request, str, Quoted], Screen | None]
 class Subject:
     """Something about which people write to the organisers.
 
-    Buttons with a field "<kind>_id" belong to it. `named` says what it is, and refuses those who
-    may not see it; `opens` is the press that shows it to organisers.
+    `named` says what it is, and refuses those who may not see it; `opens` is the press that shows
+    it to organisers.
     """
 
-    kind: str
     named: Callable[[Request, int], Text]
     opens: Callable[[int], Press]
 
@@ -220,8 +221,8 @@ class DeskRow:
         return (self.button, self.instead) if self.instead else (self.button,)
 
 
-Desk = Callable[[Request], list[DeskRow]]
-Ahead = Callable[[Occasion, int], list[DeskRow]]
+TaskProvider = Callable[[Request], list[DeskRow]]
+TasksByIdProvider = Callable[[Occasion, int], list[DeskRow]]
 """Returns what awaits an organisation, or a person, by their id."""
 
 
@@ -233,7 +234,8 @@ class Kept:
     paragraphs: Sequence[Text]
 
 
-Remember = Callable[[Request, int], list[tuple[datetime, Text]]]
+PersonalDataProvider = Callable[[Request], Kept]
+HistoryProvider = Callable[[Request, int], list[tuple[datetime, Text]]]
 """What an organisation has done, each with its time: a part of its history."""
 
 
@@ -250,51 +252,111 @@ class Audience:
     organisations: Callable[[Occasion, int], list[int]]
 
 
-MakeTable = Callable[[Occasion, Language], "Table"]
+ExportBuilder = Callable[[Occasion, Language], "Table"]
 """Makes what organisers take away as a spreadsheet, with headings in a language."""
 
 
 @dataclass(frozen=True)
 class Feature:
-    """One thing that people do, as the house sees it.
+    """The routes, forms and hooks that a feature registers with the application.
 
-    `due_work` names the function that serves each kind of due work; each decides for itself what a
-    late row means. `desk` returns what waits for a person, `ahead` what awaits an organisation that
-    was just accepted, `owed` a person, whoever they act for; `placed` is told when the bot's rights
-    in a group or channel change; `audiences` are readers of announcements that this feature knows.
-    `claims` answers a message that answers no question and belongs to this feature, else None;
-    `replies` does so for one that replies to a message of ours, whatever form is open; `hears` adds
-    to its receipt. `offers` stand beside a text that nobody has claimed. `links` answers a link of
-    the bot that this feature has made. `awaits` tells who owes an answer, for the one list of the
-    silent. `subject` is what people may write to the organisers about. `keeps` returns what the
-    feature keeps about a person, for `/mydata`, `remember` lines for an organisation's history.
-
-    `tables` are what organisers take away as spreadsheets, by name: `table-<name>` is the title.
-
-    `still` declares every kind of message that the feature plans. Its function is asked in the
-    transaction in which the message is taken for sending, and changes nothing: when it says no, the
-    message is dropped. `always` stands for what only tells the past. `together` makes one message
-    of several of a kind that wait for the same person.
+    Every field is a tuple or a mapping, so `merge_features` can combine any number of features.
     """
 
     routes: tuple[Route, ...] = ()
+    """Commands and buttons, each with its handler and permission."""
+
     forms: tuple[FormRoute, ...] = ()
+    """Forms, each with its submit handler and permission."""
+
     menu: tuple[MenuEntry, ...] = ()
-    due_work: Mapping[str, Serve] = field(default_factory=dict)
-    desk: Desk | None = None
-    ahead: Ahead | None = None
-    owed: Ahead | None = None
-    placed: Place | None = None
-    claims: Claim | None = None
-    replies: TakeReply | None = None
-    hears: Hear | None = None
-    offers: Offer | None = None
-    links: FollowLink | None = None
-    subject: Subject | None = None
-    keeps: Callable[[Request], Kept] | None = None
+    """Entries of the main menu."""
+
+    jobs: Mapping[str, JobHandler] = field(default_factory=dict)
+    """Handlers of scheduled jobs, by job kind. A handler must cope with being run late."""
+
+    tasks: tuple[TaskProvider, ...] = ()
+    """List the current user's open tasks, for "My tasks"."""
+
+    organisation_tasks: tuple[TasksByIdProvider, ...] = ()
+    """List the open tasks of an organisation, given its id."""
+
+    person_tasks: tuple[TasksByIdProvider, ...] = ()
+    """List the tasks assigned to a person rather than to their organisation, given their id."""
+
+    message_handlers: tuple[MessageHandler, ...] = ()
+    """Handle a message that answers no form. The first to return a screen or refuse wins."""
+
+    message_suggestions: tuple[MessageSuggester, ...] = ()
+    """Suggest a use for a text that no feature recognised, given the id of the saved text."""
+
+    reply_handlers: tuple[ReplyHandler, ...] = ()
+    """Handle a reply to a bot message, even during a form. The first to answer or refuse wins."""
+
+    reply_hints: tuple[ReplyHinter, ...] = ()
+    """Explain that a reply which reads like a vote or an RSVP is not one, and offer the buttons."""
+
+    deep_links: tuple[DeepLinkHandler, ...] = ()
+    """Handle the payload of a `?start=` link. The first to return a screen wins."""
+
+    on_chat_membership: tuple[ChatMembershipHandler, ...] = ()
+    """Called when the bot's rights in a Telegram group or channel change."""
+
+    inquiry_topics: Mapping[str, Subject] = field(default_factory=dict)
+    """What people can ask the organisers about, by kind.
+
+    A button with a field `<kind>_id` links its message to the topic of that kind.
+    """
+
+    personal_data: tuple[PersonalDataProvider, ...] = ()
+    """Describe what is stored about the current user: one section of `/mydata` each."""
+
+    history: tuple[HistoryProvider, ...] = ()
+    """List dated events for the history of an organisation, given its id."""
+
     audiences: tuple[Audience, ...] = ()
-    remember: Remember | None = None
-    awaits: Awaits | None = None
-    tables: Mapping[str, MakeTable] = field(default_factory=dict)
-    still: Mapping[str, Still] = field(default_factory=dict)
-    together: Mapping[str, Together] = field(default_factory=dict)
+    """Groups of organisations that can be chosen as recipients of an announcement."""
+
+    pending_responses: Mapping[Matter, Awaits] = field(default_factory=dict)
+    """How to list and remind those who have not responded, by the kind of request."""
+
+    exports: Mapping[str, ExportBuilder] = field(default_factory=dict)
+    """Spreadsheet exports, by name. The title of each is the locale message `table-<name>`."""
+
+    before_send: Mapping[str, BeforeSend] = field(default_factory=dict)
+    """Checks that a queued message is still valid, by message kind. Every kind needs one.
+
+    A check runs in the transaction that takes the message from the outbox, and must not write.
+    It returns True to send the message, False to drop it, or a screen to send instead.
+    """
+
+    digests: Mapping[str, DigestBuilder] = field(default_factory=dict)
+    """Combine several messages queued for the same person into one, by message kind."""
+
+
+def merge_features(features: Sequence[Feature]) -> Feature:
+    """Combine features into one, keeping the entries of each hook in the given order.
+
+    Raises:
+        ValueError: If a mapping key, route trigger, form name or audience key occurs twice.
+    """
+    hooks: dict[str, Any] = {}
+    for hook in fields(Feature):
+        values = [getattr(feature, hook.name) for feature in features]
+        if isinstance(hook.default, tuple):
+            hooks[hook.name] = tuple(chain.from_iterable(values))
+        else:
+            items = [item for mapping in values for item in mapping.items()]
+            _check_unique(hook.name, (key for key, _value in items))
+            hooks[hook.name] = dict(items)
+    merged = Feature(**hooks)
+    _check_unique("routes", (route.trigger for route in merged.routes))
+    _check_unique("forms", (route.form.name for route in merged.forms))
+    _check_unique("audiences", (audience.key for audience in merged.audiences))
+    return merged
+
+
+def _check_unique(hook_name: str, keys: Iterable[object]) -> None:
+    duplicates = [key for key, count in Counter(keys).items() if count > 1]
+    if duplicates:
+        raise ValueError(f"Duplicate keys in Feature.{hook_name}: {duplicates}")

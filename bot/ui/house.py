@@ -4,27 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from zoneinfo import ZoneInfo
 
 from bot.address import MINI_APP, TELEGRAM
-from bot.ui.awaited import Awaits, Matter
-from bot.ui.feature import (
-    Ahead,
-    Audience,
-    Desk,
-    FollowLink,
-    FormRoute,
-    Handler,
-    Hear,
-    Kept,
-    MakeTable,
-    MenuEntry,
-    Offer,
-    Remember,
-    Still,
-    Subject,
-    Together,
-)
+from bot.ui.feature import Feature, FormRoute, Handler, MenuEntry, Route
 from bot.ui.presses import Press
 from bot.ui.rendering import Voice
 from bot.ui.screen import Text
@@ -44,7 +28,6 @@ class House:
     """The cluster, its operator, the words, and what the features offer together.
 
     `disguise` turns an address into a hash that only this installation can make.
-    `shows` has for each press what shows its screen and changes nothing.
     `doors` are the channels by which people can be written to,
     `pages` the address of the members' pages.
     """
@@ -55,29 +38,24 @@ class House:
     zone: ZoneInfo
     default_language: Language
     voice: Voice
-    forms: Mapping[str, FormRoute]
-    shows: Mapping[type[Press], Handler]
-    menu: tuple[MenuEntry, ...]
-    desks: tuple[Desk, ...]
-    ahead: tuple[Ahead, ...]
-    owed: tuple[Ahead, ...]
-    audiences: tuple[Audience, ...]
-    offers: tuple[Offer, ...]
-    hears: tuple[Hear, ...]
-    memories: tuple[Remember, ...]
-    awaits: Mapping[Matter, Awaits]
-    subjects: Mapping[str, Subject]
-    tables: Mapping[str, MakeTable]
-    still: Mapping[str, Still]
-    together: Mapping[str, Together]
-    keeps: tuple[Callable[..., Kept], ...]
-    links: tuple[FollowLink, ...]
+    features: Feature
+    """All features, merged into one."""
     home: Handler
     new_ref: Callable[[], str]
     disguise: Callable[[str], str]
     identity: Identity
     doors: tuple[str, ...] = (TELEGRAM,)
     pages: str = ""
+
+    @cached_property
+    def routes(self) -> Mapping[str | type[Press], Route]:
+        """All routes, by command name or button type."""
+        return {route.trigger: route for route in self.features.routes}
+
+    @cached_property
+    def forms(self) -> Mapping[str, FormRoute]:
+        """All forms, by name."""
+        return {route.form.name: route for route in self.features.forms}
 
     @property
     def address(self) -> str:
@@ -99,7 +77,7 @@ class House:
     @property
     def entries(self) -> list[MenuEntry]:
         """The entries of the menu for which there is a door."""
-        return [entry for entry in self.menu if not entry.door or entry.door in self.doors]
+        return [entry for entry in self.features.menu if not entry.door or entry.door in self.doors]
 
     def find_entry(self, words: str, language: Language) -> MenuEntry | None:
         """Return the entry that somebody writes instead of pressing it: «собрание?»."""

@@ -11,6 +11,7 @@ import pytest
 
 from bot.core.outbox import Postman
 from bot.sandbox.telegram.faults import Fault
+from bot.ui.feature import Feature
 from bot.ui.rendering import Rendered
 from bot.ui.request import Occasion
 from bot.ui.screen import Screen, Text, screen
@@ -32,7 +33,7 @@ async def test_what_has_become_needless_is_dropped_and_the_next_one_goes(post: P
         return about != "Проголосуйте"
 
     ann = await post.know(ANN)
-    postman = post.hire(house=replace(HOUSE, still={"reminder": is_wanted}))
+    postman = post.hire(house=replace(HOUSE, features=Feature(before_send={"reminder": is_wanted})))
     await post.plan(ann, "Проголосуйте", kind="reminder")
     await post.plan(ann, "Итоги", kind="reminder")
     await postman.deliver_due()
@@ -47,7 +48,7 @@ async def test_it_is_asked_with_the_store_open_for_each_person(post: Post) -> No
         return occasion.store.people.get(person_id).language == "ru"
 
     ann, boris = await post.know(ANN), await post.know(BORIS, language="en")
-    postman = post.hire(house=replace(HOUSE, still={"news": is_russian}))
+    postman = post.hire(house=replace(HOUSE, features=Feature(before_send={"news": is_russian})))
     for person in (ann, boris):
         await post.plan(person, "Новость")
     await postman.deliver_due()
@@ -59,7 +60,7 @@ async def test_a_question_that_fails_keeps_nothing_back(post: Post) -> None:
         raise ZeroDivisionError
 
     ann = await post.know(ANN)
-    postman = post.hire(house=replace(HOUSE, still={"news": fails}))
+    postman = post.hire(house=replace(HOUSE, features=Feature(before_send={"news": fails})))
     await post.plan(ann, "Новость", expires_at=post.clock.now() + timedelta(minutes=1))
     await postman.deliver_due()
     assert post.got(ANN) == ["Новость"]
@@ -71,7 +72,7 @@ async def test_words_that_are_not_true_any_more_are_said_anew_and_kept(post: Pos
         return screen(Text("menu-desk")) if is_late else True
 
     ann = await post.know(ANN)
-    postman = post.hire(house=replace(HOUSE, still={"reminder": say}))
+    postman = post.hire(house=replace(HOUSE, features=Feature(before_send={"reminder": say})))
     await post.plan(ann, "Сегодня срок", kind="reminder")
     post.clock.seconds += 24 * 3600
     await postman.deliver_due()
@@ -88,7 +89,9 @@ def hire_gatherer(post: Post) -> Postman:
     def is_open(_occasion: Occasion, _person_id: int, about: str) -> bool:
         return about != "закрыто"
 
-    house = replace(HOUSE, still={"reminder": is_open}, together={"reminder": list_all})
+    house = replace(
+        HOUSE, features=Feature(before_send={"reminder": is_open}, digests={"reminder": list_all})
+    )
     return post.hire(house=house)
 
 

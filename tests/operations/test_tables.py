@@ -10,9 +10,9 @@ import pytest
 from bot.cli import TABLES, main
 from bot.config.halt import Halt
 from bot.config.settings import Settings
+from bot.house import ALL_FEATURES
 from bot.operations import changing, tables
 from bot.people.lists.rules import Listing
-from bot.roster import FEATURES
 from tests import cast
 from tests.acts import seat_organisers
 from tests.stories.listing import HEAD, book, cells, row, the_list
@@ -113,4 +113,4 @@ def test_the_command_line_ends_with_0_1_or_2(
 
 
 def test_the_command_line_offers_every_table() -> None:
-    assert {name for feature in FEATURES for name in feature.tables} == {*TABLES}
+    assert set(ALL_FEATURES.exports) == {*TABLES}

@@ -67,7 +67,7 @@ def show_again(request: Request, press: views.ShowAgain) -> Screen:
 
 
 def _desk(request: Request, _press: OfAnnouncement) -> Screen:
-    return request.house.shows[OpenDesk](request, OpenDesk())
+    return request.house.routes[OpenDesk].shows(request, OpenDesk())
 
 
 def list_owed(request: Request) -> list[DeskRow]:
@@ -159,7 +159,6 @@ def _enter(
 
 
 AWAITS = Awaits(
-    Matter.ANNOUNCEMENT,
     may_see=lambda request, _announcement_id: request.may(Action.ANNOUNCE),
     look=_look,
     remind=_remind,
@@ -191,8 +190,8 @@ FEATURE = Feature(
         Route(views.Remind, open_silent, Action.ANNOUNCE),
     ),
     audiences=(Audience("unacknowledged", partial(list_sent, asking_only=True), name_silent),),
-    still={"announcement shown": always},
-    desk=list_owed,
-    keeps=list_own,
-    awaits=AWAITS,
+    before_send={"announcement shown": always},
+    tasks=(list_owed,),
+    personal_data=(list_own,),
+    pending_responses={Matter.ANNOUNCEMENT: AWAITS},
 )

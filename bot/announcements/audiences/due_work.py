@@ -14,7 +14,7 @@ def ask_again(occasion: Occasion, announcement_id: int) -> None:
     store = occasion.store.announcements
     for source in store.list_sources(announcement_id):
         key, _, option = source.partition(":")
-        for audience in occasion.house.audiences:
+        for audience in occasion.house.features.audiences:
             if audience.key == key:
                 named = audience.organisations(occasion, int(option))
                 store.leave_out_others(announcement_id, source, named)

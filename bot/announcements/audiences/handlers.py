@@ -22,7 +22,7 @@ from bot.ui.screen import Screen
 
 def ask_audience(request: Request, press: OfAnnouncement) -> Screen:
     announcement = get_composed(request, press.announcement_id)
-    keys = [audience.key for audience in request.house.audiences]
+    keys = [audience.key for audience in request.house.features.audiences]
     return views.question(announcement, keys)
 
 
@@ -127,7 +127,7 @@ def take_option(request: Request, press: views.TakeOption) -> Screen:
 
 
 def _audience(request: Request, key: str) -> Audience:
-    for audience in request.house.audiences:
+    for audience in request.house.features.audiences:
         if audience.key == key:
             return audience
     raise Refusal("press-out-of-date")

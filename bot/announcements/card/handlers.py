@@ -73,5 +73,5 @@ FEATURE = Feature(
         Route(OpenCard, open_card, Action.ANNOUNCE),
     ),
     menu=(MenuEntry("menu-announcements", OpenList(0), Action.ANNOUNCE, 4),),
-    subject=Subject("announcement", name_subject, OpenCard),
+    inquiry_topics={"announcement": Subject(name_subject, OpenCard)},
 )

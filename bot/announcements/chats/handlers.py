@@ -122,6 +122,6 @@ FEATURE = Feature(
         Route(views.Choose, choose, Action.ANNOUNCE, fresh=open_posts),
         Route(views.LeaveOut, leave_out, Action.ANNOUNCE, fresh=open_posts),
     ),
-    placed=placed,
-    still={"chat offered": is_offered, "chat lost": always},
+    on_chat_membership=(placed,),
+    before_send={"chat offered": is_offered, "chat lost": always},
 )

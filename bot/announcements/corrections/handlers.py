@@ -147,8 +147,8 @@ FEATURE = Feature(
     forms=(
         FormRoute(CORRECTION, Action.ANNOUNCE, submit_text, show_card, checks={"text": check_fits}),
     ),
-    due_work={"announcement corrections": due_work.follow_up},
-    still={"announcement corrected": always, "announcement correction": always},
-    claims=claim,
-    keeps=list_own,
+    jobs={"announcement corrections": due_work.follow_up},
+    before_send={"announcement corrected": always, "announcement correction": always},
+    message_handlers=(claim,),
+    personal_data=(list_own,),
 )

@@ -33,9 +33,9 @@ FEATURE = Feature(
         Route(views.AskToStop, ask_to_stop, Action.ANNOUNCE, fresh=open_card),
         Route(views.Stop, stop, Action.ANNOUNCE, fresh=open_card),
     ),
-    due_work={
+    jobs={
         "campaign refused": due_work.halt,
         "paused announcement stopped": due_work.notify_stopped_by_upgrade,
     },
-    still={"campaign halted": due_work.is_stop_notice, "paused announcement stopped": always},
+    before_send={"campaign halted": due_work.is_stop_notice, "paused announcement stopped": always},
 )

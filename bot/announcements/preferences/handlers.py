@@ -45,5 +45,5 @@ FEATURE = Feature(
     menu=(
         MenuEntry("menu-notifications", views.OpenNotifications(), Action.SET_NOTIFICATIONS, 80),
     ),
-    keeps=list_own,
+    personal_data=(list_own,),
 )

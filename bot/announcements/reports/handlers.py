@@ -99,8 +99,8 @@ FEATURE = Feature(
         Route(views.TakeTable, take_table, Action.ANNOUNCE),
         Route(views.TakeLetter, take_letter, Action.ANNOUNCE),
     ),
-    due_work={"announcement report": due_work.report},
+    jobs={"announcement report": due_work.report},
     audiences=(Audience("unreached", list_sent, name_unreached),),
-    still={"announcement report": always},
-    tables={"deliveries": tabulate},
+    before_send={"announcement report": always},
+    exports={"deliveries": tabulate},
 )

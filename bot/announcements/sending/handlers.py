@@ -75,9 +75,9 @@ FEATURE = Feature(
         Route(views.Unplan, unplan, Action.ANNOUNCE, fresh=open_card),
     ),
     forms=(FormRoute(SEND_AT, Action.ANNOUNCE, submit_time, show_card),),
-    desk=list_unsent,
-    due_work={"announcement": due_work.send_planned},
-    still={
+    tasks=(list_unsent,),
+    jobs={"announcement": due_work.send_planned},
+    before_send={
         "announcement": always,
         "announcement late": always,
         "announcement not sent": due_work.is_unsent,

@@ -34,8 +34,8 @@ FEATURE = Feature(
         Route(views.AskToWithdraw, ask, Action.ANNOUNCE, fresh=open_card),
         Route(views.Withdraw, withdraw, Action.ANNOUNCE, fresh=open_card),
     ),
-    due_work={"announcement notes": due_work.follow_up},
-    still={
+    jobs={"announcement notes": due_work.follow_up},
+    before_send={
         "announcement taken back": always,
         "announcement file taken back": always,
         "announcement withdrawn": always,

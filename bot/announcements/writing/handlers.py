@@ -247,8 +247,8 @@ FEATURE = Feature(
         Route(views.DropForGood, drop, Action.ANNOUNCE, fresh=list_announcements),
         Route(views.TakeLast, take_last, Action.ANNOUNCE, fresh=show_open_form),
     ),
-    claims=claim,
+    message_handlers=(claim,),
     forms=(FormRoute(ANNOUNCEMENT, Action.ANNOUNCE, submit_text, show_kept, allows=get_unsent),),
-    still={"announcement test": always, "announcement was test": always},
-    keeps=list_own,
+    before_send={"announcement test": always, "announcement was test": always},
+    personal_data=(list_own,),
 )

@@ -208,8 +208,8 @@ FEATURE = Feature(
             allows=_preparing,
         ),
     ),
-    due_work={"ballot opening": open_ballot, MEETING_IS_OVER: release},
-    still={
+    jobs={"ballot opening": open_ballot, MEETING_IS_OVER: release},
+    before_send={
         "ballot opened": is_taking_votes,
         "ballot not opened": is_being_prepared,
         "ballot released": is_being_prepared,

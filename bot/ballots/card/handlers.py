@@ -77,6 +77,6 @@ FEATURE = Feature(
         Route(views.BackToBallots, list_ballots, Action.SEE_BALLOTS),
     ),
     menu=(MenuEntry("menu-ballots", views.OpenBallots(0), Action.SEE_BALLOTS, 8),),
-    desk=list_unvoted,
-    ahead=list_ahead,
+    tasks=(list_unvoted,),
+    organisation_tasks=(list_ahead,),
 )

@@ -93,5 +93,5 @@ FEATURE = Feature(
         Route(AskToTakeBack, ask_to_take_back, _MAY, fresh=open_prepared),
         Route(views.TakeBack, take_back, _MAY, fresh=open_prepared),
     ),
-    still={"ballot taken back": always},
+    before_send={"ballot taken back": always},
 )

@@ -150,6 +150,6 @@ FEATURE = Feature(
         Route(views.ChooseObjector, choose_objector, Action.CALL_MEETINGS, fresh=show_opinions),
     ),
     forms=(FormRoute(DISSENT, Action.VOTE, record_opinion, show_after, allows=_check),),
-    still={"dissent": always},
-    keeps=list_own,
+    before_send={"dissent": always},
+    personal_data=(list_own,),
 )

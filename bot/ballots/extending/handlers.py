@@ -114,5 +114,5 @@ FEATURE = Feature(
         Route(views.Extend, extend, _MAY, fresh=open_prepared),
         Route(views.Repeat, repeat, _MAY, fresh=open_prepared),
     ),
-    still={"ballot extended": is_taking_votes},
+    before_send={"ballot extended": is_taking_votes},
 )

@@ -109,8 +109,8 @@ def _may_see(request: Request, ballot_id: int) -> bool:
 
 
 FEATURE = Feature(
-    awaits=Awaits(Matter.BALLOT, _may_see, _look, _remind, _is_silent),
-    due_work={"ballot reminder": remind_silent},
-    still={"ballot reminder": remind_still, "ballot quorum": danger_still},
-    together={"ballot reminder": remind_together},
+    pending_responses={Matter.BALLOT: Awaits(_may_see, _look, _remind, _is_silent)},
+    jobs={"ballot reminder": remind_silent},
+    before_send={"ballot reminder": remind_still, "ballot quorum": danger_still},
+    digests={"ballot reminder": remind_together},
 )

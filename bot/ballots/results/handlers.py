@@ -76,7 +76,7 @@ FEATURE = Feature(
         Route(views.OpenRegister, open_register, Action.SEE_BALLOTS),
         Route(views.OpenVotes, list_votes, Action.SEE_BALLOTS),
     ),
-    due_work={"ballot closing": close_ballot},
-    still={"ballot result": always},
-    tables={"decisions": tabulate, "votes": tabulate_votes},
+    jobs={"ballot closing": close_ballot},
+    before_send={"ballot result": always},
+    exports={"decisions": tabulate, "votes": tabulate_votes},
 )

@@ -47,4 +47,4 @@ def _voters(request: Request, ballot: Ballot) -> dict[int, str]:
     return {seat.organisation.id: seat.name for seat in able}
 
 
-FEATURE = Feature(claims=hear_vote, hears=say_it_is_no_vote)
+FEATURE = Feature(message_handlers=(hear_vote,), reply_hints=(say_it_is_no_vote,))

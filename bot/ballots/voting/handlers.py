@@ -272,8 +272,8 @@ FEATURE = Feature(
         Route(views.Cast, cast_vote, Action.VOTE, fresh=open_ballot),
         Route(views.TakeLetter, take_letter, Action.CALL_BALLOTS),
     ),
-    remember=remember_votes,
-    still={"vote": always},
-    keeps=list_own,
-    subject=Subject("ballot", name_subject, views.OpenBallot),
+    history=(remember_votes,),
+    before_send={"vote": always},
+    personal_data=(list_own,),
+    inquiry_topics={"ballot": Subject(name_subject, views.OpenBallot)},
 )

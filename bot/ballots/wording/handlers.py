@@ -77,5 +77,5 @@ FEATURE = Feature(
         FormRoute(RESOLUTION, _MAY, submit, show, allows=_changeable),
         FormRoute(TOLD_RESOLUTION, _MAY, submit_and_tell, show, warns=warn, allows=_changeable),
     ),
-    still={"decision worded": always},
+    before_send={"decision worded": always},
 )

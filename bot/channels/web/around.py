@@ -132,7 +132,7 @@ def label_of(rows: Sequence[Row], data: str) -> str:
 
 def tasks(request: Request) -> list[Task]:
     """Return what waits for whoever looks, what is due first in front."""
-    rows = in_order([row for desk in request.house.desks for row in desk(request)])
+    rows = in_order([row for desk in request.house.features.tasks for row in desk(request)])
     return [
         Task(
             request.rendered(screen(row.text, buttons=[row.buttons]), request.language),
@@ -147,11 +147,11 @@ def awaits_decision(request: Request) -> bool:
     """Tell whether somebody has applied, and nothing is wanted of them before it is decided."""
     is_nothing_else = not request.actor.roles & (MEMBERS | {Role.ORGANISER, Role.SECRETARY})
     is_applicant = Role.APPLICANT in request.actor.roles and is_nothing_else
-    return is_applicant and not any(desk(request) for desk in request.house.desks)
+    return is_applicant and not any(desk(request) for desk in request.house.features.tasks)
 
 
 def _as_of_now(occasion: Occasion, person: int, notice: Notice) -> Told:
     shown = Rendered.from_kept(notice.body)
-    if occasion.house.still.get(notice.kind, always)(occasion, person, notice.about):
+    if occasion.house.features.before_send.get(notice.kind, always)(occasion, person, notice.about):
         return Told(notice.id, notice.at, shown)
     return Told(notice.id, notice.at, replace(shown, buttons=()), is_settled=bool(shown.buttons))

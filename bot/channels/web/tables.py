@@ -147,7 +147,7 @@ class Tables:
             "is_more": len(found) > first + ROWS,
             "subjects": subjects if len(subjects) < len(table.rows) else {},
             "name": asked.path_params["name"],
-            "names": [*self._house.tables],
+            "names": [*self._house.features.exports],
         }
         return self._pages.around(visitor, member, "table.html", **given)
 
@@ -169,7 +169,7 @@ class Tables:
 
     async def _made(self, asked: Asked, visitor: Visitor) -> Table | None:
         """Return a table as things stand now; None for those who may not see it."""
-        make = self._house.tables.get(asked.path_params["name"])
+        make = self._house.features.exports.get(asked.path_params["name"])
 
         def unit(request: Request) -> Table | None:
             is_theirs = make is not None and request.may(Action.KEEP_REGISTER)

@@ -49,7 +49,7 @@ def _way(request: Request, entry: MenuEntry, *, is_here: bool) -> Way:
     data = request.house.voice.codec.write(entry.press)
     is_foremost = entry.place < FOREMOST
     if isinstance(entry.press, OpenDesk):
-        waiting = sum(len(desk(request)) for desk in request.house.desks)
+        waiting = sum(len(desk(request)) for desk in request.house.features.tasks)
         return Way(entry.label, data, "/", is_here=is_here, waiting=waiting)
     path = "/table/participants" if isinstance(entry.press, OpenTables) else ""
     return Way(entry.label, data, path, is_foremost, is_here)

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from bot.home.desk import views
 from bot.home.desk.rules import AHEAD, WEEK, is_monday, next_monday
 from bot.home.desk.views import in_order
-from bot.ui.feature import Ahead, DeskRow
+from bot.ui.feature import DeskRow, TasksByIdProvider
 from bot.ui.request import Addressee, Due, Occasion
 from bot.ui.screen import Screen
 
@@ -26,7 +26,7 @@ def _owed(occasion: Occasion) -> Iterator[tuple[Addressee, list[DeskRow]]]:
     """Yield everybody who owes something soon, or acts for an organisation that does."""
     people: dict[int, tuple[Addressee, list[DeskRow]]] = {}
     for organisation in occasion.store.organisations.list_all():
-        rows = _soon(occasion, occasion.house.ahead, organisation.id)
+        rows = _soon(occasion, occasion.house.features.organisation_tasks, organisation.id)
         rows = rows if organisation.is_confirmed else []
         for person in occasion.store.organisations.list_representatives(organisation.id):
             _, known = people.setdefault(person.person_id, (person, []))
@@ -34,11 +34,11 @@ def _owed(occasion: Occasion) -> Iterator[tuple[Addressee, list[DeskRow]]]:
     for organiser in occasion.store.organisers.list_all():
         people.setdefault(organiser.person_id, (organiser, []))
     for person_id, (_, rows) in people.items():
-        rows.extend(_soon(occasion, occasion.house.owed, person_id))
+        rows.extend(_soon(occasion, occasion.house.features.person_tasks, person_id))
     yield from ((person, rows) for person, rows in people.values() if rows)
 
 
-def _soon(occasion: Occasion, sources: Iterable[Ahead], whose: int) -> list[DeskRow]:
+def _soon(occasion: Occasion, sources: Iterable[TasksByIdProvider], whose: int) -> list[DeskRow]:
     """Return what is awaited of an organisation or a person within two weeks, or was before."""
     found = [row for source in sources for row in source(occasion, whose)]
     return [row for row in found if row.until is not None and row.until < occasion.now + AHEAD]

@@ -16,13 +16,17 @@ from bot.ui.screen import Screen
 
 def show_desk(request: Request, _trigger: Press | Command) -> Screen:
     """Show everything that waits for the person, the nearest deadline first."""
-    rows = [row for source in request.house.desks for row in source(request)]
+    rows = [row for source in request.house.features.tasks for row in source(request)]
     return views.desk(in_order(rows), now=request.now)
 
 
 def with_what_awaits(occasion: Occasion, organisation_id: int, shown: Screen) -> Screen:
     """End the welcome of an organisation with what was called before it came."""
-    rows = [row for source in occasion.house.ahead for row in source(occasion, organisation_id)]
+    rows = [
+        row
+        for source in occasion.house.features.organisation_tasks
+        for row in source(occasion, organisation_id)
+    ]
     return views.with_rows(shown, in_order(rows), now=occasion.now) if rows else shown
 
 
@@ -47,8 +51,8 @@ FEATURE = Feature(
         Route(views.OpenDesk, show_desk, Action.SEE_DESK),
     ),
     menu=(MenuEntry("menu-desk", views.OpenDesk(), Action.SEE_DESK, 1),),
-    desk=list_unfinished,
-    due_work={WEEK: begin_week},
-    still={WEEK: say_week},
-    keeps=list_drafts,
+    tasks=(list_unfinished,),
+    jobs={WEEK: begin_week},
+    before_send={WEEK: say_week},
+    personal_data=(list_drafts,),
 )

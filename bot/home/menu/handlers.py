@@ -53,7 +53,7 @@ def lead_to_section(request: Request, said: Unasked) -> Screen | None:
     entry = request.house.find_entry(words(said.written.html), request.language)
     if entry is None or not entry.is_for(request.actor):
         return None
-    return request.house.shows[type(entry.press)](request, entry.press)
+    return request.house.routes[type(entry.press)].shows(request, entry.press)
 
 
 def go_home(request: Request, press: views.OpenMenu) -> Screen:
@@ -110,5 +110,5 @@ FEATURE = Feature(
         MenuEntry("menu-help", views.OpenHelp(), Action.USE_OWN_DATA, 90),
         MenuEntry("menu-language", views.OpenLanguages(), Action.USE_OWN_DATA, 91),
     ),
-    claims=lead_to_section,
+    message_handlers=(lead_to_section,),
 )

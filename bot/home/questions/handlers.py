@@ -104,7 +104,7 @@ def ask_for(request: Request, press: views.AskFor) -> Screen:
 def check_may_ask(request: Request, subject: Subject) -> None:
     """Refuse a message that nobody would read, that is one too many, or about a foreign thing."""
     if subject.kind:
-        request.house.subjects[subject.kind].named(request, subject.id)
+        request.house.features.inquiry_topics[subject.kind].named(request, subject.id)
     sender = request.house.disguise(request.actor.address.value)
     count = request.store.questions.count_unanswered_of
     unanswered = count(request.actor.id, sender, request.now)
@@ -120,7 +120,7 @@ def _matter(request: Request, subject: Subject) -> Matter | None:
     """Name what a message is about; None for nothing in particular, or when it is gone."""
     if not subject.kind:
         return None
-    known = request.house.subjects[subject.kind]
+    known = request.house.features.inquiry_topics[subject.kind]
     try:
         return Matter(known.named(request, subject.id), known.opens(subject.id))
     except Refusal:
@@ -279,12 +279,12 @@ FEATURE = Feature(
         ),
     ),
     menu=(MenuEntry("questions-ask", views.Ask(Kind.NOTHING, 0), Action.ASK_ORGANISERS, 80),),
-    desk=list_unanswered,
-    still={
+    tasks=(list_unanswered,),
+    before_send={
         "inquiry": is_waiting,
         "inquiry answer": always,
         "inquiry answered": always,
         "inquiry read": always,
     },
-    keeps=list_own,
+    personal_data=(list_own,),
 )

@@ -51,7 +51,7 @@ FEATURE = Feature(
         Route(views.SendHeld, send_held, Action.SETTLE_RESTORATION, fresh=show_held),
         Route(views.DropHeld, drop_held, Action.SETTLE_RESTORATION, fresh=show_held),
     ),
-    due_work={ASK: ask},
-    desk=list_waiting,
-    still={ASK: always},
+    jobs={ASK: ask},
+    tasks=(list_waiting,),
+    before_send={ASK: always},
 )

@@ -64,7 +64,11 @@ def _plain(messages: Mapping[str, str]) -> str:
 
 def _offer(request: Request, kept: Unaddressed) -> Screen:
     may_announce, draft = request.may(Action.ANNOUNCE), find_unfinished(request)
-    others = [shown for offer in request.house.offers if (shown := offer(request, kept.id))]
+    others = [
+        shown
+        for offer in request.house.features.message_suggestions
+        if (shown := offer(request, kept.id))
+    ]
     return views.offer(kept, draft, others, may_announce=may_announce, is_read=is_read(request))
 
 
@@ -93,7 +97,9 @@ def _told_that_it_stands(request: Request, message_id: int) -> Screen | None:
 
 def heard(request: Request, text: str, quoted: Quoted) -> list[Screen]:
     """Say of a reply to a message of ours what it is not, however much it reads like it."""
-    return [said for hear in request.house.hears if (said := hear(request, text, quoted))]
+    return [
+        said for hear in request.house.features.reply_hints if (said := hear(request, text, quoted))
+    ]
 
 
 def pass_on(request: Request, press: views.PassOn) -> Screen:
@@ -138,6 +144,6 @@ FEATURE = Feature(
         Route(views.PassOn, pass_on, Action.ASK_ORGANISERS, fresh=show_passed_on),
         Route(views.PassOnLast, pass_on_last, Action.ASK_ORGANISERS, fresh=show_passed_on),
     ),
-    claims=take,
-    keeps=list_own,
+    message_handlers=(take,),
+    personal_data=(list_own,),
 )

@@ -68,7 +68,7 @@ def _still_there(request: Request, subject: Subject) -> Subject:
     """Return what a letter is about; nothing in particular when its writer sees it no more."""
     try:
         if subject.kind:
-            request.house.subjects[subject.kind].named(request, subject.id)
+            request.house.features.inquiry_topics[subject.kind].named(request, subject.id)
     except Refusal:
         return Subject()
     return subject
@@ -91,4 +91,4 @@ def _subject_of(request: Request, quoted: Quoted) -> Subject | None:
     return None if is_answer else subject
 
 
-FEATURE = Feature(replies=take_reply)
+FEATURE = Feature(reply_handlers=(take_reply,))

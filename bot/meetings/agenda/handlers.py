@@ -198,6 +198,6 @@ FEATURE = Feature(
         FormRoute(NEW_ITEMS, _MAY, submit_items, show_agenda, allows=_extendable),
         FormRoute(ITEM, _MAY, submit_item, show_item, allows=item_to_change),
     ),
-    due_work={rules.TELL: tell_changes},
-    still={"meeting agenda": is_still_news},
+    jobs={rules.TELL: tell_changes},
+    before_send={"meeting agenda": is_still_news},
 )

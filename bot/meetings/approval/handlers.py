@@ -287,9 +287,9 @@ FEATURE = Feature(
             allows=_approved,
         ),
     ),
-    due_work={KEPT: enter_file},
-    claims=take_unasked,
-    still={
+    jobs={KEPT: enter_file},
+    message_handlers=(take_unasked,),
+    before_send={
         "minutes": always,
         "minutes file": always,
         "minutes signed": always,

@@ -261,7 +261,7 @@ FEATURE = Feature(
         Route(views.TickByName, tick_by_name, Action.RUN_MEETINGS, fresh=open_roll),
         Route(views.Untick, untick, Action.RUN_MEETINGS, fresh=open_roll),
     ),
-    still={"meeting registration": is_registering},
-    keeps=list_own,
-    desk=list_to_run,
+    before_send={"meeting registration": is_registering},
+    personal_data=(list_own,),
+    tasks=(list_to_run,),
 )

@@ -181,7 +181,7 @@ FEATURE = Feature(
         Route(views.TakeCalendar, take_calendar, Action.SEE_MEETINGS),
     ),
     menu=(MenuEntry("menu-meetings", views.OpenMeetings(0), Action.LIST_MEETINGS, 7),),
-    desk=list_unanswered,
-    ahead=list_ahead,
-    subject=Subject("meeting", name_subject, views.OpenMeeting),
+    tasks=(list_unanswered,),
+    organisation_tasks=(list_ahead,),
+    inquiry_topics={"meeting": Subject(name_subject, views.OpenMeeting)},
 )

@@ -264,5 +264,5 @@ FEATURE = Feature(
             allows=_changeable,
         ),
     ),
-    still={"meeting": always, "meeting called": say_call, "meeting changed": is_news},
+    before_send={"meeting": always, "meeting called": say_call, "meeting changed": is_news},
 )

@@ -278,5 +278,5 @@ FEATURE = Feature(
         FormRoute(PART, _MAY, submit_part, show_part, allows=_writable),
         FormRoute(PART_AGAIN, _MAY, submit_part, show_part, allows=_writable),
     ),
-    offers=offer_note,
+    message_suggestions=(offer_note,),
 )

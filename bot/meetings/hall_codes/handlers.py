@@ -98,7 +98,7 @@ FEATURE = Feature(
         Route(views.ShowCode, show_code, Action.RUN_MEETINGS, fresh=show_day),
         Route(views.PrintCode, print_code, Action.RUN_MEETINGS, fresh=show_day),
     ),
-    claims=take_code,
-    links=follow_link,
-    keeps=list_own,
+    message_handlers=(take_code,),
+    deep_links=(follow_link,),
+    personal_data=(list_own,),
 )

@@ -33,4 +33,4 @@ def _rows(request: Request, meeting: Meeting) -> list[DeskRow]:
     return []
 
 
-FEATURE = Feature(desk=list_to_lead)
+FEATURE = Feature(tasks=(list_to_lead,))

@@ -159,7 +159,7 @@ FEATURE = Feature(
         Route(views.ReadDraft, read_draft, Action.SEE_MEETINGS),
         Route(views.TakeLetter, take_letter, Action.CALL_MEETINGS),
     ),
-    desk=list_to_approve,
-    keeps=list_own,
-    still={"minutes in draft": always},
+    tasks=(list_to_approve,),
+    personal_data=(list_own,),
+    before_send={"minutes in draft": always},
 )

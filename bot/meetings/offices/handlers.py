@@ -103,6 +103,6 @@ FEATURE = Feature(
             allows=_staffed,
         ),
     ),
-    still={"meeting role": always},
-    keeps=list_own,
+    before_send={"meeting role": always},
+    personal_data=(list_own,),
 )

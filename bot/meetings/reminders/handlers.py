@@ -79,13 +79,13 @@ FEATURE = Feature(
         Route(OpenReminders, open_reminders, _MAY),
         Route(ChooseReminder, choose_reminder, _MAY, fresh=open_reminders),
     ),
-    due_work={
+    jobs={
         Reminder.TO_REPLY: due_work.remind_to_reply,
         Reminder.TO_OPEN: due_work.remind_to_open,
         Reminder.REPLIES_OVER: due_work.tell_who_replied,
         **{which: partial(due_work.remind_to_come, which) for which in TO_COME},
     },
-    still={
+    before_send={
         Reminder.TO_REPLY: due_work.is_reply_awaited,
         Reminder.TO_OPEN: due_work.remind_still_to_open,
         Reminder.REPLIES_OVER: due_work.say_who_replied,

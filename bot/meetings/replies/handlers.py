@@ -159,7 +159,6 @@ def _enter(
 
 
 AWAITS = Awaits(
-    Matter.MEETING,
     may_see=lambda request, meeting_id: request.may(Action.RUN_MEETINGS, meeting_id=meeting_id),
     look=_look,
     remind=_remind,
@@ -218,10 +217,10 @@ FEATURE = Feature(
         Route(views.OpenSilent, open_silent, Action.RUN_MEETINGS),
         Route(Nudge, open_silent, Action.RUN_MEETINGS),
     ),
-    still={"meeting answered": always},
-    keeps=list_own,
-    offers=offer_reply,
-    hears=say_it_is_no_reply,
-    awaits=AWAITS,
-    tables={"replies": tabulate},
+    before_send={"meeting answered": always},
+    personal_data=(list_own,),
+    message_suggestions=(offer_reply,),
+    reply_hints=(say_it_is_no_reply,),
+    pending_responses={Matter.MEETING: AWAITS},
+    exports={"replies": tabulate},
 )

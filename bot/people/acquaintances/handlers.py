@@ -127,13 +127,13 @@ FEATURE = Feature(
     forms=(
         FormRoute(INTRODUCTION, Action.GET_ACQUAINTED, submit, show_participant, allows=_asking),
     ),
-    desk=list_waiting,
-    due_work={UNHEARD: say_if_unheard},
-    still={
+    tasks=(list_waiting,),
+    jobs={UNHEARD: say_if_unheard},
+    before_send={
         "contact asked": is_waiting,
         "contact given": always,
         "contact declined": always,
         "contact unheard": is_waiting,
     },
-    keeps=list_own,
+    personal_data=(list_own,),
 )

@@ -290,8 +290,8 @@ FEATURE = Feature(
         ),
         FormRoute(REFUSAL, Action.EXCLUDE, refuse, show_amendment, allows=_to_settle),
     ),
-    desk=list_to_check,
-    remember=remember,
-    keeps=list_own,
-    still={"amendment": is_open, "amendment settled": always, "card corrected": always},
+    tasks=(list_to_check,),
+    history=(remember,),
+    personal_data=(list_own,),
+    before_send={"amendment": is_open, "amendment settled": always, "card corrected": always},
 )

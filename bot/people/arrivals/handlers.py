@@ -224,5 +224,9 @@ FEATURE = Feature(
             allows=_mine,
         ),
     ),
-    still={"organiser came": is_awaited, "invitation accepted": always, "contact erased": always},
+    before_send={
+        "organiser came": is_awaited,
+        "invitation accepted": always,
+        "contact erased": always,
+    },
 )

@@ -102,5 +102,5 @@ FEATURE = Feature(
             allows=_allows,
         ),
     ),
-    still={"details corrected": always},
+    before_send={"details corrected": always},
 )

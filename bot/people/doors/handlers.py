@@ -278,10 +278,10 @@ FEATURE = Feature(
             PERSON_NAME, Action.USE_OWN_DATA, keep_name, _show_again, allows=_check_may_say_name
         ),
     ),
-    links=follow_code,
+    deep_links=(follow_code,),
     menu=(MenuEntry("menu-doors", views.OpenDoors(), Action.USE_OWN_DATA, 89, door=EMAIL),),
-    due_work={RECOVERY_CANCELLED: notify_recovery_cancelled},
-    still={
+    jobs={RECOVERY_CANCELLED: notify_recovery_cancelled},
+    before_send={
         "door asked for": is_asked,
         "door opened": always,
         "telegram replaced": always,

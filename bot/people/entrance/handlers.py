@@ -154,7 +154,7 @@ def _actor(request: Request) -> Actor:
 
 def _followed(request: Request, code: str) -> Screen | None:
     """Return what a link leads to that some feature has made."""
-    followed = (follow(request, code) for follow in request.house.links)
+    followed = (follow(request, code) for follow in request.house.features.deep_links)
     return next((shown for shown in followed if shown), None) if code else None
 
 

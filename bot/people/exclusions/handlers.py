@@ -58,5 +58,5 @@ FEATURE = Feature(
             checks={"inn_again": check_inn},
         ),
     ),
-    still={"exclusion": always, "exclusion proposed": is_proposed},
+    before_send={"exclusion": always, "exclusion proposed": is_proposed},
 )

@@ -17,11 +17,11 @@ from bot.ui.texts import Language
 
 
 def list_tables(request: Request, _press: Press) -> Screen:
-    return views.tables([*request.house.tables])
+    return views.tables([*request.house.features.exports])
 
 
 def take_table(request: Request, press: views.TakeTable) -> Screen:
-    make = request.house.tables.get(press.name)
+    make = request.house.features.exports.get(press.name)
     if make is None:
         raise Refusal("table-none-such")
     return views.drawn(make(request, request.language))
@@ -37,7 +37,10 @@ def representatives(occasion: Occasion, language: Language) -> Table:
 
 def tasks(occasion: Occasion, language: Language) -> Table:
     """Return what every story says that it awaits from an organisation."""
-    organisations, sources = occasion.store.organisations, occasion.house.ahead
+    organisations, sources = (
+        occasion.store.organisations,
+        occasion.house.features.organisation_tasks,
+    )
     found = [
         (each, row)
         for each in organisations.list_all()
@@ -65,5 +68,5 @@ FEATURE = Feature(
         Route(views.TakeTable, take_table, Action.KEEP_REGISTER),
     ),
     menu=(MenuEntry("menu-tables", views.OpenTables(), Action.KEEP_REGISTER, 7),),
-    tables={"participants": participants, "representatives": representatives, "tasks": tasks},
+    exports={"participants": participants, "representatives": representatives, "tasks": tasks},
 )

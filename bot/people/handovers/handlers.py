@@ -118,6 +118,6 @@ FEATURE = Feature(
         Route(views.DeclineVote, decline, Action.HAND_OVER, fresh=open_offer),
         Route(views.TakeOfferBack, take_back, Action.HAND_OVER, fresh=open_offer),
     ),
-    desk=list_offered,
-    still={"vote offered": is_offered, "vote stays": always},
+    tasks=(list_offered,),
+    before_send={"vote offered": is_offered, "vote stays": always},
 )

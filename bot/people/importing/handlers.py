@@ -173,8 +173,12 @@ FEATURE = Feature(
         Route(views.LeaveObservers, leave_observers, Action.KEEP_REGISTER, fresh=open_upload),
     ),
     forms=(FormRoute(LIST, Action.KEEP_REGISTER, take_file, lambda r, _: r.house.home(r, None)),),
-    desk=list_waiting,
-    claims=take_sheet,
-    keeps=list_own,
-    still={"list read": due_work.is_undecided, "card renewed": always, "list of console": always},
+    tasks=(list_waiting,),
+    message_handlers=(take_sheet,),
+    personal_data=(list_own,),
+    before_send={
+        "list read": due_work.is_undecided,
+        "card renewed": always,
+        "list of console": always,
+    },
 )

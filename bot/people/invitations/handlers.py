@@ -16,7 +16,7 @@ from bot.people.participants.handlers import list_participants
 from bot.people.participants.views import OpenParticipant
 from bot.refusal import Refusal
 from bot.ui.access import Action, Role
-from bot.ui.feature import DeskRow, Feature, Kept, Route, always
+from bot.ui.feature import DeskRow, Feature, Kept, Route
 from bot.ui.lists import page_at
 from bot.ui.presses import Press
 from bot.ui.request import Request
@@ -180,7 +180,6 @@ FEATURE = Feature(
         Route(views.ConfirmOrganiser, confirm_organiser, Action.MANAGE_ORGANISERS, fresh=open_one),
         Route(views.DeclineOrganiser, decline_organiser, Action.MANAGE_ORGANISERS, fresh=open_one),
     ),
-    desk=list_to_confirm,
-    keeps=list_own,
-    still={"organiser": always},
+    tasks=(list_to_confirm,),
+    personal_data=(list_own,),
 )

@@ -184,6 +184,6 @@ FEATURE = Feature(
             allows=_to_end,
         ),
     ),
-    still={"mandate ended": always, "mandate back": always, "organisation entrusted": always},
-    keeps=list_own,
+    before_send={"mandate ended": always, "mandate back": always, "organisation entrusted": always},
+    personal_data=(list_own,),
 )

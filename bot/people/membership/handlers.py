@@ -137,6 +137,6 @@ FEATURE = Feature(
             allows=_to_suspend,
         ),
     ),
-    remember=remember_application,
-    still={"membership": always, "return proposed": is_proposed},
+    history=(remember_application,),
+    before_send={"membership": always, "return proposed": is_proposed},
 )

@@ -59,7 +59,9 @@ def open_history(request: Request, press: views.OpenHistory) -> Screen:
     )
     changes = [views.change(one, turn) for one, turn in turns]
     acts = (
-        act for remember in request.house.memories for act in remember(request, organisation.id)
+        act
+        for remember in request.house.features.history
+        for act in remember(request, organisation.id)
     )
     return views.history(organisation, sorted([*acts, *changes], key=lambda event: event[0]))
 
@@ -168,6 +170,6 @@ FEATURE = Feature(
     ),
     forms=(FormRoute(NEEDS, Action.SEE_OWN_ORGANISATION, submit_needs, show_card),),
     menu=(MenuEntry("menu-organisation", views.OpenMine(), Action.SEE_OWN_ORGANISATION, 5),),
-    still={"vote handed over": always},
-    keeps=list_own,
+    before_send={"vote handed over": always},
+    personal_data=(list_own,),
 )

@@ -43,5 +43,5 @@ FEATURE = Feature(
         Route(views.StepDown, step_down, Action.MANAGE_ORGANISERS, fresh=list_organisers),
     ),
     menu=(MenuEntry("menu-organisers", views.ListOrganisers(), Action.MANAGE_ORGANISERS, 20),),
-    still={"organiser": always, "organiser left": always},
+    before_send={"organiser": always, "organiser left": always},
 )

@@ -246,6 +246,6 @@ FEATURE = Feature(
         Route(views.OpenParticipant, open_participant, Action.SEE_PARTICIPANTS),
     ),
     menu=(MenuEntry("menu-participants", views.OpenList(0), Action.SEE_PARTICIPANTS, 6),),
-    claims=search_again,
-    keeps=list_own,
+    message_handlers=(search_again,),
+    personal_data=(list_own,),
 )

@@ -247,10 +247,10 @@ FEATURE = Feature(
         FormRoute(POWER, Action.SEE_OWN_ORGANISATION, submit, show_mine, allows=_own),
         FormRoute(REFUSAL, Action.ADMIT_REPRESENTATIVES, refuse, show_power, allows=_open),
     ),
-    due_work={ENDS: warn_of_end, HOLDS: let_hold},
-    desk=list_waiting,
-    keeps=list_own,
-    still={
+    jobs={ENDS: warn_of_end, HOLDS: let_hold},
+    tasks=(list_waiting,),
+    personal_data=(list_own,),
+    before_send={
         "power": is_unchecked,
         "power checked": always,
         ENDS: ends_still,

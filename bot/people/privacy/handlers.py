@@ -48,7 +48,7 @@ def _everything(request: Request, consents: Sequence[Consent]) -> str:
     sent = request.store.deliveries.list_texts_to(person.id)
     kept = [
         views.person(person, identities, request.actor.roles, consents),
-        *(keeps(request) for keeps in request.house.keeps),
+        *(keeps(request) for keeps in request.house.features.personal_data),
         Kept("kept-messages", [Text.of("kept-message", at=at, text=Markup(t)) for at, t in sent]),
         views.to_check(consents),
     ]
@@ -70,5 +70,5 @@ FEATURE = Feature(
         Route(views.AskToForget, ask_to_forget, Action.USE_OWN_DATA),
         Route(views.Forget, forget, Action.USE_OWN_DATA, fresh=ask_to_forget),
     ),
-    still={"nobody left": always},
+    before_send={"nobody left": always},
 )

@@ -109,9 +109,9 @@ FEATURE = Feature(
         Route(views.ConfirmVotes, confirm_votes, Action.EXCLUDE, fresh=open_votes),
         Route(views.ProposeVote, give_observer_vote, Action.EXCLUDE, fresh=open_participant),
     ),
-    due_work={KIND: look_at_proposals},
-    desk=list_to_confirm,
-    still={
+    jobs={KIND: look_at_proposals},
+    tasks=(list_to_confirm,),
+    before_send={
         "votes proposed": is_vote_awaited,
         "votes confirmed": always,
         KIND: is_proposed,

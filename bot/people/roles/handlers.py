@@ -120,6 +120,6 @@ FEATURE = Feature(
         Route(views.TakeRole, take_role, Action.GIVE_ROLES, fresh=list_roles),
     ),
     forms=(FormRoute(WHO, Action.GIVE_ROLES, give_role, show_roles, {"text": look_for}),),
-    still={"role": always, "role of a colleague": always},
-    keeps=list_own,
+    before_send={"role": always, "role of a colleague": always},
+    personal_data=(list_own,),
 )

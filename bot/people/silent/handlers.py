@@ -73,7 +73,9 @@ def remind(request: Request, press: views.RemindSilent) -> Screen:
 def is_still_silent(occasion: Occasion, person_id: int, about: str) -> bool:
     """Tell whether the answer that a reminder asks for is still missing."""
     matter, subject, _ = about.split(":")
-    return occasion.house.awaits[Matter(matter)].holds(occasion, int(subject), person_id)
+    return occasion.house.features.pending_responses[Matter(matter)].holds(
+        occasion, int(subject), person_id
+    )
 
 
 def choose_owed(request: Request, press: views.OnMatter) -> Screen:
@@ -147,7 +149,7 @@ def _next(request: Request, press: views.OnMatter) -> Screen:
 
 
 def _look(request: Request, press: views.OnMatter) -> tuple[Awaits, Awaited]:
-    awaits = request.house.awaits[press.matter]
+    awaits = request.house.features.pending_responses[press.matter]
     if not awaits.may_see(request, press.subject):
         raise Refusal("press-out-of-date")
     return awaits, awaits.look(request, press.subject)
@@ -210,5 +212,5 @@ FEATURE = Feature(
         Route(views.EnterAnswer, enter_answer, Action.ENTER_ANSWERS, fresh=open_silent),
     ),
     forms=(FormRoute(SOURCE, Action.ENTER_ANSWERS, submit_source, show_numbered),),
-    still={"silent reminder": is_still_silent, "answer entered": always},
+    before_send={"silent reminder": is_still_silent, "answer entered": always},
 )

@@ -59,6 +59,6 @@ FEATURE = Feature(
         Route(views.OpenPhases, open_phases, Action.SEE_ROADMAP),
         Route(views.OpenPhase, open_phase, Action.SEE_ROADMAP),
     ),
-    tables={"roadmap": tabulate},
+    exports={"roadmap": tabulate},
     menu=(MenuEntry("menu-roadmap", OpenRoadmap(View.NEXT, 0), Action.SEE_ROADMAP, 9),),
 )

@@ -262,7 +262,7 @@ FEATURE = Feature(
         FormRoute(PROBLEM, Action.SEE_ROADMAP, submit_problem, show_card, allows=_without_problem),
         FormRoute(POSTPONEMENT, Action.SEE_ROADMAP, submit_postponement, show_card, allows=movable),
     ),
-    still={"milestone": always, "milestone report": is_report_waiting},
-    keeps=list_own,
-    subject=Subject("milestone", name_subject, views.OpenMilestone),
+    before_send={"milestone": always, "milestone report": is_report_waiting},
+    personal_data=(list_own,),
+    inquiry_topics={"milestone": Subject(name_subject, views.OpenMilestone)},
 )

@@ -257,6 +257,6 @@ FEATURE = Feature(
             allows=_unfinished,
         ),
     ),
-    still={"milestone reached": always, "milestones left": ask_still},
-    due_work={ORGANISATION_IS_OUT: find_responsible},
+    before_send={"milestone reached": always, "milestones left": ask_still},
+    jobs={ORGANISATION_IS_OUT: find_responsible},
 )

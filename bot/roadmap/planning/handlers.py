@@ -222,5 +222,5 @@ FEATURE = Feature(
         ),
         FormRoute(ANCHOR, Action.KEEP_ROADMAP, submit_anchor, show_roadmap),
     ),
-    still={"milestone entrusted": always},
+    before_send={"milestone entrusted": always},
 )

@@ -107,7 +107,6 @@ def _enter(request: Request, _subject: int, milestone_id: int, answer: str, sour
 
 
 AWAITS = Awaits(
-    Matter.MILESTONE,
     may_see=lambda request, _milestone_id: request.may(Action.ENTER_ANSWERS),
     look=_look,
     remind=_remind,
@@ -117,10 +116,10 @@ AWAITS = Awaits(
 
 
 FEATURE = Feature(
-    due_work={REMINDERS: remind},
-    ahead=list_ahead,
-    desk=list_waiting,
-    awaits=AWAITS,
-    still={REMINDER: remind_still},
-    together={REMINDER: remind_together},
+    jobs={REMINDERS: remind},
+    organisation_tasks=(list_ahead,),
+    tasks=(list_waiting,),
+    pending_responses={Matter.MILESTONE: AWAITS},
+    before_send={REMINDER: remind_still},
+    digests={REMINDER: remind_together},
 )

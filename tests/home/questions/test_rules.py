@@ -7,8 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.home.questions.rules import Kind, Subject, check_may_ask
+from bot.house import ALL_FEATURES
 from bot.refusal import Refusal
-from bot.roster import FEATURES
 
 
 @given(st.builds(Subject, st.sampled_from(list(Kind)[1:]), st.integers(1, 2**39)))
@@ -22,7 +22,7 @@ def test_drafts_of_earlier_versions_are_about_announcements() -> None:
 
 
 def test_every_kind_has_a_story_that_can_name_it() -> None:
-    assert {f.subject.kind for f in FEATURES if f.subject} == set(Kind) - {Kind.NOTHING}
+    assert set(ALL_FEATURES.inquiry_topics) == set(Kind) - {Kind.NOTHING}
 
 
 def test_nobody_writes_without_end_or_to_nobody() -> None:

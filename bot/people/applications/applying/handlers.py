@@ -198,8 +198,8 @@ FEATURE = Feature(
         ),
         FormRoute(JOINING, Action.APPLY, submit_joining, _show_latest),
     ),
-    due_work={DRAFT_WAITS: recall_draft},
-    still={DRAFT_WAITS: draft_waits_still},
-    claims=take_loose_requisites,
+    jobs={DRAFT_WAITS: recall_draft},
+    before_send={DRAFT_WAITS: draft_waits_still},
+    message_handlers=(take_loose_requisites,),
     menu=(MenuEntry("menu-apply", views.Apply(), Action.APPLY, 10, needless_for=MEMBERS),),
 )

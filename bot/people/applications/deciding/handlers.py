@@ -288,10 +288,10 @@ FEATURE = Feature(
         ),
     ),
     menu=(MenuEntry("menu-applications", views.OpenQueue(0), Action.DECIDE_APPLICATIONS, 3),),
-    due_work={KIND: recall_promises},
-    desk=list_to_decide,
-    subject=Subject("application", name_subject, views.Open),
-    still={
+    jobs={KIND: recall_promises},
+    tasks=(list_to_decide,),
+    inquiry_topics={"application": Subject(name_subject, views.Open)},
+    before_send={
         "application": is_waiting,
         "application replied": is_waiting,
         "applicant asked": always,

@@ -7,7 +7,7 @@ from bot.people.applications.rules import Application, ApplicationStatus, Unansw
 from bot.people.applications.waiting.views import subject
 from bot.people.silent.rules import Contact
 from bot.ui.access import Action
-from bot.ui.awaited import Awaited, Awaits, Matter, Owed, Reminders
+from bot.ui.awaited import Awaited, Awaits, Owed, Reminders
 from bot.ui.request import Occasion
 from bot.ui.screen import Button, Screen, Text
 
@@ -53,7 +53,6 @@ def _is_silent(occasion: Occasion, _subject: int, person_id: int) -> bool:
 
 
 AWAITS = Awaits(
-    Matter.APPLICATION,
     may_see=lambda request, _subject: request.may(Action.DECIDE_APPLICATIONS),
     look=_look,
     remind=_remind,

@@ -14,6 +14,7 @@ from bot.people.applications.waiting.due_work import AWAITS
 from bot.people.applications.waiting.forms import REPLY, SUPPLEMENT, whole_reply
 from bot.refusal import Refusal
 from bot.ui.access import Action
+from bot.ui.awaited import Matter
 from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, Quoted, Route, Unasked
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.filling import open_draft, open_form, take_answer
@@ -161,9 +162,9 @@ FEATURE = Feature(
         FormRoute(REPLY, Action.APPLY, submit_reply, show_mine),
         FormRoute(SUPPLEMENT, Action.APPLY, submit_reply, show_mine),
     ),
-    desk=list_mine,
-    claims=take_loose_reply,
-    replies=take_quoting_reply,
-    keeps=list_own,
-    awaits=AWAITS,
+    tasks=(list_mine,),
+    message_handlers=(take_loose_reply,),
+    reply_handlers=(take_quoting_reply,),
+    personal_data=(list_own,),
+    pending_responses={Matter.APPLICATION: AWAITS},
 )
