@@ -110,7 +110,7 @@ class Occasion:
 
         `of` is the row of another person whom the message names: when that person is forgotten, the
         message is erased. It goes out now, or `at` a later moment. One that still waits at `until`
-        is dropped; what else makes it needless is said by `Feature.still`, which declares its kind.
+        is dropped; what else makes it needless is decided by `Feature.before_send`.
         """
         body = self.house.voice.render(screen, Language(person.language)).kept()
         self.store.deliveries.plan(
