@@ -121,12 +121,11 @@ class Drawing:
 def screen(
     *paragraphs: Text,
     buttons: Sequence[Sequence[Button]] = (),
-    alert: Text | None = None,
     live: Press | None = None,
 ) -> Screen:
     """Build the usual screen: paragraphs over rows of buttons."""
     rows = tuple(tuple(row) for row in buttons if row)
-    return Screen(paragraphs, rows, alert=alert, live=live)
+    return Screen(paragraphs, rows, live=live)
 
 
 def in_rows(buttons: Sequence[Button], *, width: int = 2) -> list[Sequence[Button]]:

@@ -30,15 +30,15 @@ def due_on(milestones: Sequence[Milestone], day: date) -> list[Milestone]:
     return [m for m in milestones if m.status in UNFINISHED and m.due == day]
 
 
-def coming(milestones: Sequence[Milestone], today: date, *, days: int = SOON) -> list[Milestone]:
-    """Return what is unfinished and due within some days after today."""
-    last = today + timedelta(days)
+def coming(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
+    """Return what is unfinished and due within `SOON` days after today."""
+    last = today + timedelta(SOON)
     return [m for m in milestones if m.status in UNFINISHED and today < m.due <= last]
 
 
-def farther(milestones: Sequence[Milestone], today: date, *, days: int = SOON) -> list[Milestone]:
+def farther(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
     """Return what is unfinished and due later than `coming` looks."""
-    last = today + timedelta(days)
+    last = today + timedelta(SOON)
     return [m for m in milestones if m.status in UNFINISHED and m.due > last]
 
 
