@@ -22,7 +22,6 @@ class Handover:
     giver: str
     to_person: int
     taker: str
-    offered_at: datetime
     settled_at: datetime | None
     is_accepted: bool | None
 

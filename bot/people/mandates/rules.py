@@ -21,7 +21,6 @@ class EndedMandate:
     language: str
     had_vote: bool
     reason: str
-    ended_at: datetime
     given_back_at: datetime | None
 
 

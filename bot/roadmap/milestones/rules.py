@@ -58,7 +58,7 @@ class Milestone:
 
     `code` names a milestone of the template, whose words are in both languages; others have a title
     of their own. `offsets` are its own days of reminders, empty for the usual ones. `needs` are the
-    milestones that come before it. `remind_at` is None when no reminder is to come.
+    milestones that come before it.
     """
 
     id: int
@@ -71,7 +71,6 @@ class Milestone:
     offsets: tuple[int, ...] = ()
     status: MilestoneStatus = MilestoneStatus.PLANNED
     done_on: date | None = None
-    remind_at: datetime | None = None
     needs: tuple[int, ...] = ()
 
     @property

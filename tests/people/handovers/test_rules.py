@@ -11,7 +11,7 @@ from bot.people.handovers.rules import Handover, check_may_take, check_may_take_
 from bot.refusal import Refusal
 
 NOW = datetime(2026, 3, 2, 3, tzinfo=UTC)
-OFFER = Handover(1, 1, 2, 10, "Анна", 20, "Игорь", NOW, None, None)
+OFFER = Handover(1, 1, 2, 10, "Анна", 20, "Игорь", None, None)
 
 
 @pytest.mark.parametrize(
