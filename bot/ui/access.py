@@ -38,7 +38,6 @@ class Action(StrEnum):
     """What people may or may not do; `RIGHTS` says which roles may."""
 
     ENTER = "enter"
-    CONSENT = "consent"
     USE_OWN_DATA = "use_own_data"
     APPLY = "apply"
     SEE_DESK = "see_desk"
@@ -90,7 +89,6 @@ AT_MEETING = frozenset({Role.CHAIR, Role.MINUTE_TAKER, Role.TELLER, Role.INVITED
 
 RIGHTS: dict[Action, frozenset[Role]] = {
     Action.ENTER: _EVERYBODY,
-    Action.CONSENT: frozenset({Role.STRANGER}),
     Action.USE_OWN_DATA: _CONSENTED,
     Action.APPLY: _CONSENTED,
     Action.SEE_DESK: frozenset({Role.APPLICANT}) | MEMBERS | _OFFICE,
