@@ -43,7 +43,7 @@ def acknowledge(request: Request, press: Acknowledge) -> Screen:
 
 def _acknowledged(request: Request, press: OfAnnouncement) -> tuple[Announcement, Text]:
     announcement = _get_theirs(request, press)
-    rules.check_may_acknowledge(announcement, was_for_them=True)
+    rules.check_may_acknowledge(announcement)
     store = request.store.acknowledgements
     is_first = store.record(announcement.id, request.actor.id, request.now)
     key = "acknowledgements-noted" if is_first else "acknowledgements-noted-before"

@@ -1,4 +1,4 @@
-"""Rules of acknowledging: whose it is."""
+"""Which announcements can be acknowledged."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ SENT = replace(UNASKED, asks_acknowledgement=True)
 WITHDRAWN = replace(SENT, state=State.WITHDRAWN, withdrawn_at=NOON)
 
 
-def test_who_got_it_may_acknowledge():
-    check_may_acknowledge(SENT, was_for_them=True)
+def test_a_sent_announcement_can_be_acknowledged():
+    check_may_acknowledge(SENT)
 
 
 @pytest.mark.parametrize(
-    ("announcement", "was_for_them", "key"),
-    [(SENT, False, "out-of-date"), (UNASKED, True, "out-of-date"), (WITHDRAWN, True, "withdrawn")],
+    ("announcement", "key"),
+    [(UNASKED, "out-of-date"), (WITHDRAWN, "withdrawn")],
 )
-def test_nobody_else_may(announcement: Announcement, was_for_them: bool, key: str):
+def test_acknowledging_is_refused(announcement: Announcement, key: str):
     with pytest.raises(Refusal) as refused:
-        check_may_acknowledge(announcement, was_for_them=was_for_them)
+        check_may_acknowledge(announcement)
     assert refused.value.key.endswith(key)
