@@ -14,8 +14,7 @@ from multiprocessing.context import ForkServerProcess
 from pathlib import Path
 
 from bot.cli import main
-
-ROOT = Path(__file__).resolve().parents[1]
+from tests.paths import ROOT
 
 _SERVER = multiprocessing.get_context("forkserver")
 _SERVER.set_forkserver_preload(["tests.whole"])

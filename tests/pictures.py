@@ -25,12 +25,13 @@ from tests import cast
 from tests import test_assembly_of_2016 as story
 from tests.browser import SECRET, logged_in
 from tests.papers_of_2016 import AT_MEETING, LEGAL_FORM, TITLE, members
+from tests.paths import ROOT
 from tests.sandbox.page.chatty import served
 from tests.sandbox.page.hands import CHROMIUM
 from tests.sandbox.serving import serving
 from tests.world import World
 
-PICTURES = Path(__file__).parents[1] / "docs" / "pictures"
+PICTURES = ROOT / "docs" / "pictures"
 WIDTH, HEIGHT = 400, 1000
 TALL = 1320
 DESK, PAGE_HEIGHT = 1280, 760

@@ -12,8 +12,8 @@ import pytest
 from bot.cli import veche
 from bot.home.menu import rules as commands
 from bot.roster import FEATURES
+from tests.paths import ROOT
 
-ROOT = Path(__file__).parent.parent
 DOCS = ROOT / "docs"
 DOCUMENTS = [*ROOT.glob("*.md"), *DOCS.glob("*.md")]
 

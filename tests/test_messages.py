@@ -5,11 +5,9 @@ from __future__ import annotations
 import ast
 import re
 from collections.abc import Iterator
-from pathlib import Path
 
+from tests.paths import ROOT
 from tests.world import declared_kinds
-
-ROOT = Path(__file__).parent.parent
 
 
 def kinds_of_messages() -> Iterator[str]:

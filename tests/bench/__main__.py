@@ -30,8 +30,8 @@ from tests.bench.lists import seconds_for_list
 from tests.bench.starts import beside_a_bare_bot, resident_megabytes, running
 from tests.bench.votes import growth, speeds
 from tests.bench.waiting import waits
+from tests.paths import ROOT
 
-ROOT = Path(__file__).parents[2]
 REPORT = ROOT / "build" / "bench.json"
 ROUNDS = 3
 PATIENCE = 30

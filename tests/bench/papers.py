@@ -17,9 +17,10 @@ import uvloop
 from bot.ballots.voting.views import Choose
 from tests.bench.cluster import account_of, prepare
 from tests.bench.drawing import WANTED
-from tests.bench.starts import ROOT, running, settings
+from tests.bench.starts import running, settings
 from tests.bench.stub import Stub, listening, press
 from tests.bench.votes import CODEC
+from tests.paths import ROOT
 
 ORGANISATIONS = 1_000
 PRESSES = 300

@@ -18,9 +18,9 @@ from starlette.applications import Starlette
 
 from bot.sandbox.telegram.botapi import BotApi
 from bot.sandbox.telegram.standin import Telegram
+from tests.paths import ROOT
 from tests.sandbox.serving import serving
 
-ROOT = Path(__file__).parents[2]
 OURS = [sys.executable, "-m", "bot", "run"]
 BARE = [sys.executable, str(ROOT / "tests" / "bench" / "bare.py")]
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"

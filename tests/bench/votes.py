@@ -17,8 +17,9 @@ import uvloop
 from bot.ballots.voting.views import Cast, Choose
 from bot.ui.presses import Codec, Press
 from tests.bench.cluster import account_of, prepare
-from tests.bench.starts import BARE, OURS, ROOT, running, settings
+from tests.bench.starts import BARE, OURS, running, settings
 from tests.bench.stub import Update, listening, press
+from tests.paths import ROOT
 
 VOTES = 1000
 FEW, MANY = 100, 100_000

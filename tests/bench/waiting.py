@@ -15,9 +15,10 @@ from bot.ballots.voting.views import Choose
 from storage.deliveries import Lane
 from tests.bench.broadcast import WORDS, enqueue, hold
 from tests.bench.cluster import account_of, prepare
-from tests.bench.starts import OURS, ROOT, running, settings
+from tests.bench.starts import OURS, running, settings
 from tests.bench.stub import Stub, listening, press
 from tests.bench.votes import CODEC
+from tests.paths import ROOT
 
 ORGANISATIONS = 10_000
 PRESSES = 300

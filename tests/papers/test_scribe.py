@@ -14,7 +14,7 @@ import pytest
 from bot.papers import scribe
 from bot.papers.scribe import Scribe, Writer
 from bot.papers.word import Document, paragraph
-from tests.bench.starts import ROOT
+from tests.paths import ROOT
 
 TOLD = Document((paragraph("Протокол"),), "Протокол", "Кластер", "ru-RU", date(2026, 12, 17))
 PATIENCE = 30

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from enum import StrEnum
-from pathlib import Path
 from typing import Annotated
 
 import pytest
@@ -12,6 +11,7 @@ from hypothesis import strategies as st
 
 from bot.house import build_house
 from bot.ui.presses import TELEGRAM_LIMIT, Codec, Press, UnknownPress, largest
+from tests.paths import FIXTURES
 from tests.world import settings_for
 
 LARGEST_INT = 2**63 - 1
@@ -40,7 +40,7 @@ class Mistaken(Press, tag="f"):
     pass
 
 
-OF_0_3_0 = Path(__file__).with_name("buttons_of_0_3_0.txt")  # one of each kind
+OF_0_3_0 = FIXTURES / "buttons_of_0_3_0.txt"  # one of each kind
 CODEC = Codec([Menu, Cast, Change])
 
 numbers = st.integers(0, LARGEST_INT)

@@ -17,11 +17,12 @@ from hypothesis import strategies as st
 from bot.refusal import Refusal
 from bot.ui.screen import Tappable, Text
 from bot.ui.texts import Language, MissingText, Texts, calendar_day, guessed, matches, refused
+from tests.paths import ROOT
 from tests.sandbox.oracles import found_by_telegram
 
 RU, EN = Language.RU, Language.EN
 SAYING = Texts(ZoneInfo("Asia/Novosibirsk"))
-LOCALES = Path(__file__).parents[2] / "locales"
+LOCALES = ROOT / "locales"
 
 SENTENCES = """\
 greeting = Здравствуйте, <b>{ $name }</b> &amp; коллеги

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from datetime import date, datetime
 from functools import cache
-from pathlib import Path
 
 import pytest
 
@@ -26,6 +25,7 @@ from bot.ballots.voting.rules import Change, Vote, Voter, check_may_choose, chec
 from bot.people.organisations.rules import Authority, Basis
 from bot.refusal import Refusal
 from tests.ballots.card.papers import ZONE, organisation, proxy
+from tests.paths import FIXTURES
 
 VERDICTS = {
     "adopted": Verdict.ADOPTED,
@@ -37,7 +37,7 @@ VERDICTS = {
 
 @cache
 def records() -> dict[str, dict]:
-    text = (Path(__file__).parent / "ballots.json").read_text(encoding="utf-8")
+    text = (FIXTURES / "ballots_of_2016.json").read_text(encoding="utf-8")
     return {record["id"]: record for record in json.loads(text)["ballots"]}
 
 
