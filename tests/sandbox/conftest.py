@@ -6,28 +6,15 @@ import os
 
 os.environ.setdefault("PTB_TIMEDELTA", "true")  # before telegram is imported: else each 429 warns
 
-from collections.abc import Callable
-from datetime import UTC, datetime, timedelta
+from collections.abc import AsyncIterator, Callable
 
+import httpx
 import pytest
 
 from bot.sandbox.telegram.records import Answer, Json, Person
 from bot.sandbox.telegram.standin import Telegram
-
-TOKEN = "5000000:AAsandbox-token"
-
-
-class Clock:
-    """Stands still until it is told to tick."""
-
-    def __init__(self) -> None:
-        self.moment = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
-
-    def __call__(self) -> datetime:
-        return self.moment
-
-    def tick(self, **by: float) -> None:
-        self.moment += timedelta(**by)
+from tests.sandbox.fake_telegram import TOKEN, Clock
+from tests.sandbox.page.chatty import OWN, Demo, ScriptedBot
 
 
 @pytest.fixture
@@ -77,3 +64,19 @@ def refused(telegram: Telegram) -> Callable[..., str]:
         return answer.body["description"]
 
     return call
+
+
+@pytest.fixture
+def demo() -> Demo:
+    """A demo with a bot that answers."""
+    demo = Demo()
+    demo.bot = ScriptedBot(demo.telegram)
+    return demo
+
+
+@pytest.fixture
+async def page(demo: Demo) -> AsyncIterator[httpx.AsyncClient]:
+    """The page's own way to the control, without a socket."""
+    transport = httpx.ASGITransport(demo.app(), raise_app_exceptions=False)
+    async with httpx.AsyncClient(transport=transport, base_url=OWN) as client:
+        yield client

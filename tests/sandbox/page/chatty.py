@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
     from bot.sandbox.demo.guide import Hint
 
+OWN = "http://127.0.0.1:8080"
 ANNA, IVAN, MARIA = 1001, 1002, 1003
 MOMENT = datetime(2026, 7, 5, 3, 0, tzinfo=UTC)
 CHOICE = [

@@ -1,19 +1,16 @@
-"""The stage of the page's tests: a demo, the page's own way to its control, and a browser."""
+"""Fixtures for tests that drive a real browser."""
 
 from __future__ import annotations
 
 import os
 from collections.abc import AsyncIterator
 
-import httpx
 import pytest
 import pytest_asyncio
 from playwright.async_api import Browser, BrowserContext, Page, async_playwright, expect
 
 from tests.sandbox.page.chatty import IVAN, Demo, ScriptedBot, served
 from tests.sandbox.page.hands import CHROMIUM, Visit
-
-OWN = "http://127.0.0.1:8080"
 
 
 @pytest.fixture
@@ -22,14 +19,6 @@ def demo() -> Demo:
     demo = Demo()
     demo.bot = ScriptedBot(demo.telegram)
     return demo
-
-
-@pytest.fixture
-async def page(demo: Demo) -> AsyncIterator[httpx.AsyncClient]:
-    """The page's own way to the control, without a socket."""
-    transport = httpx.ASGITransport(demo.app(), raise_app_exceptions=False)
-    async with httpx.AsyncClient(transport=transport, base_url=OWN) as client:
-        yield client
 
 
 @pytest_asyncio.fixture(loop_scope="session", scope="session")

@@ -8,8 +8,7 @@ from collections.abc import AsyncIterator
 import pytest
 
 from bot.sandbox.run import Sandbox
-from tests.sandbox.page.chatty import IVAN
-from tests.sandbox.page.conftest import OWN
+from tests.sandbox.page.chatty import IVAN, OWN
 from tests.world import settings_for
 
 BOT = "7000000001:AAsandboxsandbox"

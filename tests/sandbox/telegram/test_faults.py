@@ -10,7 +10,7 @@ import pytest
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.records import Person
 from bot.sandbox.telegram.standin import Telegram
-from tests.sandbox.conftest import TOKEN, Clock
+from tests.sandbox.fake_telegram import TOKEN, Clock
 
 Ask = Callable[..., Any]
 

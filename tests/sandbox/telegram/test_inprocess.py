@@ -22,7 +22,7 @@ from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.inprocess import WithoutSockets
 from bot.sandbox.telegram.records import Person
 from bot.sandbox.telegram.standin import Telegram
-from tests.sandbox.conftest import TOKEN
+from tests.sandbox.fake_telegram import TOKEN
 
 
 async def at_once(_: float) -> None:

@@ -9,7 +9,7 @@ from pathlib import Path
 from bot.sandbox.telegram.kept import Kept
 from bot.sandbox.telegram.records import Person
 from bot.sandbox.telegram.standin import Telegram
-from tests.sandbox.conftest import TOKEN, Clock
+from tests.sandbox.fake_telegram import TOKEN, Clock
 
 
 def restarted(path: Path, clock: Clock) -> Telegram:

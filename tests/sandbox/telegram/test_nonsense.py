@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from bot.sandbox.telegram.methods import METHODS
 from bot.sandbox.telegram.standin import Telegram
-from tests.sandbox.conftest import TOKEN
+from tests.sandbox.fake_telegram import TOKEN
 
 scalars = st.one_of(
     st.none(),

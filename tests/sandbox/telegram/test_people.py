@@ -9,7 +9,7 @@ import pytest
 
 from bot.sandbox.telegram.records import Change, Json, Person
 from bot.sandbox.telegram.standin import Telegram
-from tests.sandbox.conftest import Clock
+from tests.sandbox.fake_telegram import Clock
 
 Ask = Callable[..., Any]
 

@@ -8,7 +8,7 @@ import pytest
 
 from bot.sandbox.telegram.records import Json, Person
 from bot.sandbox.telegram.standin import Telegram
-from tests.sandbox.conftest import Clock
+from tests.sandbox.fake_telegram import Clock
 
 Ask = Callable[..., Json]
 Refused = Callable[..., str]

@@ -7,7 +7,7 @@ from typing import Any
 
 from bot.sandbox.telegram.records import Json, Person
 from bot.sandbox.telegram.standin import Telegram
-from tests.sandbox.conftest import Clock
+from tests.sandbox.fake_telegram import Clock
 
 Ask = Callable[..., Any]
 Refused = Callable[..., str]

@@ -16,7 +16,7 @@ from bot.sandbox.telegram.botapi import BotApi, bot_api
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.records import Person
 from bot.sandbox.telegram.standin import Telegram
-from tests.sandbox.conftest import TOKEN
+from tests.sandbox.fake_telegram import TOKEN
 from tests.sandbox.serving import serving
 
 

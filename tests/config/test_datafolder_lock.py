@@ -1,0 +1,46 @@
+"""The lock on the data folder, tested against a second process."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+
+import pytest
+
+from bot.config import datafolder
+from bot.config.halt import Halt
+
+HOLD = """
+import sys
+from pathlib import Path
+from bot.config.datafolder import opened
+with opened(Path(sys.argv[1])):
+    print("held", flush=True)
+    sys.stdin.read()
+"""
+
+
+@pytest.fixture
+def other_process(tmp_path):
+    """Another process that holds the folder `data` until it is killed."""
+    command = [sys.executable, "-c", HOLD, str(tmp_path / "data")]
+    holder = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+    assert holder.stdout.readline() == "held\n"
+    yield holder
+    holder.kill()
+    holder.communicate()
+
+
+def test_a_second_process_is_refused_and_told_who_holds_the_folder(tmp_path, other_process):
+    with (
+        pytest.raises(Halt, match=f"process {other_process.pid}.*DATA_DIR="),
+        datafolder.opened(tmp_path / "data"),
+    ):
+        pytest.fail("two processes hold one folder")
+
+
+def test_a_killed_process_leaves_the_folder_free(tmp_path, other_process):
+    other_process.kill()
+    other_process.wait()
+    with datafolder.opened(tmp_path / "data"):
+        assert (tmp_path / "data" / "lock").read_text().strip() != str(other_process.pid)

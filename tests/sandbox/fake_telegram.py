@@ -1,0 +1,20 @@
+"""The token and the clock used by tests of the fake Telegram."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+
+TOKEN = "5000000:AAsandbox-token"
+
+
+class Clock:
+    """Stands still until it is told to tick."""
+
+    def __init__(self) -> None:
+        self.moment = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
+
+    def __call__(self) -> datetime:
+        return self.moment
+
+    def tick(self, **by: float) -> None:
+        self.moment += timedelta(**by)
