@@ -22,7 +22,7 @@ from tests.paths import ROOT
 from tests.sandbox.serving import serving
 
 OURS = [sys.executable, "-m", "bot", "run"]
-BARE = [sys.executable, str(ROOT / "tests" / "bench" / "bare.py")]
+BARE = [sys.executable, "-m", "tests.bench.bare"]
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
 PATIENCE = 30
 

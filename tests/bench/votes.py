@@ -19,14 +19,13 @@ from bot.ui.presses import Codec, Press
 from tests.bench.cluster import account_of, prepare
 from tests.bench.starts import BARE, OURS, running, settings
 from tests.bench.stub import Update, listening, press
-from tests.paths import ROOT
 
 VOTES = 1000
 FEW, MANY = 100, 100_000
 """Organisations of the two clusters that `growth` compares."""
 
 PATIENCE = 120
-BARE_AIOGRAM = [sys.executable, str(ROOT / "tests" / "bench" / "bare_aiogram.py")]
+BARE_AIOGRAM = [sys.executable, "-m", "tests.bench.bare_aiogram"]
 CODEC = Codec([Choose, Cast])
 
 

@@ -18,13 +18,11 @@ from tests.bench.cluster import account_of, prepare
 from tests.bench.starts import OURS, running, settings
 from tests.bench.stub import Stub, listening, press
 from tests.bench.votes import CODEC
-from tests.paths import ROOT
 
 ORGANISATIONS = 10_000
 PRESSES = 300
-BENCH = ROOT / "tests" / "bench"
-BARE = [sys.executable, str(BENCH / "bare_broadcast.py")]
-BARE_AIOGRAM = [sys.executable, str(BENCH / "bare_aiogram_broadcast.py")]
+BARE = [sys.executable, "-m", "tests.bench.bare_broadcast"]
+BARE_AIOGRAM = [sys.executable, "-m", "tests.bench.bare_aiogram_broadcast"]
 Begin = Callable[[Stub], Awaitable[None]]
 
 
