@@ -10,14 +10,17 @@ import multiprocessing
 import os
 import sys
 from collections.abc import Callable, Mapping
+from importlib import import_module
 from multiprocessing.context import ForkServerProcess
 from pathlib import Path
 
 from bot.cli import main
 from tests.paths import ROOT
 
+PRELOAD = "tests.whole"
+
 _SERVER = multiprocessing.get_context("forkserver")
-_SERVER.set_forkserver_preload(["tests.whole"])
+_SERVER.set_forkserver_preload([PRELOAD])
 
 
 def start(
@@ -58,4 +61,6 @@ def _work(
     for number, path in enumerate(files, start=1):
         with path.open("ab") as file:
             os.dup2(file.fileno(), number)
+    # The fork server ignores an ImportError in its preload. This import raises it again.
+    import_module(PRELOAD)
     sys.exit(work(*arguments))

@@ -14,11 +14,11 @@ import bot.serve
 import tests.chaos.standin
 import tests.forked
 from bot.house import build_house
-from storage.database import _queries
+from storage.database import load_queries
 from tests.world import settings_for
 
 __all__ = ["bot", "tests", "uvicorn"]
 
-_queries()
+load_queries()
 build_house(settings_for(Path()))
 gc.freeze()  # else the collector of each process would touch, and so copy, all of it
