@@ -26,8 +26,8 @@ from tests import test_assembly_of_2016 as story
 from tests.browser import SECRET, logged_in
 from tests.papers_of_2016 import AT_MEETING, LEGAL_FORM, TITLE, members
 from tests.paths import ROOT
+from tests.programs import require_program
 from tests.sandbox.page.chatty import served
-from tests.sandbox.page.hands import CHROMIUM
 from tests.sandbox.serving import serving
 from tests.world import World
 
@@ -93,7 +93,9 @@ async def camera(world: World) -> AsyncIterator[Camera]:
         async_playwright() as playwright,
         served(Scene(world)) as address,  # type: ignore[arg-type]
     ):
-        browser = await playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"])
+        browser = await playwright.chromium.launch(
+            executable_path=require_program("chromium"), args=["--no-sandbox"]
+        )
         yield Camera(browser, address)
         await browser.close()
 
@@ -190,7 +192,9 @@ async def play_on_pages(folder: Path) -> None:
     given = {"secret": SECRET, "address": "http://127.0.0.1", "send": None}
     routes = page_routes(world.app, **given, now=world.clock.now, clock=world.clock.seconds)
     async with async_playwright() as playwright, serving(Starlette(routes=routes)) as address:
-        browser = await playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"])
+        browser = await playwright.chromium.launch(
+            executable_path=require_program("chromium"), args=["--no-sandbox"]
+        )
 
         async def take(name: str, person: int, language: str, path: str, width: int) -> None:
             size = ViewportSize(width=width, height=PAGE_HEIGHT)

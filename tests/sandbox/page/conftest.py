@@ -9,8 +9,9 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser, BrowserContext, Page, async_playwright, expect
 
+from tests.programs import require_program
 from tests.sandbox.page.chatty import IVAN, Demo, ScriptedBot, served
-from tests.sandbox.page.hands import CHROMIUM, Visit
+from tests.sandbox.page.hands import Visit
 
 
 @pytest.fixture
@@ -26,7 +27,9 @@ async def browser() -> AsyncIterator[Browser]:
     """One browser for all tests of the page."""
     arguments = ["--no-sandbox"] if os.geteuid() == 0 else []
     async with async_playwright() as playwright:
-        browser = await playwright.chromium.launch(executable_path=CHROMIUM, args=arguments)
+        browser = await playwright.chromium.launch(
+            executable_path=require_program("chromium"), args=arguments
+        )
         yield browser
         await browser.close()
 

@@ -3,18 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-import shutil
 from collections.abc import Awaitable, Callable
 
 import httpx
 import pytest
 from playwright.async_api import Locator, Page, expect
 
-CHROMIUM = shutil.which("chromium")
-NEEDS_CHROMIUM = [
-    pytest.mark.asyncio(loop_scope="session"),
-    pytest.mark.skipif(CHROMIUM is None, reason="needs Chromium (Debian: apt install chromium)"),
-]
+USES_BROWSER_LOOP = pytest.mark.asyncio(loop_scope="session")
 Visit = Callable[..., Awaitable[Page]]
 UNLABELLED = """
 () => [...document.querySelectorAll("button, input, select, textarea, a, summary")]

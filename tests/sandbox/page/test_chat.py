@@ -9,9 +9,9 @@ import pytest
 from playwright.async_api import expect
 
 from tests.sandbox.page.chatty import ANNA, IVAN, MARIA, keys, picture
-from tests.sandbox.page.hands import NEEDS_CHROMIUM, button, started, write
+from tests.sandbox.page.hands import USES_BROWSER_LOOP, button, started, write
 
-pytestmark = NEEDS_CHROMIUM
+pytestmark = USES_BROWSER_LOOP
 
 
 async def test_a_newcomer_starts_presses_and_sees_the_message_change_in_place(visit, demo):

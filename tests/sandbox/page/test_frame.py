@@ -9,9 +9,9 @@ from playwright.async_api import expect
 
 from bot.sandbox.stream import Streams
 from tests.sandbox.page.chatty import IVAN, MARIA, keys, served
-from tests.sandbox.page.hands import NEEDS_CHROMIUM, UNLABELLED, button, started, write
+from tests.sandbox.page.hands import UNLABELLED, USES_BROWSER_LOOP, button, started, write
 
-pytestmark = NEEDS_CHROMIUM
+pytestmark = USES_BROWSER_LOOP
 
 
 async def test_the_command_menu_offers_what_the_bot_has_named(visit, demo):

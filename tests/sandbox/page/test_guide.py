@@ -9,9 +9,9 @@ from playwright.async_api import expect
 
 from bot.sandbox.demo.guide import Hint
 from tests.sandbox.page.chatty import ANNA, IVAN, Demo
-from tests.sandbox.page.hands import NEEDS_CHROMIUM, UNLABELLED, button, started, write
+from tests.sandbox.page.hands import UNLABELLED, USES_BROWSER_LOOP, button, started, write
 
-pytestmark = NEEDS_CHROMIUM
+pytestmark = USES_BROWSER_LOOP
 
 
 @pytest.fixture

@@ -15,12 +15,12 @@ from playwright.async_api import Browser, BrowserContext, Page, expect
 from bot.sandbox.demo.cluster import requisites_of
 from tests import cast
 from tests.browser import Mail, Office, logged_in
-from tests.sandbox.page.hands import NEEDS_CHROMIUM, UNLABELLED, button
+from tests.sandbox.page.hands import UNLABELLED, USES_BROWSER_LOOP, button
 from tests.sandbox.serving import serving
 from tests.stories import assembling, balloting
 from tests.world import World, settings_for
 
-pytestmark = NEEDS_CHROMIUM
+pytestmark = USES_BROWSER_LOOP
 
 VERA, HEAVIEST = "vera@ministry.example", 50_000
 PHONE, DESK = 390, 1280

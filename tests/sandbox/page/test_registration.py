@@ -14,10 +14,10 @@ from playwright.async_api import BrowserContext, Page, expect
 from bot.sandbox.demo.cluster import ORGANISERS
 from bot.sandbox.demo.guide import NEWCOMER, REQUISITES
 from tests import forked
-from tests.sandbox.page.hands import NEEDS_CHROMIUM, button, write
+from tests.sandbox.page.hands import USES_BROWSER_LOOP, button, write
 from tests.stories.process import ended, free_port
 
-pytestmark = NEEDS_CHROMIUM
+pytestmark = USES_BROWSER_LOOP
 
 
 @pytest_asyncio.fixture(loop_scope="session")
