@@ -15,6 +15,7 @@ from pymap.imap import IMAPService
 from pysasl.hashing import BuiltinHash
 
 from tests.stories.process import free_port
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 USER, PASSWORD = "cluster@example.org", "a:pass/word"
 
@@ -53,7 +54,9 @@ class TestMailbox:
             box.flag(box.uids(), "\\Seen", False)
 
     def _opened(self) -> MailBoxUnencrypted:
-        return MailBoxUnencrypted("127.0.0.1", self._port, timeout=20).login(USER, PASSWORD)
+        return MailBoxUnencrypted("127.0.0.1", self._port, timeout=HANG_TIMEOUT_SECONDS).login(
+            USER, PASSWORD
+        )
 
 
 @asynccontextmanager

@@ -59,7 +59,6 @@ async def registered(folder: Path) -> World:
     return world
 
 
-@pytest.mark.timeout(600)
 async def test_the_assembly_of_2016_from_its_notice_to_its_road_map(june: World) -> None:
     voters = await june.rows("SELECT votes, COUNT(*) FROM organisations GROUP BY votes")
     assert voters == [(0, 3), (1, 20)]

@@ -23,9 +23,9 @@ from bot.config.settings import known_names
 from tests import forked
 from tests.legacy_data import unpack_data_folder
 from tests.stories.process import free_port
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
-PATIENCE = 200
 
 
 @dataclass(frozen=True)
@@ -42,7 +42,7 @@ class Program:
         return self.answer()
 
     def answer(self) -> subprocess.CompletedProcess[str]:
-        self.process.join(PATIENCE)
+        self.process.join(HANG_TIMEOUT_SECONDS)
         said = self.output.read_text(), self.errors.read_text()
         return subprocess.CompletedProcess((), self.process.exitcode, *said)
 
@@ -76,7 +76,7 @@ class Console:
     def sandbox(self, *words: str) -> Program:
         """Start the sandbox and wait until it says that it is ready."""
         program = self.start("sandbox", "--port", str(self.port), *words)
-        until = time.monotonic() + PATIENCE
+        until = time.monotonic() + HANG_TIMEOUT_SECONDS
         while program.process.is_alive() and time.monotonic() < until:
             if is_ready(self.port):
                 return program
@@ -91,7 +91,12 @@ class Console:
 
 def is_ready(port: int) -> bool:
     try:
-        answer = httpx.get(f"http://127.0.0.1:{port}/readyz", trust_env=False, verify=False)
+        answer = httpx.get(
+            f"http://127.0.0.1:{port}/readyz",
+            trust_env=False,
+            verify=False,
+            timeout=HANG_TIMEOUT_SECONDS,
+        )
     except httpx.TransportError:
         time.sleep(0.05)
         return False
@@ -190,7 +195,6 @@ def test_the_fail_points_are_listed(console):
     assert rows
 
 
-@pytest.mark.timeout(240)
 def test_the_sandbox_gets_ready_and_ends_politely(played):
     answer = played.running[0].answer()
     assert answer.returncode == 0
@@ -200,7 +204,6 @@ def test_the_sandbox_gets_ready_and_ends_politely(played):
     assert not (played.folder / "data" / "veche.db").exists()
 
 
-@pytest.mark.timeout(240)
 def test_the_doctor_finds_a_played_sandbox_well_and_says_so_to_machines(played):
     answer = played.type("check", "--json")
     findings = json.loads(answer.stdout)

@@ -16,6 +16,7 @@ from bot.operations import opening
 from bot.operations.unfit import check_is_whole
 from storage.database import Busy
 from storage.store import Store
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 from tests.world import BEGINNING, World, settings_for
 
 
@@ -30,7 +31,7 @@ async def test_a_start_that_hangs_does_not_hold_up_the_end(
     serving = asyncio.create_task(serve._introduced_and_served(world.app, stop))
     await asyncio.sleep(0)
     stop.set()
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
         await serving
 
 

@@ -15,10 +15,12 @@ import tests.chaos.standin
 import tests.forked
 from bot.house import build_house
 from storage.database import load_queries
+from tests.timeouts import PRODUCT_TIMEOUTS, extend_timeouts
 from tests.world import settings_for
 
 __all__ = ["bot", "tests", "uvicorn"]
 
+extend_timeouts(*PRODUCT_TIMEOUTS)
 load_queries()
 build_house(settings_for(Path()))
 gc.freeze()  # else the collector of each process would touch, and so copy, all of it

@@ -13,6 +13,7 @@ from typing import Any
 from aiosmtpd.controller import Controller
 
 from bot.address import EMAIL, Address
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 HOST = "letters.example.org"
 SHARE = 0.15
@@ -74,4 +75,9 @@ class Letters:
 
 def open_mail(seed: int, gone: set[int], log: Path, port: int) -> None:
     """Take letters on a thread of its own, as long as the process lives."""
-    Controller(Letters(seed, gone, log), hostname="127.0.0.1", port=port).start()
+    Controller(
+        Letters(seed, gone, log),
+        hostname="127.0.0.1",
+        port=port,
+        ready_timeout=HANG_TIMEOUT_SECONDS,
+    ).start()

@@ -9,15 +9,12 @@ import os
 import sys
 from pathlib import Path
 
-import pytest
-
 from tests.chaos.checker import Checker
 from tests.chaos.trial import Trial, prepare, torment, troubled
 
 KILLS = 20
 
 
-@pytest.mark.timeout(240)
 async def test_after_twenty_kills_nothing_is_lost_and_no_repetition_is_hidden(
     tmp_path: Path,
 ) -> None:

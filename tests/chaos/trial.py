@@ -24,9 +24,9 @@ from tests import forked
 from tests.chaos import letters, standin
 from tests.chaos.standin import FIRST_ACCOUNT, POISON
 from tests.stories.process import free_port
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 from tests.world import TOKEN
 
-PATIENCE = 90.0
 RUNS_AHEAD = 10
 CAMPAIGNS = 2
 OPEN = "('ready', 'sending')"
@@ -199,13 +199,13 @@ def _running(
 
 def _answers(url: str) -> bool:
     try:
-        return httpx.get(url, trust_env=False, timeout=5).is_success
+        return httpx.get(url, trust_env=False, timeout=HANG_TIMEOUT_SECONDS).is_success
     except httpx.TransportError:
         return False
 
 
-def _wait(holds: Any, *, seconds: float = PATIENCE) -> None:
-    until = time.monotonic() + seconds
+def _wait(holds: Any) -> None:
+    until = time.monotonic() + HANG_TIMEOUT_SECONDS
     while not holds():
         if time.monotonic() > until:
             raise TimeoutError(holds)
@@ -258,6 +258,8 @@ def _live(trial: Trial, settings: dict[str, str], *, until: int | None) -> None:
     with _running(trial, settings, forked.veche, "run"):
         _wait(is_to_die)
         time.sleep(Random(f"{trial.seed} {trial.kills}").random() * 0.05)
+    # One round trip lets the fake Telegram log the calls that the killed process had already sent.
+    _wait(lambda: _answers(f"{settings['TELEGRAM_API_URL']}/bot{TOKEN}/getMe"))
     trial.lives.append(Life(began, time.monotonic(), trial.rows()))
 
 

@@ -19,6 +19,7 @@ from storage.deliveries import Lane
 from storage.store import Store
 from tests.core.outbox import Post
 from tests.storage.empty import open_empty
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 ANN, BORIS, VERA, GLEB = 101, 102, 103, 104
 MANY = 40
@@ -67,7 +68,7 @@ async def test_a_slow_network_costs_no_pace(post: Post) -> None:
         await post.plan(person, "важно", lane=Lane.CAMPAIGN)
     wire = Slow(post, until=MANY)
     post.hire(wire=wire, pacing=Pacing(1000))
-    async with asyncio.timeout(30):
+    async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
         await serve_all(post)
     assert set(await post.states()) == {"sent"}
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import socket
 from contextlib import suppress
 
 import httpx
@@ -11,6 +12,7 @@ from prometheus_client import CollectorRegistry
 from starlette.applications import Starlette
 
 from bot.core import web
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 
 @pytest.fixture
@@ -22,7 +24,7 @@ async def server():
 
 
 async def is_ready(server: web.Server) -> bool:
-    async with httpx.AsyncClient(trust_env=False) as client:
+    async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
         answer = await client.get(f"http://127.0.0.1:{server.port}/readyz")
     return answer.status_code == httpx.codes.OK
 
@@ -48,8 +50,10 @@ async def test_the_readiness_is_told_beside_hundreds_of_silent_connections(serve
 
 async def test_headers_that_do_not_come_are_not_awaited_for_ever(server, monkeypatch) -> None:
     monkeypatch.setattr(web, "SECONDS_FOR_HEADERS", 0.05)
-    reader, writer = await asyncio.open_connection("127.0.0.1", server.port)
-    writer.write(b"GET /readyz HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")
+    # Sent without yielding to the server, so that the first request cannot miss the short limit.
+    connection = socket.create_connection(("127.0.0.1", server.port))
+    connection.sendall(b"GET /readyz HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")
+    reader, writer = await asyncio.open_connection(sock=connection)
     assert (await reader.readline()).startswith(b"HTTP/1.1 200")
     writer.write(b"GET /readyz HTTP/1.1\r\n")
     await closed(reader)

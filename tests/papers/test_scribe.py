@@ -15,9 +15,9 @@ from bot.papers import scribe
 from bot.papers.scribe import Scribe, Writer
 from bot.papers.word import Document, paragraph
 from tests.paths import ROOT
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 TOLD = Document((paragraph("Протокол"),), "Протокол", "Кластер", "ru-RU", date(2026, 12, 17))
-PATIENCE = 30
 BOT = """
 from bot.papers.scribe import Writer
 print(Writer.begin().process.pid, flush=True)
@@ -47,5 +47,5 @@ def test_a_killed_bot_leaves_no_writer_behind():
     with subprocess.Popen([sys.executable, "-c", BOT], cwd=ROOT, stdin=pipe, stdout=pipe) as bot:
         writer = os.pidfd_open(int(bot.stdout.readline()))
         bot.kill()
-    assert select([writer], [], [], PATIENCE)[0]
+    assert select([writer], [], [], HANG_TIMEOUT_SECONDS)[0]
     os.close(writer)

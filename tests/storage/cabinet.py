@@ -16,6 +16,7 @@ from bot.people.applications.rules import Kind
 from bot.people.organisations.rules import Authority, Basis, Particulars
 from storage.database import Database
 from storage.store import Store
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 NOW = datetime(2026, 11, 25, 3, 0, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
@@ -57,7 +58,7 @@ class Cabinet:
         """Run a unit of work in a transaction of its own."""
         return await self.database.transaction(unit)
 
-    def beside(self, timeout: float = 5) -> closing[sqlite3.Connection]:
+    def beside(self, timeout: float = HANG_TIMEOUT_SECONDS) -> closing[sqlite3.Connection]:
         """Connect to the file as another process does."""
         return closing(sqlite3.connect(self.path, isolation_level=None, timeout=timeout))
 

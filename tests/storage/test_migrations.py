@@ -14,6 +14,7 @@ import pytest
 
 from storage.database import open_database
 from storage.migrations.migrate import HERE, NewerSchema, files, migrate
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 NEWEST = files()[-1][0]
 NEXT = NEWEST + 1
@@ -189,7 +190,7 @@ def test_of_four_processes_that_start_at_once_one_migrates_and_all_go_on(tmp_pat
     for run in runs:
         run.stdin.write("go\n")
         run.stdin.flush()
-    said = [run.communicate(timeout=30) for run in runs]
+    said = [run.communicate(timeout=HANG_TIMEOUT_SECONDS) for run in runs]
 
     assert [errors for _, errors in said] == [""] * 4
     applied = str([number for number, _ in files()])

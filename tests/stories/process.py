@@ -17,9 +17,8 @@ from bot.sandbox.telegram.botapi import BotApi
 from bot.sandbox.telegram.standin import Telegram
 from tests import forked
 from tests.sandbox.serving import serving
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 from tests.world import TOKEN, Clock, World, settings_for
-
-PATIENCE = 30.0
 
 
 class Prepared:
@@ -107,14 +106,14 @@ class Outside:
 
 async def until(holds: Callable[[], object]) -> None:
     """Wait until something holds, and not for ever."""
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
         while not holds():
             await asyncio.sleep(0.02)
 
 
-async def ended(process: ForkServerProcess, *, within: float = PATIENCE) -> int:
+async def ended(process: ForkServerProcess) -> int:
     """Wait for the end and return the exit code."""
-    async with asyncio.timeout(within):
+    async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
         while process.exitcode is None:
             await asyncio.sleep(0.005)
     return process.exitcode

@@ -66,7 +66,6 @@ async def hall(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Hall:
     clock = Clock()
     hours = Hours(clock.seconds, lambda seconds: clock.tick(seconds=seconds))
     monkeypatch.setattr(Database, "transaction", hours.standing_still(Database.transaction))
-    monkeypatch.setattr("bot.channels.telegram.intake.SECONDS_TO_FINISH", 50)
     pacing = Pacing(28, clock=clock.seconds, sleep=hours.sleep)
     world = await World.open(settings_for(tmp_path), clock=clock, pacing=pacing)
     world.telegram.pacing.on = True

@@ -17,6 +17,7 @@ from bot.channels.telegram.speaker import Speaker
 from bot.core.channel import Outcome
 from bot.ui.rendering import Rendered
 from tests.channels.telegram.canned import HELLO, TOKEN, Answer, Server, failure_of, serving
+from tests.stories.process import until
 
 
 @pytest.fixture
@@ -129,6 +130,7 @@ async def test_an_answer_that_does_not_come_in_time_is_maybe_sent(
         monkeypatch.setattr(network_module, patience, 0.05)
     server.answers.append(b"")
     assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
+    await until(lambda: len(server.calls) > 1)
     assert len(server.calls) == 2
 
 

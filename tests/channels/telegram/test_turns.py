@@ -7,6 +7,7 @@ import asyncio
 import pytest
 
 from bot.channels.telegram.turns import Turns
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 CHAT, CARD, OTHER = 101, 7, 8
 
@@ -22,7 +23,7 @@ def test_a_chat_is_being_answered_until_the_last_of_its_answers_has_ended():
 
 
 async def test_an_answer_waits_for_a_renewal_of_its_own_message_alone():
-    turns = Turns(patience=30)
+    turns = Turns(patience=HANG_TIMEOUT_SECONDS)
     with turns.renewing(CHAT, CARD):
         assert await turns.is_free(CHAT, OTHER)
         waiting = asyncio.create_task(turns.is_free(CHAT, CARD))

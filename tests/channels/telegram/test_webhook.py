@@ -18,6 +18,7 @@ from bot.channels.telegram.webhook import LARGEST_BODY, webhook_route
 from bot.config.halt import Halt
 from bot.core.web import health_routes, listen, serve
 from storage.database import Busy
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")  # one server stands for all of them
 
@@ -53,11 +54,11 @@ class Door:
             name.replace("_", "-"): value for name, value in headers.items()
         }
         content = json.dumps(UPDATE) if content is None else content
-        async with httpx.AsyncClient(trust_env=False) as client:
+        async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
             return await client.post(self.address + path, content=content, headers=headers)
 
     async def get(self, path: str) -> httpx.Response:
-        async with httpx.AsyncClient(trust_env=False) as client:
+        async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
             return await client.get(self.address + path)
 
     async def raw(self, *lines: str) -> str:
@@ -109,7 +110,7 @@ async def test_a_busy_bot_asks_to_come_back(door):
 )
 async def test_a_wrong_secret_is_forbidden(door, secret):
     headers = {SECRET_HEADER: secret.encode(), "Content-Type": "application/json"}
-    async with httpx.AsyncClient(trust_env=False) as client:
+    async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
         answer = await client.post(f"{door.address}/hook/7", json=UPDATE, headers=headers)
     assert answer.status_code == 403
     assert door.accepted == []

@@ -20,6 +20,7 @@ from bot.sandbox.server import site
 from bot.sandbox.stream import Streams
 from bot.sandbox.telegram.records import Upload
 from bot.sandbox.telegram.standin import Telegram
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterator
@@ -198,4 +199,4 @@ async def served(demo: Demo, *, port: int = 0) -> AsyncIterator[str]:
         yield f"http://127.0.0.1:{listening.getsockname()[1]}"
         demo.streams.close()
         server.should_exit = True
-        await asyncio.wait_for(serving, 5)
+        await asyncio.wait_for(serving, HANG_TIMEOUT_SECONDS)

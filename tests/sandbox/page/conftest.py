@@ -12,6 +12,7 @@ from playwright.async_api import Browser, BrowserContext, Page, async_playwright
 from tests.programs import require_program
 from tests.sandbox.page.chatty import IVAN, Demo, ScriptedBot, served
 from tests.sandbox.page.hands import Visit
+from tests.timeouts import HANG_TIMEOUT_MS
 
 
 @pytest.fixture
@@ -25,10 +26,11 @@ def demo() -> Demo:
 @pytest_asyncio.fixture(loop_scope="session", scope="session")
 async def browser() -> AsyncIterator[Browser]:
     """One browser for all tests of the page."""
+    expect.set_options(timeout=HANG_TIMEOUT_MS)
     arguments = ["--no-sandbox"] if os.geteuid() == 0 else []
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(
-            executable_path=require_program("chromium"), args=arguments
+            executable_path=require_program("chromium"), args=arguments, timeout=HANG_TIMEOUT_MS
         )
         yield browser
         await browser.close()
@@ -40,7 +42,7 @@ async def context(browser: Browser) -> AsyncIterator[BrowserContext]:
     context = await browser.new_context(
         locale="ru-RU", viewport={"width": 1200, "height": 800}, reduced_motion="reduce"
     )
-    context.set_default_timeout(5000)
+    context.set_default_timeout(HANG_TIMEOUT_MS)
     yield context
     await context.close()
 

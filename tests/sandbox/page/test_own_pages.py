@@ -18,6 +18,7 @@ from tests.browser import Mail, Office, logged_in
 from tests.sandbox.page.hands import UNLABELLED, USES_BROWSER_LOOP, button
 from tests.sandbox.serving import serving
 from tests.stories import assembling, balloting
+from tests.timeouts import HANG_TIMEOUT_MS
 from tests.world import World, settings_for
 
 pytestmark = USES_BROWSER_LOOP
@@ -69,7 +70,7 @@ async def enter(browser: Browser, cluster: World, address: str) -> AsyncIterator
             java_script_enabled=scripts,
         )
         opened.append(context)
-        context.set_default_timeout(10_000)
+        context.set_default_timeout(HANG_TIMEOUT_MS)
         if who is not None:
             await context.add_cookies([await logged_in(cluster, who, address)])
         page = await context.new_page()

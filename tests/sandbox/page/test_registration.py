@@ -7,7 +7,6 @@ from collections.abc import AsyncIterator
 from pathlib import Path
 
 import httpx
-import pytest
 import pytest_asyncio
 from playwright.async_api import BrowserContext, Page, expect
 
@@ -16,6 +15,7 @@ from bot.sandbox.demo.guide import NEWCOMER, REQUISITES
 from tests import forked
 from tests.sandbox.page.hands import USES_BROWSER_LOOP, button, write
 from tests.stories.process import ended, free_port
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 pytestmark = USES_BROWSER_LOOP
 
@@ -34,11 +34,14 @@ async def product(tmp_path: Path) -> AsyncIterator[str]:
     await _ready(address)
     yield address
     process.terminate()
-    assert await ended(process, within=10) == 0
+    assert await ended(process) == 0
 
 
 async def _ready(address: str) -> None:
-    async with asyncio.timeout(20), httpx.AsyncClient() as client:
+    async with (
+        asyncio.timeout(HANG_TIMEOUT_SECONDS),
+        httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client,
+    ):
         while not await _answers(client, f"{address}/readyz"):
             await asyncio.sleep(0.1)
 
@@ -50,7 +53,6 @@ async def _answers(client: httpx.AsyncClient, url: str) -> bool:
         return False
 
 
-@pytest.mark.timeout(240)
 async def test_a_newcomer_registers_an_organisation_and_an_organiser_accepts_it(
     product: str, context: BrowserContext
 ):

@@ -10,6 +10,7 @@ import pytest
 
 from tests.sandbox.page.chatty import IVAN, Demo, served
 from tests.sandbox.page.hands import done, seen, texts
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 
 async def heard(lines: AsyncIterator[str]) -> list[dict[str, object]]:
@@ -24,7 +25,7 @@ async def test_a_stream_tells_what_changed_and_ends_when_the_server_stops():
     demo = Demo()
     async with (
         served(demo) as address,
-        httpx.AsyncClient(base_url=address) as page,
+        httpx.AsyncClient(base_url=address, timeout=HANG_TIMEOUT_SECONDS) as page,
         page.stream("GET", "/sandbox/events") as stream,
     ):
         assert stream.headers["content-type"].startswith("text/event-stream")
@@ -51,7 +52,10 @@ async def _until_idle(lines: AsyncIterator[str]) -> AsyncIterator[str]:
 async def test_starting_over_empties_the_world_and_tells_every_page():
     demo = Demo()
     demo.telegram.say(IVAN, "до")
-    async with served(demo) as address, httpx.AsyncClient(base_url=address) as page:
+    async with (
+        served(demo) as address,
+        httpx.AsyncClient(base_url=address, timeout=HANG_TIMEOUT_SECONDS) as page,
+    ):
         async with page.stream("GET", "/sandbox/events") as stream:
             lines = stream.aiter_lines()
             await anext(lines)

@@ -11,6 +11,7 @@ import pytest
 from starlette.applications import Starlette
 from telegram import Bot
 from telegram.error import Conflict, NetworkError, TimedOut
+from telegram.request import HTTPXRequest
 
 from bot.sandbox.telegram.botapi import BotApi, bot_api
 from bot.sandbox.telegram.faults import Fault
@@ -18,6 +19,8 @@ from bot.sandbox.telegram.records import Person
 from bot.sandbox.telegram.standin import Telegram
 from tests.sandbox.fake_telegram import TOKEN
 from tests.sandbox.serving import serving
+from tests.stories.process import until
+from tests.timeouts import HANG_TIMEOUT_SECONDS
 
 
 @pytest.fixture
@@ -28,13 +31,31 @@ async def address(telegram: Telegram) -> AsyncIterator[str]:
 
 @pytest.fixture
 async def http(address: str) -> AsyncIterator[httpx.AsyncClient]:
-    async with httpx.AsyncClient(base_url=f"{address}/bot{TOKEN}") as client:
+    async with httpx.AsyncClient(
+        base_url=f"{address}/bot{TOKEN}", timeout=HANG_TIMEOUT_SECONDS
+    ) as client:
         yield client
+
+
+def transport() -> HTTPXRequest:
+    return HTTPXRequest(
+        connect_timeout=HANG_TIMEOUT_SECONDS,
+        read_timeout=HANG_TIMEOUT_SECONDS,
+        write_timeout=HANG_TIMEOUT_SECONDS,
+        media_write_timeout=HANG_TIMEOUT_SECONDS,
+        pool_timeout=HANG_TIMEOUT_SECONDS,
+    )
 
 
 @pytest.fixture
 async def bot(address: str) -> AsyncIterator[Bot]:
-    client = Bot(TOKEN, base_url=f"{address}/bot", base_file_url=f"{address}/file/bot")
+    client = Bot(
+        TOKEN,
+        base_url=f"{address}/bot",
+        base_file_url=f"{address}/file/bot",
+        request=transport(),
+        get_updates_request=transport(),
+    )
     async with client:
         yield client
 
@@ -98,7 +119,7 @@ async def test_a_body_that_cannot_be_read_is_a_bad_request(
 async def test_what_is_not_here_is_refused_with_its_status(
     address: str, path: str, status: int, words: str
 ) -> None:
-    async with httpx.AsyncClient() as client:
+    async with httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client:
         answer = await client.get(address + path)
     assert answer.status_code == status
     assert answer.json() == {"ok": False, "error_code": status, "description": words}
@@ -110,7 +131,7 @@ async def test_a_file_is_fetched_even_when_the_path_is_escaped(
     message = telegram.send_file(anna.id, "мой скан.pdf", b"%PDF-1.7", mime="application/pdf")
     stored = telegram.find_file(message.content["document"]["file_id"])
     assert stored is not None
-    async with httpx.AsyncClient() as client:
+    async with httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client:
         escaped = TOKEN.replace(":", "%3A")
         answer = await client.get(f"{address}/file/bot{escaped}/{stored.path}")
     assert answer.content == b"%PDF-1.7"
@@ -171,13 +192,17 @@ async def test_a_slow_answer_comes_too_late_though_it_was_done(
     telegram.faults.add(Fault("slow", seconds=0.2))
     with pytest.raises(TimedOut):
         await bot.send_message(anna.id, "x", read_timeout=0.05)
+    await until(lambda: telegram.acceptances)
     assert len(telegram.acceptances) == 1
 
 
 async def test_a_waiting_poll_does_not_hold_up_the_end(telegram: Telegram) -> None:
     door = BotApi(telegram)
     application = Starlette(routes=door.routes)
-    async with serving(application) as address, httpx.AsyncClient() as client:
+    async with (
+        serving(application) as address,
+        httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client,
+    ):
         poll = asyncio.create_task(
             client.post(f"{address}/bot{TOKEN}/getUpdates", data={"timeout": "50"})
         )
