@@ -233,6 +233,11 @@ class Intake:
         await stop.wait()
         await self.finish()
 
+    async def drain(self) -> None:
+        """Wait, without a time limit, until the replies to all accepted updates are sent."""
+        for lane in list(self._lanes.values()):
+            await _after(lane)
+
     async def finish(self) -> None:
         """Give answers on their way a few seconds to arrive, and cancel the rest."""
         under_way = [lane.spoken for lane in self._lanes.values()]

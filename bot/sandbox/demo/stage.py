@@ -105,7 +105,7 @@ class Stage:
                 lambda client: client.get_updates(offset=self._offset, timeout=0)
             )
             await asyncio.gather(*map(self.app.intake.accept, batch))
-            await self.app.intake.finish()
+            await self.app.intake.drain()
             await self.app.housekeeping.cancel_needless()
             await self.app.lists.read_waiting()
             await self.app.printing.print_waiting()
