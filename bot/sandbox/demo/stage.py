@@ -15,6 +15,8 @@ from bot.ui.texts import with_links
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from telegram import Update
+
     from bot.app import App
     from bot.sandbox.telegram.records import Json, Message
     from bot.sandbox.telegram.standin import Telegram
@@ -100,24 +102,34 @@ class Stage:
 
     async def settle(self) -> None:
         """Serve until nothing waits: no update, no answer under way, nothing due in the outbox."""
-        while True:
-            batch = await self.app.speaker.ask(
-                lambda client: client.get_updates(offset=self._offset, timeout=0)
-            )
+        is_idle = False
+        while batch := await self._fetch_updates():
             await asyncio.gather(*map(self.app.intake.accept, batch))
-            await self.app.intake.drain()
-            await self.app.housekeeping.cancel_needless()
-            await self.app.lists.read_waiting()
-            await self.app.printing.print_waiting()
-            if await self.app.database.read(self._is_anything_due):
-                await self.app.clockwork.serve_due()
-                await self.app.postman.deliver_due()
-                if self.app.letters:
-                    await self.app.letters.deliver_due()
-            await self.app.renewal.renew_due()
-            if not batch:
-                return
+            is_idle = not await self._run_workers()
             self._offset = batch[-1].update_id + 1
+        if not is_idle:
+            await self._run_workers()
+
+    async def _fetch_updates(self) -> tuple[Update, ...]:
+        """Acknowledge the handled updates and return the new ones."""
+        return await self.app.speaker.ask(
+            lambda client: client.get_updates(offset=self._offset, timeout=0)
+        )
+
+    async def _run_workers(self) -> bool:
+        """Run each background worker once; return whether a job or a message was due."""
+        await self.app.intake.drain()
+        await self.app.housekeeping.cancel_needless()
+        await self.app.lists.read_waiting()
+        await self.app.printing.print_waiting()
+        is_due = await self.app.database.read(self._is_anything_due)
+        if is_due:
+            await self.app.clockwork.serve_due()
+            await self.app.postman.deliver_due()
+            if self.app.letters:
+                await self.app.letters.deliver_due()
+        await self.app.renewal.renew_due()
+        return is_due
 
     def _is_anything_due(self, store: Store) -> bool:
         """Tell whether there is work for the clockwork or the postman: most acts leave none."""
