@@ -16,6 +16,8 @@ T = TypeVar("T")
 
 PLACE = ("data_dir", "database_url")
 _KEPT: dict[object, tuple[State, object]] = {}
+_THE_WORLD = object()
+"""Cached in place of the world that a fixture returns: each test gets its own."""
 
 
 class Rehearsal(World):
@@ -42,7 +44,7 @@ def played_once(
             _KEPT[known] = await _played(before, settings, lambda other: act(other, *args, **how))
         after, answer = _KEPT[known]
         await world.become(after)
-        return answer
+        return world if answer is _THE_WORLD else answer
 
     return copied
 
@@ -56,6 +58,6 @@ async def _played(
         try:
             await world.become(before)
             answer = await act(world)
-            return await world.state(), answer
+            return await world.state(), _THE_WORLD if answer is world else answer
         finally:
             await world.app.close()

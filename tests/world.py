@@ -20,6 +20,7 @@ from bot.app import build
 from bot.channels.email.door import Office
 from bot.channels.telegram.client import connect
 from bot.config.settings import Settings
+from bot.core.files import FOLDER
 from bot.core.pacing import Pacing
 from bot.house import ALL_FEATURES
 from bot.operations import changing
@@ -73,6 +74,8 @@ class State:
     database: bytes
     telegram: bytes
     moment: datetime
+    files: dict[Path, bytes]
+    """The file store, by path relative to the data folder."""
 
     def mark(self) -> tuple[bytes, bytes, datetime]:
         """Return what takes less room and tells this state from every other."""
@@ -137,7 +140,8 @@ class World(Stage):
         writer = self.app.database._writer
         outside = {name: getattr(self.telegram, name) for name in OUTSIDE}
         database = await writer.call(writer.raw.serialize)
-        return State(_as_one_file(database), pickle.dumps(outside), self.clock.moment)
+        files = _read_stored_files(self.settings.data_dir)
+        return State(_as_one_file(database), pickle.dumps(outside), self.clock.moment, files)
 
     async def become(self, state: State) -> None:
         """Put another cluster in the place of this one, without a restart."""
@@ -151,6 +155,7 @@ class World(Stage):
         await writer.call(put)
         vars(self.telegram).update(pickle.loads(state.telegram))
         self.clock.moment = state.moment
+        _write_stored_files(self.settings.data_dir, state.files)
 
     async def rows(self, sql: str) -> list[tuple[object, ...]]:
         """Look into the database as an auditor would, to prove what is and what is not kept."""
@@ -170,6 +175,18 @@ class World(Stage):
     def calls(self) -> list[str]:
         """Return the names of the Bot API calls so far, without asking for updates."""
         return [call.method for call in self.telegram.log if call.method != "getupdates"]
+
+
+def _read_stored_files(data_dir: Path) -> dict[Path, bytes]:
+    paths = (data_dir / FOLDER).rglob("*")
+    return {path.relative_to(data_dir): path.read_bytes() for path in paths if path.is_file()}
+
+
+def _write_stored_files(data_dir: Path, files: dict[Path, bytes]) -> None:
+    for name, content in files.items():
+        path = data_dir / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(content)
 
 
 def _digest(content: bytes) -> bytes:

@@ -7,6 +7,7 @@ import pytest
 from bot.core import printing
 from bot.core.printing import Printing
 from tests import cast
+from tests.copies import played_once
 from tests.stories.assembling import PEOPLE, approve, call, close, gather, texts
 from tests.stories.putting import hold
 from tests.world import World
@@ -15,6 +16,7 @@ HEAD = cast.APPLICANT
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     await gather(world)
     await call(world)

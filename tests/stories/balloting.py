@@ -10,6 +10,7 @@ from bot.people.privacy.rules import Consent
 from storage.store import Store
 from tests import cast
 from tests.acts import seat_organisers
+from tests.copies import played_once
 from tests.world import World
 
 QUESTION = "Согласовать проект соглашения об участии в кластере"
@@ -17,6 +18,7 @@ TITLE = "Соглашение об участии"
 FIRST = 500
 
 
+@played_once
 async def seat_voters(world: World, *numbers: int, until: date | None = None) -> None:
     """Let organisations of the demo cluster take part; org-02 is acted for by person 502.
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, MAKER, PEOPLE, call, gather, run
 from tests.stories.balloting import QUESTION, TITLE
 from tests.world import World
@@ -14,6 +15,7 @@ MORNING = datetime(2026, 3, 16, 2, 30, tzinfo=UTC)  # 09:30, half an hour before
 PEOPLE_WITH_A_VOTE = (PEOPLE[MAKER], PEOPLE[CERAMICS])
 
 
+@played_once
 async def decide(world: World, *present: int) -> None:
     """Hold a meeting at which those who are present adopt one decision."""
     await gather(world)

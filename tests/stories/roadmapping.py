@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from bot.sandbox.demo.assembly import choose
 from tests import cast
 from tests.acts import accepted, seat_organisers
+from tests.copies import played_once
 from tests.world import World
 
 HOST, CENTRE, AUTHORITY = 1, 23, 25
@@ -15,6 +16,7 @@ DAY_OF_ASSEMBLY = datetime(2016, 7, 5, 5, 0, tzinfo=UTC)  # 11:00 in Novosibirsk
 BUTTONS = ("АО «Обской медтехнопарк»", "ЦКР НСО (демо)", "Минэкономразвития НСО (демо)")
 
 
+@played_once
 async def three_organisations(world: World) -> None:
     """Let the three responsible organisations be participants; each has one representative."""
     await seat_organisers(world)

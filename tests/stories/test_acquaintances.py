@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, own_file, seat_organisers
+from tests.copies import played_once
 from tests.stories.balloting import seat, seat_voters
 from tests.world import World
 
@@ -15,6 +16,7 @@ WORDS = "Нужна упаковка для 400 эндопротезов в ме
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Two participants and an observer; for one of them two people act."""
     await seat_voters(world, 2, 7, 24)

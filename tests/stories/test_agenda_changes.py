@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import enter
+from tests.copies import played_once
 from tests.stories.assembling import (
     CERAMICS,
     OBSERVER,
@@ -24,6 +25,7 @@ BOSS, SECOND = cast.ORGANISER, cast.SECOND_ORGANISER
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A meeting with three items: the opening, the cluster, any other business."""
     await gather(world)

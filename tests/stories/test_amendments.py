@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, enter, join, own_file, seat_organisers
+from tests.copies import played_once
 from tests.inviting import CONTACT, list_organisation
 from tests.inviting import NAME as TECHNOPARK
 from tests.world import World
@@ -17,6 +18,7 @@ BOSS, SECOND = cast.ORGANISER, cast.SECOND_ORGANISER
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """An organisation with a director, who votes, and a deputy."""
     await seat_organisers(world)

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import apply, seat_organisers
+from tests.copies import played_once
 from tests.world import World
 
 NINA, OLGA, SECOND = cast.APPLICANT, cast.ORGANISER, cast.SECOND_ORGANISER
@@ -13,6 +14,7 @@ QUESTION, ADDRESS = "Пришлите полный почтовый адрес."
 
 
 @pytest.fixture
+@played_once
 async def asked(world: World) -> World:
     """Нина has applied, and Ольга has a question."""
     await seat_organisers(world)

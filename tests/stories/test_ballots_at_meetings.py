@@ -8,6 +8,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, enter
+from tests.copies import played_once
 from tests.stories.assembling import (
     CERAMICS,
     MAKER,
@@ -28,6 +29,7 @@ ONE, TWO = PEOPLE[MAKER], PEOPLE[CERAMICS]
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Three voters and an observer are invited to a meeting; a ballot waits for its second item."""
     await gather(world)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories.assembling import (
     LINK,
     PEOPLE,
@@ -23,6 +24,7 @@ BOSS = cast.ORGANISER
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A meeting with a file for its second item was called off."""
     await gather(world)

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted
+from tests.copies import played_once
 from tests.stories.assembling import (
     CERAMICS,
     MAKER,
@@ -26,6 +27,7 @@ ONE, TWO = PEOPLE[MAKER], PEOPLE[CERAMICS]
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Three voters and an observer are invited to a meeting."""
     await gather(world)

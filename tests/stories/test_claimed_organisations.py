@@ -7,6 +7,7 @@ import pytest
 from bot.sandbox.demo.cluster import describe_organisation, introduce_oneself
 from tests import cast
 from tests.acts import accepted, apply, enter, seat_organisers
+from tests.copies import played_once
 from tests.stories.test_exclusions import _propose
 from tests.world import World
 
@@ -16,6 +17,7 @@ BOSS, SECOND = cast.ORGANISER, cast.SECOND_ORGANISER
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """The world in which an impostor was accepted for an organisation."""
     await seat_organisers(world)

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted
+from tests.copies import played_once
 from tests.stories import assembling, balloting, roadmapping
 from tests.stories.announcing import NEWS, address
 from tests.stories.assembling import CERAMICS, MAKER, PEOPLE
@@ -15,6 +16,7 @@ BOSS, ANNA, VERA = cast.ORGANISER, PEOPLE[MAKER], PEOPLE[CERAMICS]
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A meeting on Thursday, a ballot until Friday, two milestones, a notice for tomorrow."""
     await assembling.gather(world)

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import apply, seat_organisers
+from tests.copies import played_once
 from tests.stories.announcing import rewords
 from tests.world import World
 
@@ -14,6 +15,7 @@ RIGHT = "director@example.org"
 
 
 @pytest.fixture
+@played_once
 async def sent(world: World) -> World:
     """The world with an application that waits for a decision."""
     await seat_organisers(world)

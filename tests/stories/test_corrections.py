@@ -11,6 +11,7 @@ from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendering import Rendered
 from tests import cast
 from tests.acts import accepted
+from tests.copies import played_once
 from tests.stories.announcing import ANNA, BORIS, BOSS, NEWS, SECOND, address, gather
 from tests.stories.test_chats import TITLE, linked, posted
 from tests.stories.test_withdrawals import hear
@@ -24,6 +25,7 @@ CORRECTED = f"Объявление № 1\n{MARK}\n\n{RIGHT}"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     await gather(world)
     await address(world)

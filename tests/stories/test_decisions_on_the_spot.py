@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, enter
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, MAKER, OBSERVER, PEOPLE, call, gather, run
 from tests.stories.putting import finish, hold, vote
 from tests.world import World
@@ -16,6 +17,7 @@ WORDS = "Поручить совету подготовить устав до 1 
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A meeting is going on; two of its three voters are there."""
     await gather(world)

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, enter, own_file
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, MAKER, PEOPLE, approve, gather, run
 from tests.stories.assembling import call as call_meeting
 from tests.stories.balloting import FIRST, TITLE, call, everybody_votes, seat_voters
@@ -20,6 +21,7 @@ THIRD = 2004
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A meeting has adopted something by two votes to one."""
     await gather(world)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories import assembling, balloting
 from tests.stories.assembling import CERAMICS, MAKER, PEOPLE
 from tests.world import World
@@ -15,6 +16,7 @@ BOSS, SECOND, ANNA, VERA = cast.ORGANISER, cast.SECOND_ORGANISER, PEOPLE[MAKER],
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A milestone of Анна's organisation, reported done; of a second she asks another date."""
     await assembling.gather(world)

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, enter, seat_organisers
+from tests.copies import played_once
 from tests.inviting import invites_organiser
 from tests.world import World
 
@@ -14,6 +15,7 @@ REASON = "Организация прекратила деятельность"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """The world with one accepted organisation, represented by the applicant."""
     await seat_organisers(world)

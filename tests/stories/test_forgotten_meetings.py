@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, PEOPLE, TITLE, call, card, gather, run, texts
 from tests.world import World
 
@@ -18,6 +19,7 @@ LATER = datetime(2026, 3, 19, 5, tzinfo=UTC)
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Two participants have promised to come on Monday, 16 March at 10:00."""
     await gather(world)

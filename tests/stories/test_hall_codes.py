@@ -10,6 +10,7 @@ import pytest
 
 from tests import cast
 from tests.acts import enter, join
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, MAKER, OBSERVER, PEOPLE, call, gather, run
 from tests.stories.putting import hold
 from tests.world import World
@@ -18,6 +19,7 @@ ONE, TWO = PEOPLE[MAKER], PEOPLE[CERAMICS]
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """The registration of a meeting is open; nobody has come yet."""
     await gather(world)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.copies import played_once
 from tests.stories.balloting import FIRST, seat, seat_voters
 from tests.world import World
 
@@ -12,6 +13,7 @@ VOTING = "SELECT person_id FROM representatives WHERE is_voting = 1"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """An organisation with three representatives; the first one votes."""
     await seat_voters(world, 2)

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories import assembling
 from tests.stories.assembling import MAKER, gather
 from tests.world import World
@@ -143,6 +144,7 @@ QUESTIONNAIRES = (
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A meeting is called and a milestone stands on the road map."""
     await gather(world)

@@ -8,6 +8,7 @@ from bot.people.invitations.rules import MOST_OPEN
 from storage.store import Store
 from tests import cast
 from tests.acts import accepted, enter, own_file, seat_organisers
+from tests.copies import played_once
 from tests.inviting import CONTACT, NAME, code_in, invites, list_organisation
 from tests.world import World
 
@@ -15,6 +16,7 @@ MAKER = 2
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """The world with two organisers and an organisation whose contact has never come."""
     await seat_organisers(world)

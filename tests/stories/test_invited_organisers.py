@@ -6,11 +6,13 @@ import pytest
 
 from tests import cast
 from tests.acts import enter, seat_organisers
+from tests.copies import played_once
 from tests.inviting import invites_organiser
 from tests.world import World
 
 
 @pytest.fixture
+@played_once
 async def came(world: World) -> World:
     """The world in which a stranger has opened the link of an organiser and agreed."""
     await seat_organisers(world)

@@ -6,12 +6,14 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, enter, join, seat_organisers
+from tests.copies import played_once
 from tests.world import World
 
 MAKER = 2
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """The world with one accepted organisation, represented by the applicant."""
     await seat_organisers(world)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.copies import played_once
 from tests.stories.balloting import FIRST, call, seat_voters, vote
 from tests.world import World
 
@@ -12,6 +13,7 @@ NOT_COUNTED = "Голосование завершено: 3 марта 2026 г.,
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Two voting organisations; the ballot closes in half a minute, the second is about to vote."""
     await seat_voters(world, 2, 3)

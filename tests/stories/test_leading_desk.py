@@ -8,6 +8,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, OBSERVER, PEOPLE, TITLE, call, gather, run, texts
 from tests.stories.putting import hold
 from tests.stories.roadmapping import DAY_OF_ASSEMBLY, made
@@ -19,6 +20,7 @@ MORNING = datetime(2026, 3, 16, 2, tzinfo=UTC)
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Four voters and an observer are called to Monday, 16 March; nobody has replied."""
     await gather(world)

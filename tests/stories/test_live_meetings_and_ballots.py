@@ -9,6 +9,7 @@ import pytest
 
 from bot.ui.rendering import Rendered
 from tests import cast
+from tests.copies import played_once
 from tests.stories import balloting
 from tests.stories.assembling import CERAMICS, OBSERVER, PEOPLE, call, gather, run
 from tests.stories.balloting import FIRST, seat_voters, vote
@@ -20,6 +21,7 @@ MORNING = datetime(2026, 3, 16, 2, 30, tzinfo=UTC)
 
 
 @pytest.fixture
+@played_once
 async def assembly(world: World) -> World:
     """Registration is open, and an organiser looks at the roll."""
     await gather(world)

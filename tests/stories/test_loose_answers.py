@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, MAKER, PEOPLE, TITLE, call, gather
 from tests.stories.balloting import QUESTION
 from tests.stories.balloting import TITLE as AGREEMENT
@@ -15,6 +16,7 @@ ONE, TWO = PEOPLE[MAKER], PEOPLE[CERAMICS]
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Two participants and an observer are invited to one meeting."""
     await gather(world)

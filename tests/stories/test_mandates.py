@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, enter, join, own_file, seat_organisers
+from tests.copies import played_once
 from tests.world import World
 
 MAKER = cast.participant(2)
@@ -15,6 +16,7 @@ REASON = "Уволен 2 марта"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """An organisation with a director, who votes, and a deputy."""
     await seat_organisers(world)

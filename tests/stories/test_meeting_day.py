@@ -8,6 +8,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted
+from tests.copies import played_once
 from tests.stories.assembling import (
     CERAMICS,
     OBSERVER,
@@ -28,6 +29,7 @@ CLOSED = "Собрание завершено, регистрация закры
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """The morning of a meeting; both participants have replied."""
     await gather(world)

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories.assembling import (
     CERAMICS,
     LINK,
@@ -26,6 +27,7 @@ TWO_HOURS = datetime(2026, 3, 19, 6, tzinfo=UTC)
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A meeting on Thursday, 19 March at 15:00; the first comes, the second is silent."""
     await gather(world)

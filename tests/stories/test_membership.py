@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, enter, join, seat_organisers
+from tests.copies import played_once
 from tests.stories.balloting import call, seat
 from tests.world import World
 
@@ -17,6 +18,7 @@ STATUS = "SELECT status FROM organisations"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """An organisation with a director, who votes, and a deputy."""
     await seat_organisers(world)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories.roadmapping import (
     CENTRE,
     DAY_OF_ASSEMBLY,
@@ -19,6 +20,7 @@ from tests.world import World
 
 
 @pytest.fixture
+@played_once
 async def july(world: World) -> World:
     """The road map of 2016, on the day of the assembly, with the assembly done."""
     world.clock.moment = DAY_OF_ASSEMBLY

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, join
+from tests.copies import played_once
 from tests.stories.roadmapping import (
     CENTRE,
     DAY_OF_ASSEMBLY,
@@ -20,6 +21,7 @@ from tests.world import World
 
 
 @pytest.fixture
+@played_once
 async def july(world: World) -> World:
     """The road map of 2016, on the day of the assembly."""
     world.clock.moment = DAY_OF_ASSEMBLY

@@ -7,6 +7,7 @@ import pytest
 from bot.sandbox.demo.cluster import describe_organisation, introduce_oneself
 from tests import cast
 from tests.acts import apply
+from tests.copies import played_once
 from tests.stories import balloting
 from tests.stories.balloting import FIRST
 from tests.world import World
@@ -17,6 +18,7 @@ BOSS, SECOND = cast.ORGANISER, cast.SECOND_ORGANISER
 
 
 @pytest.fixture
+@played_once
 async def voting(world: World) -> World:
     """An open ballot in which three organisations may vote; the maker is for it."""
     await balloting.seat_voters(world, MAKER, 3, 4)

@@ -9,6 +9,7 @@ from bot.core.channel import Failure, Outcome
 from bot.core.verdicts import verdict_on
 from storage.deliveries import Delivery, State
 from tests import cast
+from tests.copies import played_once
 from tests.stories.announcing import ANNA, BOSS, NEWS, address, gather
 from tests.stories.test_chats import TITLE, linked, posted
 from tests.stories.test_corrections import correct
@@ -19,6 +20,7 @@ NOT_POSTED = f"{TITLE} — не опубликовано"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     await gather(world)
     await address(world)

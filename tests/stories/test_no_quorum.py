@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import enter
+from tests.copies import played_once
 from tests.stories.balloting import FIRST, QUESTION, TITLE, call, seat_voters, vote
 from tests.world import World
 
@@ -13,6 +14,7 @@ ONE, TWO, THREE, FOUR = (FIRST + number for number in (2, 3, 4, 5))
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A ballot closes on Friday at 18:00; one of four participants has voted."""
     await seat_voters(world, 2, 3, 4, 5)

@@ -6,6 +6,7 @@ import pytest
 
 from bot.sandbox.telegram.faults import Fault
 from tests import cast
+from tests.copies import played_once
 from tests.stories import assembling, balloting
 from tests.stories.assembling import CERAMICS, MAKER, PEOPLE
 from tests.world import World
@@ -14,6 +15,7 @@ BOSS, ANNA, VERA = cast.ORGANISER, PEOPLE[MAKER], PEOPLE[CERAMICS]
 
 
 @pytest.fixture
+@played_once
 async def afternoon(world: World) -> World:
     """Two o'clock on 4 March, and no way to Telegram.
 

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted, apply, seat_organisers
+from tests.copies import played_once
 from tests.stories.balloting import seat
 from tests.world import World
 
@@ -13,6 +14,7 @@ MAKER = 2
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """The world with one accepted organisation, represented by the applicant."""
     await seat_organisers(world)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories.assembling import (
     MAKER,
     PEOPLE,
@@ -21,6 +22,7 @@ JOURNAL = "SELECT entry FROM journal ORDER BY id DESC LIMIT 1"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A closed meeting at which one of two participants was registered, and voted."""
     await decide(world, HEAD)

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import enter, own_file
+from tests.copies import played_once
 from tests.stories.announcing import ANNA, BORIS, BOSS, NEWS, SECOND, address, gather
 from tests.world import World
 
@@ -14,6 +15,7 @@ ORGANISATION = cast.participant(2).short_name
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Анна and Борис have got an announcement."""
     await gather(world)

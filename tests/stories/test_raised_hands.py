@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import accepted
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, MAKER, OBSERVER, PEOPLE, call, close, gather, run
 from tests.stories.putting import finish, hold, prepare, put
 from tests.world import World
@@ -16,6 +17,7 @@ MAKER_NAME, CERAMICS_NAME = "ООО «Обь-Имплант»", "ООО «При
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A ballot is on; one participant checked in by themselves, an organiser ticked two."""
     await gather(world)

@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import apply, seat_organisers
+from tests.copies import played_once
 from tests.stories import assembling
 from tests.stories.assembling import CERAMICS, MAKER, PEOPLE, TITLE
 from tests.stories.walking import kept
@@ -15,6 +16,7 @@ BOSS, ANNA, VERA = cast.ORGANISER, PEOPLE[MAKER], PEOPLE[CERAMICS]
 
 
 @pytest.fixture
+@played_once
 async def called(world: World) -> World:
     """A cluster with a meeting ahead."""
     await assembling.gather(world)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, PEOPLE, call, close, gather, run
 from tests.stories.putting import hold
 from tests.world import World
@@ -14,6 +15,7 @@ FEE = "Об обязательном взносе 500 000 рублей"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A meeting with three items: the opening, the cluster, any other business."""
     await gather(world)

@@ -8,6 +8,7 @@ from bot.roster import FEATURES
 from bot.ui.access import AT_MEETING, RIGHTS, Action, Role
 from tests import cast
 from tests.acts import enter, own_file
+from tests.copies import played_once
 from tests.stories.assembling import CERAMICS, MAKER, PEOPLE, call, card, gather, run
 from tests.stories.pressing import answers_to
 from tests.stories.putting import hold, prepare, put
@@ -20,6 +21,7 @@ ONE, TWO = PEOPLE[MAKER], PEOPLE[CERAMICS]
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Two participants and an observer; a colleague of the organisers has agreed."""
     await gather(world)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests import cast
+from tests.copies import played_once
 from tests.stories.assembling import call as call_meeting
 from tests.stories.assembling import card, run
 from tests.stories.balloting import FIRST, call, seat, seat_voters
@@ -16,6 +17,7 @@ ONE, OTHER = cast.participant(2).short_name, cast.participant(3).short_name
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     await seat_voters(world, 2)
     await seat(world, 3, BOTH)

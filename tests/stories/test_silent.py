@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import apply, own_file, seat_organisers
+from tests.copies import played_once
 from tests.stories import announcing, balloting, roadmapping
 from tests.stories.assembling import CERAMICS, MAKER, OBSERVER, PEOPLE, call, card, gather, run
 from tests.stories.putting import hold
@@ -17,6 +18,7 @@ MAKER_NAME, CERAMICS_NAME = "ООО «Обь-Имплант»", "ООО «При
 
 
 @pytest.fixture
+@played_once
 async def meeting(world: World) -> World:
     """A meeting is called; the ceramists are out of reach."""
     await gather(world)

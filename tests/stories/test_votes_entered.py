@@ -6,6 +6,7 @@ import pytest
 
 from tests import cast
 from tests.acts import enter
+from tests.copies import played_once
 from tests.stories.balloting import FIRST, TITLE, call, seat_voters, vote
 from tests.world import World
 
@@ -14,6 +15,7 @@ CERAMICS = "ООО «Приобская биокерамика»"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """A ballot without a meeting is open to three participants; one of them has voted."""
     await seat_voters(world, 2, 3, 4)

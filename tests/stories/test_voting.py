@@ -8,6 +8,7 @@ import pytest
 
 from tests import cast
 from tests.acts import enter
+from tests.copies import played_once
 from tests.stories.balloting import FIRST, QUESTION, call, seat, seat_voters, vote
 from tests.world import World
 
@@ -17,6 +18,7 @@ OBSERVER = FIRST + 24
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Two voting organisations, one of them with two representatives, and an observer."""
     await seat_voters(world, 2, 3, 24)

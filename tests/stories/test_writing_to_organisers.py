@@ -7,6 +7,7 @@ import pytest
 from bot.sandbox.demo.cluster import requisites_of
 from tests import cast
 from tests.acts import apply, enter, seat_organisers
+from tests.copies import played_once
 from tests.stories.announcing import ANNA, BORIS, BOSS, NEWS, SECOND, address, gather, rewords
 from tests.stories.watching import pass_time
 from tests.world import World
@@ -15,6 +16,7 @@ WHERE, READY = "А куда приходить?", "Мы готовы"
 
 
 @pytest.fixture
+@played_once
 async def cluster(world: World) -> World:
     """Анна has got an announcement."""
     await gather(world)

@@ -7,6 +7,7 @@ from bot.sandbox.demo.cluster import Participant
 from storage.store import Store
 from tests import cast
 from tests.acts import enter
+from tests.copies import played_once
 from tests.world import World
 
 OF_PROXY = ("proxy_number", "proxy_date", "proxy_until", "scan")
@@ -19,6 +20,7 @@ def answers_of(who: Participant) -> dict[str, str]:
     return {**vars(who), "name": who.name, "position": who.head_position, **PROXY}
 
 
+@played_once
 async def walk_to(
     world: World,
     question: str,
