@@ -8,10 +8,10 @@ permissions:
   contents: read
 
 jobs:
-  examine:
+  test:
     runs-on: ubuntu-latest
-    container: python:3.13-bookworm # Debian: .ci/run installs its Chromium
-    timeout-minutes: 60
+    container: python:3.13-bookworm # .ci/run installs Debian packages
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
       - run: .ci/run

@@ -1,6 +1,6 @@
 """The worker is killed in the middle of everything: nothing is lost, no repetition is hidden.
 
-Another seed: `CHAOS_SEED=7 pytest tests/chaos`. The long trial runs in `make bench`.
+Another seed: `CHAOS_SEED=7 make test-system`. The long trial runs in `make bench`.
 """
 
 from __future__ import annotations
