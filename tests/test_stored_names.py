@@ -16,7 +16,7 @@ from tests.legacy_data import FIXTURES
 from tests.world import declared_kinds
 
 RETIRED: dict[str, set[str]] = {
-    "buttons": {"eb", "ec", "en", "eo", "er", "ey", "kb", "wde", "wg", "wp"},
+    "buttons": {"eb", "ec", "en", "eo", "er", "ey", "kb", "kk", "wde", "wg", "wp"},
     "jobs": {"account awake"},
     "messages": {
         "account awake",
@@ -53,7 +53,7 @@ def current_names() -> dict[str, Any]:
     forms = [route.form for feature in FEATURES for route in feature.forms]
     return {
         "buttons": {callback.TAG: field_types(callback) for callback in callbacks},
-        "jobs": sorted(kind for feature in FEATURES for kind in feature.due_work),
+        "jobs": sorted(kind for feature in FEATURES for kind in feature.jobs),
         "messages": sorted(declared_kinds()),
         "forms": {
             form.name: {question.key: question.choices for question in form.questions}

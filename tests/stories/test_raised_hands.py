@@ -95,7 +95,7 @@ async def test_an_organiser_does_not_turn_the_vote_of_an_organisation(cluster: W
 async def test_only_organisers_enter_hands(cluster: World) -> None:
     for person in (PEOPLE[OBSERVER], ONE):
         newest = cluster.messages(person)[-1]["message_id"]
-        for press in ("kh:1", "kj:1:0:for", "kl:1:0:2:for", "kk:1:0:for"):
+        for press in ("kh:1", "kj:1:0:for", "kl:1:0:2:for", "kka:1:0:for"):
             cluster.telegram.press(person, newest, press)
             await cluster.settle()
             assert "устарела" in cluster.alert(person)

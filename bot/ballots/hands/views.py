@@ -32,7 +32,7 @@ class EnterHand(OfBallot, tag="kl"):
     choice: Annotated[str, 16]
 
 
-class EnterRest(OfBallot, tag="kk"):
+class EnterRest(OfBallot, tag="kka"):
     """Enter the same choice for every checked-in organisation that has no vote yet."""
 
     attendance_checksum: int
