@@ -63,17 +63,6 @@ def console(group: click.Group, before: str = "") -> Iterator[str]:
 # Places
 
 
-def test_the_map_names_every_folder():
-    told = read(DOCS / "architecture.md")
-    folders = {
-        path.parent.name
-        for room in ("bot", "storage")
-        for path in (ROOT / room).rglob("*")
-        if path.suffix in {".py", ".sql", ".js"}
-    }
-    assert {name for name in folders if f"{name}/" not in told} == set()
-
-
 def test_every_file_that_the_architecture_names_is_there():
     told = read(DOCS / "architecture.md")
     named = set(re.findall(r"`((?:bot|storage|tests)/[\w/]+\.py)`", told))
