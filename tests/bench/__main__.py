@@ -20,17 +20,17 @@ from pathlib import Path
 
 import httpx
 
-from tests.bench import crowd, pages, papers
+from tests.bench import crowd, reports, web
 from tests.bench.broadcast import broadcast
 from tests.bench.chaos import long_trial
-from tests.bench.doors import racing_votes
-from tests.bench.due import seconds_for_rows
-from tests.bench.finding import searches
-from tests.bench.lists import seconds_for_list
-from tests.bench.starts import beside_a_bare_bot, resident_megabytes, running
+from tests.bench.concurrent_votes import racing_votes
+from tests.bench.jobs import seconds_for_rows
+from tests.bench.reply_latency import waits
+from tests.bench.search import searches
+from tests.bench.spreadsheets import seconds_for_list
+from tests.bench.startup import beside_a_bare_bot, resident_megabytes, running
 from tests.bench.votes import growth, speeds
-from tests.bench.waiting import waits
-from tests.paths import ROOT
+from tests.support.paths import ROOT
 
 REPORT = ROOT / "build" / "bench.json"
 ROUNDS = 3
@@ -136,7 +136,7 @@ def doors() -> list[Result]:
 
 def votes_by_page() -> list[Result]:
     """Measure a vote by a page beside the same vote in Telegram, and the weight of that page."""
-    by_page, by_chat, weights = zip(*(pages.votes() for _ in range(ROUNDS)), strict=True)
+    by_page, by_chat, weights = zip(*(web.votes() for _ in range(ROUNDS)), strict=True)
     pairs = [*zip(by_page, by_chat, strict=True)]
     return [
         beside("page.vote", pairs, unit="s", goal=None, against="the same vote in Telegram"),
@@ -188,9 +188,9 @@ def crowds() -> list[Result]:
 
 def drawings() -> list[Result]:
     """Measure minutes beside python-docx, and how long others wait while fifty are drawn."""
-    rounds = [papers.cost() for _ in range(ROUNDS)]
+    rounds = [reports.cost() for _ in range(ROUNDS)]
     times, sizes = ([(o[at], p[at]) for o, p in rounds] for at in (0, 1))
-    pairs, rest = [papers.waits() for _ in range(ROUNDS)], "itself at rest"
+    pairs, rest = [reports.waits() for _ in range(ROUNDS)], "itself at rest"
     return [
         beside("minutes.docx", times, unit="ms", goal=1.0, against="python-docx"),
         beside("minutes.memory", sizes, unit="MB", goal=1.0, against="python-docx"),

@@ -23,8 +23,8 @@ from bot.ui.request import Occasion
 from storage.database import Database, open_database
 from storage.store import Store
 from tests.bench.cluster import prepare
-from tests.bench.limited import Limited
-from tests.bench.starts import OURS, running, settings
+from tests.bench.rate_limited_api import Limited
+from tests.bench.startup import OURS, running, settings
 from tests.bench.stub import listening
 
 RECIPIENTS = 10_000

@@ -6,8 +6,8 @@ import asyncio
 import tempfile
 from pathlib import Path
 
-from tests.chaos.checker import Checker, Findings
-from tests.chaos.trial import Trial, prepare, torment, troubled
+from tests.support.chaos.checker import Checker, Findings
+from tests.support.chaos.runner import Trial, prepare, torment, troubled
 
 PEOPLE = 500
 REMINDERS, NOTICES = 300, 200

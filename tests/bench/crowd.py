@@ -17,8 +17,8 @@ from bot.ballots.voting.views import Cast
 from storage.deliveries import Lane
 from tests.bench.broadcast import enqueue, hold
 from tests.bench.cluster import FIRST_ACCOUNT, account_of, prepare
-from tests.bench.limited import Limited
-from tests.bench.starts import OURS, running, settings
+from tests.bench.rate_limited_api import Limited
+from tests.bench.startup import OURS, running, settings
 from tests.bench.stub import CHAT, Line, found, listening, press, start
 from tests.bench.votes import CODEC
 

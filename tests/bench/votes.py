@@ -17,7 +17,7 @@ import uvloop
 from bot.ballots.voting.views import Cast, Choose
 from bot.ui.presses import Codec, Press
 from tests.bench.cluster import account_of, prepare
-from tests.bench.starts import BARE, OURS, running, settings
+from tests.bench.startup import BARE, OURS, running, settings
 from tests.bench.stub import Update, listening, press
 
 VOTES = 1000
@@ -25,7 +25,7 @@ FEW, MANY = 100, 100_000
 """Organisations of the two clusters that `growth` compares."""
 
 PATIENCE = 120
-BARE_AIOGRAM = [sys.executable, "-m", "tests.bench.bare_aiogram"]
+BARE_AIOGRAM = [sys.executable, "-m", "tests.bench.baseline_aiogram"]
 CODEC = Codec([Choose, Cast])
 
 

@@ -1,0 +1,118 @@
+"""The same vote by a page and in Telegram, until its person sees the answer; what a page weighs."""
+
+from __future__ import annotations
+
+import itertools
+import re
+import tempfile
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
+from datetime import UTC, datetime
+from functools import partial
+from pathlib import Path
+
+import httpx
+import uvloop
+
+from bot.address import telegram_account
+from bot.ballots.voting.views import Cast, Choose
+from bot.channels.web.visitors import Doorkeeper, Visitor
+from storage.database import open_database
+from storage.store import Store
+from tests.bench.cluster import account_of, prepare
+from tests.bench.startup import OURS, running, settings
+from tests.bench.stub import listening, press
+from tests.bench.votes import CODEC
+
+VOTES = 300
+SECRET = "a secret of this benchmark, as long as those that are made"
+Vote = Callable[[int], Awaitable[float]]
+
+
+def votes() -> tuple[float, float, float]:
+    """Return the 99th of a hundred waits by a page and in Telegram, and the bytes of that page.
+
+    One process gets both in turn, each from another organisation.
+    """
+    return uvloop.run(_votes())
+
+
+async def _votes() -> tuple[float, float, float]:
+    async with _cluster() as (by_page, by_chat, weigh):
+        pairs = [(await by_page(of), await by_chat(of + VOTES)) for of in range(1, VOTES + 1)]
+        of_page, of_chat = (sorted(side) for side in zip(*pairs, strict=True))
+        slow = VOTES * 99 // 100
+        return of_page[slow], of_chat[slow], await weigh(1)
+
+
+@asynccontextmanager
+async def _cluster() -> AsyncIterator[tuple[Vote, Vote, Vote]]:
+    """Yield how an organisation votes by a page, how in Telegram, and what its page weighs."""
+    with tempfile.TemporaryDirectory() as folder:
+        data = Path(folder) / "data"
+        data.mkdir(mode=0o700)
+        secret = data / "page_secret"
+        secret.touch(mode=0o600)
+        secret.write_text(SECRET, encoding="utf-8")
+        [ballot] = await prepare(data / "veche.db", organisations=2 * VOTES, ballots=1)
+        door = Doorkeeper(SECRET, is_secure=True)
+        visitors = await _logged_in(data / "veche.db", door)
+        async with listening() as (stub, api):
+            given = settings(api) | {"PUBLIC_URL": "https://cluster.example"}
+            address, numbers = f"http://127.0.0.1:{given['HTTP_PORT']}", itertools.count(1)
+            with running(OURS, Path(folder), given):
+                async with httpx.AsyncClient(base_url=address) as browser:
+                    await stub.is_asked()
+
+                    async def by_page(of: int) -> float:
+                        visitor = visitors[of]
+                        browser.headers["cookie"] = f"{door.cookie}={door.pass_for(visitor)}"
+                        for wanted in (Choose(ballot, of, "for"), Cast(ballot, of, 0, "for")):
+                            page, data = door.page_token(visitor), CODEC.write(wanted)
+                            began = time.perf_counter()
+                            await browser.post("/press", data={"page": page, "data": data})
+                            seen = await browser.get("/now")
+                            seconds = time.perf_counter() - began
+                        _check(seen, "Голос принят")
+                        return seconds
+
+                    async def by_chat(of: int) -> float:
+                        for wanted in (Choose(ballot, of, "for"), Cast(ballot, of, 0, "for")):
+                            await stub.is_asked()
+                            pressed = press(next(numbers), account_of(of), CODEC.write(wanted))
+                            seconds = await stub.hand_out([pressed])
+                        return seconds
+
+                    async def weigh(of: int) -> float:
+                        cookie = f"{door.cookie}={door.pass_for(visitors[of])}"
+                        browser.headers["cookie"] = cookie
+                        page = await browser.get("/now")
+                        _check(page, "Голос принят")
+                        parts = re.findall(r'(?:href|src)="(/static/[^"]+\.(?:css|js))"', page.text)
+                        rest = [len((await browser.get(part)).content) for part in parts]
+                        return len(page.content) + sum(rest)
+
+                    yield by_page, by_chat, weigh
+
+
+def _check(page: httpx.Response, words: str) -> None:
+    if words not in page.text:
+        raise LookupError(page.url, page.history, page.text)
+
+
+async def _logged_in(path: Path, door: Doorkeeper) -> dict[int, Visitor]:
+    """Log the representatives in who vote by a page."""
+    now = datetime.now(UTC)
+    visitors = {of: door.welcome(telegram_account(account_of(of))) for of in range(1, VOTES + 1)}
+    database = await open_database(path)
+    try:
+        for one in visitors.values():
+            await database.transaction(partial(_log_in, visitor=one, now=now))
+    finally:
+        await database.close()
+    return visitors
+
+
+def _log_in(store: Store, *, visitor: Visitor, now: datetime) -> None:
+    store.sessions.open(visitor.address, visitor.key, now)

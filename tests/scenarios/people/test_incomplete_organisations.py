@@ -1,0 +1,51 @@
+"""An organisation imported with only a name and an INN can be shown everywhere."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.roster import FEATURES
+from tests.scenarios.security.test_forged_callbacks import forged
+from tests.support import users
+from tests.support.steps import ballots, meetings
+from tests.support.steps.callbacks import answers_to
+from tests.support.steps.people import seat_organisers
+from tests.support.steps.spreadsheets import book, send
+from tests.support.world import World
+
+NAME, INN = "ООО «Лад»", "5499000018"
+MEMBER = 502
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await seat_organisers(world)
+    await send(world, book(("Название", "ИНН"), (NAME, INN)))
+    await world.presses(users.ORGANISER, "Загрузить")
+    await world.presses(users.SECOND_ORGANISER, "Дать")
+    await ballots.seat(world, 2, MEMBER)
+    return world
+
+
+async def test_no_screen_fails(cluster: World) -> None:
+    await meetings.call(cluster)
+    await ballots.call(cluster)
+    routes = [route for feature in FEATURES for route in feature.routes if route.only_shows]
+    presses = [forged(route.trigger, 1) for route in routes if not isinstance(route.trigger, str)]
+    for person in (MEMBER, users.ORGANISER):
+        assert NAME in str(await answers_to(cluster, person, presses))
+    assert await cluster.rows("SELECT fault FROM inbox WHERE fault <> ''") == []
+
+
+async def test_the_list_and_the_card_omit_what_is_unknown(cluster: World) -> None:
+    assert f"{NAME}\n" in await cluster.says(MEMBER, "/participants")
+    card = await cluster.presses(MEMBER, NAME)
+    assert "Роль не указана" in card
+    assert card.endswith(f"ИНН {INN}")
+    assert "\n\n\n" not in card
+
+
+async def test_only_known_roles_are_offered(cluster: World) -> None:
+    await cluster.says(MEMBER, "/participants")
+    assert (await cluster.presses(MEMBER, "По ролям")).count(": 1") == 1
+    assert "никого не нашлось" in await cluster.says(MEMBER, "/participants дирижабли")

@@ -1,0 +1,174 @@
+"""The ways back for someone who has lost their Telegram account."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+
+from bot.sandbox.demo.cluster import enter, introduce_oneself
+from tests.support import users
+from tests.support.steps.ballots import call
+from tests.support.steps.concurrent_votes import ANNA, WHO, come_by_mail, open_both_doors
+from tests.support.steps.people import accepted, join
+from tests.support.web_client import Browser, Office
+from tests.support.world import World
+
+BOSS, SECOND = users.ORGANISER, users.SECOND_ORGANISER
+NEW, COLLEAGUE = users.STRANGER, users.COLLEAGUE
+
+
+@pytest.fixture
+async def world(tmp_path: Path) -> AsyncIterator[World]:
+    """A cluster with Telegram and email, where Anna is her organisation's only representative."""
+    opened = await open_both_doors(tmp_path)
+    yield opened
+    await opened.app.close()
+
+
+async def link_command(browser: Browser) -> str:
+    await browser.opens("/c/menu")
+    await browser.presses("Вход и сообщения", "Сменить Telegram")
+    code = re.findall(r"start=([\w-]+)", browser.page)[0]
+    return f"/start {code}"
+
+
+async def representatives(world: World) -> list[object]:
+    """Return the Telegram accounts that hold a mandate, the oldest mandate first."""
+    rows = await world.rows(
+        "SELECT CAST(i.address AS BIGINT) FROM representatives r"
+        " JOIN identities i ON i.person_id = r.person_id AND i.channel = 'telegram'"
+        " WHERE r.ended_at IS NULL ORDER BY r.id"
+    )
+    return [account for (account,) in rows]
+
+
+async def vote(world: World, account: int) -> str:
+    await world.says(account, "/ballots")
+    return await world.presses(account, "(идёт)", "За", "Подтвердить голос")
+
+
+async def claim_organisation(world: World) -> None:
+    await enter(world, NEW)
+    assert "прежний вход потерян" in await world.says(NEW, WHO.inn)
+    await world.presses(NEW, "Представитель нам неизвестен")
+    await world.says(NEW, WHO.ogrn, WHO.kpp, WHO.short_name, WHO.address)
+    await world.presses(NEW, "Ядро")
+    await world.says(NEW, WHO.specialisation)
+    await introduce_oneself(world, WHO, person=NEW, today=world.clock.now().date())
+    await world.presses(NEW, "Отправить")
+
+
+@pytest.mark.parametrize("already_started", [False, True])
+async def test_a_new_account_linked_by_email_replaces_the_old_one(
+    world: World, *, already_started: bool
+) -> None:
+    browser = await come_by_mail(world)
+    await call(world)
+    if already_started:
+        await enter(world, NEW)
+    command = await link_command(browser)
+    await world.says(NEW, command)
+    assert await representatives(world) == [ANNA]
+
+    await world.presses(NEW, "Да, это я" if already_started else "Согласен(на)")
+    assert "У этой учётной записи прав больше нет" in world.screen(ANNA)
+    assert "подключён Telegram" in browser.office.mail.letters[WHO.email][-1].text
+    await world.presses(ANNA, "За")
+    assert "могут подтверждённые участники" in world.alert(ANNA)
+    assert "Голос принят" in await vote(world, NEW)
+    await browser.opens("/c/menu")
+    assert "Telegram: подключено, сообщения приходят" in await browser.presses("Вход и сообщения")
+
+    assert "пока без организации" in await world.says(ANNA, command)
+    assert await representatives(world) == [NEW]
+
+
+async def test_another_members_account_cannot_be_linked(world: World) -> None:
+    await accepted(world, users.participant(3), person=COLLEAGUE)
+    await world.says(COLLEAGUE, await link_command(await come_by_mail(world)))
+    await world.presses(COLLEAGUE, "Да, это я")
+    assert "Объединить не получится" in world.alert(COLLEAGUE)
+    assert await representatives(world) == [ANNA, COLLEAGUE]
+    assert "прав больше нет" not in str(world.messages(ANNA))
+
+
+async def test_a_telegram_account_cannot_make_a_link_to_replace_itself(world: World) -> None:
+    world.telegram.press(ANNA, world.messages(ANNA)[-1]["message_id"], "wdm")
+    await world.settle()
+    assert "Как вы входите" in world.screen(ANNA)
+    assert "Сменить Telegram" not in world.labels(ANNA)
+    assert await world.rows("SELECT * FROM door_codes") == []
+
+
+async def test_an_email_that_is_only_on_the_card_registers_a_new_person(world: World) -> None:
+    member = users.participant(3)
+    await accepted(world, member, person=COLLEAGUE)
+    browser = await Office(world).browser().logs_in(member.email)
+    await browser.presses("Зарегистрироваться заново", "Согласен(на)")
+    assert "пока без организации" in browser.words
+    assert await representatives(world) == [ANNA, COLLEAGUE]
+
+
+async def test_a_colleague_admits_the_new_account_then_ends_the_old_mandate(world: World) -> None:
+    for account in (COLLEAGUE, NEW):
+        await join(world, WHO, person=account)
+        await world.presses(ANNA, "Принять")
+    assert "новый представитель — Игорь Напарник" in world.screen(COLLEAGUE)
+    assert await representatives(world) == [ANNA, COLLEAGUE, NEW]
+
+    await world.says(ANNA, "/organisation")
+    await world.presses(ANNA, "Представители: 3", "Игорь Напарник", "Прекратить полномочия")
+    await world.says(ANNA, "Потерян телефон")
+    await world.presses(ANNA, "Прекратить полномочия")
+    assert "Потерян телефон" in world.screen(COLLEAGUE)
+    assert await representatives(world) == [ANNA, NEW]
+
+
+async def test_a_sole_representative_is_replaced_after_notice_and_second_approval(
+    world: World,
+) -> None:
+    await call(world)
+    await claim_organisation(world)
+    await world.presses(BOSS, "Принять")
+    assert "Ваши полномочия закончатся" in world.screen(ANNA)
+    assert await representatives(world) == [ANNA]
+
+    await world.presses(SECOND, "Принять")
+    assert "полномочия прежних представителей закончились" in world.screen(ANNA)
+    assert await representatives(world) == [NEW]
+    assert "Голос принят" in await vote(world, NEW)
+
+
+async def test_with_one_organiser_the_old_account_has_a_day_to_object(world: World) -> None:
+    await world.on_the_console("organisers remove", SECOND)
+    await claim_organisation(world)
+    await world.presses(BOSS, "Принять")
+    assert "Если вы против" in world.screen(ANNA)
+    for expected in (ANNA, NEW):
+        world.clock.tick(hours=24)
+        await world.settle()
+        assert await representatives(world) == [expected]
+
+
+async def test_a_lone_organiser_is_restored_on_the_console(world: World) -> None:
+    await world.on_the_console("organisers remove", SECOND)
+    await enter(world, NEW)
+    messages_before = len(world.messages(BOSS))
+    await world.on_the_console("organisers add", NEW)
+    await world.on_the_console("organisers remove", BOSS)
+    await world.settle()
+    assert "Вы — организатор кластера" in world.screen(NEW)
+    assert len(world.messages(BOSS)) == messages_before + 1
+    assert WHO.short_name in await world.says(NEW, "/participants", WHO.short_name)
+    assert "пока без организации" in await world.says(BOSS, "/menu")
+
+
+async def test_buttons_of_account_recovery_are_out_of_date(world: World) -> None:
+    for data in ("eb", "ey:1", "en:1", "eo:1", "ec:1", "er:1", "wde"):
+        await world.says(BOSS, "/menu")
+        world.telegram.press(BOSS, world.messages(BOSS)[-1]["message_id"], data)
+        await world.settle()
+        assert "Эта кнопка устарела" in world.alert(BOSS), data

@@ -1,0 +1,68 @@
+"""Every channel limits the length of text before it is parsed."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from imap_tools import MailMessage
+
+from bot.address import telegram_account
+from bot.channels.email.received import MAX_SUBJECT_LENGTH, read
+from bot.core.incoming import Edited, Incoming, SentFile, Typed
+from bot.sandbox.demo.cluster import enter
+from bot.ui.feature import Command
+from bot.ui.request import Sender
+from tests.support import users
+from tests.support.steps.concurrent_votes import open_both_doors
+from tests.support.steps.people import seat_organisers
+from tests.support.steps.spreadsheets import book, send
+from tests.support.web_client import Office
+from tests.support.world import World
+
+TOO_LONG = "Текст слишком длинный"
+LONG_TEXT = "a" * 4097
+
+
+async def test_the_page_refuses_long_text_in_any_field_and_the_form_continues(
+    tmp_path: Path,
+) -> None:
+    world = await open_both_doors(tmp_path)
+    try:
+        browser = await Office(world).browser().logs_in("vera@ministry.example")
+        await browser.presses("Согласен(на)", "Подать заявку")
+        for text in (LONG_TEXT, "a" * 1_000_000, "я" * 100_000):
+            assert TOO_LONG in await browser.writes(text)
+        assert TOO_LONG in await browser.sends(browser.field, text="1", draft="1" * 5000)
+        assert TOO_LONG in await browser.attaches("scan.pdf", text=LONG_TEXT)
+        assert TOO_LONG in await browser.opens(f"/c/start/{LONG_TEXT}")
+        assert TOO_LONG in await browser.opens(f"/table/participants?q={LONG_TEXT}")
+        assert TOO_LONG not in await browser.writes("a" * 4094 + "\r\na")
+        world.clock.tick(minutes=1)  # text right after a full-length message counts as its rest
+        assert "ОГРН и КПП" in await browser.writes(users.participant(9).inn)
+    finally:
+        await world.app.close()
+
+
+async def test_the_dispatcher_refuses_long_text_in_any_message(world: World) -> None:
+    await enter(world, users.STRANGER)
+    sender = Sender(telegram_account(users.STRANGER), "Степан")
+    for message in (
+        Typed(LONG_TEXT),
+        Edited(Typed(LONG_TEXT)),
+        Command("start", LONG_TEXT),
+        SentFile("document:1", "scan.pdf", 1, caption=LONG_TEXT),
+    ):
+        update = Incoming(world.telegram.count("update"), users.STRANGER, sender, message)
+        reply = await world.app.intake._dispatch.decide(update)
+        assert TOO_LONG in reply.rendered.html
+
+
+async def test_a_long_spreadsheet_cell_is_reported(world: World) -> None:
+    await seat_organisers(world)
+    row = ("ООО «Лад»", "5499000018", "a," * 3000 + "lad@example.org")
+    assert "строка 2" in await send(world, book(("Название", "ИНН", "E-mail"), row))
+
+
+def test_a_long_email_subject_is_truncated() -> None:
+    email = MailMessage.from_bytes(f"Subject: {LONG_TEXT}\r\n\r\nHello".encode())
+    assert read(email).subject == "a" * MAX_SUBJECT_LENGTH

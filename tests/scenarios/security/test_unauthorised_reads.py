@@ -1,0 +1,102 @@
+"""Forged button data neither reveals restricted records nor raises."""
+
+from __future__ import annotations
+
+from bot.ballots.dissents.rules import Objector
+from bot.sandbox.demo.cluster import enter
+from bot.ui.forms.views import Send
+from bot.ui.presses import Codec
+from tests.support import users
+from tests.support.steps.announcements import ANNA, BORIS, BOSS, NEWS, gather
+from tests.support.steps.ballots import (
+    FIRST,
+    TITLE,
+    call,
+    everybody_votes,
+    prepare,
+    seat,
+    seat_voters,
+)
+from tests.support.steps.callbacks import answers_to
+from tests.support.steps.live_cards import pass_time, send_with_trouble
+from tests.support.world import World
+
+MEMBER = FIRST + 2
+SEND_DISSENT = Codec([Send]).write(Send(0, Objector(1, 1).number, "dissent"))
+
+
+async def response(world: World, person: int, data: str) -> str:
+    """Press a button and return the alert and the screen as one text."""
+    [(alert, html)] = await answers_to(world, person, [data])
+    assert await world.rows("SELECT fault FROM inbox WHERE fault <> ''") == [], data
+    return f"{alert} {html}"
+
+
+async def test_a_stranger_reads_neither_ballot_rules_nor_dissents(world: World) -> None:
+    await seat_voters(world, 2, 3, 4)
+    await call(world)
+    await everybody_votes(world, {2: "За", 3: "За", 4: "Против"})
+    await pass_time(world, days=5)
+    await world.presses(FIRST + 4, "Особое мнение")
+    opinion = "Считаем срок нереальным"
+    await world.says(FIRST + 4, opinion)
+    await enter(world, users.STRANGER)
+    restricted = {"bh:1:1": opinion, SEND_DISSENT: opinion, "bd:1": TITLE, "bc:1": "не изменилось"}
+    for data, text in restricted.items():
+        assert text in await response(world, MEMBER, data)
+        assert text not in await response(world, users.STRANGER, data)
+
+
+async def test_a_member_does_not_see_a_ballot_in_preparation(world: World) -> None:
+    await seat_voters(world, 2, 3)
+    await prepare(world)
+    for data in ("bh:1:1", SEND_DISSENT, "bd:1"):
+        assert TITLE not in await response(world, MEMBER, data)
+
+
+async def test_staff_do_not_see_who_is_against_in_an_open_ballot(world: World) -> None:
+    await seat_voters(world, 2, 3, 4)
+    await call(world)
+    await everybody_votes(world, {2: "Против", 3: "Против"})
+    world.telegram.press(BOSS, world.messages(BOSS)[-1]["message_id"], "xf:1:0")
+    await world.settle()
+    assert world.alert(BOSS)
+    assert "Обь-Имплант" not in str(world.messages(BOSS)[-1])
+
+
+async def test_a_member_does_not_read_why_another_organisation_ended_a_mandate(
+    world: World,
+) -> None:
+    await seat_voters(world, 2, 3)
+    await seat(world, 2, 777)
+    await seat(world, 2, 778)
+    await world.says(BOSS, "/participants", users.participant(2).short_name)
+    await world.presses(BOSS, "Человек 777", "Прекратить полномочия")
+    await world.says(BOSS, "Уволен 2 марта")
+    await world.presses(BOSS, "Прекратить полномочия")
+    assert "Уволен" in await response(world, 778, "gb:1")
+    assert "Уволен" not in await response(world, FIRST + 3, "gb:1")
+
+
+async def test_a_stopped_announcement_is_shown_only_to_those_who_got_it(world: World) -> None:
+    await gather(world)
+    await send_with_trouble(world)
+    await world.presses(BOSS, "Остановить", "Да, остановить")
+    await pass_time(world, hours=1)
+    opening_words = NEWS[:20]
+    for data in ("wo:1", "wd:1", "wk:1", "wc:1", "qa:1"):
+        assert opening_words not in await response(world, BORIS, data)
+    assert opening_words not in str(world.messages(BORIS))
+    await response(world, ANNA, "wo:1")
+    assert sum(NEWS in message["text"] for message in world.messages(ANNA)) == 2
+
+
+async def test_values_that_no_button_offers_are_refused(world: World) -> None:
+    await seat_voters(world, 2, 3)
+    await call(world)
+    await world.says(BOSS, "/participants ООО")
+    forged = ["kj:1:1:joining", "kl:1:0:1:joining", "kr:1:1:hand:joining", "kr:1:1:hand:for"]
+    forged += ["ki:1:0:hand", "km:1:1:hand", "po:1:joining"]
+    assert all(alert for alert, _ in await answers_to(world, BOSS, forged))
+    assert await world.rows("SELECT fault FROM inbox WHERE fault <> ''") == []
+    assert await world.rows("SELECT * FROM votes") == []

@@ -1,0 +1,56 @@
+"""Opens the data folder and the backup that version 0.6.0 wrote; see fixtures/README.md."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from datetime import UTC, datetime
+from pathlib import Path
+from zipfile import ZipFile
+
+from bot.config.settings import Settings
+from bot.operations.restoring import restore
+from bot.sandbox.telegram.kept import Kept
+from bot.sandbox.telegram.standin import Telegram
+from tests.support.web_client import ADDRESS, Mail
+from tests.support.world import TOKEN, Clock, World, settings_for
+
+FIXTURES = next(each for each in Path(__file__).parents if each.name == "tests") / "fixtures"
+DATA_FOLDER_ZIP = FIXTURES / "data-0.6.0.zip"
+BACKUP_ZIP = FIXTURES / "backup-0.6.0.zip"
+UPGRADED_AT = datetime(2026, 3, 18, 2, 33, tzinfo=UTC)  # a minute after the data was saved
+
+
+def unpack_data_folder(folder: Path) -> Settings:
+    """Unpack the 0.6.0 data folder without upgrading it, and return settings that use it."""
+    with ZipFile(DATA_FOLDER_ZIP) as archive:
+        archive.extractall(folder)
+    return settings_for(folder, public_url=ADDRESS)
+
+
+async def restore_backup(folder: Path) -> Settings:
+    """Restore the 0.6.0 backup into an empty folder, and return settings that use it."""
+    with ZipFile(DATA_FOLDER_ZIP) as archive:
+        archive.extract("telegram.db", folder)
+    clock_file = folder / "clock.txt"
+    clock_file.write_text(UPGRADED_AT.isoformat())
+    settings = settings_for(folder, public_url=ADDRESS, test_clock_file=clock_file)
+    await asyncio.to_thread(restore, settings, BACKUP_ZIP)
+    return settings
+
+
+@asynccontextmanager
+async def upgraded_world(settings: Settings) -> AsyncIterator[World]:
+    """Start the current code on an unpacked or restored folder, with people's old chats.
+
+    The migrations have run on entry. Jobs and queued messages wait for the first `settle()`.
+    """
+    clock = Clock(UPGRADED_AT)
+    telegram = Telegram(now=clock.now, token=TOKEN)
+    assert Kept(settings.data_dir / "telegram.db", telegram).load()
+    world = await World.open(settings, clock=clock, telegram=telegram, mail=Mail())
+    try:
+        yield world
+    finally:
+        await world.app.close()

@@ -1,0 +1,136 @@
+"""Copies: made beside the working bot, proved when they are made and when they come back."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+
+from bot.address import telegram_account
+from bot.config import datafolder
+from bot.config.halt import Halt
+from bot.config.settings import Settings
+from bot.operations.archives import make_archive
+from bot.operations.changing import change
+from bot.operations.copies import make_copy
+from bot.operations.examining import examine_database, list_organisers
+from bot.operations.restoring import restore
+from storage.database import open_database
+from storage.migrations.migrate import migrate
+from tests.support.world import BEGINNING, settings_for
+
+
+@pytest.fixture
+def settings(tmp_path: Path) -> Settings:
+    """Settings of a stopped bot with an account that is to be an organiser."""
+    folder = tmp_path / "data"
+    folder.mkdir(mode=0o700)
+    return settings_for(folder)
+
+
+def appoint(settings: Settings, account: int) -> None:
+    change(settings, "organisers add", telegram_account(account))
+
+
+def appointed(settings: Settings) -> list[object]:
+    return [row["telegram_id"] for row in list_organisers(settings)]
+
+
+async def test_a_copy_made_beside_the_bot_has_what_was_committed_last(
+    settings: Settings, tmp_path: Path
+) -> None:
+    database = await open_database(settings.database_path)
+    await database.transaction(
+        lambda store: store.organisers.appoint(telegram_account(7), BEGINNING)
+    )
+    archive = make_copy(settings, tmp_path)
+    await database.transaction(
+        lambda store: store.organisers.appoint(telegram_account(8), BEGINNING)
+    )
+    await database.close()
+
+    assert archive.path.parent == tmp_path
+    with pytest.raises(Halt, match="already"):
+        make_copy(settings, archive.path)
+    with ZipFile(archive.path) as packed:
+        assert set(packed.namelist()) == {"veche.db", "manifest.json"}
+        assert len(json.loads(packed.read("manifest.json"))["sha256"]["veche.db"]) == 64
+
+
+def test_there_is_nothing_to_copy_before_the_first_start(settings: Settings) -> None:
+    with pytest.raises(Halt, match="nothing to copy"):
+        make_copy(settings, None)
+
+
+def test_a_copy_comes_back_and_what_it_replaces_is_kept(settings: Settings) -> None:
+    appoint(settings, 7)
+    copy = make_copy(settings, None)
+    appoint(settings, 8)
+    done = restore(settings, copy.path)
+    assert appointed(settings) == [7]
+    assert all(found.is_well for found in examine_database(settings)[:2])
+    restore(settings, done.kept)
+    assert appointed(settings) == [7, 8]
+
+
+def test_a_copy_comes_to_a_new_machine_and_in_place_of_a_broken_database(
+    settings: Settings, tmp_path: Path
+) -> None:
+    appoint(settings, 7)
+    copy = make_copy(settings, tmp_path).path
+    for wound in (settings.database_path.unlink, lambda: settings.database_path.write_bytes(b"?")):
+        wound()
+        restore(settings, copy)
+        assert appointed(settings) == [7]
+
+
+def flipped(path: Path) -> None:
+    content = bytearray(path.read_bytes())
+    content[len(content) // 2] ^= 1
+    path.write_bytes(content)
+
+
+def cut(path: Path) -> None:
+    path.write_bytes(path.read_bytes()[:-100])
+
+
+def another_file(path: Path) -> None:
+    path.write_text("Протокол собрания")
+
+
+def forged(path: Path) -> None:
+    """Put another database under the manifest of this one."""
+    migrate(path.with_suffix(".db"))
+    with ZipFile(path) as archive:
+        manifest = archive.read("manifest.json")
+    with ZipFile(path, "w") as archive:
+        archive.write(path.with_suffix(".db"), "veche.db")
+        archive.writestr("manifest.json", manifest)
+
+
+@pytest.mark.parametrize("happened", [flipped, cut, another_file, forged])
+def test_a_copy_that_is_not_what_was_made_changes_nothing(
+    settings: Settings, tmp_path: Path, happened
+) -> None:
+    appoint(settings, 7)
+    copy = make_archive(
+        settings.database_path, settings.data_dir / "files", tmp_path / "copy.zip", BEGINNING
+    ).path
+    appoint(settings, 8)
+    happened(copy)
+    with pytest.raises(Halt, match="take another copy"):
+        restore(settings, copy)
+    assert appointed(settings) == [7, 8]
+    assert {path.name for path in settings.data_dir.iterdir()} <= {"veche.db", "lock", "erased"}
+
+
+def test_beside_a_working_bot_nothing_is_replaced_and_the_next_command_is_said(
+    settings: Settings, tmp_path: Path
+) -> None:
+    appoint(settings, 7)
+    copy = make_copy(settings, tmp_path).path
+    with datafolder.opened(settings.data_dir), pytest.raises(Halt, match="systemctl stop") as told:
+        restore(settings, copy)
+    assert f"python -m bot restore {copy}" in str(told.value)

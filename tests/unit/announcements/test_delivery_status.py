@@ -1,0 +1,64 @@
+"""Which announcements can be acknowledged."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.announcements.acknowledgements.rules import check_may_acknowledge
+from bot.announcements.card.rules import Announcement, State
+from bot.announcements.reports.rules import Fate, check_was_sent, concerned, fate
+from bot.people.organisers.rules import Organiser
+from bot.refusal import Refusal
+from tests.support.samples.announcements import COMPOSED as ONE
+from tests.support.samples.announcements import NOON
+from tests.support.samples.announcements import SENT as UNASKED
+
+SENT = replace(UNASKED, asks_acknowledgement=True)
+WITHDRAWN = replace(SENT, state=State.WITHDRAWN, withdrawn_at=NOON)
+
+
+def test_a_sent_announcement_can_be_acknowledged():
+    check_may_acknowledge(SENT)
+
+
+@pytest.mark.parametrize(
+    ("announcement", "key"),
+    [(UNASKED, "out-of-date"), (WITHDRAWN, "withdrawn")],
+)
+def test_acknowledging_is_refused(announcement: Announcement, key: str):
+    with pytest.raises(Refusal) as refused:
+        check_may_acknowledge(announcement)
+    assert refused.value.key.endswith(key)
+
+
+@pytest.mark.parametrize(
+    ("state", "why", "maybe", "became"),
+    [
+        ("sent", "", 0, Fate.DELIVERED),
+        ("sent", "", 1, Fate.TWICE),
+        ("ready", "", 1, Fate.WAITING),
+        ("sending", "", 0, Fate.WAITING),
+        ("cancelled", "", 0, Fate.CANCELLED),
+        ("failed", "blocked", 0, Fate.BLOCKED),
+        ("failed", "unreachable", 0, Fate.BLOCKED),
+        ("failed", "never started", 0, Fate.NEVER_STARTED),
+        ("failed", "payload", 0, Fate.FAILED),
+        ("quarantined", "deaths", 3, Fate.FAILED),
+    ],
+)
+def test_every_state_has_a_word(state: str, why: str, maybe: int, became: Fate):
+    assert fate(state, why, maybe=maybe) is became
+
+
+def test_only_what_was_sent_has_a_report():
+    check_was_sent(replace(ONE, state=State.SENT, sent_at=NOON))
+    with pytest.raises(Refusal, match="not-sent"):
+        check_was_sent(ONE)
+
+
+def test_who_sent_it_hears_or_all_when_they_are_no_organiser_any_more():
+    first, second = (Organiser(i, f"ref-{i}", "Имя", "ru", NOON) for i in (1, 2))
+    assert concerned(ONE, [first, second]) == [first]
+    assert concerned(replace(ONE, by=3), [first, second]) == [first, second]

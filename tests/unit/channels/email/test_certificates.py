@@ -1,0 +1,86 @@
+"""The IMAP and SMTP clients send the password only to a server with a valid certificate."""
+
+from __future__ import annotations
+
+import asyncio
+import ssl
+from contextlib import closing, suppress
+from pathlib import Path
+
+import pytest
+
+from bot.channels.email.mailbox import FAILURES, Mailbox
+from bot.channels.email.post_office import PostOffice
+from bot.core.channel import NotDelivered
+from tests.support.world import Clock
+
+# Self-signed for "localhost" and valid until 2120. The key is used only by these tests.
+CERTIFICATE_AND_KEY = """\
+-----BEGIN CERTIFICATE-----
+MIIBUDCB9qADAgECAgEBMAoGCCqGSM49BAMCMBQxEjAQBgNVBAMMCWxvY2FsaG9z
+dDAgFw0yMDAxMDEwMDAwMDBaGA8yMTIwMDEwMTAwMDAwMFowFDESMBAGA1UEAwwJ
+bG9jYWxob3N0MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEQ1ti2Ts9kA1MCXoH
+HIHZQCwfycJjP1SuZZaYX3PDBBoHUswbPpYAOpIpx6ymlBj88DfwX5swt9DQjHVy
+k0nuh6M3MDUwFAYDVR0RBA0wC4IJbG9jYWxob3N0MB0GA1UdDgQWBBQVNrLS5lnG
+8t0SoMIJMe+E3POE5DAKBggqhkjOPQQDAgNJADBGAiEA4L2Wbv87NHAJTIVAjJ5K
+ObAbaDKv96ZF47uLGZrYbskCIQDzKWG9AQhKzGYTOrGQl7sFFawnQmv1+dpRHVPi
+rtbQSg==
+-----END CERTIFICATE-----
+-----BEGIN PRIVATE KEY-----
+MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQg+P8bCwlqpK7pWmpf
+srmPc7/JSZQNi/JkxPf8AvCUEZGhRANCAARDW2LZOz2QDUwJegccgdlALB/JwmM/
+VK5llphfc8MEGgdSzBs+lgA6kinHrKaUGPzwN/BfmzC30NCMdXKTSe6H
+-----END PRIVATE KEY-----
+"""
+SMTP_REPLIES = {
+    b"EHLO": b"250-localhost\r\n250-STARTTLS\r\n250 AUTH PLAIN\r\n",
+    b"STARTTLS": b"220 ready\r\n",
+}
+
+
+class LoginRecorder:
+    """A minimal IMAP or SMTP server that hangs up once it has received credentials."""
+
+    def __init__(self, scheme: str, certificate: Path) -> None:
+        self.is_imap = scheme.startswith("imap")
+        self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        self.context.load_cert_chain(certificate)
+        self.got_password = False
+
+    async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with closing(writer), suppress(OSError):
+            writer.write(b"* OK\r\n" if self.is_imap else b"220 localhost\r\n")
+            while words := (await reader.readline()).split():
+                if b"LOGIN" in words or b"AUTH" in words:
+                    self.got_password = True
+                    writer.transport.abort()
+                    return
+                if self.is_imap:
+                    writer.write(b"* CAPABILITY IMAP4rev1 STARTTLS\r\n%b OK done\r\n" % words[0])
+                else:
+                    writer.write(SMTP_REPLIES[words[0]])
+                if b"STARTTLS" in words:
+                    await writer.start_tls(self.context)
+
+
+@pytest.mark.parametrize("scheme", ["imaps", "imap", "smtps", "smtp"])
+@pytest.mark.parametrize("case", ["valid", "unknown issuer", "wrong name"])
+async def test_the_password_is_sent_only_to_a_verified_server(
+    scheme: str, case: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    certificate = tmp_path / "localhost.pem"
+    certificate.write_text(CERTIFICATE_AND_KEY)
+    if case != "unknown issuer":
+        monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
+    monkeypatch.setattr("bot.channels.email.mailbox.is_loopback", lambda _host: False)
+    recorder = LoginRecorder(scheme, certificate)
+    tls = recorder.context if scheme.endswith("s") else None
+    async with await asyncio.start_server(recorder.serve, "127.0.0.1", 0, ssl=tls) as server:
+        host = "127.0.0.1" if case == "wrong name" else "localhost"
+        url = f"{scheme}://user:password@{host}:{server.sockets[0].getsockname()[1]}"
+        client = (
+            Mailbox(url) if recorder.is_imap else PostOffice(url, "a@example.org", now=Clock().now)
+        )
+        with pytest.raises((*FAILURES, NotDelivered)):
+            await client.try_out()
+    assert recorder.got_password == (case == "valid")

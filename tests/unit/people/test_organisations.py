@@ -1,0 +1,161 @@
+"""Rules of corrections: who may make them, and that no other line is touched."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, replace
+from datetime import UTC, date, datetime
+
+import pytest
+
+from bot.people.amendments.rules import (
+    Amendment,
+    Field,
+    check_is_open,
+    check_may_correct,
+    check_still_fits,
+    corrected,
+    value_of,
+)
+from bot.people.organisations.rules import (
+    CLUSTER_ROLES,
+    LEGAL_FORMS,
+    Authority,
+    Basis,
+    Change,
+    Event,
+    Particulars,
+    Representative,
+    check_may_hand_over,
+    folded,
+    is_in_force,
+    turns_of,
+    votes_by_default,
+)
+from bot.refusal import Refusal
+
+NOW = datetime(2026, 3, 2, 3, tzinfo=UTC)
+CARD = Particulars(**{name: name for name in Particulars.__dataclass_fields__})
+
+CHAIR = Representative(
+    id=1,
+    organisation_id=5,
+    person_id=10,
+    ref="p-chair",
+    name="Образцова Ольга",
+    language="ru",
+    position="Директор",
+    phone="+73830000001",
+    email="org01@example.org",
+    authority=Authority(Basis.HEAD),
+    is_voting=True,
+)
+ASKED = Amendment(1, 1, Field.INN, "inn", "new", 7, "Анна", NOW, "", None, None, "")
+
+
+def person(number: int, basis: Basis = Basis.HEAD) -> Representative:
+    said = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")
+    return Representative(number, 1, number, **said, authority=Authority(basis), is_voting=False)
+
+
+def test_the_own_people_and_organisers_correct_a_card():
+    assert check_may_correct([person(1)], 1, is_organiser=False) is False
+    assert check_may_correct([person(1)], 1, is_organiser=True) is False
+    assert check_may_correct([person(1)], 2, is_organiser=True) is True
+
+
+def test_strangers_and_contacts_do_not():
+    with pytest.raises(Refusal, match="organisation-none"):
+        check_may_correct([person(1)], 2, is_organiser=False)
+    with pytest.raises(Refusal, match="organisation-contact-only"):
+        check_may_correct([person(1, Basis.CONTACT)], 1, is_organiser=False)
+
+
+@pytest.mark.parametrize("field", Field)
+def test_one_line_changes_and_every_other_stays(field: Field):
+    after = corrected(CARD, field, "new")
+    assert value_of(after, field) == "new"
+    assert asdict(after) == {**asdict(CARD), str(field): "new"}
+
+
+def test_what_is_settled_or_was_overtaken_is_not_accepted():
+    check_is_open(ASKED)
+    check_still_fits(ASKED, CARD)
+    with pytest.raises(Refusal, match="amendment-settled"):
+        check_is_open(replace(ASKED, settled_at=NOW))
+    with pytest.raises(Refusal, match="amendment-overtaken"):
+        check_still_fits(ASKED, corrected(CARD, Field.INN, "other"))
+
+
+COLLEAGUE = replace(CHAIR, id=2, person_id=11, ref="p-colleague", is_voting=False)
+TEAM = [CHAIR, COLLEAGUE]
+
+
+def test_authorities_observe_and_all_others_vote():
+    assert [role for role in CLUSTER_ROLES if not votes_by_default(role)] == ["authority"]
+
+
+def test_each_role_and_legal_form_is_named_once():
+    assert len(set(CLUSTER_ROLES)) == len(CLUSTER_ROLES)
+    assert len(set(LEGAL_FORMS)) == len(LEGAL_FORMS)
+
+
+def test_a_power_of_attorney_holds_to_the_end_of_its_last_day():
+    proxy = Authority(Basis.PROXY, "14", date(2016, 6, 20), date(2016, 12, 31))
+
+    assert is_in_force(proxy, date(2016, 12, 31))
+    assert not is_in_force(proxy, date(2017, 1, 1))
+
+
+def test_a_head_acts_without_term():
+    assert is_in_force(Authority(Basis.HEAD), date(2099, 1, 1))
+
+
+def test_the_vote_is_handed_to_a_colleague():
+    assert check_may_hand_over(TEAM, from_person=10, to=2) == COLLEAGUE
+
+
+@pytest.mark.parametrize("person_id", [11, 99])
+def test_only_who_holds_the_vote_may_hand_it_over(person_id: int):
+    with pytest.raises(Refusal, match="organisation-vote-not-yours"):
+        check_may_hand_over(TEAM, from_person=person_id, to=2)
+
+
+@pytest.mark.parametrize("to", [1, 99])
+def test_the_vote_goes_neither_to_oneself_nor_to_a_stranger(to: int):
+    with pytest.raises(Refusal, match="organisation-no-such-colleague"):
+        check_may_hand_over(TEAM, from_person=10, to=to)
+
+
+@pytest.mark.parametrize(
+    ("name", "known_as"),
+    [
+        ("ООО «Ромашка»", "ромашка"),
+        ('ооо "РОМАШКА"', "ромашка"),
+        ("Ромашка, АО", "ромашка"),
+        ("АО «НПО „Медлуч“»", "нпо медлуч"),
+        ("ООО «Ёлка-2»", "елка 2"),
+        ("Ob-Implant LLC", "ob implant"),
+        ("ООО", "ооо"),
+        ("Аооо", "аооо"),
+        ("—", ""),
+    ],
+)
+def test_names_are_compared_without_quotes_case_and_legal_form(name: str, known_as: str):
+    assert folded(name) == known_as
+
+
+def test_the_history_tells_a_first_coming_from_a_return():
+    happened = ["confirmed", "votes", "suspended", "confirmed", "excluded", "votes", "confirmed"]
+    at = datetime(2026, 3, 2, tzinfo=UTC)
+    changes = [Change(at, Event(each), "") for each in happened]
+    assert [turn for _, turn in turns_of(changes, votes=True)] == [
+        "observes",
+        "votes",
+        "suspended",
+        "resumed",
+        "excluded",
+        "votes",
+        "readmitted",
+    ]
+    assert [turn for _, turn in turns_of(changes[:1], votes=True)] == ["came"]
+    assert [turn for _, turn in turns_of(changes[:1], votes=False)] == ["observes"]

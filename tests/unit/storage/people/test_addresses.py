@@ -1,0 +1,32 @@
+"""Addresses stand beside people: one may have several, or none yet."""
+
+from __future__ import annotations
+
+from bot.address import telegram_account
+from bot.people.organisations.rules import Authority, Basis
+from tests.support.database import NOW, Cabinet
+
+
+async def test_a_contact_has_no_address_until_they_come_and_never_the_vote(
+    cabinet: Cabinet,
+) -> None:
+    organisation = await cabinet.enter_organisation()
+    contact = await cabinet.do(
+        lambda s: s.people.name_contact(ref="r", name="Вера", language="ru", now=NOW)
+    )
+    held = {"position": "", "phone": "+73830000001", "email": "", "source": "список"}
+    await cabinet.do(
+        lambda s: s.organisations.add_representative(
+            organisation, contact.id, authority=Authority(Basis.CONTACT), now=NOW, **held
+        )
+    )
+    assert await cabinet.do(lambda s: s.people.list_identities(contact.id)) == []
+    [listed] = await cabinet.do(lambda s: s.silent.list_contacts([organisation]))
+    assert (listed.person, listed.is_lost) == ("Вера", True)
+    assert not await cabinet.do(lambda s: s.organisations.pass_vote_on(organisation))
+
+    assert await cabinet.do(lambda s: s.people.link(contact.id, telegram_account(555), NOW))
+    [listed] = await cabinet.do(lambda s: s.silent.list_contacts([organisation]))
+    assert not listed.is_lost
+    assert await cabinet.do(lambda s: s.people.find_by_address(telegram_account(555))) == contact
+    assert not await cabinet.do(lambda s: s.people.link(contact.id, telegram_account(556), NOW))

@@ -1,0 +1,51 @@
+"""Functions that run on a thread report their failures to the caller."""
+
+from __future__ import annotations
+
+import sqlite3
+import threading
+from types import SimpleNamespace
+
+import pytest
+
+from bot.core.reply import drawn
+from bot.threads import run_in_thread
+from storage.store import Store
+from tests.support.database import NOW, Cabinet
+
+
+def exhaust_iterator(*_args: object) -> None:
+    next(iter(()))
+
+
+async def test_stop_iteration_rolls_back_only_its_own_transaction(cabinet: Cabinet) -> None:
+    def failing_unit(store: Store) -> None:
+        store.inbox.take(42, 1, NOW)
+        exhaust_iterator()
+
+    with pytest.raises(RuntimeError, match="StopIteration"):
+        await cabinet.database.transaction(failing_unit)
+    await cabinet.database.transaction(lambda store: store.inbox.take(42, 2, NOW))
+    assert cabinet.rows("SELECT update_id FROM inbox") == [(2,)]
+
+
+async def test_stop_iteration_fails_a_read(cabinet: Cabinet) -> None:
+    with pytest.raises(RuntimeError, match="StopIteration"):
+        await cabinet.database.read(exhaust_iterator)
+
+
+async def test_stop_iteration_fails_a_call_in_either_thread_pool() -> None:
+    with pytest.raises(RuntimeError, match="StopIteration"):
+        await run_in_thread(exhaust_iterator)
+    with pytest.raises(RuntimeError, match="StopIteration"):
+        await drawn(SimpleNamespace(draw=exhaust_iterator))
+
+
+async def test_aiosqlite_private_api_runs_a_function_on_the_connection_thread(
+    cabinet: Cabinet,
+) -> None:
+    connection = cabinet.database._writer
+    await connection.create_function("thread_id", 0, threading.get_ident)
+    [(sql_thread,)] = await connection.execute_fetchall("SELECT thread_id()")
+    assert await connection.call(threading.get_ident) == sql_thread != threading.get_ident()
+    assert isinstance(connection.raw, sqlite3.Connection)
