@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from bot.core.truth import OF_THE_HOUSE
 from bot.home.menu.handlers import commands_for, show_menu
-from bot.people.entrance.handlers import come_in
+from bot.people.onboarding.handlers import come_in
 from bot.roster import FEATURES
 from bot.ui.feature import Command, Feature, merge_features
 from bot.ui.forms.handlers import ROUTES

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from bot.home.questions.rules import (
+from bot.home.inquiries.rules import (
     LIMIT_COUNTS,
     NO_LETTER,
     Answer,

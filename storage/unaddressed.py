@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from bot.home.unasked.rules import IS_KEPT, Unaddressed
+from bot.home.inquiries.rules import IS_KEPT, Unaddressed
 from storage.sql import Records, dated, record
 
 if TYPE_CHECKING:

@@ -16,8 +16,8 @@ import structlog
 
 from bot.papers.limits import MEMORY, keep_within_limits, surroundings
 from bot.papers.sheets import Fault, Unreadable, read_sheets
-from bot.people.lists.forms import read_listing
-from bot.people.lists.rules import Listing
+from bot.people.spreadsheets.parser import read_listing
+from bot.people.spreadsheets.rules import Listing
 from bot.ui.texts import Texts
 
 SECONDS_OF_PATIENCE = 120

@@ -10,8 +10,8 @@ from bot.core.apart import read_apart
 from bot.core.channel import NotDelivered, Outcome
 from bot.core.loop import LOOKS_EVERY, Loop, pause
 from bot.papers.sheets import Fault
-from bot.people.importing.due_work import take_in
-from bot.people.lists.rules import Listing
+from bot.people.spreadsheets.rules import Listing
+from bot.people.spreadsheets.services import take_in
 from bot.ui.request import Occasion
 from storage.database import Busy
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
     from datetime import datetime
 
-    from bot.people.importing.rules import Upload
+    from bot.people.spreadsheets.rules import Upload
     from bot.ui.house import House
     from storage.database import Database
     from storage.store import Store

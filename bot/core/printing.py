@@ -10,7 +10,7 @@ import structlog
 from bot.core.channel import NotDelivered
 from bot.core.loop import Loop
 from bot.core.reply import drawn
-from bot.meetings.approval.due_work import corrected_by_hand, draw, publish
+from bot.meetings.minutes_approval.services import corrected_by_hand, draw, publish
 from bot.ui.request import Occasion
 from storage.database import Busy
 

@@ -27,8 +27,8 @@ from bot.core.incoming import (
     Unreadable,
 )
 from bot.core.rights import may_press
-from bot.people.entrance.views import before_writing
-from bot.people.organisers.rules import code_in
+from bot.people.onboarding.views import before_writing
+from bot.people.staff.rules import code_in
 from bot.refusal import Refusal
 from bot.ui.access import is_allowed
 from bot.ui.feature import Command, Handler, Placed, Quoted, Route

@@ -24,7 +24,7 @@ from bot.operations.control import Json, hand_over, listening
 from bot.operations.examining import looked
 from bot.operations.opening import opened
 from bot.operations.organisers import ACTS
-from bot.people.lists.rules import Listing
+from bot.people.spreadsheets.rules import Listing
 from bot.refusal import Refusal
 from bot.ui.house import House
 from bot.ui.request import Occasion

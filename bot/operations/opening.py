@@ -10,10 +10,10 @@ from datetime import datetime
 from bot.address import Address
 from bot.config.halt import Halt
 from bot.config.settings import Settings
-from bot.home.desk.rules import WEEK
+from bot.home.menu.rules import WEEK
 from bot.operations.organisers import appoint
 from bot.operations.unfit import in_words, no_place
-from bot.people.organisers.rules import new_code
+from bot.people.staff.rules import new_code
 from storage.database import Busy, Database, open_database
 from storage.migrations.migrate import NewerSchema, UnsupportedSchemaError
 from storage.store import Store

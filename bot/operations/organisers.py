@@ -6,10 +6,10 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 
 from bot.address import EMAIL, TELEGRAM, Address
-from bot.people.entrance.views import appointed
-from bot.people.organisers.rules import CODE_LIVES, check_may_leave, new_code
-from bot.people.organisers.views import stepped_down
+from bot.people.onboarding.views import appointed
 from bot.people.privacy.rules import Person
+from bot.people.staff.rules import CODE_LIVES, check_may_leave, new_code
+from bot.people.staff.views import stepped_down
 from bot.refusal import Refusal
 from bot.ui.house import House
 from bot.ui.request import Occasion

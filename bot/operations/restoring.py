@@ -16,14 +16,14 @@ from bot.config import datafolder
 from bot.config.halt import Halt
 from bot.config.settings import Settings
 from bot.core.clock import clock
-from bot.home.restoration.due_work import ASK
-from bot.home.restoration.rules import ASKS_AFTER
+from bot.home.after_restore.rules import ASKS_AFTER
+from bot.home.after_restore.services import ASK
 from bot.house import build_house
 from bot.operations.archives import FILES, Copied, unpack
 from bot.operations.erasures import erased_in, remember_erased
 from bot.operations.organisers import CONSOLE
 from bot.operations.progress import shown
-from bot.people.privacy.due_work import erase
+from bot.people.privacy.services import erase
 from bot.ui.request import Occasion
 from storage.database import open_database
 from storage.looking import list_erased

@@ -15,10 +15,8 @@ from bot.operations.control import Json
 from bot.operations.examining import looked
 from bot.operations.organisers import CONSOLE
 from bot.papers.table import Table, separated, workbook
-from bot.people.importing import due_work, views
-from bot.people.importing.rules import Plan, planned
-from bot.people.lists.rules import Listing
-from bot.people.lists.views import flaw_line
+from bot.people.spreadsheets import services, views
+from bot.people.spreadsheets.rules import Listing, Plan, planned
 from bot.ui.house import House
 from bot.ui.request import Occasion
 from bot.ui.screen import Text
@@ -52,7 +50,7 @@ def read_list(settings: Settings, file: Path, told: Told | None = None) -> Listi
         raise Halt(_in_english(house, Text(f"list-fault-{listing.fault}")))
     if listing.flaws:
         rows = len({flaw.row for flaw in listing.flaws})
-        lines = [Text.of("list-flawed", rows=rows), *map(flaw_line, listing.flaws)]
+        lines = [Text.of("list-flawed", rows=rows), *map(views.flaw_line, listing.flaws)]
         raise Halt("\n".join(_in_english(house, line) for line in lines))
     return listing
 
@@ -64,7 +62,7 @@ def compare(settings: Settings, listing: Listing) -> Json:
     house = build_house(settings)
 
     def unit(store: Store) -> Json:
-        return _counted(due_work.plan(Occasion(datetime.now(UTC), store, house), listing))
+        return _counted(services.plan(Occasion(datetime.now(UTC), store, house), listing))
 
     return looked(settings, unit)
 
@@ -73,11 +71,11 @@ def load(occasion: Occasion, asked: Json) -> Json:
     """Load a list for whoever runs the bot; organisers are told, and see to the votes."""
     listing, renews = Listing.from_kept(asked["listing"]), bool(asked["renews"])
     by_console = AtConsole(occasion.now, occasion.store, occasion.house)
-    found = due_work.plan(by_console, listing)
+    found = services.plan(by_console, listing)
     source = occasion.house.plain(Text.of("list-source-console", day=occasion.today))
-    new = due_work.load(by_console, found, renews=renews, source=source)
+    new = services.load(by_console, found, renews=renews, source=source)
     renewed = len(found.renewed) if renews else 0
-    voting = due_work.voting(new)
+    voting = services.voting(new)
     upload = occasion.store.uploads.keep_of_console(voting, occasion.now)
     if new or renewed:
         said = views.of_console(upload, len(new), renewed, votes=bool(voting))

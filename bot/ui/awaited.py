@@ -12,7 +12,7 @@ from bot.ui.request import Addressee, Occasion, Request
 from bot.ui.screen import Button, Screen, Text
 
 if TYPE_CHECKING:
-    from bot.people.silent.rules import Contact  # a noun of the story that shows them all
+    from bot.people.non_responders.rules import Contact  # a noun of the story that shows them all
 
 
 class Matter(StrEnum):

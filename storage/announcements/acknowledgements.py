@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.announcements.reports.rules import Unreached
+from bot.announcements.delivery_status.rules import Unreached
 from storage.people.persons import Reader, reader
 from storage.sql import Records, maybe_instant
 

@@ -6,13 +6,11 @@ import json
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from bot.announcements.audiences.rules import Reach, Scope
-from bot.announcements.card.rules import Announcement, State
-from bot.announcements.corrections.rules import Corrected
-from bot.announcements.importance.rules import Importance, Topic
-from bot.announcements.reports.rules import Line
+from bot.announcements.composing.rules import Importance, Reach, Scope, Topic
+from bot.announcements.corrections.rules import Corrected, TakenBack
+from bot.announcements.delivery_status.rules import Line
+from bot.announcements.overview.rules import Announcement, State
 from bot.announcements.sending.rules import LATELY, Progress
-from bot.announcements.withdrawals.rules import TakenBack
 from bot.refusal import Refusal
 from storage.sql import Records, record
 

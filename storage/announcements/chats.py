@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from bot.announcements.chats.rules import Chat, ChatKind, ChatStatus, Post
+from bot.announcements.group_chats.rules import Chat, ChatKind, ChatStatus, Post
 from bot.refusal import Refusal
 from storage.sql import Records, record
 

@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
-    from bot.announcements.card.rules import Announcement
+    from bot.announcements.overview.rules import Announcement
 
     Bodies = Mapping[str, str]
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.announcements.withdrawals.rules import DELETABLE_FOR
+from bot.announcements.corrections.rules import DELETABLE_FOR
 from storage.sql import Records
 
 if TYPE_CHECKING:

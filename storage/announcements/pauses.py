@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.announcements.pauses.rules import Refused
+from bot.announcements.sending.rules import Refused
 from storage.sql import Records
 
 if TYPE_CHECKING:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.announcements.importance.rules import Topic
+from bot.announcements.composing.rules import Topic
 from bot.announcements.preferences import rules
 from storage.sql import Records
 

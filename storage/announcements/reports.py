@@ -5,13 +5,13 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from bot.announcements.reports.rules import Copy, Fate, Holder, Told, Unreached, fate
+from bot.announcements.delivery_status.rules import Copy, Fate, Holder, Told, Unreached, fate
 from storage.sql import Records, instant, maybe_instant, record
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from bot.announcements.card.rules import Announcement
+    from bot.announcements.overview.rules import Announcement
 
 MOST = 1_000_000
 

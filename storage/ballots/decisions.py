@@ -12,7 +12,7 @@ from storage.sql import Records, instant, maybe_instant, record
 if TYPE_CHECKING:
     from datetime import tzinfo
 
-    from bot.ballots.card.rules import Ballot, Option
+    from bot.ballots.overview.rules import Ballot, Option
 
 
 class Decisions(Records):

@@ -12,7 +12,7 @@ from storage.sql import Records, record
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from bot.meetings.card.rules import Member
+    from bot.meetings.overview.rules import Member
 
 _dissent = partial(record, Dissent)
 

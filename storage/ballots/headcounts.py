@@ -6,7 +6,7 @@ from dataclasses import asdict
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.ballots.headcounts.rules import Headcount
+from bot.ballots.manual_votes.rules import Headcount
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

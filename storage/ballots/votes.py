@@ -7,14 +7,13 @@ from dataclasses import asdict
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from bot.ballots.calling.rules import Roll
-from bot.ballots.card.rules import Ballot, Option, Terms
 from bot.ballots.counting.rules import Outcome, outcome
-from bot.ballots.hands.rules import Hand
-from bot.ballots.headcounts.rules import outcome_of_hands
+from bot.ballots.manual_votes.rules import Hand, outcome_of_hands
+from bot.ballots.opening.rules import Roll
+from bot.ballots.overview.rules import Ballot, Option, Terms
 from bot.ballots.results.rules import ByName
 from bot.ballots.voting.rules import Vote
-from bot.meetings.card.rules import Member
+from bot.meetings.overview.rules import Member
 from storage.ballots.headcounts import Headcounts
 from storage.meetings.agendas import member
 from storage.meetings.attendance import Attendance

@@ -6,7 +6,7 @@ from dataclasses import asdict
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from bot.meetings.card.rules import Item, Meeting, MeetingStatus, Member, Plan, Seat
+from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, Member, Plan, Seat
 from storage.sql import Records, instant, record
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.meetings.duties.rules import Duty, DutyState
+from bot.meetings.action_items.rules import Duty, DutyState
 from storage.sql import Records, dated, record
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from dataclasses import asdict
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.meetings.hall_codes.rules import FORGOTTEN_AFTER, HallCode, WrongCodes
+from bot.meetings.attendance.rules import FORGOTTEN_AFTER, HallCode, WrongCodes
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.meetings.materials.rules import Material
+from bot.meetings.agenda.rules import Material
 from bot.refusal import Refusal
 from storage.sql import Records, instant, record
 

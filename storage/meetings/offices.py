@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.meetings.offices.rules import Officer
+from bot.meetings.scheduling.rules import Officer
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from dataclasses import asdict
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.meetings.card.rules import Item
+from bot.meetings.overview.rules import Item
 from bot.refusal import Refusal
 from storage.sql import Records, record
 

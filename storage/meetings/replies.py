@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING
 
-from bot.meetings.replies.rules import Answer
+from bot.meetings.rsvp.rules import Answer
 from storage.sql import Records, dated
 
 if TYPE_CHECKING:

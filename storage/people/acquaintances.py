@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.acquaintances.rules import Acquaintance
+from bot.people.directory.rules import Acquaintance
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.amendments.rules import Amendment, Field
+from bot.people.organisations.rules import Amendment, Field
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

@@ -6,15 +6,15 @@ import json
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.participants.rules import Match, Matches, slips, stems, stems_of, telling
+from bot.people.directory.rules import Match, Matches, slips, stems, stems_of, telling
 from storage.people.organisations import organisation
 from storage.sql import Records, record
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from bot.people.directory.rules import Search
     from bot.people.organisations.rules import Organisation
-    from bot.people.participants.rules import Search
 
 _AT_ONCE = 100
 _BEYOND = "\U0010ffff"

@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.doors.rules import CODE_LIVES
-from bot.people.organisers.rules import code_hash
+from bot.people.accounts.rules import CODE_LIVES
 from bot.people.privacy.rules import Person
+from bot.people.staff.rules import code_hash
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

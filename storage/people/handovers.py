@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.handovers.rules import Handover
+from bot.people.representatives.rules import Handover
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

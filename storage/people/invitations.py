@@ -5,8 +5,8 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.invitations.rules import GOOD_FOR, Invitation
-from bot.people.organisers.rules import code_hash
+from bot.people.onboarding.rules import GOOD_FOR, Invitation
+from bot.people.staff.rules import code_hash
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.mandates.rules import EndedMandate
+from bot.people.representatives.rules import EndedMandate
 from storage.people.organisations import representative
 from storage.sql import Records, dated, record
 

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.address import Address
-from bot.people.organisers.rules import CODE_LIVES, Organiser, code_hash
+from bot.people.staff.rules import CODE_LIVES, Organiser, code_hash
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from bot.people.organisations.rules import Authority, Basis
-from bot.people.powers.rules import Power
+from bot.people.powers_of_attorney.rules import Power
 from storage.people.organisations import authority_of, columns_of
 from storage.sql import Records, record
 

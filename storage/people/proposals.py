@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.proposals.rules import Act, Proposal
+from bot.people.second_approval.rules import Act, Proposal
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.roles.rules import RoleHolder, Somebody
+from bot.people.staff.rules import RoleHolder, Somebody
 from storage.people.persons import Reader, reader
 from storage.sql import Records, record
 

@@ -6,7 +6,7 @@ from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.participants.rules import Part, Search
+from bot.people.directory.rules import Part, Search
 from storage.sql import EPOCH, Records, dated, record
 
 if TYPE_CHECKING:

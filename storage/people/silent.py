@@ -6,7 +6,7 @@ import json
 from functools import partial
 from typing import TYPE_CHECKING, TypeVar
 
-from bot.people.silent.rules import Contact
+from bot.people.non_responders.rules import Contact
 from storage.sql import Records, maybe_instant, record
 
 if TYPE_CHECKING:

@@ -6,8 +6,7 @@ import json
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
-from bot.people.importing.rules import Upload, UploadState
-from bot.people.lists.rules import Listing
+from bot.people.spreadsheets.rules import Listing, Upload, UploadState
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

@@ -14,9 +14,8 @@ from zoneinfo import ZoneInfo
 
 import uvloop
 
-from bot.announcements.audiences.rules import Scope
-from bot.announcements.importance.rules import Importance
-from bot.announcements.sending.due_work import begin
+from bot.announcements.composing.rules import Importance, Scope
+from bot.announcements.sending.services import begin
 from bot.config.settings import Settings
 from bot.house import build_house
 from bot.ui.request import Occasion

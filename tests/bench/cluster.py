@@ -9,8 +9,16 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
-from bot.ballots.calling.rules import frozen_roll
-from bot.ballots.card.rules import Ballot, DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
+from bot.ballots.opening.rules import frozen_roll
+from bot.ballots.overview.rules import (
+    Ballot,
+    DecisionClass,
+    Kind,
+    QuorumRule,
+    Terms,
+    Threshold,
+    Whole,
+)
 from storage.database import open_database
 from storage.migrations.migrate import migrate
 from storage.store import Store

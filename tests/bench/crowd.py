@@ -13,7 +13,7 @@ from pathlib import Path
 
 import uvloop
 
-from bot.ballots.voting.views import Cast
+from bot.ballots.callbacks import Cast
 from storage.deliveries import Lane
 from tests.bench.broadcast import enqueue, hold
 from tests.bench.cluster import FIRST_ACCOUNT, account_of, prepare

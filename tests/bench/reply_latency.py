@@ -11,7 +11,7 @@ from pathlib import Path
 
 import uvloop
 
-from bot.ballots.voting.views import Choose
+from bot.ballots.callbacks import Choose
 from storage.deliveries import Lane
 from tests.bench.broadcast import WORDS, enqueue, hold
 from tests.bench.cluster import account_of, prepare

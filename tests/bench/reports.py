@@ -14,7 +14,7 @@ from typing import Any
 
 import uvloop
 
-from bot.ballots.voting.views import Choose
+from bot.ballots.callbacks import Choose
 from tests.bench.cluster import account_of, prepare
 from tests.bench.docx_load import WANTED
 from tests.bench.startup import running, settings

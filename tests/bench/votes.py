@@ -14,7 +14,7 @@ from pathlib import Path
 
 import uvloop
 
-from bot.ballots.voting.views import Cast, Choose
+from bot.ballots.callbacks import Cast, Choose
 from bot.ui.presses import Codec, Press
 from tests.bench.cluster import account_of, prepare
 from tests.bench.startup import BARE, OURS, running, settings

@@ -16,7 +16,7 @@ import httpx
 import uvloop
 
 from bot.address import telegram_account
-from bot.ballots.voting.views import Cast, Choose
+from bot.ballots.callbacks import Cast, Choose
 from bot.channels.web.visitors import Doorkeeper, Visitor
 from storage.database import open_database
 from storage.store import Store

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.ballots.card.rules import QuorumRule, Threshold
 from bot.ballots.counting.rules import Verdict
+from bot.ballots.overview.rules import QuorumRule, Threshold
 
 QUORUM = {
     QuorumRule.GTE_HALF: lambda part, roll: 2 * part >= roll,

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.announcements.writing.forms import as_typed, read_message
-from bot.announcements.writing.rules import check_length
+from bot.announcements.composing.forms import as_typed, read_message
+from bot.announcements.composing.rules import check_length
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question, Takes
 from bot.ui.typed.written import Written, length, safe

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from bot.announcements.card.handlers import give_card, open_card, show_card
-from bot.announcements.card.rules import Announcement
-from bot.announcements.corrections import due_work, rules, views
+from bot.announcements import callbacks
+from bot.announcements.composing.forms import put_together
+from bot.announcements.composing.handlers import find_changed, or_as_it_was
+from bot.announcements.composing.rules import check_length
+from bot.announcements.composing.views import is_under_file, own
+from bot.announcements.corrections import rules, services, views
 from bot.announcements.corrections.forms import CORRECTION
 from bot.announcements.corrections.rules import Correction
-from bot.announcements.sending.due_work import copies
-from bot.announcements.writing.forms import put_together
-from bot.announcements.writing.handlers import find_changed, or_as_it_was
-from bot.announcements.writing.rules import check_length
-from bot.announcements.writing.views import is_under_file, own
+from bot.announcements.overview.handlers import get_with_progress, give_card, open_card, show_card
+from bot.announcements.overview.rules import Announcement
+from bot.announcements.sending.services import copies
 from bot.refusal import Refusal
 from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Kept, Route, Unasked, always
@@ -23,7 +24,7 @@ from bot.ui.screen import Screen
 from bot.ui.typed.written import Written, length, safe
 
 
-def ask_text(request: Request, press: views.AskText) -> Screen:
+def ask_text(request: Request, press: callbacks.AskText) -> Screen:
     """Ask for the new text, which begins as the present one."""
     announcement = request.store.announcements.get(press.announcement_id)
     rules.check_may_be_corrected(announcement)
@@ -104,7 +105,7 @@ def _offered(request: Request, announcement: Announcement, html: str, *, message
     return views.sure_after_change(announcement, correction, progress)
 
 
-def ask_to_make(request: Request, press: views.AskToMake) -> Screen:
+def ask_to_make(request: Request, press: callbacks.AskToMake) -> Screen:
     """Ask before copies are changed."""
     correction = request.store.corrections.get(press.correction_id)
     announcement = request.store.announcements.get(correction.announcement_id)
@@ -113,7 +114,7 @@ def ask_to_make(request: Request, press: views.AskToMake) -> Screen:
     return views.sure(announcement, correction, progress)
 
 
-def make(request: Request, press: views.Make) -> Screen:
+def make(request: Request, press: callbacks.Make) -> Screen:
     """Let the new text take the place of the old one, once."""
     store, announcements = request.store.corrections, request.store.announcements
     correction = store.get(press.correction_id)
@@ -122,13 +123,13 @@ def make(request: Request, press: views.Make) -> Screen:
         raise Refusal("corrections-overtaken")
     announcement = announcements.get(correction.announcement_id)
     store.replace_earlier(announcement, copies(request, announcement), now=request.now)
-    due_work.spread(request, announcement)
+    services.spread(request, announcement)
     about = {"announcement": announcement.id, "correction": correction.id}
     link = request.enter("announcement corrected", **about)
     return give_card(request, announcement.id, about=link)
 
 
-def open_card_of(request: Request, press: views.AskToMake | views.Make) -> Screen:
+def open_card_of(request: Request, press: callbacks.AskToMake | callbacks.Make) -> Screen:
     """Show where the announcement of a correction stands."""
     return show_card(request, request.store.corrections.get(press.correction_id).announcement_id)
 
@@ -138,17 +139,46 @@ def list_own(request: Request) -> Kept:
     return Kept("kept-corrections", [own(each) for each in written])
 
 
+def ask(request: Request, press: callbacks.AskToWithdraw) -> Screen:
+    """Ask before it is taken back."""
+    announcement, progress = get_with_progress(request, press)
+    rules.check_may_be_withdrawn(announcement)
+    return views.sure_withdrawals(announcement, progress, now=request.now)
+
+
+def withdraw(request: Request, press: callbacks.Withdraw) -> Screen:
+    """Take it back: what waits is not sent, copies go, and those who saw one are told."""
+    store = request.store.announcements
+    rules.check_may_be_withdrawn(store.get(press.announcement_id))
+    if not store.withdraw(press.announcement_id, request.now):
+        raise Refusal("withdrawals-already-withdrawn")
+    services.take_back(request, store.get(press.announcement_id))
+    link = request.enter("announcement withdrawn", announcement=press.announcement_id)
+    return give_card(request, press.announcement_id, about=link)
+
+
 FEATURE = Feature(
     routes=(
-        Route(views.AskText, ask_text, Action.ANNOUNCE, fresh=open_card),
-        Route(views.AskToMake, ask_to_make, Action.ANNOUNCE, fresh=open_card_of),
-        Route(views.Make, make, Action.ANNOUNCE, fresh=open_card_of),
+        Route(callbacks.AskText, ask_text, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.AskToMake, ask_to_make, Action.ANNOUNCE, fresh=open_card_of),
+        Route(callbacks.Make, make, Action.ANNOUNCE, fresh=open_card_of),
+        Route(callbacks.AskToWithdraw, ask, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.Withdraw, withdraw, Action.ANNOUNCE, fresh=open_card),
     ),
     forms=(
         FormRoute(CORRECTION, Action.ANNOUNCE, submit_text, show_card, checks={"text": check_fits}),
     ),
-    jobs={"announcement corrections": due_work.follow_up},
-    before_send={"announcement corrected": always, "announcement correction": always},
+    jobs={
+        "announcement corrections": services.follow_up,
+        "announcement notes": services.follow_up_withdrawals,
+    },
+    before_send={
+        "announcement corrected": always,
+        "announcement correction": always,
+        "announcement taken back": always,
+        "announcement file taken back": always,
+        "announcement withdrawn": always,
+    },
     message_handlers=(claim,),
     personal_data=(list_own,),
 )

@@ -5,11 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.announcements.card.rules import Announcement, State
+from bot.announcements.overview.rules import Announcement, State
 from bot.refusal import Refusal
 
 LOOKS_EVERY = timedelta(seconds=5)
 """How often copies are looked for that arrived with the earlier text."""
+
+DELETABLE_FOR = timedelta(hours=47)
+"""Telegram lets a message be deleted for 48 hours; the call may have to wait for its turn."""
 
 
 @dataclass(frozen=True)
@@ -66,3 +69,23 @@ def check_may_be_made(announcement: Announcement, correction: Correction) -> Non
         raise Refusal("corrections-made-already")
     if correction.based_on != announcement.version:
         raise Refusal("corrections-overtaken")
+
+
+@dataclass(frozen=True)
+class TakenBack:
+    """What became of the copies: young ones are deleted, in the others a note replaces the words.
+
+    `kept` counts copies that stand as they were.
+    """
+
+    deleted: int = 0
+    replaced: int = 0
+    waiting: int = 0
+    kept: int = 0
+
+
+def check_may_be_withdrawn(announcement: Announcement) -> None:
+    if announcement.state is State.WITHDRAWN:
+        raise Refusal("withdrawals-already-withdrawn")
+    if announcement.state is not State.SENT:
+        raise Refusal("announcements-not-sent")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.announcements.importance.rules import Topic
+from bot.announcements.composing.rules import Topic
 
 
 @dataclass(frozen=True)

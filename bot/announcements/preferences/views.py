@@ -4,38 +4,17 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.announcements.importance.rules import Topic
+from bot.announcements import callbacks
+from bot.announcements.composing.rules import Topic
 from bot.announcements.preferences.rules import Preferences
 from bot.home.menu.views import menu_button
 from bot.quiet_hours import HOURS
-from bot.ui.presses import Press
 from bot.ui.screen import Button, Screen, Text, screen
-
-
-class OpenNotifications(Press, tag="io"):
-    """When announcements come, and about what."""
-
-
-class OpenBelow(Press, tag="ib"):
-    """The same, from under an announcement, which stays as it is."""
-
-
-class KeepQuiet(Press, tag="iq"):
-    """Let normal announcements wait for the end of quiet hours, or not; `wanted` is 1 or 0."""
-
-    wanted: int
-
-
-class Mute(Press, tag="im"):
-    """Mute a topic or let it come again; `wanted` is 1 or 0."""
-
-    topic: Topic
-    wanted: int
 
 
 def below_button() -> Button:
     """Return the button under every copy of an announcement."""
-    return Button(Text("menu-notifications"), OpenBelow())
+    return Button(Text("menu-notifications"), callbacks.OpenBelow())
 
 
 def notifications(preferences: Preferences, *, is_new: bool = False) -> Screen:
@@ -45,7 +24,7 @@ def notifications(preferences: Preferences, *, is_new: bool = False) -> Screen:
     topics = tuple(_line(topic, preferences) for topic in Topic)
     label = "preferences-take-any-time" if keeps else "preferences-take-quiet"
     rows = [
-        [Button(Text(label), KeepQuiet(0 if keeps else 1))],
+        [Button(Text(label), callbacks.KeepQuiet(0 if keeps else 1))],
         *[[_toggle(topic, preferences)] for topic in Topic],
         [menu_button()],
     ]
@@ -62,4 +41,6 @@ def _line(topic: Topic, preferences: Preferences) -> Text:
 def _toggle(topic: Topic, preferences: Preferences) -> Button:
     is_muted = topic in preferences.muted
     key = "preferences-unmute" if is_muted else "preferences-mute"
-    return Button(Text.of(key, topic=Text(f"topic-{topic}")), Mute(topic, 0 if is_muted else 1))
+    return Button(
+        Text.of(key, topic=Text(f"topic-{topic}")), callbacks.Mute(topic, 0 if is_muted else 1)
+    )

@@ -5,11 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, tzinfo
 
-from bot.announcements.audiences.rules import Reach
-from bot.announcements.card.rules import Announcement, check_is_unsent
-from bot.announcements.corrections.rules import Corrected
-from bot.announcements.importance.rules import opening
-from bot.announcements.withdrawals.rules import TakenBack
+from bot.announcements.composing.rules import Reach, opening
+from bot.announcements.corrections.rules import Corrected, TakenBack
+from bot.announcements.overview.rules import Announcement, State, check_is_unsent
 from bot.refusal import Refusal
 
 SENT_LATE_WITHIN = timedelta(hours=12)
@@ -23,6 +21,8 @@ LATELY = timedelta(minutes=1)
 
 _SECOND = timedelta(seconds=1)
 _ALMOST_A_MINUTE = timedelta(minutes=1) - timedelta(microseconds=1)
+
+REFUSALS_OF_A_POISON = 3
 
 
 @dataclass(frozen=True)
@@ -98,3 +98,24 @@ def expected_end(progress: Progress, *, began: datetime, now: datetime) -> datet
     watched = min(LATELY, max(now - began, _SECOND))
     end = now + watched * progress.waiting / progress.lately
     return (end + _ALMOST_A_MINUTE).replace(second=0, microsecond=0)
+
+
+@dataclass(frozen=True)
+class Refused:
+    """How many messages Telegram has refused, and its reason."""
+
+    times: int
+    reason: str = ""
+
+
+def check_may_be_stopped(announcement: Announcement, progress: Progress) -> None:
+    if announcement.stopped_at:
+        raise Refusal("pauses-stopped-before")
+    if announcement.state is not State.SENT or not progress.waiting:
+        raise Refusal("pauses-nothing-waits")
+
+
+def is_poison(announcement: Announcement, refused: Refused) -> bool:
+    """Tell whether Telegram has rejected an announcement often enough to stop sending it."""
+    is_going_on = announcement.state is State.SENT and not announcement.stopped_at
+    return is_going_on and refused.times >= REFUSALS_OF_A_POISON

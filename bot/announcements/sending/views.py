@@ -4,41 +4,27 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.announcements.card.rules import Announcement, State
-from bot.announcements.importance.views import send_label
+from bot.announcements import callbacks
+from bot.announcements.composing.views import card_button, send_label
+from bot.announcements.overview.rules import Announcement, State
 from bot.announcements.sending.rules import Progress, expected_end
-from bot.announcements.writing.views import OfAnnouncement, card_button
 from bot.ui.screen import Button, Screen, Text, screen
 
 BAR = 10
 
 
-class SendNow(OfAnnouncement, tag="ng"):
-    """Send what was looked at in this version."""
-
-    version: int
-
-
-class AskTime(OfAnnouncement, tag="nm"):
-    """Let it be sent at a time."""
-
-
-class Unplan(OfAnnouncement, tag="nz"):
-    """Do not send it at that time."""
-
-
 def buttons(announcement: Announcement, now: datetime) -> list[list[Button]]:
     is_planned = announcement.state is State.PLANNED
     at = "sending-other-time" if is_planned else "sending-at-time"
-    send = SendNow(announcement.id, announcement.version)
+    send = callbacks.SendNow(announcement.id, announcement.version)
     return [
         [Button(send_label(announcement, now), send)],
-        [Button(Text(at), AskTime(announcement.id))],
+        [Button(Text(at), callbacks.AskTime(announcement.id))],
     ]
 
 
 def unplan_button(announcement: Announcement) -> Button:
-    return Button(Text("sending-unplan"), Unplan(announcement.id))
+    return Button(Text("sending-unplan"), callbacks.Unplan(announcement.id))
 
 
 def bar(progress: Progress) -> list[Text]:
@@ -90,4 +76,38 @@ def late(announcement: Announcement) -> Screen:
 def not_sent(announcement: Announcement, why: Text) -> Screen:
     """Tell that it could not be sent when its moment came."""
     text = Text.of("sending-failed", number=announcement.number, why=why)
+    return screen(text, buttons=[[card_button(announcement)]])
+
+
+def lines(announcement: Announcement) -> list[Text]:
+    """Say that a campaign was stopped."""
+    if announcement.stopped_at:
+        return [Text.of("pauses-stopped-at", at=announcement.stopped_at)]
+    return []
+
+
+def buttons_pauses(announcement: Announcement, progress: Progress) -> list[Button]:
+    """Return what can be done with what waits."""
+    is_under_way = announcement.state is State.SENT and not announcement.stopped_at
+    if not is_under_way or not progress.waiting:
+        return []
+    return [Button(Text("pauses-stop"), callbacks.AskToStop(announcement.id))]
+
+
+def sure_to_stop(announcement: Announcement, progress: Progress) -> Screen:
+    """Ask before what waits is given up."""
+    counts = {"sent": progress.sent, "waiting": progress.waiting}
+    text = Text.of("pauses-sure", number=announcement.number, **counts)
+    yes = Button(Text("pauses-yes-stop"), callbacks.Stop(announcement.id))
+    return screen(text, buttons=[[yes], [card_button(announcement)]])
+
+
+def halted(announcement: Announcement, reason: str) -> Screen:
+    """Tell that a campaign was stopped because Telegram refuses its words."""
+    said = Text.of("pauses-halted", number=announcement.number, reason=reason)
+    return screen(said, buttons=[[card_button(announcement)]])
+
+
+def stopped_by_upgrade(announcement: Announcement) -> Screen:
+    text = Text.of("pauses-stopped-by-upgrade", number=announcement.number)
     return screen(text, buttons=[[card_button(announcement)]])

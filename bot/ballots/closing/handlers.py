@@ -1,29 +1,123 @@
-"""An organiser closes a ballot by hand, cancels its opening, or takes an opened one back."""
+"""An organiser gives a ballot without a quorum more time once, or puts one again as it was."""
 
 from __future__ import annotations
 
-from bot.ballots.calling.handlers import open_prepared
-from bot.ballots.calling.rules import may_close_by_hand
-from bot.ballots.card.rules import Ballot, check_is_open
-from bot.ballots.card.views import AskToCloseBallot, AskToTakeBack, CallOff
-from bot.ballots.closing import views
-from bot.ballots.hands.rules import missing
-from bot.ballots.voting.views import OfBallot
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+
+from bot.ballots import callbacks
+from bot.ballots.closing import rules, views
+from bot.ballots.manual_votes.rules import missing
+from bot.ballots.opening.handlers import open_prepared
+from bot.ballots.opening.rules import may_close_by_hand
+from bot.ballots.opening.services import is_taking_votes
+from bot.ballots.overview.rules import CLOSING_SECOND, Ballot, check_is_open
+from bot.ballots.reminders.services import set_reminders
+from bot.ballots.voting.handlers import open_ballot
+from bot.meetings.overview.rules import MeetingStatus, by_person, names_of
 from bot.refusal import Refusal
 from bot.ui.access import Action
 from bot.ui.feature import Feature, Route, always
 from bot.ui.request import Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text
+from bot.working_days import working_days_after
+
+_MAY = Action.CALL_BALLOTS
 
 
-def ask_to_close(request: Request, press: AskToCloseBallot) -> Screen:
+def ask_until_when(request: Request, press: callbacks.AskToExtend) -> Screen:
+    ballot = _extendable(request, press)
+    days = {longer: _later(request, ballot, longer).date() for longer in rules.LONGER}
+    return views.sure_to_extend(ballot, days)
+
+
+def _extendable(request: Request, press: callbacks.OfBallot) -> Ballot:
+    ballot = request.store.ballots.get(press.ballot_id)
+    rules.check_may_extend(ballot, request.now)
+    return ballot
+
+
+def _later(request: Request, ballot: Ballot, days: int) -> datetime:
+    """Return the same hour so many working days after the closing."""
+    closes = (ballot.closes_at or request.now).astimezone(request.house.zone)
+    return _at_hour_of(closes, working_days_after(closes.date(), days))
+
+
+def _at_hour_of(moment: datetime, day: date) -> datetime:
+    return datetime.combine(day, moment.time(), moment.tzinfo)
+
+
+def extend(request: Request, press: callbacks.Extend) -> Screen:
+    """Let the ballot close later, and tell its voters; those without a vote can vote there."""
+    ballot = _extendable(request, press)
+    if press.days not in rules.LONGER:
+        raise Refusal("ballot-extended-before", at=ballot.closes_at)
+    closes = _later(request, ballot, press.days)
+    if not request.store.ballots.extend(ballot.id, closes):
+        raise Refusal("ballot-extended-before", at=ballot.closes_at)
+    longer = request.store.ballots.get(ballot.id)
+    request.store.due_work.schedule("ballot closing", str(ballot.id), closes + CLOSING_SECOND)
+    set_reminders(request, longer)
+    link = request.enter("ballot extended", ballot=ballot.id, until=closes.isoformat())
+    _tell_voters(request, longer)
+    return request.give_receipt(views.extension_done(longer), about=link)
+
+
+def _tell_voters(request: Request, ballot: Ballot) -> None:
+    store, about = request.store.ballots, f"{ballot.id}:{ballot.number}"
+    silent = by_person(store.list_silent_voters(ballot.id))
+    names = {person.person_id: names_of(seats) for person, seats in silent.items()}
+    for person in by_person(store.list_voters(ballot.id)):
+        said = views.extended(ballot, names.get(person.person_id, {}))
+        request.tell(person, said, kind="ballot extended", about=about)
+
+
+def repeat(request: Request, press: callbacks.Repeat) -> Screen:
+    """Prepare the ballot once more; a second press finds the one that the first prepared."""
+    ballot = request.store.ballots.get(press.ballot_id)
+    rules.check_may_repeat(ballot)
+    found = request.store.ballots.find_repeat(ballot.id)
+    if found is not None:
+        show = open_ballot if found.called_at else open_prepared
+        return show(request, callbacks.OpenBallot(found.id))
+    placed, title = _placed(request, ballot), _title_again(request, ballot)
+    again = replace(placed, title=title, opens_at=None, run_off_of=None, repeats=ballot.id)
+    id_ = request.store.ballots.prepare(again, by=request.actor.ref)
+    request.enter("ballot repeated", ballot=id_ or 0, repeats=ballot.id)
+    return open_prepared(request, callbacks.OpenPrepared(id_ or 0))
+
+
+def _title_again(request: Request, ballot: Ballot) -> str:
+    """Return a title that tells the repeated ballot from all earlier ones, wherever it stands."""
+    first, times = ballot, 1
+    while first.repeats is not None:
+        first, times = request.store.ballots.get(first.repeats), times + 1
+    return request.house.plain(Text.of("ballot-again", title=first.title, times=times))
+
+
+def _placed(request: Request, ballot: Ballot) -> Ballot:
+    """Return it at its meeting as long as that goes on, else with as many days as it had."""
+    meeting = request.store.meetings.find(ballot.meeting_id or 0)
+    if meeting is not None and meeting.status is MeetingStatus.REGISTRATION:
+        return replace(ballot, closes_at=None)
+    alone = replace(ballot, meeting_id=None, item=0, minutes=0)
+    first = ballot.first_closes_at or ballot.closes_at
+    if ballot.meeting_id is not None or first is None or ballot.opens_at is None:
+        return replace(alone, closes_at=None)
+    closes = first.astimezone(request.house.zone)
+    days = max(timedelta(days=1), first - ballot.opens_at)
+    eve = (request.local_now + days).date() - timedelta(days=1)
+    return replace(alone, closes_at=_at_hour_of(closes, working_days_after(eve, 1)))
+
+
+def ask_to_close(request: Request, press: callbacks.AskToCloseBallot) -> Screen:
     ballot = _closable(request, press)
     present = request.store.ballots.count_present(ballot)
     hands = request.store.ballots.list_hands(ballot.id)
     return views.sure_to_close(ballot, present, missing=len(missing(hands)))
 
 
-def close_ballot(request: Request, press: views.CloseBallot) -> Screen:
+def close_ballot(request: Request, press: callbacks.CloseBallot) -> Screen:
     """Take no more votes from this moment; the votes are counted at once, and everybody is told."""
     ballot = _closable(request, press)
     if not request.store.ballots.close(ballot.id, at=request.now):
@@ -33,7 +127,7 @@ def close_ballot(request: Request, press: views.CloseBallot) -> Screen:
     return request.give_receipt(views.closed(ballot), about=link)
 
 
-def call_off(request: Request, press: CallOff) -> Screen:
+def call_off(request: Request, press: callbacks.CallOff) -> Screen:
     """Cancel the opening: the ballot goes back to those being prepared."""
     ballot = request.store.ballots.find(press.ballot_id)
     if ballot is None or not request.store.ballots.call_off(ballot.id):
@@ -43,11 +137,11 @@ def call_off(request: Request, press: CallOff) -> Screen:
     return request.give_receipt(views.called_off(ballot), about=link)
 
 
-def ask_to_take_back(request: Request, press: AskToTakeBack) -> Screen:
+def ask_to_take_back(request: Request, press: callbacks.AskToTakeBack) -> Screen:
     return views.sure_to_take_back(_without_votes(request, press))
 
 
-def take_back(request: Request, press: views.TakeBack) -> Screen:
+def take_back(request: Request, press: callbacks.TakeBack) -> Screen:
     """Let a ballot that was opened by mistake be prepared again, and tell its voters.
 
     Its number is not given again: people have read it.
@@ -62,14 +156,14 @@ def take_back(request: Request, press: views.TakeBack) -> Screen:
     return request.give_receipt(views.take_back_done(ballot), about=link)
 
 
-def _without_votes(request: Request, press: OfBallot) -> Ballot:
+def _without_votes(request: Request, press: callbacks.OfBallot) -> Ballot:
     ballot = _open(request, press)
     if ballot.took_part:
         raise Refusal("ballot-has-votes")
     return ballot
 
 
-def _open(request: Request, press: OfBallot) -> Ballot:
+def _open(request: Request, press: callbacks.OfBallot) -> Ballot:
     ballot = request.store.ballots.find(press.ballot_id)
     if ballot is None or not ballot.is_opened:
         raise Refusal("ballot-discarded")
@@ -77,21 +171,23 @@ def _open(request: Request, press: OfBallot) -> Ballot:
     return ballot
 
 
-def _closable(request: Request, press: OfBallot) -> Ballot:
+def _closable(request: Request, press: callbacks.OfBallot) -> Ballot:
     ballot = _open(request, press)
     if not may_close_by_hand(ballot):
         raise Refusal("ballot-closes-by-itself", at=ballot.closes_at)
     return ballot
 
 
-_MAY = Action.CALL_BALLOTS
 FEATURE = Feature(
     routes=(
-        Route(AskToCloseBallot, ask_to_close, _MAY, fresh=open_prepared),
-        Route(views.CloseBallot, close_ballot, _MAY, fresh=open_prepared),
-        Route(CallOff, call_off, _MAY, fresh=open_prepared),
-        Route(AskToTakeBack, ask_to_take_back, _MAY, fresh=open_prepared),
-        Route(views.TakeBack, take_back, _MAY, fresh=open_prepared),
+        Route(callbacks.AskToExtend, ask_until_when, _MAY, fresh=open_prepared),
+        Route(callbacks.Extend, extend, _MAY, fresh=open_prepared),
+        Route(callbacks.Repeat, repeat, _MAY, fresh=open_prepared),
+        Route(callbacks.AskToCloseBallot, ask_to_close, _MAY, fresh=open_prepared),
+        Route(callbacks.CloseBallot, close_ballot, _MAY, fresh=open_prepared),
+        Route(callbacks.CallOff, call_off, _MAY, fresh=open_prepared),
+        Route(callbacks.AskToTakeBack, ask_to_take_back, _MAY, fresh=open_prepared),
+        Route(callbacks.TakeBack, take_back, _MAY, fresh=open_prepared),
     ),
-    before_send={"ballot taken back": always},
+    before_send={"ballot extended": is_taking_votes, "ballot taken back": always},
 )

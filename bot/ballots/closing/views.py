@@ -1,26 +1,93 @@
-"""The end of an open ballot by an organiser: closed with a result, or taken back without a vote."""
+"""What organisers may do about a ballot that lacks a quorum, and what its voters are told."""
 
 from __future__ import annotations
 
-from bot.ballots.card.rules import Ballot
-from bot.ballots.card.views import (
-    AskToTakeBack,
-    OpenHands,
-    OpenPrepared,
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+
+from bot.ballots import callbacks
+from bot.ballots.closing.rules import is_repeatable, missing_for_quorum
+from bot.ballots.overview.rules import Ballot
+from bot.ballots.overview.views import (
+    extend_row,
+    more_about,
+    question_of,
     to_list,
     to_running,
     turnout,
 )
-from bot.ballots.voting.views import OfBallot, OpenBallot
+from bot.ballots.voting.views import choice_buttons, until
+from bot.people.non_responders.rules import Contact
+from bot.people.non_responders.views import MOST, contact_line, silent_button
+from bot.ui.awaited import Matter
 from bot.ui.screen import Button, Screen, Text, screen
 
 
-class CloseBallot(OfBallot, tag="kx"):
-    """Close an open ballot by hand."""
+def sure_to_extend(ballot: Ballot, days: Mapping[int, date]) -> Screen:
+    """Ask until when; whoever can vote is told at once."""
+    rows = [
+        [Button(Text.of("ballot-extend-until", day=day), callbacks.Extend(ballot.id, longer))]
+        for longer, day in days.items()
+    ]
+    said = Text.of(
+        "ballot-extend-sure",
+        number=ballot.number,
+        title=ballot.title,
+        missing=missing_for_quorum(ballot),
+        at=ballot.closes_at,
+    )
+    back = [Button(Text("ballot-back"), callbacks.OpenBallot(ballot.id))]
+    return screen(said, buttons=[*rows, back])
 
 
-class TakeBack(OfBallot, tag="kz"):
-    """Let an open ballot in which nobody has voted be prepared again."""
+def extended(ballot: Ballot, names: Mapping[int, str]) -> Screen:
+    """Tell a person that there is more time; `names` are their organisations without a vote."""
+    said = Text.of("ballot-extended", number=ballot.number, title=ballot.title, at=ballot.closes_at)
+    if not names:
+        return screen(said, Text("ballot-extended-voted"), buttons=[more_about(ballot)])
+    return screen(
+        said,
+        *question_of(ballot, "ballot-extended-silent", voters=len(names)),
+        buttons=[*choice_buttons(ballot, names), more_about(ballot)],
+    )
+
+
+def extension_done(ballot: Ballot) -> Screen:
+    said = Text.of("ballot-extend-done", title=ballot.title, until=until(ballot))
+    return screen(
+        said, buttons=[[Button(Text("ballot-open-card"), callbacks.OpenBallot(ballot.id))]]
+    )
+
+
+def in_danger(ballot: Ballot, silent: Sequence[Contact]) -> Screen:
+    """Warn organisers before the end: how many votes are missing, and whom to phone."""
+    said = Text.of(
+        "ballot-in-danger",
+        number=ballot.number,
+        title=ballot.title,
+        missing=missing_for_quorum(ballot),
+        at=ballot.closes_at,
+    )
+    lines = tuple(contact_line(each) for each in silent[:MOST])
+    everybody = silent_button(Matter.BALLOT, ballot.id, "ballot-silent-button")
+    return screen(
+        said,
+        Text.of("ballot-silent-now", count=len(silent), lines=lines),
+        buttons=[
+            [everybody],
+            extend_row(ballot),
+            [Button(Text("ballot-open-card"), callbacks.OpenBallot(ballot.id))],
+        ],
+    )
+
+
+def with_next(shown: Screen, ballot: Ballot, verdict: str, *, is_meeting_on: bool) -> Screen:
+    """Let organisers go on with the meeting, and put a ballot again that decided nothing."""
+    run = to_running(ballot) if is_meeting_on else []
+    again = [Button(Text("ballot-repeat"), callbacks.Repeat(ballot.id))]
+    rows = [run, again if is_repeatable(verdict) else []]
+    return replace(shown, buttons=(*(tuple(row) for row in rows if row), *shown.buttons))
 
 
 def sure_to_close(ballot: Ballot, present: int, *, missing: int) -> Screen:
@@ -41,8 +108,8 @@ def sure_to_close(ballot: Ballot, present: int, *, missing: int) -> Screen:
         *early,
         *hands,
         buttons=[
-            [Button(Text("hands-button"), OpenHands(ballot.id))] if missing else [],
-            [Button(Text("ballot-close-yes"), CloseBallot(ballot.id))],
+            [Button(Text("hands-button"), callbacks.OpenHands(ballot.id))] if missing else [],
+            [Button(Text("ballot-close-yes"), callbacks.CloseBallot(ballot.id))],
             [] if ballot.took_part else [take_back_button(ballot)],
             [_back(ballot)],
         ],
@@ -50,17 +117,17 @@ def sure_to_close(ballot: Ballot, present: int, *, missing: int) -> Screen:
 
 
 def take_back_button(ballot: Ballot) -> Button:
-    return Button(Text("ballot-take-back"), AskToTakeBack(ballot.id))
+    return Button(Text("ballot-take-back"), callbacks.AskToTakeBack(ballot.id))
 
 
 def _back(ballot: Ballot) -> Button:
-    return Button(Text("ballot-back"), OpenBallot(ballot.id))
+    return Button(Text("ballot-back"), callbacks.OpenBallot(ballot.id))
 
 
 def closed(ballot: Ballot) -> Screen:
     """Say that no more votes are taken and that the result follows."""
     said = Text.of("ballot-close-done", number=ballot.number, title=ballot.title)
-    result = Button(Text("ballot-to-result"), OpenBallot(ballot.id))
+    result = Button(Text("ballot-to-result"), callbacks.OpenBallot(ballot.id))
     return screen(said, buttons=[[result], to_running(ballot), to_list()])
 
 
@@ -70,7 +137,7 @@ def called_off(ballot: Ballot) -> Screen:
 
 
 def sure_to_take_back(ballot: Ballot) -> Screen:
-    yes = Button(Text("ballot-take-back-yes"), TakeBack(ballot.id))
+    yes = Button(Text("ballot-take-back-yes"), callbacks.TakeBack(ballot.id))
     said = Text.of("ballot-take-back-sure", number=ballot.number, title=ballot.title)
     return screen(said, buttons=[[yes], [_back(ballot)]])
 
@@ -87,4 +154,4 @@ def take_back_done(ballot: Ballot) -> Screen:
 
 
 def _prepared(ballot: Ballot) -> Button:
-    return Button(Text("ballot-open-card"), OpenPrepared(ballot.id))
+    return Button(Text("ballot-open-card"), callbacks.OpenPrepared(ballot.id))

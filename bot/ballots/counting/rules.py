@@ -10,8 +10,8 @@ from fractions import Fraction
 from math import ceil
 from typing import NamedTuple
 
-from bot.ballots.calling.rules import Roll
-from bot.ballots.card.rules import (
+from bot.ballots.opening.rules import Roll
+from bot.ballots.overview.rules import (
     CLOSING_SECOND,
     Ballot,
     Choice,
@@ -22,6 +22,18 @@ from bot.ballots.card.rules import (
     Whole,
 )
 from bot.ballots.voting.rules import Vote
+
+_SHARES = {
+    Threshold.TWO_THIRDS: Fraction(2, 3),
+    Threshold.THREE_QUARTERS: Fraction(3, 4),
+    Threshold.UNANIMOUS: Fraction(1),
+}
+
+
+_PAIR = 2
+
+
+_TAKING_PART = {True: "present", False: "voters"}
 
 
 class Verdict(StrEnum):
@@ -95,13 +107,6 @@ def votes_needed(threshold: Threshold, whole: int, *, rival: int = 0) -> int:
             return whole // 2 + 1
         case _:
             return max(1, ceil(_SHARES[threshold] * whole))
-
-
-_SHARES = {
-    Threshold.TWO_THIRDS: Fraction(2, 3),
-    Threshold.THREE_QUARTERS: Fraction(3, 4),
-    Threshold.UNANIMOUS: Fraction(1),
-}
 
 
 def decided(
@@ -185,9 +190,6 @@ def _tied(chosen: Sequence[tuple[str, int]], *, votes: int) -> _Ruling:
     return _Ruling(Verdict.TIE, why, leaders=leaders, tied=tied)
 
 
-_PAIR = 2
-
-
 def what_decides(
     kind: Kind, terms: Terms, *, eligible: int, options: int, at_meeting: bool
 ) -> tuple[str, dict[str, str | int]]:
@@ -208,9 +210,6 @@ def what_decides(
         "rule": terms.quorum.value,
         "quorum": quorum_needed(terms.quorum, eligible),
     }
-
-
-_TAKING_PART = {True: "present", False: "voters"}
 
 
 def counted(ballot: Ballot, votes: Iterable[Vote]) -> dict[int, Vote]:
@@ -250,3 +249,8 @@ def outcome(
         took_part=len(taking_part),
     )
     return replace(came, entered=sum(vote.is_entered for vote in standing.values()))
+
+
+def needed_for_quorum(eligible: int) -> int:
+    """Return how many organisations make a quorum, as it is counted for the ballots there."""
+    return max(1, quorum_needed(QuorumRule.GTE_HALF, eligible))

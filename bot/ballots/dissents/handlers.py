@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from bot.ballots.card.rules import Ballot, Choice
+from bot.ballots import callbacks
 from bot.ballots.counting.rules import Verdict, counted
 from bot.ballots.dissents import views
 from bot.ballots.dissents.forms import DISSENT
 from bot.ballots.dissents.rules import Objector, Stand, check_may_dissent
+from bot.ballots.overview.rules import Ballot, Choice
 from bot.ballots.voting.rules import Voter, check_may_act
-from bot.ballots.voting.views import OfBallot
 from bot.refusal import Refusal
 from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Kept, Route, always
@@ -18,7 +18,7 @@ from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def ask_for_opinion(request: Request, press: views.Object) -> Screen:
+def ask_for_opinion(request: Request, press: callbacks.Object) -> Screen:
     number = Objector(press.ballot_id, press.organisation_id).number
     ballot, objector = _check(request, number)
     found = request.store.dissents.list_of_ballot(ballot.id)
@@ -76,14 +76,14 @@ def objectors(request: Request, ballot: Ballot) -> dict[int, str]:
     return {o.id: o.particulars.short_name for o in organisations if o.id in found}
 
 
-def choose_objector(request: Request, press: views.ChooseObjector) -> Screen:
+def choose_objector(request: Request, press: callbacks.ChooseObjector) -> Screen:
     """Let an organiser say whose opinion it is; nobody is asked where only one was against."""
     ballot = request.store.ballots.get(press.ballot_id)
     if not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
     found = objectors(request, ballot)
     if len(found) == 1:
-        return ask_for_opinion(request, views.Object(ballot.id, next(iter(found))))
+        return ask_for_opinion(request, callbacks.Object(ballot.id, next(iter(found))))
     return views.whose(ballot, found, page=press.page)
 
 
@@ -123,7 +123,7 @@ def _may_object(request: Request, ballot: Ballot, organisation_id: int) -> bool:
     return True
 
 
-def show_opinions(request: Request, press: OfBallot) -> Screen:
+def show_opinions(request: Request, press: callbacks.OfBallot) -> Screen:
     return _opinions(request, press.ballot_id)
 
 
@@ -146,8 +146,8 @@ def list_own(request: Request) -> Kept:
 
 FEATURE = Feature(
     routes=(
-        Route(views.Object, ask_for_opinion, Action.VOTE, fresh=show_opinions),
-        Route(views.ChooseObjector, choose_objector, Action.CALL_MEETINGS, fresh=show_opinions),
+        Route(callbacks.Object, ask_for_opinion, Action.VOTE, fresh=show_opinions),
+        Route(callbacks.ChooseObjector, choose_objector, Action.CALL_MEETINGS, fresh=show_opinions),
     ),
     forms=(FormRoute(DISSENT, Action.VOTE, record_opinion, show_after, allows=_check),),
     before_send={"dissent": always},

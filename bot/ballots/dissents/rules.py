@@ -6,10 +6,10 @@ import re
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.ballots.card.rules import Ballot, Choice
-from bot.ballots.headcounts.rules import Headcount
+from bot.ballots.manual_votes.rules import Headcount
+from bot.ballots.overview.rules import Ballot, Choice
 from bot.ballots.voting.rules import Vote
-from bot.meetings.card.rules import Meeting
+from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal
 
 WITHIN = timedelta(days=3)

@@ -5,30 +5,23 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from bot.ballots.card.rules import Ballot
+from bot.ballots import callbacks
 from bot.ballots.dissents.rules import Dissent
-from bot.ballots.voting.views import OfBallot, OpenBallot
+from bot.ballots.overview.rules import Ballot
 from bot.ui.screen import PAGE, Button, Screen, Text, pages, screen
-
-
-class Object(OfBallot, tag="bh"):
-    """Have the opinion of an organisation recorded that voted against."""
-
-    organisation_id: int
-
-
-class ChooseObjector(OfBallot, tag="xf"):
-    """An organiser writes down the opinion of an organisation: of which?"""
-
-    page: int
 
 
 def whose(ballot: Ballot, names: Mapping[int, str], *, page: int) -> Screen:
     """Ask whose opinion is written down."""
     found = [*names.items()][page * PAGE : (page + 1) * PAGE]
-    rows = [[Button(Text.of("as-is", text=name), Object(ballot.id, id_))] for id_, name in found]
+    rows = [
+        [Button(Text.of("as-is", text=name), callbacks.Object(ballot.id, id_))]
+        for id_, name in found
+    ]
     turn = pages(
-        page, is_more=len(names) > (page + 1) * PAGE, to=lambda at: ChooseObjector(ballot.id, at)
+        page,
+        is_more=len(names) > (page + 1) * PAGE,
+        to=lambda at: callbacks.ChooseObjector(ballot.id, at),
     )
     said = Text.of("dissent-whose", number=ballot.number, title=ballot.title)
     return screen(said, buttons=[*rows, turn, [_card(ballot)]])
@@ -41,7 +34,7 @@ def with_way(shown: Screen, ballot: Ballot, names: Mapping[int, str]) -> Screen:
         (
             Button(
                 Text("dissent-button") if alone else Text.of("dissent-button-of", name=name),
-                Object(ballot.id, organisation_id),
+                callbacks.Object(ballot.id, organisation_id),
             ),
         )
         for organisation_id, name in names.items()
@@ -63,7 +56,7 @@ def opinions(ballot: Ballot, found: Sequence[Dissent]) -> Screen:
 
 def recorded(ballot: Ballot, dissent: Dissent) -> Screen:
     """Say what stands in the record now, and that it can be changed."""
-    change = Button(Text("dissent-change"), Object(ballot.id, dissent.organisation_id))
+    change = Button(Text("dissent-change"), callbacks.Object(ballot.id, dissent.organisation_id))
     return screen(_said("dissent-recorded", ballot, dissent), buttons=[[change], [_card(ballot)]])
 
 
@@ -77,7 +70,7 @@ def _said(key: str, ballot: Ballot, dissent: Dissent) -> Text:
 
 
 def _card(ballot: Ballot) -> Button:
-    return Button(Text("ballot-result"), OpenBallot(ballot.id))
+    return Button(Text("ballot-result"), callbacks.OpenBallot(ballot.id))
 
 
 def own(ballot: Ballot, dissent: Dissent) -> Text:

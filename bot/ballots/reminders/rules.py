@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.ballots.card.rules import Ballot, is_open_at
+from bot.ballots.overview.rules import Ballot, is_open_at
 from bot.quiet_hours import open_moment
 
 REMINDERS = (timedelta(days=2), timedelta(hours=3))

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from bot.ballots.card.rules import Ballot
-from bot.ballots.card.views import more_about, question_of
-from bot.ballots.voting.views import OpenBallot, choice_buttons, until
+from bot.ballots import callbacks
+from bot.ballots.overview.rules import Ballot
+from bot.ballots.overview.views import more_about, question_of
+from bot.ballots.voting.views import choice_buttons, until
 from bot.ui.screen import Button, Screen, Text, screen
 
 
@@ -27,5 +28,7 @@ def several(ballots: Sequence[Ballot]) -> Screen:
         Text.of("ballot-reminder-line", number=b.number, title=b.title, until=until(b))
         for b in ballots
     )
-    votes = [[Button(Text.of("desk-vote", number=b.number), OpenBallot(b.id))] for b in ballots]
+    votes = [
+        [Button(Text.of("desk-vote", number=b.number), callbacks.OpenBallot(b.id))] for b in ballots
+    ]
     return screen(Text.of("ballot-reminders", count=len(lines), lines=lines), buttons=votes)

@@ -4,28 +4,35 @@ from __future__ import annotations
 
 from functools import partial
 
+from bot.ballots import callbacks
 from bot.ballots.results import views
-from bot.ballots.results.due_work import close_ballot
+from bot.ballots.results.forms import RESOLUTION, TOLD_RESOLUTION
 from bot.ballots.results.rules import Decision
+from bot.ballots.results.services import close_ballot
 from bot.papers.table import Table
 from bot.refusal import Refusal
 from bot.ui.access import Action
-from bot.ui.feature import Feature, Route, always
+from bot.ui.feature import Feature, FormRoute, Route, always
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.filling import open_form
 from bot.ui.request import Occasion, Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text
 from bot.ui.texts import Language
 
 MOST = 10_000
 
 
-def open_register(request: Request, press: views.OpenRegister) -> Screen:
+_MAY = Action.CALL_BALLOTS
+
+
+def open_register(request: Request, press: callbacks.OpenRegister) -> Screen:
     skipped = press.page * views.DECISIONS
     found = request.store.decisions.list_page(many=views.DECISIONS + 1, skipped=skipped)
     may_word = request.may(Action.CALL_BALLOTS)
     return views.register(found, page=press.page, may_word=may_word)
 
 
-def list_votes(request: Request, press: views.OpenVotes) -> Screen:
+def list_votes(request: Request, press: callbacks.OpenVotes) -> Screen:
     """List who voted how; not before the end, so that nobody follows the crowd."""
     ballot = request.store.ballots.find(press.ballot_id)
     if ballot is None or not ballot.verdict:
@@ -71,12 +78,69 @@ def tabulate_votes(occasion: Occasion, language: Language) -> Table:
     return views.table_of_votes(found, say, occasion.local_now)
 
 
+def open_decision(request: Request, press: callbacks.OfBallot) -> Screen:
+    return show(request, press.ballot_id)
+
+
+def show(request: Request, ballot_id: int) -> Screen:
+    return views.card(request.store.decisions.get_of(ballot_id))
+
+
+def ask_for_words(request: Request, press: callbacks.OfBallot) -> Screen:
+    """Ask how it is to be written down; everybody is told where no minutes will say it."""
+    decision = _changeable(request, press.ballot_id)
+    form = RESOLUTION if decision.meeting_id else TOLD_RESOLUTION
+    words = request.house.voice.texts.plain(views.resolution_of(decision), request.language)
+    return open_form(request, form, subject=press.ballot_id, given={"text": words})
+
+
+def _changeable(request: Request, ballot_id: int) -> Decision:
+    """Return a decision; refuse one that stands in approved minutes."""
+    decision = request.store.decisions.get_of(ballot_id)
+    minutes = decision.meeting_id and request.store.minutes.find(decision.meeting_id)
+    if minutes and minutes.is_approved:
+        raise Refusal("minutes-are-approved", number=minutes.number or 0)
+    return decision
+
+
+def submit(request: Request, draft: Draft) -> Screen:
+    _keep(request, draft)
+    return show(request, draft.subject)
+
+
+def _keep(request: Request, draft: Draft) -> str:
+    decision = _changeable(request, draft.subject)
+    request.store.decisions.word(decision.ballot_id, draft.answers["text"])
+    return request.enter("decision worded", year=decision.year, number=decision.number)
+
+
+def warn(request: Request, draft: Draft) -> Text:
+    decision = _changeable(request, draft.subject)
+    people = len(request.store.ballots.list_members())
+    return views.sure_to_tell(decision, draft.answers["text"], people)
+
+
+def submit_and_tell(request: Request, draft: Draft) -> Screen:
+    link = _keep(request, draft)
+    said = views.reworded(request.store.decisions.get_of(draft.subject))
+    members = request.store.ballots.list_members()
+    request.tell_all(members, said, kind="decision worded", about=link, but=request.actor.id)
+    request.tell_organisers(said, kind="decision worded", about=link, but=request.actor.id)
+    return request.give_receipt(said, about=link)
+
+
 FEATURE = Feature(
     routes=(
-        Route(views.OpenRegister, open_register, Action.SEE_BALLOTS),
-        Route(views.OpenVotes, list_votes, Action.SEE_BALLOTS),
+        Route(callbacks.OpenRegister, open_register, Action.SEE_BALLOTS),
+        Route(callbacks.OpenVotes, list_votes, Action.SEE_BALLOTS),
+        Route(callbacks.OpenDecision, open_decision, _MAY),
+        Route(callbacks.Word, ask_for_words, _MAY, fresh=open_decision),
     ),
     jobs={"ballot closing": close_ballot},
-    before_send={"ballot result": always},
+    before_send={"ballot result": always, "decision worded": always},
     exports={"decisions": tabulate, "votes": tabulate_votes},
+    forms=(
+        FormRoute(RESOLUTION, _MAY, submit, show, allows=_changeable),
+        FormRoute(TOLD_RESOLUTION, _MAY, submit_and_tell, show, warns=warn, allows=_changeable),
+    ),
 )

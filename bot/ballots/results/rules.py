@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
-from bot.ballots.card.rules import Ballot, Option
+from bot.ballots.overview.rules import Ballot, Option
 
 _OPENS = time(9)
 

@@ -5,20 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from datetime import date, datetime
 
-from bot.ballots.card.rules import Ballot, Option, Threshold, Whole
+from bot.ballots import callbacks
 from bot.ballots.counting.rules import Outcome, Verdict
+from bot.ballots.overview.rules import Ballot, Option, Threshold, Whole
 from bot.ballots.results.rules import ByName, Decision, is_put_off, matter_of, resolution
-from bot.ballots.voting.views import (
-    OfBallot,
-    OpenBallot,
-    check_button,
-    choice_text,
-    option_text,
-)
+from bot.ballots.voting.views import check_button, choice_text, option_text
 from bot.home.menu.views import menu_button
-from bot.meetings.card.views import OpenMinutes
+from bot.meetings.callbacks import OpenMinutes
 from bot.papers.table import Cell, Table
-from bot.ui.presses import Press
 from bot.ui.screen import Button, Screen, Text, in_rows, pages, screen
 from bot.working_days import days_off
 
@@ -26,20 +20,8 @@ DECISIONS, NAMES = 6, 25
 """How many there are on one page."""
 
 
-class OpenRegister(Press, tag="br"):
-    page: int
-
-
-class OpenVotes(OfBallot, tag="bn"):
-    page: int
-
-
-class OpenDecision(OfBallot, tag="ma"):
-    """What organisers can do about a decision of the register."""
-
-
-class Entrust(OfBallot, tag="mc"):
-    """Say who does what by a decision."""
+BALLOTS = 20
+"""How many of the latest ballots stand in the table of votes."""
 
 
 def resolved(title: str, question: str, option: Option | None, worded: str = "") -> Text:
@@ -72,7 +54,11 @@ def result(
     ballot: Ballot, outcome: Outcome, decision: Decision | None, run_off: Ballot | None
 ) -> Screen:
     """Say who could vote, who did, the quorum, the votes, and why the result is what it is."""
-    votes = [] if outcome.is_by_hands else [Button(Text("ballot-by-name"), OpenVotes(ballot.id, 0))]
+    votes = (
+        []
+        if outcome.is_by_hands
+        else [Button(Text("ballot-by-name"), callbacks.OpenVotes(ballot.id, 0))]
+    )
     verdict = Text(f"verdict-{outcome.verdict}")
     return screen(
         Text.of("result-head", number=ballot.number, title=ballot.title, verdict=verdict),
@@ -173,8 +159,8 @@ def entry_line(decision: Decision) -> Text:
 def votes_by_name(ballot: Ballot, found: Sequence[ByName], *, page: int) -> Screen:
     """List the organisations of the roll with what each of them voted."""
     lines = tuple(_by_name(ballot, one) for one in found[:NAMES])
-    turn = pages(page, is_more=len(found) > NAMES, to=lambda at: OpenVotes(ballot.id, at))
-    back = Button(Text("ballot-result"), OpenBallot(ballot.id))
+    turn = pages(page, is_more=len(found) > NAMES, to=lambda at: callbacks.OpenVotes(ballot.id, at))
+    back = Button(Text("ballot-result"), callbacks.OpenBallot(ballot.id))
     head = Text.of("votes-by-name", number=ballot.number, title=ballot.title)
     return screen(
         head,
@@ -198,12 +184,12 @@ def register(found: Sequence[Decision], *, page: int, may_word: bool = False) ->
     if not found:
         return screen(Text("register-empty"), buttons=[[menu_button()]])
     shown = found[:DECISIONS]
-    opens = OpenDecision if may_word else OpenBallot
+    opens = callbacks.OpenDecision if may_word else callbacks.OpenBallot
     ballots = [
         Button(Text.of("register-open", number=d.number, year=d.year), opens(d.ballot_id))
         for d in shown
     ]
-    turn = pages(page, is_more=len(found) > DECISIONS, to=OpenRegister)
+    turn = pages(page, is_more=len(found) > DECISIONS, to=callbacks.OpenRegister)
     rows = [*in_rows(ballots, width=3), turn, [menu_button()]]
     return screen(Text("register"), *(decided(d) for d in shown), buttons=rows)
 
@@ -225,7 +211,7 @@ def table(
     head = tuple(say(Text(f"table-decision-{column}")) for column in columns)
     rows = tuple(_row(decision, votes, say, now) for decision, votes in found)
     opens = tuple(
-        OpenBallot(one.ballot_id) if one.ballot_id else OpenMinutes(one.meeting_id or 0)
+        callbacks.OpenBallot(one.ballot_id) if one.ballot_id else OpenMinutes(one.meeting_id or 0)
         for one, _ in found
     )
     return Table(say(Text("table-decisions")), head, rows, now, opens=opens)
@@ -258,10 +244,6 @@ def in_words(ballot: Ballot, outcome: Outcome, say: Callable[[Text], str]) -> st
     return ", ".join(say(Text.of("minutes-tally", choice=named(c), votes=n)) for c, n in found)
 
 
-BALLOTS = 20
-"""How many of the latest ballots stand in the table of votes."""
-
-
 def table_of_votes(
     found: Sequence[tuple[Ballot, Sequence[ByName]]], say: Callable[[Text], str], now: datetime
 ) -> Table:
@@ -279,5 +261,30 @@ def table_of_votes(
         for ballot, votes in found
         for one in votes
     )
-    opens = tuple(OpenVotes(ballot.id, 0) for ballot, votes in found for _ in votes)
+    opens = tuple(callbacks.OpenVotes(ballot.id, 0) for ballot, votes in found for _ in votes)
     return Table(say(Text("table-votes")), head, rows, now, opens=opens)
+
+
+def card(decision: Decision) -> Screen:
+    """Show a decision; one of a meeting leads back to its minutes."""
+    ballot, meeting = decision.ballot_id, decision.meeting_id
+    minutes = [Button(Text("meeting-minutes"), OpenMinutes(meeting))] if meeting else []
+    return screen(
+        decided(decision),
+        buttons=[
+            [Button(Text("decision-word"), callbacks.Word(ballot))],
+            [Button(Text("duties-give"), callbacks.Entrust(ballot))],
+            [Button(Text("ballot-result"), callbacks.OpenBallot(ballot)), *minutes],
+            [Button(Text("ballot-decisions"), callbacks.OpenRegister(0)), menu_button()],
+        ],
+    )
+
+
+def sure_to_tell(decision: Decision, text: str, people: int) -> Text:
+    return Text.of("decision-word-sure", number=decision.number, text=text, people=people)
+
+
+def reworded(decision: Decision) -> Screen:
+    """Tell everybody how a decision reads now."""
+    look = Button(Text("ballot-result"), callbacks.OpenBallot(decision.ballot_id))
+    return screen(Text("decision-reworded"), decided(decision), buttons=[[look, menu_button()]])

@@ -5,19 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from bot.ballots.calling.rules import definition_hash
-from bot.ballots.card.handlers import with_acts
-from bot.ballots.card.rules import Ballot, check_is_open, end_of, is_open_at
-from bot.ballots.card.views import (
-    card,
-    checked,
-    described,
-    for_office,
-    rules,
-    with_row,
-)
+from bot.ballots import callbacks
+from bot.ballots.closing.views import with_next
 from bot.ballots.dissents.handlers import with_dissents
-from bot.ballots.extending.views import with_next
+from bot.ballots.opening.rules import definition_hash
+from bot.ballots.overview.handlers import list_ballots, list_nearest, with_acts
+from bot.ballots.overview.rules import Ballot, check_is_open, end_of, is_open_at
+from bot.ballots.overview.views import card, checked, described, for_office, rules, with_row
 from bot.ballots.results.views import result
 from bot.ballots.voting import views
 from bot.ballots.voting.rules import (
@@ -26,22 +20,23 @@ from bot.ballots.voting.rules import (
     Voter,
     check_may_choose,
     check_may_vote,
+    says_a_vote,
 )
-from bot.ballots.voting.views import Seat
+from bot.people.non_responders.handlers import without_messenger
 from bot.people.organisations.rules import Organisation
-from bot.people.silent.handlers import without_messenger
 from bot.refusal import Refusal
 from bot.ui.access import Action
-from bot.ui.feature import Feature, Kept, Route, Subject, always
+from bot.ui.feature import Feature, Kept, Quoted, Route, Subject, Unasked, always
 from bot.ui.letters import letter, take
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text, screen
+from bot.ui.typed.written import words
 
 REMEMBERED = 20
 """How many votes of an organisation its history shows."""
 
 
-def open_ballot(request: Request, press: views.OfBallot) -> Screen:
+def open_ballot(request: Request, press: callbacks.OfBallot) -> Screen:
     """Show a ballot as it is now; anyone who may not see it learns why they may not vote.
 
     To organisers the turnout is kept up to date, until the result takes its place.
@@ -51,24 +46,24 @@ def open_ballot(request: Request, press: views.OfBallot) -> Screen:
         return _result(request, ballot)
     shown = _card(request, ballot, seats_at(request, ballot))
     if ballot.is_opened and request.may(Action.CALL_BALLOTS):
-        return replace(shown, live=views.OpenBallot(ballot.id))
+        return replace(shown, live=callbacks.OpenBallot(ballot.id))
     return shown
 
 
-def open_seat(request: Request, press: views.OpenSeat) -> Screen:
+def open_seat(request: Request, press: callbacks.OpenSeat) -> Screen:
     """Show the choices for one of several organisations that the person votes for."""
     ballot = _get_called(request, press)
     return _card(request, ballot, [_able_seat(request, ballot, press.organisation_id)])
 
 
-def choose(request: Request, press: views.Choose) -> Screen:
+def choose(request: Request, press: callbacks.Choose) -> Screen:
     ballot = _get_called(request, press)
     seat = _able_seat(request, ballot, press.organisation_id)
     check_may_choose(ballot, press.choice, earlier=seat.vote, ref=request.actor.ref)
     return views.sure(ballot, seat, press.choice, ref=request.actor.ref)
 
 
-def cast_vote(request: Request, press: views.Cast) -> Screen:
+def cast_vote(request: Request, press: callbacks.Cast) -> Screen:
     """Vote, if the vote that it replaces is still the one that the person saw."""
     ballot = _get_called(request, press)
     seat = _able_seat(request, ballot, press.organisation_id)
@@ -90,7 +85,7 @@ def cast_vote(request: Request, press: views.Cast) -> Screen:
     return _follow(request, ballot, seat, vote)
 
 
-def _follow(request: Request, ballot: Ballot, seat: Seat, vote: Vote) -> Screen:
+def _follow(request: Request, ballot: Ballot, seat: views.Seat, vote: Vote) -> Screen:
     """Enter the vote into the journal, tell the colleagues, give the receipt."""
     organisation = seat.organisation.id
     link = request.enter("vote", ballot=ballot.id, organisation=organisation, version=vote.version)
@@ -104,19 +99,19 @@ def _follow(request: Request, ballot: Ballot, seat: Seat, vote: Vote) -> Screen:
     return said
 
 
-def take_letter(request: Request, press: views.TakeLetter) -> Screen:
+def take_letter(request: Request, press: callbacks.TakeLetter) -> Screen:
     """Give the question with its rules, or the result, as the text of a letter."""
     ballot = _get_called(request, press)
     shown = _result(request, ballot) if ballot.verdict else _described(request, ballot)
     return letter(f"ballot-{ballot.number}", request.rendered(shown, request.language).html)
 
 
-def open_rules(request: Request, press: views.OpenRules) -> Screen:
+def open_rules(request: Request, press: callbacks.OpenRules) -> Screen:
     ballot = _get_visible(request, press)
     return rules(ballot, request.store.ballots.count_eligible(ballot))
 
 
-def check_roll(request: Request, press: views.CheckRoll) -> Screen:
+def check_roll(request: Request, press: callbacks.CheckRoll) -> Screen:
     """Compare question, rules and roll with those of the opening."""
     ballot = _get_visible(request, press)
     if not ballot.is_opened:
@@ -132,7 +127,7 @@ def _described(request: Request, ballot: Ballot) -> Screen:
     return screen(*described(ballot, eligible), views.until(ballot), *how)
 
 
-def _card(request: Request, ballot: Ballot, seats: list[Seat]) -> Screen:
+def _card(request: Request, ballot: Ballot, seats: list[views.Seat]) -> Screen:
     is_over = ballot.is_opened and not is_open_at(ballot, request.now)
     present = request.store.ballots.count_present(ballot)
     eligible = request.store.ballots.count_eligible(ballot)
@@ -159,10 +154,10 @@ def _result(request: Request, ballot: Ballot) -> Screen:
         return shown
     is_on = request.store.meetings.is_on(ballot.meeting_id)
     shown = with_next(shown, ballot, came.verdict, is_meeting_on=is_on)
-    return with_row(shown, take(views.TakeLetter(ballot.id)))
+    return with_row(shown, take(callbacks.TakeLetter(ballot.id)))
 
 
-def _get_called(request: Request, press: views.OfBallot) -> Ballot:
+def _get_called(request: Request, press: callbacks.OfBallot) -> Ballot:
     """Return a ballot that voters may know of; refuse one that is being prepared, or is again."""
     ballot = request.store.ballots.get(press.ballot_id)
     if ballot.called_at is None:
@@ -170,7 +165,7 @@ def _get_called(request: Request, press: views.OfBallot) -> Ballot:
     return ballot
 
 
-def _get_visible(request: Request, press: views.OfBallot) -> Ballot:
+def _get_visible(request: Request, press: callbacks.OfBallot) -> Ballot:
     """Return a called ballot; refuse anyone who may not see ballots."""
     ballot = _get_called(request, press)
     if not request.may(Action.SEE_BALLOTS):
@@ -178,7 +173,7 @@ def _get_visible(request: Request, press: views.OfBallot) -> Ballot:
     return ballot
 
 
-def seats_at(request: Request, ballot: Ballot) -> list[Seat]:
+def seats_at(request: Request, ballot: Ballot) -> list[views.Seat]:
     """Return the reader's organisations at a ballot; after its end those that voted."""
     if not ballot.is_opened:
         return []
@@ -187,15 +182,15 @@ def seats_at(request: Request, ballot: Ballot) -> list[Seat]:
     return [s for s in seats if s.vote is not None or is_open_at(ballot, request.now)]
 
 
-def _seat(request: Request, ballot: Ballot, organisation: Organisation) -> Seat:
+def _seat(request: Request, ballot: Ballot, organisation: Organisation) -> views.Seat:
     """Return one of the reader's organisations with its vote, and why they may not vote for it."""
     vote = request.store.ballots.find_vote(ballot.id, organisation.id)
     voter = _voter(request, ballot, organisation)
     try:
         check_may_vote(ballot, voter, now=request.now, today=request.today)
     except Refusal as refusal:
-        return Seat(organisation, vote, refusal)
-    return Seat(organisation, vote, None)
+        return views.Seat(organisation, vote, refusal)
+    return views.Seat(organisation, vote, None)
 
 
 def _voter(request: Request, ballot: Ballot, organisation: Organisation) -> Voter:
@@ -210,7 +205,7 @@ def _voter(request: Request, ballot: Ballot, organisation: Organisation) -> Vote
     )
 
 
-def _able_seat(request: Request, ballot: Ballot, organisation_id: int) -> Seat:
+def _able_seat(request: Request, ballot: Ballot, organisation_id: int) -> views.Seat:
     """Return the seat of an organisation that the person may vote for now; refuse any other."""
     mine = request.store.organisations.list_of(request.actor.id)
     organisation = next((o for o in mine if o.id == organisation_id), None)
@@ -258,22 +253,53 @@ def name_subject(request: Request, ballot_id: int) -> Text:
     """Name a ballot to those who may know of it."""
     if not request.may(Action.SEE_BALLOTS):
         raise Refusal("ballot-none-such")
-    ballot = _get_called(request, views.OpenBallot(ballot_id))
+    ballot = _get_called(request, callbacks.OpenBallot(ballot_id))
     return Text.of("ballot-subject", title=ballot.title)
+
+
+def hear_vote(request: Request, said: Unasked) -> Screen | None:
+    """Open the one ballot that is on for whoever writes «за»: votes are given by buttons alone."""
+    text = "" if said.is_edited or said.written.file else words(said.written.html)
+    if not says_a_vote(text) or not request.may(Action.VOTE):
+        return None
+    found = [ballot for ballot in list_nearest(request) if _voters(request, ballot)]
+    if len(found) != 1:
+        return list_ballots(request, callbacks.OpenBallots(0)) if found else None
+    shown = open_ballot(request, callbacks.OpenBallot(found[0].id))
+    return replace(shown, paragraphs=(Text("ballot-by-button"), *shown.paragraphs))
+
+
+def say_it_is_no_vote(request: Request, text: str, quoted: Quoted) -> Screen | None:
+    """Say so of a reply whose first line is a vote, about the ballot to which it replies."""
+    if not says_a_vote(text.strip().partition("\n")[0]) or not request.may(Action.VOTE):
+        return None
+    store = request.store.ballots
+    about = {press.ballot_id for press in quoted.presses if isinstance(press, callbacks.OfBallot)}
+    found = [store.get(each) for each in about] or list_nearest(request)
+    known = [(ballot, _voters(request, ballot)) for ballot in found]
+    return views.no_vote([each for each in known if about or each[1]])
+
+
+def _voters(request: Request, ballot: Ballot) -> dict[int, str]:
+    """Return the names of the organisations for which the person may vote now, by their ids."""
+    able = [seat for seat in seats_at(request, ballot) if seat.why_not is None]
+    return {seat.organisation.id: seat.name for seat in able}
 
 
 FEATURE = Feature(
     routes=(
-        Route(views.OpenBallot, open_ballot, Action.VOTE),
-        Route(views.OpenRules, open_rules, Action.VOTE, fresh=open_ballot),
-        Route(views.CheckRoll, check_roll, Action.VOTE, fresh=open_ballot),
-        Route(views.OpenSeat, open_seat, Action.VOTE, fresh=open_ballot),
-        Route(views.Choose, choose, Action.VOTE, fresh=open_ballot),
-        Route(views.Cast, cast_vote, Action.VOTE, fresh=open_ballot),
-        Route(views.TakeLetter, take_letter, Action.CALL_BALLOTS),
+        Route(callbacks.OpenBallot, open_ballot, Action.VOTE),
+        Route(callbacks.OpenRules, open_rules, Action.VOTE, fresh=open_ballot),
+        Route(callbacks.CheckRoll, check_roll, Action.VOTE, fresh=open_ballot),
+        Route(callbacks.OpenSeat, open_seat, Action.VOTE, fresh=open_ballot),
+        Route(callbacks.Choose, choose, Action.VOTE, fresh=open_ballot),
+        Route(callbacks.Cast, cast_vote, Action.VOTE, fresh=open_ballot),
+        Route(callbacks.TakeLetter, take_letter, Action.CALL_BALLOTS),
     ),
     history=(remember_votes,),
     before_send={"vote": always},
     personal_data=(list_own,),
-    inquiry_topics={"ballot": Subject(name_subject, views.OpenBallot)},
+    inquiry_topics={"ballot": Subject(name_subject, callbacks.OpenBallot)},
+    message_handlers=(hear_vote,),
+    reply_hints=(say_it_is_no_vote,),
 )

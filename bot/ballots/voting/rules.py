@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from bot.ballots.card.rules import Ballot, check_is_open
+from bot.ballots.overview.rules import Ballot, check_is_open
 from bot.people.organisations.rules import (
     Authority,
     Organisation,

@@ -7,7 +7,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Protocol
 
 from bot.address import EMAIL
-from bot.announcements.preferences.views import OpenNotifications
+from bot.announcements.callbacks import OpenNotifications
 from bot.channels.email.letters import Letter, letter_of
 from bot.core.channel import Failure, NotDelivered, Outcome
 from bot.ui.screen import Text

@@ -10,7 +10,7 @@ from bot.channels.email.letters import Enclosure
 from bot.core.channel import NotDelivered
 from bot.core.incoming import Incoming, Pressed
 from bot.core.reply import files_of
-from bot.meetings.card.views import TakeCalendar, TakeMaterials
+from bot.meetings.callbacks import TakeCalendar, TakeMaterials
 from bot.ui.presses import UnknownPress
 from bot.ui.request import Sender
 

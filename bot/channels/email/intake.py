@@ -13,7 +13,7 @@ from bot.channels.email.letters import Enclosure
 from bot.core.channel import NotDelivered
 from bot.core.files import LARGEST
 from bot.core.incoming import Incoming, Mailed, RepliedTo
-from bot.home.questions.forms import LONGEST
+from bot.home.inquiries.forms import LONGEST
 from bot.ui.rendering import Rendered
 from bot.ui.request import Sender
 from bot.ui.screen import Text

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.channels.web.asking import find_asked
 from bot.channels.web.tables import table_of
 from bot.channels.web.ways import read, ways
-from bot.home.desk.views import in_order
+from bot.home.menu.views import in_order
 from bot.ui.access import MEMBERS, Action, Role
 from bot.ui.feature import always
 from bot.ui.rendering import Rendered

@@ -11,13 +11,12 @@ from typing import TYPE_CHECKING, TypeVar
 from jinja2 import Environment, FileSystemLoader
 from starlette.responses import HTMLResponse, Response
 
-from bot.ballots.voting.views import Cast
+from bot.ballots.callbacks import Cast
 from bot.channels.web import around
 from bot.channels.web.asking import STEPS, told_about
 from bot.channels.web.files import is_picture
 from bot.channels.web.typeset import as_page, listed, parted
-from bot.home.desk.views import OpenDesk
-from bot.home.menu.views import OpenMenu
+from bot.home.callbacks import OpenDesk, OpenMenu
 from bot.ui.forms.views import Send
 from bot.ui.request import Sender
 from bot.ui.screen import Text

@@ -7,14 +7,13 @@ from datetime import date, datetime
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
-from bot.announcements.reports.views import OpenReport
-from bot.ballots.results.views import OpenRegister, OpenVotes
+from bot.announcements.callbacks import OpenReport
+from bot.ballots.callbacks import OpenRegister, OpenVotes
 from bot.channels.web.files import handed
-from bot.meetings.card.views import Manage, OpenReplies
+from bot.meetings.callbacks import Manage, OpenReplies
 from bot.papers.table import workbook
-from bot.people.exporting.views import OpenTables
-from bot.people.participants.views import OpenList
-from bot.roadmap.milestones.views import OpenRoadmap
+from bot.people.callbacks import OpenList, OpenTables
+from bot.roadmap.callbacks import OpenRoadmap
 from bot.threads import run_in_thread
 from bot.ui.access import Action
 from bot.ui.presses import Press

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.home.desk.views import OpenDesk
-from bot.people.exporting.views import OpenTables
+from bot.home.callbacks import OpenDesk
+from bot.people.callbacks import OpenTables
 from bot.ui.presses import UnknownPress
 
 if TYPE_CHECKING:

@@ -5,11 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.home import callbacks
+from bot.home.inquiries.views import ask_button
 from bot.home.menu import rules, views
-from bot.home.questions.views import ask_button
+from bot.home.menu.rules import WEEK
+from bot.home.menu.services import begin_week, say_week
 from bot.ui.access import Action, Role
-from bot.ui.feature import Command, Feature, MenuEntry, Route, Unasked
-from bot.ui.forms.filling import find_unfinished
+from bot.ui.feature import Command, DeskRow, Feature, Kept, MenuEntry, Route, Unasked
+from bot.ui.forms.filling import find_unfinished, list_begun
 from bot.ui.presses import Press
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
@@ -56,7 +59,7 @@ def lead_to_section(request: Request, said: Unasked) -> Screen | None:
     return request.house.routes[type(entry.press)].shows(request, entry.press)
 
 
-def go_home(request: Request, press: views.OpenMenu) -> Screen:
+def go_home(request: Request, press: callbacks.OpenMenu) -> Screen:
     """Show the menu, or the greeting to a stranger who read the help."""
     return request.house.home(request, press)
 
@@ -70,7 +73,7 @@ def show_languages(_request: Request, _trigger: Press | Command) -> Screen:
     return views.languages()
 
 
-def switch_language(request: Request, press: views.SwitchLanguage) -> Screen:
+def switch_language(request: Request, press: callbacks.SwitchLanguage) -> Screen:
     request.store.people.choose_language(request.actor.id, press.language)
     return replace(show_menu(request, press), language=press.language)
 
@@ -95,20 +98,48 @@ def commands_for(roles: frozenset[Role]) -> tuple[str, ...]:
     return (*desk, *own, *members, *organisers, *rules.EVERYBODY)
 
 
+def show_desk(request: Request, _trigger: Press | Command) -> Screen:
+    """Show everything that waits for the person, the nearest deadline first."""
+    rows = [row for source in request.house.features.tasks for row in source(request)]
+    return views.desk(views.in_order(rows), now=request.now)
+
+
+def list_unfinished(request: Request) -> list[DeskRow]:
+    """Return the forms in which something was answered and that were not sent."""
+    forms = request.house.forms
+    begun = [draft for draft in list_begun(request) if draft.is_begun]
+    return [views.unfinished_desk(forms[draft.form].form, draft) for draft in begun]
+
+
+def list_drafts(request: Request) -> Kept:
+    """Return what was answered in forms that were not sent."""
+    drafts = request.store.drafts.list_of(request.actor.id)
+    forms = request.house.forms
+    known = [views.draft(forms[draft.form].form, draft) for draft in drafts if draft.form in forms]
+    return Kept("kept-drafts", known)
+
+
 FEATURE = Feature(
     routes=(
         Route("menu", open_menu, Action.USE_OWN_DATA),
         Route("help", show_help, Action.ENTER),
         Route("language", show_languages, Action.USE_OWN_DATA),
         Route("cancel", leave, Action.USE_OWN_DATA),
-        Route(views.OpenMenu, go_home, Action.ENTER),
-        Route(views.OpenHelp, show_help, Action.ENTER),
-        Route(views.OpenLanguages, show_languages, Action.USE_OWN_DATA),
-        Route(views.SwitchLanguage, switch_language, Action.USE_OWN_DATA, fresh=show_menu),
+        Route(callbacks.OpenMenu, go_home, Action.ENTER),
+        Route(callbacks.OpenHelp, show_help, Action.ENTER),
+        Route(callbacks.OpenLanguages, show_languages, Action.USE_OWN_DATA),
+        Route(callbacks.SwitchLanguage, switch_language, Action.USE_OWN_DATA, fresh=show_menu),
+        Route("desk", show_desk, Action.SEE_DESK),
+        Route(callbacks.OpenDesk, show_desk, Action.SEE_DESK),
     ),
     menu=(
-        MenuEntry("menu-help", views.OpenHelp(), Action.USE_OWN_DATA, 90),
-        MenuEntry("menu-language", views.OpenLanguages(), Action.USE_OWN_DATA, 91),
+        MenuEntry("menu-help", callbacks.OpenHelp(), Action.USE_OWN_DATA, 90),
+        MenuEntry("menu-language", callbacks.OpenLanguages(), Action.USE_OWN_DATA, 91),
+        MenuEntry("menu-desk", callbacks.OpenDesk(), Action.SEE_DESK, 1),
     ),
     message_handlers=(lead_to_section,),
+    tasks=(list_unfinished,),
+    jobs={WEEK: begin_week},
+    before_send={WEEK: say_week},
+    personal_data=(list_drafts,),
 )

@@ -3,31 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
+from datetime import UTC, datetime
+from itertools import count
 
-from bot.ui.feature import MenuEntry
-from bot.ui.forms.engine import Draft
-from bot.ui.forms.views import delete_button, resume_button
-from bot.ui.presses import Press
+from bot.home import callbacks
+from bot.ui.feature import DeskRow, MenuEntry
+from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.gathering import PARTS, gathered
+from bot.ui.forms.progress import place_in
+from bot.ui.forms.views import answer_lines, delete_button, resume_button
 from bot.ui.screen import Button, Screen, Text, in_rows, screen
 from bot.ui.texts import Language
+from bot.ui.typed.written import words
 
-
-class OpenMenu(Press, tag="mm"):
-    """The menu."""
-
-
-class OpenHelp(Press, tag="mh"):
-    """What the bot does and how to talk to it."""
-
-
-class OpenLanguages(Press, tag="ml"):
-    """The choice of language."""
-
-
-class SwitchLanguage(Press, tag="ms"):
-    """Another language from now on."""
-
-    language: Language
+MOST = 12
+_NO_DEADLINE = datetime.max.replace(tzinfo=UTC)
 
 
 def menu(
@@ -72,9 +63,85 @@ def help_screen(commands: Sequence[str], ask: Sequence[Button]) -> Screen:
 
 
 def languages() -> Screen:
-    buttons = [Button(Text(f"language-{each}"), SwitchLanguage(each)) for each in Language]
+    buttons = [
+        Button(Text(f"language-{each}"), callbacks.SwitchLanguage(each)) for each in Language
+    ]
     return screen(Text("entrance-choose"), buttons=[buttons, [menu_button()]])
 
 
 def menu_button() -> Button:
-    return Button(Text("menu-button"), OpenMenu())
+    return Button(Text("menu-button"), callbacks.OpenMenu())
+
+
+def in_order(rows: Sequence[DeskRow]) -> list[DeskRow]:
+    """Return what leads the desk first, then the nearest deadline."""
+    return sorted(rows, key=lambda row: (row.place, row.until or _NO_DEADLINE))
+
+
+def week(rows: Sequence[DeskRow], *, now: datetime) -> Screen:
+    """Say on a Monday all that somebody owes, each with the button that settles it."""
+    listed = _told_apart(rows[:MOST])
+    lines = tuple(_line(row, now) for row in listed)
+    more = [Text.of("desk-more", count=len(rows) - MOST)] if len(rows) > MOST else []
+    buttons = [row.buttons for row in listed]
+    return screen(Text.of("desk-week", lines=lines), *more, buttons=[*buttons, [menu_button()]])
+
+
+def desk(rows: Sequence[DeskRow], *, now: datetime) -> Screen:
+    """List what waits, the nearest deadline first; say so when nothing does."""
+    if not rows:
+        return screen(Text("desk-empty"), buttons=[[menu_button()]])
+    shown = _told_apart(rows[:MOST])
+    lines = tuple(_line(row, now) for row in shown)
+    more = [Text.of("desk-more", count=len(rows) - MOST)] if len(rows) > MOST else []
+    buttons = [row.buttons for row in shown]
+    return screen(Text.of("desk", lines=lines), *more, buttons=[*buttons, [menu_button()]])
+
+
+def with_rows(shown: Screen, rows: Sequence[DeskRow], *, now: datetime) -> Screen:
+    """Add what awaits an organisation to its welcome, each with the button that settles it."""
+    said = Text.of("desk", lines=tuple(_line(row, now) for row in rows[:MOST]))
+    buttons = tuple((row.button,) for row in rows[:MOST])
+    return replace(shown, paragraphs=(*shown.paragraphs, said), buttons=(*buttons, *shown.buttons))
+
+
+def _told_apart(rows: Sequence[DeskRow]) -> list[DeskRow]:
+    """Number the rows whose buttons would read alike, in both places."""
+    labels = [row.button.label for row in rows]
+    numbers = count(1)
+    return [
+        _with_number(row, next(numbers)) if labels.count(row.button.label) > 1 else row
+        for row in rows
+    ]
+
+
+def _with_number(row: DeskRow, number: int) -> DeskRow:
+    button, *others = [
+        replace(b, label=Text.of("desk-button-numbered", number=number, label=b.label))
+        for b in row.buttons
+    ]
+    text = Text.of("desk-numbered", number=number, what=row.text)
+    return replace(row, text=text, button=button, instead=next(iter(others), None))
+
+
+def _line(row: DeskRow, now: datetime) -> Text:
+    if row.until is None:
+        return Text.of("desk-line", what=row.text)
+    key = "desk-line-late" if row.until < now else "desk-line-until"
+    return Text.of(key, what=row.text, until=row.until)
+
+
+def unfinished_desk(form: Form, draft: Draft) -> DeskRow:
+    step, total = place_in(form, draft)
+    text = Text.of("desk-draft", form=Text(f"form-name-{form.name}"), step=step, total=total)
+    delete = replace(delete_button(draft), label=Text("desk-delete"))
+    return DeskRow(None, text, resume_button(draft), instead=delete)
+
+
+def draft(form: Form, begun: Draft) -> Text:
+    """Show what was answered in a form, for the file of what is kept about a person."""
+    messages = (Text.of("as-is", text=words(part.html)) for part in gathered(begun))
+    beside = {PARTS, *(question.key for question in form.questions)}
+    rest = (Text.of("as-is", text=v) for k, v in begun.answers.items() if v and k not in beside)
+    lines = (*messages, *answer_lines(form, begun.answers), *rest)
+    return Text.of("kept-draft", form=Text(f"form-name-{form.name}"), lines=lines)

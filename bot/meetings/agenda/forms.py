@@ -2,11 +2,19 @@
 
 from __future__ import annotations
 
-from bot.meetings.convening.forms import LONGEST_AGENDA
-from bot.meetings.convening.rules import agenda_of, written
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.meetings.agenda.rules import MOST_AT_ONCE
+from bot.meetings.scheduling.forms import LONGEST_AGENDA
+from bot.meetings.scheduling.rules import agenda_of, written
 from bot.refusal import Refusal
+from bot.ui.forms.engine import Asked, Form, Question, Takes
 from bot.ui.forms.questions import one_question
-from bot.ui.typed.answers import paragraph
+from bot.ui.typed.answers import line, paragraph
+from bot.ui.typed.written import Written, words
+
+LONGEST_NOTE = 300
 
 
 def _items(text: str) -> str:
@@ -22,3 +30,40 @@ def _one_item(text: str) -> str:
 
 NEW_ITEMS = one_question("agenda_add", _items)
 ITEM = one_question("agenda_item", _one_item)
+
+
+def note_of(written: Written) -> str:
+    """Return what was written with the files, in one line."""
+    said = words(written.html)
+    return line(LONGEST_NOTE)(said) if said.strip() else ""
+
+
+def _joined(parts: Sequence[Written]) -> Written:
+    found = [file for part in parts for file in part.files]
+    if len(found) > MOST_AT_ONCE:
+        raise Refusal("materials-too-many-at-once", most=MOST_AT_ONCE)
+    return Written(" ".join(part.html for part in parts if part.html), " ".join(found))
+
+
+def _files(text: str, _asked: Asked) -> str:
+    try:
+        written = Written.from_kept(text)
+    except ValueError:
+        raise Refusal("materials-no-file") from None
+    if not written.file:
+        raise Refusal("materials-no-file")
+    note_of(written)
+    return written.kept()
+
+
+def _one_file(text: str, asked: Asked) -> str:
+    written = Written.from_kept(_files(text, asked))
+    if len(written.files) > 1:
+        raise Refusal("materials-one-file", count=len(written.files))
+    return written.kept()
+
+
+_QUESTION = Question("text", _files, takes=Takes.MESSAGE, joins=_joined, needs_words=False)
+OF_MEETING = Form("files_of_meeting", (_QUESTION,))
+OF_ITEM = Form("files_of_item", (_QUESTION,))
+AGAIN = Form("file_again", (replace(_QUESTION, parse=_one_file),))

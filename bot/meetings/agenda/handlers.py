@@ -4,25 +4,37 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
+from bot.meetings import callbacks
+from bot.meetings.action_items.views import first_on_agenda
 from bot.meetings.agenda import rules, views
-from bot.meetings.agenda.due_work import is_still_news, tell_changes, tell_later
-from bot.meetings.agenda.forms import ITEM, NEW_ITEMS
-from bot.meetings.card.rules import Item, Meeting, MeetingStatus
-from bot.meetings.card.views import AddItems, OpenAgenda, done
-from bot.meetings.convening.rules import agenda_of, written
-from bot.meetings.duties.views import first_on_agenda
+from bot.meetings.agenda.forms import AGAIN, ITEM, NEW_ITEMS, OF_ITEM, OF_MEETING, note_of
+from bot.meetings.agenda.services import is_still_news, tell_changes, tell_later
+from bot.meetings.overview.handlers import own_seats
+from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, is_to_begin
+from bot.meetings.overview.views import done
+from bot.meetings.scheduling.rules import agenda_of, written
 from bot.refusal import Refusal
 from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.filling import open_form
+from bot.ui.lists import page_at
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
+from bot.ui.typed.written import Written
 
-Move = views.RaiseItem | views.LowerItem
+Move = callbacks.RaiseItem | callbacks.LowerItem
 
 
-def open_agenda(request: Request, press: OpenAgenda) -> Screen:
+_MAY = Action.CALL_MEETINGS
+
+Take = callbacks.TakeMaterials | callbacks.TakeMore
+
+
+_SEE, _MAY_MATERIALS = Action.SEE_MEETINGS, Action.CALL_MEETINGS
+
+
+def open_agenda(request: Request, press: callbacks.OpenAgenda) -> Screen:
     meeting = request.store.meetings.get(press.meeting_id)
     is_open = rules.takes_items(meeting, request.now, is_voted=_is_voted(request, meeting))
     may_change = request.may(Action.CALL_MEETINGS) and is_open
@@ -44,7 +56,7 @@ def _takes_changes(request: Request, meeting: Meeting) -> bool:
     return rules.takes_changes(meeting, request.now, is_voted=_is_voted(request, meeting))
 
 
-def edit_agenda(request: Request, press: views.EditAgenda | AddItems) -> Screen:
+def edit_agenda(request: Request, press: callbacks.EditAgenda | callbacks.AddItems) -> Screen:
     """Show what can be changed; at the hour of the meeting its registration comes first."""
     meeting = request.store.meetings.get(press.meeting_id)
     if meeting.status is not MeetingStatus.ANNOUNCED:
@@ -80,7 +92,7 @@ def _extendable(request: Request, meeting_id: int) -> Meeting:
     return meeting
 
 
-def open_item(request: Request, press: views.OfItem) -> Screen:
+def open_item(request: Request, press: callbacks.OfItem) -> Screen:
     return _item(request, press.item_id)
 
 
@@ -94,7 +106,7 @@ def _item(request: Request, item_id: int) -> Screen:
     return views.one_item(meeting, request.store.meetings.list_agenda(meeting_id), item)
 
 
-def add_items(request: Request, press: AddItems) -> Screen:
+def add_items(request: Request, press: callbacks.AddItems) -> Screen:
     """Ask for the new items."""
     return open_form(request, NEW_ITEMS, subject=_extendable(request, press.meeting_id).id)
 
@@ -109,7 +121,7 @@ def submit_items(request: Request, draft: Draft) -> Screen:
     return done(Text("agenda-done-at-meeting"), _editor(request, meeting))
 
 
-def rewrite_item(request: Request, press: views.RewriteItem) -> Screen:
+def rewrite_item(request: Request, press: callbacks.RewriteItem) -> Screen:
     """Ask for the item once more, with the words of now to copy."""
     _, item = item_to_change(request, press.item_id)
     return open_form(request, ITEM, subject=press.item_id, given={"text": written([item])})
@@ -130,7 +142,7 @@ def submit_item(request: Request, draft: Draft) -> Screen:
     return views.reworded(shown, meeting, item) if item.noticed else shown
 
 
-def call_correction(request: Request, press: views.CallCorrection) -> Screen:
+def call_correction(request: Request, press: callbacks.CallCorrection) -> Screen:
     """Take the organiser's word that only a typing error was corrected; both stay on record."""
     meeting, _ = item_to_change(request, press.item_id)
     shown = _change(
@@ -141,7 +153,7 @@ def call_correction(request: Request, press: views.CallCorrection) -> Screen:
 
 def move_item(request: Request, press: Move) -> Screen:
     """Move it by one place, and stay with it: the next press moves it on."""
-    by = -1 if isinstance(press, views.RaiseItem) else 1
+    by = -1 if isinstance(press, callbacks.RaiseItem) else 1
     meeting, _ = item_to_change(request, press.item_id)
     shown = _change(
         request, meeting.id, lambda items: rules.moved(items, press.item_id, by=by), "moved"
@@ -149,7 +161,7 @@ def move_item(request: Request, press: Move) -> Screen:
     return done(shown.paragraphs[0], _item(request, press.item_id))
 
 
-def take_item_out(request: Request, press: views.TakeItemOut) -> Screen:
+def take_item_out(request: Request, press: callbacks.TakeItemOut) -> Screen:
     """Take an item out, unless a ballot waits for it or words for the minutes stand at it."""
     meeting, item = item_to_change(request, press.item_id)
     for ballot in request.store.ballots.list_of_meeting(meeting.id):
@@ -181,22 +193,162 @@ def _arrange(request: Request, meeting: Meeting, agenda: Sequence[Item], what: s
     request.enter("agenda changed", meeting=meeting.id, what=what)
 
 
-_MAY = Action.CALL_MEETINGS
+def take(request: Request, press: Take) -> Screen:
+    """Send the files, and note for organisers which organisations have them."""
+    if request.store.materials.list_of(press.meeting_id):
+        own = (seat.organisation_id for seat in own_seats(request))
+        request.store.materials.note_taken(press.meeting_id, own, request.now)
+    return show_files(request, press)
+
+
+def show_files(request: Request, press: Take) -> Screen:
+    meeting = request.store.meetings.get(press.meeting_id)
+    found = request.store.materials.list_of(meeting.id)
+    page = press.page if isinstance(press, callbacks.TakeMore) else 0
+    return views.files(meeting, found, page=page) if found else views.none_yet(meeting)
+
+
+def keep(
+    request: Request, press: callbacks.KeepMaterials | callbacks.KeepPage | callbacks.AddFiles
+) -> Screen:
+    page = press.page if isinstance(press, callbacks.KeepPage) else 0
+    return _kept(request, press.meeting_id, page=page)
+
+
+def show_kept(request: Request, meeting_id: int) -> Screen:
+    return _kept(request, meeting_id)
+
+
+def _kept(request: Request, meeting_id: int, *, page: int = 0) -> Screen:
+    meeting = request.store.meetings.get(meeting_id)
+    found = request.store.materials.list_of(meeting.id)
+    taken = request.store.materials.list_taken(meeting.id)
+    seats = request.store.meetings.list_seats()
+    place = page_at([file.id for file in found], page)
+    return views.kept(meeting, found, place, rules.readers(seats, taken, found))
+
+
+def _meeting(request: Request, meeting_id: int) -> Meeting:
+    """Return a meeting that takes another file."""
+    meeting = request.store.meetings.get(meeting_id)
+    has = len(request.store.materials.list_of(meeting.id))
+    rules.check_may_add(meeting, has=has, more=1)
+    return meeting
+
+
+def add_files(request: Request, press: callbacks.AddFiles) -> Screen:
+    return open_form(request, OF_MEETING, subject=_meeting(request, press.meeting_id).id)
+
+
+def submit_files(request: Request, draft: Draft) -> Screen:
+    said = _add(request, _meeting(request, draft.subject), draft)
+    return done(said, _kept(request, draft.subject))
+
+
+def add_item_files(request: Request, press: callbacks.AddItemFiles) -> Screen:
+    item_to_change(request, press.item_id)
+    return open_form(request, OF_ITEM, subject=press.item_id)
+
+
+def submit_item_files(request: Request, draft: Draft) -> Screen:
+    meeting, item = item_to_change(request, draft.subject)
+    said = _add(request, meeting, draft, item)
+    return done(said, show_item(request, item.id))
+
+
+def _add(request: Request, meeting: Meeting, draft: Draft, item: Item | None = None) -> Text:
+    """Keep the files; one with the name of a file that is there for the same is its new edition."""
+    written, store = _written(draft), request.store.materials
+    there = store.list_of(meeting.id)
+    rules.check_may_add(meeting, has=len(there), more=len(written.files))
+    note, by, now = note_of(written), request.actor.id, request.now
+    item_id = item.id if item else None
+    renewed = []
+    for file in written.files:
+        name = request.store.files.get_name(file)
+        if same := rules.of_same_name(there, name, item):
+            store.renew(same.id, file, note=note, by=by, now=now)
+            renewed.append(name)
+        else:
+            store.add(meeting.id, file, item_id=item_id, note=note, by=by, now=now)
+    said = _told(request, meeting, many=len(written.files))
+    return views.with_renewed(said, renewed)
+
+
+def _told(request: Request, meeting: Meeting, *, many: int) -> Text:
+    """Let everybody hear of new files while they can still prepare."""
+    at = tell_later(request, meeting) if is_to_begin(meeting, request.now) else None
+    return views.added(many, at)
+
+
+def open_file(request: Request, press: callbacks.OfFile) -> Screen:
+    return show_file(request, press.file_id)
+
+
+def show_file(request: Request, file_id: int) -> Screen:
+    return views.one_file(request.store.materials.get(file_id))
+
+
+def send_again(request: Request, press: callbacks.SendAgain) -> Screen:
+    """Ask for the new edition."""
+    return open_form(request, AGAIN, subject=request.store.materials.get(press.file_id).id)
+
+
+def submit_edition(request: Request, draft: Draft) -> Screen:
+    """Put a new edition in the place of the file; who has the earlier one is told."""
+    file, written = request.store.materials.get(draft.subject), _written(draft)
+    request.store.materials.renew(
+        file.id, written.file, note=note_of(written), by=request.actor.id, now=request.now
+    )
+    said = _told(request, request.store.meetings.get(file.meeting_id), many=1)
+    return done(said, show_file(request, file.id))
+
+
+def _written(draft: Draft) -> Written:
+    return Written.from_kept(draft.answers["text"])
+
+
+def remove(request: Request, press: callbacks.RemoveFile) -> Screen:
+    """Take a file away; its editions stay on record."""
+    file = request.store.materials.get(press.file_id)
+    request.store.materials.remove(file.id, request.now)
+    shown = _kept(request, file.meeting_id)
+    return done(Text.of("materials-removed", name=file.name), shown)
+
+
 FEATURE = Feature(
     routes=(
-        Route(OpenAgenda, open_agenda, Action.SEE_MEETINGS),
-        Route(views.EditAgenda, edit_agenda, _MAY),
-        Route(views.OpenItem, open_item, _MAY),
-        Route(AddItems, add_items, _MAY, fresh=edit_agenda),
-        Route(views.RewriteItem, rewrite_item, _MAY, fresh=open_item),
-        Route(views.CallCorrection, call_correction, _MAY, fresh=open_item),
-        Route(views.RaiseItem, move_item, _MAY, fresh=open_item),
-        Route(views.LowerItem, move_item, _MAY, fresh=open_item),
-        Route(views.TakeItemOut, take_item_out, _MAY, fresh=edit_agenda),
+        Route(callbacks.OpenAgenda, open_agenda, Action.SEE_MEETINGS),
+        Route(callbacks.EditAgenda, edit_agenda, _MAY),
+        Route(callbacks.OpenItem, open_item, _MAY),
+        Route(callbacks.AddItems, add_items, _MAY, fresh=edit_agenda),
+        Route(callbacks.RewriteItem, rewrite_item, _MAY, fresh=open_item),
+        Route(callbacks.CallCorrection, call_correction, _MAY, fresh=open_item),
+        Route(callbacks.RaiseItem, move_item, _MAY, fresh=open_item),
+        Route(callbacks.LowerItem, move_item, _MAY, fresh=open_item),
+        Route(callbacks.TakeItemOut, take_item_out, _MAY, fresh=edit_agenda),
+        Route(callbacks.TakeMaterials, take, _SEE, fresh=show_files),
+        Route(callbacks.TakeMore, take, _SEE, fresh=show_files),
+        Route(callbacks.KeepMaterials, keep, _MAY_MATERIALS),
+        Route(callbacks.KeepPage, keep, _MAY_MATERIALS),
+        Route(callbacks.AddFiles, add_files, _MAY_MATERIALS, fresh=keep),
+        Route(callbacks.OpenFile, open_file, _MAY_MATERIALS),
+        Route(callbacks.SendAgain, send_again, _MAY_MATERIALS, fresh=open_file),
+        Route(callbacks.RemoveFile, remove, _MAY_MATERIALS, fresh=open_file),
+        Route(callbacks.AddItemFiles, add_item_files, _MAY_MATERIALS, fresh=open_item),
     ),
     forms=(
         FormRoute(NEW_ITEMS, _MAY, submit_items, show_agenda, allows=_extendable),
         FormRoute(ITEM, _MAY, submit_item, show_item, allows=item_to_change),
+        FormRoute(OF_MEETING, _MAY_MATERIALS, submit_files, show_kept, allows=_meeting),
+        FormRoute(OF_ITEM, _MAY_MATERIALS, submit_item_files, show_item, allows=item_to_change),
+        FormRoute(
+            AGAIN,
+            _MAY_MATERIALS,
+            submit_edition,
+            show_file,
+            allows=lambda request, file_id: request.store.materials.get(file_id),
+        ),
     ),
     jobs={rules.TELL: tell_changes},
     before_send={"meeting agenda": is_still_news},

@@ -6,63 +6,22 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from bot.ballots.motions.views import MoveAt
-from bot.meetings.agenda.rules import Difference, is_small_correction
-from bot.meetings.attendance.views import open_button
-from bot.meetings.card.rules import Item, Meeting
-from bot.meetings.card.views import (
-    AddItems,
-    Manage,
-    OfMeeting,
-    OpenAgenda,
-    TakeMaterials,
-    agenda_line,
-    agenda_lines,
-    back_to,
+from bot.ballots.callbacks import MoveAt
+from bot.meetings import callbacks
+from bot.meetings.agenda.rules import (
+    MOST_AT_ONCE,
+    Difference,
+    Material,
+    Readers,
+    is_small_correction,
 )
-from bot.meetings.course.views import OpenItem as OpenMinutesItem
-from bot.meetings.materials.rules import Material
-from bot.meetings.materials.views import file_line, under
-from bot.ui.lists import numbered
-from bot.ui.screen import Button, Screen, Text, screen
+from bot.meetings.attendance.views import open_button
+from bot.meetings.overview.rules import Item, Meeting, Seat
+from bot.meetings.overview.views import agenda_line, agenda_lines, back_to
+from bot.ui.lists import Page, numbered
+from bot.ui.screen import Button, Screen, Text, pages, screen
 
-
-class EditAgenda(OfMeeting, tag="se"):
-    """The agenda, to be changed by an organiser."""
-
-
-class OfItem(OfMeeting):
-    """Whatever is pressed about one item."""
-
-    item_id: int
-
-
-class OpenItem(OfItem, tag="si"):
-    """One item, with what can be done with it."""
-
-
-class RewriteItem(OfItem, tag="sw"):
-    """Write it anew."""
-
-
-class CallCorrection(OfItem, tag="sz"):
-    """Its title has only lost a typing error since the notice."""
-
-
-class RaiseItem(OfItem, tag="su"):
-    """One place up."""
-
-
-class LowerItem(OfItem, tag="sd"):
-    """One place down."""
-
-
-class TakeItemOut(OfItem, tag="st"):
-    """It is not discussed."""
-
-
-class AddItemFiles(OfItem, tag="sf"):
-    """Files for this item."""
+MOST_NAMES = 20
 
 
 def agenda(
@@ -78,16 +37,16 @@ def agenda(
     What earlier meetings gave to somebody and is not done stands first.
     """
     head = Text.of("agenda-of", title=meeting.title)
-    change = [Button(Text("agenda-change"), EditAgenda(meeting.id))] if may_change else []
+    change = [Button(Text("agenda-change"), callbacks.EditAgenda(meeting.id))] if may_change else []
     lines = tuple(line for item in items for line in (agenda_line(item), *under(item, files)))
-    take = [Button(Text("materials-take"), TakeMaterials(meeting.id))] if files else []
+    take = [Button(Text("materials-take"), callbacks.TakeMaterials(meeting.id))] if files else []
     said = Text.of("lines", lines=lines)
     return screen(head, *undone, said, buttons=[change, take, [back_to(meeting)]])
 
 
 def editor(meeting: Meeting, items: Sequence[Item]) -> Screen:
     """Show the agenda with a button for each item."""
-    presses = [OpenItem(meeting.id, item.id) for item in items]
+    presses = [callbacks.OpenItem(meeting.id, item.id) for item in items]
     _, rows = numbered([Text("agenda-change")] * len(items), presses, first=1)
     return screen(
         Text.of("agenda-of", title=meeting.title),
@@ -95,8 +54,8 @@ def editor(meeting: Meeting, items: Sequence[Item]) -> Screen:
         Text("agenda-how-to-change"),
         buttons=[
             *rows,
-            [Button(Text("agenda-add"), AddItems(meeting.id))],
-            [Button(Text("meeting-manage"), Manage(meeting.id))],
+            [Button(Text("agenda-add"), callbacks.AddItems(meeting.id))],
+            [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))],
         ],
     )
 
@@ -111,8 +70,8 @@ def at_meeting(meeting: Meeting, items: Sequence[Item]) -> Screen:
         Text("agenda-how-to-decide"),
         buttons=[
             *rows,
-            [Button(Text("agenda-add"), AddItems(meeting.id))],
-            [Button(Text("meeting-manage"), Manage(meeting.id))],
+            [Button(Text("agenda-add"), callbacks.AddItems(meeting.id))],
+            [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))],
         ],
     )
 
@@ -123,32 +82,39 @@ def to_open(meeting: Meeting, items: Sequence[Item], *, now: datetime) -> Screen
         Text.of("agenda-of", title=meeting.title),
         agenda_lines(items),
         Text("agenda-open-first"),
-        buttons=[[open_button(meeting, now)], [Button(Text("meeting-manage"), Manage(meeting.id))]],
+        buttons=[
+            [open_button(meeting, now)],
+            [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))],
+        ],
     )
 
 
 def one_item(meeting: Meeting, items: Sequence[Item], item: Item) -> Screen:
     """Show one item with what an organiser may do with it."""
     which = (meeting.id, item.id)
-    up = [Button(Text("agenda-up"), RaiseItem(*which))] if item.number > 1 else []
-    down = [Button(Text("agenda-down"), LowerItem(*which))] if item.number < len(items) else []
+    up = [Button(Text("agenda-up"), callbacks.RaiseItem(*which))] if item.number > 1 else []
+    down = (
+        [Button(Text("agenda-down"), callbacks.LowerItem(*which))]
+        if item.number < len(items)
+        else []
+    )
     return screen(
         agenda_line(item),
         *([Text("agenda-reworded-how")] if item.noticed else []),
         buttons=[
-            [Button(Text("agenda-rewrite"), RewriteItem(*which))],
+            [Button(Text("agenda-rewrite"), callbacks.RewriteItem(*which))],
             _slip(meeting, item),
             [*up, *down],
-            [Button(Text("agenda-files"), AddItemFiles(*which))],
-            [Button(Text("agenda-take-out"), TakeItemOut(*which))],
-            [Button(Text("agenda-back"), EditAgenda(meeting.id))],
+            [Button(Text("agenda-files"), callbacks.AddItemFiles(*which))],
+            [Button(Text("agenda-take-out"), callbacks.TakeItemOut(*which))],
+            [Button(Text("agenda-back"), callbacks.EditAgenda(meeting.id))],
         ],
     )
 
 
 def _slip(meeting: Meeting, item: Item) -> list[Button]:
     """Return the button for a change that may be no more than a typing error."""
-    press = CallCorrection(meeting.id, item.id)
+    press = callbacks.CallCorrection(meeting.id, item.id)
     return [Button(Text("agenda-slip"), press)] if is_small_correction(item) else []
 
 
@@ -165,8 +131,8 @@ def reworded(shown: Screen, meeting: Meeting, item: Item) -> Screen:
 
 def has_notes(meeting: Meeting, item: Item) -> Screen:
     """Say that words for the minutes would be lost with an item, and lead to them."""
-    look = Button(Text("course-item"), OpenMinutesItem(meeting.id, item.number))
-    back = Button(Text("form-back"), OpenItem(meeting.id, item.id))
+    look = Button(Text("course-item"), callbacks.OpenItemCourse(meeting.id, item.number))
+    back = Button(Text("form-back"), callbacks.OpenItem(meeting.id, item.id))
     return screen(Text.of("agenda-has-notes", title=item.title), buttons=[[look], [back]])
 
 
@@ -177,8 +143,8 @@ def done(what: str, at: datetime) -> Text:
 
 def changed(meeting: Meeting, found: Difference, files: Sequence[Material]) -> Screen:
     """Tell people in one message what is different in the agenda and in the files."""
-    agenda = Button(Text("meeting-agenda"), OpenAgenda(meeting.id))
-    take = [Button(Text("materials-take"), TakeMaterials(meeting.id))] if files else []
+    agenda = Button(Text("meeting-agenda"), callbacks.OpenAgenda(meeting.id))
+    take = [Button(Text("materials-take"), callbacks.TakeMaterials(meeting.id))] if files else []
     return screen(
         Text.of("agenda-changed", title=meeting.title, at=meeting.plan.starts),
         *_section("agenda-added-lines", [agenda_line(item) for item in found.added]),
@@ -197,3 +163,107 @@ def _section(key: str, lines: Sequence[Text]) -> list[Text]:
 def _rewritten(was: Item, now: Item) -> Text:
     lines = [agenda_line(replace(item, is_added=False)) for item in (now, was)]
     return Text.of("agenda-rewritten", now=lines[0], was=lines[1])
+
+
+def files(meeting: Meeting, found: Sequence[Material], *, page: int) -> Screen:
+    """Send the files themselves, as many as go together, with their names below."""
+    shown = found[page * MOST_AT_ONCE : (page + 1) * MOST_AT_ONCE]
+    is_more = len(found) > (page + 1) * MOST_AT_ONCE
+    turn = pages(page, is_more=is_more, to=lambda at: callbacks.TakeMore(meeting.id, at))
+    lines = tuple(file_line(file) for file in shown)
+    return Screen(
+        (Text.of("materials-of", title=meeting.title, lines=lines),),
+        tuple(tuple(row) for row in (turn, [back_to(meeting)]) if row),
+        document=" ".join(file.reference for file in shown),
+    )
+
+
+def none_yet(meeting: Meeting) -> Screen:
+    return screen(Text.of("materials-none", title=meeting.title), buttons=[[back_to(meeting)]])
+
+
+def file_line(file: Material) -> Text:
+    """Name a file: to which item it belongs, and what is new in it."""
+    item = Text.of("materials-item", number=file.item) if file.item else ""
+    edition = Text.of("materials-edition", number=file.edition) if file.edition > 1 else ""
+    note = Text.of("materials-note", note=file.note) if file.note else ""
+    return Text.of("materials-line", name=_name(file), item=item, edition=edition, note=note)
+
+
+def named(files: Sequence[Material]) -> tuple[Text, ...]:
+    """Name the files of a meeting on its card or in its notice, each with its item."""
+    lines = [file_line(file) for file in files[:MOST_AT_ONCE]]
+    if left := len(files) - len(lines):
+        lines.append(Text.of("materials-more", count=left))
+    return (Text.of("materials-named", lines=tuple(lines)),) if lines else ()
+
+
+def under(item: Item, files: Sequence[Material]) -> list[Text]:
+    """Name the files of an item below its line of the agenda."""
+    own = [file for file in files if file.item == item.number]
+    return [Text.of("materials-under-item", name=_name(file)) for file in own]
+
+
+def _name(file: Material) -> str | Text:
+    return file.name or Text("materials-photo")
+
+
+def kept(meeting: Meeting, found: Sequence[Material], place: Page, taken: Readers) -> Screen:
+    """Show organisers the files, and which organisations have taken them."""
+    shown = [file for file in found if file.id in place.ids]
+    presses = [callbacks.OpenFile(meeting.id, file.id) for file in shown]
+    lines, rows = numbered([file_line(file) for file in shown], presses, first=place.first)
+    turn = pages(
+        place.number, is_more=place.is_more, to=lambda at: callbacks.KeepPage(meeting.id, at)
+    )
+    said = [lines, *_readers(taken)] if found else [Text("materials-none-kept")]
+    return screen(
+        Text.of("materials-kept", title=meeting.title),
+        *said,
+        buttons=[
+            *rows,
+            turn,
+            [Button(Text("materials-add"), callbacks.AddFiles(meeting.id))],
+            [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))],
+        ],
+    )
+
+
+def _readers(taken: Readers) -> list[Text]:
+    groups = {"newest": taken.newest, "earlier": taken.earlier, "none": taken.none}
+    return [
+        Text.of(f"materials-took-{which}", count=len(seats), names=_names(seats))
+        for which, seats in groups.items()
+        if seats
+    ]
+
+
+def _names(seats: Sequence[Seat]) -> str:
+    names = ", ".join(seat.name for seat in seats[:MOST_NAMES])
+    return f"{names}…" if len(seats) > MOST_NAMES else names
+
+
+def one_file(file: Material) -> Screen:
+    """Show organisers one file with what they may do with it."""
+    which = (file.meeting_id, file.id)
+    return screen(
+        file_line(file),
+        Text.of("materials-sent", at=file.sent_at),
+        buttons=[
+            [Button(Text("materials-again"), callbacks.SendAgain(*which))],
+            [Button(Text("materials-remove"), callbacks.RemoveFile(*which))],
+            [Button(Text("materials-back"), callbacks.KeepMaterials(file.meeting_id))],
+        ],
+    )
+
+
+def with_renewed(said: Text, names: Sequence[str]) -> Text:
+    """Say which of the files that came are new editions."""
+    lines = (Text.of("materials-renewed", name=name) for name in names)
+    return Text.of("lines", lines=(said, *lines)) if names else said
+
+
+def added(many: int, told_at: datetime | None) -> Text:
+    """Say that files are there, and when everybody hears of it."""
+    told = Text.of("materials-told-at", at=told_at) if told_at else ""
+    return Text.of("materials-added", count=many, told=told)

@@ -5,29 +5,43 @@ from __future__ import annotations
 from datetime import datetime, time, timedelta
 from functools import partial
 
-from bot.ballots.calling.views import opened
+from bot.ballots.opening.views import opened
+from bot.meetings import callbacks
 from bot.meetings.attendance import rules, views
-from bot.meetings.card.handlers import card_for, open_for, own_seat, own_seats, tell_invited
-from bot.meetings.card.rules import Meeting, MeetingStatus, Seat
-from bot.meetings.card.views import CheckIn, Standing, card, done, told
-from bot.meetings.convening.handlers import show_console
-from bot.meetings.convening.views import who_is_told
-from bot.meetings.expected.rules import promised
-from bot.meetings.hall_codes.rules import new_code
-from bot.meetings.reminders.due_work import set_next_call
-from bot.meetings.replies.rules import Answer
+from bot.meetings.attendance.rules import (
+    Arrival,
+    HallCode,
+    Mode,
+    check_is_open,
+    new_code,
+    promised,
+    usual_mode,
+)
+from bot.meetings.overview.handlers import card_for, open_for, own_seat, own_seats, tell_invited
+from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat
+from bot.meetings.overview.views import Standing, card, done, told
+from bot.meetings.reminders.services import set_next_call
+from bot.meetings.rsvp.rules import Answer
+from bot.meetings.scheduling.handlers import show_console
+from bot.meetings.scheduling.views import who_is_told
+from bot.papers.entrance import Entrance
 from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
 from bot.ui.access import Action
-from bot.ui.feature import DeskRow, Feature, Kept, Route, subject_of
+from bot.ui.feature import DeskRow, Feature, Kept, Route, Unasked, subject_of
 from bot.ui.request import Occasion, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Button, Screen, Text
+from bot.ui.texts import refused
+from bot.ui.typed.written import words
 
-OnOpening = views.OpenRegistration | views.OpenEarly | views.TakeOpeningBack
-OnTick = views.OpenRoll | views.Tick | views.Untick
+OnOpening = callbacks.OpenRegistration | callbacks.OpenEarly | callbacks.TakeOpeningBack
+OnTick = callbacks.OpenRoll | callbacks.Tick | callbacks.Untick
 
 
-def open_registration(request: Request, press: views.OpenRegistration) -> Screen:
+_MAY = Action.RUN_MEETINGS
+
+
+def open_registration(request: Request, press: callbacks.OpenRegistration) -> Screen:
     """Open it now; long before the meeting ask first, for everybody is told."""
     meeting = _openable(request, press.meeting_id)
     if rules.is_early(meeting.plan, request.now):
@@ -36,7 +50,7 @@ def open_registration(request: Request, press: views.OpenRegistration) -> Screen
     return _open(request, meeting)
 
 
-def open_early(request: Request, press: views.OpenEarly) -> Screen:
+def open_early(request: Request, press: callbacks.OpenEarly) -> Screen:
     return _open(request, _openable(request, press.meeting_id))
 
 
@@ -67,7 +81,7 @@ def _opening(meeting: Meeting) -> str:
     return f"{meeting.id}:{meeting.opened_at:%Y%m%dT%H%M%S}"
 
 
-def take_opening_back(request: Request, press: views.TakeOpeningBack) -> Screen:
+def take_opening_back(request: Request, press: callbacks.TakeOpeningBack) -> Screen:
     """Make the meeting what it was before its registration opened, as long as nobody used it."""
     meeting = request.store.meetings.get(press.meeting_id)
     rules.check_is_open(meeting)
@@ -108,7 +122,7 @@ def show_day(request: Request, press: OnOpening) -> Screen:
     return card(meeting, Standing(), now=request.now, may_manage=True)
 
 
-def check_in(request: Request, press: CheckIn) -> Screen:
+def check_in(request: Request, press: callbacks.CheckIn) -> Screen:
     """Register the organisation that the person acts for, by their own authority."""
     meeting = request.store.meetings.get(press.meeting_id)
     seat = own_seat(request, press.organisation_id)
@@ -153,7 +167,7 @@ def open_roll(request: Request, press: OnTick) -> Screen:
     return show_roll(request, meeting, page=press.page)
 
 
-def tick(request: Request, press: views.Tick) -> Screen:
+def tick(request: Request, press: callbacks.Tick) -> Screen:
     """Register an organisation on an organiser's word; ask by whom, where several may have come."""
     meeting = request.store.meetings.get(press.meeting_id)
     able = _able_to_come(request, meeting, press)
@@ -162,7 +176,7 @@ def tick(request: Request, press: views.Tick) -> Screen:
     return _tick(request, meeting, press, able[0])
 
 
-def tick_by_name(request: Request, press: views.TickByName) -> Screen:
+def tick_by_name(request: Request, press: callbacks.TickByName) -> Screen:
     """Register an organisation by the one of its representatives who came."""
     meeting = request.store.meetings.get(press.meeting_id)
     able = _able_to_come(request, meeting, press)
@@ -173,7 +187,7 @@ def tick_by_name(request: Request, press: views.TickByName) -> Screen:
 
 
 def _able_to_come(
-    request: Request, meeting: Meeting, press: views.Tick | views.TickByName
+    request: Request, meeting: Meeting, press: callbacks.Tick | callbacks.TickByName
 ) -> list[Representative]:
     rules.check_is_open(meeting)
     return able_to_come(request, meeting, press.organisation_id)
@@ -197,7 +211,7 @@ def list_able(request: Request, meeting: Meeting, organisation_id: int) -> list[
 def _tick(
     request: Request,
     meeting: Meeting,
-    press: views.Tick | views.TickByName,
+    press: callbacks.Tick | callbacks.TickByName,
     acting: Representative,
 ) -> Screen:
     """Register it as it replied: in the hall or online."""
@@ -207,7 +221,7 @@ def _tick(
     return show_roll(request, meeting, page=press.page)
 
 
-def untick(request: Request, press: views.Untick) -> Screen:
+def untick(request: Request, press: callbacks.Untick) -> Screen:
     """Take a registration back."""
     meeting = request.store.meetings.get(press.meeting_id)
     rules.check_is_open(meeting)
@@ -250,18 +264,140 @@ def list_own(request: Request) -> Kept:
     return Kept("kept-attendance", [Text("kept-registration", each) for each in registered])
 
 
+def ask_to_tick(request: Request, press: callbacks.AskToTickExpected) -> Screen:
+    """Show who will be registered."""
+    meeting = request.store.meetings.get(press.meeting_id)
+    back = Button(Text("form-back"), callbacks.OpenRoll(meeting.id, 0))
+    return views.sure(meeting, _arrivals(request, meeting), back)
+
+
+def tick_expected(request: Request, press: callbacks.TickExpected) -> Screen:
+    """Register those who promised to come and have an authority in force."""
+    meeting = request.store.meetings.get(press.meeting_id)
+    awaited = _arrivals(request, meeting)
+    came = [each for each in awaited if each.acting]
+    for each in came:
+        if each.acting:
+            register(request, meeting, each.acting, each.mode)
+    said = Text.of("expected-done", count=len(came), left=len(awaited) - len(came))
+    return done(said, show_roll(request, meeting))
+
+
+def _arrivals(request: Request, meeting: Meeting) -> list[Arrival]:
+    check_is_open(meeting)
+    replies = request.store.replies.of_meeting(meeting.id)
+    people = request.store.replies.who_replied(meeting.id)
+    roll = request.store.attendance.list_roll(meeting.id)
+    seats = rules.expected(roll, rules.promised(replies))
+    if not seats:
+        raise Refusal("expected-nobody")
+    return [
+        Arrival(
+            seat,
+            usual_mode(meeting.plan, promised_online=replies[id_] is Answer.ONLINE),
+            rules.who_came(list_able(request, meeting, id_), people.get(id_)),
+        )
+        for seat in seats
+        for id_ in (seat.organisation_id,)
+    ]
+
+
+def show_current(request: Request, press: callbacks.OfMeeting) -> Screen:
+    return open_roll(request, callbacks.OpenRoll(press.meeting_id, 0))
+
+
+def show_code(request: Request, press: callbacks.ShowCode) -> Screen:
+    meeting, entrance = _entrance(request, press.meeting_id)
+    return views.on_the_wall(meeting, entrance)
+
+
+def print_code(request: Request, press: callbacks.PrintCode) -> Screen:
+    """Give the sheet in the language of whoever prints it."""
+    meeting, entrance = _entrance(request, press.meeting_id)
+    say, language = request.house.voice.texts.plain, request.language
+    steps = [say(Text(key), language) for key in ("hall-code-scan", "hall-code-type")]
+    return views.on_the_door(entrance, meeting.title, steps, language=language)
+
+
+def _entrance(request: Request, meeting_id: int) -> tuple[Meeting, Entrance]:
+    meeting = request.store.meetings.get(meeting_id)
+    check_is_open(meeting)
+    codes = request.store.hall_codes.list_open()
+    shown = next((each for each in codes if each.meeting_id == meeting.id), None)
+    if shown is None:
+        raise Refusal("hall-code-none")
+    return meeting, Entrance(shown.code, request.house.link_with(shown.link))
+
+
+def take_code(request: Request, said: Unasked) -> Screen | None:
+    """Register whoever types the code from the wall; slow down whoever tries others."""
+    typed = "" if said.is_edited or said.written.file else rules.code_in(words(said.written.html))
+    codes = request.store.hall_codes.list_open() if typed else []
+    if not codes:
+        return None
+    wrong = request.store.hall_codes.find_wrong(request.actor.id, request.now)
+    rules.check_may_try(wrong, request.now)
+    found = next((each for each in codes if each.code == typed), None)
+    if found is not None:
+        request.store.hall_codes.forget_wrong(request.actor.id)
+        return _come_in(request, found)
+    many = wrong.many + 1 if wrong else 1
+    request.store.hall_codes.note_wrong(request.actor.id, many, request.now)
+    meetings = [request.store.meetings.get(each.meeting_id) for each in codes]
+    is_last = many >= rules.FREE_TRIES
+    return views.wrong(meetings, own_seats(request), now=request.now, is_last=is_last)
+
+
+def follow_link(request: Request, link: str) -> Screen | None:
+    """Register whoever has read the code at the door with a camera."""
+    if not rules.is_of_hall(link):
+        return None
+    codes = request.store.hall_codes.list_open()
+    found = next((each for each in codes if each.link == link), None)
+    if found is None:
+        raise Refusal("hall-code-closed")
+    return _come_in(request, found)
+
+
+def _come_in(request: Request, code: HallCode) -> Screen:
+    """Register all organisations that the person acts for; say of each how it went."""
+    meeting, seats = request.store.meetings.get(code.meeting_id), own_seats(request)
+    if not seats:
+        return views.for_nobody()
+    mode = Mode.IN_PERSON if meeting.plan.place else Mode.ONLINE
+    said = []
+    for seat in seats:
+        try:
+            said.append(register_own(request, meeting, seat, mode))
+        except Refusal as refusal:
+            said.append(refused(refusal))
+    return done(Text.of("lines", lines=tuple(said)), what_is_next(request, meeting, seats))
+
+
+def list_own_hall_codes(request: Request) -> Kept:
+    wrong = request.store.hall_codes.find_wrong(request.actor.id, request.now)
+    lines = [Text.of("kept-wrong-code", many=wrong.many, at=wrong.at)] if wrong else []
+    return Kept("kept-wrong-codes", lines)
+
+
 FEATURE = Feature(
     routes=(
-        Route(views.OpenRegistration, open_registration, Action.RUN_MEETINGS, fresh=show_day),
-        Route(views.OpenEarly, open_early, Action.RUN_MEETINGS, fresh=show_day),
-        Route(views.TakeOpeningBack, take_opening_back, Action.RUN_MEETINGS, fresh=show_day),
-        Route(CheckIn, check_in, Action.REPLY_TO_MEETINGS, fresh=open_for),
-        Route(views.OpenRoll, open_roll, Action.RUN_MEETINGS),
-        Route(views.Tick, tick, Action.RUN_MEETINGS, fresh=open_roll),
-        Route(views.TickByName, tick_by_name, Action.RUN_MEETINGS, fresh=open_roll),
-        Route(views.Untick, untick, Action.RUN_MEETINGS, fresh=open_roll),
+        Route(callbacks.OpenRegistration, open_registration, Action.RUN_MEETINGS, fresh=show_day),
+        Route(callbacks.OpenEarly, open_early, Action.RUN_MEETINGS, fresh=show_day),
+        Route(callbacks.TakeOpeningBack, take_opening_back, Action.RUN_MEETINGS, fresh=show_day),
+        Route(callbacks.CheckIn, check_in, Action.REPLY_TO_MEETINGS, fresh=open_for),
+        Route(callbacks.OpenRoll, open_roll, Action.RUN_MEETINGS),
+        Route(callbacks.Tick, tick, Action.RUN_MEETINGS, fresh=open_roll),
+        Route(callbacks.TickByName, tick_by_name, Action.RUN_MEETINGS, fresh=open_roll),
+        Route(callbacks.Untick, untick, Action.RUN_MEETINGS, fresh=open_roll),
+        Route(callbacks.AskToTickExpected, ask_to_tick, _MAY, fresh=show_current),
+        Route(callbacks.TickExpected, tick_expected, _MAY, fresh=show_current),
+        Route(callbacks.ShowCode, show_code, Action.RUN_MEETINGS, fresh=show_day),
+        Route(callbacks.PrintCode, print_code, Action.RUN_MEETINGS, fresh=show_day),
     ),
     before_send={"meeting registration": is_registering},
-    personal_data=(list_own,),
+    personal_data=(list_own, list_own_hall_codes),
     tasks=(list_to_run,),
+    message_handlers=(take_code,),
+    deep_links=(follow_link,),
 )

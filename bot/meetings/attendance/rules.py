@@ -2,16 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+import re
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 
-from bot.ballots.card.rules import QuorumRule
-from bot.ballots.counting.rules import quorum_needed
-from bot.meetings.card.rules import Meeting, MeetingStatus, Plan, Seat, check_not_cancelled
+from bot.ballots.counting.rules import needed_for_quorum
+from bot.meetings.overview.rules import Meeting, MeetingStatus, Plan, Seat, check_not_cancelled
+from bot.meetings.rsvp.rules import COMING, Answer
 from bot.people.organisations.rules import Authority, Representative, check_acts, is_in_force
 from bot.refusal import Refusal
+
+ENTERED_WITHIN = timedelta(days=30)
+"""How long after a meeting that nobody opened its registration may still be opened."""
+
+
+OPENS_UNASKED = timedelta(minutes=30)
+"""How long before a meeting its registration opens at one press; earlier the bot asks first."""
+
+_CODES = 10_000
+_CODE = re.compile(r"[0-9]{4}")
+_LINK = "hall--"
+
+FREE_TRIES = 3
+"""Wrong codes in a row that cost no time; each one after them doubles the wait."""
+
+_LONGEST = 5
+FORGOTTEN_AFTER = timedelta(hours=12)
+"""When wrong codes do not count any more."""
 
 
 class Mode(StrEnum):
@@ -58,23 +77,10 @@ class Quorum:
         return self.eligible > 0 and self.registered >= needed_for_quorum(self.eligible)
 
 
-def needed_for_quorum(eligible: int) -> int:
-    """Return how many organisations make a quorum, as it is counted for the ballots there."""
-    return max(1, quorum_needed(QuorumRule.GTE_HALF, eligible))
-
-
 def quorum(roll: Sequence[RollLine]) -> Quorum:
     """Count the roll; observers never count."""
     voting = [line for line in roll if line.seat.votes]
     return Quorum(sum(line.presence is not None for line in voting), len(voting))
-
-
-ENTERED_WITHIN = timedelta(days=30)
-"""How long after a meeting that nobody opened its registration may still be opened."""
-
-
-OPENS_UNASKED = timedelta(minutes=30)
-"""How long before a meeting its registration opens at one press; earlier the bot asks first."""
 
 
 def is_early(plan: Plan, now: datetime) -> bool:
@@ -138,3 +144,77 @@ def usual_mode(plan: Plan, *, promised_online: bool) -> Mode:
     """Return how an organisation takes part when an organiser ticks it."""
     is_online = not plan.place or (promised_online and bool(plan.link))
     return Mode.ONLINE if is_online else Mode.IN_PERSON
+
+
+@dataclass(frozen=True)
+class Arrival:
+    """An organisation that is registered as it promised; `acting` is None without an authority."""
+
+    seat: Seat
+    mode: Mode
+    acting: Representative | None
+
+
+def promised(replies: Mapping[int, Answer]) -> frozenset[int]:
+    """Return the organisations that said they would come, in whatever way."""
+    return frozenset(id_ for id_, answer in replies.items() if answer in COMING)
+
+
+def expected(roll: Sequence[RollLine], coming: frozenset[int]) -> list[Seat]:
+    """Return those who promised to come and are not there yet."""
+    return [r.seat for r in roll if r.presence is None and r.seat.organisation_id in coming]
+
+
+def who_came(able: Sequence[Representative], replied: int | None) -> Representative | None:
+    """Return whoever promised it, else the main representative, who stands first."""
+    return next((each for each in able if each.person_id == replied), able[0] if able else None)
+
+
+@dataclass(frozen=True)
+class HallCode:
+    """By what people register at one meeting: `code` is typed, `link` is what follows /start."""
+
+    meeting_id: int
+    code: str
+    link: str
+
+
+@dataclass(frozen=True)
+class WrongCodes:
+    """How many codes in a row were wrong, and when the last one was."""
+
+    many: int
+    at: datetime
+
+
+def code_in(text: str) -> str:
+    """Return the code that somebody typed, also in two pairs; "" for anything else."""
+    joined = re.sub(r"[\s-]", "", text)
+    return joined if _CODE.fullmatch(joined) and len(text.strip()) <= len("1 2 3 4") else ""
+
+
+def new_code(meeting_id: int, chance: str, taken: Collection[str]) -> HallCode:
+    """Make a code of a random hexadecimal number; no two meetings of one moment have the same."""
+    number = int(chance, 16) % _CODES
+    while f"{number:04}" in taken:
+        number = (number + 1) % _CODES
+    return HallCode(meeting_id, f"{number:04}", f"{_LINK}{chance}")
+
+
+def is_of_hall(link: str) -> bool:
+    return link.startswith(_LINK)
+
+
+def next_try(wrong: WrongCodes | None) -> datetime | None:
+    """Return when somebody may try again; None for at once."""
+    if wrong is None or wrong.many < FREE_TRIES:
+        return None
+    return wrong.at + timedelta(minutes=2 ** min(wrong.many - FREE_TRIES, _LONGEST))
+
+
+def check_may_try(wrong: WrongCodes | None, now: datetime) -> None:
+    """Refuse whoever tries code after code."""
+    at = next_try(wrong)
+    if at is not None and now < at:
+        minutes = -((now - at) // timedelta(minutes=1))
+        raise Refusal("hall-code-wait", minutes=minutes)

@@ -4,83 +4,39 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
+from functools import partial
 
-from bot.meetings.attendance.rules import RollLine, in_order, quorum
-from bot.meetings.card.rules import Meeting, MeetingStatus, Seat
-from bot.meetings.card.views import (
-    Manage,
-    OfMeeting,
-    OpenMinutes,
-    back_to,
-    quorum_line,
-    with_card,
-)
-from bot.meetings.expected.rules import expected
-from bot.meetings.expected.views import expected_button
-from bot.meetings.minutes.views import AskToCloseMeeting
+from bot.home.menu.views import menu_button
+from bot.meetings import callbacks
+from bot.meetings.attendance.rules import Arrival, RollLine, expected, in_order, quorum
+from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat
+from bot.meetings.overview.views import back_to, buttons_of, quorum_line, with_card
+from bot.papers.entrance import Entrance, picture, sheet
 from bot.people.organisations.rules import Representative
 from bot.ui.feature import TODAY, USUAL_PLACE, DeskRow
-from bot.ui.screen import PAGE, Button, Screen, Text, pages, screen
-
-
-class OpenRegistration(OfMeeting, tag="uo"):
-    """An organiser opens the registration."""
-
-
-class OpenEarly(OfMeeting, tag="ue"):
-    """The organiser opens it long before the meeting, and was asked."""
-
-
-class TakeOpeningBack(OfMeeting, tag="ub"):
-    """Nobody has registered yet: the meeting becomes what it was."""
-
-
-class OpenRoll(OfMeeting, tag="ul"):
-    page: int
-
-
-class Tick(OfMeeting, tag="ut"):
-    """An organiser registers an organisation."""
-
-    page: int
-    organisation_id: int
-
-
-class TickByName(OfMeeting, tag="uf"):
-    """An organiser registers an organisation by the one of its people who came."""
-
-    page: int
-    organisation_id: int
-    person_id: int
-
-
-class Untick(OfMeeting, tag="uu"):
-    """An organiser takes a registration back."""
-
-    page: int
-    organisation_id: int
+from bot.ui.screen import PAGE, Button, Drawing, Screen, Text, pages, screen
 
 
 def open_button(meeting: Meeting, now: datetime) -> Button:
     """Return the button that opens the registration; afterwards it says what it is for then."""
     label = "attendance-enter" if meeting.plan.is_past(now) else "attendance-open"
-    return Button(Text(label), OpenRegistration(meeting.id))
+    return Button(Text(label), callbacks.OpenRegistration(meeting.id))
 
 
 def roll_button(meeting: Meeting) -> Button:
-    return Button(Text("attendance-roll-button"), OpenRoll(meeting.id, 0))
+    return Button(Text("attendance-roll-button"), callbacks.OpenRoll(meeting.id, 0))
 
 
 def close_button(meeting: Meeting) -> Button:
-    return Button(Text("meeting-close"), AskToCloseMeeting(meeting.id))
+    return Button(Text("meeting-close"), callbacks.AskToCloseMeeting(meeting.id))
 
 
 def sure_to_open(meeting: Meeting, who: Text, *, now: datetime) -> Screen:
     """Ask before the registration opens long before the meeting."""
     hours, minutes = divmod((meeting.plan.starts - now) // timedelta(minutes=1), 60)
     said = Text.of("attendance-early", hours=hours, minutes=minutes, who=who)
-    yes = Button(Text("attendance-early-yes"), OpenEarly(meeting.id))
-    return screen(said, buttons=[[yes], [Button(Text("form-back"), Manage(meeting.id))]])
+    yes = Button(Text("attendance-early-yes"), callbacks.OpenEarly(meeting.id))
+    return screen(said, buttons=[[yes], [Button(Text("form-back"), callbacks.Manage(meeting.id))]])
 
 
 def opened(meeting: Meeting, seats: Sequence[Seat], *, now: datetime) -> Screen:
@@ -107,9 +63,9 @@ def roll(
     awaited = {seat.organisation_id for seat in expected(lines, promised)}
     shown = in_order(lines, promised)[page * PAGE : (page + 1) * PAGE]
     is_more = len(lines) > (page + 1) * PAGE
-    turn = pages(page, is_more=is_more, to=lambda at: OpenRoll(meeting.id, at))
-    again = Button(Text("attendance-refresh"), OpenRoll(meeting.id, page))
-    undo = Button(Text("attendance-take-back"), TakeOpeningBack(meeting.id))
+    turn = pages(page, is_more=is_more, to=lambda at: callbacks.OpenRoll(meeting.id, at))
+    again = Button(Text("attendance-refresh"), callbacks.OpenRoll(meeting.id, page))
+    undo = Button(Text("attendance-take-back"), callbacks.TakeOpeningBack(meeting.id))
     key = "attendance-roll-late" if meeting.is_entered_late else "attendance-roll"
     return screen(
         Text.of(key, title=meeting.title),
@@ -122,9 +78,9 @@ def roll(
             turn,
             [again, close_button(meeting)],
             [undo] if is_unused else [],
-            [Button(Text("meeting-manage"), Manage(meeting.id))],
+            [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))],
         ],
-        live=OpenRoll(meeting.id, page),
+        live=callbacks.OpenRoll(meeting.id, page),
     )
 
 
@@ -143,20 +99,20 @@ def _who_is_there(shown: Sequence[RollLine]) -> tuple[Text, ...]:
     return (Text.of("attendance-who-is-there", lines=came),) if came else ()
 
 
-def who_came(press: Tick, able: Sequence[Representative]) -> Screen:
+def who_came(press: callbacks.Tick, able: Sequence[Representative]) -> Screen:
     """Ask which of several representatives is there."""
     where = (press.meeting_id, press.page, press.organisation_id)
     rows = [
-        [Button(Text.of("as-is", text=each.name), TickByName(*where, each.person_id))]
+        [Button(Text.of("as-is", text=each.name), callbacks.TickByName(*where, each.person_id))]
         for each in able
     ]
-    back = Button(Text("form-back"), OpenRoll(press.meeting_id, press.page))
+    back = Button(Text("form-back"), callbacks.OpenRoll(press.meeting_id, press.page))
     return screen(Text("attendance-who-came"), buttons=[*rows, [back]])
 
 
 def _final(meeting: Meeting, lines: Sequence[RollLine]) -> Screen:
     head = Text.of("attendance-over", title=meeting.title)
-    minutes = Button(Text("meeting-minutes"), OpenMinutes(meeting.id))
+    minutes = Button(Text("meeting-minutes"), callbacks.OpenMinutes(meeting.id))
     buttons = [[minutes], [back_to(meeting)]]
     return screen(head, quorum_line(quorum(lines)), buttons=buttons)
 
@@ -171,7 +127,7 @@ def to_run(meeting: Meeting, now: datetime) -> DeskRow | None:
     else:
         return None
     is_ahead = meeting.status is MeetingStatus.ANNOUNCED
-    manage = Button(Text("meeting-manage"), Manage(meeting.id))
+    manage = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
     run = open_button(meeting, now) if is_ahead else manage
     said = Text.of(key, title=meeting.title, at=meeting.plan.starts)
     return DeskRow(None, said, run, place=USUAL_PLACE if is_past else TODAY)
@@ -182,12 +138,81 @@ def _tick(meeting: Meeting, line: RollLine, page: int, awaited: Collection[int])
     if line.presence is None:
         is_awaited = line.seat.organisation_id in awaited and not meeting.is_entered_late
         key = "expected-tick" if is_awaited else "attendance-tick"
-        return Button(Text.of(key, name=line.seat.name), Tick(*where))
+        return Button(Text.of(key, name=line.seat.name), callbacks.Tick(*where))
     label = Text.of(f"attendance-is-{line.presence.mode}", name=line.seat.name)
-    return Button(label, Untick(*where))
+    return Button(label, callbacks.Untick(*where))
 
 
 def registered(meeting: Meeting, line: RollLine) -> Text:
     """Say that an organisation is registered, and since when."""
     at = line.presence.at if line.presence else ""
     return Text.of("attendance-registered", name=line.seat.name, title=meeting.title, at=at)
+
+
+def expected_button(meeting: Meeting, many: int) -> list[Button]:
+    """Return the button for several of them; a single one is ticked by name."""
+    label = Text.of("expected-all", count=many)
+    return [Button(label, callbacks.AskToTickExpected(meeting.id))] if many > 1 else []
+
+
+def sure(meeting: Meeting, arrivals: Sequence[Arrival], back: Button) -> Screen:
+    """Name everybody who will be registered, by whom and how, and those who cannot be."""
+    able = [each for each in arrivals if each.acting]
+    lines = tuple(_line(each) for each in able)
+    unable = tuple(Text.of("as-is", text=each.seat.name) for each in arrivals if not each.acting)
+    yes = Button(Text.of("expected-yes", count=len(able)), callbacks.TickExpected(meeting.id))
+    return screen(
+        Text.of("expected-sure", count=len(able), lines=lines),
+        *([Text.of("expected-without-authority", lines=unable)] if unable else []),
+        buttons=[[yes] if able else [], [back]],
+    )
+
+
+def _line(arrival: Arrival) -> Text:
+    person = arrival.acting.name if arrival.acting else ""
+    return Text.of(f"expected-{arrival.mode}", name=arrival.seat.name, person=person)
+
+
+def code_button(meeting: Meeting) -> Button:
+    return Button(Text("hall-code-button"), callbacks.ShowCode(meeting.id))
+
+
+def on_the_wall(meeting: Meeting, entrance: Entrance) -> Screen:
+    """Give a picture for the screen in the hall, with the code in words."""
+    said = Text.of("hall-code", code=" ".join(entrance.code), title=meeting.title)
+    print_ = Button(Text("hall-code-print"), callbacks.PrintCode(meeting.id))
+    shown = screen(
+        said, buttons=[[print_], [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))]]
+    )
+    return Screen(
+        shown.paragraphs,
+        shown.buttons,
+        paper=Drawing(f"{entrance.code}.png", partial(picture, entrance)),
+    )
+
+
+def on_the_door(entrance: Entrance, title: str, steps: Sequence[str], *, language: str) -> Screen:
+    """Give the sheet to print."""
+    draw = partial(sheet, entrance, title, steps, language=language)
+    return Screen((Text("hall-code-sheet"),), paper=Drawing(f"{entrance.code}.html", draw))
+
+
+def wrong(
+    meetings: Sequence[Meeting], seats: Sequence[Seat], *, now: datetime, is_last: bool
+) -> Screen:
+    """Say that no meeting has this code; `is_last` warns that the next one has to wait.
+
+    Whoever may register themselves does so by a button of the only meeting that goes on.
+    """
+    rows = buttons_of(meetings[0], seats, now=now) if len(meetings) == 1 else []
+    said = [
+        Text("hall-code-wrong"),
+        *([Text("hall-code-or-button")] if rows else []),
+        *([Text("hall-code-wrong-last")] if is_last else []),
+    ]
+    return screen(*said, buttons=[*rows, [menu_button()]])
+
+
+def for_nobody() -> Screen:
+    """Tell somebody in the hall who acts for no participant how they are registered."""
+    return screen(Text("hall-code-for-nobody"), buttons=[[menu_button()]])

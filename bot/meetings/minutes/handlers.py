@@ -4,25 +4,39 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.meetings.attendance.rules import check_is_open
-from bot.meetings.card.rules import MEETING_IS_OVER, Meeting
-from bot.meetings.card.views import OfMeeting, OpenMinutes
-from bot.meetings.files.views import PaperKind, drawing
+from bot.meetings import callbacks
+from bot.meetings.attendance.handlers import able_to_come
+from bot.meetings.attendance.rules import RollLine, check_is_open, quorum, usual_mode
 from bot.meetings.minutes import views
-from bot.meetings.minutes.due_work import course_of, speech, write
-from bot.meetings.minutes.rules import Protocol, body_of, check_is_approved
-from bot.meetings.offices.rules import of_role
-from bot.people.silent.handlers import without_messenger
+from bot.meetings.minutes.rules import (
+    Cast,
+    Protocol,
+    Was,
+    body_of,
+    cast_by,
+    check_is_approved,
+    check_is_draft,
+    quorum_after,
+)
+from bot.meetings.minutes.services import course_of, speech, write
+from bot.meetings.minutes_approval.views import drawing
+from bot.meetings.overview.rules import MEETING_IS_OVER, Meeting
+from bot.meetings.rsvp.rules import Answer
+from bot.meetings.scheduling.rules import of_role
+from bot.people.non_responders.handlers import without_messenger
+from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
 from bot.ui.access import Action
 from bot.ui.feature import DeskRow, Feature, Kept, Route, always
 from bot.ui.letters import letter
 from bot.ui.request import Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import PAGE, Screen, Text
 from bot.ui.texts import Language
 
+_MAY = Action.CALL_MEETINGS
 
-def ask_to_close(request: Request, press: OfMeeting) -> Screen:
+
+def ask_to_close(request: Request, press: callbacks.OfMeeting) -> Screen:
     """Ask before the meeting is closed; a ballot that is under way comes first."""
     meeting = request.store.meetings.get(press.meeting_id)
     check_is_open(meeting)
@@ -34,7 +48,7 @@ def ask_to_close(request: Request, press: OfMeeting) -> Screen:
     return views.sure_to_close(meeting, request.store.attendance.list_roll(meeting.id), waiting)
 
 
-def close(request: Request, press: views.CloseMeeting) -> Screen:
+def close(request: Request, press: callbacks.CloseMeeting) -> Screen:
     """Close the meeting: organisers get the draft, everybody else only what is approved."""
     meeting = request.store.meetings.get(press.meeting_id)
     check_is_open(meeting)
@@ -69,7 +83,7 @@ def _begun(request: Request, meeting: Meeting) -> Protocol:
     return Protocol(meeting.id, body, chair, secretary, counted)
 
 
-def open_minutes(request: Request, press: OpenMinutes) -> Screen:
+def open_minutes(request: Request, press: callbacks.OpenMinutes) -> Screen:
     """Show the minutes; a draft is for organisers, the chair and whoever takes the minutes."""
     return _minutes(request, _readable(request, press.meeting_id))
 
@@ -81,12 +95,12 @@ def _readable(request: Request, meeting_id: int) -> Meeting:
     return request.store.meetings.get(meeting_id)
 
 
-def read_draft(request: Request, press: views.ReadDraft) -> Screen:
+def read_draft(request: Request, press: callbacks.ReadDraft) -> Screen:
     """Give all words of a draft."""
     return _minutes(request, _readable(request, press.meeting_id), is_whole=True)
 
 
-def show_end(request: Request, press: OfMeeting) -> Screen:
+def show_end(request: Request, press: callbacks.OfMeeting) -> Screen:
     """Show the minutes of a closed meeting, else what must be answered before it is closed."""
     is_over = request.store.minutes.find(press.meeting_id) is not None
     return show_minutes(request, press.meeting_id) if is_over else ask_to_close(request, press)
@@ -109,7 +123,7 @@ def _minutes(
     if not with_file:
         return shown
     say = speech(request, request.language)
-    return replace(shown, paper=drawing(PaperKind.MINUTES, minutes, say))
+    return replace(shown, paper=drawing(callbacks.PaperKind.MINUTES, minutes, say))
 
 
 def _approved(request: Request, meeting: Meeting, protocol: Protocol) -> Screen:
@@ -126,7 +140,7 @@ def _approved_words(request: Request, meeting: Meeting, protocol: Protocol) -> t
     return views.frozen(kept) if kept else views.words_of(write(request, meeting, request.language))
 
 
-def take_letter(request: Request, press: views.TakeLetter) -> Screen:
+def take_letter(request: Request, press: callbacks.TakeLetter) -> Screen:
     """Give approved minutes as the text of a letter."""
     meeting = request.store.meetings.get(press.meeting_id)
     protocol = request.store.minutes.get(meeting.id)
@@ -151,13 +165,104 @@ def list_own(request: Request) -> Kept:
     return Kept("kept-minutes", [Text("kept-minutes-text", each) for each in written])
 
 
+def open_presence(request: Request, press: callbacks.OpenPresence) -> Screen:
+    return _roll(request, _in_draft(request, press.meeting_id), press.page)
+
+
+def _in_draft(request: Request, meeting_id: int) -> Meeting:
+    check_is_draft(request.store.minutes.get(meeting_id))
+    return request.store.meetings.get(meeting_id)
+
+
+def _roll(request: Request, meeting: Meeting, page: int) -> Screen:
+    return views.roll(meeting, request.store.attendance.list_roll(meeting.id), page=page)
+
+
+def correct(request: Request, press: callbacks.CorrectPresence) -> Screen:
+    """Enter an organisation, or take it out; ask first where it voted, or the quorum turns.
+
+    Ballots keep their result: they count who was registered when they were closed.
+    """
+    meeting = _in_draft(request, press.meeting_id)
+    roll = request.store.attendance.list_roll(meeting.id)
+    line = _line_of(roll, press.organisation_id)
+    page = roll.index(line) // PAGE
+    if (line.presence is not None) is (press.was is Was.THERE):
+        return _roll(request, meeting, page)
+    able = _able(request, meeting, press)
+    if len(able) > 1:
+        return views.who_came(press, able, page=page)
+    now, then = quorum(roll), quorum_after(roll, press.organisation_id, press.was)
+    cast = _cast(request, meeting, press.organisation_id) if press.was is Was.AWAY else []
+    turns = now.is_there != then.is_there
+    if (turns or cast) and not isinstance(press, callbacks.CorrectSurely):
+        quorums = (now, then) if turns else None
+        return views.sure(press, line.seat.name, cast, quorums, page=page)
+    _keep(request, meeting, press.organisation_id, able)
+    return _roll(request, meeting, page)
+
+
+def _cast(request: Request, meeting: Meeting, organisation_id: int) -> list[Cast]:
+    """Return what an organisation voted at a meeting; hands that were counted have no names."""
+    store, found = request.store, []
+    for ballot in store.ballots.list_of_meeting(meeting.id):
+        if ballot.verdict and not store.headcounts.find(ballot.id):
+            present = store.attendance.list_present(meeting.id, ballot.closed_at)
+            votes, roll = store.ballots.list_votes(ballot.id), store.ballots.get_roll(ballot)
+            found.append(cast_by(organisation_id, ballot, roll, votes, present))
+    return [one for one in found if one]
+
+
+def _line_of(roll: list[RollLine], organisation_id: int) -> RollLine:
+    found = next((line for line in roll if line.seat.organisation_id == organisation_id), None)
+    if found is None:
+        raise Refusal("attendance-not-on-roll")
+    return found
+
+
+def _able(
+    request: Request, meeting: Meeting, press: callbacks.CorrectPresence
+) -> list[Representative]:
+    """Return who may have come for an organisation, or the one who was named."""
+    if press.was is Was.AWAY:
+        return []
+    able = able_to_come(request, meeting, press.organisation_id)
+    return [one for one in able if one.person_id == press.person_id] or able
+
+
+def _keep(
+    request: Request, meeting: Meeting, organisation_id: int, came: list[Representative]
+) -> None:
+    attendance, now = request.store.attendance, request.now
+    for acting in came:
+        reply = request.store.replies.of_meeting(meeting.id).get(organisation_id)
+        mode = usual_mode(meeting.plan, promised_online=reply is Answer.ONLINE)
+        closed_at = request.store.minutes.get(meeting.id).closed_at or now
+        if not attendance.restore(meeting.id, acting, since=closed_at):
+            attendance.check_in(meeting.id, acting, mode, by=request.actor.id, now=now)
+    if not came:
+        attendance.withdraw(meeting.id, organisation_id, now)
+    was = Was.THERE if came else Was.AWAY
+    about = {"meeting": meeting.id, "organisation": organisation_id, "was": was.value}
+    request.enter("attendance corrected", **about)
+
+
+def show_state(
+    request: Request, press: callbacks.OpenPresence | callbacks.CorrectPresence
+) -> Screen:
+    return show_minutes(request, press.meeting_id)
+
+
 FEATURE = Feature(
     routes=(
-        Route(views.AskToCloseMeeting, ask_to_close, Action.RUN_MEETINGS, fresh=show_end),
-        Route(views.CloseMeeting, close, Action.RUN_MEETINGS, fresh=show_end),
-        Route(OpenMinutes, open_minutes, Action.SEE_MEETINGS),
-        Route(views.ReadDraft, read_draft, Action.SEE_MEETINGS),
-        Route(views.TakeLetter, take_letter, Action.CALL_MEETINGS),
+        Route(callbacks.AskToCloseMeeting, ask_to_close, Action.RUN_MEETINGS, fresh=show_end),
+        Route(callbacks.CloseMeeting, close, Action.RUN_MEETINGS, fresh=show_end),
+        Route(callbacks.OpenMinutes, open_minutes, Action.SEE_MEETINGS),
+        Route(callbacks.ReadDraft, read_draft, Action.SEE_MEETINGS),
+        Route(callbacks.TakeLetter, take_letter, Action.CALL_MEETINGS),
+        Route(callbacks.OpenPresence, open_presence, _MAY, fresh=show_state),
+        Route(callbacks.CorrectPresence, correct, _MAY, fresh=show_state),
+        Route(callbacks.CorrectSurely, correct, _MAY, fresh=show_state),
     ),
     tasks=(list_to_approve,),
     personal_data=(list_own,),

@@ -8,14 +8,25 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.ballots.card.rules import Ballot
-from bot.ballots.counting.rules import Outcome
+from bot.ballots.counting.rules import Outcome, Verdict, counted, outcome
 from bot.ballots.dissents.rules import Dissent
+from bot.ballots.opening.rules import Roll
+from bot.ballots.overview.rules import Ballot
 from bot.ballots.results.rules import ByName, Decision
-from bot.meetings.attendance.rules import RollLine
-from bot.meetings.card.rules import Item, Meeting, MeetingStatus
-from bot.meetings.duties.rules import Duty
+from bot.ballots.voting.rules import Vote
+from bot.meetings.action_items.rules import Duty
+from bot.meetings.attendance.rules import Quorum, RollLine, quorum
+from bot.meetings.overview.rules import Item, Meeting, MeetingStatus
 from bot.refusal import Refusal
+
+_MISCELLANEOUS = re.compile(
+    r"(?:разное|прочее|другие вопросы|any other business|aob|miscellaneous|other matters)\W*",
+    re.IGNORECASE,
+)
+"""How an item is called that only keeps a place for what somebody may raise."""
+
+
+_ITEMS, _PARTS = 1000, 4
 
 
 class Body(StrEnum):
@@ -44,13 +55,6 @@ def next_body(body: Body) -> Body:
     """Return the body after this one, so that a button can go through all of them."""
     bodies = list(Body)
     return bodies[(bodies.index(body) + 1) % len(bodies)]
-
-
-_MISCELLANEOUS = re.compile(
-    r"(?:разное|прочее|другие вопросы|any other business|aob|miscellaneous|other matters)\W*",
-    re.IGNORECASE,
-)
-"""How an item is called that only keeps a place for what somebody may raise."""
 
 
 def sentence(text: str) -> str:
@@ -89,9 +93,6 @@ class Place:
     def of_number(cls, number: int) -> Place:
         item, part = divmod(number, _PARTS)
         return cls(item // _ITEMS, item % _ITEMS, list(Part)[part])
-
-
-_ITEMS, _PARTS = 1000, 4
 
 
 @dataclass(frozen=True)
@@ -233,3 +234,47 @@ def check_takes_notes(meeting: Meeting, protocol: Protocol | None) -> None:
         check_is_draft(protocol)
     elif meeting.status is not MeetingStatus.REGISTRATION:
         raise Refusal("minutes-not-yet")
+
+
+class Was(StrEnum):
+    """What an organiser says of an organisation after the meeting."""
+
+    THERE = "there"
+    AWAY = "away"
+
+
+@dataclass(frozen=True)
+class Cast:
+    """A vote of an organisation, and what would have come of the ballot without it."""
+
+    ballot: Ballot
+    choice: str
+    without: Verdict
+
+    @property
+    def was_decisive(self) -> bool:
+        return self.without != self.ballot.verdict
+
+
+def cast_by(
+    organisation_id: int,
+    ballot: Ballot,
+    roll: Roll,
+    votes: Sequence[Vote],
+    present: frozenset[int],
+) -> Cast | None:
+    """Return the vote of an organisation that counted, None where it did not vote."""
+    vote = counted(ballot, votes).get(organisation_id)
+    if vote is None:
+        return None
+    others = [one for one in votes if one.organisation_id != organisation_id]
+    without = outcome(ballot, roll, others, present=present - {organisation_id})
+    return Cast(ballot, vote.choice, without.verdict)
+
+
+def quorum_after(roll: Sequence[RollLine], organisation_id: int, was: Was) -> Quorum:
+    """Count the quorum as it is once an organisation is entered or taken out."""
+    now = quorum(roll)
+    votes = any(line.seat.votes and line.seat.organisation_id == organisation_id for line in roll)
+    change = 1 if was is Was.THERE else -1
+    return Quorum(now.registered + change * votes, now.eligible)

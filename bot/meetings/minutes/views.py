@@ -6,39 +6,21 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import reduce
 
-from bot.ballots.card.rules import Ballot
-from bot.ballots.card.views import AskToCloseBallot
-from bot.ballots.voting.views import OpenBallot
-from bot.meetings.approval.views import AskToApprove, Correct, NameHeads
+from bot.ballots.callbacks import AskToCloseBallot, OpenBallot
+from bot.ballots.overview.rules import Ballot
+from bot.ballots.voting.views import choice_text
+from bot.meetings import callbacks
 from bot.meetings.attendance import rules as attendance
-from bot.meetings.attendance.rules import RollLine
-from bot.meetings.card.rules import Meeting
-from bot.meetings.card.views import Manage, OfMeeting, OpenMinutes, back_to, quorum_line
-from bot.meetings.course.views import OpenItems
-from bot.meetings.duties.views import OpenDuties
-from bot.meetings.files.views import files_button
-from bot.meetings.minutes.rules import Correction
-from bot.meetings.presence.views import presence_button
+from bot.meetings.attendance.rules import RollLine, quorum
+from bot.meetings.minutes.rules import Cast, Correction, Was
+from bot.meetings.minutes_approval.views import files_button
+from bot.meetings.overview.rules import Meeting
+from bot.meetings.overview.views import back_to, quorum_line
 from bot.papers.assembly import Item, Minutes, Person, Present, Quorum, Resolution
+from bot.people.organisations.rules import Representative
 from bot.ui.feature import DeskRow
 from bot.ui.letters import take
-from bot.ui.screen import Button, Markup, Screen, Text, screen
-
-
-class AskToCloseMeeting(OfMeeting, tag="uq"):
-    """Ask before a meeting is closed."""
-
-
-class CloseMeeting(OfMeeting, tag="uc"):
-    """Close it: this cannot be undone."""
-
-
-class ReadDraft(OfMeeting, tag="xe"):
-    """The text of a draft."""
-
-
-class TakeLetter(OfMeeting, tag="zp"):
-    """Approved minutes as the text of a letter."""
+from bot.ui.screen import PAGE, Button, Markup, Screen, Text, pages, screen
 
 
 def ballot_first(meeting: Meeting, ballot: Ballot) -> Screen:
@@ -46,15 +28,15 @@ def ballot_first(meeting: Meeting, ballot: Ballot) -> Screen:
     is_closable = ballot.is_opened and ballot.closes_at is None and ballot.closed_at is None
     end = Button(Text("ballot-close"), AskToCloseBallot(ballot.id))
     look = Button(Text("ballot-progress"), OpenBallot(ballot.id))
-    back = Button(Text("form-back"), Manage(meeting.id))
+    back = Button(Text("form-back"), callbacks.Manage(meeting.id))
     said = Text.of("minutes-ballot-first", title=ballot.title)
     return screen(said, buttons=[[end if is_closable else look], [back]])
 
 
 def sure_to_close(meeting: Meeting, roll: Sequence[RollLine], waiting: Sequence[Ballot]) -> Screen:
     """Ask before a meeting is closed; name the ballots that were not opened."""
-    yes = Button(Text("meeting-close-yes"), CloseMeeting(meeting.id))
-    back = Button(Text("form-back"), Manage(meeting.id))
+    yes = Button(Text("meeting-close-yes"), callbacks.CloseMeeting(meeting.id))
+    back = Button(Text("form-back"), callbacks.Manage(meeting.id))
     left = tuple(Text.of("minutes-ballot-left", item=b.item, title=b.title) for b in waiting)
     return screen(
         Text("meeting-close-sure"),
@@ -67,11 +49,13 @@ def sure_to_close(meeting: Meeting, roll: Sequence[RollLine], waiting: Sequence[
 def closed(meeting: Meeting) -> Screen:
     """Tell the other organisers that a meeting is over and its draft is there."""
     said = Text.of("meeting-closed", title=meeting.title)
-    return screen(said, buttons=[[Button(Text("minutes-draft"), OpenMinutes(meeting.id))]])
+    return screen(
+        said, buttons=[[Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting.id))]]
+    )
 
 
 def to_approve(meeting: Meeting) -> DeskRow:
-    open_ = Button(Text("minutes-draft"), OpenMinutes(meeting.id))
+    open_ = Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting.id))
     return DeskRow(None, Text.of("desk-minutes", title=meeting.title), open_)
 
 
@@ -88,10 +72,10 @@ def draft(
         *([] if minutes.chair and minutes.secretary else [Text("minutes-heads-unsaid")]),
     ]
     write = [
-        [Button(Text("minutes-approve"), AskToApprove(meeting.id))],
-        [Button(Text("minutes-correct"), OpenItems(meeting.id))],
+        [Button(Text("minutes-approve"), callbacks.AskToApprove(meeting.id))],
+        [Button(Text("minutes-correct"), callbacks.OpenItems(meeting.id))],
         [presence_button(meeting)],
-        [Button(Text("minutes-heads"), NameHeads(meeting.id))],
+        [Button(Text("minutes-heads"), callbacks.NameHeads(meeting.id))],
         [_duties(meeting), files_button(meeting)],
     ]
     counted = [_quorum(minutes.quorum)] if minutes.quorum else []
@@ -99,7 +83,7 @@ def draft(
         *(words_of(minutes) if is_whole else (_named_draft(minutes), *counted)),
         Text.of("lines", lines=(*todo, Text("minutes-draft-hidden"))),
         buttons=[
-            [] if is_whole else [Button(Text("minutes-read"), ReadDraft(meeting.id))],
+            [] if is_whole else [Button(Text("minutes-read"), callbacks.ReadDraft(meeting.id))],
             *(write if may_write else []),
             [back_to(meeting)],
         ],
@@ -119,8 +103,8 @@ def approved(
         *with_corrections(words, corrections),
         buttons=[
             [_duties(meeting), files_button(meeting)],
-            [Button(Text("minutes-wrong"), Correct(meeting.id))] if may_correct else [],
-            [take(TakeLetter(meeting.id))] if may_correct else [],
+            [Button(Text("minutes-wrong"), callbacks.Correct(meeting.id))] if may_correct else [],
+            [take(callbacks.TakeLetter(meeting.id))] if may_correct else [],
             [back_to(meeting)],
         ],
     )
@@ -138,7 +122,7 @@ def frozen(html: str) -> tuple[Text, ...]:
 
 
 def _duties(meeting: Meeting) -> Button:
-    return Button(Text("duties-button"), OpenDuties(meeting.id))
+    return Button(Text("duties-button"), callbacks.OpenDuties(meeting.id))
 
 
 def words_of(minutes: Minutes) -> tuple[Text, ...]:
@@ -266,3 +250,93 @@ def _signatures(minutes: Minutes) -> Text:
     signing = {"chair": minutes.chair, "secretary": minutes.secretary}
     names = {role: p.name if p else "" for role, p in signing.items()}
     return Text.of("minutes-signatures", **names)
+
+
+def presence_button(meeting: Meeting) -> Button:
+    return Button(Text("presence-button"), callbacks.OpenPresence(meeting.id, 0))
+
+
+def roll(meeting: Meeting, lines: Sequence[RollLine], *, page: int) -> Screen:
+    """Show everybody on the roll: a press corrects, another takes that back."""
+    shown = lines[page * PAGE : (page + 1) * PAGE]
+    is_more = len(lines) > (page + 1) * PAGE
+    return screen(
+        Text.of("presence", title=meeting.title),
+        quorum_line(quorum(lines)),
+        buttons=[
+            *([_line_presence(meeting, line)] for line in shown),
+            pages(page, is_more=is_more, to=lambda at: callbacks.OpenPresence(meeting.id, at)),
+            [_back(meeting.id)],
+        ],
+    )
+
+
+def _line_presence(meeting: Meeting, line: RollLine) -> Button:
+    where = (meeting.id, line.seat.organisation_id, 0)
+    if line.presence is None:
+        return Button(
+            Text.of("presence-was-away", name=line.seat.name),
+            callbacks.CorrectPresence(*where, Was.THERE),
+        )
+    label = Text.of(f"attendance-is-{line.presence.mode}", name=line.seat.name)
+    return Button(label, callbacks.CorrectPresence(*where, Was.AWAY))
+
+
+def who_came(
+    press: callbacks.CorrectPresence, able: Sequence[Representative], *, page: int
+) -> Screen:
+    """Ask which of several representatives was there."""
+    where = (press.meeting_id, press.organisation_id)
+    rows = [
+        [
+            Button(
+                Text.of("as-is", text=one.name),
+                callbacks.CorrectPresence(*where, one.person_id, press.was),
+            )
+        ]
+        for one in able
+    ]
+    back = Button(Text("form-back"), callbacks.OpenPresence(press.meeting_id, page))
+    return screen(Text("attendance-who-came"), buttons=[*rows, [back]])
+
+
+def sure(
+    press: callbacks.CorrectPresence,
+    name: str,
+    cast: Sequence[Cast],
+    quorums: tuple[attendance.Quorum, attendance.Quorum] | None,
+    *,
+    page: int,
+) -> Screen:
+    """Say how an organisation voted, and what becomes of the quorum, before that is kept.
+
+    `quorums` are those of now and of then, None where nothing turns.
+    """
+    surely = callbacks.CorrectSurely(
+        press.meeting_id, press.organisation_id, press.person_id, press.was
+    )
+    back = Button(Text("form-back"), callbacks.OpenPresence(press.meeting_id, page))
+    return screen(
+        Text.of(f"presence-sure-{press.was}", name=name),
+        *([Text.of("presence-voted", lines=tuple(map(_voted, cast)))] if cast else []),
+        *(_turns(*quorums) if quorums else []),
+        buttons=[[Button(Text("presence-yes"), surely)], [back]],
+    )
+
+
+def _voted(one: Cast) -> Text:
+    said = {"title": one.ballot.title, "choice": choice_text(one.ballot, one.choice)}
+    if not one.was_decisive:
+        return Text.of("presence-vote", **said)
+    return Text.of("presence-vote-decisive", **said, verdict=Text(f"verdict-{one.without}"))
+
+
+def _turns(now: attendance.Quorum, then: attendance.Quorum) -> list[Text]:
+    return [
+        Text.of("presence-quorum", now=quorum_line(now), then=quorum_line(then)),
+        Text("presence-gains-quorum" if then.is_there else "presence-loses-quorum"),
+    ]
+
+
+def _back(meeting_id: int) -> Button:
+    return Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting_id))

@@ -1,39 +1,53 @@
-"""Reminders of a meeting: by themselves at their times, and by an organiser."""
+"""The desk of organisers names what a meeting needs, before it is too late."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from functools import partial
 
-from bot.meetings.card.rules import Meeting
-from bot.meetings.convening.handlers import manage
-from bot.meetings.convening.rules import check_may_change
-from bot.meetings.reminders import due_work
-from bot.meetings.reminders.rules import (
-    TO_COME,
-    Reminder,
-    another_deadline,
-    is_on,
-    replies_over_at,
-)
-from bot.meetings.reminders.views import (
-    ChooseReminder,
-    ExtendReplies,
-    OpenReminders,
-    choices,
-)
-from bot.meetings.replies.rules import takes_replies
-from bot.people.silent.handlers import remind, show_silent
-from bot.people.silent.views import RemindSilent
+from bot.meetings import callbacks
+from bot.meetings.overview.rules import Meeting, MeetingStatus
+from bot.meetings.reminders import rules, services, views
+from bot.meetings.reminders.rules import TO_COME, Reminder, another_deadline, is_on, replies_over_at
+from bot.meetings.rsvp.rules import forecast, silent, takes_replies
+from bot.meetings.scheduling.handlers import manage
+from bot.meetings.scheduling.rules import check_may_change
+from bot.people.callbacks import RemindSilent
+from bot.people.non_responders.handlers import remind, show_silent
 from bot.refusal import Refusal
 from bot.ui.access import Action
 from bot.ui.awaited import Matter
-from bot.ui.feature import Feature, Route
+from bot.ui.feature import DeskRow, Feature, Route
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
+_MAY = Action.CALL_MEETINGS
 
-def extend_replies(request: Request, press: ExtendReplies) -> Screen:
+
+def list_to_lead(request: Request) -> list[DeskRow]:
+    """Return the meetings that are under way, want a quorum, or wait for replies."""
+    if not request.may(Action.CALL_MEETINGS):
+        return []
+    return [row for each in request.store.meetings.list_ahead() for row in _rows(request, each)]
+
+
+def _rows(request: Request, meeting: Meeting) -> list[DeskRow]:
+    """Return what one meeting needs most: a quorum before single replies."""
+    if meeting.status is MeetingStatus.REGISTRATION:
+        return [] if meeting.plan.is_past(request.now) else [views.under_way(meeting)]
+    store, now = request.store, request.now
+    seats, replies = store.meetings.list_seats(), store.replies.of_meeting(meeting.id)
+    if rules.is_quorum_in_danger(meeting, seats, replies, now):
+        phone = rules.whom_to_phone(seats, replies, store.preparation.count_attendance())
+        contacts = store.silent.list_contacts(phone)
+        is_open = takes_replies(meeting, now)
+        return [views.in_danger(meeting, forecast(seats, replies), contacts, takes_replies=is_open)]
+    if rules.are_replies_due(meeting, seats, replies, now):
+        return [views.replies_due(meeting, len(silent(seats, replies)))]
+    return []
+
+
+def extend_replies(request: Request, press: callbacks.ExtendReplies) -> Screen:
     """Give the silent another day once the deadline has passed, and remind them."""
     meeting = request.store.meetings.get(press.meeting_id)
     check_may_change(meeting)
@@ -55,40 +69,42 @@ def _extend(request: Request, meeting: Meeting) -> None:
     request.store.due_work.schedule(Reminder.REPLIES_OVER, str(meeting.id), over)
 
 
-def open_reminders(request: Request, press: OpenReminders | ChooseReminder) -> Screen:
+def open_reminders(
+    request: Request, press: callbacks.OpenReminders | callbacks.ChooseReminder
+) -> Screen:
     meeting = request.store.meetings.get(press.meeting_id)
     chosen = request.store.preparation.list_reminder_choices(meeting.id)
-    return choices(meeting, chosen, request.house.zone)
+    return views.choices(meeting, chosen, request.house.zone)
 
 
-def choose_reminder(request: Request, press: ChooseReminder) -> Screen:
+def choose_reminder(request: Request, press: callbacks.ChooseReminder) -> Screen:
     """Turn a reminder of this meeting on or off."""
     meeting = request.store.meetings.get(press.meeting_id)
     check_may_change(meeting)
     store = request.store.preparation
     was_on = is_on(press.which, store.list_reminder_choices(meeting.id))
     store.choose_reminder(meeting.id, press.which, is_on=not was_on)
-    due_work.set_chosen(request, meeting)
+    services.set_chosen(request, meeting)
     return open_reminders(request, press)
 
 
-_MAY = Action.CALL_MEETINGS
 FEATURE = Feature(
+    tasks=(list_to_lead,),
     routes=(
-        Route(ExtendReplies, extend_replies, _MAY, fresh=manage),
-        Route(OpenReminders, open_reminders, _MAY),
-        Route(ChooseReminder, choose_reminder, _MAY, fresh=open_reminders),
+        Route(callbacks.ExtendReplies, extend_replies, _MAY, fresh=manage),
+        Route(callbacks.OpenReminders, open_reminders, _MAY),
+        Route(callbacks.ChooseReminder, choose_reminder, _MAY, fresh=open_reminders),
     ),
     jobs={
-        Reminder.TO_REPLY: due_work.remind_to_reply,
-        Reminder.TO_OPEN: due_work.remind_to_open,
-        Reminder.REPLIES_OVER: due_work.tell_who_replied,
-        **{which: partial(due_work.remind_to_come, which) for which in TO_COME},
+        Reminder.TO_REPLY: services.remind_to_reply,
+        Reminder.TO_OPEN: services.remind_to_open,
+        Reminder.REPLIES_OVER: services.tell_who_replied,
+        **{which: partial(services.remind_to_come, which) for which in TO_COME},
     },
     before_send={
-        Reminder.TO_REPLY: due_work.is_reply_awaited,
-        Reminder.TO_OPEN: due_work.remind_still_to_open,
-        Reminder.REPLIES_OVER: due_work.say_who_replied,
-        **{which: partial(due_work.is_expected, which) for which in TO_COME},
+        Reminder.TO_REPLY: services.is_reply_awaited,
+        Reminder.TO_OPEN: services.remind_still_to_open,
+        Reminder.REPLIES_OVER: services.say_who_replied,
+        **{which: partial(services.is_expected, which) for which in TO_COME},
     },
 )

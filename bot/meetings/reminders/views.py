@@ -1,4 +1,4 @@
-"""The words of the reminders."""
+"""Rows of the desk that lead people to what a meeting needs of them."""
 
 from __future__ import annotations
 
@@ -7,41 +7,62 @@ from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
+from bot.meetings import callbacks
 from bot.meetings.attendance.views import open_button
-from bot.meetings.card.rules import Meeting, Plan, Seat
-from bot.meetings.card.views import (
-    Manage,
-    OfMeeting,
-    OpenReplies,
-    card_of,
-    more_of,
-    plan_lines,
-    with_card,
-)
+from bot.meetings.overview.rules import Meeting, Plan, Seat
+from bot.meetings.overview.views import card_of, more_of, plan_lines, with_card
 from bot.meetings.reminders.rules import TO_COME, Reminder, come_at, is_on
-from bot.meetings.replies.rules import Answer
-from bot.people.silent.rules import Contact
-from bot.people.silent.views import MOST as MOST_TO_PHONE
-from bot.people.silent.views import contact_line
+from bot.meetings.rsvp.rules import Answer, Forecast
+from bot.people.non_responders.rules import Contact
+from bot.people.non_responders.views import MOST as MOST_TO_PHONE
+from bot.people.non_responders.views import contact_line, silent_button
+from bot.ui.awaited import Matter
+from bot.ui.feature import IN_DANGER, TODAY, DeskRow
 from bot.ui.screen import Button, Screen, Text, screen
 
 
-class Nudge(OfMeeting, tag="te"):
-    """Who has not replied, in messages of earlier versions."""
+def unanswered(meeting: Meeting) -> DeskRow:
+    """Return the row of a meeting that waits for a reply of the person's organisation."""
+    button = Button(Text("desk-meeting-open"), callbacks.OpenMeeting(meeting.id))
+    return DeskRow(meeting.plan.reply_by, Text.of("desk-meeting", title=meeting.title), button)
 
 
-class ExtendReplies(OfMeeting, tag="sl"):
-    """Give the silent another day, and remind them."""
+def under_way(meeting: Meeting) -> DeskRow:
+    run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
+    text = Text.of("desk-meeting-under-way", title=meeting.title)
+    return DeskRow(None, text, run, place=TODAY)
 
 
-class OpenReminders(OfMeeting, tag="sh"):
-    """When those who come are reminded."""
+def in_danger(
+    meeting: Meeting, expected: Forecast, contacts: Sequence[Contact], *, takes_replies: bool
+) -> DeskRow:
+    """Say how many promises are missing, and whom to phone."""
+    lines = tuple(contact_line(each) for each in contacts)
+    text = Text.of(
+        "desk-quorum-phone" if lines else "desk-quorum-move",
+        title=meeting.title,
+        at=meeting.plan.starts,
+        promised=expected.promised,
+        needed=expected.needed,
+        lines=lines,
+    )
+    who = Button(Text("meeting-who-answered-button"), callbacks.OpenReplies(meeting.id))
+    if not lines:
+        run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
+        return DeskRow(None, text, run, place=IN_DANGER)
+    remind = _remind(meeting, takes_replies=takes_replies)
+    return DeskRow(None, text, remind, instead=who, place=IN_DANGER)
 
 
-class ChooseReminder(OfMeeting, tag="sj"):
-    """Turn a reminder on or off."""
+def _remind(meeting: Meeting, *, takes_replies: bool) -> Button:
+    if takes_replies:
+        return silent_button(Matter.MEETING, meeting.id)
+    return Button(Text("meeting-extend"), callbacks.ExtendReplies(meeting.id))
 
-    which: Reminder
+
+def replies_due(meeting: Meeting, silent: int) -> DeskRow:
+    text = Text.of("desk-replies-due", title=meeting.title, count=silent)
+    return DeskRow(meeting.plan.reply_by, text, _remind(meeting, takes_replies=True))
 
 
 def reminder(
@@ -77,7 +98,7 @@ def replies_over(
     meeting: Meeting, promised: Text, contacts: Sequence[Contact], *, until: datetime
 ) -> Screen:
     """Tell organisers at the deadline how many come, whom to phone, and how to ask again."""
-    run = Button(Text("meeting-manage"), Manage(meeting.id))
+    run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
     over = Text.of("meeting-replies-over", title=meeting.title, at=meeting.plan.starts)
     if not contacts:
         return screen(over, promised, Text("meeting-replies-all"), buttons=[[run]])
@@ -86,8 +107,8 @@ def replies_over(
     rest = len(contacts) - len(shown)
     more = [Text.of("silent-more", count=rest)] if rest else []
     missing = Text.of("meeting-replies-missing", count=len(contacts), lines=(*lines, *more))
-    extend = Button(Text("meeting-extend"), ExtendReplies(meeting.id))
-    who = Button(Text("meeting-who-answered-button"), OpenReplies(meeting.id))
+    extend = Button(Text("meeting-extend"), callbacks.ExtendReplies(meeting.id))
+    who = Button(Text("meeting-who-answered-button"), callbacks.OpenReplies(meeting.id))
     return screen(
         over,
         promised,
@@ -106,16 +127,16 @@ def choices(meeting: Meeting, chosen: Mapping[str, bool], zone: ZoneInfo) -> Scr
         at = come_at(which, meeting.plan, zone)
         lines.append(Text.of(f"reminders-{state}", name=name, at=at))
         label = Text.of(f"reminders-turn-{state}", name=name)
-        buttons.append([Button(label, ChooseReminder(meeting.id, which))])
+        buttons.append([Button(label, callbacks.ChooseReminder(meeting.id, which))])
     return screen(
         Text.of("reminders-of", title=meeting.title, lines=tuple(lines)),
-        buttons=[*buttons, [Button(Text("meeting-manage"), Manage(meeting.id))]],
+        buttons=[*buttons, [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))]],
     )
 
 
 def to_open(meeting: Meeting, now: datetime, *, is_day: bool) -> Screen:
     """Remind the organisers of their part: the button opens the registration from that day on."""
-    run = Button(Text("meeting-manage"), Manage(meeting.id))
+    run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
     said = Text.of(
         f"meeting-to-open-{_when(meeting, now, is_day=is_day)}",
         title=meeting.title,

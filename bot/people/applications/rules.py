@@ -15,7 +15,7 @@ from bot.people.organisations.rules import (
     Particulars,
     Representative,
 )
-from bot.people.proposals.rules import Proposal
+from bot.people.second_approval.rules import Proposal
 from bot.refusal import Refusal
 
 PER_DAY, LIMIT_COUNTS = 3, timedelta(hours=24)

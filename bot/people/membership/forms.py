@@ -1,8 +1,14 @@
-"""What an organiser is asked before the part of an organisation rests: why."""
+"""What an organiser is asked before excluding: why, and the ИНН of the organisation once more."""
 
 from __future__ import annotations
 
-from bot.ui.forms.questions import one_question
+from bot.ui.forms.engine import Form
+from bot.ui.forms.questions import one_question, typed
 from bot.ui.typed.answers import paragraph
+from bot.ui.typed.identifiers import inn
+
+EXCLUSION = Form(
+    "exclusion", (typed("text", paragraph(1000)), typed("inn_again", inn)), prepares=True
+)
 
 SUSPENSION = one_question("suspension", paragraph(500), is_final=True)

@@ -1,19 +1,20 @@
-"""The part of an organisation rests, ends at its own wish, and begins again."""
+"""An organiser proposes to exclude a participant; another one confirms or drops it."""
 
 from __future__ import annotations
 
 from datetime import datetime
 
+from bot.people import callbacks
+from bot.people.directory.handlers import open_participant, show_participant
 from bot.people.membership import rules, views
-from bot.people.membership.due_work import begin_again, end_part
-from bot.people.membership.forms import SUSPENSION
+from bot.people.membership.forms import EXCLUSION, SUSPENSION
+from bot.people.membership.services import begin_again, end_part
 from bot.people.organisations.handlers import open_card
 from bot.people.organisations.rules import Organisation, OrganisationStatus
-from bot.people.organisations.views import OpenCard
-from bot.people.participants.handlers import show_participant
-from bot.people.proposals.due_work import effective_at, is_proposed, propose
-from bot.people.proposals.rules import Act
-from bot.people.proposals.views import proposed
+from bot.people.second_approval.rules import Act
+from bot.people.second_approval.services import effective_at, is_proposed, propose
+from bot.people.second_approval.views import proposed
+from bot.refusal import Refusal
 from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Route, always
 from bot.ui.forms.engine import Draft
@@ -22,7 +23,37 @@ from bot.ui.request import Request
 from bot.ui.screen import PAGE, Screen, Text
 
 
-def ask_why(request: Request, press: views.Suspend) -> Screen:
+def exclude(request: Request, press: callbacks.Exclude) -> Screen:
+    """Ask for the reason and the typed confirmation."""
+    organisation = request.store.organisations.get(press.organisation_id)
+    rules.check_may_be_excluded(organisation)
+    return open_form(request, EXCLUSION, subject=organisation.id)
+
+
+def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
+    """Refuse a typed confirmation that names another organisation."""
+    particulars = request.store.organisations.get(draft.subject).particulars
+    if particulars.inn != inn:
+        raise Refusal("exclusion-other-inn", name=particulars.short_name)
+    return None
+
+
+def submit_exclusion(request: Request, draft: Draft) -> Screen:
+    """Propose: the other organisers are asked, the representatives are told."""
+    organisation = request.store.organisations.get(draft.subject)
+    rules.check_may_be_excluded(organisation)
+    reason = draft.answers["text"]
+    proposal = propose(request, Act.EXCLUSION, organisation.id, reason=reason)
+    about = request.enter("exclusion proposed", exclusion=proposal.id, organisation=organisation.id)
+    warning = views.warning(organisation, reason)
+    but = request.actor.id
+    request.tell_representatives(organisation.id, warning, kind="exclusion", about=about, but=but)
+    asked, about = views.asked(organisation, proposal), str(proposal.id)
+    request.tell_organisers(asked, kind="exclusion proposed", about=about, but=but)
+    return proposed(organisation, proposal, at=effective_at(request, proposal))
+
+
+def ask_why(request: Request, press: callbacks.Suspend) -> Screen:
     return open_form(request, SUSPENSION, subject=_to_suspend(request, press.organisation_id).id)
 
 
@@ -54,7 +85,7 @@ def suspend(request: Request, draft: Draft) -> Screen:
     return show_participant(request, organisation.id)
 
 
-def resume(request: Request, press: views.Resume) -> Screen:
+def resume(request: Request, press: callbacks.Resume) -> Screen:
     """Let an organisation take part again."""
     organisation = _foreign(request, press.organisation_id)
     rules.check_may_resume(organisation)
@@ -65,11 +96,11 @@ def resume(request: Request, press: views.Resume) -> Screen:
     return said
 
 
-def ask_to_leave(request: Request, press: views.AskToLeave) -> Screen:
+def ask_to_leave(request: Request, press: callbacks.AskToLeave) -> Screen:
     return views.sure_to_leave(_to_leave(request, press.organisation_id))
 
 
-def leave(request: Request, press: views.LeaveCluster) -> Screen:
+def leave(request: Request, press: callbacks.LeaveCluster) -> Screen:
     """End the part of one's own organisation; its people and the organisers are told."""
     organisation = _to_leave(request, press.organisation_id)
     end_part(request, organisation, OrganisationStatus.WITHDRAWN)
@@ -86,7 +117,7 @@ def _to_leave(request: Request, organisation_id: int) -> Organisation:
     return organisation
 
 
-def propose_return(request: Request, press: views.ProposeReturn) -> Screen:
+def propose_return(request: Request, press: callbacks.ProposeReturn) -> Screen:
     """Propose to take an organisation back that is out."""
     organisation = _foreign(request, press.organisation_id)
     rules.check_may_return(organisation)
@@ -97,7 +128,7 @@ def propose_return(request: Request, press: views.ProposeReturn) -> Screen:
     return proposed(organisation, proposal, at=effective_at(request, proposal))
 
 
-def open_absent(request: Request, press: views.OpenAbsent) -> Screen:
+def open_absent(request: Request, press: callbacks.OpenAbsent) -> Screen:
     """List the organisations that do not take part now."""
     skipped = press.page * PAGE
     found = request.store.organisations.list_absent(many=PAGE + 1, skipped=skipped)
@@ -110,24 +141,34 @@ def remember_application(request: Request, organisation_id: int) -> list[tuple[d
     return [views.applied(application.sent_at) for application in sent]
 
 
-def show_own(request: Request, press: views.AskToLeave | views.LeaveCluster) -> Screen:
-    return open_card(request, OpenCard(press.organisation_id))
+def show_own(request: Request, press: callbacks.AskToLeave | callbacks.LeaveCluster) -> Screen:
+    return open_card(request, callbacks.OpenCard(press.organisation_id))
 
 
-def show_one(request: Request, press: views.Suspend | views.Resume | views.ProposeReturn) -> Screen:
+def show_one(
+    request: Request, press: callbacks.Suspend | callbacks.Resume | callbacks.ProposeReturn
+) -> Screen:
     return show_participant(request, press.organisation_id)
 
 
 FEATURE = Feature(
     routes=(
-        Route(views.Suspend, ask_why, Action.EXCLUDE, fresh=show_one),
-        Route(views.Resume, resume, Action.EXCLUDE, fresh=show_one),
-        Route(views.AskToLeave, ask_to_leave, Action.HAND_OVER, fresh=show_own),
-        Route(views.LeaveCluster, leave, Action.HAND_OVER, fresh=show_own),
-        Route(views.ProposeReturn, propose_return, Action.EXCLUDE, fresh=show_one),
-        Route(views.OpenAbsent, open_absent, Action.EXCLUDE),
+        Route(callbacks.Exclude, exclude, Action.EXCLUDE, fresh=open_participant),
+        Route(callbacks.Suspend, ask_why, Action.EXCLUDE, fresh=show_one),
+        Route(callbacks.Resume, resume, Action.EXCLUDE, fresh=show_one),
+        Route(callbacks.AskToLeave, ask_to_leave, Action.HAND_OVER, fresh=show_own),
+        Route(callbacks.LeaveCluster, leave, Action.HAND_OVER, fresh=show_own),
+        Route(callbacks.ProposeReturn, propose_return, Action.EXCLUDE, fresh=show_one),
+        Route(callbacks.OpenAbsent, open_absent, Action.EXCLUDE),
     ),
     forms=(
+        FormRoute(
+            EXCLUSION,
+            Action.EXCLUDE,
+            submit_exclusion,
+            show_participant,
+            checks={"inn_again": check_inn},
+        ),
         FormRoute(
             SUSPENSION,
             Action.EXCLUDE,
@@ -137,6 +178,11 @@ FEATURE = Feature(
             allows=_to_suspend,
         ),
     ),
+    before_send={
+        "exclusion": always,
+        "exclusion proposed": is_proposed,
+        "membership": always,
+        "return proposed": is_proposed,
+    },
     history=(remember_application,),
-    before_send={"membership": always, "return proposed": is_proposed},
 )

@@ -1,4 +1,4 @@
-"""An organisation's part in the cluster: it rests, ends and begins again."""
+"""Which participants can be excluded; that it takes two organisers is a rule of proposals."""
 
 from __future__ import annotations
 
@@ -14,6 +14,15 @@ from bot.people.organisations.rules import (
 from bot.refusal import Refusal
 
 OUT = frozenset({OrganisationStatus.EXCLUDED, OrganisationStatus.WITHDRAWN})
+
+
+def may_be_excluded(organisation: Organisation) -> bool:
+    return organisation.status in {OrganisationStatus.CONFIRMED, OrganisationStatus.SUSPENDED}
+
+
+def check_may_be_excluded(organisation: Organisation) -> None:
+    if not may_be_excluded(organisation):
+        raise Refusal("exclusion-already-out")
 
 
 def check_may_be_suspended(organisation: Organisation) -> None:

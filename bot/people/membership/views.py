@@ -1,4 +1,4 @@
-"""How an organisation stops taking part and comes back, and what everybody concerned is told."""
+"""The proposal to exclude a participant, and what everybody concerned is told of it."""
 
 from __future__ import annotations
 
@@ -6,44 +6,30 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 
 from bot.home.menu.views import menu_button
+from bot.people import callbacks
 from bot.people.organisations.rules import Organisation, OrganisationStatus
-from bot.people.organisations.views import OpenCard
-from bot.people.participants.views import OpenParticipant
-from bot.people.proposals.rules import Act, Proposal
-from bot.people.proposals.views import answers
+from bot.people.second_approval.rules import Act, Proposal
+from bot.people.second_approval.views import answers
 from bot.ui.lists import numbered
-from bot.ui.presses import Press
 from bot.ui.screen import PAGE, Button, Screen, Text, pages, screen
 
 
-class Suspend(Press, tag="xs"):
-    """Ask why the part of an organisation rests."""
-
-    organisation_id: int
-
-
-class Resume(Press, tag="xr"):
-    organisation_id: int
+def asked(organisation: Organisation, proposal: Proposal) -> Screen:
+    """Bring the proposal to the organisers who may confirm it."""
+    name = organisation.particulars.short_name
+    text = Text.of("exclusion-asks", name=name, reason=proposal.reason)
+    return screen(text, buttons=answers(proposal))
 
 
-class AskToLeave(Press, tag="xq"):
-    organisation_id: int
+def warning(organisation: Organisation, reason: str) -> Screen:
+    """Tell the representatives what is proposed, before it is done."""
+    name = organisation.particulars.short_name
+    return screen(Text.of("exclusion-warning", name=name, reason=reason))
 
 
-class LeaveCluster(Press, tag="xl"):
-    organisation_id: int
-
-
-class ProposeReturn(Press, tag="xb"):
-    """Propose that an organisation that is out takes part again."""
-
-    organisation_id: int
-
-
-class OpenAbsent(Press, tag="xa"):
-    """The organisations that do not take part now."""
-
-    page: int
+def excluded(organisation: Organisation, reason: str) -> Screen:
+    name = organisation.particulars.short_name
+    return screen(Text.of("exclusion-done", name=name, reason=reason), buttons=[[menu_button()]])
 
 
 def applied(at: datetime) -> tuple[datetime, Text]:
@@ -56,16 +42,16 @@ def acts_on(organisation: Organisation, proposed: Collection[Act]) -> list[list[
     """Return what an organiser may do now about the part of an organisation."""
     where, status = organisation.id, organisation.status
     if status is OrganisationStatus.CONFIRMED:
-        return [[Button(Text("membership-suspend"), Suspend(where))]]
+        return [[Button(Text("membership-suspend"), callbacks.Suspend(where))]]
     if status is OrganisationStatus.SUSPENDED:
-        return [[Button(Text("membership-resume"), Resume(where))]]
-    back = [Button(Text("membership-propose-return"), ProposeReturn(where))]
+        return [[Button(Text("membership-resume"), callbacks.Resume(where))]]
+    back = [Button(Text("membership-propose-return"), callbacks.ProposeReturn(where))]
     return [] if Act.READMISSION in proposed else [back]
 
 
 def leave_button(organisation: Organisation) -> list[Button]:
     """Return the way out for the voting representative of a participant."""
-    leave = Button(Text("membership-leave"), AskToLeave(organisation.id))
+    leave = Button(Text("membership-leave"), callbacks.AskToLeave(organisation.id))
     return [leave] if organisation.is_confirmed else []
 
 
@@ -88,8 +74,8 @@ def resumed(organisation: Organisation) -> Screen:
 
 def sure_to_leave(organisation: Organisation) -> Screen:
     """Say what the voting representative ends for the whole organisation."""
-    yes = Button(Text("membership-leave-yes"), LeaveCluster(organisation.id))
-    back = Button(Text("form-back"), OpenCard(organisation.id))
+    yes = Button(Text("membership-leave-yes"), callbacks.LeaveCluster(organisation.id))
+    back = Button(Text("form-back"), callbacks.OpenCard(organisation.id))
     text = Text.of("membership-leave-sure", name=organisation.particulars.short_name)
     return screen(text, buttons=[[yes], [back]])
 
@@ -112,7 +98,7 @@ def returned(organisation: Organisation) -> Screen:
 
 
 def absent_button() -> Button:
-    return Button(Text("membership-absent"), OpenAbsent(0))
+    return Button(Text("membership-absent"), callbacks.OpenAbsent(0))
 
 
 def absent(found: Sequence[Organisation], page: int) -> Screen:
@@ -128,7 +114,7 @@ def absent(found: Sequence[Organisation], page: int) -> Screen:
         )
         for each in shown
     ]
-    presses = [OpenParticipant(each.id) for each in shown]
+    presses = [callbacks.OpenParticipant(each.id) for each in shown]
     said, rows = numbered(lines, presses, first=page * PAGE + 1)
-    turn = pages(page, is_more=len(found) > PAGE, to=OpenAbsent)
+    turn = pages(page, is_more=len(found) > PAGE, to=callbacks.OpenAbsent)
     return screen(Text("membership-absent-list"), said, buttons=[*rows, turn, [menu_button()]])

@@ -3,27 +3,53 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import datetime
 
-from bot.people.amendments import views as amendments
-from bot.people.amendments.rules import Field
-from bot.people.applications.applying.views import another_button
-from bot.people.applications.waiting.views import my_application
-from bot.people.invitations.views import invite_button
+from bot.people import callbacks
+from bot.people.applications.views import another_button, my_application
+from bot.people.directory.handlers import show_participant
+from bot.people.directory.views import partner_buttons
 from bot.people.membership.views import leave_button
+from bot.people.onboarding.views import invite_button
 from bot.people.organisations import rules, views
-from bot.people.organisations.forms import NEEDS
-from bot.people.organisations.rules import Basis, Organisation, Representative
-from bot.people.participants.views import partner_buttons
-from bot.people.powers.views import state_button
-from bot.people.proposals.rules import Act
+from bot.people.organisations.forms import CHOICES, FORMS, NEEDS, REFUSAL, form_for, read
+from bot.people.organisations.rules import (
+    NOTHING,
+    OWN,
+    Amendment,
+    Basis,
+    Field,
+    Line,
+    Organisation,
+    Representative,
+    value_of,
+)
+from bot.people.powers_of_attorney.views import state_button
+from bot.people.second_approval.rules import Act
 from bot.refusal import Refusal
-from bot.ui.access import Action
-from bot.ui.feature import Command, Feature, FormRoute, Kept, MenuEntry, Route, always
+from bot.ui.access import Action, Role
+from bot.ui.feature import (
+    Command,
+    DeskRow,
+    Feature,
+    FormRoute,
+    Kept,
+    MenuEntry,
+    Route,
+    always,
+    subject_of,
+)
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.filling import ask, open_form
 from bot.ui.presses import Press
-from bot.ui.request import Request
-from bot.ui.screen import Button, Screen
+from bot.ui.request import Addressee, Occasion, Request
+from bot.ui.screen import Button, Screen, Text
+from bot.ui.typed.identifiers import check_ogrn_fits
+
+REMEMBERED = 10
+"""How many corrections the history of an organisation shows."""
+
+OnOne = callbacks.OpenAmendment | callbacks.AcceptAmendments | callbacks.Refuse
 
 
 def open_mine(request: Request, _trigger: Press | Command) -> Screen:
@@ -39,19 +65,20 @@ def open_mine(request: Request, _trigger: Press | Command) -> Screen:
     return my_application(application)
 
 
-def open_card(request: Request, press: views.OpenCard | views.TellNeeds) -> Screen:
+def open_card(request: Request, press: callbacks.OpenCard | callbacks.TellNeeds) -> Screen:
     return _card(request, _mine(request, press.organisation_id))
 
 
 def open_representatives(
-    request: Request, press: views.OpenRepresentatives | views.AskToHandOver | views.HandOver
+    request: Request,
+    press: callbacks.OpenRepresentatives | callbacks.AskToHandOver | callbacks.HandOver,
 ) -> Screen:
     organisation = _mine(request, press.organisation_id)
     found = request.store.organisations.list_representatives(organisation.id)
     return views.representatives(organisation, found, today=request.today)
 
 
-def open_history(request: Request, press: views.OpenHistory) -> Screen:
+def open_history(request: Request, press: callbacks.OpenHistory) -> Screen:
     """Show what became of an organisation and what it did, with the numbers of receipts."""
     organisation = _mine(request, press.organisation_id)
     turns = rules.turns_of(
@@ -66,7 +93,7 @@ def open_history(request: Request, press: views.OpenHistory) -> Screen:
     return views.history(organisation, sorted([*acts, *changes], key=lambda event: event[0]))
 
 
-def tell_needs(request: Request, press: views.TellNeeds) -> Screen:
+def tell_needs(request: Request, press: callbacks.TellNeeds) -> Screen:
     organisation = _mine(request, press.organisation_id)
     now = organisation.particulars.needs
     given = {"text": now} if now else None
@@ -98,7 +125,7 @@ def _card(request: Request, organisation: Organisation) -> Screen:
     found = request.store.organisations.list_representatives(organisation.id)
     proposals = request.store.proposals.list_about(organisation.id)
     awaits_vote = any(proposal.act is Act.VOTE for proposal in proposals)
-    waiting = amendments.waiting(request.store.amendments.list_of(organisation.id))
+    waiting = views.waiting(request.store.amendments.list_of(organisation.id))
     return views.card(
         organisation,
         len(found),
@@ -117,7 +144,7 @@ def _acts(
         return [[state_button(organisation.id, Basis.CONTACT)]]
     takes_part = organisation.is_confirmed
     invite = [invite_button(organisation.id)] if own.is_voting and takes_part else []
-    correct = [amendments.correct_button(organisation.id)] if takes_part else []
+    correct = [views.correct_button(organisation.id)] if takes_part else []
     leave = leave_button(organisation) if own.is_voting else []
     return [invite, *partner_buttons(organisation), correct, [another_button()], leave]
 
@@ -131,7 +158,7 @@ def _mine(request: Request, organisation_id: int) -> Organisation:
 
 
 def colleague_of(
-    request: Request, press: views.AskToHandOver | views.HandOver
+    request: Request, press: callbacks.AskToHandOver | callbacks.HandOver
 ) -> tuple[Organisation, Representative]:
     """Return an organisation and the colleague who may get its vote from this person."""
     organisation = _mine(request, press.organisation_id)
@@ -154,22 +181,297 @@ def list_own(request: Request) -> Kept:
     return Kept("kept-organisations", acts)
 
 
+def correct_card(request: Request, press: callbacks.CorrectCard) -> Screen:
+    """Ask which line of the card is wrong."""
+    is_over = _is_over(request, press.organisation_id)
+    organisation = request.store.organisations.get(press.organisation_id)
+    return views.lines_of(organisation, is_over=is_over)
+
+
+def correct_line(request: Request, press: callbacks.CorrectLine) -> Screen:
+    """Ask for one line below what it says now."""
+    _is_over(request, press.organisation_id)
+    organisation, field = request.store.organisations.get(press.organisation_id), press.field
+    if field in CHOICES:
+        return views.choices_of(organisation, field, CHOICES[field])
+    now = value_of(organisation.particulars, field)
+    form, subject = form_for(field, now), Line(organisation.id, field).number
+    asked = open_form(request, form, subject=subject, given={"text": now} if now else None)
+    return _above(views.heading(field), asked)
+
+
+def show_card_amendments(request: Request, organisation_id: int) -> Screen:
+    """Show the card as its own people see it, or as organisers do."""
+    if _is_over(request, organisation_id):
+        return show_participant(request, organisation_id)
+    return open_card(request, callbacks.OpenCard(organisation_id))
+
+
+def show_line(request: Request, number: int) -> Screen:
+    return show_card_amendments(request, Line.of_number(number).id)
+
+
+def _is_over(request: Request, organisation_id: int) -> bool:
+    """Tell whether the person corrects the card as an organiser; refuse whoever has no say."""
+    team = request.store.organisations.list_representatives(organisation_id)
+    is_organiser = Role.ORGANISER in request.actor.roles
+    return rules.check_may_correct(team, request.actor.id, is_organiser=is_organiser)
+
+
+def _allows(request: Request, number: int) -> None:
+    _is_over(request, Line.of_number(number).id)
+
+
+def check_value(request: Request, draft: Draft, text: str) -> Screen | None:
+    """Refuse what the line cannot say; say once what a colleague has written there meanwhile."""
+    line = Line.of_number(draft.subject)
+    value = _read(request, line.id, Field(line.of), text)
+    if overtaken := _overtaken(request, line, value, since=draft.changed_at):
+        again = replace(draft, answers={}, step="text")
+        return ask(request, again, refusal=overtaken)
+    return None
+
+
+def _read(request: Request, organisation_id: int, field: Field, text: str) -> str:
+    """Read what a line shall say; the numbers must belong together, and to nobody else."""
+    value = read(field, text)
+    organisation = request.store.organisations.get(organisation_id)
+    after = rules.corrected(organisation.particulars, field, value)
+    if field in {Field.INN, Field.OGRN}:
+        check_ogrn_fits(after.ogrn, after.inn)
+        _check_inn_is_free(request, organisation_id, after.inn)
+    return value
+
+
+def _check_inn_is_free(request: Request, organisation_id: int, inn: str) -> None:
+    known = request.store.organisations.find_by_inn(inn)
+    if known is not None and known.id != organisation_id:
+        raise Refusal("amendment-inn-taken", name=known.particulars.short_name)
+
+
+def _overtaken(
+    request: Request, line: Line, value: str, *, since: datetime | None
+) -> Refusal | None:
+    """Return what somebody else has written into a line since the question was asked."""
+    for each in request.store.amendments.list_of(line.id):
+        is_foreign = each.proposed_by != request.actor.id and each.field == line.of
+        is_later = since is not None and each.settled_at is not None and each.settled_at > since
+        if is_foreign and is_later and each.is_accepted and each.becomes != value:
+            return Refusal("amendment-changed-meanwhile", name=each.author, value=each.becomes)
+    return None
+
+
+def submit_correction(request: Request, draft: Draft) -> Screen:
+    line = Line.of_number(draft.subject)
+    return _correct(request, line.id, Field(line.of), draft.answers["text"])
+
+
+def set_line(request: Request, press: callbacks.SetLine) -> Screen:
+    """Take a value from its button; what is written comes as a message."""
+    if press.field not in CHOICES:
+        raise Refusal("form-choose-button")
+    return _correct(request, press.organisation_id, press.field, press.value)
+
+
+def _correct(request: Request, organisation_id: int, field: Field, text: str) -> Screen:
+    """Correct one line at once, or ask the organisers where it is not one's own to say."""
+    is_over = _is_over(request, organisation_id)
+    becomes = _read(request, organisation_id, field, text)
+    organisation = request.store.organisations.get(organisation_id)
+    was = value_of(organisation.particulars, field)
+    if was == becomes:
+        return _above(Text("amendment-same"), show_card_amendments(request, organisation.id))
+    amendment = request.store.amendments.propose(
+        organisation.id, field, was=was, becomes=becomes, by=request.actor.id, now=request.now
+    )
+    if field not in OWN and not is_over and (deciders := _deciders(request, organisation.id)):
+        return _ask(request, organisation, amendment, deciders)
+    return _count_at_once(request, organisation, amendment, is_over=is_over)
+
+
+def _deciders(request: Request, organisation_id: int) -> list[Addressee]:
+    """Return the organisers who may check what an organisation says of itself: not its own."""
+    team = request.store.organisations.list_representatives(organisation_id)
+    own = {one.person_id for one in team}
+    return [each for each in request.store.organisers.list_all() if each.person_id not in own]
+
+
+def _ask(
+    request: Request,
+    organisation: Organisation,
+    amendment: Amendment,
+    deciders: list[Addressee],
+) -> Screen:
+    """Bring the difference to the organisers; the old value stands until one of them accepts."""
+    asked = views.card_amendments(organisation, amendment)
+    shown = replace(asked, live=callbacks.OpenAmendment(amendment.id))
+    about = str(amendment.id)
+    request.tell_all(deciders, shown, kind="amendment", about=about, of=request.actor.id)
+    link = request.enter("correction asked", organisation=organisation.id, amendment=amendment.id)
+    return request.give_receipt(views.sent(organisation, amendment), about=link)
+
+
+def _count_at_once(
+    request: Request, organisation: Organisation, amendment: Amendment, *, is_over: bool
+) -> Screen:
+    link = _write(request, organisation, amendment)
+    if is_over:
+        told = views.done_by_organiser(organisation, amendment)
+        request.tell_representatives(organisation.id, told, kind="card corrected", about=link)
+    said = views.done(request.store.organisations.get(organisation.id), amendment)
+    return views.with_way_back(
+        _above(said, show_card_amendments(request, organisation.id)), amendment
+    )
+
+
+def put_back(request: Request, press: callbacks.PutBack) -> Screen:
+    """Undo a correction, unless the line was corrected again since."""
+    amendment = request.store.amendments.get(press.amendment_id)
+    organisation = request.store.organisations.get(amendment.organisation_id)
+    _is_over(request, organisation.id)
+    if value_of(organisation.particulars, amendment.field) != amendment.becomes:
+        raise Refusal("amendment-not-last")
+    return _correct(request, organisation.id, amendment.field, amendment.was or min(NOTHING))
+
+
+def _write(request: Request, organisation: Organisation, amendment: Amendment) -> str:
+    """Settle a correction and write it into the card, every other line as it stands now."""
+    after = rules.corrected(organisation.particulars, amendment.field, amendment.becomes)
+    settled = request.store.amendments.settle(
+        amendment.id, is_accepted=True, by=request.actor.id, now=request.now
+    )
+    if not settled:
+        rules.check_is_open(request.store.amendments.get(amendment.id))
+    request.store.organisations.correct(organisation.id, after)
+    return request.enter("card corrected", organisation=organisation.id, amendment=amendment.id)
+
+
+def _above(said: Text, shown: Screen) -> Screen:
+    return replace(shown, paragraphs=(said, *shown.paragraphs))
+
+
+def open_amendment(request: Request, press: OnOne) -> Screen:
+    return show_amendment(request, press.amendment_id)
+
+
+def show_amendment(request: Request, amendment_id: int) -> Screen:
+    amendment = request.store.amendments.get(amendment_id)
+    return views.card_amendments(
+        request.store.organisations.get(amendment.organisation_id), amendment
+    )
+
+
+def accept(request: Request, press: callbacks.AcceptAmendments) -> Screen:
+    """Let the card say what its people want; they are told."""
+    amendment = _to_settle(request, press.amendment_id)
+    organisation = request.store.organisations.get(amendment.organisation_id)
+    rules.check_still_fits(amendment, organisation.particulars)
+    if amendment.field is Field.INN:
+        _check_inn_is_free(request, organisation.id, amendment.becomes)
+    link = _write(request, organisation, amendment)
+    request.renew(callbacks.OpenAmendment(amendment.id))
+    told = views.accepted(request.store.organisations.get(organisation.id), amendment)
+    request.tell_representatives(organisation.id, told, kind="amendment settled", about=link)
+    return show_amendment(request, amendment.id)
+
+
+def ask_why(request: Request, press: callbacks.Refuse) -> Screen:
+    return open_form(request, REFUSAL, subject=_to_settle(request, press.amendment_id).id)
+
+
+def refuse(request: Request, draft: Draft) -> Screen:
+    """Leave the card as it is, and tell whoever wanted it otherwise why."""
+    amendment, store = _to_settle(request, draft.subject), request.store
+    reason, by = draft.answers["text"], request.actor.id
+    store.amendments.settle(amendment.id, is_accepted=False, by=by, now=request.now, reason=reason)
+    settled = store.amendments.get(amendment.id)
+    where = settled.organisation_id
+    request.renew(callbacks.OpenAmendment(amendment.id))
+    link = request.enter("correction refused", organisation=where, amendment=amendment.id)
+    told = views.refused(store.organisations.get(where), settled)
+    author = store.people.get(settled.proposed_by)
+    request.tell(author, told, kind="amendment settled", about=link)
+    return show_amendment(request, amendment.id)
+
+
+def _to_settle(request: Request, amendment_id: int) -> Amendment:
+    """Return a correction that waits for this organiser."""
+    amendment = request.store.amendments.get(amendment_id)
+    rules.check_is_open(amendment)
+    if not _is_over(request, amendment.organisation_id):
+        raise Refusal("proposal-concerns-you")
+    return amendment
+
+
+def is_open(occasion: Occasion, _person_id: int, about: str) -> bool:
+    return occasion.store.amendments.get(subject_of(about)).settled_at is None
+
+
+def list_to_check(request: Request) -> list[DeskRow]:
+    """Return the corrections that wait for this organiser."""
+    if not request.may(Action.EXCLUDE):
+        return []
+    get, mine = request.store.organisations.get, request.store.organisations.list_of
+    own = {organisation.id for organisation in mine(request.actor.id)}
+    found = request.store.amendments.list_open()
+    return [
+        views.to_check(get(a.organisation_id), a) for a in found if a.organisation_id not in own
+    ]
+
+
+def remember(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
+    """Return what was corrected on a card lately, for its history."""
+    found = [each for each in request.store.amendments.list_of(organisation_id) if each.is_accepted]
+    return [views.remembered(each) for each in found[-REMEMBERED:]]
+
+
+def list_own_amendments(request: Request) -> Kept:
+    found = request.store.amendments.list_by(request.actor.id)
+    return Kept("kept-amendments", [views.own_amendments(each) for each in found])
+
+
+_MAY, _CHECKS = Action.CORRECT_CARDS, {"text": check_value}
+
+
 FEATURE = Feature(
     routes=(
         Route("organisation", open_mine, Action.SEE_OWN_ORGANISATION),
-        Route(views.OpenMine, open_mine, Action.SEE_OWN_ORGANISATION),
-        Route(views.OpenCard, open_card, Action.SEE_OWN_ORGANISATION, fresh=open_mine),
+        Route(callbacks.OpenMine, open_mine, Action.SEE_OWN_ORGANISATION),
+        Route(callbacks.OpenCard, open_card, Action.SEE_OWN_ORGANISATION, fresh=open_mine),
         Route(
-            views.OpenRepresentatives,
+            callbacks.OpenRepresentatives,
             open_representatives,
             Action.SEE_OWN_ORGANISATION,
             fresh=open_mine,
         ),
-        Route(views.OpenHistory, open_history, Action.SEE_OWN_ORGANISATION, fresh=open_mine),
-        Route(views.TellNeeds, tell_needs, Action.SEE_OWN_ORGANISATION, fresh=open_card),
+        Route(callbacks.OpenHistory, open_history, Action.SEE_OWN_ORGANISATION, fresh=open_mine),
+        Route(callbacks.TellNeeds, tell_needs, Action.SEE_OWN_ORGANISATION, fresh=open_card),
+        Route(callbacks.CorrectCard, correct_card, _MAY),
+        Route(callbacks.CorrectLine, correct_line, _MAY, fresh=correct_card),
+        Route(callbacks.SetLine, set_line, _MAY, fresh=correct_card),
+        Route(callbacks.PutBack, put_back, _MAY, begins=True),
+        Route(callbacks.OpenAmendment, open_amendment, Action.EXCLUDE),
+        Route(
+            callbacks.AcceptAmendments, accept, Action.EXCLUDE, fresh=open_amendment, renews=True
+        ),
+        Route(callbacks.Refuse, ask_why, Action.EXCLUDE, fresh=open_amendment),
     ),
-    forms=(FormRoute(NEEDS, Action.SEE_OWN_ORGANISATION, submit_needs, show_card),),
-    menu=(MenuEntry("menu-organisation", views.OpenMine(), Action.SEE_OWN_ORGANISATION, 5),),
-    before_send={"vote handed over": always},
-    personal_data=(list_own,),
+    forms=(
+        FormRoute(NEEDS, Action.SEE_OWN_ORGANISATION, submit_needs, show_card),
+        *(
+            FormRoute(form, _MAY, submit_correction, show_line, _CHECKS, allows=_allows)
+            for form in FORMS
+        ),
+        FormRoute(REFUSAL, Action.EXCLUDE, refuse, show_amendment, allows=_to_settle),
+    ),
+    menu=(MenuEntry("menu-organisation", callbacks.OpenMine(), Action.SEE_OWN_ORGANISATION, 5),),
+    before_send={
+        "vote handed over": always,
+        "amendment": is_open,
+        "amendment settled": always,
+        "card corrected": always,
+    },
+    personal_data=(list_own, list_own_amendments),
+    tasks=(list_to_check,),
+    history=(remember,),
 )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from enum import StrEnum
 
@@ -14,20 +14,6 @@ ENTREPRENEUR = "ip"
 
 OBSERVING_ROLES = frozenset({"authority"})
 """Cluster roles whose organisations take part as observers by default."""
-
-CLUSTER_ROLES = (
-    "core_manufacturer",
-    "supplier",
-    "science",
-    "education",
-    "medical",
-    "infrastructure",
-    "engineering",
-    "distribution",
-    "finance",
-    "authority",
-    "association",
-)
 
 LEGAL_FORMS = (
     "ooo",
@@ -50,6 +36,34 @@ LEGAL_FORMS = (
 
 ORGANISATION_IS_OUT = "organisation: out"
 """The due work of an organisation that was excluded; the database keeps this name."""
+
+
+_SHORTEST_STEM = 4
+_ABBREVIATIONS = frozenset(
+    {
+        "ооо",
+        "ао",
+        "пао",
+        "нао",
+        "зао",
+        "оао",
+        "ип",
+        "ано",
+        "фгбу",
+        "фгбну",
+        "фгбоу",
+        "гбуз",
+        "гау",
+        "гапоу",
+        "llc",
+        "jsc",
+    }
+)
+
+NOTHING = frozenset({"-", "–", "—", "нет", "no", "none"})
+"""What people write to leave a line of the card empty."""
+
+_LINES = 32
 
 
 class OrganisationStatus(StrEnum):
@@ -240,24 +254,108 @@ def is_able(particulars: Particulars, wanted: str) -> bool:
     return bool(stems) and all(any(word.startswith(s) for word in told) for s in stems)
 
 
-_SHORTEST_STEM = 4
-_ABBREVIATIONS = frozenset(
-    {
-        "ооо",
-        "ао",
-        "пао",
-        "нао",
-        "зао",
-        "оао",
-        "ип",
-        "ано",
-        "фгбу",
-        "фгбну",
-        "фгбоу",
-        "гбуз",
-        "гау",
-        "гапоу",
-        "llc",
-        "jsc",
-    }
-)
+class Field(StrEnum):
+    """A line of the card, in the order in which it is offered."""
+
+    OFFERS = "offers"
+    NEEDS = "needs"
+    SPECIALISATION = "specialisation"
+    ADDRESS = "address"
+    SHORT_NAME = "short_name"
+    FULL_NAME = "full_name"
+    INN = "inn"
+    OGRN = "ogrn"
+    KPP = "kpp"
+    LEGAL_FORM = "legal_form"
+    CLUSTER_ROLE = "cluster_role"
+
+
+OWN = frozenset({Field.OFFERS, Field.NEEDS, Field.SPECIALISATION, Field.ADDRESS})
+"""What an organisation says of itself alone; all else is checked by an organiser."""
+
+MAY_BE_EMPTY = frozenset({Field.OFFERS, Field.NEEDS, Field.KPP})
+
+
+class Detail(StrEnum):
+    """What is corrected about a person on a card; only organisers correct a name."""
+
+    POSITION = "position"
+    PHONE = "phone"
+    EMAIL = "email"
+    NAME = "name"
+
+
+@dataclass(frozen=True)
+class Line:
+    """One line of a card, or one detail about a representative, whose id is `id`."""
+
+    id: int
+    of: Field | Detail
+
+    @property
+    def number(self) -> int:
+        """The line as one number, which a draft can keep."""
+        return self.id * _LINES + _ALL.index(self.of)
+
+    @classmethod
+    def of_number(cls, number: int) -> Line:
+        """Read what `number` made."""
+        id_, place = divmod(number, _LINES)
+        return cls(id_, _ALL[place])
+
+
+_ALL: tuple[Field | Detail, ...] = (*Field, *Detail)
+"""The order stays: drafts count by it."""
+
+
+@dataclass(frozen=True)
+class Amendment:
+    """One correction of one line: what stood there, what shall stand there, and who said so.
+
+    It waits for an organiser until it is settled. `author` and `settler` are names.
+    """
+
+    id: int
+    organisation_id: int
+    field: Field
+    was: str
+    becomes: str
+    proposed_by: int
+    author: str
+    proposed_at: datetime
+    settler: str
+    settled_at: datetime | None
+    is_accepted: bool | None
+    reason: str
+
+
+def check_may_correct(
+    team: Sequence[Representative], person_id: int, *, is_organiser: bool
+) -> bool:
+    """Refuse whoever has no say; return whether they correct the card as an organiser."""
+    own = next((one for one in team if one.person_id == person_id), None)
+    if own is None and not is_organiser:
+        raise Refusal("organisation-none")
+    if own is not None and own.authority.basis is Basis.CONTACT:
+        raise Refusal("organisation-contact-only")
+    return own is None
+
+
+def check_is_open(amendment: Amendment) -> None:
+    if amendment.settled_at is not None:
+        raise Refusal("amendment-settled", name=amendment.settler)
+
+
+def check_still_fits(amendment: Amendment, particulars: Particulars) -> None:
+    """Refuse to accept what was said about a value that has changed since."""
+    if value_of(particulars, amendment.field) != amendment.was:
+        raise Refusal("amendment-overtaken")
+
+
+def value_of(particulars: Particulars, field: Field) -> str:
+    return str(getattr(particulars, field))
+
+
+def corrected(particulars: Particulars, field: Field, value: str) -> Particulars:
+    """Return the card with one line changed and every other as it was."""
+    return replace(particulars, **{str(field): value})

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.papers.page import Chapter, page
-from bot.people.applications.deciding.views import Open
-from bot.people.organisers.rules import check_may_leave
+from bot.people import callbacks
 from bot.people.privacy import views
-from bot.people.privacy.due_work import erase
 from bot.people.privacy.rules import Consent
+from bot.people.privacy.services import erase
+from bot.people.staff.rules import check_may_leave
 from bot.ui.access import Action, Role
 from bot.ui.feature import Command, Feature, Kept, Route, always
 from bot.ui.presses import Press
@@ -26,13 +26,15 @@ def ask_to_forget(_request: Request, _trigger: Press | Command) -> Screen:
     return views.sure_to_forget()
 
 
-def forget(request: Request, _press: views.Forget) -> Screen:
+def forget(request: Request, _press: callbacks.Forget) -> Screen:
     """Withdraw the consent and erase everything personal."""
     store, actor = request.store, request.actor
     if Role.ORGANISER in actor.roles:
         check_may_leave(store.organisers.list_all(), actor.id)
     for application in store.applications.list_of(actor.id):
-        request.renew(Open(application.id))  # what organisers were shown is shown without a name
+        request.renew(
+            callbacks.Open(application.id)
+        )  # what organisers were shown is shown without a name
     sender = request.house.disguise(actor.address.value)
     store.applications.keep_count(actor.id, sender, request.now)
     store.questions.keep_count(actor.id, sender, request.now)
@@ -67,8 +69,8 @@ FEATURE = Feature(
     routes=(
         Route("mydata", show_what_is_kept, Action.USE_OWN_DATA),
         Route("forget", ask_to_forget, Action.USE_OWN_DATA),
-        Route(views.AskToForget, ask_to_forget, Action.USE_OWN_DATA),
-        Route(views.Forget, forget, Action.USE_OWN_DATA, fresh=ask_to_forget),
+        Route(callbacks.AskToForget, ask_to_forget, Action.USE_OWN_DATA),
+        Route(callbacks.Forget, forget, Action.USE_OWN_DATA, fresh=ask_to_forget),
     ),
     before_send={"nobody left": always},
 )

@@ -5,24 +5,16 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from bot.home.menu.views import menu_button
+from bot.people import callbacks
 from bot.people.privacy.rules import Consent, Identity, Person
 from bot.ui.access import Role
 from bot.ui.feature import Kept
-from bot.ui.presses import Press
 from bot.ui.screen import Button, Paper, Screen, Text, screen
-
-
-class AskToForget(Press, tag="pf"):
-    """Ask for erasure."""
-
-
-class Forget(Press, tag="pe"):
-    """Erase now."""
 
 
 def what_is_kept(consents: Sequence[Consent], paper: Paper) -> Screen:
     text = Text.of("mydata", consents=tuple(map(_agreed, consents)))
-    erase = Button(Text("mydata-forget"), AskToForget())
+    erase = Button(Text("mydata-forget"), callbacks.AskToForget())
     return Screen((text,), ((erase,), (menu_button(),)), paper=paper)
 
 
@@ -57,7 +49,8 @@ def to_check(consents: Sequence[Consent]) -> Kept:
 
 def sure_to_forget() -> Screen:
     return screen(
-        Text("forget-sure"), buttons=[[Button(Text("forget-yes"), Forget())], [menu_button()]]
+        Text("forget-sure"),
+        buttons=[[Button(Text("forget-yes"), callbacks.Forget())], [menu_button()]],
     )
 
 

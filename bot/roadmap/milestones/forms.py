@@ -17,3 +17,7 @@ _OTHER_DAY = (day_ahead("new_due"), typed("why_moved", paragraph(LONGEST)))
 POSTPONEMENT = Form("postponement", _OTHER_DAY)
 MOVE = Form("milestone_move", _OTHER_DAY)
 """What organisers fill in: they ask nobody."""
+
+DONE_RETURNED = one_question("done_returned", paragraph(LONGEST))
+DUE_KEPT = one_question("due_kept", paragraph(LONGEST))
+CANCELLATION = one_question("milestone_cancel", paragraph(LONGEST), is_final=True)

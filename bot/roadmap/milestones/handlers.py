@@ -2,30 +2,44 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
+from bot.people.directory.handlers import page_of_participants
+from bot.people.organisations.rules import ORGANISATION_IS_OUT
 from bot.refusal import Refusal
+from bot.roadmap import callbacks
 from bot.roadmap.milestones import rules, views
-from bot.roadmap.milestones.forms import DONE, MOVE, POSTPONEMENT, PROBLEM
+from bot.roadmap.milestones.forms import (
+    CANCELLATION,
+    DONE,
+    DONE_RETURNED,
+    DUE_KEPT,
+    MOVE,
+    POSTPONEMENT,
+    PROBLEM,
+)
 from bot.roadmap.milestones.rules import (
     OPEN,
+    UNFINISHED,
     Dossier,
     Kind,
     Milestone,
     MilestoneStatus,
     Report,
 )
-from bot.roadmap.oversight.views import OnMilestone, for_organisers
+from bot.roadmap.milestones.services import ask_still, find_responsible
+from bot.roadmap.overview.rules import MOST
 from bot.roadmap.reminders.rules import next_reminder
 from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Kept, Route, Subject, always
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.filling import open_form
 from bot.ui.request import Occasion, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Screen, Text, dated
 
 
-def open_milestone(request: Request, press: OnMilestone) -> Screen:
+def open_milestone(request: Request, press: callbacks.OnMilestone) -> Screen:
     return show_card(request, press.milestone_id)
 
 
@@ -38,22 +52,22 @@ def show_card(request: Request, milestone_id: int) -> Screen:
     if not is_organiser or dossier.milestone.status not in rules.UNFINISHED:
         return shown
     lost = request.store.silent.list_lost({dossier.milestone.organisation_id})
-    return for_organisers(shown, dossier.milestone, lost)
+    return views.for_organisers(shown, dossier.milestone, lost)
 
 
-def open_history(request: Request, press: views.OpenHistory) -> Screen:
+def open_history(request: Request, press: callbacks.OpenHistory) -> Screen:
     dossier = request.store.roadmap.get_dossier(press.milestone_id)
     return views.history(dossier, zone=request.house.zone)
 
 
-def open_file(request: Request, press: views.OpenFile) -> Screen:
+def open_file(request: Request, press: callbacks.OpenFile) -> Screen:
     dossier = _theirs(request, press.milestone_id)
     if dossier.achievement is None or not dossier.achievement.file:
         raise Refusal("milestone-no-file")
     return views.file(dossier.milestone, dossier.achievement)
 
 
-def start(request: Request, press: views.Start) -> Screen:
+def start(request: Request, press: callbacks.Start) -> Screen:
     dossier = _theirs(request, press.milestone_id)
     milestone, entered = dossier.milestone, rules.entered_as_done(dossier)
     if entered:
@@ -69,7 +83,7 @@ def start(request: Request, press: views.Start) -> Screen:
     return show_card(request, milestone.id)
 
 
-def report_done(request: Request, press: views.ReportDone) -> Screen:
+def report_done(request: Request, press: callbacks.ReportDone) -> Screen:
     """Ask what was done."""
     milestone = _reportable(request, press.milestone_id)
     return open_form(request, DONE, subject=milestone.id)
@@ -90,7 +104,7 @@ def submit_done(request: Request, draft: Draft) -> Screen:
     return _bring(request, report, "milestone reported done", "milestone-done-reported")
 
 
-def report_problem(request: Request, press: views.ReportProblem) -> Screen:
+def report_problem(request: Request, press: callbacks.ReportProblem) -> Screen:
     """Ask what is in the way."""
     milestone = _without_problem(request, press.milestone_id)
     return open_form(request, PROBLEM, subject=milestone.id)
@@ -103,7 +117,7 @@ def submit_problem(request: Request, draft: Draft) -> Screen:
     return _bring(request, report, "milestone problem reported", "milestone-has-problem")
 
 
-def solve_problem(request: Request, press: views.SolveProblem) -> Screen:
+def solve_problem(request: Request, press: callbacks.SolveProblem) -> Screen:
     dossier = _theirs(request, press.milestone_id)
     problem = rules.check_is_waiting(dossier.waiting(Kind.PROBLEM))
     request.store.roadmap.settle(problem.id, is_accepted=True, by=request.actor.id, now=request.now)
@@ -113,7 +127,7 @@ def solve_problem(request: Request, press: views.SolveProblem) -> Screen:
     return show_card(request, dossier.milestone.id)
 
 
-def ask_to_move(request: Request, press: views.AskToMove) -> Screen:
+def ask_to_move(request: Request, press: callbacks.AskToMove) -> Screen:
     """Ask for the new due date and the reason."""
     milestone = movable(request, press.milestone_id)
     form = MOVE if request.may(Action.KEEP_ROADMAP) else POSTPONEMENT
@@ -246,23 +260,245 @@ def name_subject(request: Request, milestone_id: int) -> Text:
     return Text.of("milestone-subject", title=views.titled(milestone))
 
 
+def confirm_done(request: Request, press: callbacks.ConfirmDone) -> Screen:
+    """Confirm that a milestone is done, and tell the whole cluster."""
+    dossier, report = _pressed(request, press, Kind.DONE)
+    roadmap, milestone = request.store.roadmap, dossier.milestone
+    done_on = report.at.astimezone(request.house.zone).date()
+    _settle(request, report, is_accepted=True)
+    change_status(
+        request,
+        milestone.id,
+        MilestoneStatus.DONE,
+        was=(MilestoneStatus.REPORTED,),
+        done_on=done_on,
+    )
+    roadmap.settle_all(milestone.id, by=request.actor.id, now=request.now)
+    about = request.enter("milestone reached", **milestone.named)
+    opened = rules.opened_by(milestone.id, roadmap.list_all(many=MOST))
+    said = views.reached(dossier, opened, on=done_on)
+    everybody = roadmap.list_everybody()
+    request.tell_all(everybody, said, kind="milestone reached", about=about, but=request.actor.id)
+    request.give_receipt(said, about=about)
+    return show_card(request, milestone.id)
+
+
+def return_done(request: Request, press: callbacks.ReturnDone) -> Screen:
+    """Ask what is missing."""
+    _pressed(request, press, Kind.DONE)
+    return open_form(request, DONE_RETURNED, subject=press.milestone_id)
+
+
+def submit_return(request: Request, draft: Draft) -> Screen:
+    milestone, report = _waiting(request, draft.subject, Kind.DONE)
+    why = draft.answers["text"]
+    _settle(request, report, is_accepted=False, answer=why)
+    was = (MilestoneStatus.REPORTED,)
+    change_status(request, milestone.id, MilestoneStatus.IN_PROGRESS, was=was)
+    return _announce(request, "milestone returned", milestone, "milestone-returned", why=why)
+
+
+def approve_move(request: Request, press: callbacks.ApproveMove) -> Screen:
+    """Approve the new due date; the history keeps the old one."""
+    dossier, report = _pressed(request, press, Kind.POSTPONEMENT)
+    rules.check_is_open(dossier.milestone)
+    _settle(request, report, is_accepted=True)
+    return _moved(request, dossier.milestone, report)
+
+
+def submit_move(request: Request, draft: Draft) -> Screen:
+    """Move a due date at once; the other organisers hear of it, too."""
+    report = postponement(request, draft)
+    now = request.now
+    request.store.roadmap.record(replace(report, settled_at=now, is_accepted=True))
+    return _moved(request, request.store.roadmap.get(draft.subject), report, tells_organisers=True)
+
+
+def _moved(
+    request: Request, milestone: Milestone, report: Report, *, tells_organisers: bool = False
+) -> Screen:
+    new = report.new_due
+    if new is None:
+        raise LookupError(report.id)
+    rules.check_due(new, today=request.today)
+    if not request.store.roadmap.move(milestone.id, was_due=milestone.due, due=new):
+        raise Refusal("milestone-changed-meanwhile")
+    set_reminder(request, milestone.id)
+    days = {"was": dated(milestone.due), "new": dated(new)}
+    if tells_organisers:
+        said, me = views.notice("milestone-moved", milestone, **days), request.actor.id
+        about = f"{milestone.id}:{new}:{request.now.isoformat()}"
+        request.tell_organisers(said, kind="milestone", about=about, but=me)
+    return _announce(request, "milestone moved", milestone, "milestone-moved", **days)
+
+
+def refuse_move(request: Request, press: callbacks.RefuseMove) -> Screen:
+    """Ask why the due date stays."""
+    _pressed(request, press, Kind.POSTPONEMENT)
+    return open_form(request, DUE_KEPT, subject=press.milestone_id)
+
+
+def submit_refusal(request: Request, draft: Draft) -> Screen:
+    """Keep the due date, and tell the responsible why."""
+    milestone, report = _waiting(request, draft.subject, Kind.POSTPONEMENT)
+    why = draft.answers["text"]
+    _settle(request, report, is_accepted=False, answer=why)
+    said = {"why": why, "due": dated(milestone.due)}
+    act = "milestone postponement refused"
+    return _announce(request, act, milestone, "milestone-not-moved", **said)
+
+
+def choose_responsible(request: Request, press: callbacks.ChooseResponsible) -> Screen:
+    rules.check_is_unfinished(request.store.roadmap.get(press.milestone_id))
+    found = page_of_participants(request, press.page)
+    return views.choose_responsible(found, press.milestone_id, page=press.page)
+
+
+def assign(request: Request, press: callbacks.Assign) -> Screen:
+    """Make another organisation responsible; the old one and the new one are told."""
+    milestone = request.store.roadmap.get(press.milestone_id)
+    rules.check_is_unfinished(milestone)
+    organisation = request.store.organisations.get(press.organisation_id)
+    if not organisation.is_confirmed:
+        raise Refusal("participants-none-such")
+    if not request.store.roadmap.assign(milestone.id, organisation.id):
+        raise Refusal("milestone-theirs-already")
+    name = organisation.particulars.short_name
+    record_event(request, milestone.id, Kind.ASSIGNED, note=name)
+    said = views.notice("milestone-assigned", milestone, name=name, due=dated(milestone.due))
+    about = request.enter("milestone assigned", **milestone.named)
+    for organisation_id in (milestone.organisation_id, organisation.id):
+        _tell_responsible(request, said, organisation_id, about=about)
+    return show_card(request, milestone.id)
+
+
+def reopen(request: Request, press: callbacks.Reopen) -> Screen:
+    milestone = request.store.roadmap.get(press.milestone_id)
+    rules.check_may_reopen(milestone)
+    was = (MilestoneStatus.DONE,)
+    change_status(request, milestone.id, MilestoneStatus.IN_PROGRESS, was=was)
+    record_event(request, milestone.id, Kind.REOPENED)
+    return _announce(request, "milestone reopened", milestone, "milestone-reopened")
+
+
+def cancel(request: Request, press: callbacks.Cancel) -> Screen:
+    """Ask for the reason of a cancellation."""
+    _unfinished(request, press.milestone_id)
+    return open_form(request, CANCELLATION, subject=press.milestone_id)
+
+
+def _unfinished(request: Request, milestone_id: int) -> Milestone:
+    milestone = request.store.roadmap.get(milestone_id)
+    rules.check_is_unfinished(milestone)
+    return milestone
+
+
+def warn_of_cancellation(request: Request, draft: Draft) -> Text:
+    dossier = request.store.roadmap.get_dossier(draft.subject)
+    return Text.of(
+        "milestone-cancel-sure",
+        number=dossier.milestone.id,
+        title=views.titled(dossier.milestone),
+        name=dossier.responsible,
+        reason=draft.answers["text"],
+    )
+
+
+def submit_cancellation(request: Request, draft: Draft) -> Screen:
+    """Take a milestone off the road map; its card and history stay."""
+    milestone = _unfinished(request, draft.subject)
+    why = draft.answers["text"]
+    change_status(request, milestone.id, MilestoneStatus.CANCELLED, was=UNFINISHED)
+    request.store.roadmap.settle_all(milestone.id, by=request.actor.id, now=request.now)
+    record_event(request, milestone.id, Kind.CANCELLED, note=why)
+    return _announce(request, "milestone cancelled", milestone, "milestone-cancelled", why=why)
+
+
+def _pressed(request: Request, press: callbacks.OnReport, kind: Kind) -> tuple[Dossier, Report]:
+    """Return the report to which the pressed button belongs, if it still waits."""
+    dossier = request.store.roadmap.get_dossier(press.milestone_id)
+    report = rules.check_is_waiting(dossier.waiting(kind))
+    if report.id != press.report_id:
+        raise Refusal("milestone-report-settled")
+    return dossier, report
+
+
+def _waiting(request: Request, milestone_id: int, kind: Kind) -> tuple[Milestone, Report]:
+    dossier = request.store.roadmap.get_dossier(milestone_id)
+    return dossier.milestone, rules.check_is_waiting(dossier.waiting(kind))
+
+
+def _settle(request: Request, report: Report, *, is_accepted: bool, answer: str = "") -> None:
+    is_first = request.store.roadmap.settle(
+        report.id, is_accepted=is_accepted, by=request.actor.id, now=request.now, answer=answer
+    )
+    if not is_first:
+        raise Refusal("milestone-report-settled")
+
+
+def _announce(
+    request: Request, act: str, milestone: Milestone, key: str, **values: object
+) -> Screen:
+    """Enter a decision into the journal, tell the responsible of it, and show the card."""
+    about = request.enter(act, **milestone.named)
+    said = views.notice(key, milestone, **values)
+    _tell_responsible(request, said, milestone.organisation_id, about=about)
+    return show_card(request, milestone.id)
+
+
+def _tell_responsible(request: Request, said: Screen, organisation_id: int, *, about: str) -> None:
+    request.tell_representatives(
+        organisation_id, said, kind="milestone", about=about, but=request.actor.id
+    )
+
+
 FEATURE = Feature(
     routes=(
-        Route(views.OpenMilestone, open_milestone, Action.SEE_ROADMAP),
-        Route(views.OpenHistory, open_history, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(views.OpenFile, open_file, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(views.Start, start, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(views.ReportDone, report_done, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(views.ReportProblem, report_problem, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(views.SolveProblem, solve_problem, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(views.AskToMove, ask_to_move, Action.SEE_ROADMAP, fresh=open_milestone),
+        Route(callbacks.OpenMilestone, open_milestone, Action.SEE_ROADMAP),
+        Route(callbacks.OpenHistory, open_history, Action.SEE_ROADMAP, fresh=open_milestone),
+        Route(callbacks.OpenFile, open_file, Action.SEE_ROADMAP, fresh=open_milestone),
+        Route(callbacks.Start, start, Action.SEE_ROADMAP, fresh=open_milestone),
+        Route(callbacks.ReportDone, report_done, Action.SEE_ROADMAP, fresh=open_milestone),
+        Route(callbacks.ReportProblem, report_problem, Action.SEE_ROADMAP, fresh=open_milestone),
+        Route(callbacks.SolveProblem, solve_problem, Action.SEE_ROADMAP, fresh=open_milestone),
+        Route(callbacks.AskToMove, ask_to_move, Action.SEE_ROADMAP, fresh=open_milestone),
+        Route(callbacks.ConfirmDone, confirm_done, Action.KEEP_ROADMAP, fresh=open_milestone),
+        Route(callbacks.ReturnDone, return_done, Action.KEEP_ROADMAP, fresh=open_milestone),
+        Route(callbacks.ApproveMove, approve_move, Action.KEEP_ROADMAP, fresh=open_milestone),
+        Route(callbacks.RefuseMove, refuse_move, Action.KEEP_ROADMAP, fresh=open_milestone),
+        Route(
+            callbacks.ChooseResponsible,
+            choose_responsible,
+            Action.KEEP_ROADMAP,
+            fresh=open_milestone,
+        ),
+        Route(callbacks.Assign, assign, Action.KEEP_ROADMAP, fresh=open_milestone),
+        Route(callbacks.Reopen, reopen, Action.KEEP_ROADMAP, fresh=open_milestone),
+        Route(callbacks.Cancel, cancel, Action.KEEP_ROADMAP, fresh=open_milestone),
     ),
     forms=(
         FormRoute(DONE, Action.SEE_ROADMAP, submit_done, show_card, allows=_reportable),
         FormRoute(PROBLEM, Action.SEE_ROADMAP, submit_problem, show_card, allows=_without_problem),
         FormRoute(POSTPONEMENT, Action.SEE_ROADMAP, submit_postponement, show_card, allows=movable),
+        FormRoute(DONE_RETURNED, Action.KEEP_ROADMAP, submit_return, show_card),
+        FormRoute(MOVE, Action.KEEP_ROADMAP, submit_move, show_card, allows=movable),
+        FormRoute(DUE_KEPT, Action.KEEP_ROADMAP, submit_refusal, show_card),
+        FormRoute(
+            CANCELLATION,
+            Action.KEEP_ROADMAP,
+            submit_cancellation,
+            show_card,
+            warns=warn_of_cancellation,
+            allows=_unfinished,
+        ),
     ),
-    before_send={"milestone": always, "milestone report": is_report_waiting},
+    before_send={
+        "milestone": always,
+        "milestone report": is_report_waiting,
+        "milestone reached": always,
+        "milestones left": ask_still,
+    },
     personal_data=(list_own,),
-    inquiry_topics={"milestone": Subject(name_subject, views.OpenMilestone)},
+    inquiry_topics={"milestone": Subject(name_subject, callbacks.OpenMilestone)},
+    jobs={ORGANISATION_IS_OUT: find_responsible},
 )

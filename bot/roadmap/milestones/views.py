@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, tzinfo
-from enum import StrEnum
 
+from bot.people.directory.views import participant_rows
+from bot.people.non_responders.rules import Contact
+from bot.people.non_responders.views import silent_button, source_text, whom_to_phone
 from bot.people.organisations.rules import Organisation
-from bot.people.silent.views import source_text
+from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import (
     OPEN,
     UNFINISHED,
@@ -19,64 +22,11 @@ from bot.roadmap.milestones.rules import (
     entered_as_done,
     standing,
 )
-from bot.roadmap.oversight.views import (
-    ChooseResponsible,
-    OnMilestone,
-    decision_buttons,
-    upkeep_buttons,
-)
-from bot.ui.presses import Press
+from bot.ui.awaited import Matter
 from bot.ui.screen import Button, Screen, Text, dated, in_rows, screen
 
 PAGE_OF_HISTORY = 12
 LONGEST_QUOTE = 300
-
-
-class View(StrEnum):
-    """What part of the road map is shown."""
-
-    NEXT = "next"
-    OVERDUE = "overdue"
-    MINE = "mine"
-
-
-class OpenRoadmap(Press, tag="rl"):
-    """The road map, or a part of it, from a page on."""
-
-    view: View
-    page: int
-
-
-class OpenMilestone(OnMilestone, tag="rc"):
-    """Its card."""
-
-
-class OpenHistory(OnMilestone, tag="rh"):
-    """What was said and done about it."""
-
-
-class OpenFile(OnMilestone, tag="re"):
-    """The file that came with the report of done."""
-
-
-class Start(OnMilestone, tag="rw"):
-    """Work on it has begun."""
-
-
-class ReportDone(OnMilestone, tag="rd"):
-    """It is done: ask for a note."""
-
-
-class ReportProblem(OnMilestone, tag="rb"):
-    """Something is in the way: ask what."""
-
-
-class SolveProblem(OnMilestone, tag="rs"):
-    """Nothing is in the way any more."""
-
-
-class AskToMove(OnMilestone, tag="rm"):
-    """Another due date: ask which and why."""
 
 
 def titled(milestone: Milestone) -> Text:
@@ -111,7 +61,7 @@ def card(dossier: Dossier, *, today: date, may_report: bool, may_decide: bool) -
         *(report_buttons(milestone) if may_report else []),
         *(_aside(dossier) if may_report else []),
         *(upkeep_buttons(milestone) if may_decide else []),
-        [Button(Text("milestone-history"), OpenHistory(milestone.id)), roadmap_button()],
+        [Button(Text("milestone-history"), callbacks.OpenHistory(milestone.id)), roadmap_button()],
     ]
     return screen(*card_of(dossier, today=today), buttons=buttons)
 
@@ -190,11 +140,11 @@ def report_buttons(milestone: Milestone) -> list[list[Button]]:
     """Return the buttons of the responsible, for the card and for reminders."""
     if milestone.status not in OPEN:
         return []
-    start = [Button(Text("milestone-start"), Start(milestone.id))]
+    start = [Button(Text("milestone-start"), callbacks.Start(milestone.id))]
     rest = [
-        Button(Text("milestone-done"), ReportDone(milestone.id)),
-        Button(Text("milestone-problem"), ReportProblem(milestone.id)),
-        Button(Text("milestone-move"), AskToMove(milestone.id)),
+        Button(Text("milestone-done"), callbacks.ReportDone(milestone.id)),
+        Button(Text("milestone-problem"), callbacks.ReportProblem(milestone.id)),
+        Button(Text("milestone-move"), callbacks.AskToMove(milestone.id)),
     ]
     begun = milestone.status is MilestoneStatus.IN_PROGRESS
     return [list(row) for row in in_rows(rest if begun else [*start, *rest])]
@@ -202,9 +152,9 @@ def report_buttons(milestone: Milestone) -> list[list[Button]]:
 
 def _aside(dossier: Dossier) -> list[list[Button]]:
     number, done = dossier.milestone.id, dossier.achievement
-    solved = Button(Text("milestone-problem-solved"), SolveProblem(number))
-    file = Button(Text("milestone-file"), OpenFile(number))
-    not_yet = Button(Text("milestone-not-yet"), Start(number))
+    solved = Button(Text("milestone-problem-solved"), callbacks.SolveProblem(number))
+    file = Button(Text("milestone-file"), callbacks.OpenFile(number))
+    not_yet = Button(Text("milestone-not-yet"), callbacks.Start(number))
     return [
         *([[not_yet]] if entered_as_done(dossier) else []),
         *([[solved]] if dossier.waiting(Kind.PROBLEM) else []),
@@ -213,11 +163,13 @@ def _aside(dossier: Dossier) -> list[list[Button]]:
 
 
 def roadmap_button() -> Button:
-    return Button(Text("menu-roadmap"), OpenRoadmap(View.NEXT, 0))
+    return Button(Text("menu-roadmap"), callbacks.OpenRoadmap(callbacks.View.NEXT, 0))
 
 
 def open_button(milestone: Milestone) -> Button:
-    return Button(Text.of("milestone-open", number=milestone.id), OpenMilestone(milestone.id))
+    return Button(
+        Text.of("milestone-open", number=milestone.id), callbacks.OpenMilestone(milestone.id)
+    )
 
 
 def history(dossier: Dossier, *, zone: tzinfo | None) -> Screen:
@@ -225,7 +177,7 @@ def history(dossier: Dossier, *, zone: tzinfo | None) -> Screen:
     latest = dossier.reports[-PAGE_OF_HISTORY:]
     lines = tuple(_event(report, zone=zone) for report in latest)
     number = dossier.milestone.id
-    back = Button(Text("milestone-card-back"), OpenMilestone(number))
+    back = Button(Text("milestone-card-back"), callbacks.OpenMilestone(number))
     head = Text.of("milestone-history-of", number=number, title=titled(dossier.milestone))
     return screen(head, Text.of("lines", lines=lines), buttons=[[back]])
 
@@ -291,9 +243,54 @@ def left_alone(organisation: Organisation, milestones: Sequence[Milestone]) -> S
         Text.of("milestone-left-line", number=m.id, title=titled(m), due=m.due) for m in milestones
     )
     buttons = [
-        Button(Text.of("milestone-left-button", number=m.id), ChooseResponsible(m.id, 0))
+        Button(Text.of("milestone-left-button", number=m.id), callbacks.ChooseResponsible(m.id, 0))
         for m in milestones
     ]
     name = organisation.particulars.short_name
     said = Text.of("milestones-left-alone", name=name, lines=lines)
     return screen(said, buttons=in_rows(buttons, width=3))
+
+
+def decision_buttons(dossier: Dossier) -> list[list[Button]]:
+    """Return the buttons for the report that waits; one of done comes first."""
+    number = dossier.milestone.id
+    done, move = dossier.waiting(Kind.DONE), dossier.waiting(Kind.POSTPONEMENT)
+    if done:
+        yes = Button(Text("milestone-confirm"), callbacks.ConfirmDone(number, done.id))
+        return [[yes, Button(Text("milestone-return"), callbacks.ReturnDone(number, done.id))]]
+    if move:
+        yes = Button(Text("milestone-approve"), callbacks.ApproveMove(number, move.id))
+        return [[yes, Button(Text("milestone-keep-due"), callbacks.RefuseMove(number, move.id))]]
+    return []
+
+
+def upkeep_buttons(milestone: Milestone) -> list[list[Button]]:
+    """Return what an organiser may change at any time."""
+    if milestone.status is MilestoneStatus.DONE:
+        return [[Button(Text("milestone-reopen"), callbacks.Reopen(milestone.id))]]
+    if milestone.status not in UNFINISHED:
+        return []
+    other = Button(Text("milestone-responsible"), callbacks.ChooseResponsible(milestone.id, 0))
+    return [[other, Button(Text("milestone-cancel"), callbacks.Cancel(milestone.id))]]
+
+
+def for_organisers(shown: Screen, milestone: Milestone, lost: Sequence[Contact]) -> Screen:
+    """Say first whom the bot cannot write to, and let the word of the responsible be entered."""
+    enter = silent_button(Matter.MILESTONE, milestone.id, "milestones-silent-button")
+    head, *others = shown.paragraphs
+    rows = (
+        *shown.buttons[:-1],
+        *([(enter,)] if milestone.status in OPEN else []),
+        *shown.buttons[-1:],
+    )
+    return replace(shown, paragraphs=(head, *whom_to_phone(lost), *others), buttons=rows)
+
+
+def choose_responsible(found: Sequence[Organisation], milestone_id: int, *, page: int) -> Screen:
+    rows = participant_rows(
+        found,
+        page=page,
+        chosen=lambda organisation_id: callbacks.Assign(milestone_id, organisation_id),
+        turned=lambda to: callbacks.ChooseResponsible(milestone_id, to),
+    )
+    return screen(Text.of("milestone-choose", number=milestone_id), buttons=rows)

@@ -5,15 +5,16 @@ from __future__ import annotations
 from collections import Counter
 from datetime import date
 
-from bot.meetings.duties.views import MakeMilestone
+from bot.meetings.callbacks import MakeMilestone
+from bot.people.directory.handlers import page_of_participants
 from bot.people.organisations.rules import Organisation
-from bot.people.participants.handlers import page_of_participants
 from bot.refusal import Refusal
-from bot.roadmap.lists.rules import MOST
-from bot.roadmap.lists.views import coming
+from bot.roadmap import callbacks
 from bot.roadmap.milestones.handlers import record_event, set_reminder, show_card
 from bot.roadmap.milestones.rules import Kind, Phase
 from bot.roadmap.milestones.views import notice
+from bot.roadmap.overview.rules import MOST
+from bot.roadmap.overview.views import coming
 from bot.roadmap.planning import rules, views
 from bot.roadmap.planning.forms import ANCHOR, LONGEST_TITLE, MILESTONE, inn_in
 from bot.roadmap.planning.rules import Part, Typical
@@ -31,11 +32,11 @@ def show_roadmap(request: Request, _asked: Press | int) -> Screen:
     return coming(milestones, today=request.today, may_plan=True)
 
 
-def choose_owner(request: Request, press: views.NewMilestone) -> Screen:
+def choose_owner(request: Request, press: callbacks.NewMilestone) -> Screen:
     return views.choose_owner(page_of_participants(request, press.page), page=press.page)
 
 
-def new_milestone(request: Request, press: views.NewFor) -> Screen:
+def new_milestone(request: Request, press: callbacks.NewFor) -> Screen:
     """Ask for the rest of a new milestone; a draft that was left is offered."""
     organisation = _owner(request, press.organisation_id)
     known = request.store.drafts.find(request.actor.id, MILESTONE.name, organisation.id)
@@ -92,7 +93,7 @@ def submit_milestone(request: Request, draft: Draft) -> Screen:
     return show_card(request, milestone.id)
 
 
-def take_template(request: Request, _press: views.TakeTemplate) -> Screen:
+def take_template(request: Request, _press: callbacks.TakeTemplate) -> Screen:
     """Ask for the day from which the template counts."""
     _check_no_template(request)
     return open_form(request, ANCHOR)
@@ -100,10 +101,10 @@ def take_template(request: Request, _press: views.TakeTemplate) -> Screen:
 
 def submit_anchor(request: Request, draft: Draft) -> Screen:
     anchor = date.fromisoformat(draft.answers["text"]).toordinal()
-    return pick(request, views.Pick(anchor, 0, 0, 0))
+    return pick(request, callbacks.Pick(anchor, 0, 0, 0))
 
 
-def pick(request: Request, press: views.Pick) -> Screen:
+def pick(request: Request, press: callbacks.Pick) -> Screen:
     """Ask for the next responsible organisation of the template."""
     _check_no_template(request)
     part = Part.CENTRE if press.host else Part.HOST
@@ -111,13 +112,13 @@ def pick(request: Request, press: views.Pick) -> Screen:
     return views.pick(press, part, page_of_participants(request, press.page))
 
 
-def propose(request: Request, press: views.Propose) -> Screen:
+def propose(request: Request, press: callbacks.Propose) -> Screen:
     """Show what the template would make."""
     _check_no_template(request)
     return views.proposal(press, _parts(request, press), today=request.today)
 
 
-def make(request: Request, press: views.Make) -> Screen:
+def make(request: Request, press: callbacks.Make) -> Screen:
     """Make the road map from the template; each responsible organisation is told once."""
     _check_no_template(request)
     anchor, owners = rules.anchor_of(press.anchor), _parts(request, press)
@@ -158,7 +159,7 @@ def _added(request: Request, number: int | None) -> int:
     return number
 
 
-def _parts(request: Request, press: views.Propose | views.Make) -> dict[Part, Organisation]:
+def _parts(request: Request, press: callbacks.Propose | callbacks.Make) -> dict[Part, Organisation]:
     return {
         Part.HOST: _owner(request, press.host),
         Part.CENTRE: _owner(request, press.centre),
@@ -204,13 +205,13 @@ def _tell(request: Request, organisation_id: int, said: Screen, about: str) -> N
 
 FEATURE = Feature(
     routes=(
-        Route(views.NewMilestone, choose_owner, Action.KEEP_ROADMAP),
-        Route(views.NewFor, new_milestone, Action.KEEP_ROADMAP, fresh=show_roadmap),
+        Route(callbacks.NewMilestone, choose_owner, Action.KEEP_ROADMAP),
+        Route(callbacks.NewFor, new_milestone, Action.KEEP_ROADMAP, fresh=show_roadmap),
         Route(MakeMilestone, from_assignment, Action.KEEP_ROADMAP, fresh=show_roadmap),
-        Route(views.TakeTemplate, take_template, Action.KEEP_ROADMAP, fresh=show_roadmap),
-        Route(views.Pick, pick, Action.KEEP_ROADMAP, fresh=show_roadmap),
-        Route(views.Propose, propose, Action.KEEP_ROADMAP, fresh=show_roadmap),
-        Route(views.Make, make, Action.KEEP_ROADMAP, fresh=show_roadmap),
+        Route(callbacks.TakeTemplate, take_template, Action.KEEP_ROADMAP, fresh=show_roadmap),
+        Route(callbacks.Pick, pick, Action.KEEP_ROADMAP, fresh=show_roadmap),
+        Route(callbacks.Propose, propose, Action.KEEP_ROADMAP, fresh=show_roadmap),
+        Route(callbacks.Make, make, Action.KEEP_ROADMAP, fresh=show_roadmap),
     ),
     forms=(
         FormRoute(

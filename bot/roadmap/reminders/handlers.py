@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from datetime import datetime, time, timedelta
 
-from bot.people.silent.views import said_by
-from bot.roadmap.lists.rules import MOST, overdue
+from bot.people.non_responders.views import said_by
 from bot.roadmap.milestones.handlers import change_status, keep_report, record_event
 from bot.roadmap.milestones.rules import (
     OPEN,
@@ -18,15 +17,16 @@ from bot.roadmap.milestones.rules import (
     check_may_start,
 )
 from bot.roadmap.milestones.views import notice, open_button, roadmap_button, titled
+from bot.roadmap.overview.rules import MOST, overdue
 from bot.roadmap.reminders import views
-from bot.roadmap.reminders.due_work import (
+from bot.roadmap.reminders.rules import REMINDER, REMINDERS
+from bot.roadmap.reminders.services import (
     list_ahead,
     list_waiting,
     remind,
     remind_still,
     remind_together,
 )
-from bot.roadmap.reminders.rules import REMINDER, REMINDERS
 from bot.ui.access import Action
 from bot.ui.awaited import Awaited, Awaits, Entered, Matter, Owed, Reminders
 from bot.ui.feature import Feature

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime, time, timedelta
 
-from bot.home.desk.rules import AHEAD
+from bot.home.menu.rules import AHEAD
 from bot.roadmap.milestones.rules import UNFINISHED, Milestone
 
 USUAL_DAYS = (-7, -3, -1, 0, 1, 3)

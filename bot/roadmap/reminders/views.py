@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, datetime, time, tzinfo
 
+from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import Kind, Milestone
 from bot.roadmap.milestones.views import (
-    OpenRoadmap,
-    View,
     line_of,
     open_button,
     report_buttons,
@@ -76,5 +75,5 @@ def overdue_row(milestones: Sequence[Milestone], *, zone: tzinfo) -> list[DeskRo
     until = datetime.combine(first.due, END_OF_DAY, zone)
     text = Text.of("desk-overdue", count=len(milestones), number=first.id, title=titled(first))
     every = Text.of("roadmap-tab-overdue", count=len(milestones))
-    show = Button(every, OpenRoadmap(View.OVERDUE, 0))
+    show = Button(every, callbacks.OpenRoadmap(callbacks.View.OVERDUE, 0))
     return [DeskRow(until, text, show if len(milestones) > 1 else open_button(first))]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.people.invitations.rules import MOST_OPEN
+from bot.people.onboarding.rules import MOST_OPEN
 from bot.sandbox.demo.cluster import enter
 from storage.store import Store
 from tests.support import users

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from bot.operations.opening import seat_first_organisers
-from bot.people.organisers.rules import CODE_BYTES
+from bot.people.staff.rules import CODE_BYTES
 from bot.sandbox.demo.cluster import enter
 from tests.support import users
 from tests.support.steps.people import seat_organisers

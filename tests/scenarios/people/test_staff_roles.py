@@ -126,7 +126,7 @@ async def test_the_officers_of_a_meeting_do_their_part_and_stand_in_the_minutes(
 async def test_another_name_looks_again_and_appoints_nobody_by_itself(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.people.roles.handlers.PAGE", 2)
+    monkeypatch.setattr("bot.people.staff.handlers.PAGE", 2)
     await call(cluster)
     await run(cluster)
     asked = await cluster.presses(BOSS, "Кто ведёт собрание", "Назвать председателя")

@@ -17,8 +17,7 @@ from telegram import Update
 from bot.address import Address, telegram_account
 from bot.config.logs import open_log
 from bot.config.settings import Settings
-from bot.people.applications.applying.views import Apply
-from bot.people.applications.deciding.views import Accept
+from bot.people.callbacks import AcceptDeciding, Apply
 from bot.people.privacy.rules import Standing
 from bot.sandbox.demo.cluster import enter
 from bot.ui.presses import Press
@@ -68,7 +67,7 @@ async def test_a_bug_behind_a_button_is_an_apology_and_nothing_is_half_done(
     await seat_organisers(world)
     await apply(world, users.participant(2))
     card = world.screen(users.ORGANISER)
-    spoil(world, Accept)
+    spoil(world, AcceptDeciding)
     await world.presses(users.ORGANISER, "Принять")
     apology = world.alert(users.ORGANISER)
     assert "Не получилось: у нас ошибка. Ничего не изменилось и не потеряно" in apology

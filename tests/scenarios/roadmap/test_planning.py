@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.roadmap.planning.views import Make
+from bot.roadmap.callbacks import Make
 from bot.sandbox.demo.cluster import enter
 from tests.support import users
 from tests.support.steps.roadmap import (

@@ -6,9 +6,9 @@ from datetime import date
 
 import pytest
 
-from bot.home.menu.views import SwitchLanguage
-from bot.people.applications.applying.due_work import DRAFT_WAITS
-from bot.people.entrance.views import Agree
+from bot.home.callbacks import SwitchLanguage
+from bot.people.applications.services import DRAFT_WAITS
+from bot.people.callbacks import Agree
 from bot.sandbox.demo.cluster import enter
 from bot.sandbox.telegram.records import Change
 from tests.support import users

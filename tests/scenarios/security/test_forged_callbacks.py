@@ -5,10 +5,8 @@ from __future__ import annotations
 from dataclasses import fields
 from typing import get_type_hints
 
-from bot.home.menu.views import SwitchLanguage
-from bot.people.entrance.views import Agree
-from bot.people.membership.views import LeaveCluster
-from bot.people.privacy.views import Forget
+from bot.home.callbacks import SwitchLanguage
+from bot.people.callbacks import Agree, Forget, LeaveCluster
 from bot.sandbox.demo.cluster import enter
 from bot.ui.presses import Press
 from tests.support import users

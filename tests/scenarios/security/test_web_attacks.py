@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.ballots.voting.views import Cast
+from bot.ballots.callbacks import Cast
 from bot.ui.presses import Codec
 from tests.support.steps.ballots import call
 from tests.support.steps.concurrent_votes import ANNA, WHO, come_by_mail, open_both_doors

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from bot.announcements.audiences.rules import Scope
-from bot.announcements.card.rules import Announcement, State
+from bot.announcements.composing.rules import Scope
+from bot.announcements.overview.rules import Announcement, State
 
 NOON = datetime(2026, 11, 25, 5, 0, tzinfo=UTC)
 COMPOSED = Announcement(

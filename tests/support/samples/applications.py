@@ -5,9 +5,8 @@ from __future__ import annotations
 from datetime import date, datetime, time
 from zoneinfo import ZoneInfo
 
-from bot.people.applications.applying.forms import APPLICATION
-from bot.people.applications.deciding.forms import QUESTION, REFUSAL_REASON, RETURN_REASON
-from bot.people.applications.waiting.forms import REPLY
+from bot.people.application_review.forms import QUESTION, REFUSAL_REASON, RETURN_REASON
+from bot.people.applications.forms import APPLICATION, REPLY
 from bot.ui.forms.engine import Draft, Form, answered, started
 from bot.ui.texts import Texts
 

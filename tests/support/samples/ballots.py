@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.ballots.card.rules import (
+from bot.ballots.overview.rules import (
     Ballot,
     DecisionClass,
     Kind,

@@ -6,7 +6,7 @@ import asyncio
 from itertools import count, cycle, islice
 from typing import TYPE_CHECKING
 
-from bot.ballots.voting.views import Cast
+from bot.ballots.callbacks import Cast
 from bot.ui.presses import Codec
 from tests.support import users
 from tests.support.steps.people import accepted, seat_organisers

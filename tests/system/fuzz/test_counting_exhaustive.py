@@ -8,8 +8,8 @@ from itertools import cycle, product
 
 import pytest
 
-from bot.ballots.card.rules import DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
 from bot.ballots.counting.rules import Verdict, decided, quorum_needed, votes_needed
+from bot.ballots.overview.rules import DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
 from tests.support import counting_oracle
 
 # Counting each line of a million decisions would take most of the time of the whole suite.

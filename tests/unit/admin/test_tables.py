@@ -12,7 +12,7 @@ from bot.config.halt import Halt
 from bot.config.settings import Settings
 from bot.house import ALL_FEATURES
 from bot.operations import changing, tables
-from bot.people.lists.rules import Listing
+from bot.people.spreadsheets.rules import Listing
 from tests.support import users
 from tests.support.steps.people import seat_organisers
 from tests.support.steps.spreadsheets import HEAD, book, cells, row, the_list

@@ -7,8 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.announcements.importance.rules import Importance, opening
-from bot.announcements.writing.rules import check_files, check_length
+from bot.announcements.composing.rules import Importance, check_files, check_length, opening
 from bot.refusal import Refusal
 
 NSK = ZoneInfo("Asia/Novosibirsk")

@@ -6,14 +6,14 @@ from dataclasses import replace
 
 import pytest
 
-from bot.announcements.card.rules import Announcement, State
 from bot.announcements.corrections.rules import (
     Correction,
     check_is_another,
     check_may_be_corrected,
     check_may_be_made,
+    check_may_be_withdrawn,
 )
-from bot.announcements.withdrawals.rules import check_may_be_withdrawn
+from bot.announcements.overview.rules import Announcement, State
 from bot.refusal import Refusal
 from tests.support.samples.announcements import COMPOSED, NOON, PLANNED, SENT, WITHDRAWN
 

@@ -6,10 +6,15 @@ from dataclasses import replace
 
 import pytest
 
-from bot.announcements.acknowledgements.rules import check_may_acknowledge
-from bot.announcements.card.rules import Announcement, State
-from bot.announcements.reports.rules import Fate, check_was_sent, concerned, fate
-from bot.people.organisers.rules import Organiser
+from bot.announcements.delivery_status.rules import (
+    Fate,
+    check_may_acknowledge,
+    check_was_sent,
+    concerned,
+    fate,
+)
+from bot.announcements.overview.rules import Announcement, State
+from bot.people.staff.rules import Organiser
 from bot.refusal import Refusal
 from tests.support.samples.announcements import COMPOSED as ONE
 from tests.support.samples.announcements import NOON

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.announcements.card.rules import check_is_composed
+from bot.announcements.overview.rules import check_is_composed
 from bot.refusal import Refusal
 from tests.support.samples.announcements import COMPOSED, PLANNED, SENT, WITHDRAWN
 

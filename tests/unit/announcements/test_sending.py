@@ -7,15 +7,16 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.announcements.audiences.rules import Reach
-from bot.announcements.card.rules import Announcement, State
-from bot.announcements.importance.rules import Importance
-from bot.announcements.pauses.rules import Refused, check_may_be_stopped, is_poison
+from bot.announcements.composing.rules import Importance, Reach
+from bot.announcements.overview.rules import Announcement, State
 from bot.announcements.sending.rules import (
     Progress,
+    Refused,
     check_may_be_planned,
     check_may_be_sent,
+    check_may_be_stopped,
     expected_end,
+    is_poison,
     lateness,
 )
 from bot.refusal import Refusal

@@ -8,8 +8,9 @@ from functools import cache
 
 import pytest
 
-from bot.ballots.calling.rules import frozen_roll
-from bot.ballots.card.rules import (
+from bot.ballots.counting.rules import Outcome, Verdict, counted, outcome, what_decides
+from bot.ballots.opening.rules import frozen_roll
+from bot.ballots.overview.rules import (
     Ballot,
     DecisionClass,
     Kind,
@@ -19,7 +20,6 @@ from bot.ballots.card.rules import (
     Threshold,
     Whole,
 )
-from bot.ballots.counting.rules import Outcome, Verdict, counted, outcome, what_decides
 from bot.ballots.results.rules import run_off_options
 from bot.ballots.voting.rules import Change, Vote, Voter, check_may_choose, check_may_vote
 from bot.people.organisations.rules import Authority, Basis

@@ -6,13 +6,13 @@ from dataclasses import replace
 
 import pytest
 
-from bot.ballots.calling.rules import definition_hash
-from bot.ballots.extending.rules import (
+from bot.ballots.closing.rules import (
     check_may_extend,
     check_may_repeat,
     is_extendable,
     missing_for_quorum,
 )
+from bot.ballots.opening.rules import definition_hash
 from bot.refusal import Refusal
 from tests.support.samples.ballots import CLOSING, NOON, PROPOSAL, WHICH_FORM
 

@@ -10,8 +10,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ballots.calling.rules import frozen_roll
-from bot.ballots.card.rules import Choice, DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
 from bot.ballots.counting.rules import (
     Outcome,
     Verdict,
@@ -21,6 +19,16 @@ from bot.ballots.counting.rules import (
     quorum_needed,
     tally,
     votes_needed,
+)
+from bot.ballots.opening.rules import frozen_roll
+from bot.ballots.overview.rules import (
+    Choice,
+    DecisionClass,
+    Kind,
+    QuorumRule,
+    Terms,
+    Threshold,
+    Whole,
 )
 from tests.support.samples.ballots import AT_MEETING, CLOSING, MOMENT, NOON, PROPOSAL, vote
 

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.ballots.dissents.rules import WITHIN, Objector, Stand, check_may_dissent
-from bot.ballots.headcounts.rules import Headcount
+from bot.ballots.manual_votes.rules import Headcount
 from bot.refusal import Refusal
 from tests.support.samples.ballots import CLOSING, PROPOSAL, vote
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import fields
 
-from bot.ballots.guide.rules import Fit, guide
+from bot.ballots.legal_form_guide.rules import Fit, guide
 
 
 def test_the_preset_of_the_ballot_stands_first_and_ends_with_another_form():

@@ -7,16 +7,17 @@ from dataclasses import replace
 import pytest
 
 from bot.ballots.counting.rules import Verdict
-from bot.ballots.hands.rules import (
+from bot.ballots.manual_votes.rules import (
     Hand,
+    Headcount,
     attendance_checksum,
     check_may_enter,
     check_may_enter_rest,
     entered,
     missing,
+    outcome_of_hands,
     silent_ids,
 )
-from bot.ballots.headcounts.rules import Headcount, outcome_of_hands
 from bot.refusal import Refusal
 from tests.support.samples.ballots import PROPOSAL, vote
 

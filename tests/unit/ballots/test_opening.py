@@ -8,9 +8,10 @@ from hashlib import sha256
 
 import pytest
 
-from bot.ballots.additions.rules import item_without_reason
-from bot.ballots.calling.forms import answers_of, ballot_of
-from bot.ballots.calling.rules import (
+from bot.ballots.opening.forms import answers_of, ballot_of
+from bot.ballots.opening.rules import (
+    LONGEST_TITLE,
+    Place,
     Slot,
     check_is_prepared,
     check_may_open,
@@ -20,13 +21,14 @@ from bot.ballots.calling.rules import (
     closing_of,
     definition_hash,
     frozen_roll,
+    item_without_reason,
     meeting_of,
     options,
     slot_of,
+    title_of,
 )
-from bot.ballots.card.rules import DecisionClass, Kind, Option, QuorumRule, Threshold, Whole
-from bot.ballots.motions.rules import LONGEST_TITLE, Place, title_of
-from bot.meetings.card.rules import Item, Meeting, MeetingStatus, Plan
+from bot.ballots.overview.rules import DecisionClass, Kind, Option, QuorumRule, Threshold, Whole
+from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, Plan
 from bot.refusal import Refusal
 from tests.support.samples.ballots import (
     AT_MEETING,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, timedelta
 
-from bot.ballots.card.rules import is_open_at
+from bot.ballots.overview.rules import is_open_at
 from tests.support.samples.ballots import CLOSING, MOMENT, OPENING, PROPOSAL, WHICH_FORM
 
 A_SECOND = timedelta(seconds=1)

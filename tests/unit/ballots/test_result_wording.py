@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.ballots.card.rules import DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
 from bot.ballots.counting.rules import decided, what_decides
+from bot.ballots.overview.rules import DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
 from bot.ui.screen import Text
 from bot.ui.texts import Language, Texts
 

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from bot.ballots.card.rules import is_open_at
+from bot.ballots.overview.rules import is_open_at
 from bot.ballots.voting.rules import Change, check_may_choose, check_may_vote, says_a_vote
 from bot.people.organisations.rules import OrganisationStatus
 from bot.refusal import Refusal

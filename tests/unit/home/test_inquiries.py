@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.home.questions.rules import Kind, Subject, check_may_ask
+from bot.home.inquiries.rules import Kind, Subject, check_may_ask
 from bot.house import ALL_FEATURES
 from bot.refusal import Refusal
 

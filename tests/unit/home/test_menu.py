@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.home.desk.rules import is_monday, next_monday
+from bot.home.menu.rules import is_monday, next_monday
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 

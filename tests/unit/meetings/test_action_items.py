@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as some
 
-from bot.meetings.duties.forms import Line, read_lines
-from bot.meetings.duties.rules import Source, is_for_all, named
+from bot.meetings.action_items.forms import Line, read_lines
+from bot.meetings.action_items.rules import Source, is_for_all, named
 from bot.refusal import Refusal
 
 PLAIN = Line("Иванову", "подготовить устав", "15 января")

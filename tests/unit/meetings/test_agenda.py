@@ -9,28 +9,26 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.meetings.agenda.rules import (
-    Difference,
-    check_may_add_items,
-    check_may_change_agenda,
-    difference,
-    moved,
-    rewritten,
-    told_at,
-    with_new,
-    without,
-)
-from bot.meetings.card.rules import Item, Meeting, MeetingStatus, Plan, Seat
-from bot.meetings.materials.rules import (
     MOST,
+    Difference,
     Material,
     Readers,
     answer_of,
     attached,
     check_may_add,
+    check_may_add_items,
+    check_may_change_agenda,
+    difference,
+    moved,
     moved_along,
     placed,
     readers,
+    rewritten,
+    told_at,
+    with_new,
+    without,
 )
+from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, Plan, Seat
 from bot.refusal import Refusal
 
 NSK = ZoneInfo("Asia/Novosibirsk")

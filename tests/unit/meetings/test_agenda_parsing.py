@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.meetings.card.rules import Item
-from bot.meetings.convening.rules import agenda_of, written
+from bot.meetings.overview.rules import Item
+from bot.meetings.scheduling.rules import agenda_of, written
 from bot.refusal import Refusal
 
 

@@ -7,36 +7,36 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
+from bot.ballots.counting.rules import needed_for_quorum
 from bot.meetings.attendance.rules import (
+    FREE_TRIES,
     Mode,
     Presence,
     Quorum,
     RollLine,
+    WrongCodes,
     check_authority,
     check_is_open,
     check_may_open,
     check_may_register,
     check_may_take_part,
-    in_force,
-    in_order,
-    needed_for_quorum,
-    quorum,
-    usual_mode,
-)
-from bot.meetings.card.rules import Meeting, MeetingStatus, Plan, Seat
-from bot.meetings.expected.rules import expected, promised, who_came
-from bot.meetings.hall_codes.rules import (
-    FREE_TRIES,
-    WrongCodes,
     check_may_try,
     code_in,
+    expected,
+    in_force,
+    in_order,
     is_of_hall,
     new_code,
     next_try,
+    promised,
+    quorum,
+    usual_mode,
+    who_came,
 )
-from bot.meetings.replies.rules import Answer
+from bot.meetings.overview.rules import Meeting, MeetingStatus, Plan, Seat
+from bot.meetings.rsvp.rules import Answer
 from bot.people.organisations.rules import Authority, Basis, Representative
-from bot.people.organisers.rules import looks_like_code
+from bot.people.staff.rules import looks_like_code
 from bot.refusal import Refusal
 
 STARTS = datetime(2016, 7, 5, 4, tzinfo=UTC)

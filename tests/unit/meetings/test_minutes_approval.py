@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from bot.meetings.approval.rules import day_in, names_minutes, read_heads
+from bot.meetings.minutes_approval.rules import day_in, names_minutes, read_heads
 
 
 def test_lines_without_labels_are_chair_secretary_and_tellers():

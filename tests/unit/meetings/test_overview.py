@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from bot.meetings.card.rules import Member, Plan, Seat, by_person, ends
-from bot.meetings.convening.rules import agenda_of
+from bot.meetings.overview.rules import Member, Plan, Seat, by_person, ends
+from bot.meetings.scheduling.rules import agenda_of
 
 STARTS = datetime(2016, 7, 5, 4, tzinfo=UTC)
 REPLY_BY = datetime(2016, 6, 30, 12, tzinfo=UTC)

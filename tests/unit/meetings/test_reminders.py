@@ -6,10 +6,16 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.meetings.card.rules import Meeting, MeetingStatus, Plan, Seat
-from bot.meetings.leading.rules import are_replies_due, is_quorum_in_danger, whom_to_phone
-from bot.meetings.reminders.rules import Reminder, calls_to_open, reminders
-from bot.meetings.replies.rules import Answer
+from bot.meetings.overview.rules import Meeting, MeetingStatus, Plan, Seat
+from bot.meetings.reminders.rules import (
+    Reminder,
+    are_replies_due,
+    calls_to_open,
+    is_quorum_in_danger,
+    reminders,
+    whom_to_phone,
+)
+from bot.meetings.rsvp.rules import Answer
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 SEATS = [Seat(n, f"Участник {n}", votes=n != 6) for n in range(1, 7)]

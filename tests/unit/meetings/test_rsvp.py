@@ -7,8 +7,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.meetings.card.rules import Meeting, MeetingStatus, Plan, Seat
-from bot.meetings.replies.rules import (
+from bot.meetings.overview.rules import Meeting, MeetingStatus, Plan, Seat
+from bot.meetings.rsvp.rules import (
     Answer,
     Forecast,
     Replied,

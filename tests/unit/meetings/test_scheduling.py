@@ -8,11 +8,18 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.meetings.card.rules import Meeting, MeetingStatus, Plan
-from bot.meetings.convening.rules import check_change, check_may_change, check_plan, outdated
-from bot.meetings.offices.rules import Officer, check_may_name, of_role
-from bot.meetings.repeating.rules import reply_by
-from bot.meetings.replies.rules import Answer
+from bot.meetings.overview.rules import Meeting, MeetingStatus, Plan
+from bot.meetings.rsvp.rules import Answer
+from bot.meetings.scheduling.rules import (
+    Officer,
+    check_change,
+    check_may_change,
+    check_may_name,
+    check_plan,
+    of_role,
+    outdated,
+    reply_by,
+)
 from bot.refusal import Refusal
 from tests.unit.meetings import test_rsvp
 

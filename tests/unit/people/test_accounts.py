@@ -7,7 +7,13 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.address import EMAIL, TELEGRAM, Address
-from bot.people.doors.rules import check_may_join, check_may_prefer, is_nameless, missing, preferred
+from bot.people.accounts.rules import (
+    check_may_join,
+    check_may_prefer,
+    is_nameless,
+    missing,
+    preferred,
+)
 from bot.people.privacy.rules import Identity
 from bot.refusal import Refusal
 

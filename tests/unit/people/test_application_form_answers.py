@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.people.applications.applying.forms import APPLICATION
+from bot.people.applications.forms import APPLICATION
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Question, Takes
 from bot.ui.screen import Text

@@ -6,7 +6,7 @@ from bisect import bisect
 
 import pytest
 
-from bot.people.applications.applying.forms import APPLICATION, JOINING
+from bot.people.applications.forms import APPLICATION, JOINING
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question, told
 from bot.ui.screen import Text

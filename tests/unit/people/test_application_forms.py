@@ -8,8 +8,8 @@ from itertools import pairwise
 
 import pytest
 
-from bot.people.applications.applying.forms import APPLICATION, JOINING
-from bot.people.applications.deciding.forms import REFUSAL_REASON
+from bot.people.application_review.forms import REFUSAL_REASON
+from bot.people.applications.forms import APPLICATION, JOINING
 from bot.people.applications.rules import completed
 from bot.refusal import Refusal
 from bot.ui.forms.engine import (

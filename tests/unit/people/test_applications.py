@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.people.applications.applying.forms import FORMS
+from bot.people.applications.forms import FORMS
 from bot.people.applications.rules import (
     PER_DAY,
     WAITING,

@@ -9,13 +9,16 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.people.acquaintances.rules import PAUSE, Acquaintance, check_may_answer, check_may_ask
-from bot.people.participants.rules import (
+from bot.people.directory.rules import (
+    PAUSE,
     STAYS,
+    Acquaintance,
     Match,
     Matches,
     Part,
     Search,
+    check_may_answer,
+    check_may_ask,
     excerpt,
     is_call,
     is_on_screen,

@@ -7,9 +7,9 @@ from datetime import date
 
 import pytest
 
-from bot.people.exclusions.rules import check_may_be_excluded
 from bot.people.membership.rules import (
     check_is_not_own,
+    check_may_be_excluded,
     check_may_be_suspended,
     check_may_leave,
     check_may_resume,

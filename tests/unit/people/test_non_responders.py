@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.people.silent.rules import REMINDS_EVERY, check_may_remind
+from bot.people.non_responders.rules import REMINDS_EVERY, check_may_remind
 from bot.refusal import Refusal
 
 NOON = datetime(2026, 3, 2, 12, tzinfo=UTC)

@@ -7,14 +7,16 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.people.arrivals.rules import answers_of_colleague, answers_of_contact, check_is_meant
-from bot.people.invitations.rules import (
+from bot.people.onboarding.rules import (
     GOOD_FOR,
     MOST_OPEN,
     Invitation,
     State,
+    answers_of_colleague,
+    answers_of_contact,
     check_has_room,
     check_is_good,
+    check_is_meant,
     check_may_invite,
     contacts_of,
 )

@@ -7,28 +7,26 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from bot.people.amendments.rules import (
-    Amendment,
-    Field,
-    check_is_open,
-    check_may_correct,
-    check_still_fits,
-    corrected,
-    value_of,
-)
+from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import (
-    CLUSTER_ROLES,
     LEGAL_FORMS,
+    Amendment,
     Authority,
     Basis,
     Change,
     Event,
+    Field,
     Particulars,
     Representative,
+    check_is_open,
+    check_may_correct,
     check_may_hand_over,
+    check_still_fits,
+    corrected,
     folded,
     is_in_force,
     turns_of,
+    value_of,
     votes_by_default,
 )
 from bot.refusal import Refusal

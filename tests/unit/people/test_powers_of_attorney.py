@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.people.organisations.rules import Authority, Basis, Representative
-from bot.people.powers.rules import (
+from bot.people.powers_of_attorney.rules import (
     WAITS_FOR_A_CHECK,
     Power,
     check_is_open,

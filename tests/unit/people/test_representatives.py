@@ -7,11 +7,16 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.people.amendments.rules import Detail
-from bot.people.details.rules import OWN, check_may_say, details_for
-from bot.people.handovers.rules import Handover, check_may_take, check_may_take_back
-from bot.people.mandates.rules import may_change
-from bot.people.organisations.rules import Authority, Basis, Representative
+from bot.people.organisations.rules import Authority, Basis, Detail, Representative
+from bot.people.representatives.rules import (
+    OWN,
+    Handover,
+    check_may_say,
+    check_may_take,
+    check_may_take_back,
+    details_for,
+    may_change,
+)
 from bot.refusal import Refusal
 
 SAID = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")

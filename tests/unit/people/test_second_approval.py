@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.people.proposals.rules import (
+from bot.people.second_approval.rules import (
     Act,
     Proposal,
     check_is_open,

@@ -8,8 +8,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.people.lists.forms import HEADINGS, read_listing
-from bot.people.lists.rules import CHOICES, COLUMNS, EXAMPLE_INN, LABELS, Entry, Listing
+from bot.people.spreadsheets.parser import HEADINGS, read_listing
+from bot.people.spreadsheets.rules import CHOICES, COLUMNS, EXAMPLE_INN, LABELS, Entry, Listing
 from bot.ui.screen import Text
 from bot.ui.texts import Language, Texts
 

@@ -6,14 +6,22 @@ from dataclasses import replace
 
 import pytest
 
-from bot.people.importing.rules import Difference, Plan, planned, renewed_by
-from bot.people.lists.rules import Entry, joined, legal_form_in, particulars_of
 from bot.people.organisations.rules import (
     Authority,
     Basis,
     Organisation,
     OrganisationStatus,
     Representative,
+)
+from bot.people.spreadsheets.rules import (
+    Difference,
+    Entry,
+    Plan,
+    joined,
+    legal_form_in,
+    particulars_of,
+    planned,
+    renewed_by,
 )
 
 INN = "5499000018"

@@ -8,8 +8,15 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.people.organisers.rules import Organiser, check_may_leave, code_hash, new_code
-from bot.people.roles.rules import Somebody, find, matching
+from bot.people.staff.rules import (
+    Organiser,
+    Somebody,
+    check_may_leave,
+    code_hash,
+    find,
+    matching,
+    new_code,
+)
 from bot.refusal import Refusal
 
 FIRST = Organiser(

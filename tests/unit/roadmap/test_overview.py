@@ -7,8 +7,8 @@ from datetime import date
 
 import pytest
 
-from bot.roadmap.lists import rules
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus
+from bot.roadmap.overview import rules
 from bot.roadmap.planning.rules import TEMPLATE, due_date
 
 ANCHOR = date(2016, 7, 5)

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bot.announcements.audiences.rules import Scope
+from bot.announcements.composing.rules import Scope
 from storage.deliveries import State, Verdict
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from bot.announcements.audiences.rules import Reach, Scope
-from bot.announcements.card.rules import Announcement, State
+from bot.announcements.composing.rules import Reach, Scope
+from bot.announcements.overview.rules import Announcement, State
 from bot.announcements.sending.rules import Progress
 from bot.refusal import Refusal
 from storage.deliveries import Delivery, Verdict

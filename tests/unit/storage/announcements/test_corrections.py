@@ -6,8 +6,8 @@ import sqlite3
 
 import pytest
 
-from bot.announcements.card.rules import Announcement
 from bot.announcements.corrections.rules import Corrected, Correction
+from bot.announcements.overview.rules import Announcement
 from bot.refusal import Refusal
 from storage.deliveries import Delivery, State, Verdict
 from tests.support.database import MINUTE, NOW, Cabinet

@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from bot.announcements.audiences.rules import Scope
-from bot.announcements.card.rules import Announcement
-from bot.announcements.reports.rules import Fate, Told
+from bot.announcements.composing.rules import Scope
+from bot.announcements.delivery_status.rules import Fate, Told
+from bot.announcements.overview.rules import Announcement
 from storage.deliveries import State, Verdict
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from bot.announcements.audiences.rules import Scope
-from bot.announcements.pauses.rules import Refused
+from bot.announcements.composing.rules import Scope
+from bot.announcements.sending.rules import Refused
 from storage.deliveries import Delivery, State, Verdict
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 

@@ -7,8 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.announcements.audiences.rules import Reach
-from bot.announcements.importance.rules import Importance, Topic
+from bot.announcements.composing.rules import Importance, Reach, Topic
 from bot.announcements.preferences.rules import Preferences
 from tests.support.database import MINUTE, NOW, Cabinet
 from tests.unit.storage.announcements.test_campaigns import ANNA, BORIS, LEASE, Office, open_office

@@ -7,9 +7,9 @@ from datetime import timedelta
 
 import pytest
 
-from bot.announcements.card.rules import Announcement
+from bot.announcements.corrections.rules import TakenBack
+from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending.rules import Progress
-from bot.announcements.withdrawals.rules import TakenBack
 from storage.deliveries import Delivery, State, Verdict
 from tests.support.database import MINUTE, NOW, Cabinet
 from tests.unit.storage.announcements.test_campaigns import (

@@ -10,8 +10,16 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from bot.ballots.calling.rules import Roll, frozen_roll
-from bot.ballots.card.rules import Ballot, DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
+from bot.ballots.opening.rules import Roll, frozen_roll
+from bot.ballots.overview.rules import (
+    Ballot,
+    DecisionClass,
+    Kind,
+    QuorumRule,
+    Terms,
+    Threshold,
+    Whole,
+)
 from bot.ballots.voting.rules import Vote
 from storage.database import open_database
 from storage.store import Store

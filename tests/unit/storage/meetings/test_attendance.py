@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-from bot.ballots.card.rules import Ballot
+from bot.ballots.overview.rules import Ballot
 from bot.meetings.attendance.rules import Mode
-from bot.meetings.card.rules import Item, Plan
+from bot.meetings.overview.rules import Item, Plan
 from storage.store import Store
 from tests.support.database import NOW, Cabinet
 from tests.unit.storage.ballots.test_votes import BALLOT

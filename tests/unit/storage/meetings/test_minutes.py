@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import date
 
-from bot.meetings.card.rules import Item
 from bot.meetings.minutes.rules import Body, Protocol
+from bot.meetings.overview.rules import Item
 from storage.store import Store
 from tests.support.database import NOW, Cabinet
 from tests.unit.storage.meetings.test_attendance import PLAN

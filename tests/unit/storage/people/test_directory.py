@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.people.participants.rules import Part, Search
+from bot.people.directory.rules import Part, Search
 from tests.support.database import NOW, OTHER_INN, TECHNOPARK, Cabinet
 
 

@@ -8,7 +8,7 @@ from datetime import datetime
 
 import pytest
 
-from bot.people.proposals.rules import Act, Proposal
+from bot.people.second_approval.rules import Act, Proposal
 from bot.refusal import Refusal
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 

@@ -9,7 +9,7 @@ from datetime import datetime
 import pytest
 
 from bot.address import telegram_account
-from bot.people.organisers.rules import CODE_LIVES, Organiser
+from bot.people.staff.rules import CODE_LIVES, Organiser
 from tests.support.database import MINUTE, MOMENT, NOW, Cabinet
 
 CODE = "not-a-secret-of-anybody"

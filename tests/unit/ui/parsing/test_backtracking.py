@@ -7,7 +7,7 @@ import re
 import pytest
 
 from bot.config import logs
-from bot.meetings.duties import forms
+from bot.meetings.action_items import forms
 from bot.ui.typed import contacts, people, powers, requisites
 
 

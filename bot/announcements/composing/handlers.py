@@ -1,0 +1,418 @@
+"""Writing an announcement, seeing it as people will, and throwing it away."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+
+from bot.announcements import callbacks
+from bot.announcements.composing import views
+from bot.announcements.composing.forms import (
+    ANNOUNCEMENT,
+    COMPETENCE,
+    cleaned,
+    put_together,
+    without_earlier_words,
+)
+from bot.announcements.composing.rules import JOINS_WITHIN, MOST_ORGANISATIONS, Scope
+from bot.announcements.overview.handlers import (
+    get_composed,
+    get_unsent,
+    list_announcements,
+    open_card,
+    show_card,
+)
+from bot.announcements.overview.rules import Announcement, check_is_unsent
+from bot.home.callbacks import Announce
+from bot.people.organisations.cluster_roles import CLUSTER_ROLES
+from bot.people.organisations.rules import OrganisationStatus, is_able
+from bot.refusal import Refusal
+from bot.ui.access import Action
+from bot.ui.feature import Audience, Command, Feature, FormRoute, Kept, Route, Unasked, always
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.filling import (
+    gather_more,
+    open_draft,
+    open_form,
+    show_open_form,
+    take_gathered,
+    take_part,
+)
+from bot.ui.forms.gathering import holding, messages_of
+from bot.ui.presses import Press
+from bot.ui.request import Request
+from bot.ui.screen import Screen, Text
+from bot.ui.typed.written import Written
+
+
+def compose(request: Request, _trigger: Press | Command) -> Screen:
+    return open_form(request, ANNOUNCEMENT)
+
+
+def rewrite(request: Request, press: callbacks.Rewrite) -> Screen:
+    """Ask for another text, which begins as the present one."""
+    announcement = get_unsent(request, press.announcement_id)
+    given = {"text": Written(announcement.html).kept()}
+    return open_form(request, ANNOUNCEMENT, subject=announcement.id, given=given)
+
+
+def submit_text(request: Request, draft: Draft) -> Screen:
+    """Keep the text and show it as people will see it; files stay until others come."""
+    written, messages = Written.from_kept(draft.answers["text"]), messages_of(draft, "text")
+    if draft.subject:
+        before = get_unsent(request, draft.subject)
+        if not written.file:
+            messages = without_earlier_words(_messages_of(request, before) | messages)
+            written = replace(written, file=before.file)
+        return _rewritten(request, before.id, written, messages)
+    return views.preview(_composed(request, written, messages))
+
+
+def _composed(request: Request, written: Written, messages: Mapping[str, str]) -> Announcement:
+    by, now = request.actor.id, request.now
+    store = request.store.announcements
+    number = store.compose(written.html, file=written.file, by=by, now=now)
+    request.store.manuscripts.keep(number, cleaned(messages), by=by, now=now)
+    return store.get(number)
+
+
+def announce_unasked(request: Request, press: Announce) -> Screen:
+    """Make an announcement of a text that an organiser wrote before saying what it is."""
+    store = request.store.unaddressed
+    found = store.get(press.unaddressed_id, request.actor.id)
+    if found.announcement_id is not None:
+        return show_card(request, found.announcement_id)
+    if found.is_settled:
+        raise Refusal("questions-offer-is-old")
+    messages = {number: Written(html).kept() for number, html in found.messages.items()}
+    announcement = _composed(request, put_together(messages), messages)
+    store.settle(found.id, announcement_id=announcement.id)
+    return views.preview(announcement)
+
+
+def _rewritten(
+    request: Request, number: int, written: Written, messages: Mapping[str, str]
+) -> Screen:
+    request.store.announcements.rewrite(number, written.html, file=written.file)
+    by, now = request.actor.id, request.now
+    request.store.manuscripts.keep(number, cleaned(messages), by=by, now=now)
+    return views.preview(request.store.announcements.get(number))
+
+
+def attach(request: Request, press: callbacks.Attach) -> Screen:
+    """Wait for files, and for words if there are any, until their writer says that it is all."""
+    announcement = get_unsent(request, press.announcement_id)
+    gather_more(request, ANNOUNCEMENT, _messages_of(request, announcement), subject=announcement.id)
+    return show_open_form(request, press)
+
+
+def _messages_of(request: Request, announcement: Announcement) -> dict[str, str]:
+    """Return the messages of an announcement; it is one itself where none were kept."""
+    whole = Written(announcement.html, announcement.file).kept()
+    return request.store.manuscripts.get(announcement.id) or {"1": whole}
+
+
+def claim(request: Request, said: Unasked) -> Screen | None:
+    """Let a message that was changed, or that comes soon after the text, find its announcement."""
+    if not request.may(Action.ANNOUNCE):
+        return None
+    return _take_change(request, said) if said.is_edited else _take_more(request, said)
+
+
+def _take_change(request: Request, said: Unasked) -> Screen | None:
+    found = find_changed(request, said)
+    if found is None or found[0].sent_at is not None:
+        return None
+    announcement, messages = found
+    return or_as_it_was(
+        request,
+        announcement,
+        lambda: _rewritten(request, announcement.id, put_together(messages), messages),
+    )
+
+
+def find_changed(request: Request, said: Unasked) -> tuple[Announcement, dict[str, str]] | None:
+    """Return the announcement of a changed message, and all the messages that it is made of now.
+
+    None when it is of no announcement, or says what it said: Telegram tells also of changes that
+    nobody sees.
+    """
+    number = request.store.manuscripts.find(request.actor.id, said.message_id)
+    announcement = request.store.announcements.find(number) if number else None
+    if announcement is None:
+        return None
+    before = request.store.manuscripts.get(announcement.id)
+    after = before | cleaned({str(said.message_id): said.written.kept()})
+    return None if after == before else (announcement, after)
+
+
+def or_as_it_was(
+    request: Request, announcement: Announcement, change: Callable[[], Screen]
+) -> Screen:
+    """Change an announcement, or say why not and that it is as it was."""
+    try:
+        with request.store.undoable():
+            return change()
+    except Refusal as refusal:
+        return views.as_it_was(announcement, refusal)
+
+
+def _take_more(request: Request, said: Unasked) -> Screen | None:
+    """Add a message to the announcement that was written just now."""
+    number = request.store.manuscripts.find_fresh(request.actor.id, request.now - JOINS_WITHIN)
+    if number is None:
+        return None
+    announcement = request.store.announcements.get(number)
+    return or_as_it_was(request, announcement, lambda: _joined(request, announcement, said))
+
+
+def _joined(request: Request, announcement: Announcement, said: Unasked) -> Screen:
+    """Show it with the new file; ask first what a text is to do, and wait for a whole album."""
+    messages = _messages_of(request, announcement)
+    draft = gather_more(request, ANNOUNCEMENT, messages, subject=announcement.id)
+    gathering = take_part(request, draft, said.written, message_id=said.message_id)
+    if said.album:
+        return gathering
+    draft = _get_open(request)
+    if said.written.file:
+        return take_gathered(request, draft)
+    return views.what_for(announcement, draft.version)
+
+
+def _get_open(request: Request) -> Draft:
+    draft = open_draft(request)
+    if draft is None:
+        raise Refusal("form-out-of-date")
+    return draft
+
+
+def take_last(request: Request, press: callbacks.TakeLast) -> Screen:
+    """Let the text that came last take the place of the earlier ones; files stay."""
+    draft = _get_open(request)
+    if draft.version != press.version:
+        raise Refusal("form-out-of-date")
+    return take_gathered(request, holding(draft, without_earlier_words(messages_of(draft, "text"))))
+
+
+def show_kept(request: Request, announcement_id: int) -> Screen:
+    """Show the card, or the list for a text that was never kept."""
+    if announcement_id == 0:
+        return list_announcements(request, callbacks.OpenList(0))
+    return show_card(request, announcement_id)
+
+
+def preview(request: Request, press: callbacks.Preview) -> Screen:
+    """Show the very message below its card."""
+    announcement = request.store.announcements.get(press.announcement_id)
+    return views.preview(announcement)
+
+
+def try_out(request: Request, press: callbacks.TryOut) -> Screen:
+    """Send the very message to the organiser alone, and a second one that says it was a test."""
+    announcement = request.store.announcements.get(press.announcement_id)
+    check_is_unsent(announcement)
+    send_copy(request, announcement, views.message(announcement), kind="announcement test")
+    send_copy(request, announcement, views.tried_out(announcement), kind="announcement was test")
+    buttons = show_card(request, announcement.id).buttons
+    return Screen((), buttons, alert=Text("writing-test-comes"))
+
+
+def send_copy(request: Request, announcement: Announcement, copy: Screen, *, kind: str) -> None:
+    """Send it to whoever pressed; however often they press, once a minute and version is enough."""
+    about = f"{announcement.id}:{announcement.version}:{request.now:%Y-%m-%dT%H:%M}"
+    request.tell(request.store.people.get(request.actor.id), copy, kind=kind, about=about)
+
+
+def ask_to_drop(request: Request, press: callbacks.Drop) -> Screen:
+    return views.sure_to_drop(get_composed(request, press.announcement_id))
+
+
+def drop(request: Request, press: callbacks.DropForGood) -> Screen:
+    """Throw an unsent text away."""
+    request.store.announcements.drop(get_composed(request, press.announcement_id).id)
+    return list_announcements(request, press)
+
+
+def list_own(request: Request) -> Kept:
+    written = request.store.own_acts.list_announcements(request.actor.id)
+    return Kept("kept-announcements", [views.own(each) for each in written])
+
+
+def ask_audience(request: Request, press: callbacks.OfAnnouncement) -> Screen:
+    announcement = get_composed(request, press.announcement_id)
+    keys = [audience.key for audience in request.house.features.audiences]
+    return views.question(announcement, keys)
+
+
+def show_question(request: Request, announcement_id: int) -> Screen:
+    return ask_audience(request, callbacks.AskAudience(announcement_id))
+
+
+def narrow(request: Request, press: callbacks.Narrow) -> Screen:
+    """Let it go to main representatives alone, or to all who act for an organisation."""
+    announcement = get_composed(request, press.announcement_id)
+    wanted = press.wanted is callbacks.Wanted.IN
+    request.store.announcements.narrow(announcement.id, voting_only=wanted)
+    return ask_audience(request, press)
+
+
+def take_everybody(request: Request, press: callbacks.TakeEverybody) -> Screen:
+    """Address all participants."""
+    return _address(request, press, Scope.EVERYBODY)
+
+
+def ask_role(request: Request, press: callbacks.AskRole) -> Screen:
+    return views.roles(get_composed(request, press.announcement_id))
+
+
+def take_role(request: Request, press: callbacks.TakeRole) -> Screen:
+    """Address the participants of one cluster role."""
+    if press.role not in CLUSTER_ROLES:
+        raise Refusal("press-out-of-date")
+    return _address(request, press, Scope.ROLE, cluster_role=press.role)
+
+
+def take_chosen(request: Request, press: callbacks.TakeChosen) -> Screen:
+    if not request.store.announcements.list_chosen(press.announcement_id):
+        raise Refusal("audiences-nothing-chosen")
+    return _address(request, press, Scope.CHOSEN)
+
+
+def _address(
+    request: Request, press: callbacks.OfAnnouncement, audience: Scope, *, cluster_role: str = ""
+) -> Screen:
+    announcement = get_composed(request, press.announcement_id)
+    request.store.announcements.address(announcement.id, audience, cluster_role=cluster_role)
+    return open_card(request, press)
+
+
+def list_choice(request: Request, press: callbacks.OfAnnouncement) -> Screen:
+    """List the organisations to tick."""
+    announcement = get_composed(request, press.announcement_id)
+    page = press.page if isinstance(press, callbacks.OpenChoice | callbacks.Choose) else 0
+    many, skipped = views.PAGE + 1, page * views.PAGE
+    found = request.store.organisations.list_confirmed(many=many, skipped=skipped)
+    chosen = request.store.announcements.list_chosen(announcement.id)
+    return views.choice(announcement, found, chosen, page=page)
+
+
+def choose(request: Request, press: callbacks.Choose) -> Screen:
+    """Tick an organisation, or take the tick away."""
+    announcement = get_composed(request, press.announcement_id)
+    store = request.store.announcements
+    if press.wanted is callbacks.Wanted.OUT:
+        has_changed = store.leave_out(announcement.id, press.organisation_id)
+    else:
+        _check_takes_part(request, press.organisation_id)
+        has_changed = store.choose(announcement.id, press.organisation_id)
+    if has_changed and announcement.audience is Scope.CHOSEN:
+        store.address(announcement.id, Scope.CHOSEN)
+    return list_choice(request, press)
+
+
+def _check_takes_part(request: Request, organisation_id: int) -> None:
+    if request.store.organisations.get(organisation_id).status is not OrganisationStatus.CONFIRMED:
+        raise Refusal("participants-none-such")
+
+
+def ask_competence(request: Request, press: callbacks.AskCompetence) -> Screen:
+    announcement = get_composed(request, press.announcement_id)
+    return open_form(request, COMPETENCE, subject=announcement.id)
+
+
+def submit_competence(request: Request, draft: Draft) -> Screen:
+    """Tick those that mention it in what they are and what they offer."""
+    word = draft.answers["text"]
+    everybody = request.store.organisations.list_confirmed(many=MOST_ORGANISATIONS)
+    able = [o.id for o in everybody if is_able(o.particulars, word)]
+    return _tick(request, draft.subject, able)
+
+
+def ask_option(request: Request, press: callbacks.AskOption) -> Screen:
+    """Ask which announcement or meeting is meant."""
+    announcement = get_composed(request, press.announcement_id)
+    found = _audience(request, press.key).options(request)
+    return views.options(announcement, press.key, found)
+
+
+def take_option(request: Request, press: callbacks.TakeOption) -> Screen:
+    """Tick the organisations that a feature names."""
+    audience = _audience(request, press.key)
+    if press.option not in {option for option, _ in audience.options(request)}:
+        raise Refusal("press-out-of-date")
+    named = audience.organisations(request, press.option)
+    return _tick(request, press.announcement_id, named, source=f"{press.key}:{press.option}")
+
+
+def _audience(request: Request, key: str) -> Audience:
+    for audience in request.house.features.audiences:
+        if audience.key == key:
+            return audience
+    raise Refusal("press-out-of-date")
+
+
+def _tick(
+    request: Request, announcement_id: int, organisations: list[int], *, source: str = ""
+) -> Screen:
+    """Tick these and no others, and show the list for a last look."""
+    announcement = get_composed(request, announcement_id)
+    if not organisations:
+        raise Refusal("audiences-nobody-found")
+    request.store.announcements.choose_all(announcement.id, organisations, source=source)
+    if announcement.audience is Scope.CHOSEN:
+        request.store.announcements.address(announcement.id, Scope.CHOSEN)
+    return list_choice(request, callbacks.OpenChoice(announcement.id, 0))
+
+
+def rank(request: Request, press: callbacks.Rank) -> Screen:
+    get_composed(request, press.announcement_id)
+    request.store.announcements.rank(press.announcement_id, press.importance)
+    return open_card(request, press)
+
+
+def ask_topic(request: Request, press: callbacks.AskTopic) -> Screen:
+    return views.topics(get_composed(request, press.announcement_id))
+
+
+def file_under(request: Request, press: callbacks.FileUnder) -> Screen:
+    get_composed(request, press.announcement_id)
+    request.store.announcements.file_under(press.announcement_id, press.topic)
+    return open_card(request, press)
+
+
+FEATURE = Feature(
+    routes=(
+        Route("announce", compose, Action.ANNOUNCE),
+        Route(callbacks.Compose, compose, Action.ANNOUNCE, fresh=list_announcements),
+        Route(Announce, announce_unasked, Action.ANNOUNCE, fresh=list_announcements),
+        Route(callbacks.Preview, preview, Action.ANNOUNCE),
+        Route(callbacks.TryOut, try_out, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.Rewrite, rewrite, Action.ANNOUNCE, fresh=open_card, moves_on=True),
+        Route(callbacks.Attach, attach, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.Drop, ask_to_drop, Action.ANNOUNCE, fresh=list_announcements),
+        Route(callbacks.DropForGood, drop, Action.ANNOUNCE, fresh=list_announcements),
+        Route(callbacks.TakeLast, take_last, Action.ANNOUNCE, fresh=show_open_form),
+        Route(callbacks.GoOn, ask_audience, Action.ANNOUNCE, moves_on=True),
+        Route(callbacks.AskAudience, ask_audience, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.AskRole, ask_role, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.OpenChoice, list_choice, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.Choose, choose, Action.ANNOUNCE, fresh=list_choice),
+        Route(callbacks.TakeEverybody, take_everybody, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.Narrow, narrow, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.AskCompetence, ask_competence, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.AskOption, ask_option, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.TakeOption, take_option, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.TakeRole, take_role, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.TakeChosen, take_chosen, Action.ANNOUNCE, fresh=list_choice),
+        Route(callbacks.Rank, rank, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.AskTopic, ask_topic, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.FileUnder, file_under, Action.ANNOUNCE, fresh=open_card),
+    ),
+    message_handlers=(claim,),
+    forms=(
+        FormRoute(ANNOUNCEMENT, Action.ANNOUNCE, submit_text, show_kept, allows=get_unsent),
+        FormRoute(COMPETENCE, Action.ANNOUNCE, submit_competence, show_question),
+    ),
+    before_send={"announcement test": always, "announcement was test": always},
+    personal_data=(list_own,),
+)

@@ -1,0 +1,126 @@
+"""How a campaign begins: at once, or by itself when the planned moment has come."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime
+
+from bot.announcements.composing.rules import opening
+from bot.announcements.composing.services import ask_again
+from bot.announcements.composing.views import message
+from bot.announcements.delivery_status.services import await_report, tell_concerned
+from bot.announcements.group_chats.views import post
+from bot.announcements.overview.rules import Announcement, State
+from bot.announcements.sending import rules, views
+from bot.refusal import Refusal
+from bot.ui.feature import subject_of
+from bot.ui.request import Due, Occasion
+from bot.ui.screen import Screen
+from bot.ui.texts import refused
+
+
+def begin(
+    occasion: Occasion,
+    announcement: Announcement,
+    *,
+    by: int,
+    ref: str,
+    meant_for: datetime | None = None,
+) -> str:
+    """Start the campaign, once, and return the journal's hash.
+
+    Refuses when somebody got there first. What meets quiet hours waits for their end. Its report
+    comes when nothing waits any more. One that goes out late says for when it was `meant_for`.
+    """
+    store, now = occasion.store, occasion.now
+    opens = opening(announcement.importance, now, occasion.house.zone)
+    times = {"opens_at": opens, "meant_for": meant_for}
+    if not store.announcements.start(announcement, by=by, now=now, **times):
+        raise Refusal("announcements-already-sent")
+    said = copies(occasion, replace(announcement, meant_for=meant_for))
+    posted = said.pop("posted")
+    people = store.announcements.plan_messages(announcement.id, **said, now=now, opens_at=opens)
+    store.chats.plan_posts(announcement.id, body=posted, now=now, opens_at=opens)
+    await_report(occasion, announcement.id, opens or now)
+    about = {"announcement": announcement.id, "people": people}
+    return store.journal.append("announcement sent", by=ref, about=about, now=now)
+
+
+def copies(occasion: Occasion, announcement: Announcement) -> dict[str, str]:
+    """Render what people read, and what groups and channels do."""
+    posted = post(announcement, username=occasion.house.identity.username)
+    return rendered(occasion, message(announcement), posted=posted)
+
+
+def rendered(occasion: Occasion, said: Screen, *, posted: Screen) -> dict[str, str]:
+    """Render a message in each language, and as it is posted in the language of the cluster."""
+    in_chats = occasion.house.voice.render(posted, occasion.house.default_language)
+    return {**occasion.in_each_language(said), "posted": in_chats.kept()}
+
+
+def send_planned(due: Due) -> None:
+    """Send at the planned moment, or up to twelve hours late; after that ask people again.
+
+    The writer hears of it when it goes out late.
+    """
+    store = due.store.announcements
+    announcement = store.find(int(due.about))
+    if announcement is None or announcement.due_at is None or announcement.due_at > due.now:
+        return
+    late = rules.lateness(announcement, due.now, due.house.zone)
+    if late > rules.SENT_LATE_WITHIN:
+        _give_back(due, announcement, views.missed(announcement))
+        return
+    ask_again(due, announcement.id)
+    try:
+        reach = store.reach(announcement.id)
+        rules.check_may_be_sent(announcement, reach, version=announcement.version)
+    except Refusal as refusal:
+        _give_back(due, announcement, views.not_sent(announcement, refused(refusal)))
+        return
+    person = due.store.people.get(announcement.by)
+    meant_for = announcement.due_at if late > rules.HARDLY_LATE else None
+    begin(due, announcement, by=announcement.by, ref=person.ref, meant_for=meant_for)
+    if meant_for:
+        said = views.late(announcement)
+        tell_concerned(due, announcement, said, kind="announcement late", about=due.about)
+
+
+def is_unsent(occasion: Occasion, _person_id: int, about: str) -> bool:
+    """Tell whether one that did not go out still waits for somebody to send it."""
+    announcement = occasion.store.announcements.find(subject_of(about))
+    return announcement is not None and announcement.state is State.COMPOSED
+
+
+def _give_back(due: Due, announcement: Announcement, said: Screen) -> None:
+    """Make it a text again that waits for somebody to send it, and say so."""
+    due.store.announcements.unplan(announcement.id)
+    about = f"{announcement.id}:{due.due_at.isoformat()}"
+    tell_concerned(due, announcement, said, kind="announcement not sent", about=about)
+
+
+def halt(due: Due) -> None:
+    """Stop an announcement that Telegram rejected for three people, and tell the sender why."""
+    announcement = due.store.announcements.find(int(due.about))
+    if announcement is None:
+        return
+    refused = due.store.pauses.get_refused(announcement.id)
+    if not rules.is_poison(announcement, refused):
+        return
+    if due.store.pauses.stop(announcement.id, due.now):
+        due.enter("announcement stopped", announcement=announcement.id)
+        notice = views.halted(announcement, refused.reason)
+        tell_concerned(due, announcement, notice, kind="campaign halted", about=due.about)
+
+
+def is_stop_notice(_occasion: Occasion, _person_id: int, about: str) -> bool:
+    """Return False for a notice from 0.6.0 (about "id:time"), which offers to resume sending."""
+    return ":" not in about
+
+
+def notify_stopped_by_upgrade(due: Due) -> None:
+    """Record that migration 0047 stopped a paused announcement, and tell the sender."""
+    announcement = due.store.announcements.get(int(due.about))
+    due.enter("announcement stopped", announcement=announcement.id)
+    notice = views.stopped_by_upgrade(announcement)
+    tell_concerned(due, announcement, notice, kind="paused announcement stopped", about=due.about)

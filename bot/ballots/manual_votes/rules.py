@@ -1,0 +1,107 @@
+"""Votes that were not given in the bot: an organiser enters raised hands, papers and calls."""
+
+from __future__ import annotations
+
+import zlib
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from bot.ballots.counting.rules import Outcome, decided
+from bot.ballots.overview.rules import Ballot, Choice
+from bot.ballots.voting.rules import Vote
+from bot.refusal import Refusal
+
+
+@dataclass(frozen=True)
+class Hand:
+    """An organisation whose vote may be entered, and its vote that counts.
+
+    `is_ticked` says that an organiser registered it at the meeting, and that whoever came has not
+    replied in the bot: nobody there has a telephone.
+    """
+
+    organisation_id: int
+    name: str
+    vote: Vote | None = None
+    is_ticked: bool = False
+
+    @property
+    def is_enterable(self) -> bool:
+        """Whether nobody who acts for the organisation has voted: their own vote stands."""
+        return self.vote is None or self.vote.is_entered
+
+
+def missing(hands: Sequence[Hand]) -> list[Hand]:
+    """Return those without a telephone at the meeting whose hands nobody has entered."""
+    return [hand for hand in hands if hand.is_ticked and hand.vote is None]
+
+
+def silent(hands: Sequence[Hand]) -> list[Hand]:
+    """Return those that have no vote yet, of whatever kind."""
+    return [hand for hand in hands if hand.vote is None]
+
+
+def silent_ids(hands: Sequence[Hand]) -> set[int]:
+    """Return the organisations whose vote can still come: at a meeting they are there."""
+    return {hand.organisation_id for hand in silent(hands)}
+
+
+def entered(hands: Sequence[Hand]) -> Mapping[str, int]:
+    """Count the entered votes by choice."""
+    return Counter(hand.vote.choice for hand in hands if hand.vote and hand.vote.is_entered)
+
+
+def attendance_checksum(hands: Sequence[Hand]) -> int:
+    """Return a number that identifies which organisations are present, whatever their votes."""
+    organisation_ids = sorted(hand.organisation_id for hand in hands)
+    return zlib.crc32(str(organisation_ids).encode())
+
+
+def check_may_enter_rest(ballot: Ballot, hands: Sequence[Hand], seen_checksum: int) -> None:
+    """Refuse a vote for "all the others" unless they are the attendees that the organiser saw."""
+    if ballot.meeting_id is None:
+        raise Refusal("hands-not-there")
+    if attendance_checksum(hands) != seen_checksum:
+        raise Refusal("hands-attendance-changed")
+
+
+def check_may_enter(
+    ballot: Ballot, hands: Sequence[Hand], organisation_id: int, choice: str
+) -> Hand:
+    """Return the organisation whose vote is entered; refuse one that has voted by itself."""
+    if choice not in ballot.choices:
+        raise Refusal("ballot-no-such-choice")
+    found = next((hand for hand in hands if hand.organisation_id == organisation_id), None)
+    if found is None:
+        raise Refusal("hands-not-there")
+    if not found.is_enterable:
+        raise Refusal("hands-voted-itself", name=found.name)
+    return found
+
+
+@dataclass(frozen=True)
+class Headcount:
+    """How many hands were raised; `present` are the organisations with a vote that were there."""
+
+    votes_for: int
+    against: int
+    abstained: int
+    present: int = 0
+
+
+def outcome_of_hands(ballot: Ballot, hands: Headcount) -> Outcome:
+    """Return what the hands decided, by the same rules as votes with names."""
+    tallies = {
+        Choice.FOR.value: hands.votes_for,
+        Choice.AGAINST.value: hands.against,
+        Choice.ABSTAIN.value: hands.abstained,
+    }
+    came = decided(
+        ballot.kind,
+        ballot.terms,
+        tallies,
+        eligible=ballot.eligible,
+        took_part=hands.present,
+    )
+    return replace(came, is_by_hands=True)

@@ -1,0 +1,83 @@
+"""The ballots of the cluster, and those in which my organisation has not voted."""
+
+from __future__ import annotations
+
+from bot.ballots import callbacks
+from bot.ballots.manual_votes.rules import silent_ids
+from bot.ballots.overview import views
+from bot.ballots.overview.rules import Ballot, is_open_at
+from bot.people.organisations.rules import Organisation
+from bot.ui.access import Action
+from bot.ui.feature import Command, DeskRow, Feature, MenuEntry, Route
+from bot.ui.lists import page_at, page_with
+from bot.ui.presses import Press
+from bot.ui.request import Occasion, Request
+from bot.ui.screen import Screen
+
+
+def list_ballots(request: Request, trigger: Press | Command) -> Screen:
+    """List the ballots, those not over first; to organisers also those being prepared."""
+    store, order = request.store.ballots, request.store.ballots.list_order()
+    if isinstance(trigger, callbacks.BackToBallots):
+        page = page_with(order, trigger.ballot_id)
+    else:
+        page = page_at(order, trigger.page if isinstance(trigger, callbacks.OpenBallots) else 0)
+    found = [store.get(id_) for id_ in page.ids]
+    prepared = [] if page.number else store.list_prepared()
+    may_call = request.may(Action.CALL_BALLOTS)
+    return views.ballots(found, page, prepared=prepared if may_call else None)
+
+
+def list_unvoted(request: Request) -> list[DeskRow]:
+    """Return the open ballots in which an organisation of the person has no vote."""
+    store, today = request.store.ballots, request.today
+    found = store.list_unvoted_of(request.actor.id, request.now, today=today)
+    return [views.unvoted(ballot, name) for ballot, name in found]
+
+
+def list_ahead(occasion: Occasion, organisation_id: int) -> list[DeskRow]:
+    """Return the ballots that open soon, and the open ones in which an organisation may vote.
+
+    One that was just accepted is on no roll that was frozen before it came.
+    """
+    organisation = occasion.store.organisations.get(organisation_id)
+    name, nearest = organisation.particulars.short_name, list_nearest(occasion)
+    soon = [views.to_open(b) for b in nearest if not b.is_opened and organisation.votes]
+    return [*soon, *(views.unvoted(b, name) for b in nearest if _awaits(occasion, b, organisation))]
+
+
+def list_nearest(occasion: Occasion) -> list[Ballot]:
+    """Return the first page of the ballots: those that are on or come next stand there."""
+    store = occasion.store.ballots
+    return [store.get(id_) for id_ in page_at(store.list_order(), 0).ids]
+
+
+def _awaits(occasion: Occasion, ballot: Ballot, organisation: Organisation) -> bool:
+    """Tell whether the vote of an organisation is awaited, and not at a meeting."""
+    store, is_remote = occasion.store.ballots, ballot.meeting_id is None
+    may_vote = is_remote and is_open_at(ballot, occasion.now)
+    if not may_vote or not store.is_on_roll(ballot.id, organisation.id):
+        return False
+    return store.find_vote(ballot.id, organisation.id) is None
+
+
+def with_acts(request: Request, ballot: Ballot, shown: Screen) -> Screen:
+    """Add to a card what an organiser may do, and whom of the silent to phone."""
+    silent: set[int] = set()
+    if not ballot.is_opened:
+        silent.update(request.store.ballots.list_eligible())
+    elif ballot.closed_at is None:
+        silent.update(silent_ids(request.store.ballots.list_hands(ballot.id)))
+    return views.for_organisers(shown, ballot, request.store.silent.list_lost(silent))
+
+
+FEATURE = Feature(
+    routes=(
+        Route("ballots", list_ballots, Action.SEE_BALLOTS),
+        Route(callbacks.OpenBallots, list_ballots, Action.SEE_BALLOTS),
+        Route(callbacks.BackToBallots, list_ballots, Action.SEE_BALLOTS),
+    ),
+    menu=(MenuEntry("menu-ballots", callbacks.OpenBallots(0), Action.SEE_BALLOTS, 8),),
+    tasks=(list_unvoted,),
+    organisation_tasks=(list_ahead,),
+)

@@ -1,0 +1,28 @@
+"""Asks the organisers, a moment after the start, what becomes of the messages that wait."""
+
+from __future__ import annotations
+
+from bot.home.after_restore import views
+from bot.home.after_restore.rules import by_subject
+from bot.ui.request import Due, Occasion
+from bot.ui.screen import Screen
+
+ASK = "restored"
+"""The due work and the message; the database keeps this name."""
+
+
+def held(occasion: Occasion) -> Screen:
+    """Show what waits; say so when nothing waits for a word any more."""
+    store = occasion.store.restoration
+    restored_at = store.find_moment()
+    if restored_at is None:
+        return views.settled()
+    kinds = [(each.kind, each.people) for each in store.list_held()]
+    return views.restored(store.find_copied(), restored_at, by_subject(kinds))
+
+
+def ask(due: Due) -> None:
+    """Ask every organiser; with nothing to ask about, say that the database is an earlier one."""
+    due.tell_organisers(held(due), kind=ASK, about=due.about)
+    if not due.store.restoration.list_held():
+        due.store.restoration.let_go()

@@ -1,0 +1,488 @@
+"""Messages to the organisers: any of them answers as the bot, and the others see the answer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+
+from bot.home import callbacks
+from bot.home.inquiries import rules, views
+from bot.home.inquiries.forms import ANSWER, ANSWER_BY_LETTER, INQUIRY, SUPPLEMENT, words_of
+from bot.home.inquiries.rules import NO_LETTER, ByLetter, Inquiry, Kind, Subject, Unaddressed
+from bot.refusal import Refusal
+from bot.ui.access import Action
+from bot.ui.feature import (
+    DeskRow,
+    Feature,
+    FormRoute,
+    Kept,
+    MenuEntry,
+    Quoted,
+    Route,
+    Unasked,
+    always,
+    subject_of,
+)
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.filling import find_unfinished, open_form, with_begun
+from bot.ui.presses import Press
+from bot.ui.request import Occasion, Request, Speaker
+from bot.ui.screen import PAGE, Screen, Text
+from bot.ui.typed.written import words
+
+OnInquiry = (
+    callbacks.OpenInquiry | callbacks.AnswerInquiry | callbacks.Supplement | callbacks.NoteRead
+)
+
+
+def ask(request: Request, press: callbacks.Ask) -> Screen:
+    return _ask_about(request, Subject(press.kind, press.subject_id))
+
+
+def ask_about_it(request: Request, press: callbacks.AskAboutAnnouncement) -> Screen:
+    return _ask_about(request, Subject(Kind.ANNOUNCEMENT, press.announcement_id))
+
+
+def _ask_about(request: Request, subject: Subject) -> Screen:
+    """Ask for the words below what they are about, which stays as it is."""
+    check_may_ask(request, subject)
+    asked = open_form(request, INQUIRY, subject=subject.number)
+    has_written = bool(request.store.questions.list_own(request.actor.id, many=1, skipped=0))
+    return views.with_own(asked) if has_written else asked
+
+
+def submit_inquiry(request: Request, draft: Draft) -> Screen:
+    subject = Subject.of_number(draft.subject)
+    return receipt(request, hand_over(request, subject, draft.answers["text"]))
+
+
+def hand_over(
+    request: Request,
+    subject: Subject,
+    text: str,
+    *,
+    quoted: str = "",
+    by_letter: ByLetter = NO_LETTER,
+) -> Inquiry:
+    """Bring a message to every organiser and secretary."""
+    check_may_ask(request, subject)
+    store, by = request.store, request.actor.id
+    served = _served(request)
+    about = {"quoted": quoted, "organisation": ", ".join(served.values())}
+    inquiry = store.questions.get(
+        store.questions.ask(subject, text, by=by, now=request.now, by_letter=by_letter, **about)
+    )
+    card = views.card(inquiry, _matter(request, subject))
+    shown = replace(card, live=callbacks.OpenInquiry(inquiry.id)) if len(served) > 1 else card
+    request.tell_office(shown, kind="inquiry", about=str(inquiry.id), of=by, but=by)
+    return inquiry
+
+
+def receipt(request: Request, inquiry: Inquiry, others: Sequence[Screen] = ()) -> Screen:
+    """Confirm it to the person who wrote; `others` say what has not been done by it."""
+    served = _served(request)
+    choices = served if len(served) > 1 else None
+    said = views.asked(inquiry, _matter(request, inquiry.subject), choices)
+    for other in others:
+        paragraphs, rows = (*other.paragraphs, *said.paragraphs), (*other.buttons, *said.buttons)
+        said = replace(said, paragraphs=paragraphs, buttons=rows)
+    return request.give_receipt(said, about=_enter(request, "organisers asked", inquiry))
+
+
+def _served(request: Request) -> dict[int, str]:
+    """Return the organisations for which the person may be asking, by their ids."""
+    mine = request.store.organisations.list_of(request.actor.id)
+    return {organisation.id: organisation.particulars.short_name for organisation in mine}
+
+
+def ask_for(request: Request, press: callbacks.AskFor) -> Screen:
+    """Say for which of one's organisations a message is; the organisers' card says so too."""
+    inquiry, served = _get_own(request, press.inquiry_id), _served(request)
+    if press.organisation_id not in served:
+        raise Refusal("questions-not-yours")
+    request.store.questions.speak_for(inquiry.id, served[press.organisation_id])
+    request.renew(callbacks.OpenInquiry(inquiry.id))
+    asked = request.store.questions.get(inquiry.id)
+    return views.asked(asked, _matter(request, asked.subject), {})
+
+
+def check_may_ask(request: Request, subject: Subject) -> None:
+    """Refuse a message that nobody would read, that is one too many, or about a foreign thing."""
+    if subject.kind:
+        request.house.features.inquiry_topics[subject.kind].named(request, subject.id)
+    sender = request.house.disguise(request.actor.address.value)
+    count = request.store.questions.count_unanswered_of
+    unanswered = count(request.actor.id, sender, request.now)
+    rules.check_may_ask(unanswered=unanswered, is_read=is_read(request))
+
+
+def is_read(request: Request) -> bool:
+    """Tell whether an organiser or a secretary beside the actor reads what is written."""
+    return any(reader.person_id != request.actor.id for reader in request.list_office())
+
+
+def _matter(request: Request, subject: Subject) -> views.Matter | None:
+    """Name what a message is about; None for nothing in particular, or when it is gone."""
+    if not subject.kind:
+        return None
+    known = request.house.features.inquiry_topics[subject.kind]
+    try:
+        return views.Matter(known.named(request, subject.id), known.opens(subject.id))
+    except Refusal:
+        return None
+
+
+def note_written(request: Request, subject: Subject, messages: Iterable[str]) -> None:
+    """Note which messages have gone to the organisers without a form."""
+    sent = Draft(INQUIRY.name, subject.number, messages=dict.fromkeys(messages, "text"))
+    request.store.drafts.note_sent(request.actor.id, sent, request.now)
+
+
+def list_written(request: Request, trigger: Press) -> Screen:
+    """List what the person wrote to the organisers, the newest first."""
+    page = trigger.page if isinstance(trigger, callbacks.OpenWritten) else 0
+    known = request.store.questions.list_own
+    found = known(request.actor.id, many=PAGE + 1, skipped=page * PAGE)
+    return views.written(found, page=page)
+
+
+def open_written(request: Request, press: callbacks.OpenOwn) -> Screen:
+    """Show one's own message with its answers."""
+    inquiry = _get_own(request, press.inquiry_id)
+    return views.own_card(inquiry, _matter(request, inquiry.subject))
+
+
+def _get_own(request: Request, inquiry_id: int) -> Inquiry:
+    inquiry = request.store.questions.get(inquiry_id)
+    if inquiry.person_id != request.actor.id:
+        raise Refusal("questions-not-yours")
+    return inquiry
+
+
+def open_inquiry(request: Request, press: OnInquiry) -> Screen:
+    return show_inquiry(request, press.inquiry_id)
+
+
+def show_inquiry(request: Request, inquiry_id: int) -> Screen:
+    inquiry = request.store.questions.get(inquiry_id)
+    return views.card(inquiry, _matter(request, inquiry.subject))
+
+
+def take_files(request: Request, press: callbacks.TakeFiles) -> Screen:
+    """Give organisers what came with a letter."""
+    return views.files(request.store.questions.get(press.inquiry_id))
+
+
+def answer(request: Request, press: callbacks.AnswerInquiry) -> Screen:
+    """Ask for the answer; a message that has one already is shown with it instead."""
+    rules.check_may_be_answered(request.store.questions.get(press.inquiry_id))
+    return open_form(request, ANSWER, subject=press.inquiry_id)
+
+
+def supplement(request: Request, press: callbacks.Supplement) -> Screen:
+    """Ask what is to be added."""
+    rules.check_may_be_supplemented(request.store.questions.get(press.inquiry_id))
+    return open_form(request, SUPPLEMENT, subject=press.inquiry_id)
+
+
+def submit_answer(request: Request, draft: Draft) -> Screen:
+    """Answer first; an organiser who comes second sees the first answer and may add to it."""
+    rules.check_may_be_answered(request.store.questions.get(draft.subject))
+    return give_answer(request, draft.subject, draft.answers["text"])
+
+
+def confirm_answer(_request: Request, draft: Draft) -> Text:
+    """Show what came by letter: it may have been written by somebody else."""
+    return Text.of("questions-confirm-answer", number=draft.subject, text=draft.answers["text"])
+
+
+def submit_supplement(request: Request, draft: Draft) -> Screen:
+    """Send one more answer."""
+    return give_answer(request, draft.subject, draft.answers["text"])
+
+
+def give_answer(request: Request, inquiry_id: int, text: str) -> Screen:
+    """Bring an answer to whoever asked, by letter where the question came so."""
+    store, by = request.store.questions, request.actor.id
+    rules.check_may_be_supplemented(store.get(inquiry_id))
+    store.settle(inquiry_id, request.now)
+    number = store.answer(inquiry_id, text, by=by, now=request.now)
+    inquiry = store.get(inquiry_id)
+    newest, about = inquiry.answers[-1], f"{inquiry.id}:{number}"
+    matter = _matter(request, inquiry.subject)
+    told = views.answered(inquiry, newest, matter)
+    request.tell(inquiry, told, kind="inquiry answer", about=about)
+    if inquiry.by_letter.name:
+        request.store.letters.prefer(inquiry.person_id, "inquiry answer", about)
+    told = views.answered_by_colleague(inquiry, newest)
+    request.tell_office(told, kind="inquiry answered", about=about, of=by, but=by)
+    link = _enter(request, "inquiry answered", inquiry)
+    return request.give_receipt(views.card(inquiry, matter), about=link)
+
+
+def note_read(request: Request, press: callbacks.NoteRead) -> Screen:
+    """Take a message off the desks that needs no answer; whoever wrote hears that it was read."""
+    store = request.store.questions
+    if store.settle(press.inquiry_id, request.now):
+        inquiry = store.get(press.inquiry_id)
+        request.tell(inquiry, views.read(inquiry), kind="inquiry read", about=str(inquiry.id))
+        _enter(request, "inquiry read", inquiry)
+    return show_inquiry(request, press.inquiry_id)
+
+
+def _enter(request: Request, act: str, inquiry: Inquiry) -> str:
+    subject = inquiry.subject
+    about = {str(subject.kind): subject.id} if subject.kind else {}
+    return request.enter(act, inquiry=inquiry.id, **about)
+
+
+def list_unanswered(request: Request) -> list[DeskRow]:
+    """Return the messages that wait for any organiser."""
+    if not request.may(Action.ANSWER_INQUIRIES):
+        return []
+    return [views.unanswered(inquiry) for inquiry in request.store.questions.list_unanswered()]
+
+
+def is_waiting(occasion: Occasion, _person_id: int, about: str) -> bool:
+    return occasion.store.questions.get(subject_of(about)).answered_at is None
+
+
+def show_home(request: Request, _subject: int) -> Screen:
+    """Show the menu: what is there to do when nothing is asked any more."""
+    return request.house.home(request, None)
+
+
+def list_own(request: Request) -> Kept:
+    """Return what the person wrote, and what they answered to others."""
+    written = request.store.questions.list_of(request.actor.id)
+    return Kept("kept-questions", [views.own(each) for each in written])
+
+
+def take_reply(request: Request, said: Unasked, quoted: Quoted) -> Screen | None:
+    """Bring what replies to a message of ours to the organisers, with what it is about.
+
+    An organiser's reply to such a message answers it.
+    """
+    if said.is_letter:
+        return _take_letter(request, said, quoted)
+    if said.written.file:
+        return None
+    text = words_of(words(said.written.html))
+    if (inquiry_id := _answers(request, quoted)) is not None:
+        return give_answer(request, inquiry_id, text)
+    subject = _subject_of(request, quoted)
+    if subject is None or not is_read(request):
+        return None
+    inquiry = hand_over(request, subject, text, quoted=quoted.text)
+    note_written(request, subject, [str(said.message_id)])
+    return receipt(request, inquiry, heard(request, text, quoted))
+
+
+def _answers(request: Request, quoted: Quoted) -> int | None:
+    """Return the message to which an organiser replies."""
+    if not request.may(Action.ANSWER_INQUIRIES):
+        return None
+    return next((p.inquiry_id for p in quoted.presses if isinstance(p, OnInquiry)), None)
+
+
+def _take_letter(request: Request, said: Unasked, quoted: Quoted) -> Screen:
+    """Bring a letter to the organisers, whatever it replies to: nobody else would read it.
+
+    An organiser's answer waits until they have confirmed it.
+    """
+    text = words_of(words(said.written.html))
+    if (inquiry_id := _answers(request, quoted)) is not None:
+        return open_form(request, ANSWER_BY_LETTER, subject=inquiry_id, answers={"text": text})
+    by_letter = ByLetter(*said.letter, said.written.file)
+    subject = _still_there(request, views.subject_of(quoted.presses))
+    inquiry = hand_over(request, subject, text, quoted=quoted.text, by_letter=by_letter)
+    return receipt(request, inquiry, heard(request, text, quoted))
+
+
+def _still_there(request: Request, subject: Subject) -> Subject:
+    """Return what a letter is about; nothing in particular when its writer sees it no more."""
+    try:
+        if subject.kind:
+            request.house.features.inquiry_topics[subject.kind].named(request, subject.id)
+    except Refusal:
+        return Subject()
+    return subject
+
+
+def _subject_of(request: Request, quoted: Quoted) -> Subject | None:
+    """Tell what a reply is about.
+
+    None when it is not for the organisers: it replies to a menu, to a screen with which an
+    organiser works, or to what the open form is about.
+    """
+    subject = views.subject_of(quoted.presses)
+    announcement = request.store.questions.find_told(request.actor.id, quoted.message_id)
+    if announcement is None and (not subject.kind or request.may(Action.ANSWER_INQUIRIES)):
+        return None
+    if announcement and not subject.kind:
+        subject = Subject(Kind.ANNOUNCEMENT, announcement)
+    draft = request.store.drafts.find_open(request.actor.id)
+    is_answer = draft is not None and subject.id and draft.subject == subject.id
+    return None if is_answer else subject
+
+
+def take(request: Request, said: Unasked) -> Screen | None:
+    """Keep a text that answers no question, and offer what can be made of it."""
+    if said.is_edited:
+        return _take_change(request, said)
+    may_announce = request.may(Action.ANNOUNCE)
+    if said.written.file or not (may_announce or is_read(request)):
+        return None
+    if not may_announce:
+        check_may_ask(request, Subject())
+        words_of(words(said.written.html))
+    kept = _kept(request, said)
+    if said.speaker and may_announce:
+        speakers = {**kept.speakers, str(said.message_id): _name_of(request, said.speaker)}
+        request.store.unaddressed.name_speakers(kept.id, speakers)
+    return _offer(request, kept)
+
+
+def _name_of(request: Request, speaker: Speaker) -> str:
+    """Name whoever wrote what was forwarded, with the organisation where we know them."""
+    known = speaker.address and request.store.people.find_by_address(speaker.address)
+    if not known:
+        return speaker.name
+    acts_for = request.store.organisations.list_of(known.id)
+    where = f" ({acts_for[0].particulars.short_name})" if acts_for else ""
+    return f"{known.name}{where}"
+
+
+def _kept(request: Request, said: Unasked) -> Unaddressed:
+    """Keep a text; it joins what the person has written just now."""
+    store, by, now = request.store.unaddressed, request.actor.id, request.now
+    since = now - rules.JOINS_WITHIN
+    before = store.find_fresh(by, max(since, request.pressed_at or since))
+    alone = {str(said.message_id): said.written.html}
+    if before is not None:
+        joined = {**before.messages, **alone}
+        if len(_plain(joined)) <= rules.LONGEST:
+            return store.rewrite(before.id, _plain(joined), joined, now=now)
+    return store.keep(_plain(alone), alone, by=by, now=now)
+
+
+def _plain(messages: Mapping[str, str]) -> str:
+    return "\n".join(words(messages[number]) for number in sorted(messages, key=int))
+
+
+def _offer(request: Request, kept: Unaddressed) -> Screen:
+    may_announce, draft = request.may(Action.ANNOUNCE), find_unfinished(request)
+    others = [
+        shown
+        for offer in request.house.features.message_suggestions
+        if (shown := offer(request, kept.id))
+    ]
+    return views.offer(kept, draft, others, may_announce=may_announce, is_read=is_read(request))
+
+
+def _take_change(request: Request, said: Unasked) -> Screen | None:
+    """Take the new words of a text that still waits; of one that was sent say that it stands."""
+    store, by = request.store.unaddressed, request.actor.id
+    loose = store.find_of_message(by, said.message_id)
+    if loose is None:
+        return _told_that_it_stands(request, said.message_id)
+    messages = {**loose.messages, str(said.message_id): said.written.html}
+    if messages == loose.messages:
+        return None
+    return _offer(request, store.rewrite(loose.id, _plain(messages), messages, now=request.now))
+
+
+def _told_that_it_stands(request: Request, message_id: int) -> Screen | None:
+    """Lead to what can be done about a form that was sent, once for each sending."""
+    sent = request.store.drafts.take_sent(request.actor.id, message_id)
+    route = request.house.forms.get(sent.form) if sent else None
+    if sent is None or route is None or not request.may(route.action):
+        return None
+    if sent.form == INQUIRY.name:
+        return views.stands(sent.form, views.write_again(Subject.of_number(sent.subject)))
+    return views.stands(sent.form, route.fresh(request, sent.subject))
+
+
+def heard(request: Request, text: str, quoted: Quoted) -> list[Screen]:
+    """Say of a reply to a message of ours what it is not, however much it reads like it."""
+    return [
+        said for hear in request.house.features.reply_hints if (said := hear(request, text, quoted))
+    ]
+
+
+def pass_on(request: Request, press: callbacks.PassOn) -> Screen:
+    """Pass on what was written to nobody in particular, once."""
+    store = request.store.unaddressed
+    found = store.get(press.unaddressed_id, request.actor.id)
+    if found.is_settled:
+        return show_passed_on(request, press)
+    inquiry = hand_over(request, Subject(), words_of(found.text))
+    note_written(request, Subject(), found.messages)
+    store.settle(found.id, inquiry_id=inquiry.id)
+    return with_begun(request, receipt(request, inquiry))
+
+
+def pass_on_last(request: Request, press: callbacks.PassOnLast) -> Screen:
+    """Drop what was written before the last message, and pass that on."""
+    store, now = request.store.unaddressed, request.now
+    found = store.get(press.unaddressed_id, request.actor.id)
+    if not found.is_settled:
+        number = max(found.messages, key=int)
+        last = {number: found.messages[number]}
+        store.rewrite(found.id, _plain(last), last, now=now)
+    return pass_on(request, callbacks.PassOn(found.id))
+
+
+def show_passed_on(request: Request, press: callbacks.PassOn | callbacks.PassOnLast) -> Screen:
+    """Show the offer, or what became of it."""
+    found = request.store.unaddressed.get(press.unaddressed_id, request.actor.id)
+    if found.inquiry_id is not None:
+        return views.asked(request.store.questions.get(found.inquiry_id), None)
+    return request.house.home(request, press) if found.is_settled else _offer(request, found)
+
+
+def list_own_unasked(request: Request) -> Kept:
+    """Return what the person wrote and has not passed on."""
+    found = request.store.unaddressed.list_of(request.actor.id)
+    return Kept("kept-unaddressed", [Text("kept-loose", each) for each in found])
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.Ask, ask, Action.ASK_ORGANISERS, fresh=list_written),
+        Route(callbacks.OpenWritten, list_written, Action.ASK_ORGANISERS),
+        Route(callbacks.OpenOwn, open_written, Action.ASK_ORGANISERS, fresh=list_written),
+        Route(callbacks.AskAboutAnnouncement, ask_about_it, Action.ASK_ORGANISERS, begins=True),
+        Route(callbacks.AskFor, ask_for, Action.ASK_ORGANISERS, fresh=open_written, renews=True),
+        Route(callbacks.OpenInquiry, open_inquiry, Action.ANSWER_INQUIRIES),
+        Route(callbacks.TakeFiles, take_files, Action.ANSWER_INQUIRIES),
+        Route(callbacks.AnswerInquiry, answer, Action.ANSWER_INQUIRIES, fresh=open_inquiry),
+        Route(callbacks.Supplement, supplement, Action.ANSWER_INQUIRIES, fresh=open_inquiry),
+        Route(callbacks.NoteRead, note_read, Action.ANSWER_INQUIRIES, fresh=open_inquiry),
+        Route(callbacks.PassOn, pass_on, Action.ASK_ORGANISERS, fresh=show_passed_on),
+        Route(callbacks.PassOnLast, pass_on_last, Action.ASK_ORGANISERS, fresh=show_passed_on),
+    ),
+    forms=(
+        FormRoute(INQUIRY, Action.ASK_ORGANISERS, submit_inquiry, show_home, is_aside=True),
+        FormRoute(ANSWER, Action.ANSWER_INQUIRIES, submit_answer, show_inquiry),
+        FormRoute(SUPPLEMENT, Action.ANSWER_INQUIRIES, submit_supplement, show_inquiry),
+        FormRoute(
+            ANSWER_BY_LETTER,
+            Action.ANSWER_INQUIRIES,
+            submit_supplement,
+            show_inquiry,
+            warns=confirm_answer,
+        ),
+    ),
+    menu=(MenuEntry("questions-ask", callbacks.Ask(Kind.NOTHING, 0), Action.ASK_ORGANISERS, 80),),
+    tasks=(list_unanswered,),
+    before_send={
+        "inquiry": is_waiting,
+        "inquiry answer": always,
+        "inquiry answered": always,
+        "inquiry read": always,
+    },
+    personal_data=(list_own, list_own_unasked),
+    reply_handlers=(take_reply,),
+    message_handlers=(take,),
+)

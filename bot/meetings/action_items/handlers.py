@@ -1,0 +1,251 @@
+"""Decisions and items become assignments; whoever has one reports that it is done."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+
+from bot.ballots.callbacks import Entrust
+from bot.ballots.results.views import resolution_of
+from bot.meetings import callbacks
+from bot.meetings.action_items import views
+from bot.meetings.action_items.forms import DUTIES, Line, read_lines
+from bot.meetings.action_items.rules import Duty, DutyState, Source, is_for_all, named
+from bot.meetings.action_items.services import (
+    awaited_by,
+    awaited_of,
+    participants,
+    tell_responsible,
+)
+from bot.meetings.minutes.rules import Part, Place
+from bot.meetings.notes.handlers import reason_first
+from bot.people.directory.rules import Part as Among
+from bot.people.directory.rules import Search
+from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.refusal import Refusal
+from bot.ui.access import Action
+from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, Route, always
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.filling import open_form
+from bot.ui.request import Addressee, Occasion, Request
+from bot.ui.screen import Screen, Text
+from bot.ui.typed.people import is_meant
+
+Holder = tuple[Organisation | None, Addressee | None]
+"""Who has an assignment: all participants, an organisation, one who acts for it, an organiser."""
+
+
+def list_duties(request: Request, press: callbacks.OpenDuties | callbacks.EntrustItem) -> Screen:
+    """Show what was given at a meeting; what is in a draft is for organisers alone."""
+    may_keep = request.may(Action.CALL_MEETINGS)
+    found = request.store.duties.list_of_meeting(press.meeting_id)
+    shown = [duty for duty in found if may_keep or duty.told_at]
+    return views.duties(press.meeting_id, shown, may_keep=may_keep)
+
+
+def entrust(request: Request, press: callbacks.EntrustItem | Entrust) -> Screen:
+    """Ask who does what by when; what was decided stands above, to be copied."""
+    if not isinstance(press, Entrust):
+        if asked := reason_first(request, Place(press.meeting_id, press.item, Part.HEARD)):
+            return asked
+        return open_form(request, DUTIES, subject=Source(press.meeting_id, press.item).number)
+    decision = request.store.decisions.get_of(press.ballot_id)
+    asked = open_form(request, DUTIES, subject=Source(ballot_id=press.ballot_id).number)
+    return views.how_to_give(asked, resolution_of(decision))
+
+
+def check_who(request: Request, _draft: Draft, typed: str) -> Screen | None:
+    """Refuse a line that names nobody whom we know."""
+    for number, line in enumerate(read_lines(typed), 1):
+        _find(request, number, line)
+    return None
+
+
+def _find(request: Request, number: int, line: Line) -> Holder:
+    """Return whom a line names: a person, an organisation, or all participants."""
+    if is_for_all(line.who):
+        return None, None
+    if person := _find_person(request, number, line.who):
+        is_organisation = person.authority.basis is Basis.SELF
+        organisation = request.store.organisations.get(person.organisation_id)
+        return organisation, None if is_organisation else person
+    runs = request.store.organisers.list_all()
+    organiser = next((one for one in runs if is_meant(line.who, one.name)), None)
+    if organiser is not None:
+        return None, organiser
+    return _find_organisation(request, number, line), None
+
+
+def _find_person(request: Request, number: int, who: str) -> Representative | None:
+    """Return the one person of that name who acts for a participant, or is on its card."""
+    people, known = request.store.organisations.list_people(), participants(request)
+    found = [one for each in known for one in people.get(each.id, []) if is_meant(who, one.name)]
+    if len({one.person_id for one in found}) > 1:
+        names = {each.id: each.particulars.short_name for each in known}
+        said = ", ".join(f"{one.name} ({names[one.organisation_id]})" for one in found[:5])
+        raise Refusal("duties-person-unclear", number=number, who=who, names=said)
+    return next(iter(found), None)
+
+
+def _find_organisation(request: Request, number: int, line: Line) -> Organisation:
+    search = Search(0, line.who, "", Among.ANY, 0, request.now)
+    matches = request.store.directory.search(search)
+    found = [request.store.organisations.get(m.organisation_id) for m in matches.found]
+    names = [organisation.particulars.short_name for organisation in found]
+    at = named(line.who, names)
+    if at is None:
+        key = "duties-who-unclear" if found else "duties-who-unknown"
+        raise Refusal(key, number=number, who=line.who, names=", ".join(names[:5]))
+    return found[at]
+
+
+def submit(request: Request, draft: Draft) -> Screen:
+    """Keep the assignments; the responsible hear of them now, or with the minutes."""
+    source = _place_of(request, Source.of_number(draft.subject))
+    minutes = request.store.minutes.find(source.meeting_id) if source.meeting_id else None
+    is_told = not source.meeting_id or (minutes is not None and minutes.is_approved)
+    given = [
+        _give(request, source, line, _find(request, number, line), is_told=is_told)
+        for number, line in enumerate(read_lines(draft.answers["duties"]), 1)
+    ]
+    link = request.enter("assignments given", many=len(given), first=given[0].id)
+    if is_told:
+        tell_responsible(request, given, about=link)
+    return request.give_receipt(views.given(given, is_told=is_told), about=link)
+
+
+def _place_of(request: Request, source: Source) -> Source:
+    """Return where a decision was taken, with the ballot that took it."""
+    if not source.ballot_id:
+        return source
+    decision = request.store.decisions.get_of(source.ballot_id)
+    return replace(source, meeting_id=decision.meeting_id or 0, item=decision.item)
+
+
+def _give(request: Request, source: Source, line: Line, holder: Holder, *, is_told: bool) -> Duty:
+    who, person = holder
+    duty = Duty(
+        0,
+        line.text,
+        date.fromisoformat(line.due),
+        organisation_id=who.id if who else None,
+        person_id=person.person_id if person else None,
+        meeting_id=source.meeting_id or None,
+        item=source.item,
+        ballot_id=source.ballot_id or None,
+        told_at=request.now if is_told else None,
+    )
+    id_ = request.store.duties.give(duty, by=request.actor.id, now=request.now)
+    return request.store.duties.get(id_)
+
+
+def show_source(request: Request, subject: int) -> Screen:
+    source = _place_of(request, Source.of_number(subject))
+    return list_duties(request, callbacks.OpenDuties(source.meeting_id))
+
+
+def open_duty(request: Request, press: callbacks.OfDuty) -> Screen:
+    duty = request.store.duties.get(press.duty_id)
+    may_keep = request.may(Action.CALL_MEETINGS)
+    if not duty.told_at and not may_keep:
+        raise Refusal("duties-none-such")
+    may_plan = request.may(Action.KEEP_ROADMAP)
+    return views.card(duty, is_own=_is_own(request, duty), may_keep=may_keep, may_plan=may_plan)
+
+
+def _is_own(request: Request, duty: Duty) -> bool:
+    """Tell whether the person has it, or acts for the one organisation that does."""
+    mine = request.store.organisations.list_of(request.actor.id)
+    is_theirs = duty.organisation_id in {organisation.id for organisation in mine}
+    return is_theirs or duty.person_id == request.actor.id
+
+
+def report_done(request: Request, press: callbacks.ReportDone) -> Screen:
+    """End an assignment; organisers hear of it, and may open it again."""
+    duty = request.store.duties.get(press.duty_id)
+    if not _is_own(request, duty) and not request.may(Action.CALL_MEETINGS):
+        raise Refusal("duties-not-yours")
+    link = _settle(request, duty, DutyState.DONE)
+    said = views.reported(duty)
+    request.tell_organisers(said, kind="assignment", about=link, but=request.actor.id)
+    return open_duty(request, press)
+
+
+def _settle(request: Request, duty: Duty, state: DutyState) -> str:
+    if not request.store.duties.settle(duty.id, state, by=request.actor.id, now=request.now):
+        raise Refusal("duties-settled")
+    return request.enter(f"assignment {state}", assignment=duty.id)
+
+
+def drop(request: Request, press: callbacks.Drop) -> Screen:
+    duty = request.store.duties.get(press.duty_id)
+    link = _settle(request, duty, DutyState.DROPPED)
+    return _told(request, press, duty, "duties-dropped", link)
+
+
+def reopen(request: Request, press: callbacks.Reopen) -> Screen:
+    duty = request.store.duties.get(press.duty_id)
+    if not request.store.duties.reopen(duty.id):
+        raise Refusal("duties-settled")
+    link = request.enter("assignment open again", assignment=duty.id)
+    return _told(request, press, duty, "duties-reopened", link)
+
+
+def _told(request: Request, press: callbacks.OfDuty, duty: Duty, key: str, link: str) -> Screen:
+    """Tell the responsible, if they know of it."""
+    if not duty.told_at:
+        return open_duty(request, press)
+    said, by = views.told_of(key, duty), request.actor.id
+    if duty.person_id:
+        person = request.store.people.get(duty.person_id)
+        request.tell_all([person], said, kind="assignment", about=link, but=by)
+    elif where := duty.organisation_id:
+        request.tell_representatives(where, said, kind="assignment", about=link, but=by)
+    return open_duty(request, press)
+
+
+def list_own(request: Request) -> list[DeskRow]:
+    """Return what the person's organisations have to do."""
+    mine = request.store.organisations.list_of(request.actor.id)
+    found = {d.id: d for o in mine if o.is_confirmed for d in awaited_of(request, o.id)}
+    return [*list_owed(request, request.actor.id), *_rows(request, [*found.values()])]
+
+
+def list_awaited(occasion: Occasion, organisation_id: int) -> list[DeskRow]:
+    return _rows(occasion, awaited_of(occasion, organisation_id))
+
+
+def list_owed(occasion: Occasion, person_id: int) -> list[DeskRow]:
+    """Return what the person was given by name."""
+    return _rows(occasion, awaited_by(occasion, person_id))
+
+
+def _rows(occasion: Occasion, found: Sequence[Duty]) -> list[DeskRow]:
+    return [views.row(duty, occasion.house.zone) for duty in found]
+
+
+def list_kept(request: Request) -> Kept:
+    """Return what the person was given by name."""
+    found = request.store.duties.list_given_to(request.actor.id)
+    return Kept("kept-assignments", [Text("kept-assignment", each) for each in found])
+
+
+_MAY = Action.CALL_MEETINGS
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.OpenDuties, list_duties, Action.SEE_MEETINGS),
+        Route(callbacks.EntrustItem, entrust, _MAY, fresh=list_duties),
+        Route(Entrust, entrust, _MAY, begins=True),
+        Route(callbacks.OpenDuty, open_duty, Action.SEE_MEETINGS),
+        Route(callbacks.ReportDone, report_done, Action.SEE_MEETINGS, fresh=open_duty),
+        Route(callbacks.Reopen, reopen, _MAY, fresh=open_duty),
+        Route(callbacks.Drop, drop, _MAY, fresh=open_duty),
+    ),
+    forms=(FormRoute(DUTIES, _MAY, submit, show_source, {"duties": check_who}),),
+    tasks=(list_own,),
+    organisation_tasks=(list_awaited,),
+    person_tasks=(list_owed,),
+    personal_data=(list_kept,),
+    before_send={"assignment": always, "assignments": always},
+)

@@ -1,0 +1,290 @@
+"""Minutes written from everything that the records say of a meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+
+from bot.ballots.counting.rules import Verdict
+from bot.ballots.overview.rules import Ballot
+from bot.ballots.results.rules import ByName, matter_of
+from bot.ballots.results.views import entry_line, resolution_of, resolved, took_part
+from bot.ballots.voting.views import choice_text
+from bot.meetings.action_items.rules import Duty
+from bot.meetings.action_items.views import duty_line, who_of
+from bot.meetings.attendance.rules import Mode, RollLine, quorum
+from bot.meetings.minutes.rules import (
+    Acting,
+    Course,
+    Part,
+    Protocol,
+    Voted,
+    body_of,
+    is_late,
+    sentence,
+)
+from bot.meetings.overview.rules import Item, Meeting
+from bot.meetings.rsvp.rules import Answer, replied
+from bot.papers import assembly as paper
+from bot.people.non_responders.views import with_source
+from bot.people.organisations.views import ground_of
+from bot.refusal import Refusal
+from bot.ui.request import Occasion
+from bot.ui.screen import Text
+from bot.ui.texts import Language
+
+MOST_VOTERS = 10_000
+Say = Callable[[Text], str]
+
+
+def speech(occasion: Occasion, language: Language) -> paper.Say:
+    """Return what writes the words of a paper in a language."""
+    plain = occasion.house.voice.texts.plain
+
+    def say(key: str, /, **values: object) -> str:
+        return plain(Text(key, values), language)
+
+    return say
+
+
+def course_of(occasion: Occasion, meeting: Meeting) -> Course:
+    """Gather what was voted on, written down and given to somebody."""
+    store = occasion.store
+    protocol = store.minutes.find(meeting.id)
+    ballots = [b for b in store.ballots.list_of_meeting(meeting.id) if b.verdict]
+    return Course(
+        protocol or Protocol(meeting.id, body_of(meeting.title)),
+        store.meetings.list_agenda(meeting.id),
+        store.minutes.texts(meeting.id),
+        [_voted(occasion, ballot) for ballot in ballots],
+        store.duties.list_of_meeting(meeting.id),
+        quorum(store.attendance.list_roll(meeting.id)).is_there,
+    )
+
+
+def _voted(occasion: Occasion, ballot: Ballot) -> Voted:
+    """Count again: all ballots were over before the closing, and nothing changes them."""
+    store = occasion.store
+    outcome = store.ballots.get_outcome(ballot)
+    by_name = store.ballots.list_votes_by_name(ballot.id, many=MOST_VOTERS, skipped=0)
+    return Voted(
+        ballot,
+        outcome,
+        store.decisions.find_of(ballot.id),
+        () if outcome.is_by_hands else by_name,
+        store.dissents.list_of_ballot(ballot.id),
+    )
+
+
+def write(
+    occasion: Occasion, meeting: Meeting, language: Language, course: Course | None = None
+) -> paper.Minutes:
+    """Return the minutes of a meeting in a language, as they stand now."""
+    course = course or course_of(occasion, meeting)
+    texts, house = occasion.house.voice.texts, occasion.house
+    say, protocol = partial(texts.plain, language=language), course.protocol
+    roll = occasion.store.attendance.list_roll(meeting.id)
+    acting = occasion.store.minutes.list_acting(meeting.id)
+    counted, held_on = quorum(roll), meeting.plan.day(house.zone)
+    return paper.Minutes(
+        cluster=house.cluster_name,
+        body=meeting.title,
+        number=protocol.number or occasion.store.minutes.plan_number(protocol, held_on.year),
+        held_on=held_on,
+        is_draft=not protocol.is_approved,
+        hours=texts.hours(meeting.plan.starts, protocol.closed_at, language),
+        place=", ".join(filter(None, (meeting.plan.place, meeting.plan.link))),
+        form=say(Text(f"meeting-form-{meeting.plan.form}")),
+        chair=_person(protocol.chair),
+        secretary=_person(protocol.secretary),
+        counting=tuple(paper.Person(name) for name in protocol.counted.split("\n") if name),
+        present=tuple(
+            _present(one, acting, say, is_late=is_late(one, meeting, protocol))
+            for one in roll
+            if one.presence
+        ),
+        apologies=_apologies(occasion, meeting, roll, say),
+        quorum=paper.Quorum(counted.registered, counted.eligible, counted.is_there),
+        items=tuple(item_of(course, item.number, say) for item in course.items),
+        assignments=tuple(map(partial(assignment, say=say), course.duties)),
+        annexes=_annexes(course),
+        remarks=_remarks(occasion, meeting, roll, course, say),
+    )
+
+
+def _person(written: str) -> paper.Person | None:
+    """Read «Сидоров П. П., генеральный директор»."""
+    name, _, position = written.partition(", ")
+    return paper.Person(name, position) if name else None
+
+
+def _present(
+    line: RollLine, acting: Mapping[int, Acting], say: Say, *, is_late: bool
+) -> paper.Present:
+    presence, who = line.presence, acting.get(line.seat.organisation_id)
+    if presence is None:
+        return paper.Present(line.seat.name, votes=line.seat.votes)
+    return paper.Present(
+        line.seat.name,
+        who.name if who else "",
+        who.position if who else "",
+        say(ground_of(presence.authority)),
+        votes=line.seat.votes,
+        is_online=presence.mode is Mode.ONLINE,
+        remark=say(Text("minutes-line-late")) if is_late else "",
+    )
+
+
+def item_of(course: Course, number: int, say: Say) -> paper.Item:
+    """Return the course of one item; raise Refusal if the agenda has no such number."""
+    item = next((each for each in course.items if each.number == number), None)
+    if item is None:
+        raise Refusal("course-no-such-item")
+    written = {part: course.texts.get((item.number, part), "") for part in Part}
+    voted = [one for one in course.voted if one.ballot.item == number]
+    resolved = (
+        *(_resolution(one, say) for one in voted),
+        *_without_votes(item, written[Part.RESOLVED], course, say),
+    )
+    return paper.Item(
+        item.number,
+        item.title,
+        item.speaker,
+        is_added=item.is_added,
+        added=item.reason,
+        noticed=item.noticed,
+        heard=sentence(written[Part.HEARD]),
+        spoke=tuple(map(sentence, written[Part.SPOKE].splitlines())),
+        resolved=resolved,
+        opinions=tuple(
+            paper.Opinion(d.name, sentence(d.text)) for one in voted for d in one.dissents
+        ),
+        undecided="" if resolved else _undecided(item, course, say),
+    )
+
+
+def _undecided(item: Item, course: Course, say: Say) -> str:
+    """Say after the meeting that nothing was resolved at an item, or not even discussed."""
+    if course.protocol.closed_at is None or course.protocol.is_brief:
+        return ""
+    return say(Text("minutes-nothing-raised" if course.is_unused(item) else "minutes-undecided"))
+
+
+def _without_votes(
+    item: Item, written: str, course: Course, say: Say
+) -> tuple[paper.Resolution, ...]:
+    """Return what was resolved without a ballot: as written, and what was given to somebody."""
+    said = [paper.Resolution(sentence(line)) for line in written.splitlines()]
+    of_item = [duty for duty in course.duties if duty.item == item.number]
+    given = [duty for duty in of_item if duty.text.casefold() not in written.casefold()]
+    if given:
+        text = duty_line(given[0]) if len(given) == 1 else Text("minutes-duties-given")
+        said.append(paper.Resolution(say(text)))
+    return tuple(said)
+
+
+def _resolution(voted: Voted, say: Say) -> paper.Resolution:
+    ballot, came = voted.ballot, voted.outcome
+    return paper.Resolution(
+        sentence(say(_text_of(voted))),
+        is_adopted=came.verdict is Verdict.ADOPTED,
+        tallies=tuple((_choice(ballot, c, say), votes) for c, votes in came.tallies.items()),
+        outcome=" ".join(map(say, _came_to(voted))),
+        against=tuple(dissent.name for dissent in voted.dissents),
+        by_name=tuple(_named_vote(ballot, one, say) for one in voted.by_name),
+    )
+
+
+def _came_to(voted: Voted) -> list[Text]:
+    """Say what came of a ballot, how many took part, and where the decision is registered.
+
+    Where the decision was worded afterwards, it also says what was put to the vote.
+    """
+    came, decision = voted.outcome, voted.decision
+    again = [Text("minutes-voted-again")] if voted.ballot.repeats else []
+    said = [Text(f"minutes-verdict-{came.verdict}"), *again, took_part(voted.ballot, came)]
+    if decision:
+        said.append(entry_line(decision))
+        as_put = resolution_of(replace(decision, resolution=""))
+        if as_put != resolution_of(decision):
+            said.append(Text.of("minutes-as-put", text=as_put))
+    return said
+
+
+def _text_of(voted: Voted) -> Text:
+    if voted.decision is not None:
+        return resolution_of(voted.decision)
+    if voted.ballot.options:
+        return Text.of("resolution-open", title=matter_of(voted.ballot.title))
+    return resolved(voted.ballot.title, voted.ballot.question, None)
+
+
+def _choice(ballot: Ballot, choice: str, say: Say) -> str:
+    is_option = any(option.key == choice for option in ballot.options)
+    return say(choice_text(ballot, choice) if is_option else Text(f"minutes-choice-{choice}"))
+
+
+def _named_vote(ballot: Ballot, one: ByName, say: Say) -> paper.NamedVote:
+    choice = _choice(ballot, one.choice, say) if one.choice else ""
+    ground = say(Text(f"minutes-ground-{one.ground}")) if one.ground else ""
+    return paper.NamedVote(one.name, choice, ground, was_there=one.was_there)
+
+
+def assignment(duty: Duty, *, say: Say) -> paper.Assignment:
+    return paper.Assignment(duty.text, say(who_of(duty)), duty.due)
+
+
+def _annexes(course: Course) -> tuple[paper.Annex, ...]:
+    """Name what goes with the minutes; those of an earlier version have nothing."""
+    if course.protocol.is_brief:
+        return ()
+    has_names = any(voted.by_name for voted in course.voted)
+    return (
+        *([paper.Annex.DUTIES] if course.duties else []),
+        paper.Annex.ATTENDANCE,
+        *([paper.Annex.VOTES] if has_names else []),
+    )
+
+
+def _apologies(occasion: Occasion, meeting: Meeting, roll: Sequence[RollLine], say: Say) -> str:
+    """Name the absent who had said that they could not come, and how an organiser learnt it."""
+    replies, store = occasion.store.replies, occasion.store
+    answers = replied(
+        store.meetings.list_seats(), replies.of_meeting(meeting.id), replies.sources(meeting.id)
+    )
+    absent = {line.seat.organisation_id for line in roll if line.presence is None}
+    names = [
+        say(with_source(Text.of("as-is", text=each.seat.name), each.source))
+        for each in answers
+        if each.answer is Answer.DECLINED and each.seat.organisation_id in absent
+    ]
+    return say(Text.of("minutes-apologies", names="; ".join(names))) if names else ""
+
+
+def _remarks(
+    occasion: Occasion, meeting: Meeting, roll: Sequence[RollLine], course: Course, say: Say
+) -> tuple[str, ...]:
+    late = (
+        [Text.of("minutes-entered-late", at=meeting.opened_at)] if meeting.is_entered_late else []
+    )
+    classes = dict.fromkeys(voted.ballot.terms.decision_class for voted in course.voted)
+    force = [say(Text(f"minutes-force-{each}")) for each in classes]
+    return (*map(say, late), *map(say, _counted_then(occasion, roll, course)), *force)
+
+
+def _counted_then(occasion: Occasion, roll: Sequence[RollLine], course: Course) -> list[Text]:
+    """Explain why a ballot counted others than those who are listed as present."""
+    seats = {line.seat.organisation_id: line for line in roll if line.seat.votes}
+    listed = {id_ for id_, line in seats.items() if line.presence}
+    present_at = occasion.store.attendance.list_present
+    then = [
+        present_at(voted.ballot.meeting_id, voted.ballot.closed_at) & seats.keys()
+        for voted in course.voted
+    ]
+    if all(counted == listed for counted in then):
+        return []
+    numbers = ", ".join(map(str, dict.fromkeys(map(len, then))))
+    said = [Text.of("minutes-counted-then", numbers=numbers)]
+    gone = [seats[id_].seat.name for id_ in sorted(set().union(*then) - listed)]
+    return [*said, *([Text.of("minutes-taken-out", names="; ".join(gone))] if gone else [])]

@@ -1,0 +1,283 @@
+"""Organisers write the course of a meeting down: while it goes on, and in the draft after it."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from bot.ballots.counting.rules import Verdict
+from bot.ballots.dissents.handlers import objectors, record, show_opinions
+from bot.ballots.dissents.rules import Objector, is_opinion, opinion_in
+from bot.ballots.opening.rules import item_without_reason
+from bot.ballots.overview.rules import Choice
+from bot.home.inquiries.rules import Unaddressed
+from bot.meetings import callbacks
+from bot.meetings.action_items.forms import DUTIES
+from bot.meetings.action_items.rules import Source
+from bot.meetings.minutes.rules import Ending, Part, Place, check_takes_notes
+from bot.meetings.minutes.services import course_of, item_of
+from bot.meetings.minutes.views import item_words
+from bot.meetings.notes import views
+from bot.meetings.notes.forms import ADMISSION, LONGEST, PART, PART_AGAIN
+from bot.meetings.overview.rules import MeetingStatus
+from bot.refusal import Refusal
+from bot.ui.access import Action
+from bot.ui.feature import Feature, FormRoute, Route
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.filling import open_form
+from bot.ui.request import Request
+from bot.ui.screen import Screen, Text
+from bot.ui.typed.written import words
+
+OnItem = (
+    callbacks.EndItem
+    | callbacks.OpenItemCourse
+    | callbacks.WritePart
+    | callbacks.MakeResolution
+    | callbacks.NoteAt
+)
+
+
+def open_items(request: Request, press: callbacks.OfMeeting) -> Screen:
+    meeting = request.store.meetings.get(press.meeting_id)
+    return views.items(meeting, request.store.meetings.list_agenda(meeting.id))
+
+
+def open_item(request: Request, press: OnItem) -> Screen:
+    return _item(request, press.meeting_id, press.item)
+
+
+def _item(request: Request, meeting_id: int, number: int) -> Screen:
+    """Show an item; what was voted on is worded where the register has it."""
+    words = _words(request, meeting_id, number)
+    protocol = request.store.minutes.find(meeting_id)
+    if protocol is not None and protocol.is_approved:
+        return views.item(meeting_id, number, words, (), parts=())
+    ballots = request.store.ballots.list_of_meeting(meeting_id)
+    decided = [b.id for b in ballots if b.item == number and request.store.decisions.find_of(b.id)]
+    is_written = bool(_text_at(request, Place(meeting_id, number, Part.RESOLVED)))
+    parts = [part for part in Part if part is not Part.RESOLVED or is_written or not decided]
+    endings = _endings(request, meeting_id, number)
+    opposed = _opposed(request, meeting_id, number)
+    return views.item(
+        meeting_id, number, words, decided, parts=parts, endings=endings, opposed=opposed
+    )
+
+
+def _opposed(request: Request, meeting_id: int, number: int) -> list[int]:
+    """Return the ballots of an item that adopted something somebody was against."""
+    voted = course_of(request, request.store.meetings.get(meeting_id)).voted
+    return [
+        one.ballot.id
+        for one in voted
+        if one.ballot.item == number
+        and one.outcome.verdict is Verdict.ADOPTED
+        and one.outcome.tallies.get(Choice.AGAINST)
+    ]
+
+
+def _endings(request: Request, meeting_id: int, number: int) -> list[Ending]:
+    """Return what one press can say of an item: nothing where votes or assignments say it."""
+    course = course_of(request, request.store.meetings.get(meeting_id))
+    text = course.texts.get((number, Part.RESOLVED))
+    is_open = text is not None or number in course.unsaid()
+    is_voted = any(one.ballot.item == number for one in course.voted)
+    if not is_open or is_voted:
+        return []
+    return [*([] if text else [Ending.NOTED]), *([] if text == "" else [Ending.NONE])]
+
+
+def end_item(request: Request, press: callbacks.EndItem) -> Screen:
+    """Write that the information was noted, or that nothing was resolved; go on to the next one."""
+    place = _writable(request, Place(press.meeting_id, press.item, Part.RESOLVED).number)
+    plain, language = request.house.voice.texts.plain, request.house.default_language
+    noted = plain(Text("minutes-noted"), language)
+    _write(request, place, noted if press.how is Ending.NOTED else "")
+    left = course_of(request, request.store.meetings.get(place.meeting_id)).unsaid()
+    if not left:
+        return _item(request, place.meeting_id, place.item)
+    following = next((number for number in left if number > place.item), left[0])
+    return views.next_to_end(place.item, _item(request, place.meeting_id, following))
+
+
+def _words(request: Request, meeting_id: int, number: int) -> Text:
+    meeting = request.store.meetings.get(meeting_id)
+    say = partial(request.house.voice.texts.plain, language=request.language)
+    return item_words(item_of(course_of(request, meeting), number, say))
+
+
+def ask_for_part(request: Request, press: callbacks.WritePart) -> Screen:
+    """Ask for the words of a part; those of now may be copied, left as they are or deleted."""
+    place = Place(press.meeting_id, press.item, press.part)
+    _writable(request, place.number)
+    if place.part is Part.RESOLVED and (asked := reason_first(request, place)):
+        return asked
+    text = _text_at(request, place)
+    if not text:
+        return open_form(request, PART, subject=place.number)
+    return open_form(request, PART_AGAIN, subject=place.number, given={"minutes_part": text})
+
+
+def _text_at(request: Request, place: Place) -> str:
+    return request.store.minutes.texts(place.meeting_id).get((place.item, place.part), "")
+
+
+def _writable(request: Request, subject: int) -> Place:
+    """Return where words go; refuse once the minutes are approved, or before the meeting."""
+    place = Place.of_number(subject)
+    meeting = request.store.meetings.get(place.meeting_id)
+    check_takes_notes(meeting, request.store.minutes.find(meeting.id))
+    if place.item not in {item.number for item in request.store.meetings.list_agenda(meeting.id)}:
+        raise Refusal("course-no-such-item")
+    return place
+
+
+def submit_part(request: Request, draft_: Draft) -> Screen:
+    place = _writable(request, draft_.subject)
+    _write(request, place, draft_.answers.get("minutes_part", ""))
+    return _item(request, place.meeting_id, place.item)
+
+
+def _write(request: Request, place: Place, text: str) -> int:
+    return request.store.minutes.write(place, text, by=request.actor.id, now=request.now)
+
+
+def show_part(request: Request, subject: int) -> Screen:
+    place = Place.of_number(subject)
+    return _item(request, place.meeting_id, place.item)
+
+
+def offer_note(request: Request, unaddressed_id: int) -> Screen | None:
+    """Offer to write a text down while a meeting goes on, else in the latest draft."""
+    if not request.may(Action.CALL_MEETINGS):
+        return None
+    ids = _going_on(request) or request.store.minutes.list_in_draft()[-1:]
+    return views.offered(unaddressed_id, ids)
+
+
+def _going_on(request: Request) -> list[int]:
+    ahead = request.store.meetings.list_ahead()
+    return [meeting.id for meeting in ahead if meeting.status is MeetingStatus.REGISTRATION]
+
+
+def choose_item(request: Request, press: callbacks.ChooseItem) -> Screen:
+    request.store.unaddressed.get(press.unaddressed_id, request.actor.id)
+    meeting = request.store.meetings.get(press.meeting_id)
+    check_takes_notes(meeting, request.store.minutes.find(meeting.id))
+    found = request.store.meetings.list_agenda(meeting.id)
+    return views.which_item(press.unaddressed_id, meeting, found)
+
+
+def note(request: Request, press: callbacks.NoteAt) -> Screen:
+    """Add a text to what was said at an item."""
+    found = request.store.unaddressed.get(press.unaddressed_id, request.actor.id)
+    place = _writable(request, Place(press.meeting_id, press.item, Part.SPOKE).number)
+    written = _add(request, place, _spoken(found))
+    speaker = found.speakers.get(max(found.messages, key=int), "")
+    after = len(f"{speaker}: ") if speaker else 0
+    request.store.unaddressed.drop(found.id)
+    words = _words(request, place.meeting_id, place.item)
+    opposed = _opposed(request, place.meeting_id, place.item) if is_opinion(found.text) else []
+    return views.noted(
+        place.meeting_id, place.item, words, written=written, after=after, opposed=opposed
+    )
+
+
+def make_opinion(request: Request, press: callbacks.MakeOpinion) -> Screen:
+    """Move what was noted last from what was said to the dissenting opinions."""
+    ballot = request.store.ballots.get(press.ballot_id)
+    if not ballot.verdict:
+        raise Refusal("votes-only-after-the-end")
+    spoke = _writable(request, Place(ballot.meeting_id or 0, ballot.item, Part.SPOKE).number)
+    if request.store.minutes.find_latest(spoke) != press.written:
+        raise Refusal("course-changed-meanwhile")
+    names = objectors(request, ballot)
+    whose = press.organisation_id or (next(iter(names)) if len(names) == 1 else 0)
+    if not whose:
+        return views.whose_opinion(press, spoke, names)
+    *before, last = _text_at(request, spoke).splitlines()
+    record(request, Objector(press.ballot_id, whose), opinion_in(last))
+    _write(request, spoke, "\n".join(before))
+    return _item(request, spoke.meeting_id, spoke.item)
+
+
+def _spoken(said: Unaddressed) -> str:
+    """Return a text as one line, or as one for each message where some were forwarded."""
+    if not said.speakers:
+        return " ".join(said.text.split())
+    lines = []
+    for number in sorted(said.messages, key=int):
+        line = " ".join(words(said.messages[number]).split())
+        who = said.speakers.get(number)
+        lines.append(f"{who}: {line}" if who else line)
+    return "\n".join(lines)
+
+
+def _add(request: Request, place: Place, text: str) -> int:
+    """Put a line below those that are there; refuse when they would be too many."""
+    written = "\n".join(filter(None, (_text_at(request, place), text)))
+    if len(written) > LONGEST * 2:
+        raise Refusal("course-full", number=place.item)
+    return _write(request, place, written)
+
+
+def make_resolution(request: Request, press: callbacks.MakeResolution) -> Screen:
+    """Move what was noted last at an item from what was said to what was resolved."""
+    spoke = _writable(request, Place(press.meeting_id, press.item, Part.SPOKE).number)
+    if request.store.minutes.find_latest(spoke) != press.written:
+        raise Refusal("course-changed-meanwhile")
+    return reason_first(request, spoke) or _resolve_last(request, spoke, press.after)
+
+
+def _resolve_last(request: Request, spoke: Place, after: int = 0) -> Screen:
+    *before, last = _text_at(request, spoke).splitlines()
+    _write(request, spoke, "\n".join(before))
+    _add(request, Place(spoke.meeting_id, spoke.item, Part.RESOLVED), last[after:])
+    return _item(request, spoke.meeting_id, spoke.item)
+
+
+def reason_first(request: Request, place: Place) -> Screen | None:
+    """Ask why an item is decided that came after the notice, unless the chair has said so.
+
+    The part is what the organiser was about: RESOLVED to word a resolution, SPOKE to make one of
+    what was noted last, HEARD to give assignments.
+    """
+    agenda = request.store.meetings.list_agenda(place.meeting_id)
+    minutes = request.store.minutes.find(place.meeting_id)
+    if item_without_reason(place.item, agenda) is None or (minutes and minutes.is_approved):
+        return None
+    return open_form(request, ADMISSION, subject=place.number)
+
+
+def submit_reason(request: Request, draft_: Draft) -> Screen:
+    """Keep the reason for the minutes, and go on with what the organiser was about."""
+    place = _writable(request, draft_.subject)
+    agenda = request.store.meetings.list_agenda(place.meeting_id)
+    if item := item_without_reason(place.item, agenda):
+        request.store.preparation.record_reason(item.id, draft_.answers["text"])
+        request.enter("late item admitted", meeting=place.meeting_id, item=item.number)
+    if place.part is Part.SPOKE:
+        return _resolve_last(request, place)
+    if place.part is Part.HEARD:
+        return open_form(request, DUTIES, subject=Source(place.meeting_id, place.item).number)
+    return ask_for_part(request, callbacks.WritePart(place.meeting_id, place.item, place.part))
+
+
+_MAY = Action.CALL_MEETINGS
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.OpenItems, open_items, _MAY),
+        Route(callbacks.OpenItemCourse, open_item, _MAY),
+        Route(callbacks.WritePart, ask_for_part, _MAY, fresh=open_item),
+        Route(callbacks.EndItem, end_item, _MAY, fresh=open_item),
+        Route(callbacks.ChooseItem, choose_item, _MAY),
+        Route(callbacks.NoteAt, note, _MAY, fresh=open_item),
+        Route(callbacks.MakeResolution, make_resolution, _MAY, fresh=open_item),
+        Route(callbacks.MakeOpinion, make_opinion, _MAY, fresh=show_opinions),
+    ),
+    forms=(
+        FormRoute(ADMISSION, _MAY, submit_reason, show_part, allows=_writable),
+        FormRoute(PART, _MAY, submit_part, show_part, allows=_writable),
+        FormRoute(PART_AGAIN, _MAY, submit_part, show_part, allows=_writable),
+    ),
+    message_suggestions=(offer_note,),
+)

@@ -1,0 +1,181 @@
+"""Meetings as everybody who is invited sees them: the list, the card, the calendar."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from bot.meetings import callbacks
+from bot.meetings.agenda.views import named
+from bot.meetings.attendance.rules import quorum
+from bot.meetings.overview import rules, views
+from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat, by_person
+from bot.meetings.overview.services import seats_of
+from bot.meetings.reminders.views import unanswered
+from bot.meetings.rsvp.rules import takes_replies
+from bot.meetings.scheduling.rules import written
+from bot.meetings.scheduling.views import officers_of
+from bot.papers.calendar import Event, calendar
+from bot.people.organisations.rules import is_in_force
+from bot.refusal import Refusal
+from bot.ui.access import GUESTS, Action
+from bot.ui.feature import DeskRow, Feature, MenuEntry, Route, Subject
+from bot.ui.lists import page_at, page_with
+from bot.ui.request import Occasion, Request
+from bot.ui.screen import Paper, Screen, Text
+
+
+def list_meetings(request: Request, trigger: object) -> Screen:
+    """List the meetings, the nearest first; from a card the list opens where the meeting stands."""
+    store, order = request.store.meetings, request.store.meetings.list_order()
+    if request.actor.roles <= GUESTS:
+        order = [meeting_id for meeting_id in order if meeting_id in request.actor.at_meetings]
+    if isinstance(trigger, callbacks.BackToMeetings):
+        place = page_with(order, trigger.meeting_id)
+    else:
+        place = page_at(order, trigger.page if isinstance(trigger, callbacks.OpenMeetings) else 0)
+    may_call, zone = request.may(Action.CALL_MEETINGS), request.house.zone
+    found = [store.get(id_) for id_ in place.ids]
+    return views.meetings(found, place, may_call=may_call, zone=zone)
+
+
+def open_meeting(request: Request, press: callbacks.OpenMeeting) -> Screen:
+    """Show a meeting with all the person's organisations."""
+    return card_for(request, request.store.meetings.get(press.meeting_id), own_seats(request))
+
+
+def open_for(
+    request: Request, press: callbacks.OpenFor | callbacks.Reply | callbacks.CheckIn
+) -> Screen:
+    """Show a meeting with one of the person's organisations."""
+    meeting = request.store.meetings.get(press.meeting_id)
+    return card_for(request, meeting, (own_seat(request, press.organisation_id),))
+
+
+def take_calendar(request: Request, press: callbacks.TakeCalendar) -> Screen:
+    """Give the file for a calendar; a newer one replaces the event of an older one."""
+    meeting = request.store.meetings.get(press.meeting_id)
+    items = request.store.meetings.list_agenda(meeting.id)
+    event = Event(
+        uid=f"{meeting.ref}@veche",
+        edition=meeting.edition,
+        starts=meeting.plan.starts,
+        ends=rules.ends(meeting.plan, items),
+        written_at=request.now,
+        title=meeting.title,
+        place=meeting.plan.place,
+        link=meeting.plan.link,
+        description=written(items),
+        organiser=request.house.cluster_name,
+        organiser_address=request.house.address,
+        is_cancelled=meeting.status is MeetingStatus.CANCELLED,
+    )
+    return views.calendar(meeting, Paper("meeting.ics", calendar(event)))
+
+
+def list_unanswered(request: Request) -> list[DeskRow]:
+    """Return the meetings to which an organisation of the person has not replied."""
+    awaiting = request.store.meetings.list_awaiting(request.actor.id, request.now)
+    return [unanswered(meeting) for meeting in awaiting]
+
+
+def list_ahead(occasion: Occasion, organisation_id: int) -> list[DeskRow]:
+    """Return the meetings to which an organisation may reply, and has not."""
+    store = occasion.store
+    return [
+        unanswered(meeting)
+        for meeting in store.meetings.list_ahead()
+        if takes_replies(meeting, occasion.now)
+        and organisation_id not in store.replies.of_meeting(meeting.id)
+    ]
+
+
+def card_for(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Screen:
+    """Show a meeting to a person who acts for these organisations."""
+    roll = request.store.attendance.list_roll(meeting.id)
+    present = frozenset(line.seat.organisation_id for line in roll if line.presence)
+    standing = views.Standing(
+        seats,
+        request.store.replies.of_meeting(meeting.id),
+        request.store.replies.sources(meeting.id),
+        present,
+        _lapsed(request, meeting, seats) - present,
+    )
+    officers = officers_of(request.store.meeting_roles.list_of(meeting.id))
+    return views.card(
+        meeting,
+        standing,
+        now=request.now,
+        quorum=quorum(roll) if roll else None,
+        others=(*officers, *named(request.store.materials.list_of(meeting.id))),
+        may_manage=request.may(Action.RUN_MEETINGS, meeting_id=meeting.id),
+    )
+
+
+def _lapsed(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> frozenset[int]:
+    """Return for whom the person cannot register today, for want of an authority in force."""
+    if meeting.status is not MeetingStatus.REGISTRATION or meeting.plan.is_past(request.now):
+        return frozenset()
+    list_team, today = request.store.organisations.list_representatives, request.today
+    return frozenset(
+        seat.organisation_id
+        for seat in seats
+        for one in list_team(seat.organisation_id)
+        if one.person_id == request.actor.id and not is_in_force(one.authority, today)
+    )
+
+
+def own_seats(request: Request) -> tuple[Seat, ...]:
+    return seats_of(request, request.actor.id)
+
+
+def own_seat(request: Request, organisation_id: int) -> Seat:
+    """Return a participant or an observer that the person acts for; refuse any other."""
+    for seat in own_seats(request):
+        if seat.organisation_id == organisation_id:
+            return seat
+    raise Refusal("meeting-not-yours")
+
+
+def tell_invited(
+    request: Request,
+    meeting: Meeting,
+    said: Callable[[tuple[Seat, ...]], Screen],
+    *,
+    kind: str,
+    about: str,
+) -> int:
+    """Tell everybody who acts for an invited organisation; return how many they are.
+
+    Each person is told once; `said` returns the words for all the organisations they act for. So is
+    whoever has a role at the meeting and acts for nobody.
+    """
+    invited = by_person(request.store.meetings.list_members())
+    for person, seats in invited.items():
+        request.tell(person, said(seats), kind=kind, about=about)
+    request.tell_all(
+        request.store.meeting_roles.list_of(meeting.id), said(()), kind=kind, about=about
+    )
+    return len(invited)
+
+
+def name_subject(request: Request, meeting_id: int) -> Text:
+    """Name a meeting to those who may know of it."""
+    if not request.may(Action.SEE_MEETINGS, meeting_id=meeting_id):
+        raise Refusal("meeting-none-such")
+    return views.subject(request.store.meetings.get(meeting_id), request.house.zone)
+
+
+FEATURE = Feature(
+    routes=(
+        Route("meetings", list_meetings, Action.LIST_MEETINGS),
+        Route(callbacks.OpenMeetings, list_meetings, Action.LIST_MEETINGS),
+        Route(callbacks.BackToMeetings, list_meetings, Action.LIST_MEETINGS),
+        Route(callbacks.OpenMeeting, open_meeting, Action.SEE_MEETINGS),
+        Route(callbacks.OpenFor, open_for, Action.REPLY_TO_MEETINGS),
+        Route(callbacks.TakeCalendar, take_calendar, Action.SEE_MEETINGS),
+    ),
+    menu=(MenuEntry("menu-meetings", callbacks.OpenMeetings(0), Action.LIST_MEETINGS, 7),),
+    tasks=(list_unanswered,),
+    organisation_tasks=(list_ahead,),
+    inquiry_topics={"meeting": Subject(name_subject, callbacks.OpenMeeting)},
+)

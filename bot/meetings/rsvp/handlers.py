@@ -1,0 +1,228 @@
+"""Organisations reply; everybody sees who comes, and organisers see who answered what."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from bot.meetings import callbacks
+from bot.meetings.overview.handlers import card_for, open_for, own_seat, own_seats
+from bot.meetings.overview.rules import Seat, by_person, is_ahead
+from bot.meetings.overview.services import seats_of
+from bot.meetings.overview.views import done, told
+from bot.meetings.reminders.rules import Reminder
+from bot.meetings.reminders.views import reminder
+from bot.meetings.rsvp import views
+from bot.meetings.rsvp.rules import (
+    Answer,
+    check_may_enter,
+    check_may_reply,
+    meant,
+    possible_answers,
+    replied,
+    silent,
+    takes_replies,
+)
+from bot.papers.table import Table
+from bot.people.non_responders.handlers import show_silent
+from bot.refusal import Refusal
+from bot.ui.access import Action
+from bot.ui.awaited import Awaited, Awaits, Entered, Matter, Owed, Reminders
+from bot.ui.feature import Feature, Kept, Quoted, Route, always
+from bot.ui.request import Occasion, Request
+from bot.ui.screen import Button, Screen, Text
+from bot.ui.texts import Language
+from bot.ui.typed.written import words
+
+
+def reply(request: Request, press: callbacks.Reply) -> Screen:
+    """Take the reply of an organisation; its other representatives are told."""
+    meeting = request.store.meetings.get(press.meeting_id)
+    seat = own_seat(request, press.organisation_id)
+    check_may_reply(meeting, press.answer, now=request.now)
+    said = views.taken(meeting, seat, press.answer)
+    if request.store.replies.record(
+        meeting.id, seat.organisation_id, press.answer, by=request.actor.id, now=request.now
+    ):
+        _follow(request, press, told(said, meeting))
+    shown = done(said, card_for(request, meeting, own_seats(request)))
+    return _with_way_for_colleague(request, seat, shown) if press.answer is Answer.DEPUTY else shown
+
+
+def _with_way_for_colleague(request: Request, seat: Seat, shown: Screen) -> Screen:
+    """Name those who may come instead, and give an invitation for anybody else."""
+    organisation = request.store.organisations.get(seat.organisation_id)
+    people = request.store.organisations.list_representatives(organisation.id)
+    names = [each.name for each in people if each.person_id != request.actor.id]
+    particulars = organisation.particulars
+    words = views.invitation(particulars.short_name, particulars.inn)
+    invitation = request.house.voice.texts.plain(words, request.language)
+    door = request.actor.address.channel
+    share = views.share_button(request.house, invitation, door=door)
+    return views.with_colleague(shown, names, share)
+
+
+def _follow(request: Request, press: callbacks.Reply, said: Screen) -> None:
+    """Enter the reply into the journal, give a receipt, and tell the colleagues."""
+    link = request.enter(
+        "meeting answered",
+        meeting=press.meeting_id,
+        organisation=press.organisation_id,
+        answer=press.answer,
+    )
+    request.give_receipt(said, about=link)
+    for colleague in request.store.organisations.list_representatives(press.organisation_id):
+        if colleague.person_id != request.actor.id:
+            request.tell(colleague, said, kind="meeting answered", about=link)
+
+
+def open_replies(request: Request, press: callbacks.OpenReplies | callbacks.OpenAnswers) -> Screen:
+    """Show who comes; to those who run the meeting, who answered what."""
+    meeting = request.store.meetings.get(press.meeting_id)
+    seats = request.store.meetings.list_seats()
+    replies, sources = _replies(request, meeting.id)
+    found = replied(seats, replies, sources)
+    page = press.page if isinstance(press, callbacks.OpenAnswers) else 0
+    if not request.may(Action.RUN_MEETINGS, meeting_id=meeting.id):
+        return views.who_comes(meeting, found, page=page)
+    quiet = {seat.organisation_id for seat in silent(seats, replies)}
+    lost = request.store.silent.list_lost(quiet) if request.may(Action.ENTER_ANSWERS) else []
+    return views.who_answered(meeting, found, lost, silent=len(quiet), page=page)
+
+
+def _replies(occasion: Occasion, meeting_id: int) -> tuple[dict[int, Answer], dict[int, str]]:
+    store = occasion.store.replies
+    return store.of_meeting(meeting_id), store.sources(meeting_id)
+
+
+def open_silent(request: Request, press: callbacks.OfMeeting) -> Screen:
+    return show_silent(request, Matter.MEETING, press.meeting_id)
+
+
+def _look(occasion: Occasion, meeting_id: int) -> Awaited:
+    """Return who has not replied, and those for whom an organiser may enter another reply.
+
+    After the deadline these are all: organisations tell the organisers when their plans change.
+    """
+    meeting, now = occasion.store.meetings.get(meeting_id), occasion.now
+    replies, sources = _replies(occasion, meeting.id)
+    theirs = {} if takes_replies(meeting, now) else replies
+    answers = (a for a in possible_answers(meeting.plan) if a is not Answer.DEPUTY)
+    return Awaited(
+        Text.of("as-is", text=meeting.title),
+        Button(Text("meeting-who-answered-button"), callbacks.OpenReplies(meeting.id)),
+        [
+            Owed(id_, id_, meeting.called_at, entered=views.reply_of(id_, replies, sources))
+            for id_ in (seat.organisation_id for seat in occasion.store.meetings.list_seats())
+            if id_ not in replies or id_ in sources or id_ in theirs
+        ],
+        {answer.value: Text(f"meeting-entered-{answer}") for answer in answers}
+        if is_ahead(meeting, now)
+        else {},
+    )
+
+
+def _remind(occasion: Occasion, meeting_id: int) -> Reminders:
+    meeting = occasion.store.meetings.get(meeting_id)
+    if not takes_replies(meeting, occasion.now):
+        return ()
+    replies = occasion.store.replies.of_meeting(meeting.id)
+    members = occasion.store.meetings.list_members()
+    quiet = by_person([m for m in members if m.seat.organisation_id not in replies])
+    said = partial(reminder, Reminder.TO_REPLY, meeting, now=occasion.now)
+    return [
+        (person, said(quiet[person], replies)) for person in occasion.store.silent.reached(quiet)
+    ]
+
+
+def _is_silent(occasion: Occasion, meeting_id: int, person_id: int) -> bool:
+    """Tell whether an organisation of a person still has to reply."""
+    meeting = occasion.store.meetings.get(meeting_id)
+    replies = occasion.store.replies.of_meeting(meeting.id)
+    mine = seats_of(occasion, person_id)
+    return takes_replies(meeting, occasion.now) and any(
+        seat.organisation_id not in replies for seat in mine
+    )
+
+
+def _enter(
+    request: Request, meeting_id: int, organisation_id: int, answer: str, source: str
+) -> Entered:
+    """Reply for an organisation in the words that reached an organiser."""
+    meeting, reply = request.store.meetings.get(meeting_id), Answer(answer)
+    check_may_enter(meeting, reply, now=request.now)
+    by, now = request.actor.id, request.now
+    if not request.store.replies.record(
+        meeting.id, organisation_id, reply, by=by, now=now, source=source
+    ):
+        raise Refusal("silent-entered-already")
+    seats = request.store.meetings.list_seats()
+    seat = next(seat for seat in seats if seat.organisation_id == organisation_id)
+    return Entered(organisation_id, views.entered(meeting, seat, reply, source, now=now))
+
+
+AWAITS = Awaits(
+    may_see=lambda request, meeting_id: request.may(Action.RUN_MEETINGS, meeting_id=meeting_id),
+    look=_look,
+    remind=_remind,
+    holds=_is_silent,
+    enter=_enter,
+)
+
+
+def offer_reply(request: Request, unaddressed_id: int) -> Screen | None:
+    """Offer what somebody wrote as the reply to the one invitation that waits or can be changed."""
+    messages = request.store.unaddressed.get(unaddressed_id, request.actor.id).messages
+    latest = (meant(words(messages[number])) for number in sorted(messages, key=int, reverse=True))
+    answers = next(filter(None, latest), ())
+    seats = own_seats(request) if answers else ()
+    if not seats or not request.may(Action.REPLY_TO_MEETINGS):
+        return None
+    store, now = request.store.meetings, request.now
+    open_ = [meeting for meeting in store.list_ahead() if takes_replies(meeting, now)]
+    waiting = store.list_awaiting(request.actor.id, now)
+    for found in (waiting, open_):
+        if len(found) == 1:
+            return views.is_it_a_reply(found[0], seats, answers, now=now)
+    return None
+
+
+def say_it_is_no_reply(request: Request, text: str, quoted: Quoted) -> Screen | None:
+    """Say so of words that read like a reply, with the buttons of that invitation."""
+    answers, seats = meant(text), own_seats(request)
+    if not answers or not seats or not request.may(Action.REPLY_TO_MEETINGS):
+        return None
+    store, now = request.store.meetings, request.now
+    about = {press.meeting_id for press in quoted.presses if isinstance(press, callbacks.OfMeeting)}
+    found = [store.get(each) for each in about] or store.list_awaiting(request.actor.id, now)
+    open_ = [meeting for meeting in found if takes_replies(meeting, now)]
+    return views.no_reply(open_[0], seats, answers, now=now) if len(open_) == 1 else None
+
+
+def tabulate(occasion: Occasion, language: Language) -> Table:
+    """Return who answered what to the latest meetings, the nearest first."""
+    store, say = occasion.store, partial(occasion.house.voice.texts.plain, language=language)
+    meetings = [store.meetings.get(id_) for id_ in store.meetings.list_order()[: views.MEETINGS]]
+    found = [(meeting, *_replies(occasion, meeting.id)) for meeting in meetings]
+    return views.table(found, store.meetings.list_seats(), say, occasion.local_now)
+
+
+def list_own(request: Request) -> Kept:
+    replies = request.store.replies.list_of(request.actor.id)
+    return Kept("kept-replies", [views.own(reply) for reply in replies])
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.Reply, reply, Action.REPLY_TO_MEETINGS, fresh=open_for),
+        Route(callbacks.OpenReplies, open_replies, Action.SEE_MEETINGS),
+        Route(callbacks.OpenAnswers, open_replies, Action.SEE_MEETINGS),
+        Route(callbacks.OpenSilent, open_silent, Action.RUN_MEETINGS),
+        Route(callbacks.Nudge, open_silent, Action.RUN_MEETINGS),
+    ),
+    before_send={"meeting answered": always},
+    personal_data=(list_own,),
+    message_suggestions=(offer_reply,),
+    reply_hints=(say_it_is_no_reply,),
+    pending_responses={Matter.MEETING: AWAITS},
+    exports={"replies": tabulate},
+)

@@ -1,0 +1,433 @@
+"""Running meetings: call one, see how it stands, change it, call it off."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import datetime
+from functools import partial
+
+from bot.meetings import callbacks
+from bot.meetings.attendance.rules import quorum
+from bot.meetings.overview.handlers import list_meetings, open_meeting, tell_invited
+from bot.meetings.overview.rules import MEETING_IS_OVER, Meeting, MeetingStatus, Seat, is_ahead
+from bot.meetings.overview.views import agenda_lines, card_of, done
+from bot.meetings.reminders.rules import Reminder
+from bot.meetings.reminders.services import drop_reminders, set_reminders
+from bot.meetings.rsvp.rules import silent
+from bot.meetings.scheduling import rules, views
+from bot.meetings.scheduling.forms import (
+    CANCELLATION,
+    CHANGE,
+    FILES,
+    MEETING,
+    OF_PLAN,
+    OFFICER,
+    REPLY_BY,
+    answers_of,
+    answers_to_repeat,
+    files_of,
+    plan_of,
+    without_place,
+)
+from bot.meetings.scheduling.rules import check_may_name, reply_by
+from bot.meetings.scheduling.services import is_news, notice_of, say_call
+from bot.people.non_responders.handlers import without_messenger
+from bot.people.staff.handlers import ROLE, ask_who, look_for, picked
+from bot.refusal import Refusal
+from bot.ui.access import Action
+from bot.ui.feature import Feature, FormRoute, Kept, Route, always
+from bot.ui.forms.engine import REVIEW, Draft, asked, is_complete, question_at, started
+from bot.ui.forms.filling import ask, open_form
+from bot.ui.letters import letter
+from bot.ui.request import Request
+from bot.ui.screen import Screen, Text
+
+OnOne = callbacks.Manage | callbacks.Change | callbacks.Cancel
+
+OnOffice = callbacks.OpenOffices | callbacks.NameOfficer | callbacks.TakeOffice
+
+
+def call_meeting(request: Request, _press: callbacks.CallMeeting) -> Screen:
+    """Ask for the title, the time and the rest."""
+    return open_form(request, MEETING)
+
+
+def submit_meeting(request: Request, draft: Draft) -> Screen:
+    plan = plan_of(draft.answers)
+    rules.check_plan(plan, request.now)
+    number = request.store.meetings.call(
+        draft.answers["meeting_title"],
+        plan,
+        rules.agenda_of(draft.answers["meeting_agenda"]),
+        ref=request.house.new_ref(),
+        by=request.actor.id,
+        now=request.now,
+    )
+    meeting = request.store.meetings.get(number)
+    _keep_files(request, meeting, draft)
+    if draft.subject:
+        carry_over(request, draft.subject, meeting)
+    link = _journal(request, "meeting called", meeting)
+    set_reminders(request, meeting)
+    told = _tell_everybody(request, meeting, notice_of(request, meeting), kind="meeting called")
+    return _done(request, meeting, Text.of("meeting-called", count=told), about=link)
+
+
+def _keep_files(request: Request, meeting: Meeting, draft: Draft) -> None:
+    """Keep the files of a new meeting, each with its item."""
+    store, by, now = request.store, request.actor.id, request.now
+    items = {item.number: item.id for item in store.meetings.list_agenda(meeting.id)}
+    for file in files_of(draft.answers):
+        item = items.get(file.item or 0)
+        store.materials.add(meeting.id, file.reference, item_id=item, by=by, now=now, told_at=now)
+
+
+def ask_for_item(request: Request, draft: Draft, answer: str) -> Screen | None:
+    """Name the file whose item is asked for; one that came before that is only confirmed."""
+    files, question = files_of(draft.answers), question_at(MEETING, draft)
+    waiting = without_place(draft.answers) if question and FILES in question.said_by else []
+    if not waiting and (question is None or answer != draft.answers.get(FILES)):
+        return None
+    name = request.store.files.get_name((waiting or files[-1:])[0].reference)
+    return done(views.about_file(name, is_asked=bool(waiting)), ask(request, draft))
+
+
+def manage(request: Request, press: OnOne) -> Screen:
+    """Show how a meeting stands; on its day the screen is kept up to date."""
+    shown = show_console(request, press.meeting_id)
+    status = request.store.meetings.get(press.meeting_id).status
+    is_under_way = status is MeetingStatus.REGISTRATION
+    return replace(shown, live=callbacks.Manage(press.meeting_id)) if is_under_way else shown
+
+
+def show_console(request: Request, meeting_id: int) -> Screen:
+    meeting = request.store.meetings.get(meeting_id)
+    roll = request.store.attendance.list_roll(meeting.id)
+    seats = request.store.meetings.list_seats()
+    replies = request.store.replies.of_meeting(meeting.id)
+    quiet = {seat.organisation_id for seat in silent(seats, replies)}
+    return views.console(
+        meeting,
+        seats,
+        replies,
+        lost=request.store.silent.list_lost(quiet) if request.may(Action.ENTER_ANSWERS) else (),
+        quorum=quorum(roll) if roll else None,
+        ballots=request.store.ballots.list_of_meeting(meeting.id),
+        now=request.local_now,
+    )
+
+
+def change(request: Request, press: callbacks.Change) -> Screen:
+    """Open the form with the plan as it is."""
+    meeting = _changeable(request, press.meeting_id)
+    return open_form(request, CHANGE, subject=meeting.id, given=answers_of(meeting.plan))
+
+
+def _changeable(request: Request, meeting_id: int) -> Meeting:
+    meeting = request.store.meetings.get(meeting_id)
+    rules.check_may_change(meeting)
+    return meeting
+
+
+def ask_for_deadline(request: Request, draft: Draft, _answer: str) -> Screen | None:
+    """Ask until when to reply, where people are asked again and the deadline has passed."""
+    if not is_complete(CHANGE, draft):
+        return None
+    old, new = request.store.meetings.get(draft.subject).plan, plan_of(draft.answers)
+    if not rules.needs_deadline(old, new, request.now):
+        return None
+    known = {key: value for key, value in draft.answers.items() if key != REPLY_BY}
+    begun = started(CHANGE, subject=draft.subject, answers=known)
+    asked = replace(begun, version=draft.version + 1)
+    return ask(request, asked, refusal=Refusal("meeting-reply-by-past", at=new.reply_by))
+
+
+def submit_change(request: Request, draft: Draft) -> Screen:
+    """Tell everybody the difference; where it matters they are asked for their reply again."""
+    old = _changeable(request, draft.subject)
+    plan = plan_of(draft.answers)
+    rules.check_change(old.plan, plan, request.now)
+    if not request.store.meetings.change(old, plan, by=request.actor.id, now=request.now):
+        raise Refusal("meeting-changed-meanwhile")
+    meeting = request.store.meetings.get(old.id)
+    link = _journal(request, "meeting changed", meeting)
+    _forget_other_drafts(request, meeting)
+    set_reminders(request, meeting)
+    replies = request.store.replies.of_meeting(meeting.id)
+    gone = rules.outdated(old.plan, plan)
+    request.store.replies.supersede_all(meeting.id, gone, request.now)
+    standing = views.Replies(replies, gone)
+    said = partial(views.changed, meeting, old.plan, replies=standing, now=request.now)
+    _tell_everybody(request, meeting, said, kind="meeting called" if gone else "meeting changed")
+    return _done(request, meeting, Text("meeting-change-told"), about=link)
+
+
+def _forget_other_drafts(request: Request, meeting: Meeting) -> None:
+    """Drop the changes that colleagues have begun: they began with the old plan."""
+    drafts = request.store.drafts
+    for organiser in request.list_office():
+        draft = drafts.find(organiser.person_id, CHANGE.name, meeting.id)
+        if draft is not None and organiser.person_id != request.actor.id:
+            drafts.drop(organiser.person_id, draft)
+
+
+def cancel(request: Request, press: callbacks.Cancel) -> Screen:
+    """Ask for the reason."""
+    meeting = _changeable(request, press.meeting_id)
+    return open_form(request, CANCELLATION, subject=meeting.id)
+
+
+def warn_of_cancellation(request: Request, draft: Draft) -> Text:
+    meeting = request.store.meetings.get(draft.subject)
+    return views.sure_to_cancel(meeting, draft.answers["text"], _who_is_told(request))
+
+
+def warn_of_call(request: Request, _draft: Draft) -> Text:
+    """Say before a meeting is called how many people are told at once."""
+    return Text.of("meeting-call-sure", who=_who_is_told(request))
+
+
+def warn_of_change(request: Request, _draft: Draft) -> Text:
+    return Text.of("meeting-change-sure", who=_who_is_told(request))
+
+
+def _who_is_told(request: Request) -> Text:
+    return views.who_is_told(request.store.meetings.list_members())
+
+
+def submit_cancellation(request: Request, draft: Draft) -> Screen:
+    """Call the meeting off: everybody is told at once, in quiet hours too."""
+    meeting = _changeable(request, draft.subject)
+    reason, by = draft.answers["text"], request.actor.id
+    if not request.store.meetings.cancel(meeting.id, reason=reason, by=by, now=request.now):
+        raise Refusal("meeting-changed-meanwhile")
+    meeting = request.store.meetings.get(meeting.id)
+    link = _journal(request, "meeting cancelled", meeting)
+    drop_reminders(request, meeting, Reminder)
+    request.store.due_work.schedule(MEETING_IS_OVER, str(meeting.id), request.now)
+    said = views.cancelled(meeting)
+    _tell_everybody(request, meeting, lambda _seats: said, kind="meeting")
+    return _done(request, meeting, Text("meeting-cancel-told"), about=link)
+
+
+def _done(request: Request, meeting: Meeting, said: Text, *, about: str) -> Screen:
+    shown = done(said, show_console(request, meeting.id))
+    request.give_receipt(shown, about=about)
+    return shown
+
+
+def _tell_everybody(
+    request: Request, meeting: Meeting, said: Callable[[tuple[Seat, ...]], Screen], *, kind: str
+) -> int:
+    """Tell everybody who is invited, and the rest of the office; return how many are invited.
+
+    An organiser who is invited was told as such: nobody gets a second message about one entry.
+    """
+    about = f"{meeting.id}:{meeting.edition}"
+    invited = tell_invited(request, meeting, said, kind=kind, about=about)
+    shown = views.for_organisers(said(()), meeting)
+    request.tell_office(shown, kind=kind, about=about, but=request.actor.id)
+    return invited
+
+
+def _journal(request: Request, act: str, meeting: Meeting) -> str:
+    return request.enter(act, meeting=meeting.id, edition=meeting.edition)
+
+
+def propose_deadline(request: Request, draft: Draft, _answer: str) -> Screen | None:
+    """Propose until when to reply where a meeting is called like an earlier one."""
+    missing = {question.key for question in asked(MEETING, draft.answers)} - draft.answers.keys()
+    if not draft.subject or missing != {REPLY_BY}:
+        return None
+    before = request.store.meetings.get(draft.subject).plan
+    starts = datetime.fromisoformat(draft.answers["meeting_starts"])
+    proposed = reply_by(before, starts, request.now, request.house.zone).isoformat()
+    return ask(request, replace(draft, answers={**draft.answers, REPLY_BY: proposed}, step=REVIEW))
+
+
+def call_again(request: Request, press: callbacks.CallAgain) -> Screen:
+    """Ask only for the new date: the form knows everything else."""
+    meeting = request.store.meetings.get(press.meeting_id)
+    agenda = request.store.meetings.list_agenda(meeting.id)
+    files = request.store.materials.list_of(meeting.id)
+    given = answers_to_repeat(meeting, agenda, files)
+    return open_form(request, MEETING, subject=meeting.id, given=given)
+
+
+def carry_over(request: Request, before_id: int, meeting: Meeting) -> None:
+    """Keep the chosen reminders, the ballots that were not held, and who has which role.
+
+    Roles are kept for those alone who may give them.
+    """
+    store, by, now = request.store, request.actor.id, request.now
+    for kind, is_on in store.preparation.list_reminder_choices(before_id).items():
+        store.preparation.choose_reminder(meeting.id, kind, is_on=is_on)
+    items = {item.title: item.number for item in store.meetings.list_agenda(meeting.id)}
+    store.preparation.put_off_ballots(before_id, meeting.id, items)
+    officers = store.meeting_roles.list_of(before_id) if request.may(Action.GIVE_ROLES) else []
+    for one in officers:
+        store.meeting_roles.give(meeting.id, one.person_id, one.role, by=by, now=now)
+        link = request.enter(
+            "meeting role given",
+            meeting=meeting.id,
+            person=store.people.get(one.person_id).ref,
+            role=one.role,
+        )
+        request.tell_all(
+            [one], views.named(meeting, callbacks.Office(one.role)), kind="meeting role", about=link
+        )
+
+
+def open_offices(request: Request, press: OnOffice) -> Screen:
+    return _shown(request, request.store.meetings.get(press.meeting_id))
+
+
+def _staffed(request: Request, meeting_id: int) -> Meeting:
+    """Return a meeting at which roles can still be given."""
+    meeting = request.store.meetings.get(meeting_id)
+    check_may_name(meeting)
+    return meeting
+
+
+def ask_for_officer(request: Request, press: callbacks.NameOfficer) -> Screen:
+    meeting = _staffed(request, press.meeting_id)
+    return ask_who(request, OFFICER, press.office, subject=meeting.id)
+
+
+def name_officer(request: Request, draft: Draft) -> Screen:
+    """Give a role; the one chair and the one who takes the minutes follow each other."""
+    meeting, person = _staffed(request, draft.subject), picked(request, draft)
+    office, by, now = callbacks.Office(draft.given[ROLE]), request.actor.id, request.now
+    roles = request.store.meeting_roles
+    if not roles.give(meeting.id, person.person_id, office, by=by, now=now):
+        raise Refusal("roles-has-it", name=person.name)
+    link = _enter(request, meeting.id, person.person_id, office, "meeting role given")
+    if person.is_here and person.person_id != by:
+        request.tell(person, views.named(meeting, office), kind="meeting role", about=link)
+    said = Text.of("offices-named", name=person.name, role=Text(f"role-{office}"))
+    return _shown(request, meeting, said)
+
+
+def show_offices(request: Request, meeting_id: int) -> Screen:
+    return _shown(request, request.store.meetings.get(meeting_id))
+
+
+def take_office(request: Request, press: callbacks.TakeOffice) -> Screen:
+    meeting, now = _staffed(request, press.meeting_id), request.now
+    if not request.store.meeting_roles.take(meeting.id, press.person_id, press.office, now):
+        raise Refusal("roles-taken-before")
+    link = _enter(request, meeting.id, press.person_id, press.office, "meeting role taken")
+    person = request.store.people.get(press.person_id)
+    told = views.relieved(meeting, press.office)
+    request.tell(person, told, kind="meeting role", about=link)
+    said = Text.of("offices-taken", name=person.name, role=Text(f"role-{press.office}"))
+    return _shown(request, meeting, said)
+
+
+def _enter(
+    request: Request, meeting_id: int, person_id: int, office: callbacks.Office, act: str
+) -> str:
+    ref = request.store.people.get(person_id).ref
+    return request.enter(act, meeting=meeting_id, person=ref, role=office)
+
+
+def _shown(request: Request, meeting: Meeting, said: Text | None = None) -> Screen:
+    return views.offices(meeting, request.store.meeting_roles.list_of(meeting.id), said)
+
+
+def list_own(request: Request) -> Kept:
+    """Return what the person is at meetings."""
+    store = request.store
+    return Kept(
+        "kept-meeting-roles",
+        [
+            Text.of("offices-line", name=store.meetings.get(id_).title, role=Text(f"role-{role}"))
+            for id_, roles in store.meeting_roles.held_by(request.actor.id).items()
+            for role in sorted(roles)
+        ],
+    )
+
+
+def take_letter(request: Request, press: callbacks.TakeLetterLetters) -> Screen:
+    """Give the notice of a meeting with its agenda, or that it is off."""
+    meeting = request.store.meetings.get(press.meeting_id)
+    if meeting.status is MeetingStatus.CANCELLED:
+        shown = views.cancelled(meeting)
+    else:
+        shown = _notice(request, meeting)
+    return letter(f"meeting-{meeting.id}", request.rendered(shown, request.language).html)
+
+
+def _notice(request: Request, meeting: Meeting) -> Screen:
+    """Return the notice with its agenda, its files, and how to reply without a messenger."""
+    store = request.store
+    return Screen(
+        (
+            *card_of(meeting),
+            agenda_lines(store.meetings.list_agenda(meeting.id)),
+            *views.attached(store.materials.list_of(meeting.id)),
+            *(without_messenger(request, "reply") if is_ahead(meeting, request.now) else ()),
+        )
+    )
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.CallMeeting, call_meeting, Action.CALL_MEETINGS, fresh=list_meetings),
+        Route(callbacks.Manage, manage, Action.RUN_MEETINGS),
+        Route(callbacks.Change, change, Action.CALL_MEETINGS, fresh=manage),
+        Route(callbacks.Cancel, cancel, Action.CALL_MEETINGS, fresh=manage),
+        Route(callbacks.CallAgain, call_again, Action.CALL_MEETINGS, fresh=open_meeting),
+        Route(callbacks.OpenOffices, open_offices, Action.GIVE_ROLES),
+        Route(callbacks.NameOfficer, ask_for_officer, Action.GIVE_ROLES, fresh=open_offices),
+        Route(callbacks.TakeOffice, take_office, Action.GIVE_ROLES, fresh=open_offices),
+        Route(callbacks.TakeLetterLetters, take_letter, Action.CALL_MEETINGS),
+    ),
+    forms=(
+        FormRoute(
+            MEETING,
+            Action.CALL_MEETINGS,
+            submit_meeting,
+            list_meetings,
+            checks={
+                "meeting_starts": propose_deadline,
+                REPLY_BY: ask_for_item,
+                FILES: ask_for_item,
+            },
+            warns=warn_of_call,
+        ),
+        FormRoute(
+            CHANGE,
+            Action.CALL_MEETINGS,
+            submit_change,
+            show_console,
+            checks=dict.fromkeys(OF_PLAN, ask_for_deadline),
+            warns=warn_of_change,
+            allows=_changeable,
+        ),
+        FormRoute(
+            CANCELLATION,
+            Action.CALL_MEETINGS,
+            submit_cancellation,
+            show_console,
+            warns=warn_of_cancellation,
+            allows=_changeable,
+        ),
+        FormRoute(
+            OFFICER,
+            Action.GIVE_ROLES,
+            name_officer,
+            show_offices,
+            {"text": look_for},
+            allows=_staffed,
+        ),
+    ),
+    before_send={
+        "meeting": always,
+        "meeting called": say_call,
+        "meeting changed": is_news,
+        "meeting role": always,
+    },
+    personal_data=(list_own,),
+)

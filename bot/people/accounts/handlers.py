@@ -1,0 +1,291 @@
+"""One person, several doors: each is opened from both sides; people say where notices go."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from bot.address import EMAIL, TELEGRAM, Address, by_mail
+from bot.people import callbacks
+from bot.people.accounts import rules, views
+from bot.people.accounts.forms import PERSON_NAME
+from bot.people.privacy.rules import Person
+from bot.people.staff.rules import new_code
+from bot.refusal import Refusal
+from bot.ui.access import Action, Role, actor_of
+from bot.ui.feature import Feature, FormRoute, MenuEntry, Route, always
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.filling import open_form
+from bot.ui.presses import Press
+from bot.ui.request import Due, Occasion, Request
+from bot.ui.screen import Screen, Text
+
+RECOVERY_CANCELLED = "recovery cancelled"
+
+
+def show_doors(request: Request, _press: Press) -> Screen:
+    people, mine = request.store.people, request.actor.id
+    identities = people.list_identities(mine)
+    return views.doors(
+        identities,
+        email=request.store.doors.own_email(mine),
+        missing=rules.missing(identities, request.house.doors),
+        can_link_telegram=_can_link_telegram(request),
+        is_on_pages=request.store.sessions.is_anywhere(mine, request.now),
+        pages=request.house.pages,
+        name="" if request.store.organisations.list_of(mine) else request.actor.name,
+    )
+
+
+def recognised(request: Request) -> Screen | None:
+    """Return what is said to a stranger whose e-mail address stands on somebody's card.
+
+    Whoever takes part by Telegram confirms there; a contact who never came is let in as themselves,
+    and so is everybody who has confirmed.
+    """
+    owner, email = _owner(request), request.sender.address.value
+    addresses = [o.address for o in request.store.people.list_identities(owner.id)] if owner else []
+    if owner is None or not addresses or email in addresses:
+        return None
+    has_chat = TELEGRAM in request.house.doors
+    return views.known_by_mail(owner.name, request.language, has_chat=has_chat)
+
+
+def person_of(request: Request) -> Person | None:
+    """Return the contact whom a new address belongs to: named by others, and never here before."""
+    owner = _owner(request)
+    if owner is None or request.store.people.list_identities(owner.id):
+        return None
+    return owner
+
+
+def _owner(request: Request) -> Person | None:
+    address = request.sender.address
+    return request.store.doors.find_owner(address.value) if address.channel == EMAIL else None
+
+
+def ask_in_chat(request: Request, _press: callbacks.AskInChat) -> Screen:
+    """Ask the person in their chat whether it is they who came by e-mail."""
+    owner = _owner(request)
+    if owner is not None:
+        email = request.sender.address.value
+        about = f"{owner.ref}:{request.today.isoformat()}"
+        request.tell(owner, views.is_it_you(email), kind="door asked for", about=about)
+    return views.asked_in_chat()
+
+
+def come_back(request: Request, _press: callbacks.ComeBack) -> Screen:
+    return request.house.home(request, None)
+
+
+def allow_mail(request: Request, _press: callbacks.AllowMail) -> Screen:
+    """Let the address of one's own card be a door."""
+    if EMAIL not in request.house.doors:
+        raise Refusal("press-out-of-date")
+    email = request.store.doors.own_email(request.actor.id)
+    if not email:
+        raise Refusal("door-no-email")
+    address = by_mail(email)
+    if request.store.organisers.is_appointed(address):
+        raise Refusal("door-taken")  # whoever reads it is to be an organiser: that is for them
+    if not request.store.people.open_door(request.actor.id, address):
+        known = request.store.people.find_by_address(address)
+        if known is None or known.id != request.actor.id:
+            raise Refusal("door-taken")
+    request.enter("door opened", person=request.actor.ref, door=EMAIL)
+    return views.mail_allowed(email, request.house.pages)
+
+
+def refuse(request: Request, press: callbacks.NotMine) -> Screen:
+    """Note that somebody else tried, and close the door where it was opened.
+
+    Whoever comes by it cannot have been asked.
+    """
+    if request.actor.address.channel == EMAIL:
+        raise Refusal("press-out-of-date")
+    request.store.sessions.end_all(request.actor.id)
+    if request.store.doors.close(request.actor.id, EMAIL, request.now):
+        request.enter("door closed", person=request.actor.ref, door=EMAIL)
+    shown = show_doors(request, press)
+    return replace(shown, paragraphs=(Text("door-closed"), *shown.paragraphs))
+
+
+def prefer(request: Request, press: callbacks.Prefer) -> Screen:
+    identities = request.store.people.list_identities(request.actor.id)
+    rules.check_may_prefer(identities, press.channel)
+    request.store.people.prefer(request.actor.id, press.channel)
+    return show_doors(request, press)
+
+
+def make_code(request: Request, press: callbacks.MakeCode) -> Screen:
+    """Make a link that connects Telegram once, in place of any account linked before."""
+    if not _can_link_telegram(request) or not request.house.identity.link:
+        return show_doors(request, press)
+    code = new_code()
+    request.store.doors.keep_code(request.actor.id, code, request.now)
+    return views.code(f"{request.house.identity.link}?start={code}")
+
+
+def _can_link_telegram(request: Request) -> bool:
+    return TELEGRAM in request.house.doors and request.actor.address.channel != TELEGRAM
+
+
+def unlink_old_telegram(request: Request, person: Person) -> bool:
+    """Make room for the sender's Telegram account by unlinking the one that `person` has.
+
+    The old account becomes a separate person without roles, so that it can be notified and can
+    write to the organisers. Returns False if there is nothing to replace.
+    """
+    people = request.store.people
+    addresses = {each.channel: each.address for each in people.list_identities(person.id)}
+    if request.actor.address.channel != TELEGRAM or TELEGRAM not in addresses:
+        return False
+    old_address = Address(TELEGRAM, addresses[TELEGRAM])
+    old_account = people.name_contact(
+        ref=request.house.new_ref(),
+        name=f"Telegram {old_address.value}",
+        language=person.language,
+        now=request.now,
+    )
+    people.move_identity(person.id, old_address, to=old_account.id, now=request.now)
+    about = request.enter("door closed", person=person.ref, door=TELEGRAM)
+    notice = views.telegram_replaced(request.sender.name)
+    request.tell(old_account, notice, kind="telegram replaced", about=about, of=person.id)
+    return True
+
+
+def finish_linking(request: Request, person: Person, *, replaced: bool) -> None:
+    """Use up the link code and confirm the new Telegram account by email.
+
+    An account that `replaced` another receives messages, unless the person has chosen email.
+    """
+    store = request.store
+    store.doors.use_codes(person.id, request.now)
+    if replaced and not any(each.is_preferred for each in store.people.list_identities(person.id)):
+        store.people.prefer(person.id, TELEGRAM)
+    notice, about = views.telegram_connected(request.sender.name), f"{person.ref}:{request.now}"
+    request.tell(person, notice, kind="door opened", about=about)
+    store.letters.prefer(person.id, kind="door opened", about=about)
+
+
+def follow_code(request: Request, code: str) -> Screen | None:
+    """Ask somebody known who brings the code of another person whether they are one."""
+    other = request.store.doors.find_by_code(code, request.now)
+    if other is None or other.id == request.actor.id:
+        return None
+    return views.is_it_also_you(_shown(request, other), code)
+
+
+def _shown(request: Request, person: Person) -> str:
+    identities = request.store.people.list_identities(person.id)
+    return next((one.address for one in identities if one.channel == EMAIL), person.name)
+
+
+def join(request: Request, press: callbacks.Join) -> Screen:
+    """Make one person of two who have said by both doors that they are the same.
+
+    The one who has no part in the cluster is erased; nothing of an organisation is lost.
+    """
+    store, mine = request.store, request.store.people.get(request.actor.id)
+    other = store.doors.find_by_code(press.code, request.now)
+    if other is None or other.id == mine.id:
+        raise Refusal("press-out-of-date")
+    address, people = _shown(request, other), sorted((other, mine), key=partial(_part, request))
+    replaced = unlink_old_telegram(request, other)
+    doors = [store.people.list_identities(person.id) for person in people]
+    rules.check_may_join(*doors, parts=[_part(request, person) for person in people])
+    gone, stays = people
+    store.people.join(stays.id, gone.id, request.now)
+    finish_linking(request, stays, replaced=replaced)
+    request.enter("people joined", person=stays.ref, other=gone.ref)
+    return views.joined(address)
+
+
+def _part(request: Request, person: Person) -> int:
+    """Weigh what somebody is to the cluster: a part in it, an application, or nothing."""
+    addresses = request.store.people.list_identities(person.id)
+    found = (request.store.people.find_standing(Address(a.channel, a.address)) for a in addresses)
+    standing = next(filter(None, found), None)
+    if standing is None:
+        return 0
+    roles = actor_of(request.store, request.actor.address, standing).roles - {Role.PERSON}
+    return 2 if roles - {Role.APPLICANT} else len(roles)
+
+
+def ask_name(request: Request, _press: callbacks.SayName) -> Screen:
+    _check_may_say_name(request)
+    return open_form(request, PERSON_NAME)
+
+
+def keep_name(request: Request, draft: Draft) -> Screen:
+    _check_may_say_name(request)
+    name = draft.answers["text"]
+    request.store.people.rename(request.actor.id, name)
+    return request.house.home(replace(request, actor=replace(request.actor, name=name)), None)
+
+
+def _check_may_say_name(request: Request, _subject: int = 0) -> None:
+    """Refuse to whoever acts for an organisation: they were accepted under their name."""
+    if request.store.organisations.list_of(request.actor.id):
+        raise Refusal("door-name-stands")
+
+
+def log_out(request: Request, press: callbacks.LogOut) -> Screen:
+    request.store.sessions.end_all(request.actor.id)
+    shown = show_doors(request, press)
+    return replace(shown, paragraphs=(Text("door-logged-out"), *shown.paragraphs))
+
+
+def is_asked(occasion: Occasion, person_id: int, _about: str) -> bool:
+    """Tell whether somebody still waits to be let in by e-mail."""
+    doors = occasion.store.people.list_identities(person_id)
+    return all(door.channel != EMAIL for door in doors)
+
+
+def notify_recovery_cancelled(due: Due) -> None:
+    """Tell both accounts and the organisers that the upgrade undid an account recovery.
+
+    Migration 0046 schedules this job, with `about` set to "claim id:owner id:claimant id".
+    """
+    claim_id, owner_id, claimant_id = map(int, due.about.split(":"))
+    owner, claimant = due.store.people.get(owner_id), due.store.people.get(claimant_id)
+    about = due.enter("account refused", claim=claim_id)
+    due.tell(owner, views.recovery_cancelled_for_owner(), kind=RECOVERY_CANCELLED, about=about)
+    notice = views.recovery_cancelled_for_claimant()
+    due.tell(claimant, notice, kind=RECOVERY_CANCELLED, about=about)
+    notice = views.recovery_cancelled_for_organisers(owner.name)
+    due.tell_organisers(notice, kind=RECOVERY_CANCELLED, about=about, of=owner.id)
+
+
+def _show_again(request: Request, _subject: int) -> Screen:
+    return request.house.home(request, None)
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.OpenDoors, show_doors, Action.USE_OWN_DATA),
+        Route(callbacks.AllowMail, allow_mail, Action.USE_OWN_DATA, fresh=show_doors),
+        Route(callbacks.NotMine, refuse, Action.USE_OWN_DATA, fresh=show_doors),
+        Route(callbacks.AskInChat, ask_in_chat, Action.ENTER, begins=True),
+        Route(callbacks.ComeBack, come_back, Action.ENTER),
+        Route(callbacks.SayName, ask_name, Action.USE_OWN_DATA, fresh=show_doors),
+        Route(callbacks.Prefer, prefer, Action.USE_OWN_DATA, fresh=show_doors),
+        Route(callbacks.MakeCode, make_code, Action.USE_OWN_DATA, fresh=show_doors),
+        Route(callbacks.Join, join, Action.USE_OWN_DATA, fresh=show_doors),
+        Route(callbacks.LogOut, log_out, Action.USE_OWN_DATA, fresh=show_doors),
+    ),
+    forms=(
+        FormRoute(
+            PERSON_NAME, Action.USE_OWN_DATA, keep_name, _show_again, allows=_check_may_say_name
+        ),
+    ),
+    deep_links=(follow_code,),
+    menu=(MenuEntry("menu-doors", callbacks.OpenDoors(), Action.USE_OWN_DATA, 89, door=EMAIL),),
+    jobs={RECOVERY_CANCELLED: notify_recovery_cancelled},
+    before_send={
+        "door asked for": is_asked,
+        "door opened": always,
+        "telegram replaced": always,
+        RECOVERY_CANCELLED: always,
+    },
+)

@@ -1,0 +1,308 @@
+"""Deciding about applications: accept, ask, return, refuse. The first decision counts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from bot.people import callbacks
+from bot.people.application_review import views
+from bot.people.application_review.forms import QUESTION, REFUSAL_REASON, RETURN_REASON
+from bot.people.application_review.services import (
+    KIND,
+    admit_colleague,
+    admit_organisation,
+    enter_and_tell,
+    enter_and_welcome,
+    look_into,
+    recall_promises,
+    recall_still,
+    settle,
+)
+from bot.people.applications.rules import (
+    WAITING,
+    Application,
+    ApplicationStatus,
+    Case,
+    is_contact,
+    promised_by,
+)
+from bot.people.applications.views import decided, subject
+from bot.people.organisations.rules import Organisation, votes_by_default
+from bot.people.representatives.views import replacement_proposed, welcome
+from bot.people.second_approval.rules import Act, check_may_confirm
+from bot.people.second_approval.services import (
+    carry_out,
+    effective_at,
+    is_proposed,
+    propose,
+    propose_vote,
+    seconds_for,
+)
+from bot.refusal import Refusal
+from bot.ui.access import Action, Role
+from bot.ui.feature import (
+    Command,
+    DeskRow,
+    Feature,
+    FormRoute,
+    Handler,
+    MenuEntry,
+    Route,
+    Subject,
+    always,
+    subject_of,
+)
+from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.filling import open_form
+from bot.ui.presses import Press
+from bot.ui.request import Occasion, Request
+from bot.ui.screen import PAGE, Screen, Text
+from bot.working_days import working_days_after
+
+OnOne = (
+    callbacks.Open
+    | callbacks.AcceptDeciding
+    | callbacks.AcceptObserving
+    | callbacks.Ask
+    | callbacks.Return
+    | callbacks.RefuseDeciding
+    | callbacks.OpenScan
+)
+
+
+def open_queue(request: Request, trigger: Press | Command) -> Screen:
+    page = trigger.page if isinstance(trigger, callbacks.OpenQueue) else 0
+    store = request.store.applications
+    waiting = store.list_waiting(many=PAGE, skipped=page * PAGE)
+    silent = len(store.list_awaiting())
+    return views.queue(waiting, total=store.count_waiting(), silent=silent, page=page)
+
+
+def open_one(request: Request, press: OnOne) -> Screen:
+    return show_card(request, press.application_id)
+
+
+def show_card(request: Request, application_id: int) -> Screen:
+    """Show the card of an application as it is now, to those who may see it."""
+    case, is_organiser = _case(request, application_id), _is_organiser(request)
+    if not case.is_shown_to(request.actor.id, is_organiser=is_organiser):
+        raise Refusal("application-none")
+    may_decide = case.may_be_decided_by(request.actor.id, is_organiser=is_organiser)
+    at = effective_at(request, case.proposal) if case.proposal else None
+    return views.application_card(case, may_decide=may_decide, waits_until=at)
+
+
+def open_scan(request: Request, press: callbacks.OpenScan) -> Screen:
+    case = _case(request, press.application_id)
+    may_look = case.is_shown_to(request.actor.id, is_organiser=_is_organiser(request))
+    if not may_look or not case.application.answers.get("scan"):
+        raise Refusal("application-none")
+    return views.scan(case.application)
+
+
+def accept(request: Request, press: callbacks.AcceptDeciding | callbacks.AcceptObserving) -> Screen:
+    """Accept a new participant, a colleague, or whoever is to act for a known organisation."""
+    case = _to_decide(request, press.application_id)
+    application, organisation = case.application, case.organisation
+    if organisation is None:
+        observes = isinstance(press, callbacks.AcceptObserving)
+        _accept_organisation(request, application, observes=observes)
+    elif case.decider is not None or is_contact(application.answers):
+        admit_colleague(request, application, organisation, by=request.actor.id)
+    else:
+        _accept_together(request, case, organisation)
+    now = request.store.applications.get(application.id)
+    return decided(now, show_card(request, now.id))
+
+
+def _accept_organisation(request: Request, application: Application, *, observes: bool) -> None:
+    organisation = admit_organisation(request, application, by=request.actor.id)
+    may_vote = votes_by_default(organisation.particulars.cluster_role) and not observes
+    at = effective_at(request, propose_vote(request, organisation)) if may_vote else None
+    welcome_ = welcome(organisation, votes_from=at)
+    enter_and_welcome(request, "application accepted", application, organisation.id, welcome_)
+
+
+def _accept_together(request: Request, case: Case, organisation: Organisation) -> None:
+    """Propose to entrust a known organisation to the applicant; a second organiser does it."""
+    if case.proposal is None:
+        _propose_mandate(request, case.application, organisation)
+        return
+    seconds = seconds_for(request, case.proposal)
+    check_may_confirm(case.proposal, request.actor.id, seconds=seconds)
+    carry_out(request, case.proposal)
+
+
+def _propose_mandate(
+    request: Request, application: Application, organisation: Organisation
+) -> None:
+    proposal = propose(request, Act.MANDATE, organisation.id, application_id=application.id)
+    request.renew(callbacks.Open(application.id))
+    request.enter("mandate proposed", application=application.id, organisation=organisation.id)
+    seconds = seconds_for(request, proposal)
+    at, case = effective_at(request, proposal), look_into(request, application)
+    request.tell_all(
+        [o for o in request.store.organisers.list_all() if o.person_id in seconds],
+        views.application_card(case, waits_until=at),
+        kind="mandate proposed",
+        about=str(proposal.id),
+        of=application.person_id,
+    )
+    request.tell_all(
+        case.team,
+        replacement_proposed(organisation, application, at),
+        kind="mandate proposed",
+        about=str(proposal.id),
+        of=application.person_id,
+    )
+
+
+def asks_first(form: Form) -> Handler:
+    """Make the handler that asks whoever decides for the question or the reason."""
+
+    def ask(request: Request, press: OnOne) -> Screen:
+        application = _to_decide(request, press.application_id).application
+        return open_form(request, form, subject=application.id)
+
+    return ask
+
+
+def submit_question(request: Request, draft: Draft) -> Screen:
+    """Bring the question to the applicant."""
+    application = _to_decide(request, draft.subject).application
+    request.store.applications.ask(application.id, draft.answers["text"], request.now)
+    request.renew(callbacks.Open(application.id))
+    return _tell_of_decision(request, application.id, "applicant asked", views.asked)
+
+
+def submit_return(request: Request, draft: Draft) -> Screen:
+    """Return the application; the applicant is told why and may correct it."""
+    return _turn_down(request, draft, ApplicationStatus.RETURNED, views.returned)
+
+
+def warn_of_refusal(request: Request, draft: Draft) -> Text:
+    application = request.store.applications.get(draft.subject)
+    named = {"number": application.id, "name": subject(application)}
+    return Text.of("admission-refuse-sure", **named, reason=draft.answers["text"])
+
+
+def submit_refusal(request: Request, draft: Draft) -> Screen:
+    """Refuse the application; the applicant is told why."""
+    return _turn_down(request, draft, ApplicationStatus.REFUSED, views.refused)
+
+
+def _turn_down(
+    request: Request,
+    draft: Draft,
+    status: ApplicationStatus,
+    told: Callable[[Application], Screen],
+) -> Screen:
+    application = _to_decide(request, draft.subject).application
+    settle(request, application, status, by=request.actor.id, reason=draft.answers["text"])
+    return _tell_of_decision(request, application.id, f"application {status}", told)
+
+
+def _tell_of_decision(
+    request: Request, application_id: int, act: str, told: Callable[[Application], Screen]
+) -> Screen:
+    application = request.store.applications.get(application_id)
+    enter_and_tell(request, act, application, told(application))
+    return decided(application, show_card(request, application_id))
+
+
+def _to_decide(request: Request, application_id: int) -> Case:
+    case = _case(request, application_id)
+    case.check_may_be_decided_by(request.actor.id, is_organiser=_is_organiser(request))
+    return case
+
+
+def _case(request: Request, application_id: int) -> Case:
+    return look_into(request, request.store.applications.get(application_id))
+
+
+def _is_organiser(request: Request) -> bool:
+    return Role.ORGANISER in request.actor.roles
+
+
+def is_waiting(occasion: Occasion, _person_id: int, about: str) -> bool:
+    """Tell whether an application still waits for a decision."""
+    application = occasion.store.applications.get(subject_of(about))
+    return application.status in WAITING
+
+
+def list_to_decide(request: Request) -> list[DeskRow]:
+    """Return what the person may decide: applications, or those of colleagues who join."""
+    store, is_organiser = request.store, _is_organiser(request)
+    led = store.organisations.list_led_by(request.actor.id)
+    joining = [each for id_ in led for each in store.applications.list_joining(id_)]
+    others = store.applications.list_waiting(many=PAGE) if is_organiser else []
+    cases = [look_into(request, each) for each in {a.id: a for a in (*joining, *others)}.values()]
+    return [
+        views.to_decide(
+            case.application, promised_by(case.application, request.house.zone, working_days_after)
+        )
+        for case in cases
+        if case.may_be_decided_by(request.actor.id, is_organiser=is_organiser)
+    ]
+
+
+def name_subject(request: Request, application_id: int) -> Text:
+    """Name an application to whoever made it and to those who decide."""
+    case = _case(request, application_id)
+    is_own = case.application.person_id == request.actor.id
+    if not (is_own or case.is_shown_to(request.actor.id, is_organiser=_is_organiser(request))):
+        raise Refusal("application-none")
+    return views.matter(case.application)
+
+
+FEATURE = Feature(
+    routes=(
+        Route("applications", open_queue, Action.DECIDE_APPLICATIONS),
+        Route(callbacks.OpenQueue, open_queue, Action.DECIDE_APPLICATIONS),
+        Route(callbacks.Open, open_one, Action.ADMIT_REPRESENTATIVES),
+        *(
+            Route(button, answer, Action.ADMIT_REPRESENTATIVES, fresh=open_one, renews=True)
+            for button, answer in (
+                (callbacks.AcceptDeciding, accept),
+                (callbacks.AcceptObserving, accept),
+                (callbacks.Ask, asks_first(QUESTION)),
+                (callbacks.Return, asks_first(RETURN_REASON)),
+                (callbacks.RefuseDeciding, asks_first(REFUSAL_REASON)),
+            )
+        ),
+        Route(callbacks.OpenScan, open_scan, Action.ADMIT_REPRESENTATIVES, fresh=open_one),
+    ),
+    forms=(
+        FormRoute(
+            QUESTION, Action.ADMIT_REPRESENTATIVES, submit_question, show_card, allows=_to_decide
+        ),
+        FormRoute(
+            RETURN_REASON, Action.ADMIT_REPRESENTATIVES, submit_return, show_card, allows=_to_decide
+        ),
+        FormRoute(
+            REFUSAL_REASON,
+            Action.ADMIT_REPRESENTATIVES,
+            submit_refusal,
+            show_card,
+            warns=warn_of_refusal,
+            allows=_to_decide,
+        ),
+    ),
+    menu=(MenuEntry("menu-applications", callbacks.OpenQueue(0), Action.DECIDE_APPLICATIONS, 3),),
+    jobs={KIND: recall_promises},
+    tasks=(list_to_decide,),
+    inquiry_topics={"application": Subject(name_subject, callbacks.Open)},
+    before_send={
+        "application": is_waiting,
+        "application replied": is_waiting,
+        "applicant asked": always,
+        "application returned": always,
+        "application refused": always,
+        "application accepted": always,
+        "representative admitted": always,
+        "colleague joined": always,
+        "acts for several": always,
+        "mandate proposed": is_proposed,
+        KIND: recall_still,
+    },
+)

@@ -1,0 +1,277 @@
+"""Accepting an application: an organisation enters, or somebody acts for one from now on."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+
+from bot.home.menu.services import with_what_awaits
+from bot.people import callbacks
+from bot.people.application_review import views
+from bot.people.applications import rules
+from bot.people.applications.rules import Application, ApplicationStatus, Case
+from bot.people.organisations.rules import Organisation, OrganisationStatus
+from bot.people.powers_of_attorney.services import watch
+from bot.people.powers_of_attorney.views import welcome_contact
+from bot.people.representatives import views as representatives_views
+from bot.people.second_approval.rules import Act, Proposal
+from bot.quiet_hours import is_open, next_at
+from bot.refusal import Refusal
+from bot.ui.request import Addressee, Due, Occasion
+from bot.ui.screen import Screen
+from bot.working_days import working_days_after
+
+KIND = "applications promised"
+LONGEST_QUEUE = 200
+
+
+def look_into(occasion: Occasion, application: Application) -> Case:
+    """Return an application with everything that whoever decides it should know."""
+    store, by = occasion.store, application.decided_by
+    organisation = store.organisations.find_by_inn(application.inn)
+    return Case(
+        application,
+        store.applications.get_background(application),
+        organisation,
+        tuple(store.organisations.list_representatives(organisation.id)) if organisation else (),
+        tuple(
+            one.particulars.short_name
+            for one in store.organisations.list_of(application.person_id)
+            if one.is_confirmed and one != organisation
+        ),
+        _proposal(occasion, application, organisation),
+        store.people.get(by).name if by else "",
+    )
+
+
+def _proposal(
+    occasion: Occasion, application: Application, organisation: Organisation | None
+) -> Proposal | None:
+    """Return what waits for a second organiser: the acceptance, or the vote that follows it."""
+    proposals = occasion.store.proposals
+    if organisation is None or application.status is not ApplicationStatus.ACCEPTED:
+        return proposals.find_of(application.id)
+    about = proposals.list_about(organisation.id)
+    return next((proposal for proposal in about if proposal.act is Act.VOTE), None)
+
+
+def tell_deciders(
+    occasion: Occasion, application: Application, said: Screen, *, kind: str, about: str
+) -> bool:
+    """Tell those who may decide: the voting colleague of whoever joins, else the organisers.
+
+    False when there is nobody.
+    """
+    case = look_into(occasion, application)
+    organisers = [
+        organiser
+        for organiser in occasion.store.organisers.list_all()
+        if case.may_be_decided_by(organiser.person_id, is_organiser=True)
+    ]
+    deciders: list[Addressee] = [case.decider] if case.decider else [*organisers]
+    occasion.tell_all(deciders, said, kind=kind, about=about, of=application.person_id)
+    return bool(deciders)
+
+
+def admit_organisation(occasion: Occasion, application: Application, *, by: int) -> Organisation:
+    """Let a new organisation take part as an observer does; its vote is a matter of its own."""
+    organisations = occasion.store.organisations
+    organisation_id = organisations.enter(rules.particulars_of(application.answers), votes=False)
+    if organisation_id is None:
+        raise Refusal("application-inn-registered")
+    settle(
+        occasion, application, ApplicationStatus.ACCEPTED, by=by, organisation_id=organisation_id
+    )
+    organisations.record_change(
+        organisation_id, OrganisationStatus.CONFIRMED, by_ref=occasion.by, now=occasion.now
+    )
+    organisation = organisations.get(organisation_id)
+    seat(occasion, application, organisation)
+    return organisation
+
+
+def admit_colleague(
+    occasion: Occasion, application: Application, organisation: Organisation, *, by: int
+) -> None:
+    """Let somebody act for a participant; the colleagues are told."""
+    rules.check_may_join(organisation)
+    settle(occasion, application, ApplicationStatus.ACCEPTED, by=by)
+    colleagues = occasion.store.organisations.list_representatives(organisation.id)
+    seat(occasion, application, organisation)
+    is_contact = rules.is_contact(application.answers)
+    said = (welcome_contact if is_contact else representatives_views.welcome_colleague)(
+        organisation
+    )
+    about = enter_and_welcome(
+        occasion, "representative admitted", application, organisation.id, said
+    )
+    occasion.tell_all(
+        colleagues,
+        representatives_views.colleague_joined(organisation, application),
+        kind="colleague joined",
+        about=about,
+        of=application.person_id,
+        but=occasion.doer,
+    )
+
+
+def settle(
+    occasion: Occasion,
+    application: Application,
+    status: ApplicationStatus,
+    *,
+    by: int,
+    reason: str = "",
+    organisation_id: int | None = None,
+) -> None:
+    """Decide an application; refused when somebody got there first."""
+    is_first = occasion.store.applications.decide(
+        application.id,
+        status,
+        by=by,
+        now=occasion.now,
+        reason=reason,
+        organisation_id=organisation_id,
+    )
+    if not is_first:
+        raise Refusal("application-settled-meanwhile")
+    occasion.renew(callbacks.Open(application.id))
+
+
+def enter_and_tell(occasion: Occasion, act: str, application: Application, said: Screen) -> str:
+    """Enter an act into the journal, tell the applicant of it, and return the entry's hash."""
+    applicant = occasion.store.people.get(application.person_id)
+    about = occasion.enter(
+        act, application=application.id, inn=application.inn, applicant=applicant.ref
+    )
+    occasion.tell(applicant, said, kind=act, about=about)
+    return about
+
+
+def enter_and_welcome(
+    occasion: Occasion, act: str, application: Application, where: int, welcome: Screen
+) -> str:
+    """Do the same for somebody who has just got their part: the message ends with what waits."""
+    said = with_what_awaits(occasion, where, welcome)
+    return enter_and_tell(occasion, act, application, said)
+
+
+def seat(occasion: Occasion, application: Application, organisation: Organisation) -> None:
+    """Let the applicant act for an organisation."""
+    person, about = application.person_id, str(application.id)
+    let_act(occasion, person, application.answers, organisation, about=about)
+
+
+def let_act(
+    occasion: Occasion,
+    person_id: int,
+    answers: Mapping[str, str],
+    organisation: Organisation,
+    *,
+    about: str,
+    named_by: int | None = None,
+) -> None:
+    """Let a person act for an organisation; whoever shares them with another one is told.
+
+    Where nobody votes for it, whoever brought a contact does not make them a representative alone.
+    """
+    organisations = occasion.store.organisations
+    others = [o for o in organisations.list_of(person_id) if o.is_confirmed]
+    added = organisations.add_representative(
+        organisation.id,
+        person_id,
+        position=answers["position"],
+        phone=answers["phone"],
+        email=answers["email"],
+        authority=rules.authority_of(answers),
+        now=occasion.now,
+    )
+    if added is None:
+        raise Refusal("application-already-acts")
+    if rules.is_contact(answers):
+        team = organisations.list_representatives(organisation.id)
+        if (named_by or occasion.doer) and not any(one.is_voting for one in team):
+            organisations.note_who_named(added, named_by or occasion.doer)
+    elif occasion.doer:
+        occasion.store.powers.note_verified(added, occasion.doer, occasion.now)
+    watch(occasion, occasion.store.mandates.get_holder(added))
+    if others:
+        served = [*others, organisation]
+        _tell_of_several(occasion, person_id, answers["name"], served, about=about)
+
+
+def _tell_of_several(
+    occasion: Occasion, person: int, name: str, served: list[Organisation], *, about: str
+) -> None:
+    """Tell the main representatives of all these organisations, and the organisers."""
+    store = occasion.store
+    teams = [r for each in served for r in store.organisations.list_representatives(each.id)]
+    voting = [r for r in teams if r.is_voting and r.person_id != person]
+    occasion.tell_all(
+        [*voting, *store.organisers.list_all()],
+        representatives_views.acts_for_several(name, served),
+        kind="acts for several",
+        about=about,
+        of=person,
+        but=person,
+    )
+
+
+def recall_on_promised_day(occasion: Occasion, application: Application) -> None:
+    """Let those who decide be reminded in the morning of the day that was promised."""
+    day = rules.promised_by(application, occasion.house.zone, working_days_after).date()
+    _recall(occasion, datetime.combine(day, rules.REMINDED_AT, tzinfo=occasion.house.zone))
+
+
+def recall_promises(due: Due) -> None:
+    """Remind organisers and main representatives of what is promised today or is late.
+
+    Again each working day, until it is decided.
+    """
+    late = _list_late(due)
+    if not late:
+        return
+    if is_open(due.now, due.house.zone):
+        deciders = [case.decider for case, _ in late if case.decider is not None]
+        people: list[Addressee] = [*due.store.organisers.list_all(), *deciders]
+        for person in people:
+            if said := _promised_to(due, person.person_id, late):
+                due.tell(person, said, kind=KIND, about=due.today.isoformat())
+    _recall(due, next_at(rules.REMINDED_AT, due.now, due.house.zone))
+
+
+def recall_still(occasion: Occasion, person_id: int, about: str) -> Screen | bool:
+    """Name what still waits for a person; another day has its own reminder."""
+    if about != occasion.today.isoformat():
+        return False
+    return _promised_to(occasion, person_id, _list_late(occasion)) or False
+
+
+def _list_late(occasion: Occasion) -> list[tuple[Case, datetime]]:
+    """Return the applications promised for today or earlier, each with its promise."""
+    waiting = occasion.store.applications.list_waiting(many=LONGEST_QUEUE)
+    zone, today = occasion.house.zone, occasion.today
+    promises = [
+        (look_into(occasion, one), rules.promised_by(one, zone, working_days_after))
+        for one in waiting
+    ]
+    return [(case, until) for case, until in promises if until.date() <= today]
+
+
+def _promised_to(
+    occasion: Occasion, person_id: int, late: list[tuple[Case, datetime]]
+) -> Screen | None:
+    """Say in one message all that waits for a person; organisers also see who is silent."""
+    organisers = {organiser.person_id for organiser in occasion.store.organisers.list_all()}
+    is_organiser = person_id in organisers
+    own = [
+        (case, until)
+        for case, until in late
+        if case.may_be_decided_by(person_id, is_organiser=is_organiser)
+        or (is_organiser and case.decider is not None)
+    ]
+    return views.promised(own) if own else None
+
+
+def _recall(occasion: Occasion, at: datetime) -> None:
+    occasion.store.due_work.schedule(KIND, at.date().isoformat(), at)

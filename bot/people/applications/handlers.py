@@ -1,0 +1,348 @@
+"""Applying: for a new organisation, or to act for a known one."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.people import callbacks
+from bot.people.application_review.services import look_into, recall_on_promised_day, tell_deciders
+from bot.people.application_review.views import application_card, reply_arrived
+from bot.people.applications import rules, views
+from bot.people.applications.forms import (
+    APPLICATION,
+    FORMS,
+    JOINING,
+    REPLY,
+    SUPPLEMENT,
+    whole_reply,
+)
+from bot.people.applications.rules import Application, ApplicationStatus, Kind
+from bot.people.applications.services import (
+    AWAITS,
+    DRAFT_WAITS,
+    draft_waits_still,
+    recall_draft,
+    recall_next_working_day,
+)
+from bot.people.organisations.handlers import open_card, open_mine
+from bot.people.organisations.rules import Organisation
+from bot.refusal import Refusal
+from bot.ui.access import MEMBERS, Action, Role
+from bot.ui.awaited import Matter
+from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, MenuEntry, Quoted, Route, Unasked
+from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.filling import open_draft, open_form, show_open_form, take_answer
+from bot.ui.request import Request
+from bot.ui.screen import Screen
+from bot.ui.typed import requisites
+from bot.ui.typed.written import words
+
+OnMine = (
+    callbacks.OpenApplication
+    | callbacks.Correct
+    | callbacks.AskToWithdraw
+    | callbacks.Withdraw
+    | callbacks.WithdrawToCorrect
+    | callbacks.GiveReply
+)
+
+
+def apply(request: Request, press: callbacks.Apply) -> Screen:
+    """Open the form, or show the application that waits, or the participant one acts for."""
+    latest = request.store.applications.find_latest_of(request.actor.id)
+    if latest is not None and latest.status in rules.WAITING:
+        return views.my_application(latest)
+    drafts = request.store.drafts
+    begun = drafts.find_open(request.actor.id)
+    is_under_way = begun is not None and begun.form == APPLICATION.name
+    mine = request.store.organisations.list_of(request.actor.id)
+    if any(each.is_confirmed for each in mine) and not is_under_way:
+        return views.acts_already(open_mine(request, press))
+    is_withdrawn = latest is not None and latest.status is ApplicationStatus.WITHDRAWN
+    if latest and is_withdrawn and latest.answers and not drafts.list_of(request.actor.id):
+        return views.my_application(latest)
+    return _begin(request, APPLICATION)
+
+
+def _begin(
+    request: Request, form: Form, *, subject: int = 0, answers: Mapping[str, str] | None = None
+) -> Screen:
+    """Open a form, and see to it that people are reminded of it once if they leave it."""
+    recall_next_working_day(request, form.name, subject)
+    return open_form(request, form, subject=subject, answers=answers)
+
+
+def take_loose_requisites(request: Request, said: Unasked) -> Screen | None:
+    """Begin an application where a newcomer sends an ИНН or requisites without being asked.
+
+    A draft of the same organisation goes on with them; one of another is offered as it was.
+    """
+    is_new = request.actor.roles <= {Role.PERSON} and not said.is_edited
+    text = words(said.written.html)
+    inns = requisites.read(text).inns
+    if not is_new or said.written.file or not inns:
+        return None
+    opened = _begin(request, APPLICATION)
+    draft = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
+    if draft is None or draft.answers.get("inn", inns[0]) not in inns:
+        return opened
+    first = APPLICATION.questions[0].key
+    noted = replace(draft, step=first, messages={**draft.messages, str(said.message_id): first})
+    return take_answer(request, noted, text)
+
+
+def apply_for_another(request: Request, _press: callbacks.ApplyForAnother) -> Screen:
+    return _begin(request, APPLICATION)
+
+
+def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
+    """Offer to join a participant that is known, or to claim it; its own people see its card.
+
+    `subject` is the participant that is claimed. An excluded organisation applies like a new one.
+    """
+    known = request.store.organisations.find_by_inn(inn) if inn else None
+    if known is None or not known.is_confirmed or known.id == draft.subject:
+        return None
+    if known in request.store.organisations.list_of(request.actor.id):
+        return views.acts_already(open_card(request, callbacks.OpenCard(known.id)))
+    return views.already_known(known)
+
+
+def ask_to_join(request: Request, press: callbacks.AskToJoin) -> Screen:
+    """Open the short form of a representative."""
+    organisation = _foreign(request, press.organisation_id)
+    begun = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
+    if begun is not None and not begun.answers:
+        request.store.drafts.drop(request.actor.id, begun)
+    return _begin(request, JOINING, subject=organisation.id)
+
+
+def claim(request: Request, press: callbacks.Claim) -> Screen:
+    """Go on with the whole form, for an organisation that somebody else represents."""
+    organisation = _foreign(request, press.organisation_id)
+    begun = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
+    if begun is not None:
+        request.store.drafts.drop(request.actor.id, begun)
+    answers = {**(begun.answers if begun else {}), "inn": organisation.particulars.inn}
+    return _begin(request, APPLICATION, subject=organisation.id, answers=answers)
+
+
+def _foreign(request: Request, organisation_id: int) -> Organisation:
+    """Return a participant for which the person does not act."""
+    organisation = rules.check_may_join(request.store.organisations.find(organisation_id))
+    if organisation in request.store.organisations.list_of(request.actor.id):
+        raise Refusal("application-already-acts")
+    return organisation
+
+
+def submit_application(request: Request, draft: Draft) -> Screen:
+    """Send the application of an organisation, new or claimed, to the organisers."""
+    answers = rules.completed(draft.answers)
+    known = request.store.organisations.find_by_inn(answers["inn"])
+    known_id = known.id if known else None
+    return _send(request, Kind.ORGANISATION, answers["inn"], answers, organisation_id=known_id)
+
+
+def submit_joining(request: Request, draft: Draft) -> Screen:
+    """Send a representative's application to the main representative and the organisers."""
+    organisation = rules.check_may_join(request.store.organisations.find(draft.subject))
+    p = organisation.particulars
+    answers = {**draft.answers, "short_name": p.short_name}
+    return _send(request, Kind.JOINING, p.inn, answers, organisation_id=organisation.id)
+
+
+def _send(
+    request: Request,
+    kind: Kind,
+    inn: str,
+    answers: dict[str, str],
+    organisation_id: int | None = None,
+) -> Screen:
+    application = record(request, kind, inn, answers, organisation_id)
+    case = look_into(request, application)
+    live = callbacks.Open(application.id) if case.decider is None else None
+    card, about = replace(application_card(case), live=live), str(application.id)
+    is_heard = tell_deciders(request, application, card, kind="application", about=about)
+    said = views.sent(application, is_heard=is_heard)
+    return request.give_receipt(said, about=f"application:{about}")
+
+
+def count_of_day(request: Request) -> int:
+    """Return how many applications the person has sent in 24 hours."""
+    sender = request.house.disguise(request.actor.address.value)
+    return request.store.applications.count_of_day(request.actor.id, sender, request.now)
+
+
+def record(
+    request: Request, kind: Kind, inn: str, answers: dict[str, str], organisation_id: int | None
+) -> Application:
+    """Keep an application; whoever decides it is told by the caller."""
+    applications, actor = request.store.applications, request.actor
+    rules.check_may_send(count_of_day(request))
+    number = applications.send(
+        kind, actor.id, inn=inn, answers=answers, now=request.now, organisation_id=organisation_id
+    )
+    if number is None:
+        raise Refusal("application-already-waits")
+    request.store.people.rename(actor.id, answers["name"])
+    request.enter("application sent", application=number, kind=kind, inn=inn)
+    application = applications.get(number)
+    recall_on_promised_day(request, application)
+    return application
+
+
+def _show_latest(request: Request, _subject: int) -> Screen:
+    latest = request.store.applications.find_latest_of(request.actor.id)
+    return views.my_application(latest) if latest else request.house.home(request, None)
+
+
+def open_application(request: Request, press: OnMine) -> Screen:
+    return show_mine(request, press.application_id)
+
+
+def show_mine(request: Request, application_id: int) -> Screen:
+    return views.my_application(_mine(request, application_id))
+
+
+def correct(request: Request, press: callbacks.Correct) -> Screen:
+    application = _mine(request, press.application_id)
+    rules.check_may_correct(application, request.actor.id)
+    form, subject = FORMS[application.kind], application.organisation_id or 0
+    if application.status is ApplicationStatus.RETURNED:
+        return open_form(request, form, subject=subject, given=application.answers)
+    if request.store.drafts.find(request.actor.id, form.name, subject):
+        return open_form(request, form, subject=subject)
+    return _begin_again(request, application)
+
+
+def _begin_again(request: Request, application: Application) -> Screen:
+    """Make the answers a draft, of which its owner is reminded: nobody else has them any more."""
+    form, subject = FORMS[application.kind], application.organisation_id or 0
+    recall_next_working_day(request, form.name, subject)
+    return open_form(request, form, subject=subject, answers=application.answers)
+
+
+def withdraw_to_correct(request: Request, press: callbacks.WithdrawToCorrect) -> Screen:
+    """Take an application back and begin with its answers: nobody has to type them again."""
+    if count_of_day(request) >= rules.PER_DAY:
+        raise Refusal("application-correct-tomorrow", limit=rules.PER_DAY)
+    _take_back(request, press.application_id)
+    application = _mine(request, press.application_id)
+    return views.withdrawn_to_correct(application, _begin_again(request, application))
+
+
+def ask_to_withdraw(request: Request, press: callbacks.AskToWithdraw) -> Screen:
+    application = _mine(request, press.application_id)
+    rules.check_is_waiting(application)
+    return views.sure_to_withdraw(application)
+
+
+def withdraw(request: Request, press: callbacks.Withdraw) -> Screen:
+    _take_back(request, press.application_id)
+    return show_mine(request, press.application_id)
+
+
+def _take_back(request: Request, application_id: int) -> None:
+    application = _mine(request, application_id)
+    rules.check_is_waiting(application)
+    request.store.applications.decide(
+        application.id, ApplicationStatus.WITHDRAWN, by=request.actor.id, now=request.now
+    )
+    request.renew(callbacks.Open(application.id))
+    request.enter("application withdrawn", application=application.id)
+
+
+def give_reply(request: Request, press: callbacks.GiveReply) -> Screen:
+    """Ask for the reply, or for what is to be added to it."""
+    application = _mine(request, press.application_id)
+    rules.check_may_reply(application)
+    form = SUPPLEMENT if application.reply else REPLY
+    return open_form(request, form, subject=application.id)
+
+
+def take_loose_reply(request: Request, said: Unasked) -> Screen | None:
+    """Take a text as the reply that is awaited: many people type it without pressing anything."""
+    latest = request.store.applications.find_latest_of(request.actor.id)
+    is_awaited = latest is not None and latest.status is ApplicationStatus.ASKED
+    if latest is None or not is_awaited or said.is_edited or said.written.file:
+        return None
+    open_form(request, REPLY, subject=latest.id)
+    draft = open_draft(request)
+    return take_answer(request, draft, words(said.written.html)) if draft else None
+
+
+def take_quoting_reply(request: Request, said: Unasked, quoted: Quoted) -> Screen | None:
+    """Do the same for a text that quotes the question, whatever form is open."""
+    is_reply = any(isinstance(press, callbacks.GiveReply) for press in quoted.presses)
+    return take_loose_reply(request, said) if is_reply else None
+
+
+def submit_reply(request: Request, draft: Draft) -> Screen:
+    """Bring the reply to those who decide."""
+    application = _mine(request, draft.subject)
+    rules.check_may_reply(application)
+    reply = whole_reply(f"{application.reply}\n{draft.answers['text']}")
+    scan = draft.answers.get("scan")
+    answers = {**application.answers, "scan": scan} if scan else None
+    if not request.store.applications.reply(
+        application.id, request.actor.id, reply, answers=answers
+    ):
+        raise Refusal("application-nothing-asked")
+    answered = _mine(request, application.id)
+    about = f"{answered.id}:{request.now.isoformat()}"
+    said = reply_arrived(answered)
+    tell_deciders(request, answered, said, kind="application replied", about=about)
+    return views.replied(answered)
+
+
+def _mine(request: Request, application_id: int) -> Application:
+    application = request.store.applications.get(application_id)
+    if application.person_id != request.actor.id:
+        raise Refusal("application-none")
+    return application
+
+
+def list_mine(request: Request) -> list[DeskRow]:
+    """Return the reply or the correction that is awaited from the applicant."""
+    latest = request.store.applications.find_latest_of(request.actor.id)
+    return views.owed(latest) if latest else []
+
+
+def list_own(request: Request) -> Kept:
+    found = request.store.applications.list_of(request.actor.id)
+    return Kept("kept-applications", [p for a in found for p in views.my_application(a).paragraphs])
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.Apply, apply, Action.APPLY, fresh=show_open_form),
+        Route(callbacks.ApplyForAnother, apply_for_another, Action.APPLY, fresh=show_open_form),
+        Route(callbacks.Claim, claim, Action.APPLY, fresh=show_open_form),
+        Route(callbacks.AskToJoin, ask_to_join, Action.APPLY, fresh=show_open_form),
+        Route(callbacks.OpenApplication, open_application, Action.APPLY),
+        Route(callbacks.Correct, correct, Action.APPLY, fresh=open_application),
+        Route(callbacks.AskToWithdraw, ask_to_withdraw, Action.APPLY, fresh=open_application),
+        Route(callbacks.Withdraw, withdraw, Action.APPLY, fresh=open_application),
+        Route(
+            callbacks.WithdrawToCorrect, withdraw_to_correct, Action.APPLY, fresh=open_application
+        ),
+        Route(callbacks.GiveReply, give_reply, Action.APPLY, fresh=open_application),
+    ),
+    forms=(
+        FormRoute(
+            APPLICATION, Action.APPLY, submit_application, _show_latest, checks={"inn": check_inn}
+        ),
+        FormRoute(JOINING, Action.APPLY, submit_joining, _show_latest),
+        FormRoute(REPLY, Action.APPLY, submit_reply, show_mine),
+        FormRoute(SUPPLEMENT, Action.APPLY, submit_reply, show_mine),
+    ),
+    jobs={DRAFT_WAITS: recall_draft},
+    before_send={DRAFT_WAITS: draft_waits_still},
+    message_handlers=(take_loose_requisites, take_loose_reply),
+    menu=(MenuEntry("menu-apply", callbacks.Apply(), Action.APPLY, 10, needless_for=MEMBERS),),
+    tasks=(list_mine,),
+    reply_handlers=(take_quoting_reply,),
+    personal_data=(list_own,),
+    pending_responses={Matter.APPLICATION: AWAITS},
+)

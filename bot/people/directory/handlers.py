@@ -1,0 +1,384 @@
+"""Finding a participant: by any word of its card, by cluster role, or page by page."""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import replace
+
+from bot.people import callbacks
+from bot.people.directory import rules, views
+from bot.people.directory.forms import INTRODUCTION
+from bot.people.directory.rules import Acquaintance, Matches, Part, Search, recent
+from bot.people.directory.services import UNHEARD, look_soon, say_if_unheard
+from bot.people.membership.views import absent_button, acts_on
+from bot.people.onboarding.views import invite_all_button
+from bot.people.organisations.cluster_roles import CLUSTER_ROLES
+from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.people.organisations.views import correct_button
+from bot.people.second_approval.services import list_prospects
+from bot.people.spreadsheets.views import send_button, tables_button
+from bot.refusal import Refusal
+from bot.ui.access import Action
+from bot.ui.feature import (
+    Command,
+    DeskRow,
+    Feature,
+    FormRoute,
+    Kept,
+    MenuEntry,
+    Route,
+    Unasked,
+    always,
+    subject_of,
+)
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.filling import open_form
+from bot.ui.presses import Press
+from bot.ui.request import Occasion, Request
+from bot.ui.screen import PAGE, Button, Screen, Text
+from bot.ui.typed.answers import tidy
+from bot.ui.typed.written import words
+
+OnOne = (
+    callbacks.OpenParticipant
+    | callbacks.Exclude
+    | callbacks.Confirm
+    | callbacks.Drop
+    | callbacks.ProposeVote
+)
+
+OnRequest = callbacks.OpenRequest | callbacks.GiveContact | callbacks.NotNow
+
+
+def list_participants(request: Request, trigger: Press | Command) -> Screen:
+    """Show everybody by pages, or whom the words behind the command name."""
+    sought = tidy(trigger.payload) if isinstance(trigger, Command) else ""
+    if sought:
+        return _look_for(request, sought)
+    page = trigger.page if isinstance(trigger, callbacks.OpenList) else 0
+    return _page(request, request.store.searches.begin(request.actor.id, "", request.now), page)
+
+
+def page_of_participants(request: Request, page: int) -> list[Organisation]:
+    """Return a page by name, and one organisation more where there is a next page."""
+    return request.store.organisations.list_confirmed(many=PAGE + 1, skipped=page * PAGE)
+
+
+def search_again(request: Request, said: Unasked) -> Screen | None:
+    """Look for what is typed into a field for it, or while the list or a card was opened last.
+
+    What finds nobody and is too long for a search is left to whom it may concern.
+    """
+    text = tidy(words(said.written.html))
+    if said.is_edited or said.written.file or not request.may(Action.SEE_PARTICIPANTS):
+        return None
+    latest = request.store.searches.find_latest(request.actor.id)
+    is_open = rules.is_on_screen(latest, pressed_at=request.pressed_at, now=request.now)
+    if not (is_open or said.is_sought) or not rules.may_be_name(text):
+        return None
+    is_call = is_open and rules.is_call(text)
+    return _look_for(request, text) if is_call or _names_somebody(request, text) else None
+
+
+def _names_somebody(request: Request, text: str) -> bool:
+    sought = rules.sought_in(text)
+    matches = request.store.directory.search(Search(0, sought, "", Part.ANY, 0, request.now))
+    return bool(matches.found) and not matches.is_near
+
+
+def _look_for(request: Request, text: str) -> Screen:
+    """Show whom the words name; the card at once where it is one participant."""
+    sought = rules.sought_in(text)
+    search = request.store.searches.begin(request.actor.id, sought, request.now)
+    matches = _others(request, search)
+    if len(matches.found) == 1 and not matches.is_near:
+        return show_participant(request, matches.found[0].organisation_id)
+    return _found(request, search, matches)
+
+
+def open_search(request: Request, press: callbacks.OpenSearch) -> Screen:
+    search = request.store.searches.get(press.search_id, request.actor.id)
+    return _page(request, search, press.page)
+
+
+def _page(request: Request, search: Search, page: int) -> Screen:
+    request.store.searches.look(search, page, request.now)
+    search = replace(search, page=page)
+    if not search.words:
+        return _everybody(request, search)
+    return _found(request, search, _others(request, search))
+
+
+def _others(request: Request, search: Search) -> Matches:
+    mine = {o.id for o in request.store.organisations.list_of(request.actor.id)}
+    return rules.others(request.store.directory.search(search), mine)
+
+
+def _everybody(request: Request, search: Search) -> Screen:
+    found = request.store.organisations.list_confirmed(
+        many=PAGE + 1, skipped=search.page * PAGE, cluster_role=search.cluster_role
+    )
+    tools = [send_button(), tables_button()] if request.may(Action.KEEP_REGISTER) else []
+    if not found:
+        return _with_absent(request, views.nobody_yet(tools))
+    here = [(organisation, Part.ANY) for organisation in found[:PAGE]]
+    shown = views.participants(search, here, is_near=False, is_more=len(found) > PAGE)
+    if not request.may(Action.EXCLUDE):
+        return shown
+    made = views.made_acquaintances(request.store.acquaintances.count())
+    *rows, menu = shown.buttons
+    with_tools = (*rows, tuple(tools), *_invite_all(request), menu)
+    return _with_absent(
+        request, replace(shown, paragraphs=(*shown.paragraphs, made), buttons=with_tools)
+    )
+
+
+def _invite_all(request: Request) -> list[tuple[Button]]:
+    """Return the button that invites everybody, where there is somebody to invite."""
+    return [(invite_all_button(),)] if request.store.invitations.list_unrepresented(many=1) else []
+
+
+def _with_absent(request: Request, shown: Screen) -> Screen:
+    """Lead organisers to those who do not take part now, where there are any."""
+    if not request.may(Action.EXCLUDE) or not request.store.organisations.list_absent(many=1):
+        return shown
+    return replace(shown, buttons=(*shown.buttons[:-1], (absent_button(),), *shown.buttons[-1:]))
+
+
+def _found(request: Request, search: Search, matches: Matches) -> Screen:
+    if not matches.found:
+        return views.nobody_found(search, request.store.organisations.count_roles())
+    start, end = search.page * PAGE, (search.page + 1) * PAGE
+    here = [(_get(request, m.organisation_id), m.part) for m in matches.found[start:end]]
+    is_more = len(matches.found) > end
+    return views.participants(search, here, is_near=matches.is_near, is_more=is_more)
+
+
+def _get(request: Request, organisation_id: int) -> Organisation:
+    return request.store.organisations.get(organisation_id)
+
+
+def choose_role(request: Request, press: callbacks.ChooseRole) -> Screen:
+    """Show the cluster roles of those who were found, or of everybody."""
+    search = request.store.searches.get(press.search_id, request.actor.id)
+    if not search.words:
+        return views.choose_role(search, request.store.organisations.count_roles())
+    found = _others(request, replace(search, cluster_role="")).found
+    roles = Counter(_get(request, m.organisation_id).particulars.cluster_role for m in found)
+    return views.choose_role(search, roles)
+
+
+def list_of_role(request: Request, press: callbacks.OfRole) -> Screen:
+    """Show the same search among one cluster role; without a search, everybody of that role."""
+    if press.cluster_role and press.cluster_role not in CLUSTER_ROLES:
+        raise Refusal("press-out-of-date")
+    searches, person = request.store.searches, request.actor.id
+    sought = searches.get(press.search_id, person).words if press.search_id else ""
+    search = searches.begin(person, sought, request.now, cluster_role=press.cluster_role)
+    return _page(request, search, 0)
+
+
+def find_partners(request: Request, press: callbacks.WhoNeeds | callbacks.WhoOffers) -> Screen:
+    """Look for what one's own organisation offers among needs, and the other way round."""
+    mine = request.store.organisations.list_of(request.actor.id)
+    own = next((o for o in mine if o.id == press.organisation_id), None)
+    if own is None:
+        raise Refusal("organisation-none")
+    p, needed = own.particulars, isinstance(press, callbacks.WhoNeeds)
+    sought, part = (p.offers, Part.NEEDS) if needed else (p.needs, Part.OFFERS)
+    search = request.store.searches.begin(request.actor.id, sought, request.now, part=part)
+    return _page(request, search, 0)
+
+
+def open_participant(request: Request, press: OnOne) -> Screen:
+    return show_participant(request, press.organisation_id)
+
+
+def show_participant(request: Request, organisation_id: int) -> Screen:
+    """Show a participant as it is now, with contacts to organisers and its own people."""
+    organisation = _get(request, organisation_id)
+    latest = request.store.searches.find_latest(request.actor.id)
+    if latest:
+        request.store.searches.look(latest, latest.page, request.now)
+    back, today = views.back_to(latest), request.today
+    found = request.store.organisations.list_representatives(organisation.id)
+    if request.may(Action.EXCLUDE):
+        return _for_organiser(request, organisation, found, back)
+    if not organisation.is_confirmed:
+        raise Refusal("participants-none-such")
+    if request.actor.id in {r.person_id for r in found}:
+        return views.participant_for_colleagues(organisation, found, today=today, back=back)
+    contact, act = _acquaintance(request, organisation)
+    speaker = next((r for r in found if r.authority.basis is not Basis.CONTACT), None)
+    return views.participant(organisation, speaker, contact=contact, act=act, back=back)
+
+
+def _for_organiser(
+    request: Request, organisation: Organisation, team: list[Representative], back: Button
+) -> Screen:
+    """Show organisers what they may do as well, except about an organisation of their own."""
+    proposals = list_prospects(request, organisation.id)
+    shown = views.participant_for_organisers(
+        organisation, team, proposals, today=request.today, back=back
+    )
+    if any(one.person_id == request.actor.id for one in team):
+        return shown
+    proposed = {each.proposal.act for each in proposals}
+    acts = [[correct_button(organisation.id)], *acts_on(organisation, proposed)]
+    return replace(shown, buttons=(*shown.buttons[:-2], *map(tuple, acts), *shown.buttons[-2:]))
+
+
+def _acquaintance(
+    request: Request, organisation: Organisation
+) -> tuple[Text | None, Button | None]:
+    """Return how far the actor's organisation has got acquainted with another, and what is next."""
+    store = request.store
+    own = next((o for o in store.organisations.list_of(request.actor.id) if o.is_confirmed), None)
+    if own is None:
+        return None, None
+    latest = store.acquaintances.find_latest(of=own.id, to=organisation.id)
+    team = store.organisations.list_representatives(organisation.id)
+    giver = next(
+        (r for r in team if latest and latest.is_made and r.person_id == latest.answered_by), None
+    )
+    if latest and (giver or recent(latest, request.now)):
+        return views.standing(latest, giver), None
+    if not store.acquaintances.is_within_reach(organisation.id):
+        return views.out_of_reach()
+    return None, views.ask_for_contact(organisation.id)
+
+
+def list_own(request: Request) -> Kept:
+    """Return what the person looked for."""
+    known = request.store.searches.list_of(request.actor.id)
+    return Kept("kept-searches", [Text("kept-search", each) for each in known])
+
+
+def ask(request: Request, press: callbacks.AskForContact) -> Screen:
+    """Ask what to add; where the other side has asked first, its request is shown instead."""
+    own = _asking(request, press.organisation_id)
+    theirs = request.store.acquaintances.find_latest(of=press.organisation_id, to=own.id)
+    if theirs and theirs.waits:
+        return _shown(request, theirs)
+    return open_form(request, INTRODUCTION, subject=press.organisation_id)
+
+
+def _asking(request: Request, organisation_id: int) -> Organisation:
+    """Return the organisation for which the person may ask this one now."""
+    store = request.store
+    if not store.organisations.get(organisation_id).is_confirmed:
+        raise Refusal("participants-none-such")
+    mine = [o for o in store.organisations.list_of(request.actor.id) if o.is_confirmed]
+    if not mine or organisation_id in {o.id for o in mine}:
+        raise Refusal("acquaintance-own")
+    rules.check_may_ask(
+        store.acquaintances.find_latest(of=mine[0].id, to=organisation_id), request.now
+    )
+    if not store.acquaintances.is_within_reach(organisation_id):
+        raise Refusal("acquaintance-out-of-reach")
+    return mine[0]
+
+
+def submit(request: Request, draft: Draft) -> Screen:
+    """Bring the request to everybody who acts for the other organisation."""
+    own, by = _asking(request, draft.subject), request.actor.id
+    words = draft.answers["text"]
+    asked = request.store.acquaintances.ask(by, words, request.now, of=own.id, to=draft.subject)
+    for person in request.store.organisations.list_representatives(draft.subject):
+        said = views.request(asked, own, person)
+        request.tell(person, said, kind="contact asked", about=str(asked.id), of=by)
+    look_soon(request, asked)
+    return request.give_receipt(views.sent(asked), about=f"contact:{asked.id}")
+
+
+def open_request(request: Request, press: OnRequest) -> Screen:
+    return _shown(request, request.store.acquaintances.get(press.acquaintance_id))
+
+
+def _shown(request: Request, acquaintance: Acquaintance) -> Screen:
+    asking = request.store.organisations.get(acquaintance.from_organisation_id)
+    return views.request(acquaintance, asking, _own_mandate(request, acquaintance))
+
+
+def _own_mandate(request: Request, acquaintance: Acquaintance) -> Representative:
+    """Return the mandate by which the actor may answer."""
+    team = request.store.organisations.list_representatives(acquaintance.organisation_id)
+    own = next((r for r in team if r.person_id == request.actor.id), None)
+    if own is None:
+        raise Refusal("acquaintance-none")
+    return own
+
+
+def give_contact(request: Request, press: callbacks.GiveContact) -> Screen:
+    """Send one's own contact to whoever asked for it."""
+    acquaintance, own = _answered(request, press, is_made=True)
+    said, about = views.contact(acquaintance, own), str(acquaintance.id)
+    request.tell(acquaintance, said, kind="contact given", about=about, of=own.person_id)
+    return request.give_receipt(views.settled(acquaintance), about=f"contact given:{about}")
+
+
+def say_not_now(request: Request, press: callbacks.NotNow) -> Screen:
+    acquaintance, _ = _answered(request, press, is_made=False)
+    said = views.not_now(acquaintance)
+    request.tell(acquaintance, said, kind="contact declined", about=str(acquaintance.id))
+    return views.settled(acquaintance)
+
+
+def _answered(
+    request: Request, press: callbacks.GiveContact | callbacks.NotNow, *, is_made: bool
+) -> tuple[Acquaintance, Representative]:
+    """Keep an answer, and return the request as it is then, with whoever answers."""
+    store = request.store.acquaintances
+    own = _own_mandate(request, store.get(press.acquaintance_id))
+    rules.check_may_answer(store.get(press.acquaintance_id))
+    store.answer(press.acquaintance_id, by=own.person_id, is_made=is_made, now=request.now)
+    return store.get(press.acquaintance_id), own
+
+
+def list_waiting(request: Request) -> list[DeskRow]:
+    """Return the requests to one's own organisations that nobody has answered."""
+    return [
+        views.waiting(a) for a in request.store.acquaintances.list_waiting_for(request.actor.id)
+    ]
+
+
+def is_waiting(occasion: Occasion, _person_id: int, about: str) -> bool:
+    return occasion.store.acquaintances.get(subject_of(about)).waits
+
+
+def list_own_acquaintances(request: Request) -> Kept:
+    person = request.actor.id
+    known = request.store.acquaintances.list_of(person)
+    return Kept("kept-acquaintances", [views.own(each, person) for each in known])
+
+
+FEATURE = Feature(
+    routes=(
+        Route("participants", list_participants, Action.SEE_PARTICIPANTS),
+        Route(callbacks.OpenList, list_participants, Action.SEE_PARTICIPANTS),
+        Route(callbacks.OpenSearch, open_search, Action.SEE_PARTICIPANTS),
+        Route(callbacks.ChooseRole, choose_role, Action.SEE_PARTICIPANTS),
+        Route(callbacks.OfRole, list_of_role, Action.SEE_PARTICIPANTS, begins=True),
+        Route(callbacks.WhoNeeds, find_partners, Action.SEE_PARTICIPANTS, begins=True),
+        Route(callbacks.WhoOffers, find_partners, Action.SEE_PARTICIPANTS, begins=True),
+        Route(callbacks.OpenParticipant, open_participant, Action.SEE_PARTICIPANTS),
+        Route(callbacks.AskForContact, ask, Action.GET_ACQUAINTED, fresh=open_participant),
+        Route(callbacks.OpenRequest, open_request, Action.GET_ACQUAINTED),
+        Route(callbacks.GiveContact, give_contact, Action.GET_ACQUAINTED, fresh=open_request),
+        Route(callbacks.NotNow, say_not_now, Action.GET_ACQUAINTED, fresh=open_request),
+    ),
+    menu=(MenuEntry("menu-participants", callbacks.OpenList(0), Action.SEE_PARTICIPANTS, 6),),
+    message_handlers=(search_again,),
+    personal_data=(list_own, list_own_acquaintances),
+    forms=(
+        FormRoute(INTRODUCTION, Action.GET_ACQUAINTED, submit, show_participant, allows=_asking),
+    ),
+    tasks=(list_waiting,),
+    jobs={UNHEARD: say_if_unheard},
+    before_send={
+        "contact asked": is_waiting,
+        "contact given": always,
+        "contact declined": always,
+        "contact unheard": is_waiting,
+    },
+)

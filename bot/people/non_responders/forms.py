@@ -1,0 +1,17 @@
+"""How an answer came that an organiser enters: one of the buttons, or other words."""
+
+from __future__ import annotations
+
+from bot.people.non_responders.rules import LONGEST_SOURCE, SOURCES
+from bot.ui.forms.engine import Asked, Form, Question
+from bot.ui.typed.answers import line
+
+
+def _source(text: str, _asked: Asked) -> str:
+    return text if text in SOURCES else line(LONGEST_SOURCE)(text)
+
+
+SOURCE = Form(
+    "answer_source",
+    (Question("source", _source, choices=SOURCES, labels="source-button"),),
+)

@@ -1,0 +1,553 @@
+"""Coming in: start, language, consent, and the code of the first organiser."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.address import EMAIL
+from bot.people import callbacks
+from bot.people.accounts import rules as accounts_rules
+from bot.people.accounts.forms import PERSON_NAME
+from bot.people.accounts.handlers import finish_linking, person_of, recognised, unlink_old_telegram
+from bot.people.accounts.rules import is_nameless
+from bot.people.applications.handlers import record, submit_joining
+from bot.people.applications.rules import Kind, is_contact
+from bot.people.applications.services import recall_next_working_day
+from bot.people.directory.handlers import list_participants
+from bot.people.onboarding import rules, views
+from bot.people.onboarding.forms import INVITED
+from bot.people.onboarding.rules import MOST_AT_ONCE, Invitation, State, check_is_good
+from bot.people.onboarding.services import look_into, make_link, seat_first, who_came
+from bot.people.organisations.rules import Organisation, Representative
+from bot.people.organisations.services import forget_contact
+from bot.people.privacy.rules import CONSENT_VERSIONS, Consent, Person, fingerprint
+from bot.people.second_approval.rules import Act
+from bot.people.second_approval.services import ask_seconds, effective_at, propose
+from bot.people.staff.handlers import list_organisers
+from bot.people.staff.rules import looks_like_code
+from bot.refusal import Refusal
+from bot.ui.access import Action, Actor, Role, actor_of
+from bot.ui.feature import Command, DeskRow, Feature, FormRoute, Kept, Route, always
+from bot.ui.forms.engine import REVIEW, Draft, rechecked, started
+from bot.ui.forms.filling import open_form, submitted
+from bot.ui.lists import page_at
+from bot.ui.presses import Press
+from bot.ui.request import Occasion, Request
+from bot.ui.screen import Screen, Text
+from bot.ui.texts import Language, refused
+
+LATEST = 100
+
+
+def start(request: Request, command: Command) -> Screen:
+    """Greet a stranger, or show the menu; a code that came along is used."""
+    if request.actor.person_id is None:
+        request.store.people.count_stranger()
+        return come_in(request, command)
+    if not command.payload:
+        return request.house.home(request, None)
+    person = request.store.people.get(request.actor.id)
+    return _with_code(request, person, _code(command))
+
+
+def come_in(request: Request, command: Command) -> Screen:
+    """Show what /start shows, without its effects."""
+    if request.actor.person_id is None:
+        code = _code(command)
+        return recognised(request) or greet(request, greeted(request, request.language, code), code)
+    return request.house.home(request, None)
+
+
+def greeted(request: Request, language: Language, code: str) -> Screen:
+    """Greet a stranger; whoever is known by another door is only asked about this one."""
+    house, address = request.house, request.actor.address
+    known = request.store.people.find_by_address(address)
+    if known is not None:
+        return views.another_door(house, address.channel, language, known.name)
+    return views.greeting(house, address.channel, language, code)
+
+
+def _code(command: Command) -> str:
+    """Return the code that came along, or one that is refused like any wrong code."""
+    code = command.payload
+    return code if not code or looks_like_code(code) else views.NO_CODE
+
+
+def choose_language(request: Request, press: callbacks.ChooseLanguage) -> Screen:
+    """Say the same in the other language, or show the menu to people who have agreed."""
+    if request.actor.person_id is not None:
+        return request.house.home(request, None)
+    return greet(request, greeted(request, press.language, press.code), press.code)
+
+
+def agree(request: Request, press: callbacks.Agree) -> Screen:
+    if not (request.house.operator_name and request.house.operator_address):
+        raise Refusal("consent-operator-missing")
+    if request.actor.person_id is not None:
+        return request.house.home(request, None)
+    people, address = request.store.people, request.actor.address
+    opener = request.store.doors.find_by_code(press.code, request.now) if press.code else None
+    known = people.find_by_address(address) or _known_elsewhere(request, opener)
+    person = known or people.enter(
+        address,
+        ref=request.house.new_ref(),
+        name=request.sender.name,
+        language=press.language,
+        now=request.now,
+    )
+    if person is None:
+        return request.house.home(request, None)
+    people.record_consent(person.id, _consent(request, press.language))
+    return _with_code(request, person, "" if opener else press.code, has_read=True)
+
+
+def _known_elsewhere(request: Request, opener: Person | None) -> Person | None:
+    """Return who opens a new door for themselves: by a code of theirs, or as a contact."""
+    store, address = request.store, request.actor.address
+    person = opener or person_of(request)
+    replaced = opener is not None and unlink_old_telegram(request, opener)
+    if person is None or not store.people.link(person.id, address, request.now):
+        return None
+    if opener:
+        finish_linking(request, person, replaced=replaced)
+    request.enter("door opened", person=person.ref, door=address.channel)
+    return person
+
+
+def decline(request: Request, press: callbacks.Decline) -> Screen:
+    """Keep nothing; whoever takes part by another door goes on there, and this one is closed."""
+    address = request.actor.address
+    known = request.store.people.find_by_address(address) if not request.actor.person_id else None
+    if known is None:
+        return views.declined(press.language, press.code)
+    if request.store.doors.close(known.id, address.channel, request.now):
+        request.enter("door closed", person=known.ref, door=address.channel)
+    return views.door_declined(press.language)
+
+
+def say_not_me(request: Request, press: callbacks.NotMe) -> Screen:
+    """Let go of an address that somebody else has put on their card, and greet its owner."""
+    address = request.actor.address
+    known = request.store.people.find_by_address(address) if not request.actor.person_id else None
+    if known is not None and request.store.doors.close(known.id, address.channel, request.now):
+        request.enter("door closed", person=known.ref, door=address.channel)
+    return choose_language(request, callbacks.ChooseLanguage(press.language, ""))
+
+
+def _consent(request: Request, language: Language) -> Consent:
+    door = request.actor.address.channel
+    text = request.house.voice.texts.plain(views.consent_text(request.house, door), language)
+    return Consent(CONSENT_VERSIONS[door], language, fingerprint(text), request.now, door)
+
+
+def _with_code(request: Request, person: Person, code: str, *, has_read: bool = False) -> Screen:
+    """Show the menu, or what a link invites to.
+
+    People who are appointed or bring a good code of the console become organisers.
+    """
+    organisers = request.store.organisers
+    by_settings = organisers.withdraw_appointment(request.actor.address)
+    by_code = bool(code) and organisers.use_code(code, request.now)
+    is_new = (by_settings or by_code) and organisers.add(person.id, request.now)
+    known = replace(request, actor=_actor(request), language=Language(person.language))
+    led = None if is_new else _followed(known, code) or open_link(known, code, has_read=has_read)
+    if led is not None:
+        return replace(led, language=person.language)
+    home = request.house.home(known, None)
+    if is_new:
+        origin = "settings" if by_settings else "code"
+        known.enter("organiser added", organiser=person.ref, by=origin)
+        is_nameless = accounts_rules.is_nameless(known.actor.name, known.actor.address)
+        home = open_form(known, PERSON_NAME) if is_nameless else home
+        home = replace(home, paragraphs=(*views.appointed().paragraphs, *home.paragraphs))
+    elif code and not by_code and Role.ORGANISER not in known.actor.roles:
+        home = replace(home, paragraphs=(Text("entrance-code-refused"), *home.paragraphs))
+    return replace(home, language=person.language)
+
+
+def _actor(request: Request) -> Actor:
+    """Return who somebody is now, with all that they take part in by another door."""
+    standing = request.store.people.find_standing(request.actor.address)
+    return actor_of(request.store, request.actor.address, standing) if standing else request.actor
+
+
+def _followed(request: Request, code: str) -> Screen | None:
+    """Return what a link leads to that some feature has made."""
+    followed = (follow(request, code) for follow in request.house.features.deep_links)
+    return next((shown for shown in followed if shown), None) if code else None
+
+
+def list_invitations(
+    request: Request, press: callbacks.OpenInvitations | callbacks.Invite
+) -> Screen:
+    """Show the links of an organisation, and whom of its people can be invited by name."""
+    organisation, team = _to_invite(request, press.organisation_id)
+    found = {i.id: i for i in request.store.invitations.list_to(organisation.id, many=LATEST)}
+    page = page_at([*found], press.page if isinstance(press, callbacks.OpenInvitations) else 0)
+    shown = [look_into(request, found[each]) for each in page.ids]
+    is_own = any(one.person_id == request.actor.id for one in team)
+    back = (
+        callbacks.OpenCard(organisation.id)
+        if is_own
+        else callbacks.OpenParticipant(organisation.id)
+    )
+    return views.invitations(organisation, rules.contacts_of(team), shown, page, back=back)
+
+
+def invite(request: Request, press: callbacks.Invite) -> Screen:
+    organisation, team = _to_invite(request, press.organisation_id)
+    rules.check_has_room(request.store.invitations.count_open(organisation.id, request.now))
+    contact = next((one for one in rules.contacts_of(team) if one.id == press.contact_id), None)
+    if press.contact_id and contact is None:
+        raise Refusal("invitation-contact-came")
+    made, address = make_link(request, organisation.id, contact)
+    request.enter("invitation made", invitation=made.invitation.id, organisation=organisation.id)
+    return _given(request, made, address)
+
+
+def _given(request: Request, made: views.Told, address: str) -> Screen:
+    """Give a link in the way in which it is passed on: forwarded in a chat, or by letter."""
+    house = request.house
+    if request.actor.address.channel == EMAIL:
+        return views.link_by_page(made, address, house=house, language=request.language)
+    return views.link(made, address, cluster=house.cluster_name)
+
+
+def invite_all(request: Request, _press: Press) -> Screen:
+    """Invite to every participant for whom nobody acts."""
+    return invite_many(request, request.store.invitations.list_unrepresented(many=MOST_AT_ONCE))
+
+
+def invite_many(request: Request, organisations: Sequence[int]) -> Screen:
+    """Make a link for each organisation; one that has as many as may wait is left out."""
+    count = request.store.invitations.count_open
+    wanted = [one for one in organisations if count(one, request.now) < rules.MOST_OPEN]
+    if not wanted:
+        raise Refusal("invitation-nobody-left")
+    made = [_for_contact(request, each) for each in wanted[:MOST_AT_ONCE]]
+    request.enter("invitations made", organisations=len(made))
+    house, language = request.house, request.language
+    return views.all_links(made, house=house, language=language, now=request.local_now)
+
+
+def _for_contact(request: Request, organisation_id: int) -> tuple[views.Told, str]:
+    """Make a link for whom the card of an organisation names, or for any of its people."""
+    team = request.store.organisations.list_representatives(organisation_id)
+    return make_link(request, organisation_id, next(iter(rules.contacts_of(team)), None))
+
+
+def open_one(request: Request, press: callbacks.OpenInvitation | callbacks.Revoke) -> Screen:
+    told = look_into(request, _own(request, press.invitation_id))
+    is_awaited = told.organisation is None and told.state is State.TAKEN
+    return who_came(request, told) if is_awaited else views.invitation(told)
+
+
+def revoke(request: Request, press: callbacks.Revoke) -> Screen:
+    invitation = _own(request, press.invitation_id)
+    if not request.store.invitations.revoke(invitation.id, request.now):
+        raise Refusal("invitation-cannot-be-revoked")
+    request.enter("invitation revoked", invitation=invitation.id)
+    return open_one(request, press)
+
+
+def _own(request: Request, invitation_id: int) -> Invitation:
+    """Return an invitation that somebody may look at: they could have made it."""
+    invitation = request.store.invitations.get(invitation_id)
+    if invitation.organisation_id is not None:
+        _to_invite(request, invitation.organisation_id)
+    elif Role.ORGANISER not in request.actor.roles:
+        raise Refusal("invitation-none")
+    return invitation
+
+
+def _to_invite(
+    request: Request, organisation_id: int
+) -> tuple[Organisation, Sequence[Representative]]:
+    """Return an organisation to which somebody may invite, with the people on its card."""
+    organisation = request.store.organisations.get(organisation_id)
+    team = request.store.organisations.list_representatives(organisation_id)
+    is_organiser = Role.ORGANISER in request.actor.roles
+    rules.check_may_invite(organisation, team, request.actor.id, is_organiser=is_organiser)
+    return organisation, team
+
+
+def invite_organiser(request: Request, _press: Press) -> Screen:
+    made, address = make_link(request, None)
+    request.enter("invitation made", invitation=made.invitation.id)
+    return _given(request, made, address)
+
+
+def confirm_organiser(request: Request, press: callbacks.ConfirmOrganiser) -> Screen:
+    """Let the one who came be an organiser; the others are told."""
+    invitation = _settled(request, press.invitation_id, is_confirmed=True)
+    taker = request.store.people.get(invitation.taken_by or 0)
+    request.store.organisers.add(taker.id, request.now)
+    about = request.enter("organiser added", organiser=taker.ref, by="invitation")
+    said = views.confirmed(look_into(request, invitation))
+    request.tell(taker, views.appointed(), kind="organiser", about=about)
+    organisers = [o for o in request.store.organisers.list_all() if o.person_id != taker.id]
+    request.tell_all(
+        organisers, said, kind="organiser", about=about, of=taker.id, but=request.actor.id
+    )
+    return said
+
+
+def decline_organiser(request: Request, press: callbacks.DeclineOrganiser) -> Screen:
+    invitation = _settled(request, press.invitation_id, is_confirmed=False)
+    taker = request.store.people.get(invitation.taken_by or 0)
+    about = request.enter("organiser declined", person=taker.ref)
+    request.tell(taker, views.you_are_declined(), kind="organiser", about=about)
+    return views.declined_invitations(look_into(request, invitation))
+
+
+def _settled(request: Request, invitation_id: int, *, is_confirmed: bool) -> Invitation:
+    """Say whether the right one has come; refused when a colleague said so before."""
+    invitation = _own(request, invitation_id)
+    is_awaited = invitation.organisation_id is None
+    settle = request.store.invitations.settle
+    if not (is_awaited and settle(invitation.id, request.now, is_confirmed=is_confirmed)):
+        raise Refusal("invitation-settled")
+    return request.store.invitations.get(invitation.id)
+
+
+def list_to_confirm(request: Request) -> list[DeskRow]:
+    """Return who came by a link to be an organiser and waits."""
+    if Role.ORGANISER not in request.actor.roles:
+        return []
+    found = request.store.invitations.list_for_organisers(many=LATEST)
+    came = [one for one in found if one.state(request.now) is State.TAKEN]
+    return [views.desk_row(look_into(request, one)) for one in came]
+
+
+def list_own(request: Request) -> Kept:
+    """Return the links that the person has made or by which they came."""
+    found = request.store.invitations.list_of(request.actor.id)
+    return Kept("kept-invitations", [views.own(look_into(request, one)) for one in found])
+
+
+def greet(request: Request, shown: Screen, code: str) -> Screen:
+    """Say to a stranger, above the greeting, what the link is by which they come."""
+    invitation = request.store.invitations.find(code) if code else None
+    if invitation is None:
+        return shown
+    try:
+        return views.greeting_arrivals(_good(request, invitation), shown, code)
+    except Refusal as refusal:
+        return _above(shown, refusal)
+
+
+def open_link(request: Request, code: str, *, has_read: bool = False) -> Screen | None:
+    """Show somebody who has agreed what a link is; None for one that is none of ours.
+
+    Whoever `has_read` that above the consent begins to answer at once.
+    """
+    invitation = request.store.invitations.find(code)
+    if invitation is None:
+        return None
+    try:
+        with request.store.undoable():
+            told = _good(request, invitation)
+            is_plain = told.organisation is not None and told.contact is None
+            if told.state is State.TAKEN or (has_read and is_plain):
+                return _go_on(request, _taken(request, told))
+            return views.invitation_arrivals(told, code)
+    except Refusal as refusal:
+        return _above(request.house.home(request, None), refusal)
+
+
+def _above(shown: Screen, refusal: Refusal) -> Screen:
+    return replace(shown, paragraphs=(refused(refusal), *shown.paragraphs))
+
+
+def _good(request: Request, invitation: Invitation) -> views.Told:
+    """Return an invitation that whoever opens it may accept."""
+    store, comes, where = request.store, request.actor.person_id, invitation.organisation_id
+    check_is_good(invitation, request.now, by=comes)
+    told = look_into(request, invitation)
+    team = store.organisations.list_representatives(where) if where else []
+    organisers = [organiser.person_id for organiser in store.organisers.list_all()]
+    rules.check_is_meant(invitation, told.organisation, team, organisers, comes=comes)
+    return told
+
+
+def show_link(request: Request, press: views.OfLink) -> Screen:
+    """Show how a link stands now, or where somebody is without it."""
+    if request.actor.person_id is None:
+        return request.house.home(request, None)
+    return open_link(request, press.code) or request.house.home(request, None)
+
+
+def accept(request: Request, press: callbacks.Accept | callbacks.AcceptAsAnother) -> Screen:
+    """Let the invitation be theirs: the first one gets it."""
+    told = _of(request, press)
+    return _go_on(request, _taken(request, told, is_contact=isinstance(press, callbacks.Accept)))
+
+
+def _of(request: Request, press: views.OfLink) -> views.Told:
+    invitation = request.store.invitations.find(press.code)
+    if invitation is None:
+        raise Refusal("press-out-of-date")
+    return _good(request, invitation)
+
+
+def _taken(request: Request, told: views.Told, *, is_contact: bool = True) -> views.Told:
+    if told.state is State.TAKEN:
+        return told
+    invitations, number, actor = request.store.invitations, told.invitation.id, request.actor
+    if not invitations.take(number, actor.id, request.now, is_contact=is_contact):
+        raise Refusal("invitation-used")
+    taken = look_into(request, invitations.get(number))
+    if taken.organisation is None:
+        maker, said = request.store.people.get(taken.invitation.made_by), who_came(request, taken)
+        request.tell(maker, said, kind="organiser came", about=str(number), of=actor.id)
+    return taken
+
+
+def _go_on(request: Request, told: views.Told) -> Screen:
+    """Ask for what is not known; where everything is, one press was enough."""
+    if told.organisation is None:
+        return _organiser_waits(request, told)
+    number, now = told.invitation.id, request.local_now
+    if request.store.drafts.find(request.actor.id, INVITED.name, number):
+        return open_form(request, INVITED, subject=number)
+    answers = _known(request, told.contact)
+    begun = rechecked(INVITED, started(INVITED, subject=number, answers=answers), now=now)
+    if begun.step == REVIEW:
+        return submitted(request, request.house.forms[INVITED.name], begun)
+    recall_next_working_day(request, INVITED.name, number)
+    return open_form(request, INVITED, subject=number, answers=begun.answers)
+
+
+def _organiser_waits(request: Request, told: views.Told) -> Screen:
+    """Say who confirms a future organiser; whoever came by e-mail has no name yet."""
+    said = views.organiser_waits(told)
+    if not is_nameless(request.actor.name, request.actor.address):
+        return said
+    asked = open_form(request, PERSON_NAME)
+    return replace(asked, paragraphs=(*said.paragraphs, *asked.paragraphs))
+
+
+def _known(request: Request, contact: Representative | None) -> dict[str, str]:
+    """Return what a card says of a contact, or what somebody said who acts for others already."""
+    if contact is not None:
+        return rules.answers_of_contact(contact)
+    organisations, actor = request.store.organisations, request.actor.id
+    for each in organisations.list_of(actor):
+        for mandate in organisations.list_representatives(each.id):
+            if mandate.person_id == actor:
+                return rules.answers_of_colleague(mandate)
+    return {}
+
+
+def submit(request: Request, draft: Draft) -> Screen:
+    """Let the first of an organisation act for it; who comes later is accepted by its own.
+
+    Where the organisation has a vote that nobody holds, a second organiser confirms who came.
+    """
+    told, organisation = _mine(request, draft.subject)
+    request.store.invitations.settle(draft.subject, request.now, is_confirmed=True)
+    if told.contact:
+        forget_contact(request, told.contact)
+    team = request.store.organisations.list_representatives(organisation.id)
+    if any(one.is_voting for one in team):
+        return submit_joining(request, replace(draft, subject=organisation.id))
+    if not organisation.votes or is_contact(draft.answers):
+        return seat_first(request, told, organisation, dict(draft.answers))
+    p = organisation.particulars
+    answers = {**draft.answers, "short_name": p.short_name}
+    application = record(request, Kind.JOINING, p.inn, answers, organisation.id)
+    maker, number = told.invitation.made_by, application.id
+    proposal = propose(request, Act.MANDATE, organisation.id, application_id=number, by=maker)
+    request.enter("mandate proposed", application=number, organisation=organisation.id)
+    ask_seconds(request)
+    said = views.vote_waits(organisation, at=effective_at(request, proposal))
+    return request.give_receipt(said, about=f"application:{number}")
+
+
+def _mine(request: Request, invitation_id: int) -> tuple[views.Told, Organisation]:
+    """Return the invitation that somebody has taken, as long as its organisation takes part."""
+    invitation = request.store.invitations.get(invitation_id)
+    if invitation.taken_by != request.actor.id:
+        raise Refusal("invitation-none")
+    told = _good(request, invitation)
+    if told.organisation is None:
+        raise Refusal("invitation-none")
+    return told, told.organisation
+
+
+def ask_to_erase(request: Request, press: callbacks.AskToErase) -> Screen:
+    return views.sure_to_erase(_contact(request, press)[1], press.code)
+
+
+def erase(request: Request, press: callbacks.Erase) -> Screen:
+    """Erase a contact who does not want to be known; that takes no consent."""
+    told, contact = _contact(request, press)
+    store, now = request.store, request.now
+    store.people.erase(contact.person_id, now)
+    about = {"person": contact.ref}
+    link = store.journal.append("contact erased", by=contact.ref, about=about, now=now)
+    maker = store.people.get(told.invitation.made_by)
+    request.tell(maker, views.contact_erased(told.name), kind="contact erased", about=link)
+    return views.erased()
+
+
+def _contact(request: Request, press: views.OfLink) -> tuple[views.Told, Representative]:
+    told = _of(request, press)
+    if told.contact is None:
+        raise Refusal("invitation-contact-came")
+    return told, told.contact
+
+
+def is_awaited(occasion: Occasion, _person_id: int, about: str) -> bool:
+    """Tell whether somebody who came to be an organiser still waits for a word."""
+    invitation = occasion.store.invitations.get(int(about))
+    return invitation.state(occasion.now) is State.TAKEN
+
+
+FEATURE = Feature(
+    routes=(
+        Route("start", start, Action.ENTER, fresh=come_in),
+        Route(callbacks.ChooseLanguage, choose_language, Action.ENTER),
+        Route(callbacks.Agree, agree, Action.ENTER, fresh=choose_language),
+        Route(callbacks.NotMe, say_not_me, Action.ENTER, fresh=choose_language),
+        Route(callbacks.Decline, decline, Action.ENTER, fresh=choose_language),
+        Route(callbacks.OpenInvitations, list_invitations, Action.ADMIT_REPRESENTATIVES),
+        Route(callbacks.Invite, invite, Action.ADMIT_REPRESENTATIVES, fresh=list_invitations),
+        Route(callbacks.OpenInvitation, open_one, Action.ADMIT_REPRESENTATIVES),
+        Route(callbacks.Revoke, revoke, Action.ADMIT_REPRESENTATIVES, fresh=open_one),
+        Route(callbacks.InviteAll, invite_all, Action.EXCLUDE, fresh=list_participants),
+        Route(
+            callbacks.InviteOrganiser,
+            invite_organiser,
+            Action.MANAGE_ORGANISERS,
+            fresh=list_organisers,
+        ),
+        Route(
+            callbacks.ConfirmOrganiser, confirm_organiser, Action.MANAGE_ORGANISERS, fresh=open_one
+        ),
+        Route(
+            callbacks.DeclineOrganiser, decline_organiser, Action.MANAGE_ORGANISERS, fresh=open_one
+        ),
+        Route(callbacks.Accept, accept, Action.USE_OWN_DATA, fresh=show_link),
+        Route(callbacks.AcceptAsAnother, accept, Action.USE_OWN_DATA, fresh=show_link),
+        Route(callbacks.AskToErase, ask_to_erase, Action.ENTER, fresh=show_link),
+        Route(callbacks.Erase, erase, Action.ENTER, fresh=show_link),
+    ),
+    tasks=(list_to_confirm,),
+    personal_data=(list_own,),
+    forms=(
+        FormRoute(
+            INVITED,
+            Action.USE_OWN_DATA,
+            submit,
+            lambda request, _subject: request.house.home(request, None),
+            allows=_mine,
+        ),
+    ),
+    before_send={
+        "organiser came": is_awaited,
+        "invitation accepted": always,
+        "contact erased": always,
+    },
+)

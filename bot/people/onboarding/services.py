@@ -1,0 +1,91 @@
+"""Making links, and telling what has become of one."""
+
+from __future__ import annotations
+
+import html
+from dataclasses import replace
+
+from bot.address import EMAIL, TELEGRAM
+from bot.home.menu.services import with_what_awaits
+from bot.people.application_review.services import let_act
+from bot.people.applications.rules import is_contact
+from bot.people.onboarding import views
+from bot.people.onboarding.rules import Invitation, contacts_of
+from bot.people.organisations.rules import Organisation, Representative
+from bot.people.powers_of_attorney.views import welcome_contact
+from bot.people.privacy.rules import Identity
+from bot.people.second_approval.rules import Act
+from bot.people.second_approval.services import effective_at
+from bot.people.staff.rules import new_code
+from bot.ui.request import Occasion, Request
+from bot.ui.screen import Markup, Screen
+
+
+def look_into(occasion: Occasion, invitation: Invitation) -> views.Told:
+    """Return an invitation with the names of all concerned."""
+    store, where, number = occasion.store, invitation.organisation_id, invitation.contact_id
+    team = store.organisations.list_representatives(where) if where and number else []
+    return views.Told(
+        invitation,
+        invitation.state(occasion.now),
+        store.organisations.get(where) if where else None,
+        maker=store.people.get(invitation.made_by).name,
+        contact=next((one for one in contacts_of(team) if one.id == number), None),
+        taker=store.people.get(invitation.taken_by).name if invitation.taken_by else "",
+    )
+
+
+def who_came(occasion: Occasion, told: views.Told) -> Screen:
+    """Ask whether the right one has come; their account tells more than the name in it."""
+    person = occasion.store.people.get(told.invitation.taken_by or 0)
+    known = occasion.store.people.list_identities(person.id)
+    return views.came(told, Markup(", ".join(_account(one, person.name) for one in known)))
+
+
+def _account(identity: Identity, name: str) -> str:
+    if identity.channel != TELEGRAM:
+        return html.escape(identity.address)
+    return f'<a href="tg://user?id={identity.address}">{html.escape(name)}</a> (Telegram)'
+
+
+def make_link(
+    occasion: Occasion, organisation_id: int | None, contact: Representative | None = None
+) -> tuple[views.Told, str]:
+    """Make a link for one person; only whoever sees this answer knows its address."""
+    code = new_code()
+    made = occasion.store.invitations.make(
+        code,
+        by=occasion.doer,
+        now=occasion.now,
+        organisation_id=organisation_id,
+        contact_id=contact.id if contact else None,
+    )
+    house, told = occasion.house, look_into(occasion, made)
+    has_choice = {TELEGRAM, EMAIL} <= set(house.doors)
+    page = house.page_with(code) if has_choice else ""
+    return replace(told, page=page), house.link_with(code)
+
+
+def seat_first(
+    request: Request, told: views.Told, organisation: Organisation, answers: dict[str, str]
+) -> Screen:
+    """Let somebody act for an organisation that has no vote yet, or be its contact.
+
+    Whoever invited them is told.
+    """
+    store, actor, number = request.store, request.actor, told.invitation.id
+    about, maker = f"invitation:{number}", store.people.get(told.invitation.made_by)
+    let_act(request, actor.id, answers, organisation, about=about, named_by=maker.id)
+    store.people.rename(actor.id, answers["name"])
+    link = request.enter(
+        "representative invited", invitation=number, organisation=organisation.id, person=actor.ref
+    )
+    said = views.came_arrivals(organisation, answers)
+    request.tell(maker, said, kind="invitation accepted", about=link, of=actor.id)
+    if is_contact(answers):
+        return request.give_receipt(welcome_contact(organisation), about=link)
+    proposals = store.proposals.list_about(organisation.id)
+    votes = [effective_at(request, one) for one in proposals if one.act is Act.VOTE]
+    welcome = views.welcome(organisation, votes_from=next(iter(votes), None))
+    said = with_what_awaits(request, organisation.id, welcome)
+    return request.give_receipt(said, about=link)

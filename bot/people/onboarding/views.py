@@ -1,0 +1,404 @@
+"""The first screen that anybody sees: a greeting, the consent, the other language."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import partial
+
+from bot.home.inquiries.views import ask_button
+from bot.home.menu.views import menu_button
+from bot.papers.codes import Ticket, picture, sheet
+from bot.papers.table import Cell, Table, workbook
+from bot.people import callbacks
+from bot.people.onboarding.rules import Invitation, State
+from bot.people.organisations.rules import Organisation, Representative
+from bot.people.privacy.rules import CONSENT_VERSIONS
+from bot.people.second_approval.views import waits
+from bot.ui.feature import DeskRow
+from bot.ui.house import House
+from bot.ui.lists import Page, numbered
+from bot.ui.presses import Press
+from bot.ui.screen import Button, Drawing, Markup, Screen, Tappable, Text, pages, screen
+from bot.ui.sharing import letter_button
+from bot.ui.texts import Language
+from bot.ui.typed.contacts import shown_phone
+
+NO_CODE = "-"
+"""Stands for a payload that cannot be a code; it travels as one and is refused as one."""
+
+COLUMNS = ("organisation", "contact", "phone", "email", "link", "letter")
+
+
+OfLink = callbacks.Accept | callbacks.AcceptAsAnother | callbacks.AskToErase | callbacks.Erase
+
+
+def greeting(house: House, door: str, language: Language, code: str) -> Screen:
+    """Say what people get here, and ask for their consent; the other language is a button."""
+    shown = consent(house, door, language, code)
+    hello = Text.of("entrance-greeting", cluster=house.cluster_name)
+    return replace(shown, paragraphs=(hello, *shown.paragraphs))
+
+
+def another_door(house: House, door: str, language: Language, name: str) -> Screen:
+    """Ask somebody known for their consent to a door that is new to them."""
+    shown = consent(house, door, language, "")
+    paragraphs = (Text.of("entrance-another", name=name), *shown.paragraphs)
+    other = Button(Text.of("entrance-not-me", name=name), callbacks.NotMe(language))
+    return replace(shown, paragraphs=paragraphs, buttons=(*shown.buttons, (other,)))
+
+
+def consent(house: House, door: str, language: Language, code: str) -> Screen:
+    """Sum the consent up above its whole text, which is folded."""
+    agree = Button(Text("consent-agree"), callbacks.Agree(language, code))
+    decline = Button(Text("consent-refuse"), callbacks.Decline(language, code))
+    others = tuple(
+        Button(Text(f"language-{each}"), callbacks.ChooseLanguage(each, code))
+        for each in Language
+        if each is not language
+    )
+    whole = Text.of("consent-whole", text=consent_text(house, door))
+    said = (Text("consent-summary"), whole)
+    return Screen(said, ((agree, decline), others), language=language)
+
+
+def before_writing(house: House, door: str, language: Language) -> Screen:
+    """Answer a stranger who writes: whom they can ask now, and the consent that opens the bot.
+
+    The consent comes whole: nothing is known of a stranger, not even whether they have read it.
+    """
+    shown = consent(house, door, language, "")
+    operator = {"operator": house.operator_name, "address": house.operator_address}
+    is_known = all(operator.values())
+    otherwise = [Text("entrance-write-to-operator", operator)] if is_known else []
+    said = (Text("entrance-before-writing"), *otherwise, *shown.paragraphs)
+    return replace(shown, paragraphs=said)
+
+
+def consent_text(house: House, door: str) -> Text:
+    """Return the text whose fingerprint is kept with the consent; it names this door alone."""
+    return Text.of(
+        "consent-text",
+        operator=house.operator_name,
+        address=house.operator_address,
+        cluster=house.cluster_name,
+        version=CONSENT_VERSIONS[door],
+        door=door,
+    )
+
+
+def declined(language: Language, code: str) -> Screen:
+    """Say that nothing was stored, and how to come back."""
+    again = Button(Text("consent-read-again"), callbacks.ChooseLanguage(language, code))
+    return Screen((Text("consent-refused"),), ((again,),), language=language)
+
+
+def door_declined(language: Language) -> Screen:
+    return Screen((Text("entrance-another-refused"),), language=language)
+
+
+def appointed() -> Screen:
+    return Screen((Text("entrance-organiser"),))
+
+
+@dataclass(frozen=True)
+class Told:
+    """An invitation with the names of all concerned, as it stands now.
+
+    `page` is where somebody without Telegram follows a new one.
+    """
+
+    invitation: Invitation
+    state: State
+    organisation: Organisation | None
+    maker: str
+    contact: Representative | None
+    taker: str
+    page: str = ""
+
+    @property
+    def name(self) -> str:
+        """The organisation's short name; empty where an organiser is invited."""
+        return self.organisation.particulars.short_name if self.organisation else ""
+
+
+def invite_button(organisation_id: int) -> Button:
+    """Return the button of an organisation's card for those who may invite its people."""
+    return Button(Text("invitation-button"), callbacks.OpenInvitations(organisation_id, 0))
+
+
+def invite_all_button() -> Button:
+    """Return the button that invites all participants for whom nobody acts yet."""
+    return Button(Text("invitation-all"), callbacks.InviteAll())
+
+
+def invitations(
+    organisation: Organisation,
+    contacts: Sequence[Representative],
+    shown: Sequence[Told],
+    page: Page,
+    *,
+    back: Press,
+) -> Screen:
+    """List the links of an organisation; a contact who has not come yet has a button."""
+    where = organisation.id
+    head = Text.of("invitation-list", name=organisation.particulars.short_name)
+    known = [
+        [Button(Text.of("invitation-contact", name=one.name), callbacks.Invite(where, one.id))]
+        for one in contacts
+    ]
+    new = Button(Text("invitation-new"), callbacks.Invite(where, 0))
+    said, rows = _numbered(shown, first=page.first)
+    turn = pages(page.number, is_more=page.is_more, to=partial(callbacks.OpenInvitations, where))
+    below = [Button(Text("form-back"), back)]
+    return screen(head, *said, buttons=[*known, [new], *rows, turn, below])
+
+
+def _numbered(
+    shown: Sequence[Told], *, first: int
+) -> tuple[list[Text], Sequence[Sequence[Button]]]:
+    if not shown:
+        return [], []
+    presses = [callbacks.OpenInvitation(one.invitation.id) for one in shown]
+    said, rows = numbered([*map(line, shown)], presses, first=first)
+    return [said], rows
+
+
+def line(told: Told) -> Text:
+    """Say for whom a link is, and what has become of it."""
+    return Text.of(
+        f"invitation-line-{told.state}",
+        whom=_whom(told),
+        maker=told.maker,
+        taker=told.taker,
+        until=told.invitation.expires_at,
+        at=told.invitation.taken_at or told.invitation.made_at,
+    )
+
+
+def _whom(told: Told) -> Text | str:
+    if told.organisation is None:
+        return Text("invitation-for-organiser")
+    return told.contact.name if told.contact else Text("invitation-for-anybody")
+
+
+def invitation(told: Told) -> Screen:
+    """Show one link: it can be revoked until whoever came has answered."""
+    where = told.organisation
+    revoke = [Button(Text("invitation-revoke"), callbacks.Revoke(told.invitation.id))]
+    may_end = told.state in {State.OPEN, State.TAKEN}
+    about = [Text.of("invitation-of", name=told.name)] if where else []
+    back = (
+        Button(Text("form-back"), callbacks.OpenInvitations(where.id, 0))
+        if where
+        else menu_button()
+    )
+    return screen(*about, line(told), buttons=[revoke if may_end else [], [back]])
+
+
+def link(told: Told, address: str, *, cluster: str) -> Screen:
+    """Give a link with its picture, in words that are forwarded to whoever is invited."""
+    values = {"maker": told.maker, "cluster": cluster, "until": told.invitation.expires_at}
+    key = "invitation-words" if told.organisation else "invitation-words-organiser"
+    invited = Text(key, {**values, "name": told.name} if told.organisation else values)
+    way = Text("invitation-link", {"link": Tappable(address), "until": values["until"]})
+    code = Drawing("invitation.png", partial(picture, address))
+    return Screen((invited, way, *_other_way(told)), paper=code, alert=Text("invitation-forward"))
+
+
+def link_by_page(told: Told, address: str, *, house: House, language: Language) -> Screen:
+    """Give a link to whoever comes by e-mail: it leads to the page, and a letter is written."""
+    page, say = told.page or address, partial(house.voice.texts.plain, language=language)
+    shown = link(replace(told, page=""), page, cluster=house.cluster_name)
+    to = told.contact.email if told.contact else ""
+    body = "\n\n".join(map(say, shown.paragraphs))
+    letter = letter_button(
+        Text("invitation-by-letter"), subject=house.cluster_name, body=body, to=to
+    )
+    return replace(shown, alert=Text("invitation-send"), buttons=((letter,), (menu_button(),)))
+
+
+def _other_way(told: Told) -> list[Text]:
+    """Say where whoever has no Telegram goes."""
+    return [Text.of("invitation-other-way", page=Tappable(told.page))] if told.page else []
+
+
+def all_links(
+    made: Sequence[tuple[Told, str]], *, house: House, language: Language, now: datetime
+) -> Screen:
+    """Give many links: a table with a letter for each, and sheets with their codes to print."""
+    say, cluster = partial(house.voice.texts.plain, language=language), house.cluster_name
+    words = {"cluster": cluster, "bot": house.identity.username and f"@{house.identity.username}"}
+    title, until = say(Text("invitation-all-title")), made[0][0].invitation.expires_at
+    head = tuple(say(Text(f"invitation-column-{name}")) for name in COLUMNS)
+    rows = tuple(_row(told, address, words, say=say) for told, address in made)
+    table = Drawing("invitations.xlsx", partial(workbook, Table(title, head, rows, now)))
+    tickets = [Ticket(a, told.name, told.contact.name if told.contact else "") for told, a in made]
+    codes = partial(sheet, f"{cluster}: {title}", tickets, language=language)
+    text = Text.of("invitation-all-made", count=len(made), until=until)
+    return Screen(
+        (text,), ((menu_button(),),), paper=Drawing("invitations.html", codes, first=table)
+    )
+
+
+def _row(
+    told: Told, address: str, words: Mapping[str, str], *, say: Callable[[Text], str]
+) -> tuple[Cell, ...]:
+    contact, until = told.contact, told.invitation.expires_at
+    about = {"name": told.name, "maker": told.maker, "link": Tappable(address), "until": until}
+    key = "invitation-letter" if words["bot"] else "invitation-letter-page"
+    letter = " ".join(map(say, (Text(key, {**words, **about}), *_other_way(told))))
+    if contact is None:
+        return (told.name, "", "", "", address, letter)
+    source = say(Text.of("invitation-letter-source", source=source_of(contact)))
+    phone = say(shown_phone(contact.phone)) if contact.phone else ""
+    return (told.name, contact.name, phone, contact.email, address, f"{letter} {source}")
+
+
+def source_of(contact: Representative) -> Text | str:
+    """Say from where somebody is known who has not told it themselves."""
+    return contact.source or Text("invitation-source-organiser")
+
+
+def came(told: Told, account: Markup) -> Screen:
+    """Ask whoever invited an organiser whether the right one has come."""
+    text = Text.of("invitation-organiser-came", name=told.taker, account=account)
+    number = told.invitation.id
+    yes = Button(Text("invitation-organiser-confirm"), callbacks.ConfirmOrganiser(number))
+    no = Button(Text("invitation-organiser-decline"), callbacks.DeclineOrganiser(number))
+    return screen(text, buttons=[[yes], [no]])
+
+
+def confirmed(told: Told) -> Screen:
+    """Tell the organisers of their new colleague."""
+    text = Text.of("invitation-organiser-confirmed", name=told.taker, maker=told.maker)
+    return screen(text, buttons=[[menu_button()]])
+
+
+def declined_invitations(told: Told) -> Screen:
+    text = Text.of("invitation-organiser-declined", name=told.taker)
+    return screen(text, buttons=[[menu_button()]])
+
+
+def you_are_declined() -> Screen:
+    return screen(Text("invitation-you-are-declined"), buttons=[[ask_button()], [menu_button()]])
+
+
+def own(told: Told) -> Text:
+    """Say of a link what is kept about whoever made it or came by it."""
+    return Text.of("kept-invitation", name=told.name or told.maker, what=line(told))
+
+
+def desk_row(told: Told) -> DeskRow:
+    """Return the row of the desk for organisers: somebody waits to become one."""
+    text = Text.of("desk-organiser-came", name=told.taker)
+    press = callbacks.OpenInvitation(told.invitation.id)
+    return DeskRow(None, text, Button(Text("desk-open-organiser"), press))
+
+
+def greeting_arrivals(told: Told, shown: Screen, code: str) -> Screen:
+    """Say above the consent what the link is, and from where its reader is known."""
+    erase = (_erase(code),) if told.contact else ()
+    rows = (*shown.buttons, erase) if erase else shown.buttons
+    said = (*_invited(told), *_source(told.contact), *shown.paragraphs)
+    return replace(shown, paragraphs=said, buttons=rows)
+
+
+def _invited(told: Told) -> list[Text]:
+    if told.organisation is None:
+        return [Text.of("arrival-invited-organiser", maker=told.maker)]
+    return [Text.of("arrival-invited", maker=told.maker, name=told.name)]
+
+
+def _source(contact: Representative | None) -> list[Text]:
+    """Say from where somebody is known who has not told it themselves (152-FZ, Art. 18)."""
+    if contact is None:
+        return []
+    return [Text.of("arrival-source", name=contact.name, source=source_of(contact))]
+
+
+def invitation_arrivals(told: Told, code: str) -> Screen:
+    """Ask whoever has agreed to the consent whether they accept."""
+    if told.contact:
+        return _is_it_you(told, told.contact, code)
+    key = "arrival-accept" if told.organisation else "arrival-accept-organiser"
+    accept = Button(Text(key), callbacks.Accept(code))
+    return screen(*_invited(told), buttons=[[accept], [menu_button()]])
+
+
+def _is_it_you(told: Told, contact: Representative, code: str) -> Screen:
+    """Show a contact what is known; one press makes it theirs."""
+    who = ", ".join(filter(None, (contact.name, contact.position)))
+    phone = [_line("phone", shown_phone(contact.phone))] if contact.phone else []
+    email = [_line("email", contact.email)] if contact.email else []
+    source = Text.of("organisation-contact-source", source=source_of(contact))
+    return screen(
+        *_invited(told),
+        Text.of("arrival-is-it-you", who=who),
+        Text.of("lines", lines=(*phone, *email, source)),
+        buttons=[
+            [Button(Text("arrival-it-is-me"), callbacks.Accept(code))],
+            [Button(Text("arrival-another"), callbacks.AcceptAsAnother(code))],
+            [_erase(code)],
+        ],
+    )
+
+
+def _line(label: str, value: object) -> Text:
+    return Text.of("form-line", label=Text(f"label-{label}"), value=value)
+
+
+def _erase(code: str) -> Button:
+    return Button(Text("arrival-erase"), callbacks.AskToErase(code))
+
+
+def sure_to_erase(contact: Representative, code: str) -> Screen:
+    yes = Button(Text("arrival-erase-yes"), callbacks.Erase(code))
+    return screen(Text.of("arrival-erase-sure", name=contact.name), buttons=[[yes]])
+
+
+def erased() -> Screen:
+    return screen(Text("arrival-erased"))
+
+
+def contact_erased(name: str) -> Screen:
+    """Tell whoever invited a contact that they want to be forgotten."""
+    return screen(Text.of("arrival-contact-erased", name=name), buttons=[[menu_button()]])
+
+
+def welcome(organisation: Organisation, *, votes_from: datetime | None) -> Screen:
+    """Greet the first representative; `votes_from` is when a vote begins that nobody confirms."""
+    said = Text.of("arrival-welcome", name=organisation.particulars.short_name)
+    waits = Text.of("admission-welcome-vote-waits", at=votes_from) if votes_from else None
+    card = Button(Text("menu-organisation"), callbacks.OpenCard(organisation.id))
+    return screen(
+        said,
+        waits or Text("admission-welcome-observes"),
+        buttons=[[card, menu_button()], [ask_button()]],
+    )
+
+
+def vote_waits(organisation: Organisation, *, at: datetime) -> Screen:
+    """Say that a second organiser confirms who votes for an organisation from now on."""
+    said = Text.of("arrival-vote-waits", name=organisation.particulars.short_name)
+    return screen(said, waits(at), buttons=[[ask_button()], [menu_button()]])
+
+
+def came_arrivals(organisation: Organisation, answers: dict[str, str]) -> Screen:
+    """Tell whoever invited somebody that they act for the organisation now."""
+    text = Text.of(
+        "arrival-came",
+        basis=answers["basis"],
+        name=answers["name"],
+        position=answers["position"],
+        organisation=organisation.particulars.short_name,
+        phone=shown_phone(answers["phone"]),
+    )
+    return screen(text, buttons=[[menu_button()]])
+
+
+def organiser_waits(told: Told) -> Screen:
+    """Say to a future organiser who confirms them."""
+    text = Text.of("arrival-organiser-waits", maker=told.maker)
+    return screen(text, buttons=[[menu_button()]])

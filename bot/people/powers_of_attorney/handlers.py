@@ -1,0 +1,263 @@
+"""By what right somebody acts: they say it in one short form, and an organiser checks it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime, time
+
+from bot.home.menu.services import with_what_awaits
+from bot.people import callbacks
+from bot.people.applications.rules import authority_of
+from bot.people.organisations.handlers import open_mine
+from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.people.powers_of_attorney import rules, views
+from bot.people.powers_of_attorney.forms import POWER, REFUSAL
+from bot.people.powers_of_attorney.rules import Power
+from bot.people.powers_of_attorney.services import (
+    ENDS,
+    HOLDS,
+    begin,
+    ends_still,
+    follow,
+    let_hold,
+    warn_of_end,
+)
+from bot.refusal import Refusal
+from bot.ui.access import Action, Role
+from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, Route, always, subject_of
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.filling import open_form
+from bot.ui.request import Addressee, Occasion, Request
+from bot.ui.screen import Screen
+
+OnPower = callbacks.OpenPower | callbacks.AcceptPower | callbacks.RefusePower
+
+
+def state(request: Request, press: callbacks.StatePower) -> Screen:
+    """Ask by what right somebody acts; a deputy only for the new power of attorney."""
+    own = _own_at(request, press.organisation_id)
+    begun = request.store.drafts.find(request.actor.id, POWER.name, own.id)
+    is_deputy = own.authority.basis is Basis.PROXY and begun is None
+    answers = {"basis": str(Basis.PROXY)} if is_deputy else None
+    return open_form(request, POWER, subject=own.id, answers=answers)
+
+
+def _own_at(request: Request, organisation_id: int) -> Representative:
+    team = request.store.organisations.list_representatives(organisation_id)
+    own = next((one for one in team if one.person_id == request.actor.id), None)
+    if own is None:
+        raise Refusal("organisation-none")
+    return own
+
+
+def _own(request: Request, representative_id: int) -> Representative:
+    holder = request.store.mandates.get_holder(representative_id)
+    if holder.person_id != request.actor.id:
+        raise Refusal("organisation-none")
+    return holder
+
+
+def submit(request: Request, draft: Draft) -> Screen:
+    """Keep what somebody states; whoever may check it is asked."""
+    own, store = _own(request, draft.subject), request.store
+    organisation = store.organisations.get(own.organisation_id)
+    team = store.organisations.list_representatives(organisation.id)
+    from_ = rules.holds_from(own, team, request.now)
+    stated = authority_of(draft.answers)
+    power = store.powers.state(own.id, stated, now=request.now, holds_from=from_)
+    link = request.enter("power stated", organisation=organisation.id, power=power.id)
+    if from_ == request.now:
+        begin(request, organisation, power, link)
+    elif from_ is not None:
+        store.due_work.schedule(HOLDS, str(power.id), from_)
+    _ask_to_check(request, organisation, own, power)
+    said = views.sent(organisation, store.powers.get(power.id))
+    if from_ == request.now:
+        said = with_what_awaits(request, organisation.id, said)
+    return request.give_receipt(said, about=link)
+
+
+def _ask_to_check(
+    request: Request, organisation: Organisation, own: Representative, power: Power
+) -> None:
+    team = request.store.organisations.list_representatives(organisation.id)
+    organisers = {each.person_id for each in request.store.organisers.list_all()}
+    people: list[Addressee] = [*request.store.organisers.list_all(), *team]
+    checkers = {
+        each.person_id: each
+        for each in people
+        if rules.may_check(
+            team, own.person_id, each.person_id, is_organiser=each.person_id in organisers
+        )
+    }
+    shown = views.card(organisation, own, request.store.powers.get(power.id))
+    asked = replace(shown, live=callbacks.OpenPower(power.id))
+    about = str(power.id)
+    request.tell_all(checkers.values(), asked, kind="power", about=about, of=own.person_id)
+
+
+def open_power(request: Request, press: OnPower) -> Screen:
+    return show_power(request, press.power_id)
+
+
+def show_power(request: Request, power_id: int) -> Screen:
+    power, holder = _to_see(request, power_id)
+    return views.card(request.store.organisations.get(holder.organisation_id), holder, power)
+
+
+def open_scan(request: Request, press: callbacks.OpenPowerScan) -> Screen:
+    power, _ = _to_see(request, press.power_id)
+    if not power.stated.scan:
+        raise Refusal("power-none")
+    return views.scan(power)
+
+
+def _to_see(request: Request, power_id: int) -> tuple[Power, Representative]:
+    """Return what somebody stated, to whoever may check it."""
+    power = request.store.powers.get(power_id)
+    holder = request.store.mandates.get_holder(power.representative_id)
+    team = request.store.organisations.list_representatives(holder.organisation_id)
+    is_organiser = Role.ORGANISER in request.actor.roles
+    if not rules.may_check(team, holder.person_id, request.actor.id, is_organiser=is_organiser):
+        raise Refusal("power-not-yours")
+    return power, holder
+
+
+def accept(request: Request, press: callbacks.AcceptPower) -> Screen:
+    """Note that it was checked: by whom, and when."""
+    power, holder = _to_see(request, press.power_id)
+    organisation = request.store.organisations.get(holder.organisation_id)
+    link = _settle(request, power, organisation, is_accepted=True)
+    follow(request, organisation, power, link)
+    request.tell(holder, views.accepted(organisation, power), kind="power checked", about=link)
+    return show_power(request, power.id)
+
+
+def _settle(
+    request: Request,
+    power: Power,
+    organisation: Organisation,
+    *,
+    is_accepted: bool,
+    reason: str = "",
+) -> str:
+    rules.check_is_open(power)
+    by, settle = request.actor.id, request.store.powers.settle
+    settle(power, is_accepted=is_accepted, by=by, now=request.now, reason=reason)
+    request.renew(callbacks.OpenPower(power.id))
+    act = "power checked" if is_accepted else "power refused"
+    return request.enter(act, organisation=organisation.id, power=power.id)
+
+
+def ask_why(request: Request, press: callbacks.RefusePower) -> Screen:
+    return open_form(request, REFUSAL, subject=_open(request, press.power_id).id)
+
+
+def _open(request: Request, power_id: int) -> Power:
+    power, _ = _to_see(request, power_id)
+    rules.check_is_open(power)
+    return power
+
+
+def refuse(request: Request, draft: Draft) -> Screen:
+    """End what somebody stated: what held before holds again, and they read why."""
+    power, holder = _to_see(request, draft.subject)
+    organisation = request.store.organisations.get(holder.organisation_id)
+    link = _settle(request, power, organisation, is_accepted=False, reason=draft.answers["text"])
+    follow(request, organisation, power, link)
+    told = views.refused(organisation, request.store.powers.get(power.id))
+    request.tell(holder, told, kind="power checked", about=link)
+    return show_power(request, power.id)
+
+
+def open_ending(request: Request, _press: callbacks.OpenEnding) -> Screen:
+    """List whose power of attorney has run out or will soon."""
+    get, holder = request.store.organisations.get, request.store.mandates.get_holder
+    ids = request.store.powers.list_ending(request.today + rules.WARNED_BEFORE)
+    found = [(get(one.organisation_id), one) for one in map(holder, ids[:_MOST])]
+    return views.ending(found, today=request.today)
+
+
+_MOST = 24
+
+
+def list_waiting(request: Request) -> list[DeskRow]:
+    """Return what a person has to bring, and what waits for their check."""
+    return [*_own_rows(request), *_rows_to_check(request), *_rows_of_organisers(request)]
+
+
+def _own_rows(request: Request) -> list[DeskRow]:
+    rows = []
+    for organisation in request.store.organisations.list_of(request.actor.id):
+        own = _own_at(request, organisation.id)
+        if not organisation.is_confirmed or own.is_unchecked:
+            continue
+        if own.authority.basis is Basis.CONTACT:
+            rows.append(views.own_missing(organisation))
+        elif rules.is_ending(own.authority, request.today) and own.authority.valid_until:
+            zone = request.house.zone
+            until = datetime.combine(own.authority.valid_until, time(23, 59), tzinfo=zone)
+            rows.append(views.own_ending(organisation, until))
+    return rows
+
+
+def _rows_to_check(request: Request) -> list[DeskRow]:
+    rows = []
+    for power in request.store.powers.list_open():
+        holder = request.store.mandates.get_holder(power.representative_id)
+        team = request.store.organisations.list_representatives(holder.organisation_id)
+        is_organiser = Role.ORGANISER in request.actor.roles
+        if rules.may_check(team, holder.person_id, request.actor.id, is_organiser=is_organiser):
+            rows.append(views.to_check(holder, power))
+    return rows
+
+
+def _rows_of_organisers(request: Request) -> list[DeskRow]:
+    if not request.may(Action.EXCLUDE):
+        return []
+    many = len(request.store.powers.list_ending(request.today + rules.WARNED_BEFORE))
+    return [views.some_end(many)] if many else []
+
+
+def is_unchecked(occasion: Occasion, _person_id: int, about: str) -> bool:
+    return occasion.store.powers.get(subject_of(about)).settled_at is None
+
+
+def show_mine(request: Request, _representative_id: int) -> Screen:
+    return open_mine(request, callbacks.OpenMine())
+
+
+def list_own(request: Request) -> Kept:
+    found = request.store.powers.list_of(request.actor.id)
+    return Kept("kept-powers", [views.own(each) for each in found])
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.StatePower, state, Action.SEE_OWN_ORGANISATION, begins=True),
+        Route(callbacks.OpenPower, open_power, Action.ADMIT_REPRESENTATIVES),
+        Route(callbacks.OpenPowerScan, open_scan, Action.ADMIT_REPRESENTATIVES),
+        Route(
+            callbacks.AcceptPower,
+            accept,
+            Action.ADMIT_REPRESENTATIVES,
+            fresh=open_power,
+            renews=True,
+        ),
+        Route(callbacks.RefusePower, ask_why, Action.ADMIT_REPRESENTATIVES, fresh=open_power),
+        Route(callbacks.OpenEnding, open_ending, Action.EXCLUDE),
+    ),
+    forms=(
+        FormRoute(POWER, Action.SEE_OWN_ORGANISATION, submit, show_mine, allows=_own),
+        FormRoute(REFUSAL, Action.ADMIT_REPRESENTATIVES, refuse, show_power, allows=_open),
+    ),
+    jobs={ENDS: warn_of_end, HOLDS: let_hold},
+    tasks=(list_waiting,),
+    personal_data=(list_own,),
+    before_send={
+        "power": is_unchecked,
+        "power checked": always,
+        ENDS: ends_still,
+        HOLDS: always,
+    },
+)

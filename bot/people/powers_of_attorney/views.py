@@ -1,0 +1,169 @@
+"""A power of attorney that ends, a new one, and its check."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date, datetime
+
+from bot.home.menu.views import menu_button
+from bot.people import callbacks
+from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.people.organisations.views import authority
+from bot.people.powers_of_attorney.rules import Power
+from bot.ui.feature import DeskRow
+from bot.ui.lists import numbered
+from bot.ui.screen import Button, Screen, Text, screen
+from bot.ui.typed.contacts import shown_phone
+
+
+def state_button(organisation_id: int, held: Basis = Basis.PROXY) -> Button:
+    """Return the button that mends it; only a deputy is known to need a power of attorney."""
+    key = "power-renew" if held is Basis.PROXY else "power-state"
+    return Button(Text(key), callbacks.StatePower(organisation_id))
+
+
+def state_for(organisation_id: int, name: str) -> Button:
+    """Return the same button where somebody acts for several organisations."""
+    return Button(Text.of("power-renew-for", name=name), callbacks.StatePower(organisation_id))
+
+
+def welcome_contact(organisation: Organisation) -> Screen:
+    """Greet somebody who has no power of attorney, and lead to where they state one."""
+    key = "power-welcome-contact" if organisation.votes else "power-welcome-contact-observes"
+    text = Text.of(key, name=organisation.particulars.short_name)
+    card = Button(Text("menu-organisation"), callbacks.OpenCard(organisation.id))
+    return screen(
+        text, buttons=[[state_button(organisation.id, Basis.CONTACT)], [card, menu_button()]]
+    )
+
+
+def sent(organisation: Organisation, power: Power) -> Screen:
+    """Say from when the new authority holds."""
+    when = "now" if power.began_at else "later" if power.holds_from else "checked"
+    text = Text.of(
+        f"power-sent-{when}",
+        name=organisation.particulars.short_name,
+        authority=authority(power.stated),
+        at=power.holds_from or power.stated_at,
+    )
+    return screen(text, buttons=[[menu_button()]])
+
+
+def card(organisation: Organisation, holder: Representative, power: Power) -> Screen:
+    """Bring what somebody stated to whoever checks it; one press accepts it."""
+    said = Text.of(
+        "power-card",
+        name=holder.name,
+        position=holder.position,
+        organisation=organisation.particulars.short_name,
+        phone=shown_phone(holder.phone) if holder.phone else Text("power-no-phone"),
+        authority=authority(power.stated),
+    )
+    accept = Button(Text("power-accept"), callbacks.AcceptPower(power.id))
+    refuse = Button(Text("power-refuse"), callbacks.RefusePower(power.id))
+    scan = Button(Text("admission-scan"), callbacks.OpenPowerScan(power.id))
+    acts = [] if power.settled_at else [[accept, refuse]]
+    scans = [[scan]] if power.stated.scan else []
+    return screen(said, _standing(power), buttons=[*acts, *scans, [menu_button()]])
+
+
+def _standing(power: Power) -> Text:
+    """Say whether it holds, who has checked it, and what a refusal would do."""
+    if power.settled_at is not None:
+        verdict = "accepted" if power.is_accepted else "refused"
+        how = {"name": power.settler, "at": power.settled_at, "reason": power.reason}
+        return Text(f"power-was-{verdict}", how)
+    if power.began_at is not None:
+        return Text("power-holds-already")
+    if power.holds_from is not None:
+        return Text.of("power-holds-from", at=power.holds_from)
+    return Text("power-waits")
+
+
+def scan(power: Power) -> Screen:
+    back = Button(Text("form-back"), callbacks.OpenPower(power.id))
+    return Screen((Text("power-scan"),), ((back,),), document=power.stated.scan)
+
+
+def accepted(organisation: Organisation, power: Power) -> Screen:
+    """Tell a representative that their authority was checked."""
+    name, held = organisation.particulars.short_name, authority(power.stated)
+    text = Text.of("power-accepted", name=name, authority=held)
+    return screen(text, buttons=[[menu_button()]])
+
+
+def refused(organisation: Organisation, power: Power) -> Screen:
+    """Tell a representative what is wrong with it, and offer the next one."""
+    name = organisation.particulars.short_name
+    text = Text.of("power-refused", name=name, reason=power.reason)
+    return screen(text, buttons=[[state_button(organisation.id)], [menu_button()]])
+
+
+def holds_now(organisation: Organisation) -> Screen:
+    """Tell a contact that their word counts from now on."""
+    text = Text.of("power-holds", name=organisation.particulars.short_name)
+    return screen(text, buttons=[[menu_button()]])
+
+
+def ends(organisation: Organisation, holder: Representative) -> Screen:
+    """Warn somebody that their power of attorney ends; the button mends it."""
+    name, until = organisation.particulars.short_name, holder.authority.valid_until
+    text = Text.of("power-ends", name=name, until=until)
+    return screen(text, buttons=[[state_button(organisation.id)], [menu_button()]])
+
+
+def colleague_ends(organisation: Organisation, holder: Representative) -> Screen:
+    """Warn whoever can sign another one."""
+    name, until = organisation.particulars.short_name, holder.authority.valid_until
+    text = Text.of("power-colleague-ends", name=holder.name, organisation=name, until=until)
+    people = Button(Text("power-people"), callbacks.OpenRepresentatives(organisation.id))
+    return screen(text, buttons=[[people], [menu_button()]])
+
+
+def ending(found: Sequence[tuple[Organisation, Representative]], *, today: date) -> Screen:
+    """List to organisers whose power of attorney has run out or will soon."""
+    if not found:
+        return screen(Text("power-none-ending"), buttons=[[menu_button()]])
+    lines = [_line(organisation, holder, today=today) for organisation, holder in found]
+    presses = [callbacks.OpenMandate(organisation.id, holder.id) for organisation, holder in found]
+    said, rows = numbered(lines, presses, first=1)
+    return screen(Text("power-ending"), said, buttons=[*rows, [menu_button()]])
+
+
+def _line(organisation: Organisation, holder: Representative, *, today: date) -> Text:
+    until = holder.authority.valid_until or today
+    return Text.of(
+        "power-ending-line",
+        name=holder.name,
+        organisation=organisation.particulars.short_name,
+        until=until,
+        state="over" if until < today else "soon",
+    )
+
+
+def own_ending(organisation: Organisation, until: datetime) -> DeskRow:
+    """Return the row of the desk for whoever has to bring another one."""
+    text = Text.of("desk-power-ends", name=organisation.particulars.short_name)
+    return DeskRow(until, text, state_button(organisation.id))
+
+
+def own_missing(organisation: Organisation) -> DeskRow:
+    """Return the row of a contact who has never said by what right they act."""
+    text = Text.of("desk-power-missing", name=organisation.particulars.short_name)
+    return DeskRow(None, text, state_button(organisation.id, Basis.CONTACT))
+
+
+def to_check(holder: Representative, power: Power) -> DeskRow:
+    """Return the row of whoever may check what somebody stated."""
+    text = Text.of("desk-power-check", name=holder.name)
+    return DeskRow(None, text, Button(Text("desk-power-open"), callbacks.OpenPower(power.id)))
+
+
+def some_end(many: int) -> DeskRow:
+    """Return the row that tells organisers how many end."""
+    text = Text.of("desk-powers-end", count=many)
+    return DeskRow(None, text, Button(Text("desk-powers-open"), callbacks.OpenEnding()))
+
+
+def own(power: Power) -> Text:
+    return Text.of("kept-power", at=power.stated_at, authority=authority(power.stated))

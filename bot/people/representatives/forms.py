@@ -1,0 +1,26 @@
+"""One detail about a person, as it shall read from now on."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+
+from bot.people.organisations.rules import Detail
+from bot.ui.forms.questions import one_question
+from bot.ui.typed.answers import line, name, paragraph
+from bot.ui.typed.contacts import email, phone
+
+_PARSERS: Mapping[Detail, Callable[[str], str]] = {
+    Detail.POSITION: name(100),
+    Detail.PHONE: phone,
+    Detail.EMAIL: email,
+    Detail.NAME: name(100),
+}
+
+
+DETAIL = one_question("own_detail", line(300))
+
+REASON = one_question("mandate_end", paragraph(500), is_final=True)
+
+
+def read(detail: Detail, text: str) -> str:
+    return _PARSERS[detail](text)

@@ -1,0 +1,121 @@
+"""A second organiser confirms what another one has proposed, or drops it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.people import callbacks
+from bot.people.directory.handlers import open_participant
+from bot.people.organisations.rules import check_may_get_vote
+from bot.people.second_approval import rules, views
+from bot.people.second_approval.rules import Act, Proposal
+from bot.people.second_approval.services import (
+    KIND,
+    carry_out,
+    effective_at,
+    is_proposed,
+    is_vote_awaited,
+    list_votes_for,
+    look_at_proposals,
+    propose_vote,
+    seconds_for,
+    subjects,
+)
+from bot.refusal import Refusal
+from bot.ui.access import Action
+from bot.ui.feature import DeskRow, Feature, Route, always
+from bot.ui.presses import Press
+from bot.ui.request import Request
+from bot.ui.screen import Screen
+
+
+def confirm(request: Request, press: callbacks.Confirm) -> Screen:
+    proposal = _proposal(request, press)
+    seconds = seconds_for(request, proposal)
+    rules.check_may_confirm(proposal, request.actor.id, seconds=seconds)
+    about = subjects(request, [proposal])
+    said = carry_out(request, proposal)
+    if proposal.act is Act.VOTE:
+        _tell_proposers(request, about)
+    return said
+
+
+def drop(request: Request, press: callbacks.Drop) -> Screen:
+    """Drop a proposal; all who heard of it are told."""
+    proposal, store = _proposal(request, press), request.store
+    seconds = seconds_for(request, proposal)
+    rules.check_may_drop(proposal, request.actor.id, seconds=seconds)
+    store.proposals.settle(proposal.id, is_confirmed=False, by=request.actor.id, now=request.now)
+    request.renew(callbacks.OpenVotes())
+    where = proposal.organisation_id
+    about = request.enter(f"{proposal.act} dropped", proposal=proposal.id, organisation=where)
+    said = views.dropped(store.organisations.get(where), proposal)
+    request.tell_concerned(where, said, kind="proposal dropped", about=about)
+    return said
+
+
+def open_votes(request: Request, _press: Press) -> Screen:
+    """List the new organisations whose vote waits for this organiser."""
+    return views.votes_to_confirm(list_votes_for(request, request.actor.id))
+
+
+def confirm_votes(request: Request, press: callbacks.ConfirmVotes) -> Screen:
+    """Give a vote to all that were listed, name them, and show what has come since."""
+    waiting = list_votes_for(request, request.actor.id)
+    given = [one for one in waiting if one.proposal.id <= press.last]
+    for one in given:
+        carry_out(request, one.proposal)
+    _tell_proposers(request, given)
+    left = open_votes(request, press)
+    said = (views.given_votes(given),) if given else ()
+    return replace(left, paragraphs=(*said, *left.paragraphs))
+
+
+def _tell_proposers(request: Request, given: Sequence[views.Subject]) -> None:
+    """Tell each organiser which of the votes that they proposed were confirmed."""
+    for person_id in {one.proposal.proposed_by for one in given}:
+        own = [one for one in given if one.proposal.proposed_by == person_id]
+        proposer, about = request.store.people.get(person_id), str(own[-1].proposal.id)
+        request.tell(proposer, views.votes_confirmed(own), kind="votes confirmed", about=about)
+
+
+def give_observer_vote(request: Request, press: callbacks.ProposeVote) -> Screen:
+    """Propose that an observer gets a vote."""
+    organisation = request.store.organisations.get(press.organisation_id)
+    check_may_get_vote(organisation)
+    proposal = propose_vote(request, organisation)
+    return views.proposed(organisation, proposal, at=effective_at(request, proposal))
+
+
+def _proposal(request: Request, press: callbacks.Confirm | callbacks.Drop) -> Proposal:
+    proposal = request.store.proposals.get(press.proposal_id)
+    if proposal.organisation_id != press.organisation_id:
+        raise Refusal("proposal-settled")
+    return proposal
+
+
+def list_to_confirm(request: Request) -> list[DeskRow]:
+    """Return the votes that wait for this organiser."""
+    found = list_votes_for(request, request.actor.id) if request.may(Action.EXCLUDE) else []
+    return [views.votes_waiting(found, effective_at(request, found[0].proposal))] if found else []
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.Confirm, confirm, Action.EXCLUDE, fresh=open_participant),
+        Route(callbacks.Drop, drop, Action.EXCLUDE, fresh=open_participant),
+        Route(callbacks.OpenVotes, open_votes, Action.EXCLUDE),
+        Route(callbacks.ConfirmVotes, confirm_votes, Action.EXCLUDE, fresh=open_votes),
+        Route(callbacks.ProposeVote, give_observer_vote, Action.EXCLUDE, fresh=open_participant),
+    ),
+    jobs={KIND: look_at_proposals},
+    tasks=(list_to_confirm,),
+    before_send={
+        "votes proposed": is_vote_awaited,
+        "votes confirmed": always,
+        KIND: is_proposed,
+        "proposal dropped": always,
+        "vote given": always,
+    },
+)

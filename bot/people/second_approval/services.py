@@ -1,0 +1,221 @@
+"""A proposal on its way: who may confirm it, who is told, and when it takes effect by itself."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from bot.people import callbacks
+from bot.people.membership.services import exclude, readmit
+from bot.people.organisations.rules import Organisation
+from bot.people.organisations.services import give_vote
+from bot.people.representatives.services import entrust
+from bot.people.second_approval import rules, views
+from bot.people.second_approval.rules import OBJECTIONS, Act, Proposal
+from bot.quiet_hours import is_open, next_at
+from bot.refusal import Refusal
+from bot.ui.feature import subject_of
+from bot.ui.request import Addressee, Due, Occasion, Request
+from bot.ui.screen import Screen
+
+KIND = "proposals"
+
+ACTS: Mapping[Act, Callable[[Occasion, Proposal], Screen]] = {
+    Act.VOTE: give_vote,
+    Act.EXCLUSION: exclude,
+    Act.MANDATE: entrust,
+    Act.READMISSION: readmit,
+}
+"""What each act does once it is confirmed; it returns what the organiser sees."""
+
+
+def propose(
+    request: Request,
+    act: Act,
+    organisation_id: int,
+    *,
+    reason: str = "",
+    application_id: int | None = None,
+    by: int = 0,
+) -> Proposal:
+    """Keep a proposal, and the moment at which everybody hears of it if nobody confirms it.
+
+    `by` proposes it; 0 is whoever acts now.
+    """
+    number = request.store.proposals.propose(
+        act,
+        organisation_id,
+        by=by or request.actor.id,
+        now=request.now,
+        reason=reason,
+        application_id=application_id,
+    )
+    if number is None:
+        raise Refusal("proposal-already-made")
+    proposal = request.store.proposals.get(number)
+    _schedule(request, _notice_at(request, proposal))
+    return proposal
+
+
+def propose_vote(request: Request, organisation: Organisation) -> Proposal:
+    """Propose that an organisation gets a vote."""
+    proposal = propose(request, Act.VOTE, organisation.id)
+    ask_seconds(request)
+    return proposal
+
+
+def ask_seconds(request: Request) -> None:
+    """Ask each organiser who may confirm a vote, or somebody who was invited to have one.
+
+    Each is asked once, until their list is empty again; what comes meanwhile appears in the same
+    message.
+    """
+    request.renew(callbacks.OpenVotes())
+    for organiser in request.store.organisers.list_all():
+        found = list_votes_for(request, organiser.person_id)
+        if found:
+            asked = replace(views.votes_to_confirm(found), live=callbacks.OpenVotes())
+            about = str(found[0].proposal.id)
+            request.tell(organiser, asked, kind="votes proposed", about=about)
+
+
+def seconds_for(occasion: Occasion, proposal: Proposal) -> list[int]:
+    """Return the organisers who may confirm a proposal."""
+    store = occasion.store
+    team = store.organisations.list_representatives(proposal.organisation_id)
+    number = proposal.application_id
+    applicant = [store.applications.get(number).person_id] if number else []
+    links = store.invitations.list_for_organisers(many=100)
+    by_proposer = [link for link in links if link.made_by == proposal.proposed_by]
+    invited = [
+        (link.taken_by, link.taken_at) for link in by_proposer if link.taken_by and link.taken_at
+    ]
+    return rules.list_seconds(
+        proposal,
+        [organiser.person_id for organiser in store.organisers.list_all()],
+        concerned=[
+            *applicant,
+            *(representative.person_id for representative in team),
+            *rules.list_protected(proposal, invited),
+        ],
+    )
+
+
+def list_prospects(request: Request, organisation_id: int) -> list[views.Prospect]:
+    """Return what is proposed about an organisation, with what this organiser may do about it."""
+    return [_prospect(request, p) for p in request.store.proposals.list_about(organisation_id)]
+
+
+def _prospect(request: Request, proposal: Proposal) -> views.Prospect:
+    seconds, actor = seconds_for(request, proposal), request.actor.id
+    return views.Prospect(
+        proposal,
+        [request.store.people.get(one).name for one in seconds],
+        effective_at(request, proposal),
+        may_confirm=actor in seconds,
+        may_drop=actor in {*seconds, proposal.proposed_by},
+    )
+
+
+def effective_at(occasion: Occasion, proposal: Proposal) -> datetime:
+    """Return when a proposal takes effect by itself."""
+    has_second = bool(seconds_for(occasion, proposal))
+    return rules.effective_at(proposal, has_second=has_second, zone=occasion.house.zone)
+
+
+def is_proposed(occasion: Occasion, _person_id: int, about: str) -> bool:
+    """Tell whether a proposal still waits for somebody to confirm or drop it."""
+    return occasion.store.proposals.get(subject_of(about)).settled_at is None
+
+
+def is_vote_awaited(occasion: Occasion, person_id: int, _about: str) -> bool:
+    """Tell whether any vote waits for an organiser; the list renews itself."""
+    return bool(list_votes_for(occasion, person_id))
+
+
+def list_votes_for(occasion: Occasion, person_id: int) -> list[views.Subject]:
+    """Return the votes that an organiser may confirm together, the oldest first.
+
+    They are of new organisations, and of those for which somebody has come who was invited.
+    """
+    votes = [p for p in occasion.store.proposals.list_open() if _is_listed(occasion, p)]
+    return subjects(occasion, [p for p in votes if person_id in seconds_for(occasion, p)])
+
+
+def _is_listed(occasion: Occasion, proposal: Proposal) -> bool:
+    if proposal.act is not Act.MANDATE:
+        return proposal.act is Act.VOTE
+    guest = occasion.store.applications.get(proposal.application_id or 0).person_id
+    return occasion.store.invitations.has_brought(guest, proposal.organisation_id)
+
+
+def subjects(occasion: Occasion, proposals: Sequence[Proposal]) -> list[views.Subject]:
+    store = occasion.store
+    return [
+        views.Subject(
+            p,
+            store.organisations.get(p.organisation_id),
+            store.people.get(p.proposed_by).name,
+            store.applications.get(p.application_id).answers if p.application_id else {},
+        )
+        for p in proposals
+    ]
+
+
+def carry_out(occasion: Occasion, proposal: Proposal) -> Screen:
+    """Do what was proposed; refused when somebody settled it first."""
+    is_first = occasion.store.proposals.settle(
+        proposal.id, is_confirmed=True, by=occasion.doer or None, now=occasion.now
+    )
+    if not is_first:
+        raise Refusal("proposal-settled")
+    occasion.renew(callbacks.OpenVotes())
+    return ACTS[proposal.act](occasion, proposal)
+
+
+def look_at_proposals(due: Due) -> None:
+    """Let those take effect whose day has passed, and tell everybody of those that wait."""
+    for proposal in due.store.proposals.list_open():
+        if proposal.takes_effect_at is not None and proposal.takes_effect_at <= due.now:
+            _take_effect(due, proposal)
+    waiting = [p for p in due.store.proposals.list_open() if p.takes_effect_at is None]
+    ripe = [p for p in waiting if _notice_at(due, p) <= due.now]
+    if ripe and is_open(due.now, due.house.zone):
+        _tell_everybody(due, ripe)
+    elif ripe:
+        _schedule(due, next_at(rules.NOTICES_GO, due.now, due.house.zone))
+    for proposal in waiting:
+        if proposal not in ripe:
+            _schedule(due, _notice_at(due, proposal))
+
+
+def _take_effect(due: Due, proposal: Proposal) -> None:
+    """Do what was proposed, or drop it when it has become impossible."""
+    try:
+        with due.store.undoable():
+            carry_out(due, proposal)
+    except Refusal:
+        due.store.proposals.settle(proposal.id, is_confirmed=False, by=None, now=due.now)
+
+
+def _tell_everybody(due: Due, proposals: Sequence[Proposal]) -> None:
+    at = due.now + OBJECTIONS
+    for proposal in proposals:
+        due.store.proposals.announce(proposal, at)
+    _schedule(due, at)
+    said = views.notice(subjects(due, proposals), at)
+    everybody: list[Addressee] = [
+        *due.store.ballots.list_members(),
+        *due.store.organisers.list_all(),
+    ]
+    due.tell_all(everybody, said, kind="proposals", about=str(proposals[0].id), until=at)
+
+
+def _notice_at(occasion: Occasion, proposal: Proposal) -> datetime:
+    has_second = bool(seconds_for(occasion, proposal))
+    return rules.notice_at(proposal, has_second=has_second, zone=occasion.house.zone)
+
+
+def _schedule(occasion: Occasion, at: datetime) -> None:
+    occasion.store.due_work.schedule(KIND, at.isoformat(), at)

@@ -1,0 +1,163 @@
+"""The organisers: who they are, and giving the role up."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.people import callbacks
+from bot.people.staff import views
+from bot.people.staff.forms import WHO
+from bot.people.staff.rules import RoleHolder, Somebody, check_may_leave, find, matching
+from bot.refusal import Refusal
+from bot.ui.access import Action
+from bot.ui.feature import Command, Feature, FormRoute, Kept, MenuEntry, Route, always
+from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.filling import open_form, show_step
+from bot.ui.presses import Press
+from bot.ui.request import Request
+from bot.ui.screen import PAGE, Screen, Text
+
+ROLE = "role"
+"""Under this name a draft keeps what the person will be."""
+
+
+def list_organisers(request: Request, _trigger: Press | Command) -> Screen:
+    appointed = request.store.organisers.list_appointments()
+    return views.organisers(request.store.organisers.list_all(), len(appointed))
+
+
+def ask_to_step_down(request: Request, _press: Press) -> Screen:
+    """Ask before the role is given up; the last organiser cannot."""
+    check_may_leave(request.store.organisers.list_all(), request.actor.id)
+    return views.sure_to_step_down()
+
+
+def step_down(request: Request, _press: callbacks.StepDown) -> Screen:
+    organisers, actor = request.store.organisers, request.actor
+    check_may_leave(organisers.list_all(), actor.id)
+    organisers.remove(actor.id, request.now)
+    request.enter("organiser left", organiser=actor.ref)
+    about = f"{actor.ref}:{request.now.isoformat()}"
+    said = views.colleague_left(actor.name)
+    request.tell_organisers(said, kind="organiser left", about=about, of=actor.id)
+    return views.stepped_down()
+
+
+def list_roles(request: Request, _press: Press) -> Screen:
+    return views.roles(request.store.roles.list_all())
+
+
+def ask_who(request: Request, form: Form, role: str, *, subject: int = 0) -> Screen:
+    """Ask who gets a role, with everybody where they are few."""
+    asked = open_form(request, form, subject=subject, given={ROLE: role})
+    people = request.store.roles.list_people()
+    return _choice(request, people) if len(people) <= PAGE else asked
+
+
+def look_for(request: Request, draft: Draft, answer: str) -> Screen | None:
+    """Show whom a name means; the question stays open, and another name looks again."""
+    if views.PICKED.fullmatch(answer):
+        return None
+    found = matching(request.store.roles.list_people(), answer, me=request.actor.id)
+    if len(found) == 1:
+        return _choice(request, found, sure_of=draft.given[ROLE])
+    return _choice(request, found)
+
+
+def _choice(request: Request, found: Sequence[Somebody], *, sure_of: str = "") -> Screen:
+    draft = request.store.drafts.find_open(request.actor.id)
+    if draft is None:
+        raise Refusal("form-out-of-date")
+    asked = show_step(request, draft)
+    if sure_of:
+        return views.sure(draft, found[0], sure_of, asked)
+    return views.choose(draft, found, asked)
+
+
+def picked(request: Request, draft: Draft) -> Somebody:
+    """Return the person who was chosen."""
+    person_id = int(draft.answers["text"].removeprefix(views.MARK))
+    return find(request.store.roles.list_people(), person_id)
+
+
+def ask_for_role(request: Request, press: callbacks.GiveRole) -> Screen:
+    return ask_who(request, WHO, press.role)
+
+
+def give_role(request: Request, draft: Draft) -> Screen:
+    """Give a role to somebody who comes to the bot, and tell them and the other organisers."""
+    person, role = picked(request, draft), callbacks.Given(draft.given[ROLE])
+    if not person.is_here:
+        raise Refusal("roles-not-here", name=person.name)
+    by, now = request.actor.id, request.now
+    if not request.store.roles.give(person.person_id, role, by=by, now=now):
+        raise Refusal("roles-has-it", name=person.name)
+    return _tell(request, person.person_id, role, is_given=True)
+
+
+def open_holder(request: Request, press: callbacks.OpenHolder) -> Screen:
+    person = find(request.store.roles.list_people(), press.person_id)
+    return views.holder(person, press.role)
+
+
+def take_role(request: Request, press: callbacks.TakeRole) -> Screen:
+    if not request.store.roles.take(press.person_id, press.role, request.now):
+        raise Refusal("roles-taken-before")
+    return _tell(request, press.person_id, press.role, is_given=False)
+
+
+def _tell(request: Request, person_id: int, role: callbacks.Given, *, is_given: bool) -> Screen:
+    """Enter it into the journal, tell whom it concerns, and show the roles as they are now."""
+    person = request.store.people.get(person_id)
+    act = "role given" if is_given else "role taken"
+    link = request.enter(act, person=person.ref, role=role)
+    told = views.given(role) if is_given else views.taken(role)
+    request.tell(person, told, kind="role", about=link)
+    key = "roles-colleague-given" if is_given else "roles-colleague-taken"
+    said = views.colleague(key, person.name, role, by=request.actor.name)
+    but = request.actor.id
+    request.tell_organisers(said, kind="role of a colleague", about=link, of=person.id, but=but)
+    shown = show_roles(request, 0)
+    return replace(shown, paragraphs=(said.paragraphs[0], *shown.paragraphs))
+
+
+def list_own(request: Request) -> Kept:
+    mine = [each for each in request.store.roles.list_all() if each.person_id == request.actor.id]
+    return Kept("kept-roles", [Text.of("kept-role-since", **_own(each)) for each in mine])
+
+
+def _own(holder: RoleHolder) -> dict[str, object]:
+    return {"role": Text(f"role-{holder.role}"), "since": holder.since}
+
+
+def show_roles(request: Request, _subject: int) -> Screen:
+    return views.roles(request.store.roles.list_all())
+
+
+FEATURE = Feature(
+    routes=(
+        Route("organisers", list_organisers, Action.MANAGE_ORGANISERS),
+        Route(callbacks.ListOrganisers, list_organisers, Action.MANAGE_ORGANISERS),
+        Route(
+            callbacks.AskToStepDown,
+            ask_to_step_down,
+            Action.MANAGE_ORGANISERS,
+            fresh=list_organisers,
+        ),
+        Route(callbacks.StepDown, step_down, Action.MANAGE_ORGANISERS, fresh=list_organisers),
+        Route(callbacks.ListRoles, list_roles, Action.GIVE_ROLES),
+        Route(callbacks.GiveRole, ask_for_role, Action.GIVE_ROLES, begins=True),
+        Route(callbacks.OpenHolder, open_holder, Action.GIVE_ROLES, fresh=list_roles),
+        Route(callbacks.TakeRole, take_role, Action.GIVE_ROLES, fresh=list_roles),
+    ),
+    menu=(MenuEntry("menu-organisers", callbacks.ListOrganisers(), Action.MANAGE_ORGANISERS, 20),),
+    before_send={
+        "organiser": always,
+        "organiser left": always,
+        "role": always,
+        "role of a colleague": always,
+    },
+    forms=(FormRoute(WHO, Action.GIVE_ROLES, give_role, show_roles, {"text": look_for}),),
+    personal_data=(list_own,),
+)
