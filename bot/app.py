@@ -11,32 +11,36 @@ from typing import TYPE_CHECKING
 from prometheus_client import CollectorRegistry, Counter
 
 from bot.address import EMAIL, TELEGRAM
-from bot.channels.email.door import Office
-from bot.channels.email.post_office import PostOffice
-from bot.channels.telegram.answers import Answerer
-from bot.channels.telegram.door import Door
-from bot.channels.telegram.intake import Intake
-from bot.channels.telegram.introduction import Introduction
+from bot.channels.email import channel, inbound
+from bot.channels.email.attachments import Enclosures
+from bot.channels.email.channel import Office
+from bot.channels.email.imap import Mailbox
+from bot.channels.email.inbound import BY_LETTER
+from bot.channels.email.poller import Correspondence
+from bot.channels.email.smtp import PostOffice
+from bot.channels.telegram.channel import Door
+from bot.channels.telegram.edit_locks import Turns
 from bot.channels.telegram.live_cards import Renewal
-from bot.channels.telegram.speaker import Speaker
-from bot.channels.telegram.turns import Turns
+from bot.channels.telegram.replies import Answerer
+from bot.channels.telegram.sender import Speaker
+from bot.channels.telegram.startup import Introduction
+from bot.channels.telegram.updates import Intake
 from bot.channels.telegram.uploads import Uploads
-from bot.config import datafolder
-from bot.config.halt import SettingsError
-from bot.core.clockwork import Clockwork
-from bot.core.dispatch import Dispatch
+from bot.config import data_dir
+from bot.config.errors import SettingsError
+from bot.core.delivery.outbox import Postman
+from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.retry import Outages
 from bot.core.failpoints import FailPoints
-from bot.core.files import FOLDER, Fetching, Shelf
-from bot.core.flood import Flood
-from bot.core.housekeeping import Housekeeping
-from bot.core.lists import ListReader
-from bot.core.open_forms import OpenForms
-from bot.core.outages import Outages
-from bot.core.outbox import Postman
-from bot.core.pacing import Pacing
-from bot.core.printing import Printing
-from bot.house import build_house, list_commands
-from bot.mail import letter_box
+from bot.core.file_store import FOLDER, Fetching, Shelf
+from bot.core.inbound.dispatch import Dispatch
+from bot.core.inbound.form_input import OpenForms
+from bot.core.inbound.throttling import Flood
+from bot.core.workers.cleanup import Housekeeping
+from bot.core.workers.minutes_publisher import Printing
+from bot.core.workers.scheduler import Clockwork
+from bot.core.workers.spreadsheet_import import ListReader
+from bot.registry import build_house, list_commands
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -44,8 +48,8 @@ if TYPE_CHECKING:
 
     from bot.channels.telegram.client import Client
     from bot.config.settings import Settings
-    from bot.core.loop import Loop
-    from bot.ui.house import House
+    from bot.core.worker import Loop
+    from bot.ui.app_context import House
     from storage.database import Database
 
 
@@ -83,7 +87,7 @@ class App:
 
         Letters that do not go out are one when there is no other door.
         """
-        room = [] if datafolder.has_room(self.settings.data_dir) else ["the disk is nearly full"]
+        room = [] if data_dir.has_room(self.settings.data_dir) else ["the disk is nearly full"]
         chats = (self.intake, self.postman) if TELEGRAM in self.house.doors else ()
         letters = (self.letters,) if self.letters and not chats else ()
         parts = (self.database, *chats, *letters)
@@ -221,3 +225,46 @@ def _fail_points(name: str) -> FailPoints:
         return FailPoints(name)
     except ValueError as error:
         raise SettingsError(f"FAIL_POINT: {error}") from None
+
+
+def letter_box(
+    database: Database,
+    house: House,
+    shelf: Shelf,
+    dispatch: Dispatch,
+    office: Office,
+    *,
+    is_answered: bool,
+) -> channel.Door:
+    """Return the door by which letters go out; `is_answered` where a mailbox is read."""
+    enclosures = Enclosures(database, shelf, house.voice.codec, dispatch.look)
+    return channel.Door(office, database, house, enclosures, is_answered=is_answered)
+
+
+def intake(app: App, office: Office, now: Callable[[], datetime]) -> inbound.Intake:
+    """Return what takes in the letters that people write."""
+    dispatch = Dispatch(
+        app.database, app.house, app.open_forms, now=now, flood=app.flood, bot_id=BY_LETTER
+    )
+    door = letter_box(app.database, app.house, app.shelf, dispatch, office, is_answered=True)
+    return inbound.Intake(
+        dispatch,
+        app.database,
+        app.shelf,
+        door,
+        now=now,
+        house=app.house,
+        served=app.housekeeping.served,
+    )
+
+
+def correspondence(app: App, now: Callable[[], datetime]) -> Correspondence | None:
+    """Return what reads the mailbox of the settings, if there is one."""
+    url = app.settings.mailbox_url.get_secret_value()
+    if not url or app.office is None:
+        return None
+    others = tuple(each for each in app.house.doors if each != EMAIL)
+    taking = intake(app, app.office, now)
+    return Correspondence(
+        Mailbox(url), taking, app.database, others=others, now=now, committed=app.wake
+    )

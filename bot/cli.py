@@ -16,9 +16,9 @@ from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from bot.config.allowed import read_person
-from bot.config.halt import Halt
+from bot.config.errors import Halt
 from bot.config.settings import Settings, check_may_play, read_settings, sandboxed
+from bot.config.validators import read_person
 
 if TYPE_CHECKING:
     from bot.address import Address
@@ -99,12 +99,12 @@ def check(*, fail_points: bool, as_json: bool) -> int:
         _print(points, as_json=as_json, line="{name}: {where}")
         return 0
     settings = _in_use(read_settings())
+    from bot.admin import checks
+    from bot.admin.checks import try_mail
     from bot.config import doctor
-    from bot.operations import examining
-    from bot.operations.mailing import try_mail
 
-    findings = [*doctor.examine_place(settings), *examining.examine_database(settings)]
-    findings += asyncio.run(examining.ask_telegram(settings))
+    findings = [*doctor.examine_place(settings), *checks.examine_database(settings)]
+    findings += asyncio.run(checks.ask_telegram(settings))
     findings += asyncio.run(try_mail(settings))
     return _report(findings, as_json=as_json)
 
@@ -117,7 +117,7 @@ def backup(*, file: Path | None, as_json: bool) -> int:
 
     Without FILE it goes to the copies that the bot makes each day.
     """
-    from bot.operations.copies import make_copy
+    from bot.admin.backups import make_copy
 
     archive = make_copy(read_settings(), file)
     _print([asdict(archive)], as_json=as_json, line="{path}\nSHA-256 {sha256}")
@@ -132,7 +132,7 @@ def restore(*, file: Path, as_json: bool) -> int:
 
     What was due waits until an organiser says in the chat whether it is sent.
     """
-    from bot.operations.restoring import restore as bring_back
+    from bot.admin.restore import restore as bring_back
 
     done = bring_back(read_settings(), file)
     _print([asdict(done)], as_json=as_json, line=RESTORED)
@@ -148,7 +148,7 @@ def organisers() -> None:
 @person
 def add_organiser(who: Address) -> int:
     """Make somebody an organiser, by their Telegram user id or e-mail address."""
-    from bot.operations.changing import change
+    from bot.admin.commands import change
 
     done = change(_in_use(read_settings()), "organisers add", who)
     since = f"now: {done['name']}" if done["name"] else "as soon as they come in and agree"
@@ -160,7 +160,7 @@ def add_organiser(who: Address) -> int:
 @person
 def remove_organiser(who: Address) -> int:
     """Take the role away; the last organiser stays."""
-    from bot.operations.changing import change
+    from bot.admin.commands import change
 
     change(_in_use(read_settings()), "organisers remove", who)
     click.echo(f"{who.value} is not an organiser any more.")
@@ -171,7 +171,7 @@ def remove_organiser(who: Address) -> int:
 @as_json
 def show_organisers(*, as_json: bool) -> int:
     """List the organisers."""
-    from bot.operations.examining import list_organisers
+    from bot.admin.checks import list_organisers
 
     rows = list_organisers(_in_use(read_settings()))
     _print(rows, as_json=as_json, line="{who}  {name}  since {since}")
@@ -182,7 +182,7 @@ def show_organisers(*, as_json: bool) -> int:
 @as_json
 def new_organiser_code(*, as_json: bool) -> int:
     """Make a one-time code for the first organiser."""
-    from bot.operations.changing import change
+    from bot.admin.commands import change
 
     code = change(_in_use(read_settings()), "organisers code")
     _print([code], as_json=as_json, line="{code}  (until {valid_until}, once; {link})")
@@ -201,14 +201,14 @@ def import_() -> None:
 @as_json
 def import_participants(*, file: Path, dry_run: bool, update: bool, as_json: bool) -> int:
     """Load a list of participants, XLSX or CSV; all of it, or nothing when a row is wrong."""
-    from bot.operations import changing, tables
-    from bot.operations.progress import shown
+    from bot.admin import commands, import_export
+    from bot.admin.progress_bar import shown
 
     settings = _in_use(read_settings())
     with shown("Reading", parts=1) as progress:
-        listing = tables.read_list(settings, file, progress.part())
-    done = tables.compare if dry_run else partial(changing.load_list, renews=update)
-    line = tables.WOULD_LOAD if dry_run else tables.LOADED
+        listing = import_export.read_list(settings, file, progress.part())
+    done = import_export.compare if dry_run else partial(commands.load_list, renews=update)
+    line = import_export.WOULD_LOAD if dry_run else import_export.LOADED
     _print([done(settings, listing)], as_json=as_json, line=line)
     return 0
 
@@ -218,7 +218,7 @@ def import_participants(*, file: Path, dry_run: bool, update: bool, as_json: boo
 @click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
 def export(*, table: str, file: Path) -> int:
     """Write a table of the register: CSV when FILE ends in .csv, else XLSX."""
-    from bot.operations.tables import write_table
+    from bot.admin.import_export import write_table
 
     rows = write_table(_in_use(read_settings()), table, file)
     click.echo(f"{file}: {rows} rows")
@@ -234,29 +234,29 @@ def journal() -> None:
 @as_json
 def verify(*, as_json: bool) -> int:
     """Walk the chain of the journal and find what was changed after the fact."""
-    from bot.operations.examining import verify_journal
+    from bot.admin.checks import verify_journal
 
     return _report(verify_journal(_in_use(read_settings())), as_json=as_json)
 
 
 def _started(settings: Settings, work: Callable[[Settings], int]) -> int:
     """Hold the data folder and open the log while `work` runs."""
-    from bot.config import datafolder
+    from bot.config import data_dir
     from bot.config.logs import open_log
 
-    with datafolder.opened(settings.data_dir):
+    with data_dir.opened(settings.data_dir):
         settings = _with_webhook_secret(settings)
         open_log(settings)
         return work(settings)
 
 
 def _play(settings: Settings, *, empty: bool, fresh: bool, port: int | None = None) -> int:
-    from bot.config import datafolder
+    from bot.config import data_dir
     from bot.sandbox.run import run as run_sandbox
 
     def work(settings: Settings) -> int:
         if fresh:
-            datafolder.clear(settings.data_dir)
+            data_dir.clear(settings.data_dir)
         return run_sandbox(settings, empty=empty)
 
     return _started(sandboxed(settings, port=port), work)
@@ -267,7 +267,7 @@ def _with_webhook_secret(settings: Settings) -> Settings:
         return settings
     from pydantic import SecretStr
 
-    from bot.config.datafolder import kept_secret
+    from bot.config.data_dir import kept_secret
 
     path = settings.data_dir / "webhook_secret"
     secret = kept_secret(path, make=lambda: secrets.token_urlsafe(32))

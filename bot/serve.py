@@ -14,19 +14,18 @@ from prometheus_client import CollectorRegistry
 from starlette.applications import Starlette
 
 from bot.address import TELEGRAM
-from bot.app import App, build
+from bot.admin import commands, startup
+from bot.admin.backup_worker import Keeper
+from bot.admin.errors import check_is_whole
+from bot.admin.organisers import way_of
+from bot.app import App, build, correspondence
 from bot.channels.telegram.client import connect
 from bot.channels.telegram.webhook import Update, webhook_route
-from bot.config.datafolder import kept_secret
+from bot.config.data_dir import kept_secret
 from bot.core.clock import clock
-from bot.core.web import health_routes, serve
-from bot.mail import correspondence
-from bot.operations import changing, opening
-from bot.operations.keeping import Keeper
-from bot.operations.organisers import way_of
-from bot.operations.unfit import check_is_whole
-from bot.pages import page_routes
+from bot.core.http_server import health_routes, serve
 from bot.threads import run_in_thread
+from bot.web_app import page_routes
 from storage.database import Busy
 
 if TYPE_CHECKING:
@@ -36,7 +35,7 @@ if TYPE_CHECKING:
     from starlette.routing import BaseRoute
 
     from bot.config.settings import Settings
-    from bot.core.loop import Loop
+    from bot.core.worker import Loop
 
 
 NO_BOT = "0:none"
@@ -55,7 +54,7 @@ async def _run(settings: Settings) -> int:
     try:
         server = await serve(_site(app, metrics, stop), settings.http_host, settings.http_port)
         try:
-            async with changing.served(app, now):
+            async with commands.served(app, now):
                 await _announce(app, now())
                 mailbox = correspondence(app, now)
                 beside = [Keeper(settings, app.database, now=now), *([mailbox] if mailbox else [])]
@@ -72,11 +71,11 @@ async def _opened(settings: Settings, metrics: CollectorRegistry) -> App:
     proxy = settings.proxy_url.get_secret_value()
     client = connect(token or NO_BOT, api_url=settings.telegram_api_url, proxy_url=proxy)
     await run_in_thread(check_is_whole, settings)
-    database = await opening.opened(settings)
+    database = await startup.opened(settings)
     now = clock(settings.test_clock_file)
     try:
         app = build(settings, client, database, now=now, metrics=metrics)
-        app.alarms.extend(await opening.alarms(database))
+        app.alarms.extend(await startup.alarms(database))
     except BaseException:
         await database.close()  # its threads would keep the process alive
         raise
@@ -166,7 +165,7 @@ async def _announce(app: App, now: datetime) -> None:
         _say("OPERATOR_NAME and OPERATOR_ADDRESS: nobody can register until both are set.")
     if app.house.pages:
         _say(f"The members' pages: {app.house.pages}")
-    code = await opening.seated(app.database, settings, now)
+    code = await startup.seated(app.database, settings, now)
     if code:
         way = way_of(app.house, code)
         _say(f"No organiser yet. This code makes one, for 30 minutes and once: {code} ({way})")

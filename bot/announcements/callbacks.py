@@ -7,7 +7,7 @@ from typing import Annotated
 
 from bot.announcements.composing.rules import Importance, Topic
 from bot.announcements.delivery_status.rules import How
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
 
 
 class OfAnnouncement(Press):

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from bot.ballots.voting.rules import Ground
 from bot.meetings.callbacks import OfMeeting
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
 
 
 class OpenBallots(Press, tag="bl"):

@@ -6,7 +6,7 @@ import os
 import sqlite3
 from dataclasses import dataclass
 
-from bot.config import datafolder
+from bot.config import data_dir
 from bot.config.settings import Settings
 
 
@@ -59,7 +59,7 @@ def _folder(settings: Settings) -> Finding:
     if not os.access(folder, os.R_OK | os.W_OK | os.X_OK):
         return Finding(
             "folder",
-            f"{folder} cannot be written in: {datafolder.elsewhere()}",
+            f"{folder} cannot be written in: {data_dir.elsewhere()}",
             is_well=False,
         )
     if folder.stat().st_mode & 0o077:
@@ -72,14 +72,14 @@ def _folder(settings: Settings) -> Finding:
 
 
 def _disk(settings: Settings) -> Finding:
-    kind = datafolder.disk_kind(settings.data_dir) or "unknown"
-    fit = kind not in datafolder.NETWORK_DISKS
+    kind = data_dir.disk_kind(settings.data_dir) or "unknown"
+    fit = kind not in data_dir.NETWORK_DISKS
     words = kind if fit else f"{kind} is a network disk, which cannot hold the database"
     return Finding("disk", words, is_well=fit)
 
 
 def _room(settings: Settings) -> Finding:
-    enough = datafolder.has_room(settings.data_dir)
+    enough = data_dir.has_room(settings.data_dir)
     words = f"{'more' if enough else 'less'} than 200 MB are free"
     return Finding("room", words, is_well=enough)
 

@@ -24,9 +24,9 @@ from pydantic_settings import (
 )
 
 from bot.address import EMAIL, TELEGRAM
-from bot.config import allowed
-from bot.config.envfile import check_env_file, with_secret_files
-from bot.config.halt import SettingsError
+from bot.config import validators
+from bot.config.env_file import check_env_file, with_secret_files
+from bot.config.errors import SettingsError
 
 WRONG = {
     "int_parsing": "this is not a whole number",
@@ -53,57 +53,57 @@ class Settings(BaseSettings):
         env_file_encoding="utf-8-sig",
     )
 
-    bot_token: allowed.Token = Field(
+    bot_token: validators.Token = Field(
         SecretStr(""),
         description="what BotFather gave: digits, a colon and letters",
     )
-    telegram_api_url: allowed.ApiAddress = Field(
+    telegram_api_url: validators.ApiAddress = Field(
         "https://api.telegram.org",
         description="an address that starts with https:// or http://",
     )
-    proxy_url: allowed.ProxyAddress = Field(
+    proxy_url: validators.ProxyAddress = Field(
         SecretStr(""),
         description="http://, https://, socks5:// or socks5h:// with host and port, or nothing",
     )
-    data_dir: allowed.Folder = Field(
+    data_dir: validators.Folder = Field(
         Path("data"),
         description="a folder that we may write in",
     )
-    database_url: allowed.DatabaseAddress = Field(
+    database_url: validators.DatabaseAddress = Field(
         "",
         description="sqlite:/// and the path of a file, or nothing",
     )
-    organisers: allowed.People = Field(
+    organisers: validators.People = Field(
         (), description="Telegram user ids and e-mail addresses with commas between, or nothing"
     )
     cluster_name: str = Field("Кластер", max_length=100, description="up to 100 characters")
-    time_zone: allowed.Zone = Field(
+    time_zone: validators.Zone = Field(
         ZoneInfo("Asia/Novosibirsk"),
         description="a name of the tz database such as Europe/Moscow",
     )
     default_language: Literal["ru", "en"] = Field("ru", description="ru or en")
     operator_name: str = Field("", max_length=300, description="up to 300 characters")
     operator_address: str = Field("", max_length=300, description="up to 300 characters")
-    public_url: allowed.PublicAddress = Field(
+    public_url: validators.PublicAddress = Field(
         "",
         description="the https:// address of the members' pages, without a path, or nothing",
     )
-    mail_url: allowed.MailServer = Field(
+    mail_url: validators.MailServer = Field(
         SecretStr(""),
         description="smtps://user:password@host:465 or smtp://host:587, or nothing",
     )
-    mail_from: allowed.Mailbox = Field(
+    mail_from: validators.Mailbox = Field(
         "", description="an e-mail address, also as «Name <address>», or nothing"
     )
-    mailbox_url: allowed.Mailboxes = Field(
+    mailbox_url: validators.Mailboxes = Field(
         SecretStr(""),
         description="imaps://user:password@host:993 or imap://user:password@host:143, or nothing",
     )
-    webhook_url: allowed.WebhookAddress = Field(
+    webhook_url: validators.WebhookAddress = Field(
         "",
         description="a public https:// address on port 443, 80, 88 or 8443, or nothing",
     )
-    webhook_secret: allowed.WebhookSecret = Field(
+    webhook_secret: validators.WebhookSecret = Field(
         SecretStr(""),
         description="16 to 256 of A-Z a-z 0-9 _ -, or nothing",
     )
@@ -115,7 +115,7 @@ class Settings(BaseSettings):
         le=10_000,
         description="a whole number from 1 to 10000",
     )
-    log_level: allowed.Level = Field("INFO", description="DEBUG, INFO, WARNING or ERROR")
+    log_level: validators.Level = Field("INFO", description="DEBUG, INFO, WARNING or ERROR")
     log_format: Literal["console", "json"] = Field("console", description="console or json")
     veche_env: Literal["production", "test"] = Field("production", description="production or test")
     test_clock_file: Path | None = Field(None, description="the path of a file, or nothing")
@@ -223,7 +223,7 @@ def sandboxed(settings: Settings, *, port: int | None = None) -> Settings:
 
     Raises SettingsError when HTTP_HOST would show the page, which has no login, to others.
     """
-    if not allowed.is_loopback(settings.http_host):
+    if not validators.is_loopback(settings.http_host):
         raise SettingsError(
             "HTTP_HOST: the sandbox has no login and opens on this computer only; "
             "allowed: 127.0.0.1, ::1 or localhost",

@@ -6,7 +6,7 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
-from bot.config.halt import SettingsError
+from bot.config.errors import SettingsError
 
 if TYPE_CHECKING:
     from collections.abc import Callable

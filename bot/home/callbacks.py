@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.home.inquiries.rules import Kind
-from bot.ui.presses import Press
-from bot.ui.texts import Language
+from bot.ui.callbacks import Press
+from bot.ui.i18n import Language
 
 
 class OpenMenu(Press, tag="mm"):

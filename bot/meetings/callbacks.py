@@ -8,7 +8,7 @@ from bot.meetings.attendance.rules import Mode
 from bot.meetings.minutes.rules import Body, Ending, FileKind, Part, Was
 from bot.meetings.reminders.rules import Reminder
 from bot.meetings.rsvp.rules import Answer
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
 
 
 class OpenMeetings(Press, tag="tl"):

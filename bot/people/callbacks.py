@@ -6,9 +6,9 @@ from enum import StrEnum
 from typing import Annotated
 
 from bot.people.organisations.rules import Detail, Field
-from bot.ui.awaited import Matter
-from bot.ui.presses import Press
-from bot.ui.texts import Language
+from bot.ui.callbacks import Press
+from bot.ui.i18n import Language
+from bot.ui.pending_responses import Matter
 
 CODE_LENGTH = 22
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import StrEnum
 
 from bot.roadmap.milestones.rules import Phase
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
 
 
 class OpenPhases(Press, tag="rp"):

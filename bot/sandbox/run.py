@@ -16,34 +16,33 @@ from pydantic import SecretStr
 from starlette.applications import Starlette
 
 from bot.address import telegram_account
-from bot.app import App, build
+from bot.admin import commands, startup
+from bot.app import App, build, intake
 from bot.channels.telegram.client import connect
 from bot.config.settings import Settings
-from bot.core.pacing import Pacing
-from bot.core.web import health_routes, serve
-from bot.mail import intake
-from bot.operations import changing, opening
-from bot.pages import page_routes
+from bot.core.delivery.rate_limit import Pacing
+from bot.core.http_server import health_routes, serve
 from bot.sandbox.clock import SandboxClock
-from bot.sandbox.control import Legend
+from bot.sandbox.control_api import Legend
 from bot.sandbox.demo import cluster as demo
-from bot.sandbox.demo.guide import guide
-from bot.sandbox.demo.stage import QuickTime, Stage
-from bot.sandbox.doors import ByHost, Mailboxes
+from bot.sandbox.demo.driver import QuickTime, Stage
+from bot.sandbox.demo.hints import guide
+from bot.sandbox.event_stream import Streams
 from bot.sandbox.server import site
-from bot.sandbox.stream import Streams
-from bot.sandbox.telegram.botapi import BotApi
-from bot.sandbox.telegram.inprocess import WithoutSockets
-from bot.sandbox.telegram.kept import Kept
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.bot_api import BotApi
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.in_process import WithoutSockets
+from bot.sandbox.telegram.persistence import Kept
+from bot.sandbox.web_and_email import ByHost, Mailboxes
 from bot.serve import stop_signal
+from bot.web_app import page_routes
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from starlette.routing import BaseRoute
 
-    from bot.channels.email.received import Received
+    from bot.channels.email.parser import Received
 
 BOT_ID = 4200000000
 ANSWERED = SecretStr("imap://sandbox")
@@ -150,7 +149,7 @@ class Sandbox:
         self._serving = asyncio.create_task(self._served(self._app))
 
     async def _served(self, app: App) -> None:
-        async with changing.served(app, self._clock.now):
+        async with commands.served(app, self._clock.now):
             await app.serve(self._stop, polls=True)
 
     async def _close(self) -> None:
@@ -189,7 +188,7 @@ class Sandbox:
     async def _built(self, pacing: Pacing | None = None) -> App:
         request = WithoutSockets(self._telegram)
         client = connect(self._token, api_url="http://sandbox", request=request)
-        database = await opening.opened(self._settings)
+        database = await startup.opened(self._settings)
         metrics = None if pacing else self._metrics
         app = build(
             self._settings,
@@ -202,7 +201,7 @@ class Sandbox:
         )
         now = self._clock.now()
         await database.transaction(
-            lambda store: opening.seat_first_organisers(store, self._settings.organisers, now)
+            lambda store: startup.seat_first_organisers(store, self._settings.organisers, now)
         )
         return app
 

@@ -14,11 +14,11 @@ from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 
 from bot.sandbox.clock import SandboxClock
-from bot.sandbox.control import Control, Legend
-from bot.sandbox.gate import Gate
-from bot.sandbox.stream import Streams
-from bot.sandbox.telegram.botapi import BotApi
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.control_api import Control, Legend
+from bot.sandbox.event_stream import Streams
+from bot.sandbox.origin_check import Gate
+from bot.sandbox.telegram.bot_api import BotApi
+from bot.sandbox.telegram.fake import Telegram
 
 PAGE = Path(__file__).parent / "page"
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime, tzinfo
 
-from bot.sandbox.telegram.records import Json
+from bot.sandbox.telegram.models import Json
 
 
 def transcript(history: list[Json], zone: tzinfo) -> str:

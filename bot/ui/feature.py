@@ -9,17 +9,17 @@ from datetime import datetime
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
-from bot.ui.access import Action, Actor, Role, is_allowed
-from bot.ui.awaited import Awaits, Matter
+from bot.ui.callbacks import Press
 from bot.ui.forms.engine import Draft, Form
-from bot.ui.presses import Press
+from bot.ui.i18n import Language
+from bot.ui.parsing.rich_text import Written
+from bot.ui.pending_responses import Awaits, Matter
+from bot.ui.permissions import Action, Actor, Role, is_allowed
 from bot.ui.request import Due, Occasion, Request, Speaker
 from bot.ui.screen import Button, Screen, Text
-from bot.ui.texts import Language
-from bot.ui.typed.written import Written
 
 if TYPE_CHECKING:
-    from bot.papers.table import Table  # papers stand beside the words
+    from bot.reports.spreadsheet_writer import Table  # papers stand beside the words
 
 Handler = Callable[[Request, Any], Screen]
 JobHandler = Callable[[Due], None]

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from unicodedata import east_asian_width
 
-from bot.ui.presses import Codec, lasting
+from bot.ui.callbacks import Codec, lasting
+from bot.ui.i18n import Language, Texts
 from bot.ui.screen import Button, Screen
-from bot.ui.texts import Language, Texts
 
 Row = tuple[tuple[str, str, str], ...]
 

@@ -8,14 +8,14 @@ from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Protocol
 
 from bot.address import Address
-from bot.ui.access import Action, Actor, is_allowed
-from bot.ui.presses import Press, lasting
+from bot.ui.callbacks import Press, lasting
+from bot.ui.i18n import Language
+from bot.ui.permissions import Action, Actor, is_allowed
 from bot.ui.rendering import Rendered
 from bot.ui.screen import Screen
-from bot.ui.texts import Language
 
 if TYPE_CHECKING:
-    from bot.ui.house import House  # whose features answer requests
+    from bot.ui.app_context import House  # whose features answer requests
     from storage.store import Store  # it arrives open
 
 

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
 
 PAGE = 8
 """How many buttons a list has on one page, one below the other."""

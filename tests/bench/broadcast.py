@@ -17,7 +17,7 @@ import uvloop
 from bot.announcements.composing.rules import Importance, Scope
 from bot.announcements.sending.services import begin
 from bot.config.settings import Settings
-from bot.house import build_house
+from bot.registry import build_house
 from bot.ui.request import Occasion
 from storage.database import Database, open_database
 from storage.store import Store

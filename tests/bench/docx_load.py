@@ -8,7 +8,7 @@ from pathlib import Path
 from threading import Thread
 
 from bot.cli import main
-from bot.core.reply import drawn
+from bot.core.inbound.reply import drawn
 from bot.ui.screen import Drawing
 from tests.bench.docx_writer import draw
 

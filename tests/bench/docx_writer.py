@@ -15,9 +15,9 @@ from io import BytesIO
 import docx
 from docx.table import Table
 
-from bot.papers import scribe
-from bot.papers.assembly import Present
-from bot.papers.minutes import minutes
+from bot.reports import docx_process
+from bot.reports.minutes import minutes
+from bot.reports.models import Present
 from tests.bench.startup import resident_megabytes
 from tests.support.samples.reports import MINUTES, RUSSIAN
 
@@ -48,8 +48,8 @@ def parts_of(file: bytes) -> list[str | list[list[str]]]:
 
 
 def main() -> None:
-    office = scribe.Scribe()
-    scribe.write = office.write
+    office = docx_process.Scribe()
+    docx_process.write = office.write
     seconds, written = [], b""
     for _ in range(FILES):
         began = time.perf_counter()

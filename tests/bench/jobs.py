@@ -10,9 +10,9 @@ from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from bot.config.settings import Settings
-from bot.core.clockwork import Clockwork
 from bot.core.failpoints import FailPoints
-from bot.house import build_house
+from bot.core.workers.scheduler import Clockwork
+from bot.registry import build_house
 from bot.ui.request import Due
 from storage.database import Database, open_database
 from storage.store import Store

@@ -12,8 +12,8 @@ from python_calamine import CalamineWorkbook
 from stdnum.ru import inn as checksum
 from xlsxwriter import Workbook
 
-from bot.core.apart import read_apart
-from bot.operations import changing
+from bot.admin import commands
+from bot.core.workers.spreadsheet_process import read_apart
 from tests.support.world import settings_for
 
 ROWS = 5_000
@@ -39,7 +39,7 @@ def seconds_for_list() -> tuple[float, float]:
     with tempfile.TemporaryDirectory() as folder:
         began = time.perf_counter()
         listing = asyncio.run(read_apart(content))
-        done = changing.load_list(settings_for(Path(folder)), listing, renews=False)
+        done = commands.load_list(settings_for(Path(folder)), listing, renews=False)
         ours = time.perf_counter() - began
     if done["new"] != ROWS:
         raise AssertionError(done)

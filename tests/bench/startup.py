@@ -16,8 +16,8 @@ from pathlib import Path
 
 from starlette.applications import Starlette
 
-from bot.sandbox.telegram.botapi import BotApi
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.bot_api import BotApi
+from bot.sandbox.telegram.fake import Telegram
 from tests.support.http_server import serving
 from tests.support.paths import ROOT
 

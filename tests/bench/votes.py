@@ -15,7 +15,7 @@ from pathlib import Path
 import uvloop
 
 from bot.ballots.callbacks import Cast, Choose
-from bot.ui.presses import Codec, Press
+from bot.ui.callbacks import Codec, Press
 from tests.bench.cluster import account_of, prepare
 from tests.bench.startup import BARE, OURS, running, settings
 from tests.bench.stub import Update, listening, press

@@ -17,7 +17,7 @@ import uvloop
 
 from bot.address import telegram_account
 from bot.ballots.callbacks import Cast, Choose
-from bot.channels.web.visitors import Doorkeeper, Visitor
+from bot.channels.web.auth import Doorkeeper, Visitor
 from storage.database import open_database
 from storage.store import Store
 from tests.bench.cluster import account_of, prepare

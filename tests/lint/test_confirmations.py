@@ -6,8 +6,8 @@ import ast
 from collections.abc import Iterator
 from importlib import import_module
 
-from bot.roster import FEATURES
-from bot.ui.presses import Press
+from bot.registry import FEATURES
+from bot.ui.callbacks import Press
 from tests.lint.test_codebase import WINGS, called, name_of, parsed, sources
 from tests.support.paths import ROOT
 

@@ -11,7 +11,7 @@ import pytest
 
 from bot.cli import veche
 from bot.home.menu import rules as commands
-from bot.roster import FEATURES
+from bot.registry import FEATURES
 from tests.support.paths import ROOT
 
 DOCS = ROOT / "docs"

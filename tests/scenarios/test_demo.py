@@ -7,7 +7,7 @@ from pathlib import Path
 from bot.address import telegram_account
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import cluster as demo
-from bot.sandbox.demo.guide import guide
+from bot.sandbox.demo.hints import guide
 from storage.sql import instant
 from tests.support.world import BEGINNING, World, settings_for
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from bot.ui.i18n import Language
 from bot.ui.rendering import Rendered, Voice, room, width
 from bot.ui.screen import Screen
-from bot.ui.texts import Language
 
 wrong: set[str] = set()
 """What was wrong on the screens shown so far."""

@@ -9,10 +9,10 @@ from datetime import UTC, datetime
 from pathlib import Path
 from zipfile import ZipFile
 
+from bot.admin.restore import restore
 from bot.config.settings import Settings
-from bot.operations.restoring import restore
-from bot.sandbox.telegram.kept import Kept
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.persistence import Kept
 from tests.support.web_client import ADDRESS, Mail
 from tests.support.world import TOKEN, Clock, World, settings_for
 

@@ -9,15 +9,15 @@ from typing import Any
 import aiosqlite
 
 from bot.address import telegram_account
+from bot.channels.telegram.channel import Door
 from bot.channels.telegram.client import connect
-from bot.channels.telegram.door import Door
-from bot.channels.telegram.speaker import Speaker
+from bot.channels.telegram.sender import Speaker
+from bot.core.delivery.outbox import Postman
+from bot.core.delivery.rate_limit import Pacing
 from bot.core.failpoints import FailPoints
-from bot.core.outbox import Postman
-from bot.core.pacing import Pacing
-from bot.house import build_house
-from bot.sandbox.telegram.inprocess import WithoutSockets
-from bot.sandbox.telegram.standin import Telegram
+from bot.registry import build_house
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.in_process import WithoutSockets
 from bot.ui.rendering import Rendered
 from storage.database import Database
 from storage.store import Store

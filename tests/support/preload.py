@@ -13,7 +13,7 @@ import bot.sandbox.run
 import bot.serve
 import tests.support.chaos.telegram_server
 import tests.support.fork_server
-from bot.house import build_house
+from bot.registry import build_house
 from storage.database import load_queries
 from tests.support.timeouts import PRODUCT_TIMEOUTS, extend_timeouts
 from tests.support.world import settings_for

@@ -8,8 +8,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.refusal import Refusal
+from bot.ui.i18n import Language, Texts
 from bot.ui.screen import Text
-from bot.ui.texts import Language, Texts
 
 if TYPE_CHECKING:
     from collections.abc import Callable

@@ -15,17 +15,17 @@ from typing import TYPE_CHECKING, Any
 import uvicorn
 
 from bot.sandbox.clock import SandboxClock
-from bot.sandbox.control import Legend
+from bot.sandbox.control_api import Legend
+from bot.sandbox.event_stream import Streams
 from bot.sandbox.server import site
-from bot.sandbox.stream import Streams
-from bot.sandbox.telegram.records import Upload
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Upload
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterator
 
-    from bot.sandbox.demo.guide import Hint
+    from bot.sandbox.demo.hints import Hint
 
 OWN = "http://127.0.0.1:8080"
 ANNA, IVAN, MARIA = 1001, 1002, 1003

@@ -12,7 +12,7 @@ from typing import Any
 
 from aiosmtpd.smtp import SMTP
 
-from bot.channels.email.post_office import PostOffice
+from bot.channels.email.smtp import PostOffice
 
 SENDER = "Кластер «Обской» <cluster@example.org>"
 

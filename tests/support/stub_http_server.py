@@ -11,8 +11,8 @@ from urllib.parse import parse_qs
 
 import pytest
 
-from bot.channels.telegram.speaker import Speaker
-from bot.core.channel import Failure, NotDelivered
+from bot.channels.telegram.sender import Speaker
+from bot.core.delivery.channel import Failure, NotDelivered
 from bot.ui.rendering import Rendered
 
 TOKEN = "123456:AbCdEfGhIjKlMnOpQrStUvWxYz0123456789"

@@ -10,23 +10,23 @@ HANG_TIMEOUT_SECONDS = 600
 HANG_TIMEOUT_MS = HANG_TIMEOUT_SECONDS * 1000
 
 PRODUCT_TIMEOUTS = (
-    "bot.channels.email.mailbox.PATIENCE",
-    "bot.channels.email.post_office.PATIENCE",
-    "bot.channels.telegram.answers.SOON",
-    "bot.channels.telegram.network.CONNECT_SECONDS",
-    "bot.channels.telegram.network.READ_SECONDS",
-    "bot.core.apart.SECONDS_OF_PATIENCE",
-    "bot.core.web.SECONDS_FOR_HEADERS",
-    "bot.operations.control.SECONDS_TO_ANSWER",
-    "bot.operations.control.SECONDS_TO_ASK",
-    "bot.papers.scribe.PATIENCE",
+    "bot.channels.email.imap.PATIENCE",
+    "bot.channels.email.smtp.PATIENCE",
+    "bot.channels.telegram.replies.SOON",
+    "bot.channels.telegram.transport.CONNECT_SECONDS",
+    "bot.channels.telegram.transport.READ_SECONDS",
+    "bot.core.workers.spreadsheet_process.SECONDS_OF_PATIENCE",
+    "bot.core.http_server.SECONDS_FOR_HEADERS",
+    "bot.admin.control_socket.SECONDS_TO_ANSWER",
+    "bot.admin.control_socket.SECONDS_TO_ASK",
+    "bot.reports.docx_process.PATIENCE",
 )
 """Wall-clock limits of the product, in seconds, that a loaded machine could exceed."""
 
 SHUTDOWN_TIMEOUTS = (
-    "bot.channels.telegram.intake.SECONDS_TO_FINISH",
+    "bot.channels.telegram.updates.SECONDS_TO_FINISH",
     "bot.channels.telegram.live_cards.PATIENCE_AT_STOP",
-    "bot.core.outbox.PATIENCE_AT_STOP",
+    "bot.core.delivery.outbox.PATIENCE_AT_STOP",
 )
 """Grace periods after which unfinished sends are cancelled. Subprocesses keep the real values."""
 

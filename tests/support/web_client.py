@@ -12,14 +12,14 @@ import httpx
 from starlette.applications import Starlette
 
 from bot.address import telegram_account
-from bot.channels.web.visitors import Doorkeeper
-from bot.pages import page_routes
+from bot.channels.web.auth import Doorkeeper
+from bot.web_app import page_routes
 
 if TYPE_CHECKING:
     from playwright.async_api import SetCookieParam
 
     from bot.address import Address
-    from bot.channels.email.letters import Letter
+    from bot.channels.email.rendering import Letter
     from tests.support.world import World
 
 ADDRESS = "https://cluster.example"

@@ -16,18 +16,18 @@ from pathlib import Path
 from typing import Self
 
 from bot.address import telegram_account
+from bot.admin import commands
+from bot.admin.startup import seat_first_organisers
 from bot.app import build
-from bot.channels.email.door import Office
+from bot.channels.email.channel import Office
 from bot.channels.telegram.client import connect
 from bot.config.settings import Settings
-from bot.core.files import FOLDER
-from bot.core.pacing import Pacing
-from bot.house import ALL_FEATURES
-from bot.operations import changing
-from bot.operations.opening import seat_first_organisers
-from bot.sandbox.demo.stage import QuickTime, Stage
-from bot.sandbox.telegram.inprocess import WithoutSockets
-from bot.sandbox.telegram.standin import Telegram
+from bot.core.delivery.rate_limit import Pacing
+from bot.core.file_store import FOLDER
+from bot.registry import ALL_FEATURES
+from bot.sandbox.demo.driver import QuickTime, Stage
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.in_process import WithoutSockets
 from storage.store import Store
 from tests.support.empty_database import open_empty
 
@@ -133,7 +133,7 @@ class World(Stage):
         """Let whoever runs the bot type a command beside it."""
         asked = {"act": act, "who": telegram_account(account)}
         app = self.app
-        return await changing.perform(app.database, app.house, asked, now=self.clock.now)
+        return await commands.perform(app.database, app.house, asked, now=self.clock.now)
 
     async def state(self) -> State:
         """Return what `become` makes of another world."""

@@ -18,7 +18,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bot.config import datafolder
+from bot.config import data_dir
 from bot.config.settings import known_names
 from tests.support import fork_server
 from tests.support.bot_process import free_port
@@ -269,7 +269,7 @@ def test_a_copy_is_made_beside_the_bot_and_comes_back_when_it_has_stopped(consol
     [made] = json.loads(console.type("backup", "--json", BOT_TOKEN=TOKEN).stdout)
     assert len(made["sha256"]) == 64
     console.type("organisers", "add", "8", BOT_TOKEN=TOKEN)
-    with datafolder.opened(console.folder / "data"):
+    with data_dir.opened(console.folder / "data"):
         refused = console.type("restore", made["path"], BOT_TOKEN=TOKEN)
     assert refused.returncode == 1
     assert f"restore {made['path']}" in refused.stderr

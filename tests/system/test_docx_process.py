@@ -11,9 +11,9 @@ from select import select
 
 import pytest
 
-from bot.papers import scribe
-from bot.papers.scribe import Scribe, Writer
-from bot.papers.word import Document, paragraph
+from bot.reports import docx_process
+from bot.reports.docx_model import Document, paragraph
+from bot.reports.docx_process import Scribe, Writer
 from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -29,12 +29,12 @@ def test_a_file_comes_also_when_its_writer_was_killed():
     office = Scribe()
     first = office.write(TOLD)
     os.kill(office._writer.process.pid, signal.SIGKILL)
-    assert office.write(TOLD) == first == scribe.write(TOLD)
+    assert office.write(TOLD) == first == docx_process.write(TOLD)
     office._writer.end()
 
 
 def test_a_writer_that_hangs_is_ended(monkeypatch):
-    monkeypatch.setattr(scribe, "PATIENCE", 0)
+    monkeypatch.setattr(docx_process, "PATIENCE", 0)
     writer = Writer.begin()
     os.kill(writer.process.pid, signal.SIGSTOP)
     with pytest.raises((OSError, EOFError)):

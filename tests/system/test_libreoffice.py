@@ -5,7 +5,7 @@ from __future__ import annotations
 import subprocess
 from pathlib import Path
 
-from bot.papers.minutes import minutes
+from bot.reports.minutes import minutes
 from tests.support.programs import require_program
 from tests.support.samples.reports import MINUTES, RUSSIAN
 

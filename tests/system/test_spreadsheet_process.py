@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from xlsxwriter import Workbook
 
-from bot.core.apart import read_apart
+from bot.core.workers.spreadsheet_process import read_apart
 
 HEAD = ("Название", "ИНН")
 

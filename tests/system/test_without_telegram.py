@@ -15,7 +15,7 @@ import httpx
 import pytest
 from aiosmtpd.smtp import SMTP
 
-from bot.channels.email.letters import Letter
+from bot.channels.email.rendering import Letter
 from bot.sandbox.demo.cluster import requisites_of
 from tests.support import fork_server, users
 from tests.support.bot_process import ended, free_port, killed, until

@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 
 from bot import serve
-from bot.channels.telegram.introduction import Introduction
-from bot.config.halt import Halt
+from bot.admin import startup
+from bot.admin.errors import check_is_whole
+from bot.channels.telegram.startup import Introduction
+from bot.config.errors import Halt
 from bot.config.settings import Settings
-from bot.operations import opening
-from bot.operations.unfit import check_is_whole
 from storage.database import Busy
 from storage.store import Store
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -81,19 +81,19 @@ async def test_a_journal_that_was_changed_raises_an_alarm(tmp_path: Path) -> Non
     connection.execute("UPDATE journal SET entry = replace(entry, 'one', 'two') WHERE id = 1")
     connection.commit()
     connection.close()
-    database = await opening.opened(settings)
-    assert "entry 1" in (await opening.alarms(database))[0]
+    database = await startup.opened(settings)
+    assert "entry 1" in (await startup.alarms(database))[0]
     await database.close()
 
 
 async def _fill(settings: Settings) -> None:
-    database = await opening.opened(settings)
+    database = await startup.opened(settings)
 
     def unit(store: Store) -> None:
         for number in range(400):
             store.journal.append("one", by="console", about={"n": number}, now=BEGINNING)
 
     await database.transaction(unit)
-    assert await opening.alarms(database) == []
+    assert await startup.alarms(database) == []
     await database.close()
     check_is_whole(settings)

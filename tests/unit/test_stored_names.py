@@ -9,9 +9,9 @@ from typing import Any, get_args, get_type_hints
 
 import pytest
 
-from bot.roster import FEATURES
+from bot.registry import FEATURES
+from bot.ui.callbacks import Press
 from bot.ui.forms.handlers import ROUTES
-from bot.ui.presses import Press
 from tests.support.legacy_data import FIXTURES
 from tests.support.world import declared_kinds
 

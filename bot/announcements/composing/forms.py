@@ -9,8 +9,8 @@ from bot.announcements.composing.rules import check_files, check_length
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question, Takes
 from bot.ui.forms.questions import one_question
-from bot.ui.typed.answers import paragraph
-from bot.ui.typed.written import Written, for_a_letter, length, safe
+from bot.ui.parsing.rich_text import Written, for_a_letter, length, safe
+from bot.ui.parsing.text import paragraph
 
 LONGEST = 60
 

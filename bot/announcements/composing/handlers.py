@@ -27,10 +27,11 @@ from bot.home.callbacks import Announce
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import OrganisationStatus, is_able
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import Audience, Command, Feature, FormRoute, Kept, Route, Unasked, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import (
+from bot.ui.forms.multi_message import holding, messages_of
+from bot.ui.forms.services import (
     gather_more,
     open_draft,
     open_form,
@@ -38,11 +39,10 @@ from bot.ui.forms.filling import (
     take_gathered,
     take_part,
 )
-from bot.ui.forms.gathering import holding, messages_of
-from bot.ui.presses import Press
+from bot.ui.parsing.rich_text import Written
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
-from bot.ui.typed.written import Written
 
 
 def compose(request: Request, _trigger: Press | Command) -> Screen:

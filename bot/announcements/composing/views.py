@@ -26,9 +26,9 @@ from bot.quiet_hours import HOURS
 from bot.refusal import Refusal
 from bot.ui.feature import DeskRow
 from bot.ui.forms.views import Complete, Leave
+from bot.ui.i18n import refused
+from bot.ui.parsing.rich_text import length, words
 from bot.ui.screen import Button, Markup, Screen, Text, in_rows, pages, screen
-from bot.ui.texts import refused
-from bot.ui.typed.written import length, words
 
 EXCERPT = 24
 

@@ -6,7 +6,7 @@ from bot.announcements.composing.forms import as_typed, read_message
 from bot.announcements.composing.rules import check_length
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question, Takes
-from bot.ui.typed.written import Written, length, safe
+from bot.ui.parsing.rich_text import Written, length, safe
 
 
 def _text(text: str, _asked: Asked) -> str:

@@ -14,14 +14,14 @@ from bot.announcements.overview.handlers import get_with_progress, give_card, op
 from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending.services import copies
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Kept, Route, Unasked, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
-from bot.ui.forms.gathering import messages_of
+from bot.ui.forms.multi_message import messages_of
+from bot.ui.forms.services import open_form
+from bot.ui.parsing.rich_text import Written, length, safe
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen
-from bot.ui.typed.written import Written, length, safe
 
 
 def ask_text(request: Request, press: callbacks.AskText) -> Screen:

@@ -7,9 +7,9 @@ from bot.announcements.corrections import views
 from bot.announcements.corrections.rules import LOOKS_EVERY
 from bot.announcements.overview.rules import Announcement, State
 from bot.announcements.sending.services import copies, rendered
+from bot.ui.i18n import Language
 from bot.ui.request import Due, Occasion
 from bot.ui.screen import screen
-from bot.ui.texts import Language
 
 
 def spread(occasion: Occasion, announcement: Announcement) -> None:

@@ -16,17 +16,17 @@ from bot.announcements.delivery_status.rules import Unreached, check_was_sent
 from bot.announcements.overview.handlers import get_composed, open_card
 from bot.announcements.overview.rules import Announcement, State
 from bot.home.callbacks import OpenDesk
-from bot.papers.table import Table
 from bot.people.non_responders.handlers import show_silent
 from bot.people.non_responders.views import said_by
 from bot.refusal import Refusal
-from bot.ui.access import Action
-from bot.ui.awaited import Awaited, Awaits, Entered, Matter, Owed, Reminders
+from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Audience, DeskRow, Feature, Kept, Route, always
+from bot.ui.i18n import Language
+from bot.ui.parsing.rich_text import for_a_letter
+from bot.ui.pending_responses import Awaited, Awaits, Entered, Matter, Owed, Reminders
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Screen, Text
-from bot.ui.texts import Language
-from bot.ui.typed.written import for_a_letter
 
 LATEST, OFFERED = 30, 5
 

@@ -14,12 +14,12 @@ from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending import views as sending_views
 from bot.announcements.sending.rules import Progress
 from bot.home.menu.views import menu_button
-from bot.papers.table import Cell, Table, workbook
 from bot.people.non_responders.views import silent_button, source_text
-from bot.ui.awaited import Matter
+from bot.reports.spreadsheet_writer import Cell, Table, workbook
 from bot.ui.feature import DeskRow
+from bot.ui.parsing.contacts import shown_phone
+from bot.ui.pending_responses import Matter
 from bot.ui.screen import Button, Drawing, Paper, Screen, Text, pages, screen
-from bot.ui.typed.contacts import shown_phone
 
 LINES = 15
 HOLDERS = 5

@@ -7,8 +7,8 @@ from bot.announcements import callbacks
 from bot.announcements.group_chats import rules, views
 from bot.announcements.group_chats.rules import Chat, ChatStatus
 from bot.announcements.overview.rules import check_is_unsent
-from bot.ui.access import Action
 from bot.ui.feature import Feature, Placed, Route, always, subject_of
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Screen
 

@@ -9,9 +9,9 @@ from bot.announcements.overview import views
 from bot.announcements.overview.rules import Announcement, check_is_composed, check_is_unsent
 from bot.announcements.sending.rules import Progress
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import Feature, MenuEntry, Route, Subject
-from bot.ui.presses import Press
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from bot.announcements import callbacks
 from bot.announcements.preferences import views
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import Feature, Kept, MenuEntry, Route
-from bot.ui.presses import Press
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from bot.ui.forms.engine import Asked, Form, Question
-from bot.ui.typed.moments import moment
+from bot.ui.parsing.datetimes import moment
 
 
 def _moment(text: str, asked: Asked) -> str:

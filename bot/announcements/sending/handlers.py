@@ -14,10 +14,10 @@ from bot.announcements.overview.handlers import get_with_progress, give_card, op
 from bot.announcements.sending import rules, services, views
 from bot.announcements.sending.forms import SEND_AT
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import DeskRow, Feature, FormRoute, Route, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 

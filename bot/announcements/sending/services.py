@@ -14,9 +14,9 @@ from bot.announcements.overview.rules import Announcement, State
 from bot.announcements.sending import rules, views
 from bot.refusal import Refusal
 from bot.ui.feature import subject_of
+from bot.ui.i18n import refused
 from bot.ui.request import Due, Occasion
 from bot.ui.screen import Screen
-from bot.ui.texts import refused
 
 
 def begin(

@@ -16,8 +16,8 @@ from bot.ballots.reminders.services import set_reminders
 from bot.ballots.voting.handlers import open_ballot
 from bot.meetings.overview.rules import MeetingStatus, by_person, names_of
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, Route, always
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 from bot.working_days import working_days_after

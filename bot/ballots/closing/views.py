@@ -20,7 +20,7 @@ from bot.ballots.overview.views import (
 from bot.ballots.voting.views import choice_buttons, until
 from bot.people.non_responders.rules import Contact
 from bot.people.non_responders.views import MOST, contact_line, silent_button
-from bot.ui.awaited import Matter
+from bot.ui.pending_responses import Matter
 from bot.ui.screen import Button, Screen, Text, screen
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.ui.forms.questions import one_question
-from bot.ui.typed.answers import paragraph
+from bot.ui.parsing.text import paragraph
 
 LONGEST = 1000
 DISSENT = one_question("dissent", paragraph(LONGEST))

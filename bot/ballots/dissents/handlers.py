@@ -10,10 +10,10 @@ from bot.ballots.dissents.rules import Objector, Stand, check_may_dissent
 from bot.ballots.overview.rules import Ballot, Choice
 from bot.ballots.voting.rules import Voter, check_may_act
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Kept, Route, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 

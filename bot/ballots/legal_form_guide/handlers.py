@@ -6,9 +6,9 @@ from bot.ballots import callbacks
 from bot.ballots.legal_form_guide import views
 from bot.ballots.legal_form_guide.rules import guide
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import Feature, Route
-from bot.ui.presses import Press
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 

@@ -7,9 +7,9 @@ from collections.abc import Callable
 from bot.ballots import callbacks
 from bot.ballots.legal_form_guide.rules import Both, Guide, LegalForm
 from bot.home.menu.views import menu_button
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
+from bot.ui.i18n import Language
 from bot.ui.screen import Button, Screen, Text, in_rows, screen
-from bot.ui.texts import Language
 
 
 def to_ballot(ballot_id: int) -> Button:

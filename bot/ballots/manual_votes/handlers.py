@@ -8,9 +8,9 @@ from bot.ballots.manual_votes.rules import Hand
 from bot.ballots.overview.rules import Ballot, check_is_open
 from bot.ballots.voting.rules import Ground, Vote
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, Route
-from bot.ui.lists import page_at
+from bot.ui.pagination import page_at
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 

@@ -11,7 +11,7 @@ from bot.ballots.overview.rules import Ballot
 from bot.ballots.overview.views import to_running
 from bot.ballots.voting.rules import Ground, Vote
 from bot.ballots.voting.views import choice_text, until
-from bot.ui.lists import Page, numbered
+from bot.ui.pagination import Page, numbered
 from bot.ui.screen import PAGE, Button, Screen, Text, in_rows, pages, screen
 
 WITHOUT_A_HALL = (Ground.PHONE, Ground.PAPER)

@@ -25,9 +25,9 @@ from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question
 from bot.ui.forms.questions import one_question, typed
+from bot.ui.parsing.datetimes import moment
+from bot.ui.parsing.text import clean, line, paragraph, reason
 from bot.ui.screen import Text
-from bot.ui.typed.answers import clean, line, paragraph, reason
-from bot.ui.typed.moments import moment
 
 LONGEST_TITLE = 80
 LONGEST_QUESTION = 500

@@ -24,10 +24,10 @@ from bot.ballots.overview.views import card
 from bot.ballots.voting.rules import MAY_CHANGE
 from bot.meetings.overview.rules import MEETING_IS_OVER, Item, Meeting
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 from bot.working_days import days_off

@@ -11,8 +11,8 @@ from bot.ballots.reminders.services import set_reminders
 from bot.meetings.overview.rules import MeetingStatus, by_person, names_of
 from bot.refusal import Refusal
 from bot.ui.feature import subject_of
+from bot.ui.i18n import refused
 from bot.ui.request import Due, Occasion
-from bot.ui.texts import refused
 
 
 def open_ballot(due: Due) -> None:

@@ -24,7 +24,7 @@ from bot.meetings.overview.rules import Item, Meeting, MeetingStatus
 from bot.meetings.overview.views import agenda_line
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.views import Answer, Resume
-from bot.ui.lists import numbered, short
+from bot.ui.pagination import numbered, short
 from bot.ui.screen import Button, Screen, Text, screen
 
 

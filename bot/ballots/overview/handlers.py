@@ -7,10 +7,10 @@ from bot.ballots.manual_votes.rules import silent_ids
 from bot.ballots.overview import views
 from bot.ballots.overview.rules import Ballot, is_open_at
 from bot.people.organisations.rules import Organisation
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import Command, DeskRow, Feature, MenuEntry, Route
-from bot.ui.lists import page_at, page_with
-from bot.ui.presses import Press
+from bot.ui.pagination import page_at, page_with
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Screen
 

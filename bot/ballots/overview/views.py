@@ -17,13 +17,13 @@ from bot.home.menu.views import menu_button
 from bot.meetings.callbacks import Manage, OpenMeeting
 from bot.people.non_responders.rules import Contact
 from bot.people.non_responders.views import silent_button, whom_to_phone
-from bot.ui.awaited import Matter
+from bot.ui.callbacks import Press
 from bot.ui.feature import DeskRow
-from bot.ui.letters import take
-from bot.ui.lists import Page, short, with_numbers
-from bot.ui.presses import Press
+from bot.ui.pagination import Page, short, with_numbers
+from bot.ui.pending_responses import Matter
 from bot.ui.rendering import room, width
 from bot.ui.screen import Button, Screen, Tappable, Text, pages, screen
+from bot.ui.sharing import take
 
 _SHORT = 12
 

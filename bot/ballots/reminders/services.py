@@ -14,9 +14,9 @@ from bot.ballots.reminders.rules import is_reminder_due, reminders
 from bot.ballots.reminders.views import reminder, several
 from bot.meetings.overview.rules import by_person, names_of
 from bot.quiet_hours import is_open, next_opening
-from bot.ui.access import Action
-from bot.ui.awaited import Awaited, Awaits, Matter, Owed, Reminders
 from bot.ui.feature import Feature, subject_of
+from bot.ui.pending_responses import Awaited, Awaits, Matter, Owed, Reminders
+from bot.ui.permissions import Action
 from bot.ui.request import Due, Occasion, Request
 from bot.ui.screen import Button, Screen, Text
 

@@ -9,15 +9,15 @@ from bot.ballots.results import views
 from bot.ballots.results.forms import RESOLUTION, TOLD_RESOLUTION
 from bot.ballots.results.rules import Decision
 from bot.ballots.results.services import close_ballot
-from bot.papers.table import Table
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Feature, FormRoute, Route, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.i18n import Language
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Screen, Text
-from bot.ui.texts import Language
 
 MOST = 10_000
 

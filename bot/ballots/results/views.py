@@ -12,7 +12,7 @@ from bot.ballots.results.rules import ByName, Decision, is_put_off, matter_of, r
 from bot.ballots.voting.views import check_button, choice_text, option_text
 from bot.home.menu.views import menu_button
 from bot.meetings.callbacks import OpenMinutes
-from bot.papers.table import Cell, Table
+from bot.reports.spreadsheet_writer import Cell, Table
 from bot.ui.screen import Button, Screen, Text, in_rows, pages, screen
 from bot.working_days import days_off
 

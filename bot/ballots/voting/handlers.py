@@ -25,12 +25,12 @@ from bot.ballots.voting.rules import (
 from bot.people.non_responders.handlers import without_messenger
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, Kept, Quoted, Route, Subject, Unasked, always
-from bot.ui.letters import letter, take
+from bot.ui.parsing.rich_text import words
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text, screen
-from bot.ui.typed.written import words
+from bot.ui.sharing import letter, take
 
 REMEMBERED = 20
 """How many votes of an organisation its history shows."""

@@ -17,7 +17,7 @@ from telegram import (
 )
 
 from bot.address import telegram_account
-from bot.core.incoming import (
+from bot.core.inbound.events import (
     Edited,
     Incoming,
     InGroup,
@@ -31,8 +31,8 @@ from bot.core.incoming import (
     Unreadable,
 )
 from bot.ui.feature import Command, Placed
+from bot.ui.parsing.text import tidy
 from bot.ui.request import Sender, Speaker
-from bot.ui.typed.answers import tidy
 
 if TYPE_CHECKING:
     from telegram import ChatMemberUpdated, Update, User

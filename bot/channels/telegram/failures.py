@@ -18,7 +18,7 @@ from telegram.error import (
     TelegramError,
 )
 
-from bot.core.channel import Failure, Outcome
+from bot.core.delivery.channel import Failure, Outcome
 
 TROUBLES = (
     TelegramError,

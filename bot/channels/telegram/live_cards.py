@@ -11,19 +11,19 @@ from typing import TYPE_CHECKING
 import structlog
 
 from bot.address import telegram_account
-from bot.core.channel import NotDelivered, Outcome
-from bot.core.loop import Loop
+from bot.core.delivery.channel import NotDelivered, Outcome
+from bot.core.worker import Loop
 from storage.database import Busy
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
     from datetime import datetime
 
-    from bot.channels.telegram.speaker import Speaker
-    from bot.channels.telegram.turns import Turns
-    from bot.core.channel import Failure
-    from bot.core.pacing import Pacing
-    from bot.core.reply import Reply
+    from bot.channels.telegram.edit_locks import Turns
+    from bot.channels.telegram.sender import Speaker
+    from bot.core.delivery.channel import Failure
+    from bot.core.delivery.rate_limit import Pacing
+    from bot.core.inbound.reply import Reply
     from bot.ui.rendering import Rendered
     from storage.database import Database
     from storage.live_cards import LiveCard

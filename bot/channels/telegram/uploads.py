@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 from telegram import InputFile, Message
 
 from bot.address import TELEGRAM
-from bot.core.channel import Failure, NotDelivered, Outcome
-from bot.core.files import OURS
+from bot.core.delivery.channel import Failure, NotDelivered, Outcome
+from bot.core.file_store import OURS
 
 if TYPE_CHECKING:
-    from bot.core.files import Shelf
+    from bot.core.file_store import Shelf
     from storage.database import Database
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from io import BytesIO
 from typing import TYPE_CHECKING
 from urllib.parse import quote
@@ -9,14 +10,25 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from starlette.responses import Response
 
+from bot.core.file_store import BEGINNING, is_as_named
+
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
+    from datetime import datetime
+
+    from starlette.datastructures import UploadFile
+
+    from bot.channels.web.navigation import Member
+    from storage.database import Database
 
 
 _PICTURES = {b"\xff\xd8\xff": "image/jpeg", b"\x89PNG\r\n": "image/png", b"GIF8": "image/gif"}
 _SEEN = (".jpg", ".jpeg", ".png", ".gif")
 _LARGEST_PHOTO = 10 * 1024 * 1024
 """Telegram takes no larger ones as photos."""
+
+PER_DAY = 400 * 1024 * 1024
+"""What one person may leave with us in a day, in bytes."""
 
 
 def picture_type(content: bytes) -> str:
@@ -53,3 +65,19 @@ def _packed(files: Sequence[tuple[str, bytes]]) -> bytes:
         for name, content in files:
             archive.writestr(name, content)
     return packed.getvalue()
+
+
+async def fault_of(
+    sent: Sequence[UploadFile], member: Member, database: Database, now: datetime
+) -> str:
+    """Return the sentence that refuses files, or nothing."""
+    if member.asked is None or not member.asked.takes_files:
+        return "page-file-unasked"
+    for file in sent:
+        begins = await file.read(BEGINNING)
+        await file.seek(0)
+        if begins and not is_as_named(file.filename or "", begins):
+            return "page-file-other"
+    person, since = member.person_id or 0, now - timedelta(days=1)
+    brought = await database.read(lambda store: store.files.count_bytes_of(person, since))
+    return "page-files-many" if brought > PER_DAY else ""

@@ -12,7 +12,7 @@ from urllib.parse import parse_qsl
 from starlette.routing import Route
 
 from bot.address import EMAIL, telegram_account
-from bot.channels.web.entry import field, is_same_site
+from bot.channels.web.login import field, is_same_site
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -20,9 +20,9 @@ if TYPE_CHECKING:
     from starlette.requests import Request
     from starlette.responses import Response
 
-    from bot.channels.web.drawing import Pages
-    from bot.channels.web.entry import Entry
-    from bot.channels.web.visitors import Doorkeeper
+    from bot.channels.web.auth import Doorkeeper
+    from bot.channels.web.login import Entry
+    from bot.channels.web.rendering import Pages
     from storage.database import Database
 
 GOOD_FOR = timedelta(minutes=10)

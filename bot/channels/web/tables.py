@@ -11,12 +11,12 @@ from bot.announcements.callbacks import OpenReport
 from bot.ballots.callbacks import OpenRegister, OpenVotes
 from bot.channels.web.files import handed
 from bot.meetings.callbacks import Manage, OpenReplies
-from bot.papers.table import workbook
 from bot.people.callbacks import OpenList, OpenTables
+from bot.reports.spreadsheet_writer import workbook
 from bot.roadmap.callbacks import OpenRoadmap
 from bot.threads import run_in_thread
-from bot.ui.access import Action
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
+from bot.ui.permissions import Action
 from bot.ui.request import Sender
 
 if TYPE_CHECKING:
@@ -25,10 +25,10 @@ if TYPE_CHECKING:
     from starlette.requests import Request as Asked
     from starlette.responses import Response
 
-    from bot.channels.web.drawing import Pages
-    from bot.channels.web.visitors import Visitor
-    from bot.core.dispatch import Dispatch
-    from bot.papers.table import Cell, Table
+    from bot.channels.web.auth import Visitor
+    from bot.channels.web.rendering import Pages
+    from bot.core.inbound.dispatch import Dispatch
+    from bot.reports.spreadsheet_writer import Cell, Table
     from bot.ui.request import Request
 
 LONGEST_CELL = 90

@@ -6,9 +6,9 @@ from bot.home import callbacks
 from bot.home.after_restore import views
 from bot.home.after_restore.services import ASK, ask, held
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import DeskRow, Feature, Route, always
-from bot.ui.presses import Press
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 

@@ -10,7 +10,7 @@ from bot.home.inquiries import rules, views
 from bot.home.inquiries.forms import ANSWER, ANSWER_BY_LETTER, INQUIRY, SUPPLEMENT, words_of
 from bot.home.inquiries.rules import NO_LETTER, ByLetter, Inquiry, Kind, Subject, Unaddressed
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import (
     DeskRow,
     Feature,
@@ -24,11 +24,11 @@ from bot.ui.feature import (
     subject_of,
 )
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import find_unfinished, open_form, with_begun
-from bot.ui.presses import Press
+from bot.ui.forms.services import find_unfinished, open_form, with_begun
+from bot.ui.parsing.rich_text import words
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request, Speaker
 from bot.ui.screen import PAGE, Screen, Text
-from bot.ui.typed.written import words
 
 OnInquiry = (
     callbacks.OpenInquiry | callbacks.AnswerInquiry | callbacks.Supplement | callbacks.NoteRead

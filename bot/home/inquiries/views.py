@@ -8,10 +8,10 @@ from dataclasses import dataclass, replace
 from bot.home import callbacks
 from bot.home.inquiries.rules import Answer, Inquiry, Kind, Subject, Unaddressed
 from bot.home.menu.views import menu_button, resume, unfinished
+from bot.ui.callbacks import Press
 from bot.ui.feature import DeskRow
 from bot.ui.forms.engine import Draft
-from bot.ui.lists import numbered
-from bot.ui.presses import Press
+from bot.ui.pagination import numbered
 from bot.ui.screen import PAGE, Button, Screen, Tappable, Text, pages, screen
 
 LONGEST_QUOTE = 300

@@ -10,13 +10,13 @@ from bot.home.inquiries.views import ask_button
 from bot.home.menu import rules, views
 from bot.home.menu.rules import WEEK
 from bot.home.menu.services import begin_week, say_week
-from bot.ui.access import Action, Role
+from bot.ui.callbacks import Press
 from bot.ui.feature import Command, DeskRow, Feature, Kept, MenuEntry, Route, Unasked
-from bot.ui.forms.filling import find_unfinished, list_begun
-from bot.ui.presses import Press
+from bot.ui.forms.services import find_unfinished, list_begun
+from bot.ui.parsing.rich_text import words
+from bot.ui.permissions import Action, Role
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
-from bot.ui.typed.written import words
 
 _ROLES_SHOWN = (
     Role.ORGANISER,

@@ -9,13 +9,12 @@ from itertools import count
 
 from bot.home import callbacks
 from bot.ui.feature import DeskRow, MenuEntry
-from bot.ui.forms.engine import Draft, Form
-from bot.ui.forms.gathering import PARTS, gathered
-from bot.ui.forms.progress import place_in
+from bot.ui.forms.engine import Draft, Form, place_in
+from bot.ui.forms.multi_message import PARTS, gathered
 from bot.ui.forms.views import answer_lines, delete_button, resume_button
+from bot.ui.i18n import Language
+from bot.ui.parsing.rich_text import words
 from bot.ui.screen import Button, Screen, Text, in_rows, screen
-from bot.ui.texts import Language
-from bot.ui.typed.written import words
 
 MOST = 12
 _NO_DEADLINE = datetime.max.replace(tzinfo=UTC)

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question
 from bot.ui.forms.questions import read_day_ahead
-from bot.ui.typed.answers import paragraph
-from bot.ui.typed.calendar.words import MONTHS, SHIFTS, WEEKDAYS
+from bot.ui.parsing.date_grammar import MONTHS, SHIFTS, WEEKDAYS
+from bot.ui.parsing.text import paragraph
 
 LONGEST = 3000
 MOST_AT_ONCE = 20

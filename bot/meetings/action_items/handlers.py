@@ -24,13 +24,13 @@ from bot.people.directory.rules import Part as Among
 from bot.people.directory.rules import Search
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, Route, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.parsing.person_names import is_meant
+from bot.ui.permissions import Action
 from bot.ui.request import Addressee, Occasion, Request
 from bot.ui.screen import Screen, Text
-from bot.ui.typed.people import is_meant
 
 Holder = tuple[Organisation | None, Addressee | None]
 """Who has an assignment: all participants, an organisation, one who acts for it, an organiser."""

@@ -10,9 +10,9 @@ from bot.home.menu.views import menu_button
 from bot.meetings import callbacks
 from bot.meetings.action_items.rules import Duty, DutyState
 from bot.ui.feature import DeskRow
-from bot.ui.lists import numbered
+from bot.ui.pagination import numbered
+from bot.ui.parsing.person_names import initials
 from bot.ui.screen import Button, Screen, Text, screen
-from bot.ui.typed.people import initials
 
 MOST = 16
 END_OF_DAY = time(23, 59)

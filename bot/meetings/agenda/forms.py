@@ -11,8 +11,8 @@ from bot.meetings.scheduling.rules import agenda_of, written
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question, Takes
 from bot.ui.forms.questions import one_question
-from bot.ui.typed.answers import line, paragraph
-from bot.ui.typed.written import Written, words
+from bot.ui.parsing.rich_text import Written, words
+from bot.ui.parsing.text import line, paragraph
 
 LONGEST_NOTE = 300
 

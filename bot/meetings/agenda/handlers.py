@@ -14,14 +14,14 @@ from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, is_to_begi
 from bot.meetings.overview.views import done
 from bot.meetings.scheduling.rules import agenda_of, written
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
-from bot.ui.lists import page_at
+from bot.ui.forms.services import open_form
+from bot.ui.pagination import page_at
+from bot.ui.parsing.rich_text import Written
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
-from bot.ui.typed.written import Written
 
 Move = callbacks.RaiseItem | callbacks.LowerItem
 

@@ -18,7 +18,7 @@ from bot.meetings.agenda.rules import (
 from bot.meetings.attendance.views import open_button
 from bot.meetings.overview.rules import Item, Meeting, Seat
 from bot.meetings.overview.views import agenda_line, agenda_lines, back_to
-from bot.ui.lists import Page, numbered
+from bot.ui.pagination import Page, numbered
 from bot.ui.screen import Button, Screen, Text, pages, screen
 
 MOST_NAMES = 20

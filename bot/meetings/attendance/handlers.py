@@ -24,15 +24,15 @@ from bot.meetings.reminders.services import set_next_call
 from bot.meetings.rsvp.rules import Answer
 from bot.meetings.scheduling.handlers import show_console
 from bot.meetings.scheduling.views import who_is_told
-from bot.papers.entrance import Entrance
 from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.reports.checkin_poster import Entrance
 from bot.ui.feature import DeskRow, Feature, Kept, Route, Unasked, subject_of
+from bot.ui.i18n import refused
+from bot.ui.parsing.rich_text import words
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Button, Screen, Text
-from bot.ui.texts import refused
-from bot.ui.typed.written import words
 
 OnOpening = callbacks.OpenRegistration | callbacks.OpenEarly | callbacks.TakeOpeningBack
 OnTick = callbacks.OpenRoll | callbacks.Tick | callbacks.Untick

@@ -11,8 +11,8 @@ from bot.meetings import callbacks
 from bot.meetings.attendance.rules import Arrival, RollLine, expected, in_order, quorum
 from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat
 from bot.meetings.overview.views import back_to, buttons_of, quorum_line, with_card
-from bot.papers.entrance import Entrance, picture, sheet
 from bot.people.organisations.rules import Representative
+from bot.reports.checkin_poster import Entrance, picture, sheet
 from bot.ui.feature import TODAY, USUAL_PLACE, DeskRow
 from bot.ui.screen import PAGE, Button, Drawing, Screen, Text, pages, screen
 

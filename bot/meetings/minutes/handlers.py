@@ -26,12 +26,12 @@ from bot.meetings.scheduling.rules import of_role
 from bot.people.non_responders.handlers import without_messenger
 from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import DeskRow, Feature, Kept, Route, always
-from bot.ui.letters import letter
+from bot.ui.i18n import Language
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import PAGE, Screen, Text
-from bot.ui.texts import Language
+from bot.ui.sharing import letter
 
 _MAY = Action.CALL_MEETINGS
 

@@ -26,19 +26,19 @@ from bot.meetings.minutes.rules import (
 )
 from bot.meetings.overview.rules import Item, Meeting
 from bot.meetings.rsvp.rules import Answer, replied
-from bot.papers import assembly as paper
 from bot.people.non_responders.views import with_source
 from bot.people.organisations.views import ground_of
 from bot.refusal import Refusal
+from bot.reports import models
+from bot.ui.i18n import Language
 from bot.ui.request import Occasion
 from bot.ui.screen import Text
-from bot.ui.texts import Language
 
 MOST_VOTERS = 10_000
 Say = Callable[[Text], str]
 
 
-def speech(occasion: Occasion, language: Language) -> paper.Say:
+def speech(occasion: Occasion, language: Language) -> models.Say:
     """Return what writes the words of a paper in a language."""
     plain = occasion.house.voice.texts.plain
 
@@ -79,7 +79,7 @@ def _voted(occasion: Occasion, ballot: Ballot) -> Voted:
 
 def write(
     occasion: Occasion, meeting: Meeting, language: Language, course: Course | None = None
-) -> paper.Minutes:
+) -> models.Minutes:
     """Return the minutes of a meeting in a language, as they stand now."""
     course = course or course_of(occasion, meeting)
     texts, house = occasion.house.voice.texts, occasion.house
@@ -87,7 +87,7 @@ def write(
     roll = occasion.store.attendance.list_roll(meeting.id)
     acting = occasion.store.minutes.list_acting(meeting.id)
     counted, held_on = quorum(roll), meeting.plan.day(house.zone)
-    return paper.Minutes(
+    return models.Minutes(
         cluster=house.cluster_name,
         body=meeting.title,
         number=protocol.number or occasion.store.minutes.plan_number(protocol, held_on.year),
@@ -98,14 +98,14 @@ def write(
         form=say(Text(f"meeting-form-{meeting.plan.form}")),
         chair=_person(protocol.chair),
         secretary=_person(protocol.secretary),
-        counting=tuple(paper.Person(name) for name in protocol.counted.split("\n") if name),
+        counting=tuple(models.Person(name) for name in protocol.counted.split("\n") if name),
         present=tuple(
             _present(one, acting, say, is_late=is_late(one, meeting, protocol))
             for one in roll
             if one.presence
         ),
         apologies=_apologies(occasion, meeting, roll, say),
-        quorum=paper.Quorum(counted.registered, counted.eligible, counted.is_there),
+        quorum=models.Quorum(counted.registered, counted.eligible, counted.is_there),
         items=tuple(item_of(course, item.number, say) for item in course.items),
         assignments=tuple(map(partial(assignment, say=say), course.duties)),
         annexes=_annexes(course),
@@ -113,19 +113,19 @@ def write(
     )
 
 
-def _person(written: str) -> paper.Person | None:
+def _person(written: str) -> models.Person | None:
     """Read «Сидоров П. П., генеральный директор»."""
     name, _, position = written.partition(", ")
-    return paper.Person(name, position) if name else None
+    return models.Person(name, position) if name else None
 
 
 def _present(
     line: RollLine, acting: Mapping[int, Acting], say: Say, *, is_late: bool
-) -> paper.Present:
+) -> models.Present:
     presence, who = line.presence, acting.get(line.seat.organisation_id)
     if presence is None:
-        return paper.Present(line.seat.name, votes=line.seat.votes)
-    return paper.Present(
+        return models.Present(line.seat.name, votes=line.seat.votes)
+    return models.Present(
         line.seat.name,
         who.name if who else "",
         who.position if who else "",
@@ -136,7 +136,7 @@ def _present(
     )
 
 
-def item_of(course: Course, number: int, say: Say) -> paper.Item:
+def item_of(course: Course, number: int, say: Say) -> models.Item:
     """Return the course of one item; raise Refusal if the agenda has no such number."""
     item = next((each for each in course.items if each.number == number), None)
     if item is None:
@@ -147,7 +147,7 @@ def item_of(course: Course, number: int, say: Say) -> paper.Item:
         *(_resolution(one, say) for one in voted),
         *_without_votes(item, written[Part.RESOLVED], course, say),
     )
-    return paper.Item(
+    return models.Item(
         item.number,
         item.title,
         item.speaker,
@@ -158,7 +158,7 @@ def item_of(course: Course, number: int, say: Say) -> paper.Item:
         spoke=tuple(map(sentence, written[Part.SPOKE].splitlines())),
         resolved=resolved,
         opinions=tuple(
-            paper.Opinion(d.name, sentence(d.text)) for one in voted for d in one.dissents
+            models.Opinion(d.name, sentence(d.text)) for one in voted for d in one.dissents
         ),
         undecided="" if resolved else _undecided(item, course, say),
     )
@@ -173,20 +173,20 @@ def _undecided(item: Item, course: Course, say: Say) -> str:
 
 def _without_votes(
     item: Item, written: str, course: Course, say: Say
-) -> tuple[paper.Resolution, ...]:
+) -> tuple[models.Resolution, ...]:
     """Return what was resolved without a ballot: as written, and what was given to somebody."""
-    said = [paper.Resolution(sentence(line)) for line in written.splitlines()]
+    said = [models.Resolution(sentence(line)) for line in written.splitlines()]
     of_item = [duty for duty in course.duties if duty.item == item.number]
     given = [duty for duty in of_item if duty.text.casefold() not in written.casefold()]
     if given:
         text = duty_line(given[0]) if len(given) == 1 else Text("minutes-duties-given")
-        said.append(paper.Resolution(say(text)))
+        said.append(models.Resolution(say(text)))
     return tuple(said)
 
 
-def _resolution(voted: Voted, say: Say) -> paper.Resolution:
+def _resolution(voted: Voted, say: Say) -> models.Resolution:
     ballot, came = voted.ballot, voted.outcome
-    return paper.Resolution(
+    return models.Resolution(
         sentence(say(_text_of(voted))),
         is_adopted=came.verdict is Verdict.ADOPTED,
         tallies=tuple((_choice(ballot, c, say), votes) for c, votes in came.tallies.items()),
@@ -225,25 +225,25 @@ def _choice(ballot: Ballot, choice: str, say: Say) -> str:
     return say(choice_text(ballot, choice) if is_option else Text(f"minutes-choice-{choice}"))
 
 
-def _named_vote(ballot: Ballot, one: ByName, say: Say) -> paper.NamedVote:
+def _named_vote(ballot: Ballot, one: ByName, say: Say) -> models.NamedVote:
     choice = _choice(ballot, one.choice, say) if one.choice else ""
     ground = say(Text(f"minutes-ground-{one.ground}")) if one.ground else ""
-    return paper.NamedVote(one.name, choice, ground, was_there=one.was_there)
+    return models.NamedVote(one.name, choice, ground, was_there=one.was_there)
 
 
-def assignment(duty: Duty, *, say: Say) -> paper.Assignment:
-    return paper.Assignment(duty.text, say(who_of(duty)), duty.due)
+def assignment(duty: Duty, *, say: Say) -> models.Assignment:
+    return models.Assignment(duty.text, say(who_of(duty)), duty.due)
 
 
-def _annexes(course: Course) -> tuple[paper.Annex, ...]:
+def _annexes(course: Course) -> tuple[models.Annex, ...]:
     """Name what goes with the minutes; those of an earlier version have nothing."""
     if course.protocol.is_brief:
         return ()
     has_names = any(voted.by_name for voted in course.voted)
     return (
-        *([paper.Annex.DUTIES] if course.duties else []),
-        paper.Annex.ATTENDANCE,
-        *([paper.Annex.VOTES] if has_names else []),
+        *([models.Annex.DUTIES] if course.duties else []),
+        models.Annex.ATTENDANCE,
+        *([models.Annex.VOTES] if has_names else []),
     )
 
 

@@ -16,11 +16,11 @@ from bot.meetings.minutes.rules import Cast, Correction, Was
 from bot.meetings.minutes_approval.views import files_button
 from bot.meetings.overview.rules import Meeting
 from bot.meetings.overview.views import back_to, quorum_line
-from bot.papers.assembly import Item, Minutes, Person, Present, Quorum, Resolution
 from bot.people.organisations.rules import Representative
+from bot.reports.models import Item, Minutes, Person, Present, Quorum, Resolution
 from bot.ui.feature import DeskRow
-from bot.ui.letters import take
 from bot.ui.screen import PAGE, Button, Markup, Screen, Text, pages, screen
+from bot.ui.sharing import take
 
 
 def ballot_first(meeting: Meeting, ballot: Ballot) -> Screen:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.meetings.minutes_approval.rules import read_heads
 from bot.ui.forms.engine import Form
 from bot.ui.forms.questions import SCANS, attachment, one_question
-from bot.ui.typed.answers import name, paragraph
+from bot.ui.parsing.text import name, paragraph
 
 _LONGEST_NAME = 150
 

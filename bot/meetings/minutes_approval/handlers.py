@@ -22,17 +22,17 @@ from bot.meetings.minutes_approval.forms import CORRECTED, CORRECTION, HEADS, SI
 from bot.meetings.minutes_approval.rules import day_in, names_minutes, read_heads
 from bot.meetings.minutes_approval.services import KEPT, enter_file, readers
 from bot.meetings.overview.rules import Meeting, Seat, check_not_cancelled
-from bot.papers.assembly import Minutes, Present
 from bot.people.organisations.rules import is_in_force
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.reports.models import Minutes, Present
 from bot.ui.feature import Feature, FormRoute, Route, Unasked, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
 from bot.ui.forms.questions import SCANS
+from bot.ui.forms.services import open_form
+from bot.ui.i18n import Language
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
-from bot.ui.texts import Language
 
 _MOST_OFFERED = 3
 

@@ -10,16 +10,15 @@ from bot.meetings import callbacks
 from bot.meetings.minutes.rules import Body, FileKind, MinutesFile, Protocol, latest
 from bot.meetings.overview.rules import Item, Meeting, Seat
 from bot.meetings.overview.views import back_to
-from bot.papers import annexes
-from bot.papers import minutes as protocol
-from bot.papers.assembly import Minutes, NamedVote, Present, Say
 from bot.people.organisations.rules import Representative
 from bot.people.organisations.views import ground_of
-from bot.ui.lists import numbered
+from bot.reports import annexes, minutes
+from bot.reports.models import Minutes, NamedVote, Present, Say
+from bot.ui.pagination import numbered
 from bot.ui.screen import Button, Drawing, Screen, Text, screen
 
 _DRAWN: dict[callbacks.PaperKind, Callable[[Minutes, Say], bytes]] = {
-    callbacks.PaperKind.MINUTES: protocol.minutes,
+    callbacks.PaperKind.MINUTES: minutes.minutes,
     callbacks.PaperKind.ATTENDANCE: annexes.attendance_sheet,
     callbacks.PaperKind.VOTES: annexes.votes_by_name,
 }
@@ -269,7 +268,7 @@ def which_item(meeting: Meeting, found: Sequence[Item]) -> Screen:
 def extract(meeting_id: int, told: Minutes, item: int, say: Say, words: Text) -> Screen:
     """Give one item as a file of its own."""
     name = f"{say('papers-name-extract')} {told.held_on:%d.%m.%Y}, {item}.docx"
-    paper = Drawing(name, lambda: protocol.extract(told, item, say))
+    paper = Drawing(name, lambda: minutes.extract(told, item, say))
     return drawn(meeting_id, paper, (words,))
 
 

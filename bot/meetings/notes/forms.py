@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.ui.forms.engine import Form
 from bot.ui.forms.questions import one_question, typed
-from bot.ui.typed.answers import paragraph, reason
+from bot.ui.parsing.text import paragraph, reason
 
 LONGEST = 2000
 

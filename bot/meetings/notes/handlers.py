@@ -20,13 +20,13 @@ from bot.meetings.notes import views
 from bot.meetings.notes.forms import ADMISSION, LONGEST, PART, PART_AGAIN
 from bot.meetings.overview.rules import MeetingStatus
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.parsing.rich_text import words
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
-from bot.ui.typed.written import words
 
 OnItem = (
     callbacks.EndItem

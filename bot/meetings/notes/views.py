@@ -9,7 +9,7 @@ from bot.ballots.callbacks import ChooseObjector, Word
 from bot.meetings import callbacks
 from bot.meetings.minutes.rules import Ending, Part, Place
 from bot.meetings.overview.rules import Item, Meeting
-from bot.ui.lists import numbered
+from bot.ui.pagination import numbered
 from bot.ui.screen import Button, Screen, Text, screen
 
 LONGEST_TITLE = 120

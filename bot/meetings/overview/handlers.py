@@ -14,12 +14,12 @@ from bot.meetings.reminders.views import unanswered
 from bot.meetings.rsvp.rules import takes_replies
 from bot.meetings.scheduling.rules import written
 from bot.meetings.scheduling.views import officers_of
-from bot.papers.calendar import Event, calendar
 from bot.people.organisations.rules import is_in_force
 from bot.refusal import Refusal
-from bot.ui.access import GUESTS, Action
+from bot.reports.ical import Event, calendar
 from bot.ui.feature import DeskRow, Feature, MenuEntry, Route, Subject
-from bot.ui.lists import page_at, page_with
+from bot.ui.pagination import page_at, page_with
+from bot.ui.permissions import GUESTS, Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Paper, Screen, Text
 

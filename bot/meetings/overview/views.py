@@ -14,7 +14,7 @@ from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, Plan, Seat
 from bot.meetings.rsvp.rules import Answer, possible_answers, takes_replies
 from bot.people.non_responders.views import said_by
 from bot.people.powers_of_attorney.views import state_for
-from bot.ui.lists import Page, numbered
+from bot.ui.pagination import Page, numbered
 from bot.ui.screen import Button, Paper, Screen, Tappable, Text, in_rows, pages, screen
 
 

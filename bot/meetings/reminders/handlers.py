@@ -15,9 +15,9 @@ from bot.meetings.scheduling.rules import check_may_change
 from bot.people.callbacks import RemindSilent
 from bot.people.non_responders.handlers import remind, show_silent
 from bot.refusal import Refusal
-from bot.ui.access import Action
-from bot.ui.awaited import Matter
 from bot.ui.feature import DeskRow, Feature, Route
+from bot.ui.pending_responses import Matter
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 

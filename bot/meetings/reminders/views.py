@@ -16,8 +16,8 @@ from bot.meetings.rsvp.rules import Answer, Forecast
 from bot.people.non_responders.rules import Contact
 from bot.people.non_responders.views import MOST as MOST_TO_PHONE
 from bot.people.non_responders.views import contact_line, silent_button
-from bot.ui.awaited import Matter
 from bot.ui.feature import IN_DANGER, TODAY, DeskRow
+from bot.ui.pending_responses import Matter
 from bot.ui.screen import Button, Screen, Text, screen
 
 

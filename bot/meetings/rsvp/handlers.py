@@ -22,16 +22,16 @@ from bot.meetings.rsvp.rules import (
     silent,
     takes_replies,
 )
-from bot.papers.table import Table
 from bot.people.non_responders.handlers import show_silent
 from bot.refusal import Refusal
-from bot.ui.access import Action
-from bot.ui.awaited import Awaited, Awaits, Entered, Matter, Owed, Reminders
+from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Feature, Kept, Quoted, Route, always
+from bot.ui.i18n import Language
+from bot.ui.parsing.rich_text import words
+from bot.ui.pending_responses import Awaited, Awaits, Entered, Matter, Owed, Reminders
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Button, Screen, Text
-from bot.ui.texts import Language
-from bot.ui.typed.written import words
 
 
 def reply(request: Request, press: callbacks.Reply) -> Screen:

@@ -20,7 +20,6 @@ from bot.meetings.rsvp.rules import (
     possible_answers,
     takes_replies,
 )
-from bot.papers.table import Table
 from bot.people.non_responders.rules import Contact
 from bot.people.non_responders.views import (
     said_by,
@@ -29,8 +28,9 @@ from bot.people.non_responders.views import (
     whom_to_phone,
     with_source,
 )
-from bot.ui.awaited import Matter
-from bot.ui.house import House
+from bot.reports.spreadsheet_writer import Table
+from bot.ui.app_context import House
+from bot.ui.pending_responses import Matter
 from bot.ui.screen import Button, Screen, Text, in_rows, pages, screen
 from bot.ui.sharing import letter_button
 

@@ -24,9 +24,9 @@ from bot.meetings.scheduling.rules import agenda_of, written
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Offer, Question, Takes
 from bot.ui.forms.questions import FILE, PAPERS, one_question
+from bot.ui.parsing.datetimes import moment
+from bot.ui.parsing.text import line, name, paragraph
 from bot.ui.screen import Text
-from bot.ui.typed.answers import line, name, paragraph
-from bot.ui.typed.moments import moment
 
 Answers = Mapping[str, str]
 

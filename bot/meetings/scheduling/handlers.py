@@ -35,13 +35,13 @@ from bot.meetings.scheduling.services import is_news, notice_of, say_call
 from bot.people.non_responders.handlers import without_messenger
 from bot.people.staff.handlers import ROLE, ask_who, look_for, picked
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Kept, Route, always
 from bot.ui.forms.engine import REVIEW, Draft, asked, is_complete, question_at, started
-from bot.ui.forms.filling import ask, open_form
-from bot.ui.letters import letter
+from bot.ui.forms.services import ask, open_form
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
+from bot.ui.sharing import letter
 
 OnOne = callbacks.Manage | callbacks.Change | callbacks.Cancel
 

@@ -32,10 +32,10 @@ from bot.meetings.scheduling.rules import OFFICES, Officer, of_role
 from bot.people.non_responders.rules import Contact
 from bot.people.non_responders.views import silent_button, whom_to_phone
 from bot.quiet_hours import HOURS
-from bot.ui.awaited import Matter
-from bot.ui.letters import take
-from bot.ui.lists import numbered
+from bot.ui.pagination import numbered
+from bot.ui.pending_responses import Matter
 from bot.ui.screen import Button, Screen, Tappable, Text, in_rows, screen
+from bot.ui.sharing import take
 
 ROOM_FOR_AGENDA = 1_500
 """How many characters of its agenda an invitation shows."""

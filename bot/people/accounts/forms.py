@@ -3,6 +3,6 @@
 from __future__ import annotations
 
 from bot.ui.forms.questions import one_question
-from bot.ui.typed.answers import name
+from bot.ui.parsing.text import name
 
 PERSON_NAME = one_question("person_name", name(100))

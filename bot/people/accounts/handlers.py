@@ -12,11 +12,11 @@ from bot.people.accounts.forms import PERSON_NAME
 from bot.people.privacy.rules import Person
 from bot.people.staff.rules import new_code
 from bot.refusal import Refusal
-from bot.ui.access import Action, Role, actor_of
+from bot.ui.callbacks import Press
 from bot.ui.feature import Feature, FormRoute, MenuEntry, Route, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
-from bot.ui.presses import Press
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action, Role, actor_of
 from bot.ui.request import Due, Occasion, Request
 from bot.ui.screen import Screen, Text
 

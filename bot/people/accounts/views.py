@@ -11,8 +11,8 @@ from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.accounts.rules import preferred
 from bot.people.privacy.rules import Identity
+from bot.ui.i18n import Language
 from bot.ui.screen import Button, Screen, Tappable, Text, screen
-from bot.ui.texts import Language
 
 
 def doors(

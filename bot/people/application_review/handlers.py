@@ -39,7 +39,7 @@ from bot.people.second_approval.services import (
     seconds_for,
 )
 from bot.refusal import Refusal
-from bot.ui.access import Action, Role
+from bot.ui.callbacks import Press
 from bot.ui.feature import (
     Command,
     DeskRow,
@@ -53,8 +53,8 @@ from bot.ui.feature import (
     subject_of,
 )
 from bot.ui.forms.engine import Draft, Form
-from bot.ui.forms.filling import open_form
-from bot.ui.presses import Press
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action, Role
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import PAGE, Screen, Text
 from bot.working_days import working_days_after

@@ -12,10 +12,10 @@ from bot.people.applications.views import answers_given, open_button, subject
 from bot.people.directory.views import second_thoughts
 from bot.people.non_responders.views import silent_button
 from bot.people.organisations.rules import Representative, votes_by_default
-from bot.ui.awaited import Matter
 from bot.ui.feature import DeskRow
+from bot.ui.parsing.contacts import shown_phone
+from bot.ui.pending_responses import Matter
 from bot.ui.screen import PAGE, Button, Screen, Tappable, Text, pages, screen
-from bot.ui.typed.contacts import shown_phone
 
 
 def application_card(

@@ -14,15 +14,15 @@ from bot.people.organisations.rules import LEGAL_FORMS, Basis
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Answers, Asked, Form, Offer, Question, Takes
 from bot.ui.forms.questions import attachment, choice, typed
+from bot.ui.parsing import legal_forms, requisites
+from bot.ui.parsing.contacts import email, looks_like_phone, phone, shown_phone
+from bot.ui.parsing.dates import checked_date
+from bot.ui.parsing.identifiers import check_ogrn_fits, inn, kpp, ogrn
+from bot.ui.parsing.person_names import person
+from bot.ui.parsing.power_of_attorney import power_of_attorney
+from bot.ui.parsing.requisites import Requisites
+from bot.ui.parsing.text import line, name, paragraph, sensible
 from bot.ui.screen import Tappable, Text
-from bot.ui.typed import legal_forms, requisites
-from bot.ui.typed.answers import line, name, paragraph, sensible
-from bot.ui.typed.contacts import email, looks_like_phone, phone, shown_phone
-from bot.ui.typed.dates import checked_date
-from bot.ui.typed.identifiers import check_ogrn_fits, inn, kpp, ogrn
-from bot.ui.typed.people import person
-from bot.ui.typed.powers import power_of_attorney
-from bot.ui.typed.requisites import Requisites
 
 Read = Mapping[str, str | None]
 

@@ -28,15 +28,15 @@ from bot.people.applications.services import (
 from bot.people.organisations.handlers import open_card, open_mine
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
-from bot.ui.access import MEMBERS, Action, Role
-from bot.ui.awaited import Matter
 from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, MenuEntry, Quoted, Route, Unasked
 from bot.ui.forms.engine import Draft, Form
-from bot.ui.forms.filling import open_draft, open_form, show_open_form, take_answer
+from bot.ui.forms.services import open_draft, open_form, show_open_form, take_answer
+from bot.ui.parsing import requisites
+from bot.ui.parsing.rich_text import words
+from bot.ui.pending_responses import Matter
+from bot.ui.permissions import MEMBERS, Action, Role
 from bot.ui.request import Request
 from bot.ui.screen import Screen
-from bot.ui.typed import requisites
-from bot.ui.typed.written import words
 
 OnMine = (
     callbacks.OpenApplication

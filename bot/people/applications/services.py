@@ -9,10 +9,10 @@ from bot.people.application_review.views import asked, returned
 from bot.people.applications.rules import REMINDED_AT, Application, ApplicationStatus, Unanswered
 from bot.people.applications.views import draft_waits, subject
 from bot.people.non_responders.rules import Contact
-from bot.ui.access import Action
-from bot.ui.awaited import Awaited, Awaits, Owed, Reminders
 from bot.ui.feature import subject_of
 from bot.ui.forms.engine import Draft
+from bot.ui.pending_responses import Awaited, Awaits, Owed, Reminders
+from bot.ui.permissions import Action
 from bot.ui.request import Due, Occasion
 from bot.ui.screen import Button, Screen, Text
 from bot.working_days import working_days_after

@@ -18,7 +18,7 @@ from bot.people.organisations.views import correct_button
 from bot.people.second_approval.services import list_prospects
 from bot.people.spreadsheets.views import send_button, tables_button
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import (
     Command,
     DeskRow,
@@ -32,12 +32,12 @@ from bot.ui.feature import (
     subject_of,
 )
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
-from bot.ui.presses import Press
+from bot.ui.forms.services import open_form
+from bot.ui.parsing.rich_text import words
+from bot.ui.parsing.text import tidy
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import PAGE, Button, Screen, Text
-from bot.ui.typed.answers import tidy
-from bot.ui.typed.written import words
 
 OnOne = (
     callbacks.OpenParticipant

@@ -15,11 +15,11 @@ from bot.people.organisations.rules import Organisation, Representative
 from bot.people.organisations.views import business_of, card_of, mandate_buttons, people_of
 from bot.people.second_approval.rules import Act, Proposal
 from bot.people.second_approval.views import Prospect, answers_of, drop_button, outlook
+from bot.ui.callbacks import Press
 from bot.ui.feature import DeskRow
-from bot.ui.lists import numbered
-from bot.ui.presses import Press
+from bot.ui.pagination import numbered
+from bot.ui.parsing.contacts import shown_phone
 from bot.ui.screen import PAGE, Button, Screen, Tappable, Text, pages, screen
-from bot.ui.typed.contacts import shown_phone
 
 
 def partner_buttons(organisation: Organisation) -> list[list[Button]]:

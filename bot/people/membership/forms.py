@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from bot.ui.forms.engine import Form
 from bot.ui.forms.questions import one_question, typed
-from bot.ui.typed.answers import paragraph
-from bot.ui.typed.identifiers import inn
+from bot.ui.parsing.identifiers import inn
+from bot.ui.parsing.text import paragraph
 
 EXCLUSION = Form(
     "exclusion", (typed("text", paragraph(1000)), typed("inn_again", inn)), prepares=True

@@ -15,10 +15,10 @@ from bot.people.second_approval.rules import Act
 from bot.people.second_approval.services import effective_at, is_proposed, propose
 from bot.people.second_approval.views import proposed
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Route, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import PAGE, Screen, Text
 

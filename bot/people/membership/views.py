@@ -10,7 +10,7 @@ from bot.people import callbacks
 from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.people.second_approval.rules import Act, Proposal
 from bot.people.second_approval.views import answers
-from bot.ui.lists import numbered
+from bot.ui.pagination import numbered
 from bot.ui.screen import PAGE, Button, Screen, Text, pages, screen
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.people.non_responders.rules import LONGEST_SOURCE, SOURCES
 from bot.ui.forms.engine import Asked, Form, Question
-from bot.ui.typed.answers import line
+from bot.ui.parsing.text import line
 
 
 def _source(text: str, _asked: Asked) -> str:

@@ -10,11 +10,11 @@ from bot.people.non_responders.forms import SOURCE
 from bot.people.non_responders.rules import SOURCES, Contact, check_may_remind
 from bot.quiet_hours import is_open, next_opening
 from bot.refusal import Refusal
-from bot.ui.access import Action
-from bot.ui.awaited import Awaited, Awaits, Matter, Owed
 from bot.ui.feature import Feature, FormRoute, Route, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.pending_responses import Awaited, Awaits, Matter, Owed
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Screen, Text
 

@@ -7,10 +7,10 @@ from datetime import date, tzinfo
 
 from bot.people import callbacks
 from bot.people.non_responders.rules import SOURCES, Contact
-from bot.ui.awaited import Awaited, Matter, Owed
-from bot.ui.lists import numbered
+from bot.ui.pagination import numbered
+from bot.ui.parsing.contacts import shown_phone
+from bot.ui.pending_responses import Awaited, Matter, Owed
 from bot.ui.screen import PAGE, Button, Screen, Tappable, Text, in_rows, pages, screen
-from bot.ui.typed.contacts import shown_phone
 
 MOST = 12
 """How many are named on a card; the rest is a number, for the card has other things to say."""

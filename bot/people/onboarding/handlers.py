@@ -27,15 +27,15 @@ from bot.people.second_approval.services import ask_seconds, effective_at, propo
 from bot.people.staff.handlers import list_organisers
 from bot.people.staff.rules import looks_like_code
 from bot.refusal import Refusal
-from bot.ui.access import Action, Actor, Role, actor_of
+from bot.ui.callbacks import Press
 from bot.ui.feature import Command, DeskRow, Feature, FormRoute, Kept, Route, always
 from bot.ui.forms.engine import REVIEW, Draft, rechecked, started
-from bot.ui.forms.filling import open_form, submitted
-from bot.ui.lists import page_at
-from bot.ui.presses import Press
+from bot.ui.forms.services import open_form, submitted
+from bot.ui.i18n import Language, refused
+from bot.ui.pagination import page_at
+from bot.ui.permissions import Action, Actor, Role, actor_of
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Screen, Text
-from bot.ui.texts import Language, refused
 
 LATEST = 100
 

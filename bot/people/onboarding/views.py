@@ -9,21 +9,21 @@ from functools import partial
 
 from bot.home.inquiries.views import ask_button
 from bot.home.menu.views import menu_button
-from bot.papers.codes import Ticket, picture, sheet
-from bot.papers.table import Cell, Table, workbook
 from bot.people import callbacks
 from bot.people.onboarding.rules import Invitation, State
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.privacy.rules import CONSENT_VERSIONS
 from bot.people.second_approval.views import waits
+from bot.reports.qr import Ticket, picture, sheet
+from bot.reports.spreadsheet_writer import Cell, Table, workbook
+from bot.ui.app_context import House
+from bot.ui.callbacks import Press
 from bot.ui.feature import DeskRow
-from bot.ui.house import House
-from bot.ui.lists import Page, numbered
-from bot.ui.presses import Press
+from bot.ui.i18n import Language
+from bot.ui.pagination import Page, numbered
+from bot.ui.parsing.contacts import shown_phone
 from bot.ui.screen import Button, Drawing, Markup, Screen, Tappable, Text, pages, screen
 from bot.ui.sharing import letter_button
-from bot.ui.texts import Language
-from bot.ui.typed.contacts import shown_phone
 
 NO_CODE = "-"
 """Stands for a payload that cannot be a code; it travels as one and is refused as one."""

@@ -10,8 +10,8 @@ from bot.people.organisations.rules import LEGAL_FORMS, MAY_BE_EMPTY, NOTHING, F
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form
 from bot.ui.forms.questions import one_question, typed
-from bot.ui.typed.answers import line, name, paragraph, tidy
-from bot.ui.typed.identifiers import inn, kpp, ogrn
+from bot.ui.parsing.identifiers import inn, kpp, ogrn
+from bot.ui.parsing.text import line, name, paragraph, tidy
 
 NEEDS = one_question("needs", paragraph(500))
 

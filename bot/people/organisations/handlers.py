@@ -27,7 +27,7 @@ from bot.people.organisations.rules import (
 from bot.people.powers_of_attorney.views import state_button
 from bot.people.second_approval.rules import Act
 from bot.refusal import Refusal
-from bot.ui.access import Action, Role
+from bot.ui.callbacks import Press
 from bot.ui.feature import (
     Command,
     DeskRow,
@@ -40,11 +40,11 @@ from bot.ui.feature import (
     subject_of,
 )
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import ask, open_form
-from bot.ui.presses import Press
+from bot.ui.forms.services import ask, open_form
+from bot.ui.parsing.identifiers import check_ogrn_fits
+from bot.ui.permissions import Action, Role
 from bot.ui.request import Addressee, Occasion, Request
 from bot.ui.screen import Button, Screen, Text
-from bot.ui.typed.identifiers import check_ogrn_fits
 
 REMEMBERED = 10
 """How many corrections the history of an organisation shows."""

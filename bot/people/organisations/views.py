@@ -21,8 +21,8 @@ from bot.people.organisations.rules import (
     value_of,
 )
 from bot.ui.feature import DeskRow
+from bot.ui.parsing.contacts import shown_phone
 from bot.ui.screen import Button, Screen, Tappable, Text, in_rows, screen
-from bot.ui.typed.contacts import shown_phone
 
 _ON_CARD = (
     "full_name",

@@ -9,7 +9,7 @@ from bot.people.applications.forms import REPRESENTATIVE
 from bot.people.organisations.rules import Basis
 from bot.ui.forms.engine import Form
 from bot.ui.forms.questions import choice, one_question
-from bot.ui.typed.answers import paragraph
+from bot.ui.parsing.text import paragraph
 
 _ASKED = {question.key: question for question in REPRESENTATIVE}
 

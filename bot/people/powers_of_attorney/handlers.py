@@ -23,10 +23,10 @@ from bot.people.powers_of_attorney.services import (
     warn_of_end,
 )
 from bot.refusal import Refusal
-from bot.ui.access import Action, Role
 from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, Route, always, subject_of
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action, Role
 from bot.ui.request import Addressee, Occasion, Request
 from bot.ui.screen import Screen
 

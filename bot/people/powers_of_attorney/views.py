@@ -11,9 +11,9 @@ from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.organisations.views import authority
 from bot.people.powers_of_attorney.rules import Power
 from bot.ui.feature import DeskRow
-from bot.ui.lists import numbered
+from bot.ui.pagination import numbered
+from bot.ui.parsing.contacts import shown_phone
 from bot.ui.screen import Button, Screen, Text, screen
-from bot.ui.typed.contacts import shown_phone
 
 
 def state_button(organisation_id: int, held: Basis = Basis.PROXY) -> Button:

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from bot.papers.page import Chapter, page
 from bot.people import callbacks
 from bot.people.privacy import views
 from bot.people.privacy.rules import Consent
 from bot.people.privacy.services import erase
 from bot.people.staff.rules import check_may_leave
-from bot.ui.access import Action, Role
+from bot.reports.html_page import Chapter, page
+from bot.ui.callbacks import Press
 from bot.ui.feature import Command, Feature, Kept, Route, always
-from bot.ui.presses import Press
+from bot.ui.permissions import Action, Role
 from bot.ui.request import Request
 from bot.ui.screen import Markup, Paper, Screen, Text
 

@@ -7,8 +7,8 @@ from collections.abc import Collection, Sequence
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.privacy.rules import Consent, Identity, Person
-from bot.ui.access import Role
 from bot.ui.feature import Kept
+from bot.ui.permissions import Role
 from bot.ui.screen import Button, Paper, Screen, Text, screen
 
 

@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 
 from bot.people.organisations.rules import Detail
 from bot.ui.forms.questions import one_question
-from bot.ui.typed.answers import line, name, paragraph
-from bot.ui.typed.contacts import email, phone
+from bot.ui.parsing.contacts import email, phone
+from bot.ui.parsing.text import line, name, paragraph
 
 _PARSERS: Mapping[Detail, Callable[[str], str]] = {
     Detail.POSITION: name(100),

@@ -20,10 +20,10 @@ from bot.people.representatives import rules, views
 from bot.people.representatives.forms import DETAIL, REASON, read
 from bot.people.representatives.rules import EndedMandate, Handover, may_change
 from bot.refusal import Refusal
-from bot.ui.access import Action, Role
 from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, Route, always, subject_of
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action, Role
 from bot.ui.request import Addressee, Occasion, Request
 from bot.ui.screen import Button, Screen, Text
 

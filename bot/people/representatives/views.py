@@ -13,8 +13,8 @@ from bot.people.organisations.rules import Basis, Detail, Organisation, Represen
 from bot.people.organisations.views import label_of, needs_button, people_of, stands_now
 from bot.people.representatives.rules import EndedMandate, Handover
 from bot.ui.feature import DeskRow
+from bot.ui.parsing.contacts import shown_phone
 from bot.ui.screen import Button, Screen, Text, in_rows, screen
-from bot.ui.typed.contacts import shown_phone
 
 
 def details_button(representative_id: int) -> Button:

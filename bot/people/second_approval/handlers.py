@@ -23,9 +23,9 @@ from bot.people.second_approval.services import (
     subjects,
 )
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import DeskRow, Feature, Route, always
-from bot.ui.presses import Press
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 

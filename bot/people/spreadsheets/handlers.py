@@ -7,7 +7,6 @@ from datetime import datetime
 from functools import partial
 
 from bot.home.menu.views import in_order
-from bot.papers.table import Table
 from bot.people import callbacks
 from bot.people.second_approval.rules import Act
 from bot.people.second_approval.services import ask_seconds, effective_at, propose
@@ -15,14 +14,15 @@ from bot.people.spreadsheets import services, views
 from bot.people.spreadsheets.parser import LIST, SPREADSHEETS
 from bot.people.spreadsheets.rules import Listing, Upload, UploadState
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.reports.spreadsheet_writer import Table
+from bot.ui.callbacks import Press
 from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, MenuEntry, Route, Unasked, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
-from bot.ui.presses import Press
+from bot.ui.forms.services import open_form
+from bot.ui.i18n import Language
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Screen, Text
-from bot.ui.texts import Language
 
 
 def ask_for_list(request: Request, _press: Press) -> Screen:

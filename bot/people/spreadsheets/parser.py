@@ -28,10 +28,16 @@ from bot.people.spreadsheets.rules import (
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form
 from bot.ui.forms.questions import attachment
+from bot.ui.i18n import Language, Texts, matches
+from bot.ui.parsing.spreadsheet_cells import (
+    first_of_several,
+    heading_words,
+    is_rounded,
+    padded,
+    split_inn,
+)
+from bot.ui.parsing.text import LONGEST_MESSAGE, characters, tidy
 from bot.ui.screen import Text
-from bot.ui.texts import Language, Texts, matches
-from bot.ui.typed.answers import LONGEST_MESSAGE, characters, tidy
-from bot.ui.typed.cells import first_of_several, heading_words, is_rounded, padded, split_inn
 
 SPREADSHEETS = (".xlsx", ".xls", ".xlsm", ".ods", ".csv")
 LIST = Form("participants_list", (attachment("sheet", kinds=SPREADSHEETS, optional=False),))

@@ -8,7 +8,6 @@ from datetime import datetime
 from functools import partial
 
 from bot.home.menu.views import menu_button
-from bot.papers.table import Cell, Table, workbook
 from bot.people import callbacks
 from bot.people.onboarding.views import invite_all_button
 from bot.people.organisations.rules import Basis, Organisation, Representative
@@ -29,9 +28,10 @@ from bot.people.spreadsheets.rules import (
     Renewal,
     Upload,
 )
+from bot.reports.spreadsheet_writer import Cell, Table, workbook
 from bot.ui.feature import DeskRow
+from bot.ui.parsing.contacts import shown_phone
 from bot.ui.screen import Button, Drawing, Screen, Text, screen
-from bot.ui.typed.contacts import shown_phone
 
 _LONGEST_CELL = 40
 

@@ -3,6 +3,6 @@
 from __future__ import annotations
 
 from bot.ui.forms.questions import one_question
-from bot.ui.typed.answers import line
+from bot.ui.parsing.text import line
 
 WHO = one_question("role_person", line(60))

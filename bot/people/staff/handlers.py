@@ -10,11 +10,11 @@ from bot.people.staff import views
 from bot.people.staff.forms import WHO
 from bot.people.staff.rules import RoleHolder, Somebody, check_may_leave, find, matching
 from bot.refusal import Refusal
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import Command, Feature, FormRoute, Kept, MenuEntry, Route, always
 from bot.ui.forms.engine import Draft, Form
-from bot.ui.forms.filling import open_form, show_step
-from bot.ui.presses import Press
+from bot.ui.forms.services import open_form, show_step
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import PAGE, Screen, Text
 

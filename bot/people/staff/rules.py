@@ -17,7 +17,7 @@ _CODE = re.compile("[A-Za-z0-9_-]{22}")
 _LINK = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
 
 GIVEN = ("secretary", "guest")
-"""The roles that organisers give; what each may do stands in `bot/ui/access.py`."""
+"""The roles that organisers give; what each may do stands in `bot/ui/permissions.py`."""
 
 _ME = (["я"], ["меня"], ["себя"], ["i"], ["me"], ["myself"])
 

@@ -11,7 +11,7 @@ from bot.people import callbacks
 from bot.people.staff.rules import GIVEN, Organiser, RoleHolder, Somebody
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.views import Answer
-from bot.ui.lists import numbered
+from bot.ui.pagination import numbered
 from bot.ui.screen import PAGE, Button, Screen, Text, screen
 
 MARK = "#"

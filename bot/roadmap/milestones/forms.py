@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.ui.forms.engine import Form
 from bot.ui.forms.questions import PAPERS, attachment, day_ahead, one_question, typed
-from bot.ui.typed.answers import paragraph
+from bot.ui.parsing.text import paragraph
 
 LONGEST = 500
 

@@ -31,10 +31,10 @@ from bot.roadmap.milestones.rules import (
 from bot.roadmap.milestones.services import ask_still, find_responsible
 from bot.roadmap.overview.rules import MOST
 from bot.roadmap.reminders.rules import next_reminder
-from bot.ui.access import Action
 from bot.ui.feature import Feature, FormRoute, Kept, Route, Subject, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Screen, Text, dated
 

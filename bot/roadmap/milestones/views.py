@@ -22,7 +22,7 @@ from bot.roadmap.milestones.rules import (
     entered_as_done,
     standing,
 )
-from bot.ui.awaited import Matter
+from bot.ui.pending_responses import Matter
 from bot.ui.screen import Button, Screen, Text, dated, in_rows, screen
 
 PAGE_OF_HISTORY = 12

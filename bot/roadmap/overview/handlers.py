@@ -9,19 +9,19 @@ from bot.ballots.results.handlers import list_decided
 from bot.ballots.results.rules import Decision
 from bot.ballots.results.views import resolution_of
 from bot.meetings.action_items.views import who_of
-from bot.papers.assembly import Assignment, Decided, Phase, Say, Summary
-from bot.papers.table import Table
+from bot.reports.models import Assignment, Decided, Phase, Say, Summary
+from bot.reports.spreadsheet_writer import Table
 from bot.roadmap import callbacks
 from bot.roadmap.milestones import rules as milestones
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus
 from bot.roadmap.milestones.views import titled
 from bot.roadmap.overview import rules, views
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import Command, Feature, MenuEntry, Route
-from bot.ui.presses import Press
+from bot.ui.i18n import Language
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Screen, Text
-from bot.ui.texts import Language
 
 _READ = 50
 """How many of the latest decisions are looked at."""

@@ -7,12 +7,12 @@ from dataclasses import replace
 from datetime import date, datetime
 
 from bot.home.menu.views import menu_button
-from bot.papers import assembly
-from bot.papers.assembly import Assignment, Decided, Say, Summary
-from bot.papers.summary import summary
-from bot.papers.table import Cell, Table
 from bot.people.non_responders.views import silent_button
 from bot.people.organisations.rules import Organisation
+from bot.reports import models
+from bot.reports.briefing import summary
+from bot.reports.models import Assignment, Decided, Say, Summary
+from bot.reports.spreadsheet_writer import Cell, Table
 from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase
 from bot.roadmap.milestones.views import (
@@ -24,8 +24,8 @@ from bot.roadmap.milestones.views import (
     titled,
 )
 from bot.roadmap.overview import rules
-from bot.ui.awaited import Matter
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
+from bot.ui.pending_responses import Matter
 from bot.ui.screen import PAGE, Button, Drawing, Screen, Text, in_rows, pages, screen
 
 MOST_IN_NEXT = 8
@@ -216,7 +216,7 @@ def _decided(one: Decided) -> Text:
     return Text.of("briefing-decision", source=one.source, text=one.text)
 
 
-def _phase(one: assembly.Phase) -> Text:
+def _phase(one: models.Phase) -> Text:
     return Text.of("briefing-phase", name=one.name, done=one.done, planned=one.planned)
 
 

@@ -10,8 +10,8 @@ from bot.roadmap.milestones.rules import Phase
 from bot.roadmap.planning.rules import anchor_of, numbers, offsets
 from bot.ui.forms.engine import Asked, Form, Question
 from bot.ui.forms.questions import choice, day_ahead, read_day_ahead, typed
-from bot.ui.typed.answers import line, name, paragraph
-from bot.ui.typed.dates import calendar_date
+from bot.ui.parsing.dates import calendar_date
+from bot.ui.parsing.text import line, name, paragraph
 
 _INN_AT_END = re.compile(r"(?<![0-9])([0-9]{12}|[0-9]{10})$")
 

@@ -18,11 +18,11 @@ from bot.roadmap.overview.views import coming
 from bot.roadmap.planning import rules, views
 from bot.roadmap.planning.forms import ANCHOR, LONGEST_TITLE, MILESTONE, inn_in
 from bot.roadmap.planning.rules import Part, Typical
-from bot.ui.access import Action
+from bot.ui.callbacks import Press
 from bot.ui.feature import Feature, FormRoute, Route, always
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import open_form
-from bot.ui.presses import Press
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, dated
 

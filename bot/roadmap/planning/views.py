@@ -11,7 +11,7 @@ from bot.roadmap import callbacks
 from bot.roadmap.milestones.views import roadmap_button
 from bot.roadmap.planning import rules
 from bot.roadmap.planning.rules import Part
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
 from bot.ui.screen import Button, Screen, Text, dated, screen
 
 

@@ -27,9 +27,9 @@ from bot.roadmap.reminders.services import (
     remind_still,
     remind_together,
 )
-from bot.ui.access import Action
-from bot.ui.awaited import Awaited, Awaits, Entered, Matter, Owed, Reminders
 from bot.ui.feature import Feature
+from bot.ui.pending_responses import Awaited, Awaits, Entered, Matter, Owed, Reminders
+from bot.ui.permissions import Action
 from bot.ui.request import Occasion, Request
 from bot.ui.screen import Text
 

@@ -15,8 +15,8 @@ from bot.roadmap.reminders.rules import (
     is_said_on_monday,
     next_reminder,
 )
-from bot.ui.access import Action
 from bot.ui.feature import DeskRow, subject_of
+from bot.ui.permissions import Action
 from bot.ui.request import Addressee, Due, Occasion, Request
 from bot.ui.screen import Screen
 

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from bot.papers.table import Table, workbook
+from bot.reports.spreadsheet_writer import Table, workbook
 from bot.sandbox.demo.buttons import word
-from bot.sandbox.demo.stage import Stage
+from bot.sandbox.demo.driver import Stage
 
 TITLE = "Второе общее собрание участников кластера"
 PLACE = "Медицинский технопарк, ул. Примерная, д. 1, конференц-зал"

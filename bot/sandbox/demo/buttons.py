@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.sandbox.demo.stage import Stage
+from bot.sandbox.demo.driver import Stage
+from bot.ui.i18n import Language
 from bot.ui.screen import Text
-from bot.ui.texts import Language
 
 
 def word(stage: Stage, key: str, language: Language = Language.RU) -> str:

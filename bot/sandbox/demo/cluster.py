@@ -16,8 +16,8 @@ from bot.sandbox.demo.assembly import (
     prepare_ballot,
 )
 from bot.sandbox.demo.buttons import word
-from bot.sandbox.demo.stage import Stage
-from bot.ui.texts import Language
+from bot.sandbox.demo.driver import Stage
+from bot.ui.i18n import Language
 
 ORGANISERS = {1001: ("Ольга", "Секретарёва"), 1002: ("Пётр", "Кластеров")}
 NEWCOMERS = {3001: ("Нина", "Новичкова", "ru"), 3002: ("John", "Newcomer", "en")}

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Literal
 
+from bot.sandbox.telegram.models import Answer, RefusedError
 from bot.sandbox.telegram.params import Params
-from bot.sandbox.telegram.records import Answer, RefusedError
 
 Kind = Literal["429", "403", "400", "500", "slow", "drop", "lost", "unreachable"]
 

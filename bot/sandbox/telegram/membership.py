@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from telegram import ChatAdministratorRights
 
-from bot.sandbox.telegram.records import Chat, Json, Person
+from bot.sandbox.telegram.formatting.text import cleaned
+from bot.sandbox.telegram.models import Chat, Json, Person
 from bot.sandbox.telegram.state import State
-from bot.sandbox.telegram.texts.words import cleaned
 
 FIRST_PERSON_ID = 500_000_001
 FIRST_GROUP_ID = 4_000_001

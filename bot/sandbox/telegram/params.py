@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from bot.sandbox.telegram.records import Json, Upload, bad_request
+from bot.sandbox.telegram.models import Json, Upload, bad_request
 
 _HALF_OF_A_PAIR = re.compile("[\ud800-\udfff]")
 _TRUE = frozenset({"true", "yes", "1"})
@@ -61,3 +61,34 @@ class Params:
 
 def _as_text(value: object) -> str:
     return value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
+
+
+def text_field(source: Json, name: str, *, prefix: str = "") -> str:
+    """Return a text; the field must exist."""
+    value = _found(source, name, prefix)
+    if not isinstance(value, str):
+        raise bad_request(f'{prefix}Field "{name}" must be of type String')
+    return value
+
+
+def number_field(source: Json, name: str, *, prefix: str = "") -> int:
+    """Return a whole number, written as a number or as text; the field must exist."""
+    number = whole(_found(source, name, prefix))
+    if number is None:
+        raise bad_request(f'{prefix}Field "{name}" must be a Number')
+    return number
+
+
+def whole(value: object) -> int | None:
+    """Return a whole number, written as a number or as text; None for anything else."""
+    if isinstance(value, int) and not isinstance(value, bool):
+        return value
+    if isinstance(value, str) and re.fullmatch(r"-?[0-9]{1,18}", value):
+        return int(value)
+    return None
+
+
+def _found(source: Json, name: str, prefix: str) -> object:
+    if name not in source:
+        raise bad_request(f'{prefix}Can\'t find field "{name}"')
+    return source[name]

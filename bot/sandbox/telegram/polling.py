@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
 
+from bot.sandbox.telegram.fake import Telegram, refusal_answer
+from bot.sandbox.telegram.models import Answer, RefusedError, Upload
 from bot.sandbox.telegram.params import Params
-from bot.sandbox.telegram.records import Answer, RefusedError, Upload
-from bot.sandbox.telegram.standin import Telegram, refusal_answer
 
 LONGEST_WAIT = 50
 SECONDS_BETWEEN_LOOKS = 1.0

@@ -6,9 +6,9 @@ import mimetypes
 from collections.abc import Callable
 from pathlib import PurePosixPath
 
-from bot.sandbox.telegram import shapes
+from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.faults import Pacing
-from bot.sandbox.telegram.records import (
+from bot.sandbox.telegram.models import (
     Acceptance,
     Change,
     Chat,
@@ -101,12 +101,12 @@ class State:
         elif user_id == ANONYMOUS_ADMIN_ID:
             names = {"first_name": "Group", "username": "GroupAnonymousBot"}
         else:
-            return shapes.user(self.person(user_id))
+            return api_objects.user(self.person(user_id))
         return {"id": user_id, "is_bot": True, **names}
 
     def chat_object(self, chat: Chat) -> Json:
         """Return the Chat object that messages carry."""
-        return shapes.chat(chat, self.world.people.get(chat.id))
+        return api_objects.chat(chat, self.world.people.get(chat.id))
 
     def message_object(self, message: Message) -> Json:
         """Return the Message object; what it replies to is shown one level deep."""
@@ -118,7 +118,7 @@ class State:
 
     def _bare_message(self, message: Message) -> Json:
         chat = self.chat_object(self.world.chats[message.chat_id])
-        shaped = shapes.message(message, chat=chat, sender=self.user(message.sender_id))
+        shaped = api_objects.message(message, chat=chat, sender=self.user(message.sender_id))
         return shaped | {"sender_chat": chat} if message.sender_id == ANONYMOUS_ADMIN_ID else shaped
 
     def new_message(self, chat: Chat, sender_id: int) -> Message:

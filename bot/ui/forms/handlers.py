@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.refusal import Refusal
-from bot.ui.access import Action
 from bot.ui.feature import Route
-from bot.ui.forms import engine as forms
+from bot.ui.forms import engine
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.filling import (
+from bot.ui.forms.multi_message import without_parts
+from bot.ui.forms.services import (
     ask,
     go_to,
     if_allowed,
@@ -23,8 +23,6 @@ from bot.ui.forms.filling import (
     take_answer,
     take_gathered,
 )
-from bot.ui.forms.gathering import without_parts
-from bot.ui.forms.reviews import lines_to_change
 from bot.ui.forms.views import (
     Answer,
     AskToDelete,
@@ -41,13 +39,15 @@ from bot.ui.forms.views import (
     Skip,
     StartOver,
     ThrowAway,
+    lines_to_change,
     sure_to_delete,
     sure_to_start_over,
 )
+from bot.ui.permissions import Action
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
-_NOT_CHOSEN = frozenset({forms.Takes.FILE, forms.Takes.MESSAGE})
+_NOT_CHOSEN = frozenset({engine.Takes.FILE, engine.Takes.MESSAGE})
 
 
 def _pressed(request: Request, version: int) -> Draft:
@@ -62,7 +62,7 @@ def _pressed(request: Request, version: int) -> Draft:
 def choose_answer(request: Request, press: Answer) -> Screen:
     """Take a chosen answer, or a suggested correction."""
     draft = _pressed(request, press.version)
-    question = forms.question_at(request.house.forms[draft.form].form, draft)
+    question = engine.question_at(request.house.forms[draft.form].form, draft)
     if question is None or question.takes in _NOT_CHOSEN:
         raise Refusal("form-out-of-date")
     return take_answer(request, draft, press.value)
@@ -79,16 +79,16 @@ def gather_again(request: Request, press: GatherAgain) -> Screen:
 
 
 def step_back(request: Request, press: Back) -> Screen:
-    return move(request, _pressed(request, press.version), forms.stepped_back)
+    return move(request, _pressed(request, press.version), engine.stepped_back)
 
 
 def skip_question(request: Request, press: Skip) -> Screen:
-    return move(request, _pressed(request, press.version), forms.skipped)
+    return move(request, _pressed(request, press.version), engine.skipped)
 
 
 def keep_answer(request: Request, press: Keep) -> Screen:
     """Go on with the earlier answer."""
-    return move(request, _pressed(request, press.version), forms.kept)
+    return move(request, _pressed(request, press.version), engine.kept)
 
 
 def leave_form(request: Request, press: Leave) -> Screen:
@@ -110,7 +110,7 @@ def lines_as_they_stand(request: Request, press: ShowLines) -> Screen:
 def change_answer(request: Request, press: ChangeAnswer) -> Screen:
     draft = _pressed(request, press.version)
     form = request.house.forms[draft.form].form
-    return go_to(request, forms.jumped(form, draft, press.question))
+    return go_to(request, engine.jumped(form, draft, press.question))
 
 
 def send_form(request: Request, press: Send) -> Screen:
@@ -120,9 +120,9 @@ def send_form(request: Request, press: Send) -> Screen:
     """
     draft = _pressed(request, press.version)
     route = request.house.forms[draft.form]
-    checked = forms.rechecked(route.form, draft, now=request.local_now)
-    if checked.step != forms.REVIEW:
-        why = forms.outdated(route.form, draft, now=request.local_now)
+    checked = engine.rechecked(route.form, draft, now=request.local_now)
+    if checked.step != engine.REVIEW:
+        why = engine.outdated(route.form, draft, now=request.local_now)
         return ask(request, checked, refusal=why)
     return submitted(request, route, checked)
 

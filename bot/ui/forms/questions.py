@@ -9,8 +9,8 @@ from zoneinfo import ZoneInfo
 
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question, Takes, always
+from bot.ui.parsing.datetimes import day
 from bot.ui.screen import Text, dated
-from bot.ui.typed.moments import day
 
 Applies = Callable[[Mapping[str, str]], bool]
 

@@ -6,14 +6,13 @@ from collections.abc import Mapping, Sequence
 from typing import Annotated
 
 from bot.refusal import Refusal
-from bot.ui.forms import engine as forms
-from bot.ui.forms.engine import Draft, Form, Question
-from bot.ui.forms.gathering import gathered
-from bot.ui.forms.progress import place_in
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
+from bot.ui.forms import engine
+from bot.ui.forms.engine import Draft, Form, Question, place_in
+from bot.ui.forms.multi_message import gathered
+from bot.ui.i18n import refused
+from bot.ui.parsing.rich_text import Written, words
 from bot.ui.screen import Button, Key, Screen, Tappable, Text, in_rows, screen
-from bot.ui.texts import refused
-from bot.ui.typed.written import Written, words
 
 LONGEST_ANSWER = 46
 EXCERPT = 80
@@ -130,7 +129,7 @@ def question_screen(
     offer = question.offers(draft.answers)
     if offer.said:
         said.append(offer.said)
-    if question.takes is forms.Takes.CONTACT:
+    if question.takes is engine.Takes.CONTACT:
         keys = _contact_keys(form, draft, question, refusal)
         return Screen(tuple(said), keys=keys, refused=refusal is not None)
     buttons = _question_buttons(form, draft, question, refusal)
@@ -163,7 +162,7 @@ def leave_button(form: Form, draft: Draft) -> Button:
 
 def answer_lines(form: Form, answers: Mapping[str, str]) -> tuple[Text, ...]:
     """Return one line for each question that is asked: its label and what was answered."""
-    return tuple(line_of(q, answers.get(q.key, "")) for q in forms.told(form, answers))
+    return tuple(line_of(q, answers.get(q.key, "")) for q in engine.told(form, answers))
 
 
 def waiting_screen(form: Form, draft: Draft) -> Screen:
@@ -223,7 +222,7 @@ def present(question: Question, value: str) -> Text:
     shown = question.shown(value)
     if not isinstance(shown, str):
         return Text.of("form-now", value=shown)
-    is_message = question.takes is forms.Takes.MESSAGE
+    is_message = question.takes is engine.Takes.MESSAGE
     key = "form-now-written" if is_message else "form-now-typed"
     return Text.of(key, value=Tappable(shown))
 
@@ -263,7 +262,7 @@ def _navigation(form: Form, draft: Draft, question: Question) -> list[list[Butto
     skip = [Button(_without(draft), Skip(draft.version))] if question.optional else []
     if _corrects(draft) and form.is_single:
         return [[Button(Text("form-keep"), Leave(draft.version)), *skip]]
-    is_complete, leave = forms.is_complete(form, draft), leave_button(form, draft)
+    is_complete, leave = engine.is_complete(form, draft), leave_button(form, draft)
     is_first = question.key == form.questions[0].key and not is_complete
     back = [] if is_first else [Button(Text("form-back"), Back(draft.version))]
     if not _corrects(draft):
@@ -295,3 +294,65 @@ def _contact_keys(
         *([(*keep, *skip)] if keep else []),
         (Key(Text("form-back")), *(() if keep else skip), Key(leave_button(form, draft).label)),
     )
+
+
+def review_screen(
+    form: Form, draft: Draft, warning: Text | None, *, refusal: Refusal | None = None
+) -> Screen:
+    """Return all answers, with buttons to send them and to change each.
+
+    `warning` says what will happen to whom. A single answer stands in it, and is changed by writing
+    another.
+    """
+    said = [refused(refusal)] if refusal else []
+    send = Button(Text(f"form-send-{form.name}"), Send(draft.version, draft.subject, form.name))
+    head, leave = warning or Text("form-review"), leave_button(form, draft)
+    if form.is_single:
+        return screen(*said, head, Text("form-write-again"), buttons=[[send], [leave]])
+    lines = Text.of("lines", lines=answer_lines(form, draft.answers))
+    if form.takes_a_while:
+        return screen(*said, head, lines, buttons=[[send], [_correct(draft), leave]])
+    changes = in_rows(_changes(engine.told(form, draft.answers), draft))
+    return screen(*said, head, lines, Text("form-change-line"), buttons=[[send], *changes, [leave]])
+
+
+def confirmation(
+    form: Form, draft: Draft, question: Question, *, refusal: Refusal | None = None
+) -> Screen:
+    """Show answers that were read from one text, and ask whether they are right."""
+    said = [refused(refusal)] if refusal else []
+    lines = tuple(line_of(q, draft.answers[q.key]) for q in _confirmed(form, draft, question))
+    beside = question.offers(draft.answers).said
+    right = [
+        Button(Text(f"{question.labels}-{choice}"), Answer(draft.version, choice))
+        for choice in question.choices
+    ]
+    return screen(
+        *(*said, Text(f"question-{question.key}")),
+        Text.of("lines", lines=(*lines, *([beside] if beside else []))),
+        buttons=[right, [_correct(draft), leave_button(form, draft)]],
+    )
+
+
+def lines_to_change(form: Form, draft: Draft) -> Screen:
+    """Ask which answer to change, of all that are shown."""
+    question = engine.question_at(form, draft)
+    shown = known = engine.told(form, draft.answers)
+    if question:
+        beside = tuple(q for q in known if q.key in question.beside)
+        shown = _confirmed(form, draft, question) + beside
+    back = Button(Text("form-back"), Resume(draft.subject, form.name))
+    return screen(Text("form-which-line"), buttons=[*in_rows(_changes(shown, draft)), [back]])
+
+
+def _confirmed(form: Form, draft: Draft, question: Question) -> tuple[Question, ...]:
+    known = engine.told(form, draft.answers)
+    return tuple(q for q in known if q.key in question.confirms and draft.answers.get(q.key))
+
+
+def _correct(draft: Draft) -> Button:
+    return Button(Text("form-correct"), ShowLines(draft.version))
+
+
+def _changes(questions: tuple[Question, ...], draft: Draft) -> list[Button]:
+    return [Button(Text(f"label-{q.key}"), ChangeAnswer(draft.version, q.key)) for q in questions]

@@ -8,7 +8,7 @@ import pytest
 
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.files import file_content
-from bot.sandbox.telegram.records import Json, Upload
+from bot.sandbox.telegram.models import Json, Upload
 from bot.ui.rendering import Rendered
 from tests.support.steps.announcements import ANNA, BORIS, BOSS, NEWS, gather
 from tests.support.world import World

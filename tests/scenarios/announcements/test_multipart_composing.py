@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.telegram.records import Upload
+from bot.sandbox.telegram.models import Upload
 from tests.support.steps.announcements import ANNA, BOSS, NEWS, gather, write
 from tests.support.world import World
 

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from bot.core.channel import Failure, NotDelivered, Outcome
+from bot.core.delivery.channel import Failure, NotDelivered, Outcome
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendering import Rendered
 from tests.support import users

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from bot.mail import correspondence
+from bot.app import correspondence
 from tests.support.imap_server import TestMailbox, mailbox
 from tests.support.steps import ballots
 from tests.support.steps.announcements import ANNA, BOSS, NEWS, address, gather

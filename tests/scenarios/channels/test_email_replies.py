@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from bot.mail import correspondence
+from bot.app import correspondence
 from tests.support.imap_server import TestMailbox, mailbox
 from tests.support.steps import ballots, meetings
 from tests.support.steps.emails import (

@@ -12,8 +12,8 @@ import pytest
 from aiogram.utils.web_app import safe_parse_webapp_init_data
 from starlette.applications import Starlette
 
-from bot.pages import page_routes
-from bot.sandbox.telegram.webapp import signed_opening
+from bot.sandbox.telegram.mini_app import signed_opening
+from bot.web_app import page_routes
 from tests.support import users
 from tests.support.steps.people import accepted, seat_organisers
 from tests.support.web_client import ADDRESS, Browser, Mail, Office

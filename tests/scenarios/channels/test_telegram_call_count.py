@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator
 import pytest
 
 from bot.sandbox.demo.cluster import enter
-from bot.sandbox.telegram.records import Message
+from bot.sandbox.telegram.models import Message
 from tests.support import users
 from tests.support.steps.application_form import answers_of, kept, step_of, walk_to_review
 from tests.support.steps.people import accepted, apply, join, seat_organisers

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.channels.web.site import MAX_UPLOAD_BYTES
-from bot.pages import MAX_FORM_BYTES
+from bot.channels.web.routes import MAX_UPLOAD_BYTES
+from bot.web_app import MAX_FORM_BYTES
 from tests.support import users
 from tests.support.steps.application_form import walk_to
 from tests.support.steps.emails import write_to

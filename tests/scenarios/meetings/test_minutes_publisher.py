@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.core import printing
-from bot.core.printing import Printing
+from bot.core.workers import minutes_publisher
+from bot.core.workers.minutes_publisher import Printing
 from tests.support import users
 from tests.support.snapshots import played_once
 from tests.support.steps.meeting_ballots import hold
@@ -56,7 +56,7 @@ async def test_what_a_kill_has_interrupted_is_drawn_after_the_restart(
 async def test_minutes_that_cannot_be_drawn_go_out_as_text(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(printing, "draw", broken)
+    monkeypatch.setattr(minutes_publisher, "draw", broken)
     await approve(cluster)
     assert told(cluster, HEAD) == 1
     assert not cluster.messages(HEAD)[-1].get("document")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.roster import FEATURES
+from bot.registry import FEATURES
 from tests.scenarios.security.test_forged_callbacks import forged
 from tests.support import users
 from tests.support.steps import ballots, meetings

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.operations.opening import seat_first_organisers
+from bot.admin.startup import seat_first_organisers
 from bot.people.staff.rules import CODE_BYTES
 from bot.sandbox.demo.cluster import enter
 from tests.support import users

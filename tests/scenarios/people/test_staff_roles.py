@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bot.roster import FEATURES
+from bot.registry import FEATURES
 from bot.sandbox.demo.cluster import enter
-from bot.ui.access import AT_MEETING, RIGHTS, Action, Role
+from bot.ui.permissions import AT_MEETING, RIGHTS, Action, Role
 from tests.scenarios.security.test_forged_callbacks import OLD, forged
 from tests.support import users
 from tests.support.snapshots import played_once

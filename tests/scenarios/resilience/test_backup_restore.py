@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.operations.archives import make_archive
-from bot.operations.restoring import restore
+from bot.admin.backups import make_archive
+from bot.admin.restore import restore
 from bot.sandbox.telegram.faults import Fault
 from tests.support.steps import ballots
 from tests.support.steps.announcements import ANNA, BORIS, BOSS, NEWS, SECOND, address, gather

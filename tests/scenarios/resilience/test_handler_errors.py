@@ -20,7 +20,7 @@ from bot.config.settings import Settings
 from bot.people.callbacks import AcceptDeciding, Apply
 from bot.people.privacy.rules import Standing
 from bot.sandbox.demo.cluster import enter
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 from storage.people.persons import People

@@ -11,7 +11,7 @@ import pytest
 from telegram.ext import ExtBot
 
 from bot.address import telegram_account
-from bot.core.pacing import Pacing
+from bot.core.delivery.rate_limit import Pacing
 from bot.sandbox.demo.cluster import enter
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendering import Rendered

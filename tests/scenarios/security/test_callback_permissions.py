@@ -10,7 +10,7 @@ from bot.home.callbacks import SwitchLanguage
 from bot.people.applications.services import DRAFT_WAITS
 from bot.people.callbacks import Agree
 from bot.sandbox.demo.cluster import enter
-from bot.sandbox.telegram.records import Change
+from bot.sandbox.telegram.models import Change
 from tests.support import users
 from tests.support.snapshots import played_once
 from tests.support.steps import ballots, meetings

@@ -8,7 +8,7 @@ from typing import get_type_hints
 from bot.home.callbacks import SwitchLanguage
 from bot.people.callbacks import Agree, Forget, LeaveCluster
 from bot.sandbox.demo.cluster import enter
-from bot.ui.presses import Press
+from bot.ui.callbacks import Press
 from tests.support import users
 from tests.support.steps.application_form import walk_to
 from tests.support.steps.callbacks import answers_to

@@ -7,8 +7,8 @@ from pathlib import Path
 from imap_tools import MailMessage
 
 from bot.address import telegram_account
-from bot.channels.email.received import MAX_SUBJECT_LENGTH, read
-from bot.core.incoming import Edited, Incoming, SentFile, Typed
+from bot.channels.email.parser import MAX_SUBJECT_LENGTH, read
+from bot.core.inbound.events import Edited, Incoming, SentFile, Typed
 from bot.sandbox.demo.cluster import enter
 from bot.ui.feature import Command
 from bot.ui.request import Sender

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.core.incoming import Incoming
+from bot.core.inbound.events import Incoming
 from bot.sandbox.demo.cluster import enter
 from tests.support import users
 from tests.support.steps.application_form import kept, walk_to_review

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from bot.ballots.dissents.rules import Objector
 from bot.sandbox.demo.cluster import enter
+from bot.ui.callbacks import Codec
 from bot.ui.forms.views import Send
-from bot.ui.presses import Codec
 from tests.support import users
 from tests.support.steps.announcements import ANNA, BORIS, BOSS, NEWS, gather
 from tests.support.steps.ballots import (

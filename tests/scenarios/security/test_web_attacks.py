@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from bot.ballots.callbacks import Cast
-from bot.ui.presses import Codec
+from bot.ui.callbacks import Codec
 from tests.support.steps.ballots import call
 from tests.support.steps.concurrent_votes import ANNA, WHO, come_by_mail, open_both_doors
 from tests.support.web_client import Browser, Office

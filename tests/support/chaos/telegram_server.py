@@ -16,10 +16,10 @@ from random import Random
 import uvicorn
 
 from bot.address import TELEGRAM
-from bot.sandbox.telegram.botapi import bot_api
+from bot.sandbox.telegram.bot_api import bot_api
+from bot.sandbox.telegram.fake import Telegram
 from bot.sandbox.telegram.faults import Fault, Kind
-from bot.sandbox.telegram.records import Answer, Upload
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.models import Answer, Upload
 from tests.support.chaos.smtp_server import open_mail
 from tests.support.world import TOKEN
 

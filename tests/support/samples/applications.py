@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from bot.people.application_review.forms import QUESTION, REFUSAL_REASON, RETURN_REASON
 from bot.people.applications.forms import APPLICATION, REPLY
 from bot.ui.forms.engine import Draft, Form, answered, started
-from bot.ui.texts import Texts
+from bot.ui.i18n import Texts
 
 TODAY = date(2026, 11, 25)
 TEXTS = Texts(ZoneInfo("Asia/Novosibirsk"))

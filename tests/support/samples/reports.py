@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from zoneinfo import ZoneInfo
 
-from bot.papers.assembly import (
+from bot.reports.models import (
     Annex,
     Assignment,
     Decided,
@@ -21,7 +21,7 @@ from bot.papers.assembly import (
     Summary,
 )
 from bot.sandbox.demo.cluster import Participant
-from bot.ui.texts import Language, Texts
+from bot.ui.i18n import Language, Texts
 from tests.support.samples.assembly_of_2016 import (
     ABSENT,
     AGENDA,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.address import telegram_account
-from bot.core.incoming import Incoming, Pressed
+from bot.core.inbound.events import Incoming, Pressed
 from bot.ui.request import Sender
 from tests.support.world import World
 

@@ -7,7 +7,7 @@ from itertools import count, cycle, islice
 from typing import TYPE_CHECKING
 
 from bot.ballots.callbacks import Cast
-from bot.ui.presses import Codec
+from bot.ui.callbacks import Codec
 from tests.support import users
 from tests.support.steps.people import accepted, seat_organisers
 from tests.support.web_client import ADDRESS, Browser, Mail, Office

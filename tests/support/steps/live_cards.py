@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.records import Json
+from bot.sandbox.telegram.models import Json
 from tests.support import users
 from tests.support.steps.announcements import BORIS, BOSS, address
 from tests.support.world import World

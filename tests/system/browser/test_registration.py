@@ -11,7 +11,7 @@ import pytest_asyncio
 from playwright.async_api import BrowserContext, Page, expect
 
 from bot.sandbox.demo.cluster import ORGANISERS
-from bot.sandbox.demo.guide import NEWCOMER, REQUISITES
+from bot.sandbox.demo.hints import NEWCOMER, REQUISITES
 from tests.support import fork_server
 from tests.support.bot_process import ended, free_port
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button, write

@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.async_api import expect
 
-from bot.sandbox.demo.guide import Hint
+from bot.sandbox.demo.hints import Hint
 from tests.support.sandbox_page import UNLABELLED, USES_BROWSER_LOOP, button, started, write
 from tests.support.scripted_bot import ANNA, IVAN, Demo
 

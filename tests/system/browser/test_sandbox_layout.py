@@ -7,7 +7,7 @@ from pathlib import Path
 
 from playwright.async_api import expect
 
-from bot.sandbox.stream import Streams
+from bot.sandbox.event_stream import Streams
 from tests.support.sandbox_page import UNLABELLED, USES_BROWSER_LOOP, button, started, write
 from tests.support.scripted_bot import IVAN, MARIA, keys, served
 

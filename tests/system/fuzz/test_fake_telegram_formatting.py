@@ -6,12 +6,12 @@ import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
-from bot.sandbox.telegram.records import RefusedError
-from bot.sandbox.telegram.texts.formatting import formatted
-from bot.sandbox.telegram.texts.found import found_entities
-from bot.sandbox.telegram.texts.html_mode import parse_html
-from bot.sandbox.telegram.texts.links import checked_link, mentioned_user
-from bot.sandbox.telegram.texts.merging import cleaned_and_merged
+from bot.sandbox.telegram.formatting.autodetect import found_entities
+from bot.sandbox.telegram.formatting.html_parser import parse_html
+from bot.sandbox.telegram.formatting.links import checked_link, mentioned_user
+from bot.sandbox.telegram.formatting.merging import cleaned_and_merged
+from bot.sandbox.telegram.formatting.parse import formatted
+from bot.sandbox.telegram.models import RefusedError
 from tests.support.telegram_oracles import (
     Entity,
     found_by_telegram,

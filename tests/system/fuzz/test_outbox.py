@@ -16,7 +16,7 @@ import pytest
 
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.inprocess import WithoutSockets
+from bot.sandbox.telegram.in_process import WithoutSockets
 from storage.database import Database
 from storage.store import Store
 from tests.support.empty_database import open_empty

@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.operations.copies import copies_of, days_that_stay
-from bot.operations.keeping import Keeper
+from bot.admin.backup_worker import Keeper
+from bot.admin.backups import copies_of, days_that_stay
 from tests.support import users
 from tests.support.steps.people import accepted, seat_organisers
 from tests.support.world import World

@@ -9,14 +9,13 @@ from zipfile import ZipFile
 import pytest
 
 from bot.address import telegram_account
-from bot.config import datafolder
-from bot.config.halt import Halt
+from bot.admin.backups import make_archive, make_copy
+from bot.admin.checks import examine_database, list_organisers
+from bot.admin.commands import change
+from bot.admin.restore import restore
+from bot.config import data_dir
+from bot.config.errors import Halt
 from bot.config.settings import Settings
-from bot.operations.archives import make_archive
-from bot.operations.changing import change
-from bot.operations.copies import make_copy
-from bot.operations.examining import examine_database, list_organisers
-from bot.operations.restoring import restore
 from storage.database import open_database
 from storage.migrations.migrate import migrate
 from tests.support.world import BEGINNING, settings_for
@@ -131,6 +130,6 @@ def test_beside_a_working_bot_nothing_is_replaced_and_the_next_command_is_said(
 ) -> None:
     appoint(settings, 7)
     copy = make_copy(settings, tmp_path).path
-    with datafolder.opened(settings.data_dir), pytest.raises(Halt, match="systemctl stop") as told:
+    with data_dir.opened(settings.data_dir), pytest.raises(Halt, match="systemctl stop") as told:
         restore(settings, copy)
     assert f"python -m bot restore {copy}" in str(told.value)

@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 
 from bot.address import telegram_account
-from bot.config.halt import Halt
+from bot.admin.checks import examine_database, list_organisers, verify_journal
+from bot.config.errors import Halt
 from bot.config.settings import Settings
-from bot.operations.examining import examine_database, list_organisers, verify_journal
 from storage.database import open_database
 from storage.migrations.migrate import BASELINE_VERSION, files, migrate
 from tests.support.world import BEGINNING, settings_for

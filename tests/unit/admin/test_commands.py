@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 from bot.address import telegram_account
-from bot.config import datafolder
-from bot.config.halt import Halt
+from bot.admin import commands
+from bot.admin.checks import list_organisers
+from bot.admin.control_socket import SOCKET, hand_over
+from bot.config import data_dir
+from bot.config.errors import Halt
 from bot.config.settings import Settings
-from bot.operations import changing
-from bot.operations.control import SOCKET, hand_over
-from bot.operations.examining import list_organisers
 from bot.sandbox.demo.cluster import enter
 from tests.support import users
 from tests.support.world import World, settings_for
@@ -24,12 +24,12 @@ ANNA = users.APPLICANT
 
 async def typed(settings: Settings, act: str, account: int) -> dict[str, str]:
     """Type a command as another process would."""
-    return await asyncio.to_thread(changing.change, settings, act, telegram_account(account))
+    return await asyncio.to_thread(commands.change, settings, act, telegram_account(account))
 
 
 async def test_the_running_bot_appoints_an_organiser_and_tells_them(world: World) -> None:
     await enter(world, ANNA)
-    async with changing.served(world.app, world.clock.now):
+    async with commands.served(world.app, world.clock.now):
         await typed(world.settings, "organisers add", ANNA)
         with pytest.raises(Halt, match="already"):
             await typed(world.settings, "organisers add", ANNA)
@@ -40,7 +40,7 @@ async def test_the_running_bot_appoints_an_organiser_and_tells_them(world: World
 async def test_nobody_but_the_bots_user_reaches_it_and_it_leaves_nothing(world: World) -> None:
     place = world.settings.data_dir / SOCKET
     place.touch()  # what a process leaves that was killed
-    async with changing.served(world.app, world.clock.now):
+    async with commands.served(world.app, world.clock.now):
         assert stat.S_IMODE(place.stat().st_mode) == 0o600
     assert not place.exists()
     assert hand_over(world.settings.data_dir, {}) is None
@@ -50,7 +50,7 @@ async def test_nobody_but_the_bots_user_reaches_it_and_it_leaves_nothing(world: 
 async def test_what_the_bot_cannot_understand_is_refused_and_it_works_on(
     world: World, asked: dict[str, str]
 ) -> None:
-    async with changing.served(world.app, world.clock.now):
+    async with commands.served(world.app, world.clock.now):
         folder = world.settings.data_dir
         assert "refused" in await asyncio.to_thread(hand_over, folder, asked)
         await typed(world.settings, "organisers add", 4242)
@@ -59,15 +59,15 @@ async def test_what_the_bot_cannot_understand_is_refused_and_it_works_on(
 
 def test_without_a_running_bot_the_console_does_it_itself(tmp_path: Path) -> None:
     settings = settings_for(tmp_path / ("a folder with a long name " * 5))
-    code = changing.change(settings, "organisers code")
+    code = commands.change(settings, "organisers code")
     assert "Asia/Novosibirsk" in code["valid_until"]
-    changing.change(settings, "organisers add", telegram_account(4242))
+    commands.change(settings, "organisers add", telegram_account(4242))
     assert [row["telegram_id"] for row in list_organisers(settings)] == [4242]
     assert settings.database_path.stat().st_mode & 0o077 == 0
 
 
 def test_while_the_bot_starts_the_console_says_to_wait(tmp_path: Path) -> None:
     settings = settings_for(tmp_path)
-    with datafolder.opened(tmp_path), pytest.raises(Halt, match="in a moment"):
-        changing.change(settings, "organisers add", telegram_account(4242))
+    with data_dir.opened(tmp_path), pytest.raises(Halt, match="in a moment"):
+        commands.change(settings, "organisers add", telegram_account(4242))
     assert not settings.database_path.exists()

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from pydantic import SecretStr
 
-from bot.operations.mailing import try_mail
+from bot.admin.checks import try_mail
 from tests.support.imap_server import mailbox
 from tests.support.smtp_server import SENDER, mail_server
 from tests.support.world import settings_for

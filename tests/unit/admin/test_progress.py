@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 
 from bot.address import telegram_account
+from bot.admin.backups import make_copy
+from bot.admin.commands import change
+from bot.admin.restore import restore
 from bot.config.settings import Settings
-from bot.operations.changing import change
-from bot.operations.copies import make_copy
-from bot.operations.restoring import restore
 from tests.support.world import settings_for
 
 

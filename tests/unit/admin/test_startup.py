@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.config import datafolder
-from bot.config.halt import Halt
-from bot.operations import opening
+from bot.admin import startup
+from bot.config import data_dir
+from bot.config.errors import Halt
 from storage.database import Busy, open_database
 from tests.support.world import settings_for
 
@@ -26,9 +26,9 @@ async def test_on_a_full_disk_nobody_is_told_to_move_the_database_away(
     async def full(_path: Path) -> None:
         raise trouble(sqlite3.SQLITE_FULL, "database or disk is full")
 
-    monkeypatch.setattr(opening, "open_database", full)
+    monkeypatch.setattr(startup, "open_database", full)
     with pytest.raises(Halt, match=r"disk is full.*make room") as told:
-        await opening.opened(settings_for(tmp_path))
+        await startup.opened(settings_for(tmp_path))
     assert "restore" not in str(told.value)
 
 
@@ -36,7 +36,7 @@ async def test_a_file_that_is_no_database_is_to_be_moved_away(tmp_path: Path) ->
     settings = settings_for(tmp_path)
     settings.database_path.write_bytes(b"nothing that SQLite knows" * 100)
     with pytest.raises(Halt, match=r"not a database.*restore FILE"):
-        await opening.opened(settings)
+        await startup.opened(settings)
 
 
 async def test_a_database_that_cannot_be_written_at_the_start_is_said_in_a_sentence(
@@ -50,7 +50,7 @@ async def test_a_database_that_cannot_be_written_at_the_start_is_said_in_a_sente
 
     monkeypatch.setattr(database, "transaction", locked)
     with pytest.raises(Halt, match="cannot be written"):
-        await opening.seated(database, settings, None)
+        await startup.seated(database, settings, None)
     await database.close()
 
 
@@ -61,9 +61,9 @@ def test_a_disk_that_is_read_only_is_said_in_a_sentence(
         raise OSError(30, "Read-only file system")
 
     monkeypatch.setattr(Path, "chmod", read_only)
-    monkeypatch.setattr(datafolder.os, "open", read_only)
+    monkeypatch.setattr(data_dir.os, "open", read_only)
     with (
         pytest.raises(Halt, match=r"cannot be written in \(Read-only.*DATA_DIR="),
-        datafolder.opened(tmp_path),
+        data_dir.opened(tmp_path),
     ):
         pytest.fail("it was opened")

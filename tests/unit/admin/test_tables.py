@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
+from bot.admin import commands, import_export
 from bot.cli import TABLES, main
-from bot.config.halt import Halt
+from bot.config.errors import Halt
 from bot.config.settings import Settings
-from bot.house import ALL_FEATURES
-from bot.operations import changing, tables
 from bot.people.spreadsheets.rules import Listing
+from bot.registry import ALL_FEATURES
 from tests.support import users
 from tests.support.steps.people import seat_organisers
 from tests.support.steps.spreadsheets import HEAD, book, cells, row, the_list
@@ -24,14 +24,14 @@ OLGA, PETR = users.ORGANISER, users.SECOND_ORGANISER
 def listing(settings: Settings, folder: Path, content: bytes, name: str = "list.xlsx") -> Listing:
     file = folder / name
     file.write_bytes(content)
-    return tables.read_list(settings, file)
+    return import_export.read_list(settings, file)
 
 
 async def loaded(world: World, folder: Path, content: bytes) -> dict[str, int]:
     """Load a list as another process would."""
     found = await asyncio.to_thread(listing, world.settings, folder, content)
-    async with changing.served(world.app, world.clock.now):
-        return await asyncio.to_thread(changing.load_list, world.settings, found, renews=False)
+    async with commands.served(world.app, world.clock.now):
+        return await asyncio.to_thread(commands.load_list, world.settings, found, renews=False)
 
 
 async def test_the_running_bot_loads_a_list_and_organisers_decide_on_the_votes(
@@ -62,15 +62,15 @@ async def test_the_organisations_of_a_list_may_stay_observers(world: World, tmp_
 def test_without_a_running_bot_the_console_loads_and_takes_away(tmp_path: Path) -> None:
     settings = settings_for(tmp_path / "data")
     found = listing(settings, tmp_path, the_list(2, 3))
-    assert tables.compare(settings, found)["new"] == 2
+    assert import_export.compare(settings, found)["new"] == 2
     assert not settings.database_path.exists()
-    assert changing.load_list(settings, found, renews=False)["new"] == 2
-    assert tables.compare(settings, found)["same"] == 2
+    assert commands.load_list(settings, found, renews=False)["new"] == 2
+    assert import_export.compare(settings, found)["same"] == 2
     for name in ("register.xlsx", "register.csv"):
         file = tmp_path / name
-        assert tables.write_table(settings, "participants", file) == 2
+        assert import_export.write_table(settings, "participants", file) == 2
         again = listing(settings, tmp_path, file.read_bytes(), f"again-{name}")
-        assert tables.compare(settings, again) == {
+        assert import_export.compare(settings, again) == {
             "new": 0,
             "renewed": 0,
             "same": 2,
@@ -82,12 +82,12 @@ def test_without_a_running_bot_the_console_loads_and_takes_away(tmp_path: Path) 
 
 def test_cards_that_differ_change_only_when_told_so(tmp_path: Path) -> None:
     settings = settings_for(tmp_path / "data")
-    changing.load_list(settings, listing(settings, tmp_path, the_list(2)), renews=False)
+    commands.load_list(settings, listing(settings, tmp_path, the_list(2)), renews=False)
     moved = book(HEAD, row(users.participant(2), address="Омск", phone="+7 383 000-00-99"))
     found = listing(settings, tmp_path, moved)
-    assert changing.load_list(settings, found, renews=False)["left"] == 1
-    assert changing.load_list(settings, found, renews=True)["renewed"] == 1
-    assert tables.compare(settings, found)["same"] == 1
+    assert commands.load_list(settings, found, renews=False)["left"] == 1
+    assert commands.load_list(settings, found, renews=True)["renewed"] == 1
+    assert import_export.compare(settings, found)["same"] == 1
 
 
 def test_a_list_with_mistakes_is_refused_with_every_row(tmp_path: Path) -> None:

@@ -9,8 +9,8 @@ import pytest
 
 from bot.ballots.counting.rules import decided, what_decides
 from bot.ballots.overview.rules import DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
+from bot.ui.i18n import Language, Texts
 from bot.ui.screen import Text
-from bot.ui.texts import Language, Texts
 
 TEXTS = Texts(ZoneInfo("Asia/Novosibirsk"))
 ORDINARY = Terms(

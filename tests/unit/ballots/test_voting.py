@@ -11,7 +11,7 @@ from bot.ballots.overview.rules import is_open_at
 from bot.ballots.voting.rules import Change, check_may_choose, check_may_vote, says_a_vote
 from bot.people.organisations.rules import OrganisationStatus
 from bot.refusal import Refusal
-from bot.ui.texts import Language, Texts, refused
+from bot.ui.i18n import Language, Texts, refused
 from tests.support.samples.ballots import (
     AT_MEETING,
     CLOSING,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.config.halt import SettingsError
+from bot.config.errors import SettingsError
 from bot.config.settings import known_names, read_settings
 
 

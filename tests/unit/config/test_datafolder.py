@@ -6,60 +6,60 @@ from pathlib import Path
 
 import pytest
 
-from bot.config import datafolder
-from bot.config.halt import Halt
+from bot.config import data_dir
+from bot.config.errors import Halt
 
 
 def test_the_folder_is_made_for_us_alone(tmp_path):
     folder = tmp_path / "some" / "data"
-    with datafolder.opened(folder):
+    with data_dir.opened(folder):
         assert folder.stat().st_mode & 0o777 == 0o700
 
 
 def test_a_folder_that_lay_open_is_closed(tmp_path):
     tmp_path.chmod(0o755)
-    with datafolder.opened(tmp_path):
+    with data_dir.opened(tmp_path):
         assert tmp_path.stat().st_mode & 0o777 == 0o700
 
 
 def test_the_folder_is_free_again_afterwards(tmp_path):
-    with datafolder.opened(tmp_path):
+    with data_dir.opened(tmp_path):
         pass
-    with datafolder.opened(tmp_path):
+    with data_dir.opened(tmp_path):
         pass
 
 
 def test_a_file_in_the_place_of_the_folder_is_refused_in_words(tmp_path):
     (tmp_path / "data").touch()
-    with pytest.raises(Halt, match="DATA_DIR="), datafolder.opened(tmp_path / "data"):
+    with pytest.raises(Halt, match="DATA_DIR="), data_dir.opened(tmp_path / "data"):
         pytest.fail("a file served as a folder")
 
 
 def test_a_network_disk_is_refused(tmp_path, monkeypatch):
     mounts = tmp_path / "mounts"
     mounts.write_text(f"/dev/sda1 / ext4 rw 0 0\nserver:/x {tmp_path} nfs4 rw 0 0\nbroken\n"[:-7])
-    assert datafolder.disk_kind(tmp_path / "data", mounts=mounts) == "nfs4"
-    assert datafolder.disk_kind(Path("/"), mounts=mounts) == "ext4"
-    monkeypatch.setattr(datafolder, "disk_kind", lambda _: "nfs4")
-    with pytest.raises(Halt, match="network disk"), datafolder.opened(tmp_path / "data"):
+    assert data_dir.disk_kind(tmp_path / "data", mounts=mounts) == "nfs4"
+    assert data_dir.disk_kind(Path("/"), mounts=mounts) == "ext4"
+    monkeypatch.setattr(data_dir, "disk_kind", lambda _: "nfs4")
+    with pytest.raises(Halt, match="network disk"), data_dir.opened(tmp_path / "data"):
         pytest.fail("the database would lie on a network disk")
 
 
 def test_where_disks_are_not_listed_any_is_taken(tmp_path):
-    assert datafolder.disk_kind(tmp_path, mounts=tmp_path / "nothing") == ""
+    assert data_dir.disk_kind(tmp_path, mounts=tmp_path / "nothing") == ""
 
 
 def test_little_room_is_noticed(tmp_path, monkeypatch):
-    assert datafolder.has_room(tmp_path) in {True, False}
-    monkeypatch.setattr(datafolder, "ROOM_NEEDED", 2**80)
-    assert not datafolder.has_room(tmp_path)
+    assert data_dir.has_room(tmp_path) in {True, False}
+    monkeypatch.setattr(data_dir, "ROOM_NEEDED", 2**80)
+    assert not data_dir.has_room(tmp_path)
 
 
 def test_a_secret_is_made_once_and_kept_for_us_alone(tmp_path):
     made = iter(["first-secret", "second-secret"])
     path = tmp_path / "webhook_secret"
-    assert datafolder.kept_secret(path, make=lambda: next(made)) == "first-secret"
-    assert datafolder.kept_secret(path, make=lambda: next(made)) == "first-secret"
+    assert data_dir.kept_secret(path, make=lambda: next(made)) == "first-secret"
+    assert data_dir.kept_secret(path, make=lambda: next(made)) == "first-secret"
     assert path.stat().st_mode & 0o777 == 0o600
 
 
@@ -68,11 +68,11 @@ def test_a_fresh_start_leaves_nothing_but_the_lock(tmp_path):
     outside.mkdir()
     (outside / "kept").touch()
     folder = tmp_path / "data" / "sandbox"
-    with datafolder.opened(folder):
+    with data_dir.opened(folder):
         (folder / "veche.db").touch()
         (folder / "files").mkdir()
         (folder / "files" / "scan.pdf").touch()
         (folder / "link").symlink_to(outside)
-        datafolder.clear(folder)
+        data_dir.clear(folder)
         assert [path.name for path in folder.iterdir()] == ["lock"]
     assert (outside / "kept").exists()

@@ -6,7 +6,7 @@ import sqlite3
 
 import pytest
 
-from bot.config import datafolder
+from bot.config import data_dir
 from bot.config.doctor import examine_place
 from bot.config.settings import Settings
 
@@ -39,8 +39,8 @@ def test_a_folder_that_others_can_look_into_is_said_with_the_cure(folder):
 
 
 def test_a_network_disk_and_little_room_are_said(folder, monkeypatch):
-    monkeypatch.setattr(datafolder, "disk_kind", lambda _: "nfs4")
-    monkeypatch.setattr(datafolder, "has_room", lambda _: False)
+    monkeypatch.setattr(data_dir, "disk_kind", lambda _: "nfs4")
+    monkeypatch.setattr(data_dir, "has_room", lambda _: False)
     assert wrong(Settings(data_dir=folder, bot_token="")).keys() == {"disk", "room"}
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.config.halt import SettingsError
+from bot.config.errors import SettingsError
 from bot.config.settings import known_names, read_settings
 
 LETTERS = {

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from dotenv import dotenv_values
 
-from bot.config.halt import SettingsError
+from bot.config.errors import SettingsError
 from bot.config.settings import Settings, known_names, read_settings, sandboxed
 from tests.support.paths import ROOT
 

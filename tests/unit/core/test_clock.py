@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.config.halt import SettingsError
+from bot.config.errors import SettingsError
 from bot.core.clock import clock
 
 NOON = datetime(2026, 3, 2, 12, 0, tzinfo=UTC)

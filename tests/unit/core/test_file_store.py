@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.core.contents import is_as_named
+from bot.core.file_store import is_as_named
 
 
 @pytest.mark.parametrize(

@@ -11,19 +11,19 @@ import pytest
 from prometheus_client import CollectorRegistry
 from starlette.applications import Starlette
 
-from bot.core import web
+from bot.core import http_server
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 
 @pytest.fixture
 async def server():
-    routes = web.health_routes(reasons=list, metrics=CollectorRegistry())
-    server = await web.serve(Starlette(routes=routes), "127.0.0.1", 0)
+    routes = http_server.health_routes(reasons=list, metrics=CollectorRegistry())
+    server = await http_server.serve(Starlette(routes=routes), "127.0.0.1", 0)
     yield server
     await server.stop()
 
 
-async def is_ready(server: web.Server) -> bool:
+async def is_ready(server: http_server.Server) -> bool:
     async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
         answer = await client.get(f"http://127.0.0.1:{server.port}/readyz")
     return answer.status_code == httpx.codes.OK
@@ -37,19 +37,19 @@ async def closed(reader: asyncio.StreamReader) -> None:
 
 async def test_the_readiness_is_told_beside_hundreds_of_silent_connections(server) -> None:
     opened = []
-    for number in range(3 * web.MOST_SILENT):
+    for number in range(3 * http_server.MOST_SILENT):
         reader, writer = await asyncio.open_connection("127.0.0.1", server.port)
         writer.write(b"GET /readyz HTTP/1.1\r\n" if number % 2 else b"")
         opened.append((reader, writer))
     assert await is_ready(server)
     await closed(opened[0][0])
-    assert len(server.server_state.connections) <= web.MOST_SILENT + 1
+    assert len(server.server_state.connections) <= http_server.MOST_SILENT + 1
     for _, writer in opened:
         writer.transport.abort()
 
 
 async def test_headers_that_do_not_come_are_not_awaited_for_ever(server, monkeypatch) -> None:
-    monkeypatch.setattr(web, "SECONDS_FOR_HEADERS", 0.05)
+    monkeypatch.setattr(http_server, "SECONDS_FOR_HEADERS", 0.05)
     # Sent without yielding to the server, so that the first request cannot miss the short limit.
     connection = socket.create_connection(("127.0.0.1", server.port))
     connection.sendall(b"GET /readyz HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")

@@ -7,8 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.home.inquiries.rules import Kind, Subject, check_may_ask
-from bot.house import ALL_FEATURES
 from bot.refusal import Refusal
+from bot.registry import ALL_FEATURES
 
 
 @given(st.builds(Subject, st.sampled_from(list(Kind)[1:]), st.integers(1, 2**39)))

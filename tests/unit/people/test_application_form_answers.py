@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from bot.people.applications.forms import APPLICATION
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Question, Takes
+from bot.ui.i18n import Language, refused
 from bot.ui.screen import Text
-from bot.ui.texts import Language, refused
 from tests.support.samples.applications import LIMITS, NOW, QUESTIONS, TEXTS, TODAY, noon
 
 

@@ -9,8 +9,8 @@ import pytest
 from bot.people.applications.forms import APPLICATION, JOINING
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question, told
+from bot.ui.i18n import Language
 from bot.ui.screen import Text
-from bot.ui.texts import Language
 from tests.support.samples.applications import (
     CONTACTS,
     LIMITS,

@@ -19,6 +19,7 @@ from bot.ui.forms.engine import (
     answered,
     is_complete,
     jumped,
+    place_in,
     question_at,
     rechecked,
     relevant,
@@ -26,7 +27,6 @@ from bot.ui.forms.engine import (
     started,
     stepped_back,
 )
-from bot.ui.forms.progress import place_in
 from tests.support.samples.applications import (
     CONTACTS,
     ENTREPRENEUR,

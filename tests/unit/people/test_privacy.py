@@ -8,8 +8,8 @@ import pytest
 
 from bot.address import EMAIL, TELEGRAM
 from bot.people.privacy.rules import CONSENT_VERSIONS, Person, fingerprint
+from bot.ui.i18n import Language, Texts
 from bot.ui.screen import Text
-from bot.ui.texts import Language, Texts
 
 LONG = {"operator": "О" * 200, "address": "А" * 300, "cluster": "К" * 100}
 

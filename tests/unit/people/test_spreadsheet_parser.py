@@ -10,8 +10,8 @@ import pytest
 
 from bot.people.spreadsheets.parser import HEADINGS, read_listing
 from bot.people.spreadsheets.rules import CHOICES, COLUMNS, EXAMPLE_INN, LABELS, Entry, Listing
+from bot.ui.i18n import Language, Texts
 from bot.ui.screen import Text
-from bot.ui.texts import Language, Texts
 
 INN = "5499000018"
 OTHER = "5499000025"

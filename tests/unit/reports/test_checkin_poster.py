@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 import zlib
 
-from bot.papers.entrance import Entrance, picture, sheet
-from bot.sandbox.telegram.pictures import dimensions
+from bot.reports.checkin_poster import Entrance, picture, sheet
+from bot.sandbox.telegram.files import dimensions
 
 ENTRANCE = Entrance("0417", "https://t.me/veche_bot?start=hall--0123456789abcdef")
 

@@ -12,9 +12,9 @@ from docx.document import Document
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.papers.word import Column, Part, Strong, Style, paragraph, table
-from bot.papers.word import Document as Told
-from bot.papers.writing import write
+from bot.reports.docx_model import Column, Part, Strong, Style, paragraph, table
+from bot.reports.docx_model import Document as Told
+from bot.reports.docx_writer import write
 
 DAY = date(2026, 12, 17)
 

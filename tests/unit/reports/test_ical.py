@@ -10,7 +10,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from bot.papers.calendar import Event, calendar
+from bot.reports.ical import Event, calendar
 
 OCTETS_PER_LINE = 75  # RFC 5545, 3.1
 NSK = ZoneInfo("Asia/Novosibirsk")

@@ -9,10 +9,10 @@ from itertools import pairwise
 import docx
 import pytest
 
-from bot.papers.annexes import attendance_sheet, votes_by_name
-from bot.papers.assembly import Item, Minutes, NamedVote, Person, Present, Resolution
-from bot.papers.minutes import extract, minutes
-from bot.papers.summary import summary
+from bot.reports.annexes import attendance_sheet, votes_by_name
+from bot.reports.briefing import summary
+from bot.reports.minutes import extract, minutes
+from bot.reports.models import Item, Minutes, NamedVote, Person, Present, Resolution
 from tests.support.samples.reports import DAY, ENGLISH, MINUTES, RUSSIAN, SUMMARY, TASKS
 
 EMPTY = Minutes("Кластер", "Собрание", 1, DAY)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.papers.codes import Ticket, picture, sheet
-from bot.sandbox.telegram.pictures import dimensions
+from bot.reports.qr import Ticket, picture, sheet
+from bot.sandbox.telegram.files import dimensions
 
 LINK = "https://t.me/veche_bot?start=yfxyRhjKFYXPj2w2JTi2Kg"
 

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from xlsxwriter import Workbook
 
-from bot.papers.sheets import LARGEST, Fault, Row, Unreadable, read_sheets
-from bot.papers.table import Table, separated, workbook
+from bot.reports.spreadsheet_reader import LARGEST, Fault, Row, Unreadable, read_sheets
+from bot.reports.spreadsheet_writer import Table, separated, workbook
 
 NOON = datetime(2026, 12, 17, 12, tzinfo=UTC)
 

@@ -7,7 +7,7 @@ from io import BytesIO
 from zipfile import ZipFile
 from zoneinfo import ZoneInfo
 
-from bot.papers.table import Table, workbook
+from bot.reports.spreadsheet_writer import Table, workbook
 
 NOON = datetime(2026, 11, 25, 12, 0, tzinfo=ZoneInfo("Asia/Novosibirsk"))
 TABLE = Table(

@@ -8,8 +8,8 @@ from collections.abc import AsyncIterator, Callable
 import httpx
 import pytest
 
-from bot.sandbox.telegram.records import Answer, Json, Person
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Answer, Json, Person
 from tests.support.fake_telegram import TOKEN, Clock
 from tests.support.scripted_bot import OWN, Demo, ScriptedBot
 

@@ -7,9 +7,9 @@ from starlette.responses import PlainTextResponse
 from starlette.routing import Route
 
 from bot.address import EMAIL, Address
-from bot.channels.email.letters import Enclosure, Letter
-from bot.channels.email.received import Received
-from bot.sandbox.doors import ByHost, Mailboxes
+from bot.channels.email.parser import Received
+from bot.channels.email.rendering import Enclosure, Letter
+from bot.sandbox.web_and_email import ByHost, Mailboxes
 from tests.support.web_client import forms_of
 
 PAGES, ANNA = "http://localhost:8080", Address(EMAIL, "anna@example.org")

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from bot.address import telegram_account
-from bot.core.clockwork import Clockwork
 from bot.core.failpoints import FailPoints
+from bot.core.workers.scheduler import Clockwork
 from bot.ui.request import Due
 from storage.database import open_database
 from storage.restoration import Held

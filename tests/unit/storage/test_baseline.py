@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.config.halt import Halt
-from bot.operations.archives import make_archive
-from bot.operations.restoring import restore
+from bot.admin.backups import make_archive
+from bot.admin.restore import restore
+from bot.config.errors import Halt
 from storage.migrations.migrate import BASELINE_VERSION, UnsupportedSchemaError, files, migrate
 from tests.support.legacy_data import UPGRADED_AT, unpack_data_folder
 

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from bot.core.reply import drawn
+from bot.core.inbound.reply import drawn
 from bot.threads import run_in_thread
 from storage.store import Store
 from tests.support.database import NOW, Cabinet

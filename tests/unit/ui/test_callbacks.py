@@ -9,8 +9,8 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from bot.house import build_house
-from bot.ui.presses import TELEGRAM_LIMIT, Codec, Press, UnknownPress, largest
+from bot.registry import build_house
+from bot.ui.callbacks import TELEGRAM_LIMIT, Codec, Press, UnknownPress, largest
 from tests.support.paths import FIXTURES
 from tests.support.world import settings_for
 

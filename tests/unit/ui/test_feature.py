@@ -6,7 +6,7 @@ from dataclasses import fields
 
 import pytest
 
-from bot.house import ALL_FEATURES
+from bot.registry import ALL_FEATURES
 from bot.ui.feature import Feature, always, merge_features
 
 

@@ -15,8 +15,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.refusal import Refusal
+from bot.ui.i18n import Language, MissingText, Texts, calendar_day, guessed, matches, refused
 from bot.ui.screen import Tappable, Text
-from bot.ui.texts import Language, MissingText, Texts, calendar_day, guessed, matches, refused
 from tests.support.paths import ROOT
 from tests.support.telegram_oracles import found_by_telegram
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from bot.sandbox.telegram.formatting.parse import formatted
+from bot.sandbox.telegram.formatting.text import LONGEST_CAPTION, LONGEST_TEXT, units
+from bot.sandbox.telegram.models import Chat, Json, Message, RefusedError, Upload, bad_request
 from bot.sandbox.telegram.params import Params
-from bot.sandbox.telegram.records import Chat, Json, Message, RefusedError, Upload, bad_request
 from bot.sandbox.telegram.state import State
-from bot.sandbox.telegram.texts.formatting import formatted
-from bot.sandbox.telegram.texts.words import LONGEST_CAPTION, LONGEST_TEXT, units
 
 Formatted = tuple[str, list[Json]]
 

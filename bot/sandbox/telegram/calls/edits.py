@@ -6,10 +6,10 @@ from typing import Any
 
 from bot.sandbox.telegram.calls.call import Call
 from bot.sandbox.telegram.calls.markup import read_inline_markup
-from bot.sandbox.telegram.fields import whole
-from bot.sandbox.telegram.records import Json, Message, bad_request
+from bot.sandbox.telegram.formatting.text import units
+from bot.sandbox.telegram.models import Json, Message, bad_request
+from bot.sandbox.telegram.params import whole
 from bot.sandbox.telegram.state import State
-from bot.sandbox.telegram.texts.words import units
 
 LONGEST_ANSWER = 200
 A_PRESS_WAITS_FOR = 60

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from bot.sandbox.telegram.calls.call import Call
-from bot.sandbox.telegram.files import file_content
-from bot.sandbox.telegram.pictures import dimensions
-from bot.sandbox.telegram.records import Json, StoredFile, Upload, bad_request
+from bot.sandbox.telegram.files import dimensions, file_content
+from bot.sandbox.telegram.models import Json, StoredFile, Upload, bad_request
 
 LARGEST_UPLOAD = 50 * 1024 * 1024
 LARGEST_DOWNLOAD = 20 * 1024 * 1024

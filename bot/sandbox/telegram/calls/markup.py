@@ -5,10 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from bot.sandbox.telegram.fields import text_field
-from bot.sandbox.telegram.params import Params
-from bot.sandbox.telegram.records import Json, RefusedError, bad_request
-from bot.sandbox.telegram.texts.links import checked_link
+from bot.sandbox.telegram.formatting.links import checked_link
+from bot.sandbox.telegram.models import Json, RefusedError, bad_request
+from bot.sandbox.telegram.params import Params, text_field
 
 LONGEST_BUTTON_DATA = 64
 MOST_INLINE_BUTTONS = 100

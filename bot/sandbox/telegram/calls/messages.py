@@ -9,8 +9,8 @@ from telegram.constants import ChatAction
 from bot.sandbox.telegram.calls.call import Call
 from bot.sandbox.telegram.calls.files import file_part
 from bot.sandbox.telegram.calls.markup import Markup, read_markup
-from bot.sandbox.telegram.fields import number_field
-from bot.sandbox.telegram.records import Acceptance, Chat, Json, bad_request
+from bot.sandbox.telegram.models import Acceptance, Chat, Json, bad_request
+from bot.sandbox.telegram.params import number_field
 from bot.sandbox.telegram.state import State
 
 ACTIONS = frozenset(action.value for action in ChatAction)

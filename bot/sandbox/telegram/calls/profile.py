@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 
 from bot.sandbox.telegram.calls.call import Call
-from bot.sandbox.telegram.fields import text_field
-from bot.sandbox.telegram.records import Json, RefusedError, bad_request
-from bot.sandbox.telegram.texts.words import cleaned
+from bot.sandbox.telegram.formatting.text import cleaned
+from bot.sandbox.telegram.models import Json, RefusedError, bad_request
+from bot.sandbox.telegram.params import text_field
 
 MOST_COMMANDS = 100
 LONGEST_DESCRIPTION = {"description": 512, "short_description": 120}

@@ -6,9 +6,9 @@ import re
 from itertools import islice
 from urllib.parse import urlsplit
 
-from bot.sandbox.telegram import shapes
+from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.calls.call import Call
-from bot.sandbox.telegram.records import Json, Queued, RefusedError, Webhook, bad_request
+from bot.sandbox.telegram.models import Json, Queued, RefusedError, Webhook, bad_request
 
 MOST_AT_ONCE = 100
 LONGEST_SECRET = 256
@@ -29,7 +29,9 @@ def get_updates(call: Call) -> list[Json]:
     _confirm(call.telegram.world.updates, call.integer("offset"))
     limit = call.integer("limit", MOST_AT_ONCE)
     many = limit if 0 < limit <= MOST_AT_ONCE else MOST_AT_ONCE
-    return [shapes.update(queued) for queued in islice(call.telegram.world.updates.values(), many)]
+    return [
+        api_objects.update(queued) for queued in islice(call.telegram.world.updates.values(), many)
+    ]
 
 
 def set_webhook(call: Call) -> bool:

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.channels.email.mailbox import FAILURES, Mailbox
-from bot.channels.email.post_office import PostOffice
-from bot.core.channel import NotDelivered
+from bot.channels.email.imap import FAILURES, Mailbox
+from bot.channels.email.smtp import PostOffice
+from bot.core.delivery.channel import NotDelivered
 from tests.support.world import Clock
 
 # Self-signed for "localhost" and valid until 2120. The key is used only by these tests.
@@ -72,7 +72,7 @@ async def test_the_password_is_sent_only_to_a_verified_server(
     certificate.write_text(CERTIFICATE_AND_KEY)
     if case != "unknown issuer":
         monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
-    monkeypatch.setattr("bot.channels.email.mailbox.is_loopback", lambda _host: False)
+    monkeypatch.setattr("bot.channels.email.imap.is_loopback", lambda _host: False)
     recorder = LoginRecorder(scheme, certificate)
     tls = recorder.context if scheme.endswith("s") else None
     async with await asyncio.start_server(recorder.serve, "127.0.0.1", 0, ssl=tls) as server:

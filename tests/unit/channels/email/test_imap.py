@@ -7,7 +7,7 @@ from email.message import EmailMessage
 import pytest
 from imap_tools import MailMessage
 
-from bot.channels.email.mailbox import FAILURES, Mailbox
+from bot.channels.email.imap import FAILURES, Mailbox
 from tests.support.imap_server import mailbox
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.channels.email.quotes import answer_in, words_of_page
+from bot.channels.email.reply_text import answer_in, words_of_page
 
 SAID = "Придём вдвоём.\n\nМожно ли приехать к 11:00?"
 ENDINGS = {

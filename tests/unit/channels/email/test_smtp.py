@@ -8,9 +8,9 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.address import EMAIL, Address
-from bot.channels.email.letters import Letter
-from bot.channels.email.post_office import PostOffice
-from bot.core.channel import NotDelivered, Outcome
+from bot.channels.email.rendering import Letter
+from bot.channels.email.smtp import PostOffice
+from bot.core.delivery.channel import NotDelivered, Outcome
 from tests.support.smtp_server import MailServer, mail_server, post_office
 
 ANN = Address(EMAIL, "ann@example.org")

@@ -9,8 +9,8 @@ from collections.abc import AsyncIterator
 import pytest
 
 from bot.channels.telegram.client import connect
-from bot.channels.telegram.speaker import Speaker
-from bot.core.channel import NotDelivered, Outcome
+from bot.channels.telegram.sender import Speaker
+from bot.core.delivery.channel import NotDelivered, Outcome
 from bot.ui.rendering import Rendered
 from tests.support.stub_http_server import HELLO, OK, TOKEN, Server, failure_of, serving
 

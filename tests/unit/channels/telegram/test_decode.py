@@ -9,7 +9,7 @@ from telegram import Update
 
 from bot.address import telegram_account
 from bot.channels.telegram.decode import decode
-from bot.core.incoming import (
+from bot.core.inbound.events import (
     Edited,
     Incoming,
     InGroup,

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from bot.channels.telegram.turns import Turns
+from bot.channels.telegram.edit_locks import Turns
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 CHAT, CARD, OTHER = 101, 7, 8

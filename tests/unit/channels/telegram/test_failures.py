@@ -10,11 +10,11 @@ import aiohttp_socks
 import pytest
 from telegram.error import Conflict, NetworkError, RetryAfter, TelegramError, TimedOut
 
-import bot.channels.telegram.network as network_module
+import bot.channels.telegram.transport as network_module
 from bot.channels.telegram.client import connect
 from bot.channels.telegram.failures import outcome_of
-from bot.channels.telegram.speaker import Speaker
-from bot.core.channel import Outcome
+from bot.channels.telegram.sender import Speaker
+from bot.core.delivery.channel import Outcome
 from bot.ui.rendering import Rendered
 from tests.support.bot_process import until
 from tests.support.stub_http_server import HELLO, TOKEN, Answer, Server, failure_of, serving

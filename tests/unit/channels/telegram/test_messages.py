@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import html
 
-from bot.channels.telegram.messages import parts_of, pieces
+from bot.channels.telegram.message_layout import parts_of, pieces
 from bot.ui.rendering import Rendered
 from tests.support.stub_http_server import HELLO
 

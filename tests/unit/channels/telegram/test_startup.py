@@ -7,7 +7,7 @@ import asyncio
 import pytest
 from telegram import BotCommandScopeAllPrivateChats
 
-from bot.config.halt import Halt
+from bot.config.errors import Halt
 from bot.sandbox.telegram.faults import Fault
 from tests.support.world import World
 

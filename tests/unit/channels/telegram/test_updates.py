@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from bot.channels.telegram.client import connect
-from bot.channels.telegram.speaker import Speaker
+from bot.channels.telegram.sender import Speaker
 from bot.sandbox.demo.cluster import enter
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
@@ -90,7 +90,7 @@ async def test_a_rival_is_left_ever_longer_pauses_and_said_once_a_minute(
         if len(pauses) == 7:
             stop.set()
 
-    monkeypatch.setattr("bot.channels.telegram.intake.pause", pause)
+    monkeypatch.setattr("bot.channels.telegram.updates.pause", pause)
     for _ in range(7):
         server.will_refuse(409, "Conflict: terminated by other getUpdates request")
     speaker = Speaker(connect(TOKEN, api_url=server.url))
@@ -110,7 +110,7 @@ async def test_a_webhook_that_stands_in_the_way_is_called_so(
     async def pause(stopping: asyncio.Event, _: float) -> None:
         stopping.set()
 
-    monkeypatch.setattr("bot.channels.telegram.intake.pause", pause)
+    monkeypatch.setattr("bot.channels.telegram.updates.pause", pause)
     server.will_refuse(409, "Conflict: can't use getUpdates method while webhook is active")
     speaker = Speaker(connect(TOKEN, api_url=server.url))
     await world.app.intake.poll(speaker, stop)
@@ -121,7 +121,7 @@ async def test_a_webhook_that_stands_in_the_way_is_called_so(
 async def test_an_answer_that_hangs_at_the_end_is_called_off(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.channels.telegram.intake.SECONDS_TO_FINISH", 0)
+    monkeypatch.setattr("bot.channels.telegram.updates.SECONDS_TO_FINISH", 0)
     world.telegram.faults.add(Fault("slow", method="sendmessage", seconds=60))
     world.telegram.start(users.STRANGER)
     await world.app.intake.accept_json(start(1))

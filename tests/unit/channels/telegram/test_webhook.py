@@ -15,8 +15,8 @@ from starlette.responses import StreamingResponse
 from starlette.routing import Route
 
 from bot.channels.telegram.webhook import LARGEST_BODY, webhook_route
-from bot.config.halt import Halt
-from bot.core.web import health_routes, listen, serve
+from bot.config.errors import Halt
+from bot.core.http_server import health_routes, listen, serve
 from storage.database import Busy
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.channels.web.typeset import as_page, listed, parted
+from bot.channels.web.markup import as_page, listed, parted
 
 ONE, TWO = ("1", "a:1", ""), ("2", "a:2", "")
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.outbox import Postman
+from bot.core.delivery.outbox import Postman
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.feature import Feature
 from bot.ui.rendering import Rendered

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 import pytest
 
 from bot.address import EMAIL, TELEGRAM, Address
-from bot.core.channel import Failure, NotDelivered, Outcome
+from bot.core.delivery.channel import Failure, NotDelivered, Outcome
+from bot.core.delivery.outbox import Postman
+from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.retry import Outages
 from bot.core.failpoints import FailPoints
-from bot.core.outages import Outages
-from bot.core.outbox import Postman
-from bot.core.pacing import Pacing
 from bot.sandbox.telegram.faults import Fault
 from tests.support.empty_database import open_empty
 from tests.support.outbox import HOUSE, Post

@@ -13,7 +13,7 @@ import pytest
 
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.inprocess import WithoutSockets
+from bot.sandbox.telegram.in_process import WithoutSockets
 from tests.support.empty_database import open_empty
 from tests.support.outbox import BEGINNING, Post
 
@@ -226,7 +226,7 @@ async def test_a_running_postman_is_woken_and_stops_politely(post: Post, ann: in
 async def test_a_call_cut_off_by_the_end_is_written_down_as_maybe_sent(
     post: Post, ann: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.core.outbox.PATIENCE_AT_STOP", 0)
+    monkeypatch.setattr("bot.core.delivery.outbox.PATIENCE_AT_STOP", 0)
     called = asyncio.Event()
 
     class Deaf(WithoutSockets):

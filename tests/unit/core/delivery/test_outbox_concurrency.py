@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
-from bot.core.pacing import Pacing
+from bot.core.delivery.rate_limit import Pacing
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.inprocess import WithoutSockets
+from bot.sandbox.telegram.in_process import WithoutSockets
 from storage.database import Database
 from storage.deliveries import Lane
 from storage.store import Store

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from bot.core.pacing import Pacing
+from bot.core.delivery.rate_limit import Pacing
 
 ANN, BORIS, VERA = 1, 2, 3
 

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from bot.core.pacing import Pacing
+from bot.core.delivery.rate_limit import Pacing
 from tests.support.virtual_time import Hours
 
 ANN, BORIS, VERA, GLEB = 1, 2, 3, 4

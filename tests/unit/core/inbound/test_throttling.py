@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.core.flood import Flood, Reaction
+from bot.core.inbound.throttling import Flood, Reaction
 
 ANN, BORIS = 1, 2
 CHAT, SCREEN = 1, 500

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import datetime, timedelta
 
-from bot.core.clockwork import Clockwork
 from bot.core.failpoints import FailPoints
+from bot.core.workers.scheduler import Clockwork
 from bot.ui.request import Due
 from storage.store import Store
 from tests.support.world import World

@@ -7,8 +7,8 @@ from collections.abc import Callable
 import pytest
 from aiogram import types
 
-from bot.sandbox.telegram.records import Json, Person, Upload
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Json, Person, Upload
 from tests.unit.sandbox.telegram.test_schemas import accepted
 
 Ask = Callable[..., Json]

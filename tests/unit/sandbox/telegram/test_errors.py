@@ -6,8 +6,8 @@ from collections.abc import Callable
 
 import pytest
 
-from bot.sandbox.telegram.records import Json, Person, Upload
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Json, Person, Upload
 from tests.support.fake_telegram import Clock
 
 Ask = Callable[..., Json]

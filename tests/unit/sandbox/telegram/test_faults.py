@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
+from bot.sandbox.telegram.fake import Telegram
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.records import Person
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.models import Person
 from tests.support.fake_telegram import TOKEN, Clock
 
 Ask = Callable[..., Any]

@@ -13,10 +13,10 @@ from telegram import Bot
 from telegram.error import Conflict, NetworkError, TimedOut
 from telegram.request import HTTPXRequest
 
-from bot.sandbox.telegram.botapi import BotApi, bot_api
+from bot.sandbox.telegram.bot_api import BotApi, bot_api
+from bot.sandbox.telegram.fake import Telegram
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.records import Person
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.models import Person
 from tests.support.bot_process import until
 from tests.support.fake_telegram import TOKEN
 from tests.support.http_server import serving

@@ -18,10 +18,10 @@ from telegram.error import (
     TimedOut,
 )
 
+from bot.sandbox.telegram.fake import Telegram
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.inprocess import WithoutSockets
-from bot.sandbox.telegram.records import Person
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.in_process import WithoutSockets
+from bot.sandbox.telegram.models import Person
 from tests.support.fake_telegram import TOKEN
 
 

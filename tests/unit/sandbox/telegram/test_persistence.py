@@ -6,9 +6,9 @@ import asyncio
 from dataclasses import asdict
 from pathlib import Path
 
-from bot.sandbox.telegram.kept import Kept
-from bot.sandbox.telegram.records import Person
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Person
+from bot.sandbox.telegram.persistence import Kept
 from tests.support.fake_telegram import TOKEN, Clock
 
 

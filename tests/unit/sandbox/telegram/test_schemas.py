@@ -12,8 +12,8 @@ import telegram as ptb
 from aiogram import types
 from pydantic import TypeAdapter
 
-from bot.sandbox.telegram.records import Json, Person, Upload
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Json, Person, Upload
 
 BUTTONS = {
     "inline_keyboard": [

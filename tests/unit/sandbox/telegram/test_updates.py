@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from bot.sandbox.telegram.records import Json, Person
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Json, Person
 from tests.support.fake_telegram import Clock
 
 Ask = Callable[..., Any]

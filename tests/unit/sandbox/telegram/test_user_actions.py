@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from bot.sandbox.telegram.records import Change, Json, Person
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Change, Json, Person
 from tests.support.fake_telegram import Clock
 
 Ask = Callable[..., Any]

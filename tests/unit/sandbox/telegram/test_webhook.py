@@ -12,9 +12,9 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from bot.sandbox.telegram.pushing import Pusher
-from bot.sandbox.telegram.records import Json, Person
-from bot.sandbox.telegram.standin import Telegram
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Json, Person
+from bot.sandbox.telegram.webhook import Pusher
 from tests.support.http_server import serving
 
 

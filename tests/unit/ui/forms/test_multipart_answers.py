@@ -8,8 +8,8 @@ import pytest
 
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Draft, Question, Takes
-from bot.ui.forms.gathering import gathered, joined, with_part, without_parts
-from bot.ui.typed.written import Written
+from bot.ui.forms.multi_message import gathered, joined, with_part, without_parts
+from bot.ui.parsing.rich_text import Written
 
 MANY = 3
 

@@ -8,9 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as some
 
-from bot.roster import FEATURES
-from bot.ui.forms.engine import Draft, Form, asked, started
-from bot.ui.forms.progress import place_in
+from bot.registry import FEATURES
+from bot.ui.forms.engine import Draft, Form, asked, place_in, started
 
 FORMS = [route.form for feature in FEATURES for route in feature.forms if not route.form.is_single]
 

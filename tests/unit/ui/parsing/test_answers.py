@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ui.typed.answers import characters, clean, line, name, paragraph, tidy
+from bot.ui.parsing.text import characters, clean, line, name, paragraph, tidy
 from tests.support.refusal_messages import check_any, refused, said, sentence
 
 

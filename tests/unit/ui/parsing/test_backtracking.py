@@ -8,7 +8,7 @@ import pytest
 
 from bot.config import logs
 from bot.meetings.action_items import forms
-from bot.ui.typed import contacts, people, powers, requisites
+from bot.ui.parsing import contacts, person_names, power_of_attorney, requisites
 
 
 @pytest.mark.parametrize(
@@ -16,7 +16,7 @@ from bot.ui.typed import contacts, people, powers, requisites
     [
         (requisites._ADDRESS_OF_MAIL, "a"),
         (contacts._EXTENSION, ","),
-        (people._BETWEEN, " "),
+        (person_names._BETWEEN, " "),
         (forms._UNTIL, ","),
         (logs.TOKEN_SHAPED, "1"),
     ],
@@ -30,4 +30,4 @@ def test_a_search_through_a_million_equal_characters_ends(
 
 def test_a_power_of_attorney_number_full_of_separators_is_read() -> None:
     number = f"1{',' * 100_000}2"
-    assert powers.power_of_attorney(f"№ {number}, от 05.07.2016").number == number
+    assert power_of_attorney.power_of_attorney(f"№ {number}, от 05.07.2016").number == number

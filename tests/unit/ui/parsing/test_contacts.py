@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ui.texts import Language, Texts
-from bot.ui.typed.contacts import email, phone, shown_phone
+from bot.ui.i18n import Language, Texts
+from bot.ui.parsing.contacts import email, phone, shown_phone
 from tests.support.refusal_messages import check_any, refused, sentence
 
 TEXTS = Texts(ZoneInfo("Asia/Novosibirsk"))

@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ui.typed.answers import line, name, paragraph
-from bot.ui.typed.dates import calendar_date
+from bot.ui.parsing.dates import calendar_date
+from bot.ui.parsing.text import line, name, paragraph
 from tests.support.refusal_messages import check_any, refused, said, sentence
 
 TODAY = date(2026, 8, 1)

@@ -10,8 +10,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.refusal import Refusal
-from bot.ui.texts import Language, Texts, refused
-from bot.ui.typed.moments import day, moment
+from bot.ui.i18n import Language, Texts, refused
+from bot.ui.parsing.datetimes import day, moment
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 MOSCOW = ZoneInfo("Europe/Moscow")

@@ -13,8 +13,8 @@ from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from bot.refusal import Refusal
-from bot.ui.texts import Language, Texts, refused
-from bot.ui.typed.moments import day, moment
+from bot.ui.i18n import Language, Texts, refused
+from bot.ui.parsing.datetimes import day, moment
 
 ZONES = {
     name: ZoneInfo(name)

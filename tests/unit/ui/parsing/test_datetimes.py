@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.ui.texts import Language, Texts
-from bot.ui.typed.moments import day, moment
+from bot.ui.i18n import Language, Texts
+from bot.ui.parsing.datetimes import day, moment
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 FRIDAY = datetime(2016, 7, 1, 12, 0, tzinfo=NSK)

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from stdnum.ru import inn as checksum
 from stdnum.ru import ogrn as other_checksum
 
-from bot.ui.typed.identifiers import check_ogrn_fits, inn, kpp, ogrn
+from bot.ui.parsing.identifiers import check_ogrn_fits, inn, kpp, ogrn
 from tests.support.refusal_messages import check_any, refused, said, sentence
 
 if TYPE_CHECKING:

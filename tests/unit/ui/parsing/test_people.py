@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.ui.typed.people import initials, is_meant
+from bot.ui.parsing.person_names import initials, is_meant
 
 
 @pytest.mark.parametrize(

@@ -7,9 +7,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.sandbox.demo.cluster import Participant, participants, requisites_of
-from bot.ui.typed.legal_forms import full_name, legal_form, short_name
-from bot.ui.typed.people import Person, person
-from bot.ui.typed.requisites import read
+from bot.ui.parsing.legal_forms import full_name, legal_form, short_name
+from bot.ui.parsing.person_names import Person, person
+from bot.ui.parsing.requisites import read
 
 BANK = """
 Расчётный счёт\t40702810500000000001

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ui.typed.written import Written, for_a_letter, safe, words
+from bot.ui.parsing.rich_text import Written, for_a_letter, safe, words
 from tests.support.telegram_oracles import parsed_by_telegram
 
 PIECES = st.sampled_from(

@@ -1,0 +1,67 @@
+"""Looks after the data folder while the bot works: a copy a day, and who was erased."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime, timedelta
+
+import structlog
+
+from bot.admin.backups import FILES, copies_of, delete_old, make_archive, new_copy
+from bot.admin.erasure_log import remember_erased
+from bot.config.errors import Halt
+from bot.config.settings import Settings
+from bot.core.worker import Loop
+from bot.threads import run_in_thread
+from storage.database import Database
+from storage.sql import EPOCH
+
+BETWEEN_LOOKS = timedelta(hours=1)
+
+log = structlog.get_logger("veche.keeper")
+
+
+class Keeper(Loop):
+    """Sees that each day has its copy, and that an erasure reaches beyond the database at once."""
+
+    name = "keeper"
+
+    def __init__(
+        self, settings: Settings, database: Database, *, now: Callable[[], datetime]
+    ) -> None:
+        """Begin with everything to be looked at."""
+        super().__init__()
+        self._settings = settings
+        self._database = database
+        self._now = now
+        self._erased_until = self._looks_at = EPOCH
+        self._is_log_clean = False
+
+    async def _turn(self) -> None:
+        await self._follow_erasures()
+        if self._now() >= self._looks_at:
+            self._looks_at = self._now() + BETWEEN_LOOKS
+            await run_in_thread(self._copy_daily)
+
+    async def _follow_erasures(self) -> None:
+        """Note who was erased, and take what they left out of the log of changes."""
+        since, self._erased_until = self._erased_until, self._now() - BETWEEN_LOOKS
+        refs = await self._database.read(lambda store: store.people.list_erased(since))
+        if remember_erased(self._settings.data_dir, refs):
+            self._is_log_clean = False
+        if not self._is_log_clean:
+            self._is_log_clean = await self._database.empty_log()
+
+    def _copy_daily(self) -> None:
+        now = self._now()
+        today = now.astimezone(self._settings.time_zone).date()
+        if today in copies_of(self._settings).values():
+            return
+        try:
+            database, files = self._settings.database_path, self._settings.data_dir / FILES
+            copy = make_archive(database, files, new_copy(self._settings, now), now)
+        except Halt as halt:
+            log.error("there is no copy of today yet", why=str(halt))  # noqa: TRY400 - it is said in words
+            return
+        delete_old(self._settings, now)
+        log.info("a copy was made", path=str(copy.path), sha256=copy.sha256)

@@ -1,0 +1,217 @@
+"""Archives of everything that the product keeps: made beside the working bot, proved, read back.
+
+An archive is a zip file with the database and a manifest that has its SHA-256.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shutil
+import sqlite3
+import zlib
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import UTC, date, datetime, timedelta
+from hashlib import file_digest
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import IO
+from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
+
+from bot.admin.progress_bar import UNSEEN, Progress, Told, shown
+from bot.config.errors import Halt
+from bot.config.settings import Settings
+from bot.core.clock import clock
+from storage.looking import copy_database, find_damage
+
+DATABASE = "veche.db"
+MANIFEST = "manifest.json"
+FILES = "files"
+OF_SQLITE = b"SQLite format 3\0"
+_PIECE = 1024 * 1024
+
+FOLDER = "backups"
+DAILY = 7
+WEEKLY = 3
+LONGEST = timedelta(days=30)
+"""The consent promises that whoever was erased is in no copy after that."""
+
+_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}\.zip")
+
+
+@dataclass(frozen=True)
+class Archive:
+    """A finished archive, and its SHA-256 as 64 hexadecimal digits."""
+
+    path: Path
+    sha256: str
+
+
+@dataclass(frozen=True)
+class Copied:
+    """A database that was taken out of an archive, and when it was put in."""
+
+    path: Path
+    made_at: datetime
+
+
+def make_archive(
+    database: Path, files: Path, target: Path, now: datetime, progress: Progress = UNSEEN
+) -> Archive:
+    """Copy the database, and the folder of files, into a new archive.
+
+    Raises Halt when the copy is not whole. The archive gets its name when it has been read back.
+    `progress` hears of three parts.
+    """
+    if target.exists():
+        raise Halt(f"{target} is there already: name another file")
+    try:
+        with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
+            copy, unfinished = Path(folder, DATABASE), Path(folder, "archive")
+            copy_database(database, copy, progress.part())
+            if damage := find_damage(copy):
+                raise Halt(f"{database} is damaged ({damage}), so no copy was made of it")
+            _pack(copy, files, unfinished, now, progress)
+            unfinished.rename(target)
+    except (OSError, sqlite3.Error) as error:
+        raise Halt(f"no copy could be made as {target} ({error})") from None
+    return Archive(target, _sha256(target))
+
+
+def unpack(file: Path, folder: Path, progress: Progress = UNSEEN) -> Copied:
+    """Take the database out of an archive, or copy one that is a database itself.
+
+    Raises Halt when it is not what was put in. `progress` hears of one part.
+    """
+    copy = folder / DATABASE
+    try:
+        made_at = _unpacked(file, copy, progress.part())
+    except (
+        OSError,
+        EOFError,
+        ValueError,
+        KeyError,
+        BadZipFile,
+        zlib.error,
+        sqlite3.Error,
+    ) as error:
+        raise Halt(f"{file} cannot be read ({error}): take another copy") from None
+    if damage := find_damage(copy):
+        raise Halt(f"{file} is damaged ({damage}): take another copy")
+    return Copied(copy, made_at)
+
+
+def _pack(copy: Path, files: Path, unfinished: Path, now: datetime, progress: Progress) -> None:
+    manifest = {"made_at": now.isoformat(), "sha256": {DATABASE: _sha256(copy)}}
+    with ZipFile(unfinished, "w", ZIP_DEFLATED) as archive:
+        with copy.open("rb") as plain, archive.open(DATABASE, "w", force_zip64=True) as packed:
+            _pour(plain, packed, copy.stat().st_size, progress.part())
+        archive.writestr(MANIFEST, json.dumps(manifest, indent=1))
+        for file in sorted(files.glob("[0-9a-f]*")):
+            archive.write(file, f"{FILES}/{file.name}")
+    with unfinished.open("rb") as written:
+        os.fsync(written.fileno())
+    _unpacked(unfinished, copy, progress.part())
+
+
+def _unpacked(file: Path, copy: Path, tell: Told) -> datetime:
+    """Write the database to `copy` and return when it was copied."""
+    if not is_zipfile(file):
+        return _copied(file, copy, tell)
+    with ZipFile(file) as archive:
+        manifest = json.loads(archive.read(MANIFEST))
+        with archive.open(DATABASE) as packed, copy.open("wb") as unpacked:
+            _pour(packed, unpacked, archive.getinfo(DATABASE).file_size, tell)
+        for name in archive.namelist():
+            if name.startswith(f"{FILES}/"):
+                _unpack_file(archive, name, copy.parent / FILES)
+    if _sha256(copy) != manifest["sha256"][DATABASE]:
+        raise ValueError("its SHA-256 is another one")
+    return datetime.fromisoformat(manifest["made_at"])
+
+
+def _unpack_file(archive: ZipFile, name: str, folder: Path) -> None:
+    """Write a file that proves itself: its name is its SHA-256."""
+    folder.mkdir(mode=0o700, exist_ok=True)
+    place = folder / Path(name).name
+    with archive.open(name) as packed, place.open("wb") as unpacked:
+        shutil.copyfileobj(packed, unpacked)
+    if _sha256(place) != place.name:
+        raise ValueError(f"{name} is not what it was")
+
+
+def _copied(file: Path, copy: Path, tell: Told) -> datetime:
+    """Copy a plain database, such as a migration leaves beside the one that it changes."""
+    with file.open("rb") as opened:
+        if opened.read(len(OF_SQLITE)) != OF_SQLITE:
+            raise ValueError("it is neither an archive nor a database")
+    copy_database(file, copy, tell)
+    return datetime.fromtimestamp(file.stat().st_mtime, UTC)
+
+
+def _pour(source: IO[bytes], target: IO[bytes], size: int, tell: Told) -> None:
+    """Copy a file piece by piece."""
+    done = 0
+    while piece := source.read(_PIECE):
+        target.write(piece)
+        done += len(piece)
+        tell(done, size)
+
+
+def _sha256(path: Path) -> str:
+    with path.open("rb") as opened:
+        return file_digest(opened, "sha256").hexdigest()
+
+
+def copies_of(settings: Settings) -> dict[Path, date]:
+    """Return our copies with the day of each, the newest first."""
+    found = (settings.data_dir / FOLDER).glob("veche-*.zip")
+    days = {path: _NAME.fullmatch(path.name) for path in sorted(found, reverse=True)}
+    return {path: date.fromisoformat(name[1]) for path, name in days.items() if name}
+
+
+def new_copy(settings: Settings, now: datetime) -> Path:
+    """Return where the copy of this moment goes; the folder is made."""
+    folder = settings.data_dir / FOLDER
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    return folder / f"veche-{now.astimezone(settings.time_zone):%Y-%m-%d-%H%M%S}.zip"
+
+
+def make_copy(settings: Settings, file: Path | None) -> Archive:
+    """Make an archive of the database, in a file or folder that is named, else among our copies."""
+    database, now = settings.database_path, clock(settings.test_clock_file)()
+    if not database.exists():
+        raise Halt(f"there is nothing to copy: no {database} yet")
+    target = file or new_copy(settings, now)
+    if target.is_dir():
+        target /= new_copy(settings, now).name
+    with shown("Copying", parts=3) as progress:
+        return make_archive(database, settings.data_dir / FILES, target, now, progress)
+
+
+def delete_old(settings: Settings, now: datetime) -> None:
+    """Delete the copies that need not stay, and what migrations and restorations left behind."""
+    copies = copies_of(settings)
+    stay = days_that_stay(copies.values(), now.astimezone(settings.time_zone).date())
+    seen: set[date] = set()
+    for path, day in copies.items():
+        if day not in stay or day in seen:
+            path.unlink()
+        seen.add(day)
+    database = settings.database_path
+    for left in (*database.parent.glob(f"{database.name}.before-*"), *_replaced(database)):
+        if now.timestamp() - left.stat().st_mtime > LONGEST.total_seconds():
+            left.unlink()
+
+
+def days_that_stay(days: Collection[date], today: date) -> set[date]:
+    """Choose the newest seven, and of earlier weeks the first of each, three at most."""
+    fresh = sorted({day for day in days if today - day <= LONGEST}, reverse=True)
+    first_of_week = {day.isocalendar()[:2]: day for day in fresh[DAILY:]}
+    return {*fresh[:DAILY], *list(first_of_week.values())[:WEEKLY]}
+
+
+def _replaced(database: Path) -> list[Path]:
+    return list(database.parent.glob(f"{database.name}.replaced-*"))

@@ -1,0 +1,124 @@
+"""What the console changes: the running bot does it, or we do where none runs.
+
+Two programs that write to one database at the same moment can damage it (a fault of SQLite before
+3.51.3), so only the holder of the folder writes.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+import structlog
+
+from bot.admin import import_export
+from bot.admin.checks import looked
+from bot.admin.control_socket import Json, hand_over, listening
+from bot.admin.organisers import ACTS
+from bot.admin.startup import opened
+from bot.config import data_dir
+from bot.config.errors import Halt
+from bot.config.settings import Settings
+from bot.core.clock import clock
+from bot.people.spreadsheets.rules import Listing
+from bot.refusal import Refusal
+from bot.registry import build_house
+from bot.ui.app_context import House
+from bot.ui.i18n import Language, refused
+from bot.ui.request import Occasion
+from storage.database import Busy, Database
+from storage.store import Store
+
+if TYPE_CHECKING:
+    from bot.app import App
+
+LOAD = "participants load"
+
+log = structlog.get_logger("veche.console")
+
+
+def change(settings: Settings, act: str, who: Sequence[str] = ()) -> Json:
+    """Do one of the ACTS and return what it says; raises Halt with the sentence of a refusal.
+
+    `who` is the address of the person concerned.
+    """
+    return _done(settings, {"act": act, "who": who})
+
+
+def load_list(settings: Settings, listing: Listing, *, renews: bool) -> Json:
+    """Load a list of participants; raises Halt when that is refused."""
+    return _done(settings, {"act": LOAD, "listing": listing.kept(), "renews": renews})
+
+
+def _done(settings: Settings, asked: Json) -> Json:
+    answer = None
+    if settings.data_dir.exists():
+        answer = hand_over(settings.data_dir, asked)
+    if answer is None:
+        answer = _changed_here(settings, asked)
+    if "refused" in answer:
+        raise Halt(answer["refused"])
+    return answer
+
+
+def served(app: App, now: Callable[[], datetime]) -> AbstractAsyncContextManager[None]:
+    """Do what the console hands over, while inside."""
+
+    async def answer(asked: Json) -> Json:
+        done = await perform(app.database, app.house, asked, now=now)
+        app.postman.wake()
+        return done
+
+    return listening(app.settings.data_dir, answer)
+
+
+def _changed_here(settings: Settings, asked: Json) -> Json:
+    try:
+        with data_dir.opened(settings.data_dir):
+            if settings.database_path.exists():
+                looked(settings, lambda _: None)  # only a start brings a database up to date
+            return asyncio.run(_changed(settings, asked))
+    except data_dir.Taken as taken:
+        raise Halt(
+            f"the bot (process {taken.holder}) is starting or ending: type this again in a moment"
+        ) from None
+
+
+async def _changed(settings: Settings, asked: Json) -> Json:
+    async with _open(settings) as database:
+        now = clock(settings.test_clock_file)
+        return await perform(database, build_house(settings), asked, now=now)
+
+
+@asynccontextmanager
+async def _open(settings: Settings) -> AsyncIterator[Database]:
+    database = await opened(settings)
+    try:
+        yield database
+    finally:
+        await database.close()
+
+
+async def perform(
+    database: Database, house: House, asked: Json, *, now: Callable[[], datetime]
+) -> Json:
+    """Do it in one transaction; the answer has `refused` where it was not done."""
+
+    def unit(store: Store) -> Json:
+        occasion = Occasion(now(), store, house)
+        if asked["act"] == LOAD:
+            return import_export.load(occasion, asked)
+        return ACTS[asked["act"]](occasion, asked["who"])
+
+    try:
+        return await database.transaction(unit)
+    except Refusal as refusal:
+        return {"refused": house.voice.texts.plain(refused(refusal), Language.EN)}
+    except Busy as busy:
+        return {"refused": f"the database cannot be written to ({busy}): type this again later"}
+    except Exception:
+        log.exception("a command of the console failed", act=asked.get("act"))
+        return {"refused": "the bot stumbled over this: its log says why"}

@@ -1,0 +1,59 @@
+"""Why a database cannot be used, each with the way out."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from bot.admin.backups import copies_of
+from bot.config.errors import Halt
+from bot.config.settings import Settings
+from storage.database import is_unavailable
+from storage.looking import find_damage
+from storage.migrations.migrate import (
+    BASELINE_RELEASE,
+    NewerSchema,
+    OlderSchema,
+    UnsupportedSchemaError,
+)
+
+
+def in_words(error: Exception, settings: Settings) -> str:
+    """Say what stands in the way and what to do."""
+    path = settings.database_path
+    if isinstance(error, NewerSchema):
+        return f"{path} was written by a newer version: install that version or newer"
+    if isinstance(error, OlderSchema):
+        return f"{path} was written by an older version: start the bot, which brings it up to date"
+    if isinstance(error, UnsupportedSchemaError):
+        return f"{path} is too old for this version: start {BASELINE_RELEASE} once to upgrade it"
+    if is_unavailable(error):
+        return no_place(path, error)
+    return _damaged(str(error), settings)
+
+
+def no_place(path: Path, error: Exception) -> str:
+    return f"{path} cannot be written ({error}): make room on its disk, or end what holds it"
+
+
+def check_is_whole(settings: Settings) -> None:
+    """Raise Halt when there is a database and it is damaged.
+
+    Or when it has not a single byte: a start would fill it as if all were well.
+    """
+    path = settings.database_path
+    if not path.exists():
+        return
+    if not path.stat().st_size:
+        raise Halt(f"{path} is empty: {_way_back(settings)}; or delete it to begin from nothing")
+    if damage := find_damage(path):
+        raise Halt(_damaged(damage, settings))
+
+
+def _damaged(words: str, settings: Settings) -> str:
+    return f"{settings.database_path} is damaged ({words}): {_way_back(settings)}"
+
+
+def _way_back(settings: Settings) -> str:
+    newest = next(iter(copies_of(settings)), None)
+    named = f" (the newest is {newest})" if newest else ""
+    return f"stop the bot and bring a copy back by `restore FILE`{named}"

@@ -1,0 +1,128 @@
+"""E-mail as a door of the outbox: each message is a letter, and none can be changed later."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import TYPE_CHECKING, Protocol
+
+from bot.address import EMAIL
+from bot.announcements.callbacks import OpenNotifications
+from bot.channels.email.rendering import Letter, letter_of
+from bot.core.delivery.channel import Failure, NotDelivered, Outcome
+from bot.ui.i18n import Language
+from bot.ui.screen import Text
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.address import Address
+    from bot.channels.email.attachments import Enclosures
+    from bot.ui.app_context import House
+    from bot.ui.rendering import Rendered
+    from storage.database import Database
+    from storage.store import Store
+
+
+class Office(Protocol):
+    """Takes letters: a mail server, or what stands in for one."""
+
+    async def send(self, to: Address, letter: Letter) -> None:
+        """Take a letter; raises NotDelivered."""
+
+
+@dataclass(frozen=True)
+class Place:
+    """Where a letter belongs: its name, the one that it follows, the language of its reader.
+
+    `answers` is the subject to which it is an answer.
+    """
+
+    language: Language
+    name: str = ""
+    follows: str = ""
+    answers: str = ""
+
+
+class Door:
+    """Writes letters with links to the pages."""
+
+    name = EMAIL
+
+    def __init__(
+        self,
+        office: Office,
+        database: Database,
+        house: House,
+        enclosures: Enclosures,
+        *,
+        is_answered: bool,
+    ) -> None:
+        """`is_answered` tells whether somebody reads what is answered to a letter."""
+        self._office = office
+        self._database = database
+        self._house = house
+        self._enclosures = enclosures
+        self._is_answered = is_answered
+
+    async def send_all(
+        self, to: Address, rendered: Rendered, *, repeat_mark: str = "", notice: int = 0
+    ) -> tuple[int, ...]:
+        place = await self._database.read(lambda store: self._place(store, notice))
+        await self.write(to, rendered, place, mark=repeat_mark)
+        return ()
+
+    async def write(self, to: Address, rendered: Rendered, place: Place, *, mark: str = "") -> None:
+        """Write a letter that belongs to a place; raises NotDelivered.
+
+        A mail server may refuse files for their size or their kind: the words go without them then.
+        """
+        files, left = await self._enclosures.of(rendered, to, is_first=not place.follows)
+        write = partial(self._letter, rendered, place, mark)
+        try:
+            await self._office.send(to, replace(write(left), files=tuple(files)))
+        except NotDelivered as refused:
+            if not files or refused.failure.outcome is not Outcome.PAYLOAD_BAD:
+                raise
+            await self._office.send(to, write([*left, *(each.name for each in files)]))
+
+    def _letter(self, rendered: Rendered, place: Place, mark: str, left: Sequence[str]) -> Letter:
+        letter = letter_of(
+            rendered,
+            pages=self._house.pages,
+            ending=self._ending(place.language),
+            mark=mark,
+            missing=[self._left(name, place.language) for name in left],
+        )
+        return replace(
+            letter,
+            subject=f"Re: {place.answers}" if place.answers else letter.subject,
+            name=place.name,
+            follows=place.follows,
+            settings=f"{self._house.pages}/p/{self._house.voice.codec.write(OpenNotifications())}",
+        )
+
+    async def turn_away(self, to: Address, letter: str) -> None:
+        """Answer the letter of somebody unknown; raises NotDelivered."""
+        said = self._house.plain(Text.of("letter-from-stranger", address=self._house.pages))
+        subject = self._house.plain(Text("letter-from-stranger-subject"))
+        await self._office.send(to, Letter(subject, said, follows=letter))
+
+    async def replace(self, _to: Address, _message_id: int, _rendered: Rendered) -> int:
+        raise NotDelivered(Failure(Outcome.PAYLOAD_BAD, detail="a letter stays as it is"))
+
+    take_back = replace
+
+    def _place(self, store: Store, notice: int) -> Place:
+        posted = store.letters.find(notice)
+        if posted is None:
+            return Place(self._house.default_language)
+        return Place(Language(posted.language), posted.name, *store.letters.find_before(posted))
+
+    def _ending(self, language: Language) -> str:
+        key = "letter-ending-reply" if self._is_answered else "letter-ending"
+        return self._house.voice.texts.plain(Text(key), language)
+
+    def _left(self, name: str, language: Language) -> str:
+        where = Text.of("letter-file-left", name=name, address=self._house.pages)
+        return self._house.voice.texts.plain(where, language)

@@ -1,0 +1,88 @@
+"""The mailbox to which people answer, read over IMAP."""
+
+from __future__ import annotations
+
+import imaplib
+import ssl
+from contextlib import asynccontextmanager, suppress
+from time import monotonic
+from typing import TYPE_CHECKING
+from urllib.parse import unquote, urlsplit
+
+from imap_tools import AND, BaseMailBox, MailBox, MailBoxStartTls, MailBoxUnencrypted
+from imap_tools.consts import MailMessageFlags
+from imap_tools.errors import ImapToolsError
+
+from bot.config.validators import is_loopback
+from bot.threads import run_in_thread
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterator, Awaitable, Callable
+
+    from imap_tools import MailMessage
+
+PATIENCE = 20.0
+AT_ONCE = 50
+"""Letters of one look; the next follows soon."""
+
+LEFT_FOR = 600.0
+"""Seconds after which a letter that could not be taken is tried again."""
+
+FAILURES = (ImapToolsError, imaplib.IMAP4.error, OSError)
+
+
+class Mailbox:
+    """Opens a mailbox for each look: `imaps://user:password@host:993`, `imap://host:143`."""
+
+    def __init__(self, url: str) -> None:
+        """A password travels encrypted, but within this computer."""
+        self._url = urlsplit(url)
+        self._again_at: dict[str, float] = {}
+
+    async def empty(self, take: Callable[[MailMessage], Awaitable[bool]]) -> None:
+        """Hand over the unread letters; one that was taken is marked as read, others wait."""
+        async with self._opened() as box:
+            unread = await run_in_thread(box.uids, AND(seen=False))
+            due = [uid for uid in unread if self._again_at.get(uid, 0.0) <= monotonic()]
+            for uid in due[:AT_ONCE]:
+                found = await run_in_thread(_one, box, uid)
+                if all([await take(letter) for letter in found]):
+                    await run_in_thread(box.flag, uid, MailMessageFlags.SEEN, True)  # noqa: FBT003
+                else:
+                    self._again_at[uid] = monotonic() + LEFT_FOR
+
+    async def try_out(self) -> int:
+        """Log in, and return how many letters are unread."""
+        async with self._opened() as box:
+            return len(await run_in_thread(box.uids, AND(seen=False)))
+
+    @asynccontextmanager
+    async def _opened(self) -> AsyncIterator[BaseMailBox]:
+        box = await run_in_thread(self._logged_in)
+        try:
+            yield box
+        finally:
+            with suppress(*FAILURES):
+                await run_in_thread(box.logout)
+
+    def _connect(self) -> BaseMailBox:
+        host, is_tls = self._url.hostname or "", self._url.scheme == "imaps"
+        port = self._url.port or (993 if is_tls else 143)
+        if is_loopback(host) and not is_tls:
+            return MailBoxUnencrypted(host, port, timeout=PATIENCE)
+        # Without an explicit context, imaplib verifies neither the certificate nor the host name.
+        client_class = MailBox if is_tls else MailBoxStartTls
+        return client_class(host, port, timeout=PATIENCE, ssl_context=ssl.create_default_context())
+
+    def _logged_in(self) -> BaseMailBox:
+        box = self._connect()
+        try:
+            return box.login(unquote(self._url.username or ""), unquote(self._url.password or ""))
+        except BaseException:
+            box.client.shutdown()
+            raise
+
+
+def _one(box: BaseMailBox, uid: str) -> list[MailMessage]:
+    """Return a letter, or nothing when somebody has deleted it meanwhile."""
+    return [*box.fetch(AND(uid=uid), mark_seen=False)]

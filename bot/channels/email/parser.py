@@ -1,0 +1,132 @@
+"""A letter that came: who wrote what in answer to which of ours, or what became of one of ours."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from email.utils import parseaddr
+from hashlib import sha256
+from typing import TYPE_CHECKING
+
+from bot.address import EMAIL, Address
+from bot.channels.email.rendering import Enclosure
+from bot.channels.email.reply_text import answer_in, words_of_page
+from bot.channels.email.smtp import NO_SUCH_MAILBOX
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from email.message import Message
+
+    from imap_tools import MailAttachment, MailMessage
+
+LONGEST_NAME = 300
+MAX_SUBJECT_LENGTH = 500
+SMALLEST_PICTURE = 10 * 1024
+"""What a letter shows inside and is smaller belongs to a signature."""
+
+_OURS = re.compile(r"<(\d{1,15}\.[0-9a-f]{20})@[^<>\s]+>", re.ASCII)
+_AUTOMATIC = ("list-id", "x-autoreply", "x-autorespond", "x-auto-reply", "x-loop")
+_BULK = frozenset({"bulk", "junk", "list", "auto_reply"})
+_AWAY = re.compile(
+    r"\s*(?:автоответ|автоматический ответ|automatic reply|auto(?:matic)?[- ]?reply|out of office)",
+    re.IGNORECASE,
+)
+
+
+@dataclass(frozen=True)
+class Received:
+    """A letter as people mean it.
+
+    `name` is what it calls itself, `answers` are the names of ours to which it may reply, the
+    nearest first. One that `is_automatic` was written by a program; one that `is_doubtful` did not
+    come from where it claims, as the mail server says.
+    """
+
+    sender: Address
+    name: str
+    subject: str
+    text: str
+    answers: tuple[str, ...] = ()
+    files: tuple[Enclosure, ...] = ()
+    is_automatic: bool = False
+    is_doubtful: bool = False
+
+
+@dataclass(frozen=True)
+class Returned:
+    """One of our letters came back (RFC 3464); `is_gone` says that its address is no more."""
+
+    name: str
+    is_gone: bool
+
+
+def read(letter: MailMessage) -> Received:
+    """Read a letter that somebody wrote, or a program of theirs."""
+    headers = letter.obj
+    name = "".join(str(headers.get("Message-ID", "")).split())
+    if not re.fullmatch(r"<[!-~]+>", name) or len(name) > LONGEST_NAME:
+        name = f"<{sha256(headers.as_bytes()).hexdigest()}@unnamed>"
+    named = f"{headers.get('References', '')} {headers.get('In-Reply-To', '')}"
+    subject = letter.subject[:MAX_SUBJECT_LENGTH]
+    return Received(
+        Address(EMAIL, parseaddr(letter.from_)[1].strip().lower()),
+        name,
+        re.sub(r"^(?:\s*(?:re|ответ|fwd?)\s*:)+", "", subject, flags=re.IGNORECASE).strip(),
+        answer_in(letter.text or words_of_page(letter.html)),
+        tuple(dict.fromkeys(reversed(_OURS.findall(named)))),
+        tuple(_enclosed(each) for each in letter.attachments if not _is_ornament(each)),
+        is_automatic=_is_automatic(letter),
+        is_doubtful="dmarc=fail" in str(headers.get_all("Authentication-Results", "")).lower(),
+    )
+
+
+def _enclosed(file: MailAttachment) -> Enclosure:
+    name = re.sub(r"[\x00-\x1f/\\]", "", file.filename)[-100:] or "file"
+    return Enclosure(name, file.payload, file.content_type)
+
+
+def _is_ornament(file: MailAttachment) -> bool:
+    is_picture = file.content_type.startswith("image/") and bool(file.content_id)
+    return not file.payload or (is_picture and len(file.payload) < SMALLEST_PICTURE)
+
+
+def _is_automatic(letter: MailMessage) -> bool:
+    """Tell whether nobody waits for an answer: a program would answer that in its turn."""
+    headers = letter.obj
+    by_itself = str(headers.get("Auto-Submitted", "no")).strip().lower() != "no"
+    is_bulk = str(headers.get("Precedence", "")).strip().lower() in _BULK
+    says_so = any(header in headers for header in _AUTOMATIC)
+    is_report = headers.get_content_type() == "multipart/report"
+    from_nobody = str(headers.get("Return-Path", "")).strip() == "<>"
+    kinds = {part.get_content_type() for part in headers.walk()}
+    takes_event = "text/calendar" in kinds and "METHOD:REPLY" in headers.as_string()
+    is_away = bool(_AWAY.match(letter.subject))
+    return any((by_itself, is_bulk, says_so, is_report, from_nobody, takes_event, is_away))
+
+
+def returned(letter: MailMessage) -> Returned | None:
+    """Return what a mail server says about a letter of ours that it could not deliver for good."""
+    failures = [each for each in _reports(letter.obj) if _word(each, "Action") == "failed"]
+    names = _OURS.findall(_original_of(letter.obj))
+    if not failures or not names:
+        return None
+    statuses = (_word(each, "Status").partition(".") for each in failures)
+    return Returned(names[0], any(c == "5" and s in NO_SUCH_MAILBOX for c, _, s in statuses))
+
+
+def _word(report: Message, header: str) -> str:
+    """Return the first word of a field: a comment may follow."""
+    return next(iter(str(report.get(header, "")).lower().split()), "")
+
+
+def _reports(letter: Message) -> Iterator[Message]:
+    """Yield what is said of each address."""
+    yield from (part for part in letter.walk() if "Action" in part)
+
+
+def _original_of(letter: Message) -> str:
+    """Return the name of the letter that came back: the whole of it follows, or its headers."""
+    for part in letter.walk():
+        if part.get_content_type() == "text/rfc822-headers":
+            return str(part.get_payload(decode=True))
+    return " ".join(str(part.get("Message-ID", "")) for part in letter.walk() if part is not letter)

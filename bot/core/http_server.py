@@ -1,0 +1,145 @@
+"""The web server, with the pages that tell whether the bot lives, is ready, and what it does."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import errno
+import socket
+from collections.abc import Callable, Iterator
+from operator import attrgetter
+
+import h11
+import uvicorn
+from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, generate_latest
+from starlette.requests import Request
+from starlette.responses import JSONResponse, PlainTextResponse, Response
+from starlette.routing import Route
+from starlette.types import ASGIApp
+from uvicorn.protocols.http.h11_impl import H11Protocol
+
+from bot.config.errors import Halt
+
+SECONDS_TO_FINISH = 1
+SECONDS_FOR_HEADERS = 10.0
+MOST_SILENT = 100
+LAST_PORT = 65535
+Reasons = Callable[[], list[str]]
+
+
+def health_routes(*, reasons: Reasons, metrics: CollectorRegistry) -> list[Route]:
+    async def healthz(_: Request) -> Response:
+        return PlainTextResponse("ok\n")
+
+    async def readyz(_: Request) -> Response:
+        missing = reasons()
+        return JSONResponse(missing, status_code=503 if missing else 200)
+
+    async def numbers(_: Request) -> Response:
+        return Response(generate_latest(metrics), media_type=CONTENT_TYPE_LATEST)
+
+    return [Route("/healthz", healthz), Route("/readyz", readyz), Route("/metrics", numbers)]
+
+
+class Connection(H11Protocol):
+    """Closes what says nothing, so that silent connections cannot take the place of those that ask.
+
+    Uvicorn waits for the headers of a request without end.
+    """
+
+    def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
+        super().connection_made(transport)
+        self.opened_at = self.loop.time()
+        self._look_later()
+        connections = (each for each in self.connections if isinstance(each, Connection))
+        silent = [each for each in connections if each.is_silent()]
+        if len(silent) > MOST_SILENT:
+            min(silent, key=attrgetter("opened_at")).transport.abort()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        super().connection_lost(exc)
+        self._looking.cancel()
+
+    def is_silent(self) -> bool:
+        """Tell whether the headers of a request are awaited; between requests uvicorn counts."""
+        return self.conn.their_state is h11.IDLE and self.timeout_keep_alive_task is None
+
+    def _look_later(self) -> None:
+        self._looking = self.loop.call_later(SECONDS_FOR_HEADERS, self._look)
+
+    def _look(self) -> None:
+        if self.is_silent():
+            self.transport.abort()
+        else:
+            self._look_later()
+
+
+class Server(uvicorn.Server):
+    """A web server that leaves signals to the process around it."""
+
+    def __init__(self, config: uvicorn.Config) -> None:
+        super().__init__(config)
+        self._ready = asyncio.Event()
+
+    @contextlib.contextmanager
+    def capture_signals(self) -> Iterator[None]:
+        yield
+
+    async def startup(self, sockets: list[socket.socket] | None = None) -> None:
+        await super().startup(sockets)
+        self._ready.set()
+
+    @property
+    def port(self) -> int:
+        return int(self.servers[0].sockets[0].getsockname()[1])
+
+    async def start(self, listener: socket.socket) -> None:
+        self._serving = asyncio.create_task(self.serve(sockets=[listener]))
+        waiting = asyncio.create_task(self._ready.wait())
+        await asyncio.wait([self._serving, waiting], return_when=asyncio.FIRST_COMPLETED)
+        waiting.cancel()
+        if not self.started:
+            raise Halt("the web server could not start: the log says why")
+
+    async def stop(self) -> None:
+        """Take no more calls, and give the open ones a second to end."""
+        self.should_exit = True
+        await self._serving
+
+
+async def serve(app: ASGIApp, host: str, port: int) -> Server:
+    """Return when the first call can be made; raises Halt when the port is taken."""
+    listener = listen(host, port)
+    config = uvicorn.Config(
+        app,
+        log_config=None,
+        log_level="warning",
+        access_log=False,
+        http=Connection,
+        ws="none",
+        server_header=False,
+        timeout_graceful_shutdown=SECONDS_TO_FINISH,
+    )
+    server = Server(config)
+    await server.start(listener)
+    return server
+
+
+def listen(host: str, port: int) -> socket.socket:
+    """Take the port before anything else starts; raises Halt with the next command to type."""
+    family = socket.AF_INET6 if ":" in host else socket.AF_INET
+    listener = socket.socket(family, socket.SOCK_STREAM)
+    try:
+        listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        listener.bind((host.strip("[]"), port))
+        listener.listen(1024)
+    except OSError as error:
+        listener.close()
+        raise Halt(_cannot_listen(error, host=host, port=port)) from None
+    return listener
+
+
+def _cannot_listen(error: OSError, *, host: str, port: int) -> str:
+    if error.errno == errno.EADDRINUSE:
+        return f'port {port} is taken: type "make run HTTP_PORT={port % LAST_PORT + 1}"'
+    return f"HTTP_HOST or HTTP_PORT: {host} port {port} cannot be listened on ({error.strerror})"

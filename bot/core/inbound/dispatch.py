@@ -1,0 +1,269 @@
+"""One update in, one transaction, one answer out; every error ends here."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, TypeVar
+
+import structlog
+
+from bot.address import Address, telegram_account
+from bot.core.inbound.events import Incoming, InGroup, Pressed, Reached, Said, text_length
+from bot.core.inbound.form_input import CutMessages
+from bot.core.inbound.reply import Reply, is_document, note_screen
+from bot.core.inbound.router import Router, offered
+from bot.core.inbound.throttling import Documents, Flood, Reaction
+from bot.ui.callbacks import UnknownPress, is_lasting
+from bot.ui.feature import Command
+from bot.ui.i18n import Language, guessed
+from bot.ui.parsing.text import LONGEST_MESSAGE
+from bot.ui.permissions import Actor, actor_of
+from bot.ui.request import Request, Sender
+from bot.ui.screen import Screen, Text, screen
+from storage.database import Busy
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from datetime import datetime
+
+    from bot.core.inbound.form_input import OpenForms
+    from bot.people.privacy.rules import Standing
+    from bot.ui.app_context import House
+    from bot.ui.forms.engine import Draft
+    from storage.database import Database
+    from storage.live_cards import LiveCard
+    from storage.store import Store
+
+_MOST_PEOPLE = 1_000
+_TEXT_TOO_LONG = Screen((Text.of("text-too-long", limit=LONGEST_MESSAGE),), kept=True, refused=True)
+T = TypeVar("T")
+
+log = structlog.get_logger(__name__)
+
+
+class Dispatch:
+    """Decides each incoming fact in a transaction of its own."""
+
+    def __init__(
+        self,
+        database: Database,
+        house: House,
+        open_forms: OpenForms,
+        *,
+        now: Callable[[], datetime],
+        flood: Flood,
+        bot_id: int,
+    ) -> None:
+        """`now` is read once in each transaction, right after its BEGIN."""
+        self._database = database
+        self._house = house
+        self._router = Router(house)
+        self._now = now
+        self._flood = flood
+        self._cut_messages = CutMessages()
+        self._documents = Documents()
+        self._forms = open_forms
+        self._pressed: dict[Address, datetime] = {}
+        self._bot_id = bot_id
+
+    async def decide(self, incoming: Incoming) -> Reply | None:
+        """Decide, commit, and return what to say, or None for nothing.
+
+        Raises Busy when the database cannot be written to.
+        """
+        try:
+            return await self._database.transaction(lambda store: self._decided(store, incoming))
+        except Busy:
+            raise
+        except Exception as bug:  # noqa: BLE001 - the one place where a bug becomes an apology
+            return await self._apologised(incoming, bug)
+
+    def _decided(self, store: Store, incoming: Incoming) -> Reply | None:
+        now = self._now()
+        is_new = store.inbox.take(self._bot_id, incoming.update_id, now)
+        standing = store.people.find_standing(incoming.sender.address)
+        request = self._request(store, incoming.sender, standing, now)
+        if isinstance(incoming.said, Reached):
+            _note_reach(request, standing, incoming.said)
+            return None
+        if standing is not None:
+            store.people.mark_reachable(standing.person.id, by=incoming.sender.address.channel)
+        draft = self._forms.find(request, incoming, is_new=is_new) if standing else None
+        reply = self._weighed(request, incoming, draft, is_new=is_new)
+        if standing:
+            self._forms.note(request, incoming)
+        return reply
+
+    def _weighed(
+        self, request: Request, incoming: Incoming, draft: Draft | None, *, is_new: bool
+    ) -> Reply | None:
+        is_private = not isinstance(incoming.said, InGroup)
+        who = incoming.sender.address if is_private else telegram_account(incoming.chat_id)
+        if self._cut_messages.is_rest(incoming):
+            return None
+        match self._flood.weigh(who, costs=self._costs(incoming, draft, is_new=is_new)):
+            case Reaction.SILENT:
+                return None
+            case Reaction.WARN:
+                warning = _warning(incoming.said)
+                return self._reply(request, warning, incoming.said) if is_private else None
+        if isinstance(incoming.said, Pressed | Command):
+            self._note_press(who, request.now)
+        if text_length(incoming.said) > LONGEST_MESSAGE:
+            answer: Screen | None = _TEXT_TOO_LONG
+        else:
+            answer = self._router.answered(request, incoming, draft, is_new=is_new)
+        if answer is not None and answer.refused:
+            self._flood.charge(who)
+        if answer is None:
+            return None
+        said = self._reply(request, answer, incoming.said)
+        reply = self._documents.spared(incoming, said, request.now)
+        note_screen(request, incoming.said, reply)
+        return reply
+
+    async def look_again(self, card: LiveCard) -> Reply | None:
+        """Return a live card as it is now; None when its reader may not see it any more."""
+
+        def unit(store: Store) -> Reply | None:
+            address = telegram_account(card.telegram_id)
+            standing = store.people.find_standing(address)
+            name = standing.person.name if standing else ""
+            sender = Sender(address, name)
+            request = self._request(store, sender, standing, self._now())
+            shown = self._router.shown_again(request, card.press)
+            if shown is None:
+                return None
+            return self._reply(request, replace(shown, lasts=is_lasting(card.press)), None)
+
+        return await self._database.read(unit)
+
+    async def look_into(self, sender: Sender, unit: Callable[[Request], T]) -> T:
+        """Return what somebody may find out, and change nothing."""
+
+        def looked(store: Store) -> T:
+            standing = store.people.find_standing(sender.address)
+            return unit(self._request(store, sender, standing, self._now()))
+
+        return await self._database.read(looked)
+
+    async def look(self, incoming: Incoming) -> Reply | None:
+        """Return what somebody would see, and change nothing; raises WouldWrite where it would."""
+
+        def unit(store: Store) -> Reply | None:
+            standing = store.people.find_standing(incoming.sender.address)
+            request = self._request(store, incoming.sender, standing, self._now())
+            draft = store.drafts.find_open(request.actor.id) if standing else None
+            shown = self._router.answered(request, incoming, draft, is_new=False)
+            return self._reply(request, shown, incoming.said) if shown else None
+
+        return await self._database.read(unit)
+
+    def only_shows(self, data: str) -> bool:
+        """Tell whether a button leads somewhere and changes nothing."""
+        try:
+            press = self._house.voice.codec.read(data)
+        except UnknownPress:
+            return False
+        return self._house.routes[type(press)].only_shows
+
+    def _costs(self, incoming: Incoming, draft: Draft | None, *, is_new: bool) -> bool:
+        if not is_new:
+            return True
+        if isinstance(incoming.said, Pressed):
+            return not self._flood.is_fresh(incoming.chat_id, incoming.said.message_id)
+        return draft is None or isinstance(incoming.said, Command | InGroup)
+
+    def _request(
+        self, store: Store, sender: Sender, standing: Standing | None, now: datetime
+    ) -> Request:
+        if standing is None:
+            language = guessed(sender.language_code, self._house.default_language)
+            stranger = Actor(sender.address)
+            return Request(now, store, self._house, stranger, language, sender)
+        person = standing.person
+        actor = actor_of(store, sender.address, standing)
+        pressed_at = self._pressed.get(sender.address)
+        language = Language(person.language)
+        return Request(now, store, self._house, actor, language, sender, pressed_at=pressed_at)
+
+    def _note_press(self, who: Address, now: datetime) -> None:
+        """Remember in memory when somebody pressed or gave a command: the latest people do."""
+        self._pressed.pop(who, None)
+        self._pressed[who] = now
+        while len(self._pressed) > _MOST_PEOPLE:
+            del self._pressed[next(iter(self._pressed))]
+
+    def _reply(self, request: Request, answer: Screen, said: Said | None) -> Reply:
+        answer = offered(request, answer)
+        language = Language(answer.language) if answer.language else request.language
+        rendered, lasts = request.rendered(answer, language), is_document(request, answer, said)
+        return Reply(
+            rendered=rendered.lasting() if lasts else rendered,
+            kept=answer.kept or answer.lasts,
+            paper=answer.paper,
+            receipts=tuple(request.receipts),
+            roles=request.actor.roles,
+            language=language,
+            lasts=lasts,
+            renews=answer.renews,
+            moves_on=answer.moves_on,
+            refused=answer.refused,
+        )
+
+    async def _apologised(self, incoming: Incoming, bug: Exception) -> Reply | None:
+        """Note that an update ran into a bug, and apologise; when even that fails, say nothing.
+
+        The update is taken either way: it would come again for ever and hold up all others.
+        """
+        code = self._house.new_ref()[:6]
+        log.error("an update failed", update_id=incoming.update_id, code=code, exc_info=bug)
+        try:
+            return await self._excused(incoming, bug, code)
+        except Busy:
+            raise
+        except Exception as worse:
+            log.exception("not even an apology", update_id=incoming.update_id, exc_info=worse)
+
+        def unit(store: Store) -> None:
+            id_, now = incoming.update_id, self._now()
+            store.inbox.take(self._bot_id, id_, now, fault=code)
+
+        await self._database.transaction(unit)
+        return None
+
+    async def _excused(self, incoming: Incoming, bug: Exception, code: str) -> Reply:
+        def unit(store: Store) -> Reply:
+            now = self._now()
+            store.inbox.take(self._bot_id, incoming.update_id, now, fault=code)
+            standing = store.people.find_standing(incoming.sender.address)
+            request = self._request(store, incoming.sender, standing, now)
+            _report_fault(request, bug, code)
+            sentence = Text.of("apology", code=code)
+            is_press = isinstance(incoming.said, Pressed)
+            apology = Screen((), alert=sentence) if is_press else screen(sentence)
+            return self._reply(request, apology, incoming.said)
+
+        return await self._database.transaction(unit)
+
+
+def _note_reach(request: Request, standing: Standing | None, said: Reached) -> None:
+    if standing is None:
+        return
+    if not said.can_be_written_to:
+        request.store.people.mark_unreachable(standing.person.id, request.now)
+    else:
+        request.store.people.mark_reachable(standing.person.id)
+
+
+def _report_fault(request: Request, bug: Exception, code: str) -> None:
+    """Tell the organisers of a bug, once a day for each kind."""
+    notice = screen(Text.of("fault-notice", code=code, kind=type(bug).__name__))
+    about = f"{type(bug).__name__}:{request.today.isoformat()}"
+    for organiser in request.store.organisers.list_all():
+        request.tell(organiser, notice, kind="fault", about=about)
+
+
+def _warning(said: object) -> Screen:
+    warning = Text("flood-warning")
+    return Screen((), alert=warning) if isinstance(said, Pressed) else screen(warning)

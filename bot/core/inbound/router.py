@@ -1,0 +1,288 @@
+"""Finds the handler for a press, a command or a message, and turns refusals into words."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+
+from bot.core.inbound.events import (
+    Edited,
+    Incoming,
+    InGroup,
+    Mailed,
+    Pressed,
+    SentFile,
+    SharedContact,
+    Typed,
+    Unreadable,
+)
+from bot.core.inbound.form_input import (
+    answered_elsewhere,
+    at_its_question,
+    into_form,
+    is_known_to,
+    unasked,
+    with_first_words_ahead,
+)
+from bot.people.onboarding.views import before_writing
+from bot.people.staff.rules import code_in
+from bot.refusal import Refusal
+from bot.ui.app_context import House
+from bot.ui.callbacks import Press, UnknownPress
+from bot.ui.feature import Command, Handler, Placed, Quoted, Route
+from bot.ui.forms import engine as forms
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import show_step
+from bot.ui.i18n import refused
+from bot.ui.permissions import Role, has_part, is_allowed
+from bot.ui.request import Request
+from bot.ui.screen import Button, Screen, Text, screen
+
+ALERT_LIMIT = 200
+
+
+class Router:
+    """Finds the handler that answers, if its person has the right to ask."""
+
+    def __init__(self, house: House) -> None:
+        """Route inside this house."""
+        self._house = house
+
+    def answered(
+        self, request: Request, incoming: Incoming, draft: Draft | None, *, is_new: bool
+    ) -> Screen | None:
+        """Return the answer, or None; a fact that is not new changes nothing."""
+        match incoming.said:
+            case Pressed(shown_at=at) if at and request.store.restoration.has_lost(at):
+                return self._out_of_date(request)
+            case Pressed(data=data):
+                return self._press(request, data, is_new=is_new)
+            case Placed() as placed:
+                for handler in self._house.features.on_chat_membership if is_new else ():
+                    handler(request, placed)
+                return None
+            case Mailed():
+                return self._taken(request, incoming.said) if is_new else None
+            case InGroup(bot=bot):
+                return _only_private(request) if self._is_for_us(bot) else None
+        if isinstance(incoming.said, Command):
+            answer: Screen | None = self._command(request, incoming.said, is_new=is_new)
+        else:
+            answer = self._loose(request, incoming.said, draft, is_new=is_new)
+        return self._without_keys(request, answer, draft, incoming)
+
+    def _press(self, request: Request, data: str, *, is_new: bool) -> Screen:
+        try:
+            press = self._house.voice.codec.read(data)
+        except UnknownPress:
+            return self._out_of_date(request)
+        route = self._house.routes[type(press)]
+        if not may_press(request, route, press):
+            return self._out_of_date(request)
+        answer = self._routed(request, route, press, is_new=is_new)
+        renews = route.renews and not answer.kept
+        return replace(answer, renews=renews or answer.renews, moves_on=route.moves_on)
+
+    def _routed(self, request: Request, route: Route, press: Press, *, is_new: bool) -> Screen:
+        if not is_new:
+            return self._shown(request, route.shows, press)
+        try:
+            with request.store.undoable():
+                return route.handler(request, press)
+        except Refusal as refusal:
+            request.receipts.clear()
+            return self._refused_press(request, route, press, refusal)
+
+    def shown_again(self, request: Request, data: str) -> Screen | None:
+        """Return what a button shows now; None when its reader may not see it any more."""
+        try:
+            press = self._house.voice.codec.read(data)
+            route = self._house.routes[type(press)]
+            return route.shows(request, press) if may_press(request, route, press) else None
+        except (UnknownPress, Refusal):
+            return None
+
+    def _refused_press(
+        self, request: Request, route: Route, press: Press, refusal: Refusal
+    ) -> Screen:
+        sentence = refused(refusal)
+        is_short = len(self._house.voice.texts.plain(sentence, request.language)) <= ALERT_LIMIT
+        if route.fresh is None:
+            return (
+                Screen((), alert=sentence, refused=True)
+                if is_short
+                else Screen((sentence,), kept=True, refused=True)
+            )
+        fresh = self._shown(request, route.fresh, press)
+        if is_short:
+            return replace(fresh, alert=sentence, refused=True)
+        return replace(fresh, paragraphs=(sentence, *fresh.paragraphs), refused=True)
+
+    def _shown(self, request: Request, shows: Handler, press: Press) -> Screen:
+        try:
+            return shows(request, press)
+        except Refusal:
+            return self._house.home(request, None)
+
+    def _out_of_date(self, request: Request) -> Screen:
+        home = self._house.home(request, None)
+        return replace(home, alert=Text("press-out-of-date"), refused=True)
+
+    def _is_for_us(self, bot: str) -> bool:
+        """Tell whether a command in a group is not meant for another bot."""
+        return not bot or bot.lower() == self._house.identity.username.lower()
+
+    def _command(self, request: Request, command: Command, *, is_new: bool) -> Screen:
+        if is_new and request.actor.person_id is not None:
+            request.store.drafts.leave_all(request.actor.id)
+        route = self._house.routes.get(command.name)
+        if route is None or not is_allowed(request.actor, route.action):
+            return self._home_after(request, Text("command-unknown"))
+        try:
+            with request.store.undoable():
+                return (route.handler if is_new else route.shows)(request, command)
+        except Refusal as refusal:
+            return self._home_after(request, refused(refusal))
+
+    def _home_after(self, request: Request, sentence: Text) -> Screen:
+        """Say a sentence above the menu; a stranger is just greeted."""
+        home = self._house.home(request, None)
+        if request.actor.person_id is None:
+            return home
+        return replace(home, paragraphs=(sentence, *home.paragraphs))
+
+    def _loose(
+        self, request: Request, said: object, draft: Draft | None, *, is_new: bool
+    ) -> Screen | None:
+        """Answer a message that is neither a command nor a press: it may answer the open form."""
+        if is_new and (taken := self._taken(request, said)) is not None:
+            return taken
+        if draft is None or (isinstance(said, Edited) and not is_known_to(draft, said)):
+            return self._unexpected(request, said, draft, is_new=is_new)
+        route = self._house.forms.get(draft.form)
+        if route is None or not is_allowed(request.actor, route.action):
+            request.store.drafts.drop(request.actor.id, draft)
+            return self._house.home(request, None)
+        if not is_new:
+            return show_step(request, draft)
+        try:
+            step, draft = draft.step, at_its_question(request, said, route.form, draft)
+            with request.store.undoable():
+                answer = into_form(request, said, route.form, draft)
+            return _with_correction(answer) if draft.step != step else answer
+        except Refusal as refusal:
+            request.receipts.clear()
+            return show_step(request, draft, refusal=refusal)
+
+    def _unexpected(
+        self, request: Request, said: object, draft: Draft | None, *, is_new: bool
+    ) -> Screen | None:
+        if is_new and isinstance(said, Typed | SentFile) and said.asked:
+            return answered_elsewhere(said)
+        if isinstance(said, Typed) and (code := code_in(said.text)):
+            return self._command(request, Command("start", code), is_new=is_new)
+        claimed = self._claimed(request, said) if is_new else None
+        if claimed or isinstance(said, Edited):
+            return _aside(claimed, said, is_amid_form=draft is not None)
+        if not is_new:
+            return self._house.home(request, None)
+        if request.actor.person_id is None:
+            return before_writing(self._house, request.actor.address.channel, request.language)
+        key = "not-understood-file" if isinstance(said, SentFile | Unreadable) else "not-understood"
+        return self._home_after(request, Text(key))
+
+    def _claimed(self, request: Request, said: object) -> Screen | None:
+        """Return the answer of the feature to which a message belongs that nobody asked for."""
+        message = unasked(said)
+        if message is None or request.actor.person_id is None:
+            return None
+        handlers = self._house.features.message_handlers
+        return _first(request, [partial(handler, request, message) for handler in handlers])
+
+    def _taken(self, request: Request, said: object) -> Screen | None:
+        """Return the answer of the feature to which a reply to a message of ours belongs."""
+        message = unasked(said)
+        replied_to = said.replied_to if isinstance(said, Typed | Mailed) else None
+        if message is None or replied_to is None or request.actor.person_id is None:
+            return None
+        presses = tuple(self._known(replied_to.buttons))
+        quoted = Quoted(replied_to.message_id, replied_to.text, presses)
+        handlers = self._house.features.reply_handlers
+        return _first(request, [partial(handler, request, message, quoted) for handler in handlers])
+
+    def _known(self, buttons: Iterable[str]) -> Iterable[Press]:
+        for data in buttons:
+            with suppress(UnknownPress):
+                yield self._house.voice.codec.read(data)
+
+    def _without_keys(
+        self, request: Request, answer: Screen | None, draft: Draft | None, incoming: Incoming
+    ) -> Screen | None:
+        """Take the contact keyboard away when its step is over, with words that say something."""
+        if answer is None or draft is None or answer.keys or answer.closing:
+            return answer
+        if draft.form not in self._house.forms:
+            return answer
+        question = forms.question_at(self._house.forms[draft.form].form, draft)
+        if question is None or question.takes is not forms.Takes.CONTACT:
+            return answer
+        now_open = request.store.drafts.find_open(request.actor.id)
+        if now_open is not None and (now_open.form, now_open.step) == (draft.form, draft.step):
+            return answer
+        is_taken = isinstance(incoming.said, SharedContact | Typed) and not answer.refused
+        if is_taken:
+            return replace(answer, closing=Text("form-contact-taken"))
+        return with_first_words_ahead(answer)
+
+
+def _aside(answer: Screen | None, said: object, *, is_amid_form: bool) -> Screen | None:
+    """Leave an open question or confirmation its buttons; files of an album share one answer."""
+    is_aside = is_amid_form or isinstance(said, Typed)
+    return replace(answer, kept=True) if answer and is_aside else answer
+
+
+def _first(request: Request, answers: Iterable[Callable[[], Screen | None]]) -> Screen | None:
+    """Return the first answer; a feature that refuses has answered."""
+    try:
+        with request.store.undoable():
+            return next((answer for say in answers if (answer := say())), None)
+    except Refusal as refusal:
+        request.receipts.clear()
+        return Screen((refused(refusal),), refused=True)
+
+
+def _with_correction(answer: Screen) -> Screen:
+    """Say that an earlier answer is taken as it reads now; the form stands where it stood."""
+    said = () if answer.refused else (Text("form-corrected"),)
+    return replace(answer, paragraphs=(*said, *answer.paragraphs))
+
+
+def _only_private(request: Request) -> Screen:
+    link = Button(Text("group-open-private"), url=request.house.identity.link)
+    return screen(Text("group-only-private"), buttons=[[link]])
+
+
+def may_press(request: Request, route: Route, press: Press) -> bool:
+    """Tell whether somebody may press it; one about a meeting is for its officers too."""
+    meeting_id = getattr(press, "meeting_id", 0)
+    return is_allowed(request.actor, route.action, meeting_id=meeting_id)
+
+
+def offered(request: Request, answer: Screen) -> Screen:
+    """Leave out the buttons of a door that the cluster does not have.
+
+    Whoever has a part of the organisers' does not see those that only organisers may press.
+    """
+    is_helper = Role.ORGANISER not in request.actor.roles and has_part(request.actor)
+
+    def is_offered(press: Press | None) -> bool:
+        if press is None:
+            return True
+        route = request.house.routes[type(press)]
+        has_door = not route.door or route.door in request.house.doors
+        return has_door and (not is_helper or may_press(request, route, press))
+
+    rows = (tuple(b for b in row if is_offered(b.press)) for row in answer.buttons)
+    return replace(answer, buttons=tuple(row for row in rows if row))

@@ -1,0 +1,94 @@
+"""Draws the files of approved minutes after the commit, keeps them, and sends them to everybody."""
+
+from __future__ import annotations
+
+from hashlib import sha256
+from typing import TYPE_CHECKING
+
+import structlog
+
+from bot.core.delivery.channel import NotDelivered
+from bot.core.inbound.reply import drawn
+from bot.core.worker import Loop
+from bot.meetings.minutes_approval.services import corrected_by_hand, draw, publish
+from bot.ui.request import Occasion
+from storage.database import Busy
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from datetime import datetime
+
+    from bot.core.file_store import Shelf
+    from bot.ui.app_context import House
+    from storage.database import Database
+    from storage.store import Store
+
+log = structlog.get_logger("veche.printing")
+
+
+class Printing(Loop):
+    """Prints what waits in `minutes`; what a kill has interrupted is drawn again."""
+
+    name = "printing"
+
+    def __init__(
+        self,
+        database: Database,
+        house: House,
+        shelf: Shelf,
+        *,
+        now: Callable[[], datetime],
+        committed: Callable[[], None],
+    ) -> None:
+        """`committed` is called when messages wait in the outbox."""
+        super().__init__()
+        self._database = database
+        self._house = house
+        self._shelf = shelf
+        self._now = now
+        self._committed = committed
+
+    async def print_waiting(self) -> None:
+        """Draw and send everything that was approved."""
+        for meeting_id in await self._database.read(lambda s: s.minutes.list_to_publish()):
+            await self._print(meeting_id)
+
+    async def _print(self, meeting_id: int) -> None:
+        reference, number = await self._drawn(meeting_id)
+        corrected = await self._corrected(meeting_id)
+
+        def send(store: Store) -> None:
+            publish(self._at(store), meeting_id, reference, number, corrected=corrected)
+
+        await self._database.transaction(send)
+        self._committed()
+
+    async def _turn(self) -> None:
+        await self.print_waiting()
+
+    def _at(self, store: Store) -> Occasion:
+        return Occasion(self._now(), store, self._house)
+
+    async def _corrected(self, meeting_id: int) -> str:
+        """Return where the file is that was corrected by hand, under its own name; "" for none."""
+        found = await self._database.read(lambda s: corrected_by_hand(self._at(s), meeting_id))
+        if found is None:
+            return ""
+        reference, name = found
+        try:
+            return await self._shelf.put(name, await self._shelf.bring(reference))
+        except NotDelivered as failure:
+            log.warning("minutes keep the name of their file", meeting=meeting_id, exc_info=failure)
+            return reference
+
+    async def _drawn(self, meeting_id: int) -> tuple[str, str]:
+        """Return where the file is and its hash; minutes go out also when it cannot be drawn."""
+        try:
+            paper = await self._database.read(lambda store: draw(self._at(store), meeting_id))
+            content = await drawn(paper)
+        except Busy:
+            raise
+        except Exception as bug:
+            log.exception("minutes go out without a file", meeting=meeting_id, exc_info=bug)
+            return "", ""
+        return await self._shelf.put(paper.name, content), sha256(content).hexdigest()

@@ -1,0 +1,100 @@
+"""Does what must happen at a certain time, once."""
+
+from __future__ import annotations
+
+from contextlib import nullcontext
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+import structlog
+
+from bot.core.worker import Loop
+from bot.ui.request import Due
+from storage.database import Busy
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+    from datetime import datetime
+
+    from bot.core.failpoints import FailPoints
+    from bot.ui.app_context import House
+    from bot.ui.feature import JobHandler
+    from storage.database import Database
+    from storage.due_work import Work
+    from storage.store import Store
+
+AT_ONCE = 100
+SECONDS_BEFORE_ANOTHER_TRY = timedelta(seconds=30)
+TRIES = 3
+
+log = structlog.get_logger("veche.clockwork")
+
+
+class Clockwork(Loop):
+    """Does the work of the table `due_work`, each kind by the function that its feature names.
+
+    Work is claimed in the same transaction in which it is done: a process that is killed leaves it
+    either done or waiting. When the clock jumps, work is early or late; its feature decides what
+    that means. What was due before a backup was restored may have been done: it is done again, but
+    its messages wait for an organiser's word.
+    """
+
+    name = "clockwork"
+
+    def __init__(
+        self,
+        database: Database,
+        house: House,
+        serves: Mapping[str, JobHandler],
+        *,
+        now: Callable[[], datetime],
+        failpoints: FailPoints,
+        committed: Callable[[], None],
+    ) -> None:
+        """`committed` is called after each commit, so that the outbox looks for new messages."""
+        super().__init__()
+        self._database = database
+        self._house = house
+        self._serves = serves
+        self._now = now
+        self._failpoints = failpoints
+        self._committed = committed
+
+    async def _turn(self) -> None:
+        await self.serve_due()
+
+    async def serve_due(self) -> None:
+        """Do everything that is due now."""
+        while await self._database.transaction(self._serve_some):
+            self._failpoints.reach("due-committed")
+            self._committed()
+
+    def _serve_some(self, store: Store) -> int:
+        now = self._now()
+        due = store.due_work.list_due(now, many=AT_ONCE)
+        restored_at = store.restoration.find_moment() if due else None
+        for work in due:
+            was_before = restored_at is not None and work.due_at <= restored_at
+            with store.restoration.holding() if was_before else nullcontext():
+                self._serve(store, work, now)
+        if due:
+            self._failpoints.reach("due-before-commit")
+        return len(due)
+
+    def _serve(self, store: Store, work: Work, now: datetime) -> None:
+        try:
+            with store.undoable():
+                if store.due_work.take(work, now):
+                    occasion = Due(now, store, self._house, work.about, work.due_at)
+                    self._serves[work.kind](occasion)
+        except Busy:
+            raise
+        except Exception as bug:
+            log.exception("due work failed", kind=work.kind, about=work.about, exc_info=bug)
+            self._put_off(store, work, now)
+
+    def _put_off(self, store: Store, work: Work, now: datetime) -> None:
+        if work.tries + 1 >= TRIES:
+            store.due_work.give_up(work, now)
+            return
+        store.due_work.put_off(work, now + SECONDS_BEFORE_ANOTHER_TRY)

@@ -1,0 +1,175 @@
+"""Everything that people can do with the bot: one visible tuple of features."""
+
+from __future__ import annotations
+
+import hmac
+import secrets
+from functools import cache, partial
+from typing import TYPE_CHECKING
+
+from bot.announcements.composing.handlers import FEATURE as COMPOSING
+from bot.announcements.corrections.handlers import FEATURE as CORRECTIONS
+from bot.announcements.delivery_status.handlers import FEATURE as DELIVERY_STATUS
+from bot.announcements.group_chats.handlers import FEATURE as GROUP_CHATS
+from bot.announcements.overview.handlers import FEATURE as ANNOUNCEMENTS_OVERVIEW
+from bot.announcements.preferences.handlers import FEATURE as PREFERENCES
+from bot.announcements.sending.handlers import FEATURE as SENDING
+from bot.ballots.closing.handlers import FEATURE as CLOSING
+from bot.ballots.dissents.handlers import FEATURE as DISSENTS
+from bot.ballots.legal_form_guide.handlers import FEATURE as LEGAL_FORM_GUIDE
+from bot.ballots.manual_votes.handlers import FEATURE as MANUAL_VOTES
+from bot.ballots.opening.handlers import FEATURE as OPENING
+from bot.ballots.overview.handlers import FEATURE as BALLOTS_OVERVIEW
+from bot.ballots.reminders.services import FEATURE as BALLOTS_REMINDERS
+from bot.ballots.results.handlers import FEATURE as RESULTS
+from bot.ballots.voting.handlers import FEATURE as VOTING
+from bot.core.delivery.outbox import OF_THE_HOUSE
+from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
+from bot.home.inquiries.handlers import FEATURE as INQUIRIES
+from bot.home.menu.handlers import FEATURE as MENU
+from bot.home.menu.handlers import commands_for, show_menu
+from bot.meetings.action_items.handlers import FEATURE as ACTION_ITEMS
+from bot.meetings.agenda.handlers import FEATURE as AGENDA
+from bot.meetings.attendance.handlers import FEATURE as ATTENDANCE
+from bot.meetings.minutes.handlers import FEATURE as MINUTES
+from bot.meetings.minutes_approval.handlers import FEATURE as MINUTES_APPROVAL
+from bot.meetings.notes.handlers import FEATURE as NOTES
+from bot.meetings.overview.handlers import FEATURE as MEETINGS_OVERVIEW
+from bot.meetings.reminders.handlers import FEATURE as MEETINGS_REMINDERS
+from bot.meetings.rsvp.handlers import FEATURE as RSVP
+from bot.meetings.scheduling.handlers import FEATURE as SCHEDULING
+from bot.people.accounts.handlers import FEATURE as ACCOUNTS
+from bot.people.application_review.handlers import FEATURE as APPLICATION_REVIEW
+from bot.people.applications.handlers import FEATURE as APPLICATIONS
+from bot.people.directory.handlers import FEATURE as DIRECTORY
+from bot.people.membership.handlers import FEATURE as MEMBERSHIP
+from bot.people.non_responders.handlers import FEATURE as NON_RESPONDERS
+from bot.people.onboarding.handlers import FEATURE as ONBOARDING
+from bot.people.onboarding.handlers import come_in
+from bot.people.organisations.handlers import FEATURE as ORGANISATIONS
+from bot.people.powers_of_attorney.handlers import FEATURE as POWERS_OF_ATTORNEY
+from bot.people.privacy.handlers import FEATURE as PRIVACY
+from bot.people.representatives.handlers import FEATURE as REPRESENTATIVES
+from bot.people.second_approval.handlers import FEATURE as SECOND_APPROVAL
+from bot.people.spreadsheets.handlers import FEATURE as SPREADSHEETS
+from bot.people.staff.handlers import FEATURE as STAFF
+from bot.roadmap.milestones.handlers import FEATURE as MILESTONES
+from bot.roadmap.overview.handlers import FEATURE as ROADMAP_OVERVIEW
+from bot.roadmap.planning.handlers import FEATURE as PLANNING
+from bot.roadmap.reminders.handlers import FEATURE as ROADMAP_REMINDERS
+from bot.ui.app_context import House, Identity
+from bot.ui.callbacks import Codec
+from bot.ui.feature import Command, Feature, merge_features
+from bot.ui.forms.handlers import ROUTES
+from bot.ui.i18n import Language, Texts
+from bot.ui.rendering import Voice
+from bot.ui.screen import Text
+
+if TYPE_CHECKING:
+    from bot.config.settings import Settings
+    from bot.ui.permissions import Role
+    from bot.ui.request import Request
+    from bot.ui.screen import Screen
+
+FEATURES = (
+    MENU,
+    AFTER_RESTORE,
+    ONBOARDING,
+    ORGANISATIONS,
+    DIRECTORY,
+    SPREADSHEETS,
+    POWERS_OF_ATTORNEY,
+    REPRESENTATIVES,
+    SECOND_APPROVAL,
+    NON_RESPONDERS,
+    MEMBERSHIP,
+    ACCOUNTS,
+    MEETINGS_OVERVIEW,
+    RSVP,
+    AGENDA,
+    MEETINGS_REMINDERS,
+    ATTENDANCE,
+    MINUTES,
+    NOTES,
+    MINUTES_APPROVAL,
+    ACTION_ITEMS,
+    SCHEDULING,
+    APPLICATIONS,
+    APPLICATION_REVIEW,
+    ANNOUNCEMENTS_OVERVIEW,
+    COMPOSING,
+    SENDING,
+    DELIVERY_STATUS,
+    GROUP_CHATS,
+    CORRECTIONS,
+    PREFERENCES,
+    STAFF,
+    BALLOTS_OVERVIEW,
+    VOTING,
+    OPENING,
+    MANUAL_VOTES,
+    CLOSING,
+    DISSENTS,
+    BALLOTS_REMINDERS,
+    RESULTS,
+    LEGAL_FORM_GUIDE,
+    PRIVACY,
+    ROADMAP_OVERVIEW,
+    PLANNING,
+    MILESTONES,
+    ROADMAP_REMINDERS,
+    INQUIRIES,  # last: takes the messages that no other feature has handled
+)
+
+_BUILT_IN = Feature(routes=ROUTES, before_send=OF_THE_HOUSE)
+ALL_FEATURES = merge_features((_BUILT_IN, *FEATURES))
+
+
+def build_house(settings: Settings) -> House:
+    """Build what does not change while the process lives."""
+    return House(
+        cluster_name=settings.cluster_name,
+        operator_name=settings.operator_name,
+        operator_address=settings.operator_address,
+        zone=settings.time_zone,
+        default_language=Language(settings.default_language),
+        voice=Voice(Texts(settings.time_zone), _codec()),
+        features=ALL_FEATURES,
+        home=show_home,
+        new_ref=lambda: secrets.token_hex(8),
+        disguise=partial(_keyed_hash, _key_of(settings)),
+        identity=Identity(),
+        doors=settings.doors,
+        pages=settings.public_url,
+    )
+
+
+def _key_of(settings: Settings) -> str:
+    """Return a secret that is not in the database."""
+    return settings.bot_token.get_secret_value() or settings.mail_url.get_secret_value()
+
+
+def _keyed_hash(key: str, address: str) -> str:
+    """Return what nobody can turn back without the key, which is not in the database."""
+    return hmac.new(key.encode(), address.encode(), "sha256").hexdigest()
+
+
+@cache  # the sandbox builds its product twice
+def _codec() -> Codec:
+    routes = ALL_FEATURES.routes
+    return Codec(route.trigger for route in routes if not isinstance(route.trigger, str))
+
+
+def show_home(request: Request, _trigger: object) -> Screen:
+    """Greet a stranger; show everybody else their menu."""
+    if request.actor.person_id is None:
+        return come_in(request, Command("start"))
+    return show_menu(request, None)
+
+
+def list_commands(
+    house: House, roles: frozenset[Role], language: Language
+) -> list[tuple[str, str]]:
+    """Return the commands of a person's roles, each with what it does."""
+    say = house.voice.texts.plain
+    return [(name, say(Text(f"command-{name}"), language)) for name in commands_for(roles)]

@@ -1,0 +1,85 @@
+"""Dates in documents: 05.07.2016 or 5 July 2016, past ones too."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from datetime import date
+
+from bot.refusal import Refusal
+from bot.ui.parsing.date_grammar import MONTHS, existing_date, full_year
+from bot.ui.parsing.text import clean
+
+_DAY = r"(?P<day>[0-9]{1,2})(?:-?го|st|nd|rd|th)?"
+_YEAR = r"(?P<year>[0-9]{4}|[0-9]{2})"
+_DATE_SHAPES = tuple(
+    re.compile(shape, re.IGNORECASE)
+    for shape in (
+        rf"(?P<day>[0-9]{{1,2}})(?P<mark>[.-])(?P<month>[0-9]{{1,2}})(?P=mark){_YEAR}",
+        r"(?P<year>[0-9]{4})(?P<mark>[.-])(?P<month>[0-9]{1,2})(?P=mark)(?P<day>[0-9]{1,2})",
+        rf"{_DAY} ?(?P<word>[^\W\d_]+)\.?(?:[ ,] ?{_YEAR})?",
+        rf"(?P<word>[^\W\d_]+)\.? ?{_DAY}(?:[ ,] ?{_YEAR})?",
+    )
+)
+_YEAR_WORD = re.compile(r"(?<=[0-9]) ?(?:года|год|г\.?)?[.,;]*$", re.IGNORECASE)
+_FIRST_YEAR = 1900
+_YEARS_AHEAD = 100
+
+
+def calendar_date(text: str, today: date) -> date:
+    """Understand 05.07.2016, 5.7.16, 2016-07-05, 5 июля 2016 г., «5» июля 2016 and 5 July 2016.
+
+    A year of two digits lies at most 30 years after `today`. A date without a year is refused with
+    this year's date as the suggestion; 05/07/2016 is refused, for it means two dates.
+    """
+    typed = clean(text, limit=60)
+    bare = _YEAR_WORD.sub("", re.sub("[«»\"“”„']", "", typed))
+    found = next(filter(None, (shape.fullmatch(bare) for shape in _DATE_SHAPES)), None)
+    if found is None:
+        raise Refusal("answers-date-shape", typed=typed)
+    parts = found.groupdict()
+    month = _month(parts, typed=typed)
+    if parts["year"] is None:
+        raise _year_missing(int(parts["day"]), month, today=today)
+    year = full_year(parts["year"], today=today)
+    if not _FIRST_YEAR <= year <= today.year + _YEARS_AHEAD:
+        raise Refusal("answers-date-year", year=parts["year"])
+    return existing_date(year, month, int(parts["day"]))
+
+
+def _month(parts: dict[str, str], *, typed: str) -> int:
+    word = parts.get("word")
+    if word is None:
+        return int(parts["month"])
+    if word.lower() not in MONTHS:
+        raise Refusal("answers-date-shape", typed=typed)
+    return MONTHS[word.lower()]
+
+
+def _year_missing(day: int, month: int, *, today: date) -> Refusal:
+    try:
+        this_year = date(today.year, month, day)
+    except ValueError:
+        return Refusal("answers-date-year-missing")
+    shown = f"{this_year:%d.%m.%Y}"
+    return Refusal("answers-date-year-missing-fix", suggestion=shown, date=shown)
+
+
+def checked_date(text: str, today: date, *, check: Callable[[date], None]) -> str:
+    """Read a day that passes the check; a guess that would not pass is not offered."""
+    try:
+        day = calendar_date(text, today)
+    except Refusal as refusal:
+        if refusal.suggestion and not _passes(calendar_date(refusal.suggestion, today), check):
+            raise Refusal("answers-date-year-missing") from None
+        raise
+    check(day)
+    return day.isoformat()
+
+
+def _passes(day: date, check: Callable[[date], None]) -> bool:
+    try:
+        check(day)
+    except Refusal:
+        return False
+    return True
