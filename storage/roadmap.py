@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Dossier, Milestone, MilestoneStatus, Phase, Report
 from bot.roadmap.reminders.rules import REMINDERS
-from storage.people.persons import Reader, reader
+from storage.people.people import Reader, reader
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

@@ -5,61 +5,44 @@ from __future__ import annotations
 from functools import cached_property
 from typing import TYPE_CHECKING, TypeVar
 
-from storage.announcements.acknowledgements import Acknowledgements
-from storage.announcements.campaigns import Announcements
-from storage.announcements.chats import Chats
-from storage.announcements.corrections import Corrections
-from storage.announcements.follow_ups import FollowUps
-from storage.announcements.manuscripts import Manuscripts
-from storage.announcements.pauses import Pauses
+from storage.after_restore import Restoration
+from storage.announcements.announcements import Announcements, Manuscripts, Pauses
+from storage.announcements.corrections import Corrections, FollowUps
+from storage.announcements.delivery_status import Acknowledgements, Reports
+from storage.announcements.group_chats import Chats
 from storage.announcements.preferences import Preferences
-from storage.announcements.reports import Reports
-from storage.attempts import Attempts
-from storage.ballots.decisions import Decisions
+from storage.ballots.ballots import Ballots, Headcounts
 from storage.ballots.dissents import Dissents
-from storage.ballots.headcounts import Headcounts
-from storage.ballots.votes import Ballots
-from storage.deliveries import Deliveries
+from storage.ballots.results import Decisions
 from storage.drafts import Drafts
-from storage.due_work import DueWork
+from storage.emails import Letters
 from storage.files import Files
 from storage.inbox import Inbox
+from storage.inquiries import Questions, UnaddressedTexts
+from storage.jobs import DueWork
 from storage.journal import Journal
-from storage.letters import Letters
 from storage.live_cards import LiveCards
-from storage.meetings.agendas import Meetings
-from storage.meetings.attendance import Attendance
-from storage.meetings.duties import Duties
-from storage.meetings.hall_codes import HallCodes
-from storage.meetings.materials import Materials
+from storage.meetings.action_items import Duties
+from storage.meetings.agenda import Materials, Preparation
+from storage.meetings.attendance import Attendance, HallCodes
+from storage.meetings.meetings import MeetingRoles, Meetings
 from storage.meetings.minutes import Minutes
-from storage.meetings.offices import MeetingRoles
-from storage.meetings.preparation import Preparation
-from storage.meetings.replies import Replies
-from storage.notices import Notices
-from storage.people.acquaintances import Acquaintances
-from storage.people.amendments import Amendments
+from storage.meetings.rsvp import Replies
+from storage.outbox import Attempts, Deliveries, Notices
+from storage.people.accounts import Doors
 from storage.people.applications import Applications
-from storage.people.directory import Directory
-from storage.people.doors import Doors
-from storage.people.handovers import Handovers
-from storage.people.invitations import Invitations
-from storage.people.mandates import Mandates
-from storage.people.organisations import Organisations
-from storage.people.organisers import Organisers
-from storage.people.own_acts import OwnActs
-from storage.people.persons import People
-from storage.people.powers import Powers
-from storage.people.proposals import Proposals
-from storage.people.roles import Roles
-from storage.people.searches import Searches
-from storage.people.silent import Silent
-from storage.people.uploads import Uploads
-from storage.questions import Questions
-from storage.restoration import Restoration
+from storage.people.directory import Acquaintances, Directory, Searches
+from storage.people.non_responders import Silent
+from storage.people.onboarding import Invitations
+from storage.people.organisations import Amendments, Organisations
+from storage.people.people import OwnActs, People
+from storage.people.powers_of_attorney import Powers
+from storage.people.representatives import Handovers, Mandates
+from storage.people.second_approval import Proposals
+from storage.people.spreadsheets import Uploads
+from storage.people.staff import Organisers, Roles
 from storage.roadmap import Roadmap
 from storage.sessions import Sessions
-from storage.unaddressed import UnaddressedTexts
 
 if TYPE_CHECKING:
     from collections.abc import Callable

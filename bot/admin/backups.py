@@ -24,7 +24,7 @@ from bot.admin.progress_bar import UNSEEN, Progress, Told, shown
 from bot.config.errors import Halt
 from bot.config.settings import Settings
 from bot.core.clock import clock
-from storage.looking import copy_database, find_damage
+from storage.readonly import copy_database, find_damage
 
 DATABASE = "veche.db"
 MANIFEST = "manifest.json"

@@ -19,8 +19,8 @@ from bot.config.errors import Halt
 from bot.config.settings import Settings
 from bot.core.delivery.channel import NotDelivered
 from bot.people.privacy.rules import Identity
-from storage.looking import look
 from storage.migrations.migrate import NewerSchema, OlderSchema, UnsupportedSchemaError
+from storage.readonly import look
 from storage.store import Store
 
 T = TypeVar("T")

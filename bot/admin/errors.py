@@ -8,13 +8,13 @@ from bot.admin.backups import copies_of
 from bot.config.errors import Halt
 from bot.config.settings import Settings
 from storage.database import is_unavailable
-from storage.looking import find_damage
 from storage.migrations.migrate import (
     BASELINE_RELEASE,
     NewerSchema,
     OlderSchema,
     UnsupportedSchemaError,
 )
+from storage.readonly import find_damage
 
 
 def in_words(error: Exception, settings: Settings) -> str:

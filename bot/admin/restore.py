@@ -26,8 +26,8 @@ from bot.people.privacy.services import erase
 from bot.registry import build_house
 from bot.ui.request import Occasion
 from storage.database import open_database
-from storage.looking import list_erased
 from storage.migrations.migrate import BASELINE_RELEASE, NewerSchema, UnsupportedSchemaError
+from storage.readonly import list_erased
 from storage.store import Store
 
 BESIDE = ("", "-wal", "-shm")

@@ -183,7 +183,7 @@ class _Sentences:
 
 @cache  # the sandbox builds its product twice
 def _sentences(folder: Path, language: Language) -> _Sentences:
-    paths = sorted((folder / language).glob("*.ftl"))
+    paths = sorted((folder / language).rglob("*.ftl"))
     return _Sentences((path.read_text(encoding="utf-8") for path in paths), language)
 
 

@@ -1,69 +1,85 @@
-# The report of the delivery: by organisation, whom to phone, the table, the text of a letter.
+# The papers of a meeting: minutes, extract, attendance sheet, votes by name, summary.
 
-reports-finished = <b>Sending of announcement No. { $number } has ended.</b>
-reports-by-organisation = By organisation
-reports-heading = <b>Announcement No. { $number }: who has received it</b>
-    The figures are people in each organisation. Anyone who acts for two organisations is counted in both.
-reports-counts = { $name }: delivered to { $sent } of { $people }{ $letters ->
-        [0] {""}
-       *[other] , of these by e-mail: { $letters }
-    }{ $waiting ->
-        [0] {""}
-       *[other] , being sent: { $waiting }
-    }{ $blocked ->
-        [0] {""}
-       *[other] , out of reach: { $blocked }
-    }{ $silent ->
-        [0] {""}
-       *[other] , never logged in: { $silent }
-    }{ $failed ->
-        [0] {""}
-       *[other] , not delivered: { $failed }
-    }{ $cancelled ->
-        [0] {""}
-       *[other] , cancelled: { $cancelled }
-    }{ $unsure ->
-        [0] {""}
-       *[other] , possibly twice: { $unsure }
-    }{ $acknowledged ->
-        [0] {""}
-       *[other] , acknowledged: { $acknowledged }
-    }{ $told }
-reports-noted = {""}, noted by an organiser: { $source }
+paper-language = en-GB
+paper-day = { $day }
 
-reports-whom = Whom to phone
-reports-table = Table (XLSX)
-reports-letter = Text for an e-mail
+paper-minutes = MINUTES No. { NUMBER($number, useGrouping: 0) } of { $day }
+paper-when = Date and time
+paper-when-held = { $day }, { $hours }
+paper-where = Place
+paper-form = Form
+paper-chair = Chair
+paper-secretary = Secretary
+paper-counting = Counting commission
+paper-counts = Counting commission
 
-reports-holders = <b>These people still have the earlier text, and it cannot be removed. Please phone them:</b>
-reports-holder = { $name }, { $organisation }: { $phone }
-reports-holder-told = { $name }, { $organisation }: { $phone } (has received the notice of withdrawal)
-reports-holder-chat = { $name }: delete the announcement there yourself
-reports-no-phone = we have no phone number
-reports-all-holders = Who still has the text
-reports-table-caption = Delivery report for announcement No. { $number }: one row per recipient.
-reports-sheet = Announcement { $number }
-reports-column-organisation = Organisation
-reports-column-person = Person
-reports-column-state = Status
-reports-column-door = Delivered by
-reports-column-when = When
-reports-column-acknowledged = Acknowledged
-reports-column-told = Told some other way
-reports-column-told-at = When told
-reports-fate-delivered = delivered
-reports-fate-twice = delivered, possibly twice
-reports-fate-waiting = being sent
-reports-fate-blocked = out of reach: messages do not arrive
-reports-fate-never-started = never logged in
-reports-fate-cancelled = not sent: withdrawn or stopped
-reports-fate-failed = not delivered
-reports-fate-nobody = not sent: no representative, or the topic is muted
+paper-present = Present
+paper-quorum = Registered: { $registered } of { $eligible } { $eligible ->
+        [one] participant
+       *[other] participants
+    } with a vote ({ $percent }%), { $in_person } in person and { $online } online. There is a quorum.
+paper-no-quorum = Registered: { $registered } of { $eligible } { $eligible ->
+        [one] participant
+       *[other] participants
+    } with a vote ({ $percent }%), { $in_person } in person and { $online } online. There is no quorum.
+paper-present-in-annex = { $count } { $count ->
+        [one] organisation is
+       *[other] organisations are
+    } listed in annex No. { $number }.
+paper-invited = Invited without a vote
+paper-online = online
+paper-column-number = No.
+paper-column-organisation = Organisation
+paper-column-person = Representative
+paper-column-authority = Authority
+paper-column-signature = Signature
 
-reports-letter-text = <b>Announcement No. { $number }: text for an e-mail</b>
+paper-agenda = Agenda
+paper-reworded = reworded after the notice, which said “{ $was }”
+paper-reworded-for = Reworded after the notice. Reason for deciding it: { $reason }
+paper-added = added later
+paper-added-for = Added later: { $reason }
+paper-heard = HEARD: { $title }
+paper-speaker = Speaker: { $name }
+paper-spoke = DISCUSSION:
+paper-resolved = RESOLVED:
+paper-proposed = PROPOSED:
+paper-votes = Votes: { $votes }.
+paper-against = Voted against and asked to have it recorded: { $names }.
+paper-entered = Votes entered by an organiser: { $votes }.
+paper-opinion = Special opinion, { $whose }:
 
-    <pre>{ $text }</pre>
-reports-letter-file = { $files ->
-        [1] The announcement has an attachment: add it to the e-mail yourself.
-       *[other] The announcement has { $files } attachments: add them to the e-mail yourself.
-    }
+paper-assignments = Assignments
+paper-column-task = Assignment
+paper-column-who = Responsible
+paper-column-due = Due
+paper-annexes = Annexes
+paper-annex = Annex No. { $number }
+paper-annex-of = to minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
+
+paper-extract = EXTRACT from minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
+paper-extract-draft = EXTRACT from draft minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
+paper-extract-true = This extract is true to the minutes.
+
+paper-attendance = ATTENDANCE SHEET
+paper-voting = Participants with a vote
+paper-by-name = VOTES BY NAME
+paper-column-choice = Vote
+paper-column-count = Number
+paper-column-organisations = Organisations
+paper-not-voted = did not vote
+paper-absent = absent
+
+paper-summary = SUMMARY FOR MANAGEMENT, { $day }
+paper-participants = Participants
+paper-next-meeting = Next meeting
+paper-decided = { $source }: { $text }
+paper-last-decisions = Latest decisions
+paper-road-map = Road map
+paper-column-phase = Phase
+paper-column-done = Done
+paper-column-following = Next milestone
+paper-done-of = { $done } of { $planned }
+paper-overdue = Overdue: { $count }
+paper-open-assignments = Open assignments: { $count }
+paper-more = And { $count } more.

@@ -1,69 +1,85 @@
-# Отчёт о доставке: по организациям, кому позвонить, таблица, текст для письма.
+# Бумаги собрания: протокол, выписка, лист регистрации, поимённые голоса, сводка.
 
-reports-finished = <b>Рассылка объявления № { $number } завершена.</b>
-reports-by-organisation = По организациям
-reports-heading = <b>Объявление № { $number }: кто получил</b>
-    Число людей по организациям. Кто действует за две организации, посчитан в каждой.
-reports-counts = { $name }: доставлено { $sent } из { $people }{ $letters ->
-        [0] {""}
-       *[other] , из них письмом { $letters }
-    }{ $waiting ->
-        [0] {""}
-       *[other] , отправляется { $waiting }
-    }{ $blocked ->
-        [0] {""}
-       *[other] , вне связи { $blocked }
-    }{ $silent ->
-        [0] {""}
-       *[other] , ещё не входили { $silent }
-    }{ $failed ->
-        [0] {""}
-       *[other] , не доставлено { $failed }
-    }{ $cancelled ->
-        [0] {""}
-       *[other] , отменено { $cancelled }
-    }{ $unsure ->
-        [0] {""}
-       *[other] , возможно дважды { $unsure }
-    }{ $acknowledged ->
-        [0] {""}
-       *[other] , ознакомились { $acknowledged }
-    }{ $told }
-reports-noted = {""}, отмечено организатором: { $source }
+paper-language = ru-RU
+paper-day = { $day }
 
-reports-whom = Кому позвонить
-reports-table = Таблица (XLSX)
-reports-letter = Текст для письма
+paper-minutes = ПРОТОКОЛ № { NUMBER($number, useGrouping: 0) } от { $day }
+paper-when = Дата и время
+paper-when-held = { $day }, { $hours }
+paper-where = Место
+paper-form = Форма
+paper-chair = Председательствующий
+paper-secretary = Секретарь
+paper-counting = Счётная комиссия
+paper-counts = Член счётной комиссии
 
-reports-holders = <b>Прежний текст остался, убрать его нельзя. Позвоните:</b>
-reports-holder = { $name }, { $organisation }: { $phone }
-reports-holder-told = { $name }, { $organisation }: { $phone } (сообщение об отзыве дошло)
-reports-holder-chat = { $name }: удалите там объявление сами
-reports-no-phone = телефона у нас нет
-reports-all-holders = У кого остался текст
-reports-table-caption = Отчёт о доставке объявления № { $number }: по строке на каждого получателя.
-reports-sheet = Объявление { $number }
-reports-column-organisation = Организация
-reports-column-person = Человек
-reports-column-state = Состояние
-reports-column-door = Как доставлено
-reports-column-when = Когда
-reports-column-acknowledged = Ознакомлен
-reports-column-told = Как сообщено иначе
-reports-column-told-at = Когда сообщено иначе
-reports-fate-delivered = доставлено
-reports-fate-twice = доставлено, возможно дважды
-reports-fate-waiting = отправляется
-reports-fate-blocked = вне связи: сообщения не доходят
-reports-fate-never-started = входа ещё не было
-reports-fate-cancelled = не отправлено: отозвано или остановлено
-reports-fate-failed = не доставлено
-reports-fate-nobody = не отправлялось: нет представителя или тема отключена
+paper-present = Присутствовали
+paper-quorum = Зарегистрировано { $registered } из { $eligible } { $eligible ->
+        [one] участника
+       *[other] участников
+    } с правом голоса ({ $percent } %): очно — { $in_person }, дистанционно — { $online }. Кворум имеется.
+paper-no-quorum = Зарегистрировано { $registered } из { $eligible } { $eligible ->
+        [one] участника
+       *[other] участников
+    } с правом голоса ({ $percent } %): очно — { $in_person }, дистанционно — { $online }. Кворума нет.
+paper-present-in-annex = Список { $count } { $count ->
+        [one] организации
+       *[other] организаций
+    } — в приложении № { $number }.
+paper-invited = Приглашённые без права голоса
+paper-online = дистанционно
+paper-column-number = №
+paper-column-organisation = Организация
+paper-column-person = Представитель
+paper-column-authority = Полномочия
+paper-column-signature = Подпись
 
-reports-letter-text = <b>Объявление № { $number }: текст для письма</b>
+paper-agenda = Повестка дня
+paper-reworded = формулировка изменена после извещения: было «{ $was }»
+paper-reworded-for = Формулировка изменена после извещения. Основание для решения: { $reason }
+paper-added = включено дополнительно
+paper-added-for = Включено дополнительно: { $reason }
+paper-heard = СЛУШАЛИ: { $title }
+paper-speaker = Докладчик: { $name }
+paper-spoke = ВЫСТУПИЛИ:
+paper-resolved = РЕШИЛИ:
+paper-proposed = ПРЕДЛОЖЕНО:
+paper-votes = Голосовали: { $votes }.
+paper-against = Голосовали против и просили внести это в протокол: { $names }.
+paper-entered = Голоса внесены организатором: { $votes }.
+paper-opinion = Особое мнение, { $whose }:
 
-    <pre>{ $text }</pre>
-reports-letter-file = { $files ->
-        [1] К объявлению приложен файл: вложите его в письмо отдельно.
-       *[other] К объявлению приложены файлы ({ $files }): вложите их в письмо отдельно.
-    }
+paper-assignments = Поручения
+paper-column-task = Поручение
+paper-column-who = Ответственный
+paper-column-due = Срок
+paper-annexes = Приложения
+paper-annex = Приложение № { $number }
+paper-annex-of = к протоколу № { NUMBER($number, useGrouping: 0) } от { $day }
+
+paper-extract = ВЫПИСКА из протокола № { NUMBER($number, useGrouping: 0) } от { $day }
+paper-extract-draft = ВЫПИСКА из проекта протокола № { NUMBER($number, useGrouping: 0) } от { $day }
+paper-extract-true = Выписка верна.
+
+paper-attendance = ЛИСТ РЕГИСТРАЦИИ
+paper-voting = Участники с правом голоса
+paper-by-name = ПОИМЁННОЕ ГОЛОСОВАНИЕ
+paper-column-choice = Голос
+paper-column-count = Число
+paper-column-organisations = Организации
+paper-not-voted = не голосовали
+paper-absent = отсутствовали
+
+paper-summary = СВОДКА ДЛЯ РУКОВОДСТВА на { $day }
+paper-participants = Участники
+paper-next-meeting = Ближайшее собрание
+paper-decided = { $source }: { $text }
+paper-last-decisions = Последние решения
+paper-road-map = Дорожная карта
+paper-column-phase = Этап
+paper-column-done = Выполнено
+paper-column-following = Ближайшая веха
+paper-done-of = { $done } из { $planned }
+paper-overdue = Просрочено: { $count }
+paper-open-assignments = Поручения в работе: { $count }
+paper-more = И ещё { $count }.

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.ballots.dissents.rules import Dissent, Objector
-from storage.meetings.agendas import member
+from storage.meetings.meetings import member
 from storage.sql import Records, record
 
 if TYPE_CHECKING:

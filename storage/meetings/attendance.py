@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import asdict
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from bot.meetings.attendance.rules import Presence, RollLine
-from storage.meetings.agendas import seat
+from bot.meetings.attendance.rules import FORGOTTEN_AFTER, HallCode, Presence, RollLine, WrongCodes
+from storage.meetings.meetings import seat
 from storage.people.organisations import authority_of, columns_of
 from storage.sql import Records, dated, record
 
@@ -14,6 +16,8 @@ if TYPE_CHECKING:
 
     from bot.meetings.attendance.rules import Mode
     from bot.people.organisations.rules import Representative
+
+_code = partial(record, HallCode)
 
 
 class Attendance(Records):
@@ -90,3 +94,28 @@ def _line(row: Any) -> RollLine:  # noqa: ANN401 - a row of the driver
         return RollLine(seat(row), None)
     held = authority_of(row, legal_form=row["legal_form"])
     return RollLine(seat(row), record(Presence, row, authority=held))
+
+
+class HallCodes(Records):
+    """The codes of meetings whose registration is open."""
+
+    def list_open(self) -> list[HallCode]:
+        return self._sql.list_of("list_hall_codes", _code)
+
+    def keep(self, code: HallCode) -> None:
+        """Let people register by a code; that of an earlier opening goes, and so do wrong ones."""
+        self._sql.change("drop_wrong_codes")
+        self._sql.change("drop_hall_code", meeting_id=code.meeting_id)
+        self._sql.change("keep_hall_code", **asdict(code))
+
+    def find_wrong(self, person_id: int, now: datetime) -> WrongCodes | None:
+        """Return the wrong codes that somebody typed in the last hours."""
+        since = now - FORGOTTEN_AFTER
+        made = partial(record, WrongCodes)
+        return self._sql.find("find_wrong_codes", made, person_id=person_id, since=since)
+
+    def note_wrong(self, person_id: int, many: int, now: datetime) -> None:
+        self._sql.change("note_wrong_codes", person_id=person_id, many=many, at=now)
+
+    def forget_wrong(self, person_id: int) -> None:
+        self._sql.change("erase_wrong_codes_of", person_id=person_id)

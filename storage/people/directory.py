@@ -3,22 +3,39 @@
 from __future__ import annotations
 
 import json
+from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.directory.rules import Match, Matches, slips, stems, stems_of, telling
+from bot.people.directory.rules import (
+    Acquaintance,
+    Match,
+    Matches,
+    Part,
+    Search,
+    slips,
+    stems,
+    stems_of,
+    telling,
+)
 from storage.people.organisations import organisation
-from storage.sql import Records, record
+from storage.sql import EPOCH, Records, dated, record
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
+    from datetime import datetime
 
-    from bot.people.directory.rules import Search
     from bot.people.organisations.rules import Organisation
 
 _AT_ONCE = 100
 _BEYOND = "\U0010ffff"
 """Sorts behind every letter: what begins with a stem lies before the stem with this behind it."""
+
+_KEPT = timedelta(days=30)
+_search = partial(record, Search)
+
+
+_EVERYBODY = Search(0, "", "", Part.ANY, 0, EPOCH)
 
 
 class Directory(Records):
@@ -95,3 +112,94 @@ class Directory(Records):
 
     def _count_cards_with(self, word: list[str]) -> int:
         return int(self._sql.value("count_cards_with", stems=json.dumps(word), beyond=_BEYOND))
+
+
+class Searches(Records):
+    """The searches of the last weeks, each once for its person.
+
+    Whoever only looks, as on a page, leaves no trace: the list of everybody has the id 0 then.
+    """
+
+    def begin(
+        self,
+        person_id: int,
+        words: str,
+        now: datetime,
+        *,
+        cluster_role: str = "",
+        part: Part = Part.ANY,
+    ) -> Search:
+        """Begin at the first page; the same search is known by the same id as before."""
+        if self._sql.only_reads and not words and not cluster_role:
+            return _EVERYBODY
+        known = {"words": words, "cluster_role": cluster_role, "part": part}
+        return _search(self._sql.one("begin_search", person_id=person_id, looked_at=now, **known))
+
+    def get(self, search_id: int, person_id: int) -> Search:
+        if not search_id:
+            return _EVERYBODY
+        return self._sql.get(
+            "get_search", _search, "participants-search-gone", id=search_id, person_id=person_id
+        )
+
+    def find_latest(self, person_id: int) -> Search | None:
+        return self._sql.find("find_latest_search", _search, person_id=person_id)
+
+    def look(self, search: Search, page: int, now: datetime) -> None:
+        """Note that somebody sees a page of a search, or a card that they opened from there."""
+        if not self._sql.only_reads:
+            self._sql.change("look_at_search", id=search.id, page=page, looked_at=now)
+
+    def list_of(self, person_id: int) -> list[dict[str, object]]:
+        """Return what a person looked for in words, and when."""
+        return self._sql.list_of("list_searches_of", dated, person_id=person_id)
+
+    def forget_old(self, now: datetime) -> None:
+        self._sql.change("forget_old_searches", before=now - _KEPT)
+
+
+class Acquaintances(Records):
+    """Who asked whom, and whether a contact was given; the contact itself stays with its owner."""
+
+    def ask(self, asker_id: int, words: str, now: datetime, *, of: int, to: int) -> Acquaintance:
+        """Keep that somebody asks for the organisation `of` to hear from the organisation `to`."""
+        pair = {"from_organisation_id": of, "organisation_id": to}
+        return self.get(
+            self._sql.value("ask_for_contact", asker_id=asker_id, words=words, asked_at=now, **pair)
+        )
+
+    def get(self, acquaintance_id: int) -> Acquaintance:
+        acquaintance = partial(record, Acquaintance)
+        return self._sql.get(
+            "get_acquaintance", acquaintance, "acquaintance-none", id=acquaintance_id
+        )
+
+    def find_latest(self, *, of: int, to: int) -> Acquaintance | None:
+        """Return the last request of one organisation to another."""
+        pair = {"from_organisation_id": of, "organisation_id": to}
+        return next(iter(self._each(self._sql.all("find_latest_acquaintance", **pair))), None)
+
+    def list_waiting_for(self, person_id: int) -> list[Acquaintance]:
+        """Return the requests that a person may answer and nobody has."""
+        found = self._each(self._sql.all("list_contacts_asked_of", person_id=person_id))
+        return [each for each in found if each.waits]
+
+    def list_of(self, person_id: int) -> list[Acquaintance]:
+        """Return what a person asked and answered."""
+        return self._each(self._sql.all("list_acquaintances_of", person_id=person_id))
+
+    def answer(self, acquaintance_id: int, *, by: int, is_made: bool, now: datetime) -> bool:
+        """Keep an answer; False when a contact has been given meanwhile."""
+        given = {"by": by, "at": now, "is_made": is_made}
+        return self._sql.change("answer_acquaintance", id=acquaintance_id, **given) > 0
+
+    def count(self) -> int:
+        """Return how many pairs of organisations have got in touch."""
+        return int(self._sql.value("count_acquaintances"))
+
+    def is_within_reach(self, organisation_id: int) -> bool:
+        """Tell whether the bot can write to anybody of an organisation."""
+        return bool(self._sql.value("count_within_reach", organisation_id=organisation_id))
+
+    def _each(self, rows: Iterable[dict[str, int]]) -> list[Acquaintance]:
+        return [self.get(row["id"]) for row in rows]

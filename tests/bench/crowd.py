@@ -14,7 +14,7 @@ from pathlib import Path
 import uvloop
 
 from bot.ballots.callbacks import Cast
-from storage.deliveries import Lane
+from storage.outbox import Lane
 from tests.bench.broadcast import enqueue, hold
 from tests.bench.cluster import FIRST_ACCOUNT, account_of, prepare
 from tests.bench.rate_limited_api import Limited

@@ -12,7 +12,7 @@ from pathlib import Path
 import uvloop
 
 from bot.ballots.callbacks import Choose
-from storage.deliveries import Lane
+from storage.outbox import Lane
 from tests.bench.broadcast import WORDS, enqueue, hold
 from tests.bench.cluster import account_of, prepare
 from tests.bench.startup import OURS, running, settings

@@ -69,7 +69,7 @@ class Variables(visitor.Visitor):
 def sentences(language: str) -> dict[str, set[str]]:
     """Every key of a language with the variables of its sentence."""
     found: dict[str, set[str]] = {}
-    for path in sorted((LOCALES / language).glob("*.ftl")):
+    for path in sorted((LOCALES / language).rglob("*.ftl")):
         for entry in FluentParser().parse(path.read_text(encoding="utf-8")).body:
             assert not isinstance(entry, ftl.Junk), f"{name_of(path)}: {entry.content[:60]!r}"
             if isinstance(entry, ftl.Message):

@@ -23,7 +23,7 @@ def read(path: Path) -> str:
 
 
 def sentences(language: str) -> str:
-    return "\n".join(read(path) for path in (ROOT / "locales" / language).glob("*.ftl"))
+    return "\n".join(read(path) for path in (ROOT / "locales" / language).rglob("*.ftl"))
 
 
 def test_the_readme_is_short_and_names_every_make_command():

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from bot.ui.i18n import Language
     from bot.ui.rendering import Row
     from bot.ui.request import Occasion, Request
-    from storage.notices import Notice
+    from storage.outbox import Notice
 
 BESIDE, ON_PAGE = 6, 20
 """How many notices stand beside a page, and how many on one of their own."""

@@ -31,7 +31,7 @@ from bot.ui.rendering import Rendered
 from bot.ui.request import Occasion
 from bot.ui.screen import Text
 from storage.database import Busy, Database
-from storage.deliveries import Delivery, Said, State, Verdict, Waiting, Way, Words
+from storage.outbox import Delivery, Said, State, Verdict, Waiting, Way, Words
 from storage.store import Store
 
 if TYPE_CHECKING:

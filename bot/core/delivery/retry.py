@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from bot.core.delivery.channel import Failure, Outcome
-from storage.deliveries import Delivery, State, Verdict
+from storage.outbox import Delivery, State, Verdict
 
 SHORTEST_BACKOFF = 2.0
 LONGEST_BACKOFF = 5 * 60.0

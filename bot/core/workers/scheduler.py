@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from bot.ui.app_context import House
     from bot.ui.feature import JobHandler
     from storage.database import Database
-    from storage.due_work import Work
+    from storage.jobs import Work
     from storage.store import Store
 
 AT_ONCE = 100

@@ -7,7 +7,7 @@ import pytest
 from bot.address import telegram_account
 from bot.core.delivery.channel import Failure, Outcome
 from bot.core.delivery.retry import verdict_on
-from storage.deliveries import Delivery, State
+from storage.outbox import Delivery, State
 from tests.scenarios.announcements.test_corrections import correct
 from tests.scenarios.announcements.test_group_chats import TITLE, linked, posted
 from tests.support import users

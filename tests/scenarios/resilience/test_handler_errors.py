@@ -23,7 +23,7 @@ from bot.sandbox.demo.cluster import enter
 from bot.ui.callbacks import Press
 from bot.ui.request import Request
 from bot.ui.screen import Screen
-from storage.people.persons import People
+from storage.people.people import People
 from tests.support import users
 from tests.support.steps.people import apply, seat_organisers
 from tests.support.world import TOKEN, World

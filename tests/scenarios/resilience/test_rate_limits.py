@@ -16,7 +16,7 @@ from bot.sandbox.demo.cluster import enter
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendering import Rendered
 from storage.database import Database
-from storage.deliveries import Lane
+from storage.outbox import Lane
 from storage.store import Store
 from tests.support import users
 from tests.support.virtual_time import Hours

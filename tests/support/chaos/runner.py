@@ -18,7 +18,7 @@ import httpx
 from bot.address import Address, telegram_account
 from bot.ui.rendering import Rendered
 from storage.database import open_database
-from storage.deliveries import Lane
+from storage.outbox import Lane
 from storage.store import Store
 from tests.support import fork_server
 from tests.support.bot_process import free_port

@@ -12,8 +12,8 @@ from bot.address import telegram_account
 from bot.core.failpoints import FailPoints
 from bot.core.workers.scheduler import Clockwork
 from bot.ui.request import Due
+from storage.after_restore import Held
 from storage.database import open_database
-from storage.restoration import Held
 from tests.support.outbox import HOUSE, Post
 
 ANN = 101

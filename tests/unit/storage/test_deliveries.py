@@ -12,7 +12,7 @@ import pytest
 
 from bot.address import telegram_account
 from storage.database import Database
-from storage.deliveries import Delivery, State, Verdict
+from storage.outbox import Delivery, State, Verdict
 from storage.store import Store
 from tests.support.empty_database import open_empty
 

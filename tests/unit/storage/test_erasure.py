@@ -11,7 +11,7 @@ from bot.people.applications.rules import ApplicationStatus, Kind
 from bot.people.organisations.rules import Authority, Basis, OrganisationStatus
 from bot.people.privacy.rules import Consent, Person, Standing
 from bot.ui.forms.engine import Draft
-from storage.deliveries import State, Verdict
+from storage.outbox import State, Verdict
 from storage.store import Store
 from tests.support.database import ANSWERS, MINUTE, NOW, OTHER_INN, Cabinet
 

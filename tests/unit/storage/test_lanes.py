@@ -14,8 +14,8 @@ import pytest
 
 from bot.address import TELEGRAM
 from storage.database import Database
-from storage.deliveries import Delivery, Lane, State, Verdict
 from storage.migrations.migrate import migrate
+from storage.outbox import Delivery, Lane, State, Verdict
 from storage.sql import micros
 from tests.support.empty_database import open_empty
 from tests.unit.storage.test_queries import texts

@@ -200,7 +200,7 @@ def _lacks(key: str, texts: Texts, language: Language) -> list[str]:
 @pytest.mark.parametrize("language", Language)
 def test_every_sentence_is_found_alone_and_refers_to_no_other(language: Language) -> None:
     texts = Texts(ZoneInfo("Asia/Novosibirsk"))
-    files = sorted((LOCALES / language).glob("*.ftl"))
+    files = sorted((LOCALES / language).rglob("*.ftl"))
     entries = [e for file in files for e in FluentParser().parse(file.read_text("utf-8")).body]
     keys = [entry.id.name for entry in entries if isinstance(entry, Message)]
     assert len(keys) > 100
@@ -209,7 +209,7 @@ def test_every_sentence_is_found_alone_and_refers_to_no_other(language: Language
 
 def test_english_sentences_are_set_as_english_is():
     """A number is "No. 5", and words are quoted “so”."""
-    for path in (LOCALES / "en").glob("*.ftl"):
+    for path in (LOCALES / "en").rglob("*.ftl"):
         for line in path.read_text(encoding="utf-8").splitlines():
             said = re.sub(r'\{ ?"[^"]*" ?\}', "", line)
             assert line.startswith("#") or not {"№", '"'} & set(said), f"{path.name}: {line}"

@@ -15,7 +15,7 @@ from bot.core.delivery.rate_limit import Pacing
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import WithoutSockets
 from storage.database import Database
-from storage.deliveries import Lane
+from storage.outbox import Lane
 from storage.store import Store
 from tests.support.empty_database import open_empty
 from tests.support.outbox import Post

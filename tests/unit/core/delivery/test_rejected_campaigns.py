@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from bot.sandbox.telegram.faults import Fault
-from storage.deliveries import Lane
+from storage.outbox import Lane
 from tests.support.empty_database import open_empty
 from tests.support.outbox import Post
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from bot.announcements.composing.rules import Scope
-from storage.deliveries import State, Verdict
+from storage.outbox import State, Verdict
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 
 ANNA, BORIS, VERA = 1, 2, 3

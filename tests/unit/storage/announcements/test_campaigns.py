@@ -12,8 +12,8 @@ from bot.announcements.composing.rules import Reach, Scope
 from bot.announcements.overview.rules import Announcement, State
 from bot.announcements.sending.rules import Progress
 from bot.refusal import Refusal
-from storage.deliveries import Delivery, Verdict
-from storage.deliveries import State as Sent
+from storage.outbox import Delivery, Verdict
+from storage.outbox import State as Sent
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 
 ANNA, BORIS, VERA = 1, 2, 3

@@ -10,7 +10,7 @@ import pytest
 from bot.announcements.composing.rules import Scope
 from bot.announcements.delivery_status.rules import Fate, Told
 from bot.announcements.overview.rules import Announcement
-from storage.deliveries import State, Verdict
+from storage.outbox import State, Verdict
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 
 ANNA, BORIS, VERA = 1, 2, 3

@@ -8,7 +8,7 @@ import pytest
 
 from bot.announcements.composing.rules import Scope
 from bot.announcements.sending.rules import Refused
-from storage.deliveries import Delivery, State, Verdict
+from storage.outbox import Delivery, State, Verdict
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 
 ANNA, BORIS = 1, 2

@@ -10,7 +10,7 @@ import pytest
 from bot.announcements.corrections.rules import TakenBack
 from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending.rules import Progress
-from storage.deliveries import Delivery, State, Verdict
+from storage.outbox import Delivery, State, Verdict
 from tests.support.database import MINUTE, NOW, Cabinet
 from tests.unit.storage.announcements.test_campaigns import (
     ANNA,

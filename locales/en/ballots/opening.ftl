@@ -1,0 +1,116 @@
+# Ballots as an organiser runs them: preparing, opening, closing.
+
+ballot-roll-empty = There is nobody to vote: no accepted participant has a vote yet. Accept some applications first.
+ballot-closes-too-early = The ballot must close after it opens, but you chose { $at }. Write a later time.
+ballot-too-few-options = There are too few options: at least { $fewest } are needed. Add some more.
+ballot-same-options = Two options are the same. Give them different names.
+
+ballot-opened = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” is open</b>
+    { $question }
+ballot-who-votes = Each organisation has one vote.
+ballot-who-votes-there = Each organisation has one vote; to vote, it must have checked in at the meeting.
+ballot-not-opened = <b>The ballot “{ $title }” did not open.</b> { $why }
+    It is back among the ballots in preparation.
+
+form-name-ballot = a new ballot
+form-send-ballot = Done
+question-ballot_kind = <b>What kind of ballot is it?</b> A proposal is adopted or rejected; out of several options, one is chosen. For the legal form, the options are ready.
+label-ballot_kind = Kind
+ballot-kind-for_against = A proposal
+ballot-kind-single_choice = One of several options
+ballot-kind-legal_form = Legal form
+question-ballot_title = <b>A short title,</b> up to 80 characters. For example: Participation agreement.
+label-ballot_title = Title
+question-ballot_question = <b>What is being decided?</b> Write the text of the decision or the question, up to 500 characters. It cannot be changed once the ballot has opened.
+label-ballot_question = Question
+question-ballot_options = <b>The options, one per line,</b> from two to ten. “Abstain” is added automatically.
+label-ballot_options = Options
+question-ballot_rules = <b>How should votes be counted?</b> The quorum is always at least half of the organisations entitled to vote. Rules marked “of all” count a share of all those organisations; the others count a share of those that voted or, at a meeting, of those present.
+label-ballot_rules = Rule
+ballot-rules-ordinary = Majority
+ballot-rules-two_thirds = Two thirds
+ballot-rules-three_quarters = Three quarters
+ballot-rules-unanimous = Unanimous
+ballot-rules-of_all = Majority of all
+ballot-rules-two_thirds_of_all = Two thirds of all
+question-ballot_opens = <b>When should it open?</b> Press a button or write the day and time: “5 July 9:00”, “Monday 9am”. At a meeting, an organiser opens the ballot when its agenda item is reached.
+label-ballot_opens = Opening
+ballot-opens-now = Immediately
+ballot-opens-at_meeting = At a meeting
+ballot-opens-at-item = at the meeting on { $at }, agenda item { $item }
+ballot-which-meeting = <b>At which meeting?</b>
+ballot-meeting-line = { $at }: { $title }
+ballot-which-item = <b>Which agenda item is it for?</b> { $title }, { $at }.
+ballot-item-line = { $item }. { $title }
+question-ballot_lasts = <b>How long should voting at the meeting last?</b> Press a button or write the number of minutes, up to 60. The ballot then closes automatically; an organiser can also close it earlier.
+label-ballot_lasts = Duration
+ballot-lasts-by_hand = An organiser closes it
+ballot-lasts-5 = 5 minutes
+ballot-lasts-10 = 10 minutes
+ballot-lasts-minutes = { $minutes } min from the opening
+ballot-minutes-shape = Write a number of minutes from 1 to { $most }, or press a button.
+ballot-no-meeting-ahead = No meetings are planned. Call a meeting first (/meetings) or choose another opening time.
+ballot-meeting-over = This meeting is over or has been cancelled. Choose another opening time for the ballot.
+ballot-meeting-changed = The meeting was changed while you were answering. Choose the opening time again.
+ballot-meeting-not-begun = The ballot is opened at the meeting, once registration is open. The meeting begins on { $at }.
+question-ballot_closes = <b>When should it close?</b> Write the day and time, or press “An organiser closes it”. Once the ballot has opened, this time cannot be changed.
+label-ballot_closes = Closing
+ballot-closes-by_hand = An organiser closes it
+
+ballot-preset-title = Legal form
+ballot-preset-question = Which legal form do you support for the cluster’s specialised organisation?
+ballot-too-many-options = There are too many options: the limit is { $most }. Combine similar ones and send the list again.
+ballot-option-too-long = One of the options is longer than { $longest } characters and does not fit on a button. Shorten it and send the list again.
+
+ballot-prepared = <b>Check the ballot and open it.</b> Only organisers can see it so far.
+ballot-prepared-at = <b>Check the ballot.</b> Only organisers can see it so far. Open it at the meeting when its agenda item is reached: the button will appear under “Run the meeting”.
+ballot-prepared-now = <b>Open the ballot?</b> Only organisers can see it so far.
+ballot-waits-elsewhere = The time or place of this ballot’s opening has just been changed. This is how things stand now.
+ballot-place = It will open at the meeting “{ $title }”, { $at }. Agenda item:
+ballot-item-waits = Item { $item }: the ballot “{ $title }” is ready to be opened.
+ballot-item-open = <b>Item { $item }: ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” is open.</b> { $turnout }
+ballot-item-over = Item { $item }: ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” — { $verdict }.
+ballot-put = Open the ballot on item { $item }: { $title }
+ballot-put-sure = <b>Open the ballot “{ $title }”?</b>
+    { $present } of { $eligible } have checked in: there is no quorum. Unless more participants check in before the ballot closes, there will be no result.
+ballot-put-yes = Open it anyway
+ballot-look = Item { $item }: { $title }
+ballot-released = <b>The ballot “{ $title }” was not opened: the meeting { $state ->
+        [cancelled] has been cancelled
+       *[closed] is over
+    }.</b> It was planned for the meeting “{ $meeting }” and is now back in preparation: open it separately, move it to another meeting or delete it.
+ballot-times = Opening: { $opens }. { $until }
+ballot-opens-at = { $at }
+ballot-opens-when-called = as soon as you press “Open now”
+ballot-would-vote = { $count ->
+        [one] { $count } organisation will be able to vote: the list is fixed when the ballot opens.
+       *[other] { $count } organisations will be able to vote: the list is fixed when the ballot opens.
+    }
+ballot-days-off = Public holidays ({ $days }) fall within the voting period: allow participants more time if they need it.
+ballot-call-now = Open now
+ballot-call-at = Schedule the opening
+ballot-change = Change
+ballot-discard = Delete
+ballot-discard-sure = Delete the ballot “{ $title }”? It cannot be restored.
+ballot-discard-yes = Yes, delete it
+ballot-discard-done = The ballot “{ $title }” has been deleted.
+ballot-discarded = This ballot no longer exists: it was deleted. All ballots: /ballots.
+ballot-called = <b>The ballot “{ $title }” will open on { $at }.</b> { $until }
+    The representatives of voting organisations will receive a message.
+ballot-called-now = <b>The ballot “{ $title }” is open.</b> { $until }
+    The representatives of voting organisations will receive a message.
+ballot-called-at = <b>Opening the ballot “{ $title }” on item { $item }.</b>
+    The representatives of voting organisations will receive a message. The ballot card shows how many have voted; you can close the ballot there.
+ballot-called-already = This ballot is already scheduled or open. This is how things stand now.
+
+# An item was added after the notice: a decision on it needs a reason.
+
+form-name-ballot_added = the reason for a vote
+question-ballot_added = <b>Why does the meeting decide this item?</b> The notice did not have it, or worded it differently. A decision on such an item is void unless everybody takes part in the meeting (Civil Code, Art. 181.5). Write the reason given by the chair: it will go into the minutes, and the ballot will open.
+
+# A question that is put to the vote at the meeting itself.
+
+motion-button = Decide something now
+motion-which-item = <b>Which agenda item is the decision about?</b>
+question-motion = <b>What is to be decided?</b> Write the text of the decision in one message, up to 500 characters.
+form-name-motion = a decision at the meeting

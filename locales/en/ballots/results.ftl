@@ -1,0 +1,81 @@
+# The result, the votes by name, the register of decisions, the run-off.
+
+ballot-second-round = { $title } (run-off)
+decision-class-advisory = The decision is advisory.
+decision-class-founding_preparatory = The decision to found the organisation is drawn up separately and signed by all founders.
+decision-class-statutory = The decision is made under the rules of the charter.
+verdict-adopted = adopted
+verdict-not_adopted = not adopted
+verdict-no_quorum = no quorum
+verdict-run_off = there will be a run-off
+verdict-tie = tied
+result-head = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” has closed: { $verdict }.</b>
+result-adopted-text = Adopted: { $text }
+result-winner = Winning option: { $option }
+result-tally = { $choice }: { $votes }
+result-turnout = Took part: { $took_part } of { $eligible }.
+result-present = Present at the meeting: { $took_part } of { $eligible }; voted: { $voted }.{ $silent ->
+        [0] { "" }
+       *[other] { " " }Did not vote: { $silent }. Organisations present that do not vote still count as taking part.
+    }
+result-why = { $why } { $base }
+result-base = { $threshold ->
+        [majority] The rule: more than half of the { $whole }
+        [two_thirds] The rule: at least two thirds of the { $whole }
+        [three_quarters] The rule: at least three quarters of the { $whole }
+       *[unanimous] The rule: all of the { $whole }
+    } { $of ->
+        [eligible] organisations entitled to vote.
+        [present] organisations present, including those that abstained or did not vote.
+       *[voters] organisations that voted, including abstentions.
+    }
+result-standing = — { $option }
+result-run-off = The run-off will open on { $opens } and close on { $closes }.
+days-off-one = { $first }
+days-off-several = { $first } to { $last }
+result-run-off-put-off = It is later than usual to avoid public holidays ({ $days }).
+result-decision = In the register: decision No. { NUMBER($number, useGrouping: 0) } of { $on }
+ballot-by-name = Votes by name
+ballot-result = Result
+votes-by-name = <b>Votes by name: No. { NUMBER($number, useGrouping: 0) } “{ $title }”</b>
+vote-by-name = { $name } — { $choice }
+vote-by-name-entered = { $name } — { $choice } (entered by an organiser: { $ground ->
+        [hand] raised hand
+        [online] by video link
+        [paper] on paper
+       *[phone] by phone
+    })
+result-entered = Votes entered by organisers: { $count }.
+result-by-hands = Taken by a show of hands; present: { $took_part } of { $eligible }.
+votes-have-no-names = The vote was taken by a show of hands, so there are no votes by name.
+vote-missing = { $name } — did not vote
+vote-absent = { $name } — did not check in at the meeting
+votes-only-after-the-end = Votes by name are shown once the ballot has closed. Until then you can see only how many have voted.
+register = <b>Decisions</b>
+register-empty = <b>There are no decisions yet.</b> Decisions adopted by ballot will appear here with their number and date.
+register-line = <b>No. { NUMBER($number, useGrouping: 0) } of { $on }: { $title }</b>
+    { $text }
+register-meeting = Adopted at the meeting on { $at }, agenda item { $item }.
+register-open = No. { NUMBER($number, useGrouping: 0) } / { NUMBER($year, useGrouping: 0) }
+
+# The wording of a decision.
+
+resolution-option = On “{ $title }”, to choose: { $option }.
+resolution-legal-form = To recommend the legal form: { $option }.
+resolution-proposal = To support the proposal “{ $title }”.
+resolution-open = To choose one of the options on “{ $title }”.
+decision-word = Correct the wording
+decision-none-such = There is no such decision in the register.
+question-resolution = <b>How should the decision read?</b> Write it as a decision, not as a question. For example: To recommend the form of an association.
+form-name-resolution = wording of a decision
+question-told_resolution = <b>How should the decision read?</b> Write it as a decision, not as a question. For example: To recommend the form of an association.
+form-name-told_resolution = wording of a decision
+form-send-told_resolution = Change it and tell everybody
+decision-word-sure = <b>Change the wording of decision No. { NUMBER($number, useGrouping: 0) }?</b>
+    { $text }
+
+    { $people ->
+        [one] { $people } person will be told.
+       *[other] { $people } people will be told.
+    } The votes and the result stay as they are.
+decision-reworded = <b>The wording of a decision has been corrected.</b> The votes and the result are the same.

@@ -1,0 +1,160 @@
+# My organisation: its card, representatives, history, handing the role over.
+
+organisation-which = Which organisation would you like to see?
+organisation-card = <b>{ $name }</b>
+    Status: { $status }. Takes part { $vote }.
+organisation-votes = with a vote
+organisation-observes = as an observer, without a vote
+organisation-status-confirmed = accepted
+organisation-status-suspended = suspended
+organisation-status-excluded = excluded
+organisation-status-withdrawn = has left
+
+legal-form-ooo = OOO (LLC)
+legal-form-nao = AO (non-public JSC)
+legal-form-pao = PAO (public JSC)
+legal-form-ip = Individual entrepreneur
+legal-form-ano = Autonomous non-profit (ANO)
+legal-form-association = Association (union)
+legal-form-fund = Foundation
+legal-form-fgbu = Federal institution (FGBU)
+legal-form-fgbnu = Research institution (FGBNU)
+legal-form-fgbou = Federal university (FGBOU)
+legal-form-gbuz = Regional healthcare (GBUZ)
+legal-form-gau = Autonomous institution (GAU)
+legal-form-gapou = Vocational college (GAPOU)
+legal-form-authority = Public authority
+legal-form-other = Other
+
+cluster-role-core_manufacturer = Core manufacturer
+cluster-role-supplier = Supplier
+cluster-role-science = Research
+cluster-role-education = Education
+cluster-role-medical = Medical organisation
+cluster-role-infrastructure = Infrastructure
+cluster-role-engineering = Engineering and testing
+cluster-role-distribution = Sales and service
+cluster-role-finance = Finance
+cluster-role-authority = Public authority
+cluster-role-association = Industry association
+
+organisation-needs = What do you need?
+form-name-needs = needs of the organisation
+organisation-representatives = Representatives: { $count }
+organisation-people = <b>Representatives of { $name }</b>
+organisation-person = <b>{ $name }</b>, { $position }
+    { $role }
+    { $phone }, { $email }{ $door ->
+        [telegram] . Gets messages in Telegram
+        [email] . Gets messages by e-mail
+        [none] . Messages do not arrive at present
+       *[other] {""}
+    }
+    Authority: { $authority }{ $state }
+organisation-contact = <b>{ $name }</b>, { $position }
+    Contact person, without authority
+organisation-contact-source = Known from: { $source }
+representative-main = Main representative
+representative-deputy = Deputy
+authority-proxy = power of attorney No. { $number } dated { $issued }, valid until { $until }
+authority-proxy-unnumbered = power of attorney dated { $issued }, valid until { $until }
+authority-expired = {" "}<b>— expired</b>
+authority-unchecked = {" "}— not checked yet
+
+organisation-history = History
+organisation-history-of = <b>History of { $name }</b>
+organisation-turn = { $at }: { $what }.{ $why }{ $by }
+organisation-turn-why = {" "}Reason: { $reason }
+organisation-turn-by = {" "}Decided by: { $name }
+organisation-turn-applied = applied
+organisation-turn-came = accepted as a participant
+organisation-turn-observes = accepted as an observer
+organisation-turn-votes = given a vote
+organisation-turn-suspended = suspended
+organisation-turn-resumed = suspension ended
+organisation-turn-withdrawn = left the cluster
+organisation-turn-excluded = excluded
+organisation-turn-readmitted = readmitted
+organisation-somebody = name erased
+
+organisation-hand-over-sure = <b>{ $organisation }: hand this role over? { $name } will become the main representative.</b>
+    Your colleague has to agree first; until then everything stays as it is. After that the new main representative approves colleagues. You can still cast the organisation’s vote; only the new main representative can hand the role back to you.
+organisation-hand-over-yes = Yes, offer the role
+organisation-handed-over = <b>{ $organisation }: the role has been handed over.</b> The main representative is now { $name }.
+organisation-vote-given = <b>{ $name } now has a vote.</b> Any of the organisation’s representatives can cast it; the last vote counts. It does not apply to ballots that are already open.
+organisation-needs-no-vote = This organisation cannot be given a vote: it already has one, or it is not a participant.
+organisation-nobody-left = <b>{ $name } no longer has a representative.</b>
+    The last one has stopped acting for it. Find a replacement: the new representative should press “Apply” and enter the organisation’s INN.
+
+organisation-none = You do not represent this organisation. Your own organisation: /organisation.
+organisation-vote-not-yours = Only the main representative can hand this role over. The list of representatives shows who that is.
+organisation-no-such-colleague = The vote cannot be handed to this person: they no longer represent the organisation, or they already have it. Choose somebody else from the list.
+
+basis-head = Head of the organisation
+basis-self = Acts personally
+basis-proxy = By power of attorney
+basis-contact = No power of attorney
+organisation-contact-only = You are listed as the organisation’s contact person, without authority to act for it. To act on its behalf, say on what basis you represent it: “State your authority”.
+
+# Correcting a card: by the organisation itself, by an organiser; an organiser checks what matters.
+
+amendment-correct = Correct the card
+amendment-details = Correct my details
+amendment-their-details = Correct the details
+amendment-which = <b>What should be corrected on the card of { $name }?</b> Offers, needs, specialisation and address change at once. An organiser checks the name, the numbers, the legal form and the cluster role.
+amendment-which-over = <b>What should be corrected on the card of { $name }?</b> The card changes at once, and its representatives are told.
+amendment-which-detail = <b>What should be corrected?</b> Colleagues and organisers see the new details at once.
+question-card_line = Write what it should say: the new text will replace the old one completely.
+question-own_detail = Write what it should say.
+form-name-card_line = correction of the card
+form-name-card_line_or_none = correction of the card
+form-name-own_detail = correction of details
+
+amendment-line = <b>{ $label }</b>
+amendment-now = <b>{ $label } now:</b> { $value }
+amendment-now-copied = <b>{ $label } now:</b> { $value }
+    The new text replaces all of it. To add to it, tap the old text: that copies it.
+amendment-put-back = Put the old text back
+amendment-not-last = This line has been corrected again since. Earlier values are in the organisation’s history.
+amendment-nothing = not given
+amendment-difference = <b>{ $label }</b>
+    was: { $was }
+    will be: { $becomes }
+amendment-change = <b>{ $label }</b>
+    was: { $was }
+    now: { $becomes }
+amendment-waiting = <b>With the organisers for a check:</b>
+    { $lines }
+amendment-done = <b>The card is corrected: { $name }.</b>
+    { $difference }
+amendment-by-organiser = <b>An organiser has corrected your organisation’s card: { $name }.</b>
+    { $difference }
+
+    If this is a mistake, correct the card or write to the organisers.
+amendment-sent = <b>The correction has gone to the organisers.</b> Until one of them agrees, the card keeps the old value.
+    { $difference }
+amendment-same = The card says so already: there is nothing to correct.
+amendment-their-details-done = <b>The details are corrected.</b>
+amendment-details-by-organiser = <b>An organiser has corrected your details.</b> If anything is wrong, correct them yourself.
+amendment-details-done = <b>Your details are corrected.</b>
+
+amendment-asks = <b>Please check a correction of the card: { $name }.</b> It was made by its representative: { $author }.
+amendment-accept = Accept
+amendment-refuse = Refuse
+amendment-open-card = Card of the organisation
+amendment-was-accepted = Accepted by { $name }, { $at }.
+amendment-was-refused = Refused by { $name }, { $at }. { $reason }
+question-amendment_refusal = <b>Why is the correction not right?</b> Write it in one message: it goes to whoever made the correction.
+form-name-amendment_refusal = refusal of a correction
+amendment-turned-down = <b>The correction of the card was not accepted.</b> Reason: { $reason }
+    { $difference }
+amendment-remembered = { $at }: card corrected ({ $name }). { $difference }
+desk-amendment = check a correction of the card: { $name }, { $label }
+desk-amendment-open = Check the correction
+
+amendment-none = There is no such correction. Your organisation’s card: /organisation.
+amendment-settled = This correction has been decided already, by { $name }.
+amendment-overtaken = This line of the card has changed since. Refuse the correction, or ask for it to be made again.
+amendment-inn-taken = Another organisation of the cluster has this INN: { $name }. Check the number. If the two have merged, write to the organisers.
+amendment-changed-meanwhile = While you were writing, somebody else corrected this line: { $name }. It now says “{ $value }”. If yours is right, send it again.
+amendment-not-you = Here people correct only their own details.

@@ -1,0 +1,156 @@
+# A milestone: its card, its history, and what the responsible report.
+
+milestone-line = No. { NUMBER($number, useGrouping: 0) }. { $title } — { $due }, { $standing }
+milestone-card = <b>No. { NUMBER($number, useGrouping: 0) }. { $title }</b>
+    Due: { $due }{ $left }
+    Status: { $standing }
+    Responsible: { $responsible }
+milestone-left = { $days ->
+        [0] {" "}(today)
+        [one] {" "}({ $days } day left)
+       *[other] {" "}({ $days } days left)
+    }
+milestone-left-late = { $days ->
+        [one] {" "}({ $days } day ago)
+       *[other] {" "}({ $days } days ago)
+    }
+milestone-about = Phase: { $phase }
+    Result: { $yields }
+milestone-needs = Must be done first:
+    { $lines }
+milestone-done-on = done on { $day }
+milestone-status-planned = planned
+milestone-status-in_progress = in progress
+milestone-status-postponed = postponed
+milestone-status-reported = reported done, awaiting confirmation
+milestone-status-overdue = overdue
+milestone-status-cancelled = cancelled
+milestone-problem-is = <b>Problem</b> ({ $at }): { $note }
+milestone-move-asked = <b>{ $by } asks for a new due date: { $day }.</b> Reason: { $note }
+milestone-organiser = organiser
+milestone-by-representative = { $role } ({ $who })
+milestone-by-organiser = { $who } ({ $role })
+milestone-by-forgotten = { $role }
+milestone-done-note = What was done: { $note }
+
+milestone-start = Start work
+milestone-done = Mark as done
+milestone-problem = Report a problem
+milestone-problem-solved = Problem solved
+milestone-move = Change due date
+milestone-file = File
+milestone-history = History
+milestone-card-back = To the milestone
+milestone-open = Milestone { NUMBER($number, useGrouping: 0) }
+
+milestone-history-of = <b>History of milestone { NUMBER($number, useGrouping: 0) }. { $title }</b>
+milestone-event-added = { $at }, { $by }: added to the road map
+milestone-event-started = { $at }, { $by }: work started
+milestone-event-assigned = { $at }, { $by }: responsibility transferred{ $note }
+milestone-event-reopened = { $at }, { $by }: reopened
+milestone-event-cancelled = { $at }, { $by }: cancelled{ $note }
+milestone-event-done = { $at }, { $by }: reported done, { $outcome }{ $note }{ $answer }
+milestone-event-problem = { $at }, { $by }: problem, { $outcome }{ $note }
+milestone-event-postponement = { $at }, { $by }: due date moved from { $was } to { $new }, { $outcome }{ $note }{ $answer }
+milestone-event-note = . { $note }
+milestone-event-answer = . Answer: { $answer }
+milestone-outcome-waiting = awaiting an answer
+milestone-outcome-yes = accepted
+milestone-outcome-no = not accepted
+
+milestone-file-of = Document for milestone { NUMBER($number, useGrouping: 0) }.
+milestone-done-reported = <b>{ $by } reports that milestone { NUMBER($number, useGrouping: 0) } is done. Confirm it or return it to work.</b>
+milestone-has-problem = <b>{ $by } reports a problem with milestone { NUMBER($number, useGrouping: 0) }.</b>
+milestone-move-wanted = <b>{ $by } asks for a new due date for milestone { NUMBER($number, useGrouping: 0) }. Allow the new date or keep the present one.</b>
+milestone-problem-over = The problem with milestone { NUMBER($number, useGrouping: 0) } “{ $title }” has been solved.
+
+milestone-not-yours = Another organisation is responsible for this milestone: only its representatives and the organisers can report on it.
+milestone-is-done = This milestone is already done. If that is a mistake, an organiser can reopen it.
+milestone-is-cancelled = This milestone has been cancelled. Current milestones: /roadmap.
+milestone-is-reported = This milestone has already been reported as done. Wait for an organiser to confirm or return it.
+milestone-is-in-work = Work on this milestone has already started.
+milestone-due-past = That date has already passed: { $day }. Give today’s date or a later one.
+milestone-due-same = That is already the due date. Give another day.
+milestone-report-settled = This has already been answered. This is how things stand now.
+milestone-report-waits = A report like this is already waiting for an organiser’s answer.
+milestone-problem-known = The problem has already been reported. When it is solved, press “Problem solved”; you can then report a new one.
+milestone-move-waits = A request for a new due date is already waiting for an organiser’s answer.
+milestone-changed-meanwhile = This milestone has just been changed. This is how things stand now.
+milestone-none-such = There is no such milestone. The road map: /roadmap.
+milestone-no-file = No document was attached to this report.
+
+question-done_note = <b>What has been done?</b> Write it in one message: the result, and the number and date of the document. An organiser will read it and confirm.
+question-done_file = <b>Attach the document</b> if there is one: Word, Excel, PDF or a photo, up to 20 MB. You can skip this.
+question-milestone_problem = <b>What is the problem?</b> Write it in one message. The organisers will receive it, and anyone who opens the milestone will see it.
+question-new_due = <b>What should the new due date be?</b> For example: 12 August, on Friday, in 2 weeks.
+question-why_moved = <b>Why is the due date changing?</b> The reason will stay in the milestone’s history.
+label-done_note = What was done
+label-done_file = Document
+label-new_due = New due date
+label-why_moved = Reason
+form-name-milestone_done = report on a completed milestone
+form-send-milestone_done = Send the report
+form-name-milestone_problem = problem with a milestone
+form-name-milestone_move = new due date for a milestone
+form-send-milestone_move = Move the due date
+form-name-postponement = new due date for a milestone
+form-send-postponement = Send the request
+milestone-subject = milestone “{ $title }”
+
+milestones-silent = Milestones of the road map
+milestones-silent-button = Remind or enter an answer
+milestone-named = Milestone No. { $number } “{ $title }”
+milestone-entered-started = In progress
+milestone-entered-done = Done
+milestone-entered = <b>An organiser entered what your organisation said: milestone No. { $number } “{ $title }” — { $answer }.</b> If this is wrong, open the milestone and correct it.
+milestone-by-word = on the word of the responsible organisation, { $source }; entered by { $who }
+milestone-not-yet = Not done yet
+
+# What organisers do with milestones, and who is told.
+
+milestone-confirm = Confirm
+milestone-return = Return to work
+milestone-approve = Allow the new date
+milestone-keep-due = Keep the present date
+milestone-responsible = Responsible
+milestone-cancel = Cancel the milestone
+milestone-reopen = Reopen
+milestone-choose = Which organisation is responsible for milestone { NUMBER($number, useGrouping: 0) }?
+
+milestone-reached = <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” was completed on { $day }.</b>
+    Responsible: { $name }.
+milestone-opens = Work can now begin on:
+    { $lines }
+milestone-returned = <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” was not confirmed as done: work continues.</b>
+    Reason: { $why }
+
+    Put this right and report again.
+milestone-moved = <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” has a new due date.</b>
+    Previously: { $was }
+    Now: { $new }
+milestone-not-moved = <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” keeps its due date: { $due }.</b>
+    Reason: { $why }
+milestone-assigned = <b>{ $name } is now responsible for milestone { NUMBER($number, useGrouping: 0) } “{ $title }”.</b>
+    Due: { $due }
+milestones-left-alone = <b>{ $name } does not take part in the cluster now and is no longer responsible for any milestones. Choose who is responsible now.</b>
+    { $lines }
+milestone-left-line = { NUMBER($number, useGrouping: 0) }. { $title } — { $due }
+milestone-left-button = { NUMBER($number, useGrouping: 0) }
+milestone-reopened = Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” has been reopened. Report when it is done.
+milestone-cancelled = <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” has been cancelled.</b>
+    Reason: { $why }
+
+milestone-cancel-sure = <b>Cancel milestone { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> It will be removed from the road map and cannot be restored.
+    Representatives of this organisation will be told at once: { $name }.
+    Reason: { $reason }
+
+question-done_returned = <b>What is missing?</b> Write it in one message: the responsible organisation will put it right and report again.
+question-due_kept = <b>Why does the due date stay as it is?</b> Write it in one message: it will go to the responsible organisation.
+question-milestone_cancel = <b>Why is the milestone being cancelled?</b> Write the reason in one message. The milestone will be removed from the road map, and there will be no more reminders.
+form-name-done_returned = returning a milestone to work
+form-name-due_kept = refusing a new due date
+form-name-milestone_cancel = cancelling a milestone
+form-send-milestone_cancel = Cancel the milestone
+
+milestone-not-done = This milestone is not done yet, so it does not need to be reopened.
+milestone-theirs-already = This organisation is already responsible for the milestone. Choose another one.

@@ -1,0 +1,92 @@
+# Planning the road map: a new milestone, and the map from the template.
+
+roadmap-choose-owner = <b>Who is responsible for the new milestone?</b> Choose an organisation.
+roadmap-no-owner = There are no participants yet, so nobody can be responsible for a milestone. Accept some applications first: /applications.
+roadmap-pick-host = <b>Due dates are counted from the day of the assembly: { $anchor }.</b>
+    Who is responsible for the assembly, the rationale, the selection of projects and the founding? Usually the anchor organisation.
+roadmap-pick-centre = Who is responsible for the register, the poll on the legal form, the cluster map, the programme and the agreement? Usually the cluster development centre.
+roadmap-pick-authority = Who is responsible for the decision to create the cluster, the approval of the programme and the official registration? Usually a public authority.
+roadmap-proposal = <b>Check the road map and create it</b>
+    Day of the assembly: { $anchor }
+    Milestones: { $count }, the first on { $first }, the last on { $last }
+    { $lines }
+roadmap-proposal-behind = { $count ->
+        [one] { $count } milestone is past its due date and will be marked as done. If it is not done, reopen it on its card.
+       *[other] { $count } milestones are past their due dates and will be marked as done. If any are not done, reopen them on their cards.
+    }
+roadmap-share = { $name }: { $count }
+roadmap-make = Create
+roadmap-template-again = Start over
+roadmap-entrusted = { $count ->
+        [one] <b>{ $name } is responsible for { $count } milestone on the road map.</b>
+       *[other] <b>{ $name } is responsible for { $count } milestones on the road map.</b>
+    }
+    Check the due dates. You will get a reminder of each one in advance.
+
+question-responsible = <b>Which organisation is responsible for the milestone?</b> Enter its INN.
+question-milestone_title = <b>Title of the milestone.</b> For example: Founders’ meeting of the specialised organisation.
+question-phase = <b>Which phase</b> does the milestone belong to?
+question-milestone_due = <b>Due date of the milestone.</b> For example: 12 August, on Friday, in 2 weeks.
+question-yields = <b>What will the result be?</b> Name the documents. For example: minutes, list of projects.
+question-needs_done = <b>Which milestones must be done first?</b> Write their numbers separated by commas, for example: 3, 5. You can skip this.
+question-offsets = <b>When should reminders come?</b> Usually 7, 3 and 1 days before, on the day, and 1 and 3 days after; if that suits you, skip this question. To choose your own days, separate them with commas and put a minus for days before: -14, -3, 0, 1, 7.
+question-anchor = <b>When is the general assembly?</b> Due dates are counted from that day. For example: 12 August, on Friday, in 2 weeks.
+label-responsible = Responsible
+label-milestone_title = Title
+label-phase = Phase
+label-milestone_due = Due date
+label-yields = Result
+label-needs_done = Done first
+label-offsets = Reminders
+form-name-milestone = new milestone
+form-send-milestone = Add the milestone
+form-name-anchor = road map from the template
+
+roadmap-responsible-shape = Enter the organisation’s INN: 10 or 12 digits. It is on the participant’s card: /participants.
+roadmap-not-a-participant = There is no such participant in the cluster. All participants: /participants.
+roadmap-numbers-shape = Write the numbers of the milestones separated by commas, for example: 3, 5. You can find them on the road map.
+roadmap-number-unknown = There is no milestone { NUMBER($number, useGrouping: 0) }. Check the numbers on the road map and write them again.
+roadmap-offsets-shape = Write the days as numbers separated by commas, with a minus for days before. For example: -14, -3, 0, 1, 7.
+roadmap-offsets-range = You can have up to { $most } reminders, none of them more than { $farthest } days from the due date. Write the days again.
+roadmap-anchor-range = The day of the assembly must be between { $first } and { $last }. Check the year.
+roadmap-has-template = The road map has already been created from the template. You can add milestones one at a time.
+roadmap-full = The road map already has { $most } milestones, which is the limit. Cancel any that are not needed.
+
+# The template of the road map: 14 typical milestones, what they yield, and the phases.
+
+template-m01 = Decision to create the cluster
+template-m02 = Initiative group and rationale
+template-m03 = Questionnaires and register of potential participants
+template-m04 = General assembly of potential participants
+template-m05 = Poll on the legal form
+template-m06 = Map of cooperation links and cluster map
+template-m07 = Selection of joint cluster projects
+template-m08 = Draft development programme (strategy) of the cluster
+template-m09 = Charter and founding documents
+template-m10 = Cluster participation agreement
+template-m11 = Founders’ meeting of the specialised organisation
+template-m12 = State registration of the specialised organisation
+template-m13 = Approval of the development programme and the cluster council
+template-m14 = Official registration: application and entry in the register
+
+template-yields-m01 = Minutes of the body that made the decision
+template-yields-m02 = Analysis of the conditions and competitive advantages; list of potential participants
+template-yields-m03 = Participant questionnaires; register of potential participants
+template-yields-m04 = Minutes of the assembly; attendance list; list of assignments
+template-yields-m05 = Comparative note on legal forms; poll summary
+template-yields-m06 = Matrix of cooperation links; functional map of the cluster
+template-yields-m07 = List of priority projects; project summaries
+template-yields-m08 = Draft development programme
+template-yields-m09 = Draft charter; draft founding decision; consent of the owners of founding institutions
+template-yields-m10 = Signed agreement; list of signatories
+template-yields-m11 = Founding decision (minutes); approved charter; decision electing the governing bodies
+template-yields-m12 = Extract from the state register; tax registration certificate
+template-yields-m13 = Approved development programme; minutes of the participants’ meeting; rules of the cluster council
+template-yields-m14 = Application with its documents; notice of entry in the register
+
+phase-initiation = Initiation
+phase-assembly = General assembly
+phase-strategy = Strategic documents
+phase-legal_form = Specialised organisation
+phase-agreement = Participants’ agreement
+phase-formalisation = Official registration

@@ -1,0 +1,82 @@
+# Итог, голоса поимённо, реестр решений, второй тур.
+
+ballot-second-round = { $title } (второй тур)
+decision-class-advisory = Решение носит рекомендательный характер.
+decision-class-founding_preparatory = Решение об учреждении оформляется отдельно и подписывается всеми учредителями.
+decision-class-statutory = Решение принимается по правилам устава.
+verdict-adopted = решение принято
+verdict-not_adopted = решение не принято
+verdict-no_quorum = кворума нет
+verdict-run_off = будет второй тур
+verdict-tie = голоса разделились поровну
+result-head = <b>Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }» завершено: { $verdict }.</b>
+result-adopted-text = Принято: { $text }
+result-winner = Победил вариант: { $option }
+result-tally = { $choice }: { $votes }
+result-turnout = Участвовало { $took_part } из { $eligible }.
+result-present = Присутствовало на собрании { $took_part } из { $eligible }, проголосовало { $voted }.{ $silent ->
+        [0] { "" }
+       *[other] { " " }Не голосовало { $silent }: присутствующие без голоса считаются участвовавшими.
+    }
+result-why = { $why } { $base }
+result-base = { $threshold ->
+        [majority] Нужно больше половины
+        [two_thirds] Нужно не меньше двух третей
+        [three_quarters] Нужно не меньше трёх четвертей
+       *[unanimous] Нужны голоса всех
+    } { $of ->
+        [eligible] организаций с правом голоса (всего { $whole }).
+        [present] присутствовавших (всего { $whole }): воздержавшиеся и не голосовавшие тоже считаются.
+       *[voters] проголосовавших (всего { $whole }): воздержавшиеся тоже считаются.
+    }
+result-standing = — { $option }
+result-run-off = Второй тур откроется { $opens } и закроется { $closes }.
+days-off-one = { $first }
+days-off-several = с { $first } по { $last }
+result-run-off-put-off = Он назначен позже обычного, чтобы не занимать праздничные дни ({ $days }).
+result-decision = В реестре: решение № { NUMBER($number, useGrouping: 0) } от { $on }
+ballot-by-name = Голоса поимённо
+ballot-result = Итоги
+votes-by-name = <b>Голоса поимённо: № { NUMBER($number, useGrouping: 0) } «{ $title }»</b>
+vote-by-name = { $name } — { $choice }
+vote-by-name-entered = { $name } — { $choice } (внесено организатором: { $ground ->
+        [hand] по поднятой руке
+        [online] по видеосвязи
+        [paper] с бумаги
+       *[phone] по телефону
+    })
+result-entered = Голосов внесено организаторами: { $count }.
+result-by-hands = Голосовали поднятием рук, присутствовало { $took_part } из { $eligible }.
+votes-have-no-names = Голосовали поднятием рук, поэтому голосов поимённо нет.
+vote-missing = { $name } — голоса нет
+vote-absent = { $name } — нет регистрации на собрании
+votes-only-after-the-end = Голоса поимённо видны после завершения голосования, а до него — только число проголосовавших.
+register = <b>Решения</b>
+register-empty = <b>Решений пока нет.</b> Решения, принятые голосованием, появятся здесь с номером и датой.
+register-line = <b>№ { NUMBER($number, useGrouping: 0) } от { $on }: { $title }</b>
+    { $text }
+register-meeting = Принято на собрании { $at }, вопрос { $item } повестки.
+register-open = № { NUMBER($number, useGrouping: 0) } / { NUMBER($year, useGrouping: 0) }
+
+# Формулировка решения.
+
+resolution-option = По вопросу «{ $title }» выбрать: { $option }.
+resolution-legal-form = Рекомендовать организационно-правовую форму: { $option }.
+resolution-proposal = Поддержать предложение «{ $title }».
+resolution-open = Выбрать один из вариантов по вопросу «{ $title }».
+decision-word = Исправить формулировку
+decision-none-such = Такого решения в реестре нет.
+question-resolution = <b>Как записать решение?</b> Пишите как решение, а не как вопрос. Например: Рекомендовать форму ассоциации.
+form-name-resolution = формулировка решения
+question-told_resolution = <b>Как записать решение?</b> Пишите как решение, а не как вопрос. Например: Рекомендовать форму ассоциации.
+form-name-told_resolution = формулировка решения
+form-send-told_resolution = Изменить и сообщить всем
+decision-word-sure = <b>Изменить формулировку решения № { NUMBER($number, useGrouping: 0) }?</b>
+    { $text }
+
+    { $people ->
+        [one] Об этом узнает { $people } человек.
+        [few] Об этом узнают { $people } человека.
+       *[other] Об этом узнают { $people } человек.
+    } Голоса и итог останутся прежними.
+decision-reworded = <b>Уточнена формулировка решения.</b> Голоса и итог прежние.

@@ -1,0 +1,79 @@
+# Меню, справка, команды и роли.
+
+menu-standing = <b>{ $cluster }</b>
+    { $name }, { $role }
+menu-newcomer = <b>Пришлите ИНН организации или вставьте её реквизиты целиком,</b> чтобы подать заявку.
+menu-unfinished = Черновик ждёт: { $form }. Чтобы вернуться к нему, нажмите «Продолжить».
+menu-cancelled = Отменено. Ответы, которые вы успели дать, сохранены в черновике.
+menu-page = Открыть страницу
+menu-button = Меню
+menu-organisation = Моя организация
+menu-apply = Подать заявку
+menu-applications = Заявки
+menu-announcements = Объявления
+menu-notifications = Уведомления
+menu-organisers = Организаторы
+menu-help = Помощь
+menu-language = Язык / Language
+
+help = <b>Как здесь всё устроено</b>
+    Нажимайте кнопки под сообщениями. Вопросы приходят по одному: отвечайте сообщением или кнопкой. «Назад» возвращает к предыдущему вопросу, «Отмена» прерывает; ответы остаются в черновике.
+
+    О заявках и решениях спрашивайте организаторов кластера. Если вам показали код ошибки, назовите его им.
+
+    Сведения здесь справочные и не являются юридической консультацией.
+help-line = /{ $command } — { $does }
+menu-participants = Участники
+menu-meetings = Собрания
+menu-desk = Мои задачи
+menu-ballots = Голосования
+menu-roadmap = Дорожная карта
+
+role-stranger = ещё без согласия
+role-person = пока без организации
+role-applicant = заявитель
+role-representative = представитель участника
+role-observer = представитель наблюдателя
+role-organiser = организатор
+role-secretary = секретарь кластера
+role-guest = приглашённый эксперт
+role-chair = председатель
+role-minute_taker = секретарь собрания
+role-teller = счётная комиссия
+role-invited = приглашённый эксперт
+
+# Меню команд Telegram и строки справки: до 60 знаков, без точки.
+command-menu = открыть меню
+command-help = как здесь всё устроено
+command-language = выбрать язык (language)
+command-cancel = прервать ответы, черновик сохранится
+command-mydata = что обо мне хранится, файлом
+command-forget = отозвать согласие и стереть мои данные
+command-organisation = моя организация или заявка
+command-announce = написать объявление участникам
+command-applications = заявки, которые ждут решения
+command-organisers = организаторы кластера
+command-participants = найти участника кластера
+command-meetings = собрания кластера
+command-desk = всё, что ждёт меня
+command-ballots = голосования и решения
+command-roadmap = дорожная карта кластера
+
+# Мой стол: всё, что ждёт человека.
+
+desk = <b>Ждёт вас</b>
+    { $lines }
+desk-week = <b>Чего ждут от вас и вашей организации в ближайшие две недели</b>
+    { $lines }
+desk-empty = <b>Сейчас от вас ничего не нужно.</b> Когда что-то понадобится, оно появится здесь.
+desk-more = И ещё { $count }: они появятся здесь, когда вы закончите с этими.
+desk-line = — { $what }
+desk-numbered = ({ $number }) { $what }
+desk-button-numbered = { $label } ({ $number })
+desk-line-until = — { $what }, до { $until }
+desk-line-late = — <b>{ $what }, срок прошёл:</b> { $until }
+desk-delete = Удалить
+desk-draft = черновик: { $form }, { $step } из { $total }
+desk-ballot-ahead = голосование «{ $title }» откроется { $at }
+desk-ballot = проголосовать от имени организации { $name }: голосование № { NUMBER($number, useGrouping: 0) } «{ $title }»
+desk-vote = Голосование № { NUMBER($number, useGrouping: 0) }

@@ -1,0 +1,111 @@
+# Повестка меняется, пока собрание не началось; все узнают об этом одним сообщением.
+
+form-name-agenda_add = новые вопросы повестки
+form-name-agenda_item = изменение вопроса повестки
+question-agenda_add = <b>Какие вопросы добавить?</b> Каждый с новой строки: «Тема — докладчик — 15». Докладчика и минуты можно не указывать.
+question-agenda_item = <b>Напишите этот вопрос заново:</b> «Тема — докладчик — 15». Если написать только тему, докладчик и минуты останутся; чтобы их убрать, допишите «— без докладчика».
+
+agenda-change = Изменить повестку
+agenda-how-to-change = Чтобы изменить вопрос, переместить его или приложить файлы, нажмите его номер.
+agenda-how-to-decide = Собрание началось: эти вопросы уже не меняются, но можно добавить новый. Чтобы решить вопрос сейчас, нажмите его номер.
+agenda-add = Добавить вопрос
+agenda-up = Выше
+agenda-down = Ниже
+agenda-rewrite = Изменить вопрос
+agenda-slip = Это исправление опечатки
+agenda-reworded-how = В извещении этот вопрос звучал иначе. Перед решением по нему понадобится основание, которое назовёт председательствующий (ГК РФ, ст. 181.5).
+agenda-files = Приложить файлы
+agenda-take-out = Убрать из повестки
+agenda-back = Вся повестка
+
+agenda-done = <b>{ $what }</b> Все узнают об изменениях одним сообщением: { $at }.
+agenda-done-added = Повестка дополнена.
+agenda-done-rewritten = Вопрос изменён.
+agenda-done-corrected = Опечатка исправлена, вопрос остался прежним.
+agenda-done-moved = Вопрос перемещён.
+agenda-done-taken-out = Вопрос убран из повестки.
+
+agenda-done-at-meeting = <b>Вопрос включён дополнительно.</b> Перед решением по нему понадобится основание, которое назовёт председательствующий.
+
+agenda-changed = <b>Что изменилось перед собранием «{ $title }»</b>
+    Начало: { $at }.
+agenda-added-lines = <b>Новые вопросы:</b>
+    { $lines }
+agenda-changed-lines = <b>Изменённые вопросы:</b>
+    { $lines }
+agenda-taken-out-lines = <b>Сняты с повестки:</b>
+    { $lines }
+agenda-order-lines = <b>Вопросы теперь идут в таком порядке:</b>
+    { $lines }
+agenda-rewritten = { $now }
+    Было: { $was }
+
+agenda-began = Собрание уже началось, и вопросы повестки больше не меняются. Пока оно идёт, можно добавить новый.
+agenda-open-first = Время собрания наступило, а регистрация ещё не открыта. Откройте её: после этого вопросы можно добавлять и решать.
+agenda-last-item = Это единственный вопрос повестки. Сначала добавьте другой.
+agenda-has-ballot = К этому вопросу подготовлено голосование «{ $title }». Сначала удалите его или перенесите на другой вопрос: /ballots.
+agenda-has-notes = <b>К этому вопросу уже записаны слова для протокола, поэтому он остаётся в повестке:</b> { $title }. Чтобы убрать его, сначала откройте пункт и удалите эти слова.
+agenda-item-gone = Этого вопроса в повестке уже нет. Откройте повестку ещё раз: /meetings.
+agenda-one-item = Вы прислали вопросов: { $count }, а заменить нужно один. Пришлите его одной строкой; новые добавляются кнопкой «Добавить вопрос».
+
+# Материалы к собранию: файлы, их редакции и кто их взял.
+
+form-name-files_of_meeting = файлы к собранию
+form-name-files_of_item = файлы к вопросу повестки
+form-name-file_again = новая редакция файла
+question-files_of_meeting = <b>Пришлите файлы к собранию,</b> один или несколько сразу.
+question-files_of_item = <b>Пришлите файлы к этому вопросу,</b> один или несколько сразу.
+question-file_again = <b>Пришлите новую редакцию файла.</b> В подписи к нему напишите, что изменилось.
+
+materials-take = Материалы
+materials-keep = Файлы собрания
+materials-of = <b>Материалы к собранию «{ $title }»</b>
+    { $lines }
+materials-none = К собранию «{ $title }» материалов пока нет. Когда они появятся, вам сообщат.
+materials-line = { $name }{ $item }{ $edition }{ $note }
+materials-item = {" "}(к вопросу { $number })
+materials-edition = , редакция { $number }
+materials-note = : { $note }
+materials-photo = Фото
+materials-named = <b>Материалы</b>
+    { $lines }
+materials-more = Ещё файлов: { $count }
+materials-under-item = Файл: { $name }
+materials-new = <b>Новые материалы:</b>
+    { $lines }
+materials-count = { $count ->
+        [one] { $count } файл
+        [few] { $count } файла
+       *[other] { $count } файлов
+    }
+
+materials-taken-along = <b>Файл приложен к собранию:</b> { $name }.
+materials-which = <b>{ $name }</b>
+materials-to = { $number }. { $title }
+materials-whole = Ко всему собранию
+materials-whole-rest = Все { $count } — ко всему собранию
+
+materials-kept = <b>Файлы к собранию «{ $title }»</b>
+materials-none-kept = Файлов пока нет. Приложите их: участники возьмут их кнопкой «Материалы».
+materials-add = Приложить файлы
+materials-took-newest = <b>Последние файлы взяли: { $count }.</b> { $names }
+materials-took-earlier = <b>Взяли только прежние: { $count }.</b> { $names }
+materials-took-none = <b>Ещё не брали: { $count }.</b> { $names }
+materials-sent = Отправлено: { $at }.
+materials-again = Новая редакция
+materials-remove = Убрать файл
+materials-back = Все файлы
+materials-added = { $count ->
+        [one] <b>Приложен { $count } файл.</b>
+        [few] <b>Приложены { $count } файла.</b>
+       *[other] <b>Приложено { $count } файлов.</b>
+    }{ $told }
+materials-told-at = {" "}Все узнают об этом: { $at }.
+materials-renewed = «{ $name }» здесь уже был, поэтому это его новая редакция. Другой документ пришлите под другим именем.
+materials-removed = <b>Файл убран: { $name }.</b>
+
+materials-too-many = К одному собранию можно приложить до { $most } файлов. Уберите лишние или объедините их.
+materials-too-many-at-once = За один раз можно прислать до { $most } файлов. Нажмите «Готово» и приложите остальные отдельно.
+materials-no-file = Сначала пришлите файл. Пояснение напишите в подписи к нему или следующим сообщением.
+materials-one-file = Вы прислали файлов: { $count }, а новая редакция — это один файл. Нажмите «Начать заново» и пришлите только его.
+materials-none-such = Этого файла больше нет. Откройте список файлов в карточке собрания: /meetings.

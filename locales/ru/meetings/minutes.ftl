@@ -1,0 +1,130 @@
+# Закрытие собрания и протокол: сначала проект, затем то, что утверждено.
+
+meeting-close = Закрыть собрание
+meeting-close-sure = <b>Закрыть собрание?</b> Регистрация закончится, а организаторы получат проект протокола. Отменить это нельзя.
+meeting-close-yes = Да, закрыть собрание
+meeting-closed = <b>Собрание завершено, проект протокола готов.</b> Проверьте его и утвердите: до этого его видят только организаторы.
+    { $title }
+desk-minutes = утвердить протокол: { $title }
+
+minutes-draft = Проект протокола
+minutes-head = <b>ПРОТОКОЛ № { NUMBER($number, useGrouping: 0) } от { $date }</b>
+    { $title }
+
+    { $lines }
+minutes-draft-head = <b>ПРОЕКТ ПРОТОКОЛА № { NUMBER($number, useGrouping: 0) } от { $date }</b>
+    { $title }
+
+    { $lines }
+minutes-draft-named = <b>ПРОЕКТ ПРОТОКОЛА № { NUMBER($number, useGrouping: 0) } от { $date }</b>
+    { $title }
+minutes-chair = Председательствующий: { $name }
+minutes-secretary = Секретарь: { $name }
+minutes-counted = Счётная комиссия: { $names }
+minutes-present = <b>Присутствовали участники с правом голоса: { $count }</b> (очно — { $in_person }, дистанционно — { $online })
+    { $lines }
+minutes-invited = <b>Приглашённые без права голоса</b>
+    { $lines }
+minutes-line = { $name } — { $acting }{ $mode }; { $authority }{ $remark }
+minutes-line-late = внесено после собрания
+minutes-entered-late = Участников внесли организаторы после собрания: { $at }.
+minutes-counted-then = При голосованиях учтены организации, зарегистрированные в тот момент: { $numbers }.
+minutes-taken-out = Учтены при голосованиях, но не значатся среди присутствовавших: { $names }.
+minutes-acts-as-head = устав
+minutes-acts-as-contact = без доверенности
+minutes-acts-as-proxy = доверенность от { $issued }
+minutes-acts-by-number = доверенность № { $number } от { $issued }
+minutes-acts-as-self = лично
+minutes-mode-in_person = очно
+minutes-mode-online = дистанционно
+minutes-heard = <b>{ $number }. СЛУШАЛИ:</b> { $title }{ $speaker }
+minutes-spoke = <b>ВЫСТУПИЛИ:</b>
+    { $lines }
+minutes-resolved = <b>РЕШИЛИ:</b> { $text }
+minutes-noted = Принять информацию к сведению.
+minutes-undecided = Решение по вопросу не принималось.
+minutes-nothing-raised = Других вопросов не было.
+minutes-proposed = <b>ПРЕДЛОЖЕНО:</b> { $text }
+minutes-votes = Голосовали: { $votes }. { $verdict }
+minutes-against = Голосовали против и просили внести это в протокол: { $names }.
+minutes-opinion = <b>Особое мнение, { $who }:</b> { $text }
+minutes-and = { $before }, { $one }
+minutes-tally = «{ $choice }» — { $votes }
+minutes-apologies = Предупредили, что не придут: { $names }.
+minutes-ground-hand = по поднятой руке
+minutes-ground-online = по видеосвязи
+minutes-ground-paper = с бумаги
+minutes-ground-phone = по телефону
+minutes-reworded = Формулировка изменена после извещения: было «{ $was }».
+minutes-admitted = Основание для решения: { $reason }
+minutes-added-late = Включено дополнительно.
+minutes-added = Включено дополнительно: { $reason }
+minutes-choice-for = за
+minutes-choice-against = против
+minutes-choice-abstain = воздержались
+minutes-verdict-adopted = Решение принято.
+minutes-verdict-not_adopted = Решение не принято.
+minutes-verdict-no_quorum = Кворума нет, решение не принято.
+minutes-verdict-run_off = Решение не принято, будет второй тур.
+minutes-verdict-tie = Голоса разделились поровну, решение не принято.
+minutes-voted-again = Голосовали повторно.
+minutes-as-put = На голосование ставилось: { $text }
+minutes-duties = <b>ПОРУЧЕНИЯ</b>
+    { $lines }
+minutes-duty = { $who }: { $text } — до { $due }
+minutes-duties-given = Дать поручения, перечень — в приложении № 1.
+minutes-force-advisory = Решения носят рекомендательный характер.
+minutes-force-founding_preparatory = Решения об учреждении оформляются отдельно и подписываются всеми учредителями.
+minutes-force-statutory = Решения приняты по правилам устава.
+minutes-annexes = <b>Приложения</b>
+    { $lines }
+minutes-annex = Приложение № { $number }. { $what }
+minutes-annex-duties = Перечень поручений
+minutes-annex-attendance = Лист регистрации
+minutes-annex-votes = Итоги голосования по участникам
+minutes-ballot-first = Сначала завершите голосование «{ $title }»: собрание закрывают, когда подведён итог.
+minutes-ballots-left = <b>Не открыты голосования:</b>
+    { $lines }
+    Они вернутся в готовящиеся, организаторы получат сообщение.
+minutes-ballot-left = Вопрос { $item }: { $title }
+minutes-signatures = Председательствующий ________________ { $chair }
+    Секретарь ________________ { $secretary }
+
+minutes-draft-hidden = Участники получат протокол, когда вы его утвердите.
+minutes-unsaid = { $count ->
+        [one] Проверьте пункт { $items }: решение по нему не записано.
+       *[other] Проверьте пункты { $items }: решения по ним не записаны.
+    }
+minutes-heads-unsaid = Назовите председательствующего и секретаря: они подписывают протокол.
+minutes-correct = Исправить по пунктам
+minutes-heads = Председатель и секретарь
+minutes-read = Прочитать проект
+minutes-approve = Утвердить протокол
+minutes-files = Файлы
+minutes-wrong = Сообщить об ошибке всем
+minutes-corrections = <b>Исправления к протоколу</b>
+    { $lines }
+minutes-correction = { $at }: { $text }
+minutes-not-yet = Протокола ещё нет: его проект появится, когда организатор закроет собрание.
+minutes-not-approved-yet = Протокол готовится. Когда его утвердят, он придёт вам.
+minutes-are-approved = Протокол № { NUMBER($number, useGrouping: 0) } уже утверждён, его слова не меняются. Об ошибке можно сообщить всем: откройте протокол и нажмите «Сообщить об ошибке всем».
+minutes-are-a-draft = Протокол ещё не утверждён. Сначала исправьте проект и утвердите его.
+
+# Кто был на собрании: исправление в проекте протокола.
+
+presence-button = Кто был на собрании
+presence = <b>Кто был на собрании?</b> Нажмите название, чтобы внести организацию в протокол или убрать её. Итоги голосований не изменятся.
+    { $title }
+presence-was-away = Не было: { $name }
+presence-sure-there = <b>{ $name }: внести в протокол?</b>
+presence-sure-away = <b>{ $name }: убрать из протокола?</b>
+presence-voted = <b>Эта организация голосовала:</b>
+    { $lines }
+    Её голос останется в итогах. Протокол объяснит, почему её нет среди присутствовавших.
+presence-vote = «{ $title }» — { $choice }
+presence-vote-decisive = «{ $title }» — { $choice }. <b>Голос был решающим:</b> без него итог другой — { $verdict }.
+presence-quorum = Сейчас: { $now }
+    Станет: { $then }
+presence-gains-quorum = <b>С этим исправлением кворум появится.</b> Итоги голосований останутся прежними: они подсчитаны по тем, кто был отмечен во время собрания.
+presence-loses-quorum = <b>С этим исправлением кворума не станет, и решения собрания можно будет оспорить.</b> Итоги голосований останутся прежними: они подсчитаны по тем, кто был отмечен во время собрания.
+presence-yes = Да, исправить

@@ -1,0 +1,108 @@
+# Утверждение протокола: номер, рассылка, подписанный экземпляр, исправления.
+
+minutes-body-assembly = общее собрание
+minutes-body-founders = учредительное собрание
+minutes-body-council = совет кластера
+minutes-body-group = рабочая группа
+approval-sure = <b>Утвердить протокол?</b> Он получит № { NUMBER($number, useGrouping: 0) } за { NUMBER($year, useGrouping: 0) } год ({ $body }). { $people ->
+        [one] Его сразу получит { $people } человек.
+        [few] Его сразу получат { $people } человека.
+       *[other] Его сразу получат { $people } человек.
+    } После этого слова протокола не меняются: об ошибке можно будет только сообщить всем.
+approval-undecided = <b>Решения по этим пунктам не записаны.</b> В протоколе будет сказано, что их не принимали:
+    { $lines }
+approval-item = { $number }. { $title }
+approval-signing = Подписывают: { $chair }; { $secretary }.
+approval-yes = Да, утвердить
+approval-other-heads = Подписывают другие
+approval-other-body = Это { $body }
+approval-number-taken = Этот номер уже занят: коллега утвердил другой протокол. Нажмите «Утвердить протокол» ещё раз.
+minutes-heads-missing = Сначала назовите председательствующего и секретаря: они подписывают протокол.
+approval-done = <b>Протокол № { NUMBER($number, useGrouping: 0) } утверждён.</b> Участники получают его с файлом. Распечатайте и подпишите протокол, затем пришлите скан.
+    { $title }
+minutes-published = <b>Утверждён протокол № { NUMBER($number, useGrouping: 0) }.</b>
+    { $title }
+    { $at }
+approval-kept-drawn = Файл протокола сохранён: { $title }
+approval-kept-corrected = <b>Файл принят: он станет файлом протокола.</b> При утверждении участники получат именно его. Текст из файла не переносится в проект: если вы меняли решения, исправьте их и в проекте.
+    { $title }
+approval-kept-signed = <b>Подписанный экземпляр принят.</b> Контрольная сумма файла появится в журнале.
+    { $title }
+approval-hashed = <b>Подписанный протокол сохранён.</b>
+    { $title }
+    SHA-256: <code>{ $sha256 }</code>
+approval-own-file = Участники получат исправленный файл: { $name }, прислан { $at }. В нём должен стоять № { NUMBER($number, useGrouping: 0) }.
+approval-drop-file = Убрать этот файл
+approval-other-day = <b>Тот ли это файл?</b> В его названии { $day }, а собрание было { $at }. Если файл не тот, уберите его.
+approval-colleague-sent = <b>Есть исправленный файл протокола: { $file }.</b> Его прислал организатор: { $name }. После утверждения участники получат именно этот файл.
+    { $title }
+approval-file-too-late = <b>Протокол № { NUMBER($number, useGrouping: 0) } уже утверждён, его файл не меняется.</b> Если в нём ошибка, сообщите о ней всем.
+    { $title }
+approval-offer = <b>Что это за файл?</b>
+    { $lines }
+approval-offer-drawn = Файл протокола
+approval-offer-corrected = Исправленный протокол
+approval-offer-signed = Подписанный протокол
+question-minutes_heads = <b>Кто подписывает протокол?</b> Напишите по одному человеку в строке: председательствующий, секретарь, дальше счётная комиссия. Если секретарь — вы, а комиссии не было, хватит первой строки.
+
+    Например:
+    Сидоров П. П., генеральный директор
+    Секретарёва О. И.
+approval-heads-known = <b>Уже названы, писать их не нужно:</b>
+    { $lines }
+form-name-minutes_heads = председатель и секретарь собрания
+question-minutes_file = <b>Пришлите исправленный файл протокола.</b> Он станет файлом протокола вместо составленного по записям.
+label-minutes_file = Файл
+form-name-minutes_file = исправленный файл протокола
+question-minutes_scan = <b>Пришлите скан подписанного протокола:</b> PDF или фото.
+label-minutes_scan = Скан
+form-name-minutes_scan = подписанный протокол
+question-minutes_correction = <b>Что в протоколе неверно и как должно быть?</b> Например: В пункте 5 следует читать: «за» — 14.
+form-name-minutes_correction = исправление протокола
+form-send-minutes_correction = Сообщить всем
+approval-correct-sure = <b>Сообщить всем об ошибке в протоколе № { NUMBER($number, useGrouping: 0) }?</b>
+    { $text }
+
+    { $people ->
+        [one] Это сообщение получит { $people } человек.
+        [few] Это сообщение получат { $people } человека.
+       *[other] Это сообщение получат { $people } человек.
+    } Исправление останется под протоколом.
+minutes-corrected = <b>Исправление к протоколу № { NUMBER($number, useGrouping: 0) }</b>
+    { $text }
+    { $title }
+
+# Файлы собрания: протокол, лист регистрации, голоса, выписка.
+
+papers = <b>Файлы собрания</b>
+    { $title }
+papers-kept = { $kind }, { $at }
+    SHA-256: <code>{ $sha256 }</code>
+papers-kind-drawn = Протокол по записям
+papers-kind-corrected = Исправленный протокол
+papers-kind-signed = Подписанный протокол
+papers-take-minutes = Протокол (Word)
+papers-take-attendance = Лист регистрации
+papers-take-votes = Голоса поимённо
+papers-extract = Выписка из протокола
+papers-extract-which = <b>Из какого пункта нужна выписка?</b>
+papers-send-corrected = Прислать исправленный файл
+papers-send-signed = Прислать подписанный скан
+papers-name-minutes = Протокол
+papers-name-approved = Протокол № { NUMBER($number, useGrouping: 0) }
+papers-name-attendance = Лист регистрации
+papers-name-votes = Голоса поимённо
+papers-name-extract = Выписка из протокола
+papers-to-sign-button = Лист для подписей
+papers-to-sign = <b>Лист для подписей: { $count } { $count ->
+        [one] организация
+        [few] организации
+       *[many] организаций
+    }</b>
+    Распечатайте его и положите у входа.
+    { $lines }
+papers-to-sign-line = { $name } — { $who }
+papers-votes = <b>{ $text }</b>
+    { $lines }
+papers-no-votes = На этом собрании не голосовали.
+papers-none-such = Такого файла нет. Откройте файлы собрания ещё раз.

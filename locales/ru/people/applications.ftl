@@ -1,0 +1,135 @@
+# Заявка на участие: вопросы анкеты, знакомый ИНН, отказы.
+
+question-inn = <b>Пришлите ИНН организации или вставьте её реквизиты целиком.</b>
+question-requisites = <b>Проверьте, что прочитано</b>
+question-ogrn = <b>ОГРН и КПП</b> одним сообщением.
+question-ogrnip = <b>ОГРНИП:</b> 15 цифр.
+question-kpp = <b>КПП:</b> 9 знаков, рядом с ИНН.
+question-full_name = <b>Название с правовой формой.</b> Например: ООО «Ромашка».
+question-short_name = <b>Краткое название</b> для списков и протоколов.
+question-legal_form = <b>Правовая форма?</b>
+question-cluster_role = <b>Роль организации в кластере?</b> Орган власти — наблюдатель, без голоса.
+question-specialisation = <b>Что вы делаете и что предлагаете участникам?</b>
+question-offers = <b>Что вы предлагаете</b> другим участникам? Можно пропустить.
+question-needs = <b>Что вам нужно от других участников?</b> Например: стерильная упаковка, клиническая база.
+question-address = <b>Адрес организации</b>
+question-name = <b>Ваши фамилия, имя, отчество и должность</b>
+question-own_name = <b>Ваши фамилия, имя и отчество</b>
+question-position = <b>Ваша должность</b>
+question-phone = <b>Рабочий телефон</b>
+question-email = <b>Рабочая почта</b>
+question-basis = <b>Вы действуете как руководитель или по доверенности?</b>
+question-proxy_number = <b>Доверенность:</b> номер, дата и срок. Например: № 3/16 от 05.07.2016 до 31.12.2030. Нет номера — напишите «б/н».
+question-proxy_date = <b>Дата выдачи доверенности.</b> Например: 05.07.2016.
+question-proxy_until = <b>По какой день действует доверенность?</b> Если срок не указан — год со дня выдачи.
+question-scan = <b>Скан или фото доверенности:</b> PDF, JPG или PNG до 20 МБ.
+
+requisites-yes = Всё верно
+requisites-which-inn = В тексте несколько ИНН. Какой — вашей организации?
+requisites-no-inn = Остальное прочитано, не хватает ИНН.
+offer-head = В реквизитах: { $head }.
+offer-of-head = Руководитель
+offer-me = Это я
+offer-known-email = Почта из реквизитов
+offer-head-needs-none = Я руководитель
+
+label-inn = ИНН
+label-ogrn = ОГРН
+label-kpp = КПП
+label-full_name = Полное название
+label-short_name = Краткое название
+label-legal_form = Правовая форма
+label-cluster_role = Роль в кластере
+label-specialisation = Специализация
+label-offers = Предложения
+label-needs = Потребности
+label-address = Адрес
+label-name = ФИО
+label-position = Должность
+label-phone = Телефон
+label-email = Почта
+label-basis = Полномочия
+label-proxy_number = Номер доверенности
+label-proxy_date = Дата доверенности
+label-proxy_until = Действует по
+label-scan = Скан доверенности
+
+application-known = <b>Организация с ИНН { $inn } уже в кластере. Вы можете стать её представителем.</b>
+    Заявку рассмотрит её основной представитель. Если нынешний представитель вам неизвестен или ему не поручали действовать от организации, нажмите «Представитель нам неизвестен»: решат организаторы. Нажмите её и тогда, когда основной представитель — вы, но прежний вход потерян. Если ИНН введён с ошибкой, укажите другой.
+application-claim = Представитель нам неизвестен
+application-another = Добавить организацию
+application-you-act = <b>Ваша организация уже участник кластера.</b> Новая заявка не нужна.
+application-join = Стать представителем
+application-other-inn = Указать другой ИНН
+
+application-draft-waits = <b>Черновик не отправлен: { $form }.</b> Продолжите с того же места или удалите его.
+application-too-many = За сутки можно отправить не больше { $limit } { $limit ->
+        [one] заявки
+       *[other] заявок
+    }. Отправьте эту завтра: черновик сохранён.
+application-already-waits = Вторую заявку отправить нельзя: ваша первая ещё на проверке. Дождитесь решения; состояние заявки смотрите в /organisation.
+application-already-acts = Заявитель уже представляет эту организацию, ещё одна заявка не нужна. Карточка организации: /organisation.
+application-cannot-join = Эта организация сейчас не участвует в кластере, поэтому стать её представителем нельзя. Обратитесь к организаторам кластера.
+form-proxy-number = В номере доверенности нет цифр. Напишите номер, дату и срок, а если номера нет, «б/н» вместо него.
+form-proxy-date-future = Дата доверенности ({ $date }) ещё не наступила. Проверьте её в документе и отправьте ещё раз.
+form-proxy-too-old = Проверьте дату доверенности ({ $date }): принимаются доверенности, выданные с 1990 года.
+form-proxy-before-date = Срок доверенности ({ $date }) раньше даты её выдачи ({ $given }). Проверьте обе даты: к предыдущему вопросу ведёт «Назад».
+form-proxy-expired = Срок доверенности ({ $date }) истёк. Оформите новую и укажите её номер, дату и срок: к предыдущим вопросам ведёт «Назад».
+
+form-name-application = заявка организации
+form-send-application = Отправить заявку
+form-name-joining = заявка представителя
+form-send-joining = Отправить заявку
+
+# Заявка глазами заявителя: как она рассматривается, вопрос организатора, отзыв.
+
+application-sent = <b>{ $kind ->
+        [joining] Заявка представителя отправлена на проверку: { $name }. Её рассмотрит основной представитель организации, а если его нет — организаторы.
+       *[organisation] Заявка отправлена на проверку: { $name }.
+    } Ответим в течение двух рабочих дней.</b>
+    Заявка № { NUMBER($number, useGrouping: 0) }. О решении вам придёт сообщение.
+application-mine = <b>Заявка № { NUMBER($number, useGrouping: 0) }: { $status }</b>
+    { $kind ->
+        [joining] { $name }, новый представитель
+       *[organisation] { $name }
+    }. Отправлена { $at }.
+application-subject-inn = ИНН { $inn }
+application-nobody-decides = <b>Решить по ней сейчас некому.</b> По своей заявке организатор решать не может, а других организаторов нет. Назначьте ещё одного: /organisers.
+application-reason = <b>Причина:</b> { $reason }
+application-question = <b>Вопрос к вам:</b> { $question }
+application-reply = <b>Ваш ответ:</b> { $reply }
+application-replied = <b>Ваш ответ передан тем, кто рассматривает заявку.</b> О решении вам придёт сообщение. До него ответ можно дополнить.
+
+application-open = Карточка заявки
+application-correct = Исправить
+application-give-reply = Ответить
+application-add-to-reply = Дополнить ответ
+application-withdraw = Отозвать заявку
+application-withdraw-sure = Отозвать заявку № { NUMBER($number, useGrouping: 0) }? Её больше не будут рассматривать. Подать новую можно в любое время.
+application-withdraw-yes = Да, отозвать
+application-withdraw-correct = Отозвать и исправить
+application-withdrawn-to-correct = <b>Заявка № { NUMBER($number, useGrouping: 0) } отозвана, ответы сохранены.</b> Исправьте их и отправьте заявку снова: до этого её не рассматривают.
+application-new = Новая заявка
+
+application-status-sent = на проверке
+application-status-asked = ждёт ответа заявителя
+application-status-returned = возвращена на доработку
+application-status-accepted = принята
+application-status-refused = отклонена
+application-status-withdrawn = отозвана
+
+application-none = Такой заявки нет, или она вам не видна. Откройте меню и выберите нужное: /menu.
+application-not-returned = Исправить можно заявку, которая возвращена или отозвана. Показываем, что с вашей сейчас.
+application-correct-tomorrow = За сутки можно отправить не больше { $limit } { $limit ->
+        [one] заявки
+       *[other] заявок
+    }. Эта остаётся на проверке; исправить её можно завтра.
+application-nothing-asked = Вопроса, который ждёт ответа, сейчас нет. Показываем, что с заявкой сейчас.
+
+question-reply = <b>Ваш ответ организатору:</b> напишите его одним сообщением. Можно приложить скан: PDF или фото.
+form-name-reply = ответ организатору
+question-reply_supplement = <b>Чем дополнить ответ?</b> Напишите одним сообщением.
+form-name-reply_supplement = дополнение к ответу по заявке
+
+desk-reply = ответить на вопрос по заявке № { NUMBER($number, useGrouping: 0) }
+desk-correct = исправить и отправить снова заявку № { NUMBER($number, useGrouping: 0) }

@@ -1,0 +1,160 @@
+# Моя организация: карточка, представители, история, передача роли.
+
+organisation-which = Какую организацию показать?
+organisation-card = <b>{ $name }</b>
+    Состояние: { $status }. Участие: { $vote }.
+organisation-votes = с правом голоса
+organisation-observes = наблюдатель, без голоса
+organisation-status-confirmed = подтверждена
+organisation-status-suspended = приостановлена
+organisation-status-excluded = исключена
+organisation-status-withdrawn = выбыла
+
+legal-form-ooo = ООО
+legal-form-nao = АО (непубличное)
+legal-form-pao = ПАО
+legal-form-ip = ИП
+legal-form-ano = АНО
+legal-form-association = Ассоциация (союз)
+legal-form-fund = Фонд
+legal-form-fgbu = ФГБУ
+legal-form-fgbnu = ФГБНУ
+legal-form-fgbou = ФГБОУ
+legal-form-gbuz = ГБУЗ
+legal-form-gau = ГАУ
+legal-form-gapou = ГАПОУ
+legal-form-authority = Орган власти
+legal-form-other = Другая
+
+cluster-role-core_manufacturer = Ядро / производитель
+cluster-role-supplier = Поставщик
+cluster-role-science = Наука
+cluster-role-education = Образование
+cluster-role-medical = Медицинская организация
+cluster-role-infrastructure = Инфраструктура
+cluster-role-engineering = Инжиниринг и испытания
+cluster-role-distribution = Сбыт и сервис
+cluster-role-finance = Финансы
+cluster-role-authority = Орган власти
+cluster-role-association = Отраслевое объединение
+
+organisation-needs = Что вам нужно?
+form-name-needs = потребности организации
+organisation-representatives = Представители: { $count }
+organisation-people = <b>Представители организации { $name }</b>
+organisation-person = <b>{ $name }</b>, { $position }
+    { $role }
+    { $phone }, { $email }{ $door ->
+        [telegram] . Сообщения получает в Telegram
+        [email] . Сообщения получает по почте
+        [none] . Сообщения сейчас не доходят
+       *[other] {""}
+    }
+    Полномочия: { $authority }{ $state }
+organisation-contact = <b>{ $name }</b>, { $position }
+    Контактное лицо, полномочий нет
+organisation-contact-source = Откуда сведения: { $source }
+representative-main = Основной представитель
+representative-deputy = Заместитель
+authority-proxy = доверенность № { $number } от { $issued }, действует по { $until }
+authority-proxy-unnumbered = доверенность от { $issued }, действует по { $until }
+authority-expired = {" "}<b>— срок истёк</b>
+authority-unchecked = {" "}— организатор ещё не проверил
+
+organisation-history = История
+organisation-history-of = <b>История организации { $name }</b>
+organisation-turn = { $at }: { $what }.{ $why }{ $by }
+organisation-turn-why = {" "}Причина: { $reason }
+organisation-turn-by = {" "}Решение: { $name }
+organisation-turn-applied = подана заявка
+organisation-turn-came = принята в кластер участником
+organisation-turn-observes = принята в кластер наблюдателем
+organisation-turn-votes = получила право голоса
+organisation-turn-suspended = участие приостановлено
+organisation-turn-resumed = участие возобновлено
+organisation-turn-withdrawn = вышла из кластера
+organisation-turn-excluded = исключена
+organisation-turn-readmitted = принята снова
+organisation-somebody = имя стёрто
+
+organisation-hand-over-sure = <b>{ $organisation }: передать роль? Основным представителем станет { $name }.</b>
+    Сначала нужно согласие коллеги, до этого всё остаётся как есть. Потом подтверждать коллег будет новый основной представитель; вы сможете подавать голос организации, а вернуть вам роль сможет только он.
+organisation-hand-over-yes = Да, предложить роль
+organisation-handed-over = <b>{ $organisation }: роль передана.</b> Основной представитель теперь — { $name }.
+organisation-vote-given = <b>{ $name } получает право голоса.</b> Подать голос может любой представитель организации, засчитывается последний. В голосованиях, которые уже идут, состав голосующих не меняется.
+organisation-needs-no-vote = Дать голос нельзя: у организации он уже есть, или она не участник кластера.
+organisation-nobody-left = <b>Организацию { $name } теперь никто не представляет.</b>
+    Её последний представитель больше не действует от организации. Найдите, кто его заменит: новый представитель нажмёт «Подать заявку» и укажет её ИНН.
+
+organisation-none = Эту организацию вы не представляете. Ваша организация: /organisation.
+organisation-vote-not-yours = Передать эту роль может только основной представитель. Кто это, видно в списке представителей.
+organisation-no-such-colleague = Этому человеку голос не передать: он больше не представляет организацию, или голос уже у него. Выберите другого в списке.
+
+basis-head = Руководитель
+basis-self = Лично
+basis-proxy = По доверенности
+basis-contact = Доверенности нет
+organisation-contact-only = Вы указаны как контактное лицо организации, без полномочий. Чтобы действовать от её имени, укажите, на каком основании вы её представляете: «Указать полномочия».
+
+# Исправление карточки: самой организацией, организатором; разницу «было — станет» проверяет организатор.
+
+amendment-correct = Исправить карточку
+amendment-details = Исправить мои данные
+amendment-their-details = Исправить данные
+amendment-which = <b>Что исправить в карточке организации { $name }?</b> Предложения, потребности, специализация и адрес меняются сразу. Название, номера, форму и роль в кластере проверит организатор.
+amendment-which-over = <b>Что исправить в карточке организации { $name }?</b> Исправление сразу появится в карточке, представителям организации сообщу.
+amendment-which-detail = <b>Что исправить?</b> Новые данные сразу увидят коллеги и организаторы.
+question-card_line = Напишите, как должно быть: новый текст заменит прежний целиком.
+question-own_detail = Напишите, как должно быть.
+form-name-card_line = исправление карточки
+form-name-card_line_or_none = исправление карточки
+form-name-own_detail = исправление данных
+
+amendment-line = <b>{ $label }</b>
+amendment-now = <b>{ $label } сейчас:</b> { $value }
+amendment-now-copied = <b>{ $label } сейчас:</b> { $value }
+    Новый текст заменит прежний целиком. Чтобы дополнить, нажмите на прежний: он скопируется.
+amendment-put-back = Вернуть прежнее
+amendment-not-last = Эту строку с тех пор исправили ещё раз. Прежние значения — в истории организации.
+amendment-nothing = не указано
+amendment-difference = <b>{ $label }</b>
+    было: { $was }
+    станет: { $becomes }
+amendment-change = <b>{ $label }</b>
+    было: { $was }
+    стало: { $becomes }
+amendment-waiting = <b>Проверяет организатор:</b>
+    { $lines }
+amendment-done = <b>Карточка исправлена: { $name }.</b>
+    { $difference }
+amendment-by-organiser = <b>Организатор исправил карточку вашей организации: { $name }.</b>
+    { $difference }
+
+    Если это ошибка, исправьте карточку или напишите организаторам.
+amendment-sent = <b>Исправление передано организаторам.</b> Пока один из них не согласится, в карточке остаётся прежнее значение.
+    { $difference }
+amendment-same = Так в карточке и написано: исправлять нечего.
+amendment-their-details-done = <b>Данные исправлены.</b>
+amendment-details-by-organiser = <b>Организатор исправил ваши данные.</b> Если что-то неверно, исправьте их сами.
+amendment-details-done = <b>Ваши данные исправлены.</b>
+
+amendment-asks = <b>Проверьте исправление карточки: { $name }.</b> Его внёс представитель: { $author }.
+amendment-accept = Принять
+amendment-refuse = Отказать
+amendment-open-card = Карточка организации
+amendment-was-accepted = Принято: { $name }, { $at }.
+amendment-was-refused = Отклонено: { $name }, { $at }. { $reason }
+question-amendment_refusal = <b>Почему исправление не подходит?</b> Напишите одним сообщением: ответ получит тот, кто его внёс.
+form-name-amendment_refusal = отказ в исправлении
+amendment-turned-down = <b>Исправление карточки не принято.</b> Причина: { $reason }
+    { $difference }
+amendment-remembered = { $at }: исправлена карточка ({ $name }). { $difference }
+desk-amendment = проверить исправление карточки: { $name }, { $label }
+desk-amendment-open = Проверить исправление
+
+amendment-none = Такого исправления нет. Карточка организации: /organisation.
+amendment-settled = По этому исправлению уже есть решение: { $name }.
+amendment-overtaken = Эта строка карточки с тех пор изменилась. Откажите в исправлении или попросите внести его заново.
+amendment-inn-taken = Этот ИНН уже у другой организации кластера: { $name }. Проверьте номер. Если организации объединились, напишите организаторам.
+amendment-changed-meanwhile = Пока вы писали, эту строку исправил другой человек: { $name }. Теперь там: «{ $value }». Если верен ваш вариант, отправьте его ещё раз.
+amendment-not-you = Здесь каждый исправляет только свои данные.

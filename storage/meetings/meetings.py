@@ -1,0 +1,145 @@
+"""Meetings, their agendas, and the people they concern."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, Member, Plan, Seat
+from bot.meetings.scheduling.rules import Officer
+from storage.sql import Records, instant, record
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from datetime import date, datetime
+
+
+class Meetings(Records):
+    """The meetings of the cluster."""
+
+    def call(
+        self,
+        title: str,
+        plan: Plan,
+        agenda: Sequence[Item],
+        *,
+        ref: str,
+        by: int,
+        now: datetime,
+    ) -> int:
+        """Keep a meeting with its agenda and return its id."""
+        values = {"ref": ref, "title": title, **_columns(plan), "called_by": by, "called_at": now}
+        id_ = int(self._sql.value("call_meeting", **values))
+        for item in agenda:
+            self._sql.value("add_agenda_item", meeting_id=id_, **asdict(item))
+        return id_
+
+    def find(self, meeting_id: int) -> Meeting | None:
+        return self._sql.find("get_meeting", _meeting, id=meeting_id)
+
+    def get(self, meeting_id: int) -> Meeting:
+        return self._sql.get("get_meeting", _meeting, "meeting-none-such", id=meeting_id)
+
+    def is_on(self, meeting_id: int | None) -> bool:
+        """Tell whether a meeting is under way; a ballot without a meeting has none."""
+        meeting = self.find(meeting_id) if meeting_id else None
+        return meeting is not None and meeting.status is MeetingStatus.REGISTRATION
+
+    def list_order(self) -> list[int]:
+        """Return the ids of all meetings, the nearest first, then the latest that are over."""
+        return [row["id"] for row in self._sql.all("order_meetings")]
+
+    def list_ahead(self) -> list[Meeting]:
+        """Return the meetings that are announced or under way, the nearest first."""
+        return self._sql.list_of("list_meetings_ahead", _meeting)
+
+    def list_to_run(self, since: datetime, until: datetime) -> list[Meeting]:
+        """Return the meetings that begin between two moments and are not closed or cancelled."""
+        return self._sql.list_of("list_meetings_to_run", _meeting, since=since, until=until)
+
+    def list_awaiting(self, person_id: int, now: datetime) -> list[Meeting]:
+        """Return the meetings that wait for a reply of this person, the nearest deadline first."""
+        return self._sql.list_of("list_meetings_awaiting", _meeting, person_id=person_id, now=now)
+
+    def list_agenda(self, meeting_id: int) -> list[Item]:
+        """Return the agenda in order."""
+        return self._sql.list_of("list_agenda", partial(record, Item), meeting_id=meeting_id)
+
+    def list_seats(self) -> list[Seat]:
+        """Return the present participants, by name."""
+        return self._sql.list_of("list_seats", seat)
+
+    def list_members(self) -> list[Member]:
+        """Return everybody who acts for a present participant, by person."""
+        return self._sql.list_of("list_members", member)
+
+    def change(self, meeting: Meeting, plan: Plan, *, by: int, now: datetime) -> bool:
+        """Change an announced meeting, the old plan kept; False when somebody got there first."""
+        which = {"id": meeting.id, "edition": meeting.edition}
+        self._sql.change("keep_plan_as_it_was", **which, changed_at=now, changed_by=by)
+        return self._sql.change("change_plan", **which, **_columns(plan)) > 0
+
+    def cancel(self, meeting_id: int, *, reason: str, by: int, now: datetime) -> bool:
+        """Cancel an announced meeting; False when it is not announced any more."""
+        values = {"reason": reason, "by": by, "at": now}
+        return self._sql.change("cancel_meeting", id=meeting_id, **values) > 0
+
+    def open_registration(self, meeting_id: int, now: datetime) -> bool:
+        """Begin the registration; False when somebody got there first."""
+        return self._sql.change("open_meeting", id=meeting_id, at=now) > 0
+
+    def take_opening_back(self, meeting_id: int) -> None:
+        """Make a meeting with an open registration what it was before."""
+        self._sql.change("take_opening_back", id=meeting_id)
+
+    def close(self, meeting_id: int, *, held_on: date, by: int, now: datetime) -> bool:
+        """Close a meeting and number its minutes within the year; False when it is closed."""
+        values = {"year": held_on.year, "by": by, "at": now}
+        return self._sql.change("close_meeting", id=meeting_id, **values) > 0
+
+
+def member(row: Any) -> Member:  # noqa: ANN401 - a row of the driver
+    """Return the person and the organisation that a row names."""
+    return record(Member, row, seat=seat(row))
+
+
+def seat(row: Any) -> Seat:  # noqa: ANN401 - a row of the driver
+    """Return the organisation that a row names."""
+    return record(Seat, row, name=row["short_name"])
+
+
+def _columns(plan: Plan) -> dict[str, object]:
+    values = asdict(plan)
+    return {"starts_at": values.pop("starts"), **values}
+
+
+def _meeting(row: Any) -> Meeting:  # noqa: ANN401 - a row of the driver
+    plan = record(Plan, row, starts=instant(row["starts_at"]))
+    return record(Meeting, row, plan=plan, minutes=row["minutes_number"])
+
+
+class MeetingRoles(Records):
+    """Roles that people have at one meeting."""
+
+    def list_of(self, meeting_id: int) -> list[Officer]:
+        """Return who has which role at a meeting now."""
+        return self._sql.list_of("list_officers", partial(record, Officer), meeting_id=meeting_id)
+
+    def held_by(self, person_id: int) -> dict[int, set[str]]:
+        """Return the roles of a person by meeting."""
+        found: dict[int, set[str]] = {}
+        for row in self._sql.all("list_offices_of", person_id=person_id):
+            found.setdefault(row["meeting_id"], set()).add(row["role"])
+        return found
+
+    def give(self, meeting_id: int, person_id: int, role: str, *, by: int, now: datetime) -> bool:
+        """Begin a role; False when the person has it. Whoever had it alone has it no more."""
+        which = {"meeting_id": meeting_id, "person_id": person_id, "role": role}
+        self._sql.change("make_room_in_office", **which, at=now)
+        return self._sql.change("give_office", **which, given_by=by, since=now) > 0
+
+    def take(self, meeting_id: int, person_id: int, role: str, now: datetime) -> bool:
+        """End a role; False when the person has it no more."""
+        which = {"meeting_id": meeting_id, "person_id": person_id, "role": role}
+        return self._sql.change("take_office", **which, at=now) > 0

@@ -1,0 +1,130 @@
+-- name: find_meeting_of_item$
+-- The meeting in whose agenda an item stands.
+SELECT meeting_id FROM agenda_items WHERE id = :id AND number IS NOT NULL;
+
+-- name: keep_agenda_as_it_was!
+-- What is changed stays on record, and is told later.
+INSERT INTO agenda_changes (meeting_id, agenda, changed_at, changed_by) VALUES (:meeting_id, :agenda, :at, :by);
+
+-- name: take_numbers_away!
+-- Every item is out until it has its new number.
+UPDATE agenda_items SET number = NULL WHERE meeting_id = :meeting_id;
+
+-- name: arrange_item!
+-- An item as it stands in the agenda now.
+UPDATE agenda_items SET number = :number, title = :title, speaker = :speaker, minutes = :minutes, is_added = :is_added
+WHERE id = :id AND meeting_id = :meeting_id;
+
+-- name: find_told_agenda$
+-- The agenda that people know: as it was before the first change of which they were not told.
+SELECT agenda FROM agenda_changes WHERE meeting_id = :meeting_id AND told_at IS NULL ORDER BY id LIMIT 1;
+
+-- name: note_agenda_told!
+-- People are told of every change so far.
+UPDATE agenda_changes SET told_at = :at WHERE meeting_id = :meeting_id AND told_at IS NULL;
+
+-- name: move_ballots!
+-- Ballots that wait for an item go with it; `moved` are the new numbers of items by the old ones.
+UPDATE ballots SET agenda_item = (
+    SELECT CAST(value AS BIGINT) FROM json_each(:moved) WHERE CAST(key AS BIGINT) = ballots.agenda_item
+)
+WHERE meeting_id = :meeting_id AND roll_hash = ''
+    AND agenda_item IN (SELECT CAST(key AS BIGINT) FROM json_each(:moved));
+
+-- name: move_minutes_texts!
+-- Words for the minutes go with their item.
+UPDATE minutes_texts SET item = (
+    SELECT CAST(value AS BIGINT) FROM json_each(:moved) WHERE CAST(key AS BIGINT) = minutes_texts.item
+)
+WHERE meeting_id = :meeting_id AND item IN (SELECT CAST(key AS BIGINT) FROM json_each(:moved));
+
+-- name: move_assignments!
+-- So do assignments.
+UPDATE assignments SET item = (
+    SELECT CAST(value AS BIGINT) FROM json_each(:moved) WHERE CAST(key AS BIGINT) = assignments.item
+)
+WHERE meeting_id = :meeting_id AND item IN (SELECT CAST(key AS BIGINT) FROM json_each(:moved));
+
+-- name: list_given_back
+-- The ballots that a meeting did not come to and that still wait for an organiser, with the title of their item.
+SELECT g.ballot_id, i.title FROM ballots_given_back g
+JOIN ballots b ON b.id = g.ballot_id AND b.meeting_id IS NULL AND b.called_at IS NULL AND b.discarded_at IS NULL
+JOIN agenda_items i ON i.meeting_id = g.meeting_id AND i.number = g.agenda_item
+WHERE g.meeting_id = :meeting_id ORDER BY g.agenda_item, g.ballot_id;
+
+-- name: put_off_ballot!
+-- Let a ballot that was given back wait for another meeting.
+UPDATE ballots SET meeting_id = :meeting_id, agenda_item = :item, minutes_open = (
+    SELECT g.minutes_open FROM ballots_given_back g WHERE g.ballot_id = ballots.id
+)
+WHERE id = :id AND meeting_id IS NULL AND called_at IS NULL AND discarded_at IS NULL;
+
+-- name: record_reason!
+-- Why the chair lets an item be decided that came after the notice.
+UPDATE agenda_items SET reason = :reason WHERE id = :id AND is_added = 1;
+
+-- name: choose_reminder!
+-- An organiser turns a reminder of a meeting on or off.
+INSERT INTO reminder_choices (meeting_id, kind, is_on) VALUES (:meeting_id, :kind, :is_on)
+ON CONFLICT (meeting_id, kind) DO UPDATE SET is_on = excluded.is_on;
+
+-- name: list_reminder_choices
+-- The reminders of a meeting that somebody has turned on or off.
+SELECT kind, is_on FROM reminder_choices WHERE meeting_id = :meeting_id;
+
+-- name: count_attendance
+-- At how many meetings each organisation has been.
+SELECT organisation_id, COUNT(*) AS many FROM attendance WHERE withdrawn_at IS NULL GROUP BY organisation_id;
+
+-- name: add_material$
+-- A file for a meeting; :item_id is empty for the whole of it.
+INSERT INTO materials (meeting_id, item_id) VALUES (:meeting_id, :item_id) RETURNING id;
+
+-- name: add_edition!
+-- The next edition of a file, under the name with which it came.
+INSERT INTO material_editions (material_id, edition, reference, name, note, sent_at, sent_by, told_at)
+VALUES (
+    :material_id, 1 + COALESCE((SELECT MAX(e.edition) FROM material_editions e WHERE e.material_id = :material_id), 0),
+    :reference, COALESCE((SELECT f.name FROM files f WHERE f.reference = :reference), ''), :note, :at, :by, :told_at
+);
+
+-- name: share_file!
+-- A file that somebody sent for everybody does not go with them.
+UPDATE files SET owner_id = NULL WHERE reference = :reference;
+
+-- name: list_materials
+-- The files of a meeting in their newest editions: those for the whole of it first, then by item.
+SELECT m.id, m.meeting_id, COALESCE(i.number, 0) AS item, e.edition, e.reference, e.name, e.note, e.sent_at
+FROM materials m
+JOIN material_editions e ON e.material_id = m.id
+    AND e.edition = (SELECT MAX(n.edition) FROM material_editions n WHERE n.material_id = m.id)
+LEFT JOIN agenda_items i ON i.id = m.item_id
+WHERE m.meeting_id = :meeting_id AND m.removed_at IS NULL AND (m.item_id IS NULL OR i.number IS NOT NULL)
+ORDER BY COALESCE(i.number, 0), m.id;
+
+-- name: find_meeting_of_material$
+-- The meeting to which a file belongs.
+SELECT meeting_id FROM materials WHERE id = :id;
+
+-- name: remove_material!
+-- Touches no row when it was removed before.
+UPDATE materials SET removed_at = :at WHERE id = :id AND removed_at IS NULL;
+
+-- name: list_untold_materials
+-- The files of a meeting of whose newest edition nobody was told.
+SELECT m.id FROM materials m JOIN material_editions e ON e.material_id = m.id
+WHERE m.meeting_id = :meeting_id AND m.removed_at IS NULL AND e.told_at IS NULL;
+
+-- name: note_materials_told!
+-- People are told of every file of a meeting.
+UPDATE material_editions SET told_at = :at
+WHERE told_at IS NULL AND material_id IN (SELECT m.id FROM materials m WHERE m.meeting_id = :meeting_id);
+
+-- name: note_request!
+-- An organisation takes the files of a meeting; the last time counts.
+INSERT INTO material_requests (meeting_id, organisation_id, at) VALUES (:meeting_id, :organisation_id, :at)
+ON CONFLICT (meeting_id, organisation_id) DO UPDATE SET at = excluded.at;
+
+-- name: list_requests
+-- Which organisations have taken the files of a meeting, and when last.
+SELECT organisation_id, at FROM material_requests WHERE meeting_id = :meeting_id;

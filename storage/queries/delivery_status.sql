@@ -1,0 +1,177 @@
+-- name: list_copies
+-- Every copy of an announcement, by organisation and person; who acted for two organisations stands twice.
+SELECT o.short_name, o.folded_name, o.id AS organisation_id, p.name, d.state, d.why, d.maybe, d.settled_at,
+       CASE WHEN d.state = 'sent' THEN d.channel ELSE '' END AS door,
+       k.at AS acknowledged_at, t.source, t.at AS told_at
+FROM deliveries d
+JOIN announcements a ON a.id = d.campaign_id
+JOIN people p ON p.id = d.person_id
+JOIN representatives r ON r.person_id = d.person_id AND r.since <= a.sent_at
+    AND (r.ended_at IS NULL OR r.ended_at > a.sent_at)
+JOIN organisations o ON o.id = r.organisation_id
+LEFT JOIN acknowledgements k ON k.announcement_id = a.id AND k.person_id = d.person_id
+LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = o.id
+WHERE d.campaign_id = :id
+ORDER BY o.folded_name, o.id, p.name, p.id;
+
+-- name: list_unreached
+-- A page of the organisations of an audience none of whose people got it or still will.
+SELECT o.id, o.short_name, o.folded_name, t.source, t.at AS told_at,
+       o.id IN (
+           SELECT r.organisation_id FROM deliveries d
+           JOIN representatives r ON r.person_id = d.person_id AND r.since <= :sent_at
+               AND (r.ended_at IS NULL OR r.ended_at > :sent_at)
+           WHERE d.campaign_id = :id
+       ) AS was_written_to
+FROM announcements a
+JOIN organisations o ON o.status = 'confirmed' AND (
+    a.audience = 'everybody'
+    OR (a.audience = 'role' AND o.cluster_role = a.cluster_role)
+    OR (a.audience = 'chosen' AND EXISTS (
+        SELECT 1 FROM announcement_organisations c
+        WHERE c.announcement_id = a.id AND c.organisation_id = o.id
+    ))
+    OR o.id IN (
+        SELECT r.organisation_id FROM deliveries d
+        JOIN representatives r ON r.person_id = d.person_id AND r.since <= :sent_at
+            AND (r.ended_at IS NULL OR r.ended_at > :sent_at)
+        WHERE d.campaign_id = :id
+    )
+)
+LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = o.id
+WHERE a.id = :id AND o.id NOT IN (
+    SELECT r.organisation_id FROM deliveries d
+    JOIN representatives r ON r.person_id = d.person_id AND r.since <= :sent_at
+        AND (r.ended_at IS NULL OR r.ended_at > :sent_at)
+    WHERE d.campaign_id = :id AND d.state IN ('sent', 'ready', 'sending')
+)
+ORDER BY o.folded_name, o.id
+LIMIT :many OFFSET :skipped;
+
+-- name: note_told!
+-- An organisation was told outside the bot; touches no row the second time.
+INSERT INTO told_otherwise (announcement_id, organisation_id, source, at, by_person_id)
+VALUES (:announcement_id, :organisation_id, :source, :at, :by_person_id)
+ON CONFLICT DO NOTHING;
+
+-- name: list_holders
+-- A page of those who keep a text that was taken back or corrected; whoever was not told comes first.
+SELECT p.name, EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id) AS is_chat,
+       COALESCE((SELECT o.short_name FROM representatives r JOIN organisations o ON o.id = r.organisation_id
+                 WHERE r.person_id = p.id ORDER BY r.ended_at IS NOT NULL, r.id LIMIT 1), '') AS organisation,
+       COALESCE((SELECT r.phone FROM representatives r WHERE r.person_id = p.id AND r.phone <> ''
+                 ORDER BY r.ended_at IS NOT NULL, r.id LIMIT 1), '') AS phone,
+       EXISTS (SELECT 1 FROM deliveries n
+               WHERE n.follows = :id AND n.kind = 'announcement withdrawn' AND n.person_id = p.id AND n.state = 'sent') AS is_told
+FROM people p
+WHERE p.erased_at IS NULL AND p.id IN (
+    SELECT d.person_id FROM announcements a JOIN deliveries d ON d.follows = a.id
+    WHERE a.id = :id AND d.state NOT IN ('sent', 'ready', 'sending', 'cancelled') AND CASE a.state
+        WHEN 'withdrawn' THEN d.kind = 'announcement taken back'
+        ELSE d.kind IN ('announcement corrected', 'announcement correction') AND d.about = a.id || ':' || a.version
+            AND NOT (d.kind = 'announcement corrected' AND d.why = 'payload')
+    END
+)
+ORDER BY is_told, organisation, p.name, p.id
+LIMIT :many OFFSET :skipped;
+
+-- name: ask_to_acknowledge!
+-- Put the button under an announcement, or take it away; touches no row once it is planned or sent.
+UPDATE announcements SET asks_acknowledgement = :asks, version = version + 1
+WHERE id = :id AND state = 'composed' AND asks_acknowledgement <> :asks;
+
+-- name: acknowledge!
+-- One person has read it; touches no row the second time.
+INSERT INTO acknowledgements (announcement_id, person_id, at) VALUES (:announcement_id, :person_id, :at)
+ON CONFLICT DO NOTHING;
+
+-- name: arrived_after_all!
+-- What somebody has acknowledged has reached them, and need not be sent again.
+UPDATE deliveries SET state = 'sent', why = '', settled_at = coalesce(settled_at, :now)
+WHERE campaign_id = :announcement_id AND person_id = :person_id
+  AND (state IN ('unknown', 'quarantined') OR (state = 'ready' AND maybe > 0));
+
+-- name: arrived_meanwhile!
+-- What somebody acknowledged while it went again need not go once more.
+UPDATE deliveries SET state = 'sent', why = '', settled_at = :now
+WHERE id = :id AND state = 'ready' AND maybe > 0 AND EXISTS (
+    SELECT 1 FROM acknowledgements k
+    WHERE k.announcement_id = deliveries.campaign_id AND k.person_id = deliveries.person_id
+);
+
+-- name: when_acknowledged$
+-- When a person acknowledged it.
+SELECT at FROM acknowledgements WHERE announcement_id = :announcement_id AND person_id = :person_id;
+
+-- name: was_addressed$
+-- Whether an announcement was for a person. A cancelled delivery counts only if it may have arrived:
+-- after an attempt with an unknown outcome, or before a backup was restored.
+SELECT 1 FROM deliveries WHERE kind = 'announcement' AND about = :about AND person_id = :person_id
+  AND (state <> 'cancelled' OR maybe > 0 OR why = 'restored');
+
+-- name: count_informed^
+-- How many organisations a campaign went to, how many know of it, and of how many organisers noted that; nothing where it does not ask.
+SELECT count(DISTINCT r.organisation_id) AS organisations,
+       count(DISTINCT CASE WHEN k.at IS NOT NULL OR t.at IS NOT NULL THEN r.organisation_id END) AS informed,
+       count(DISTINCT CASE WHEN t.at IS NOT NULL THEN r.organisation_id END) AS noted
+FROM announcements a
+JOIN deliveries d ON d.campaign_id = a.id
+JOIN representatives r ON r.person_id = d.person_id AND r.since <= a.sent_at
+    AND (r.ended_at IS NULL OR r.ended_at > a.sent_at)
+LEFT JOIN acknowledgements k ON k.announcement_id = a.id AND k.person_id = d.person_id
+LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = r.organisation_id
+WHERE a.id = :id AND a.asks_acknowledgement = 1;
+
+-- name: list_uninformed
+-- A page of the organisations none of whose people has acknowledged, by name.
+SELECT o.id, o.short_name, COALESCE(max(t.source), '') AS source
+FROM announcements a
+JOIN deliveries d ON d.campaign_id = a.id
+JOIN representatives r ON r.person_id = d.person_id AND r.since <= a.sent_at
+    AND (r.ended_at IS NULL OR r.ended_at > a.sent_at)
+JOIN organisations o ON o.id = r.organisation_id
+LEFT JOIN acknowledgements k ON k.announcement_id = a.id AND k.person_id = d.person_id
+LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = o.id
+WHERE a.id = :id
+GROUP BY o.id, o.short_name, o.folded_name
+HAVING count(k.at) = 0
+ORDER BY o.folded_name, o.id
+LIMIT :many OFFSET :skipped;
+
+-- name: list_to_acknowledge
+-- Who got it and acts for an organisation that has not acknowledged, nor told an organiser that it knows; or one of them.
+SELECT DISTINCT d.person_id, p.language
+FROM deliveries d
+JOIN announcements a ON a.id = d.campaign_id AND a.asks_acknowledgement = 1 AND a.state = 'sent'
+JOIN people p ON p.id = d.person_id
+JOIN representatives r ON r.person_id = d.person_id AND r.ended_at IS NULL
+WHERE d.campaign_id = :id AND (d.state = 'sent' OR d.maybe > 0) AND (:person_id = 0 OR d.person_id = :person_id)
+AND EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = d.person_id)
+AND r.organisation_id NOT IN (
+    SELECT q.organisation_id
+    FROM acknowledgements k
+    JOIN announcements b ON b.id = k.announcement_id
+    JOIN representatives q ON q.person_id = k.person_id AND q.since <= b.sent_at
+        AND (q.ended_at IS NULL OR q.ended_at > b.sent_at)
+    WHERE k.announcement_id = :id
+) AND r.organisation_id NOT IN (SELECT t.organisation_id FROM told_otherwise t WHERE t.announcement_id = :id)
+ORDER BY d.person_id;
+
+-- name: list_unacknowledged_by
+-- Every announcement that one person got and was asked to acknowledge, and has not.
+SELECT DISTINCT a.id
+FROM deliveries d
+JOIN announcements a ON a.id = d.campaign_id AND a.asks_acknowledgement = 1 AND a.state = 'sent'
+WHERE d.person_id = :person_id AND (d.state = 'sent' OR d.maybe > 0) AND NOT EXISTS (
+    SELECT 1 FROM acknowledgements k WHERE k.announcement_id = a.id AND k.person_id = d.person_id
+)
+ORDER BY a.id;
+
+-- name: cancel_shown!
+-- Take back the copies that somebody asked to be shown and that have not been sent.
+UPDATE deliveries SET state = 'cancelled', settled_at = :now
+WHERE kind = 'announcement shown' AND about >= :first AND about < :last AND state = 'ready';
+
+-- name: list_acknowledged_by
+-- Every announcement that one person acknowledged.
+SELECT CAST(announcement_id AS TEXT) AS number, at FROM acknowledgements WHERE person_id = :person_id ORDER BY announcement_id;

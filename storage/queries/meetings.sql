@@ -1,0 +1,133 @@
+-- name: call_meeting$
+-- A meeting that is announced.
+INSERT INTO meetings (ref, title, starts_at, place, link, reply_by, status, called_by, called_at)
+VALUES (:ref, :title, :starts_at, :place, :link, :reply_by, 'announced', :called_by, :called_at)
+RETURNING id;
+
+-- name: add_agenda_item$
+-- One item of the agenda; :is_added says that it comes after the notice.
+INSERT INTO agenda_items (meeting_id, number, title, speaker, minutes, is_added)
+VALUES (:meeting_id, :number, :title, :speaker, :minutes, :is_added) RETURNING id;
+
+-- name: get_meeting^
+-- One meeting, with the number of its minutes once they are approved.
+SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason,
+    (SELECT number FROM minutes WHERE meeting_id = meetings.id) AS minutes_number
+FROM meetings WHERE id = :id;
+
+-- name: order_meetings
+-- Every meeting as people look for them: the nearest first, then those that are over, the latest first.
+SELECT id FROM meetings
+ORDER BY CASE WHEN status IN ('closed', 'cancelled') THEN 1 ELSE 0 END,
+    CASE WHEN status IN ('closed', 'cancelled') THEN -starts_at ELSE starts_at END, id;
+
+-- name: list_meetings_ahead
+-- The meetings that are to come or under way, the nearest first.
+SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason, minutes_number
+FROM meetings WHERE status IN ('announced', 'registration') ORDER BY starts_at, id LIMIT 8;
+
+-- name: list_meetings_to_run
+-- The meetings whose day has come and that nobody has closed, the oldest first.
+SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason, minutes_number
+FROM meetings WHERE status IN ('announced', 'registration') AND starts_at < :until AND starts_at >= :since
+ORDER BY starts_at, id LIMIT 8;
+
+-- name: list_meetings_awaiting
+-- Meetings to which an organisation of this person has not replied, the nearest deadline first.
+SELECT m.id, m.ref, m.title, m.starts_at, m.place, m.link, m.reply_by, m.status, m.edition, m.called_at, m.opened_at, m.reason, m.minutes_number
+FROM meetings m
+WHERE m.status = 'announced' AND m.reply_by >= :now AND EXISTS (
+    SELECT 1 FROM representatives r
+    JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
+    WHERE r.person_id = :person_id AND r.ended_at IS NULL AND NOT EXISTS (
+        SELECT 1 FROM meeting_replies s
+        WHERE s.meeting_id = m.id AND s.organisation_id = r.organisation_id AND s.superseded_at IS NULL
+    )
+)
+ORDER BY m.reply_by;
+
+-- name: list_agenda
+-- The agenda of a meeting in order; `noticed` is the first title of an item that the notice called something else.
+SELECT id, number, title, speaker, minutes, is_added, reason, CASE WHEN is_added = 0 THEN '' ELSE COALESCE((
+    SELECT value ->> 'title' FROM json_each((
+        SELECT agenda FROM agenda_changes WHERE meeting_id = :meeting_id ORDER BY id LIMIT 1
+    )) WHERE CAST(value ->> 'id' AS BIGINT) = agenda_items.id
+), '') END AS noticed
+FROM agenda_items WHERE meeting_id = :meeting_id AND number IS NOT NULL ORDER BY number;
+
+-- name: list_seats
+-- The organisations that take part in the cluster now, by name.
+SELECT id AS organisation_id, short_name, votes FROM organisations WHERE status = 'confirmed' ORDER BY folded_name;
+
+-- name: list_members
+-- Everybody who acts for an organisation that takes part in the cluster now.
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
+FROM organisations o
+JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
+JOIN people p ON p.id = r.person_id
+WHERE o.status = 'confirmed'
+ORDER BY p.id, r.id;
+
+-- name: keep_plan_as_it_was!
+-- What is changed stays on record.
+INSERT INTO meeting_changes (meeting_id, edition, starts_at, place, link, reply_by, changed_at, changed_by)
+SELECT id, edition, starts_at, place, link, reply_by, :changed_at, :changed_by
+FROM meetings WHERE id = :id AND edition = :edition AND status = 'announced';
+
+-- name: change_plan!
+-- Touches no row when somebody changed, opened or cancelled the meeting first.
+UPDATE meetings
+SET starts_at = :starts_at, place = :place, link = :link, reply_by = :reply_by, edition = edition + 1
+WHERE id = :id AND edition = :edition AND status = 'announced';
+
+-- name: cancel_meeting!
+-- Touches no row when the meeting is not simply announced any more.
+UPDATE meetings
+SET status = 'cancelled', reason = :reason, settled_at = :at, settled_by = :by, edition = edition + 1
+WHERE id = :id AND status = 'announced';
+
+-- name: open_meeting!
+-- Begin the registration; touches no row when it has begun, or the meeting is over.
+UPDATE meetings SET status = 'registration', opened_at = :at WHERE id = :id AND status = 'announced';
+
+-- name: take_opening_back!
+-- The registration was opened by mistake; touches no row when none is open.
+UPDATE meetings SET status = 'announced', opened_at = NULL WHERE id = :id AND status = 'registration';
+
+-- name: close_meeting!
+-- Close a meeting; closings are counted within a year, minutes are numbered when they are approved.
+UPDATE meetings
+SET status = 'closed', settled_at = :at, settled_by = :by, minutes_year = :year, minutes_number = 1 + COALESCE(
+    (SELECT MAX(m.minutes_number) FROM meetings m WHERE m.minutes_year = :year AND m.minutes_number IS NOT NULL), 0
+)
+WHERE id = :id AND status = 'registration';
+
+-- name: list_officers
+-- Who has which role at a meeting, in the order in which they were named.
+SELECT m.person_id, p.language, p.name, m.role
+FROM meeting_roles m JOIN people p ON p.id = m.person_id
+WHERE m.meeting_id = :meeting_id AND m.ended_at IS NULL ORDER BY m.id;
+
+-- name: list_offices_of
+-- What a person is at which meeting.
+SELECT meeting_id, role FROM meeting_roles WHERE person_id = :person_id AND ended_at IS NULL ORDER BY meeting_id DESC;
+
+-- name: make_room_in_office!
+-- There is one chair and one who takes the minutes: the next takes the place of the last.
+UPDATE meeting_roles SET ended_at = :at
+WHERE meeting_id = :meeting_id AND role = :role AND role IN ('chair', 'minute_taker') AND person_id <> :person_id AND ended_at IS NULL;
+
+-- name: give_office!
+-- Begin a role at a meeting; touches no row when the person has it.
+INSERT INTO meeting_roles (meeting_id, person_id, role, given_by, since)
+VALUES (:meeting_id, :person_id, :role, :given_by, :since)
+ON CONFLICT DO NOTHING;
+
+-- name: take_office!
+-- End a role at a meeting; touches no row when the person has it no more.
+UPDATE meeting_roles SET ended_at = :at
+WHERE meeting_id = :meeting_id AND person_id = :person_id AND role = :role AND ended_at IS NULL;
+
+-- name: end_offices_of!
+-- End every role at meetings of a person who is forgotten.
+UPDATE meeting_roles SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
