@@ -17,30 +17,30 @@ from bot.channels.email.channel import Office
 from bot.channels.email.imap import Mailbox
 from bot.channels.email.inbound import BY_LETTER
 from bot.channels.email.poller import Correspondence
-from bot.channels.email.smtp import PostOffice
-from bot.channels.telegram.channel import Door
+from bot.channels.email.smtp import SmtpClient
+from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.edit_locks import Turns
-from bot.channels.telegram.live_cards import Renewal
+from bot.channels.telegram.live_cards import LiveCardUpdater
 from bot.channels.telegram.replies import Answerer
-from bot.channels.telegram.sender import Speaker
+from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.startup import Introduction
 from bot.channels.telegram.updates import Intake
 from bot.channels.telegram.uploads import Uploads
 from bot.config import data_dir
 from bot.config.errors import SettingsError
-from bot.core.delivery.outbox import Postman
-from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.outbox import OutboxWorker
+from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.delivery.retry import Outages
 from bot.core.failpoints import FailPoints
-from bot.core.file_store import FOLDER, Fetching, Shelf
+from bot.core.file_store import FOLDER, Fetching, FileStore
 from bot.core.inbound.dispatch import Dispatch
 from bot.core.inbound.form_input import OpenForms
 from bot.core.inbound.throttling import Flood
 from bot.core.workers.cleanup import Housekeeping
 from bot.core.workers.minutes_publisher import Printing
-from bot.core.workers.scheduler import Clockwork
+from bot.core.workers.scheduler import Scheduler
 from bot.core.workers.spreadsheet_import import ListReader
-from bot.registry import build_house, list_commands
+from bot.registry import build_app_context, list_commands
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -48,8 +48,8 @@ if TYPE_CHECKING:
 
     from bot.channels.telegram.client import Client
     from bot.config.settings import Settings
-    from bot.core.worker import Loop
-    from bot.ui.app_context import House
+    from bot.core.worker import Worker
+    from bot.ui.app_context import AppContext
     from storage.database import Database
 
 
@@ -62,12 +62,12 @@ class App:
     """Everything that runs, put together."""
 
     database: Database
-    house: House
-    speaker: Speaker
+    context: AppContext
+    speaker: TelegramSender
     intake: Intake
-    postman: Postman
-    clockwork: Clockwork
-    renewal: Renewal
+    postman: OutboxWorker
+    clockwork: Scheduler
+    renewal: LiveCardUpdater
     housekeeping: Housekeeping
     lists: ListReader
     introduction: Introduction
@@ -75,10 +75,10 @@ class App:
     updates: Counter
     flood: Flood
     open_forms: OpenForms
-    shelf: Shelf
+    shelf: FileStore
     fetching: Fetching
     printing: Printing
-    letters: Postman | None
+    letters: OutboxWorker | None
     office: Office | None
     alarms: list[str] = field(default_factory=list)
 
@@ -88,14 +88,16 @@ class App:
         Letters that do not go out are one when there is no other door.
         """
         room = [] if data_dir.has_room(self.settings.data_dir) else ["the disk is nearly full"]
-        chats = (self.intake, self.postman) if TELEGRAM in self.house.doors else ()
+        chats = (self.intake, self.postman) if TELEGRAM in self.context.channels else ()
         letters = (self.letters,) if self.letters and not chats else ()
         parts = (self.database, *chats, *letters)
         return [*self.alarms, *(reason for part in parts for reason in part.reasons()), *room]
 
-    async def serve(self, stop: asyncio.Event, *, polls: bool, beside: Iterable[Loop] = ()) -> None:
+    async def serve(
+        self, stop: asyncio.Event, *, polls: bool, beside: Iterable[Worker] = ()
+    ) -> None:
         """Run until `stop`, then finish what is under way; `beside` are more loops to run."""
-        chats = (self.postman, self.renewal) if TELEGRAM in self.house.doors else ()
+        chats = (self.postman, self.renewal) if TELEGRAM in self.context.channels else ()
         letters = (self.letters,) if self.letters else ()
         loops = (
             *chats,
@@ -120,13 +122,13 @@ class App:
         _wake([self.postman, self.letters] if self.letters else [self.postman])
 
     async def close(self) -> None:
-        if isinstance(self.office, PostOffice):
+        if isinstance(self.office, SmtpClient):
             await self.office.close()
         await self.speaker.close()
         await self.database.close()
 
 
-async def _wake_at(stop: asyncio.Event, loops: Iterable[Loop]) -> None:
+async def _wake_at(stop: asyncio.Event, loops: Iterable[Worker]) -> None:
     await stop.wait()
     _wake(loops)
 
@@ -137,7 +139,7 @@ def build(
     database: Database,
     *,
     now: Callable[[], datetime],
-    pacing: Pacing | None = None,
+    pacing: RateLimiter | None = None,
     flood_clock: Callable[[], float] = time.monotonic,
     metrics: CollectorRegistry | None = None,
     office: Office | None = None,
@@ -146,29 +148,40 @@ def build(
 
     `office` takes letters in the place of the mail server of the settings.
     """
-    built = build_house(settings)
-    house = replace(built, doors=(TELEGRAM, EMAIL)) if office else built
-    pace, flood = pacing or Pacing(settings.messages_per_second), Flood(flood_clock)
-    speaker = Speaker(client, pace)
-    shelf = Shelf(settings.data_dir / FOLDER, database, speaker.fetch, now=now)
-    speaker.uploads = Uploads(shelf, database)
+    built = build_app_context(settings)
+    app_context = replace(built, channels=(TELEGRAM, EMAIL)) if office else built
+    pace, flood = pacing or RateLimiter(settings.messages_per_second), Flood(flood_clock)
+    speaker = TelegramSender(client, pace)
+    file_store = FileStore(settings.data_dir / FOLDER, database, speaker.fetch, now=now)
+    speaker.uploads = Uploads(file_store, database)
     failpoints, outages = _fail_points(settings.fail_point), Outages()
     updates = _counter(metrics or CollectorRegistry())
     housekeeping = Housekeeping(database, now=now)
-    hire = partial(Postman, database, house=house, now=now, failpoints=failpoints, outages=outages)
-    postman = hire(Door(speaker), pace, showed=flood.showed)
+    hire = partial(
+        OutboxWorker,
+        database,
+        app_context=app_context,
+        now=now,
+        failpoints=failpoints,
+        outages=outages,
+    )
+    postman = hire(TelegramChannel(speaker), pace, showed=flood.showed)
     office = office or _post_office(settings, now)
     bot_id, open_forms = int(client.token.partition(":")[0]), OpenForms()
-    dispatch = Dispatch(database, house, open_forms, now=now, flood=flood, bot_id=bot_id)
-    box = partial(letter_box, database, house, shelf, dispatch, is_answered=settings.has_mailbox)
-    letters = hire(box(office), Pacing(LETTERS)) if office else None
-    renewal = Renewal(database, speaker, pace, turns=Turns(), look=dispatch.look_again, now=now)
-    commands = partial(list_commands, house)
+    dispatch = Dispatch(database, app_context, open_forms, now=now, flood=flood, bot_id=bot_id)
+    box = partial(
+        letter_box, database, app_context, file_store, dispatch, is_answered=settings.has_mailbox
+    )
+    letters = hire(box(office), RateLimiter(LETTERS)) if office else None
+    renewal = LiveCardUpdater(
+        database, speaker, pace, turns=Turns(), look=dispatch.look_again, now=now
+    )
+    commands = partial(list_commands, app_context)
     answerer = Answerer(
         speaker,
         pace,
         flood,
-        texts=house.voice.texts,
+        texts=app_context.renderer.texts,
         commands=commands,
         turns=renewal.turns,
         served=housekeeping.served,
@@ -177,26 +190,37 @@ def build(
     wake = partial(_wake, [postman, letters] if letters else [postman])
     committed = partial(_committed, updates, wake)
     intake = Intake(dispatch, answerer, speaker, failpoints=failpoints, committed=committed)
-    introduction = Introduction(speaker, intake, house, commands, settings)
-    clockwork = Clockwork(
-        database, house, house.features.jobs, now=now, failpoints=failpoints, committed=wake
+    introduction = Introduction(speaker, intake, app_context, commands, settings)
+    clockwork = Scheduler(
+        database,
+        app_context,
+        app_context.features.jobs,
+        now=now,
+        failpoints=failpoints,
+        committed=wake,
     )
-    lists = ListReader(database, house, shelf.bring, now=now, committed=wake)
+    lists = ListReader(database, app_context, file_store.bring, now=now, committed=wake)
     parts = (speaker, intake, postman, clockwork, renewal, housekeeping, lists, introduction)
-    more = (*_of_files(shelf, database, house, now, wake), letters, office)
-    return App(database, house, *parts, settings, updates, flood, open_forms, *more)
+    more = (*_of_files(file_store, database, app_context, now, wake), letters, office)
+    return App(database, app_context, *parts, settings, updates, flood, open_forms, *more)
 
 
 def _of_files(
-    shelf: Shelf,
+    file_store: FileStore,
     database: Database,
-    house: House,
+    app_context: AppContext,
     now: Callable[[], datetime],
     wake: Callable[[], None],
-) -> tuple[Shelf, Fetching, Printing]:
+) -> tuple[FileStore, Fetching, Printing]:
     """Return the shelf, with what brings files to it from outside and from our own records."""
-    fetching = Fetching(shelf, database, now=now, has_messenger=TELEGRAM in house.doors)
-    return shelf, fetching, Printing(database, house, shelf, now=now, committed=wake)
+    fetching = Fetching(
+        file_store, database, now=now, has_messenger=TELEGRAM in app_context.channels
+    )
+    return (
+        file_store,
+        fetching,
+        Printing(database, app_context, file_store, now=now, committed=wake),
+    )
 
 
 def _committed(updates: Counter, wake: Callable[[], None]) -> None:
@@ -204,15 +228,15 @@ def _committed(updates: Counter, wake: Callable[[], None]) -> None:
     wake()
 
 
-def _wake(loops: Iterable[Loop]) -> None:
+def _wake(loops: Iterable[Worker]) -> None:
     for loop in loops:
         loop.wake()
 
 
-def _post_office(settings: Settings, now: Callable[[], datetime]) -> PostOffice | None:
+def _post_office(settings: Settings, now: Callable[[], datetime]) -> SmtpClient | None:
     if not settings.has_letters:
         return None
-    return PostOffice(settings.mail_url.get_secret_value(), settings.mail_from, now=now)
+    return SmtpClient(settings.mail_url.get_secret_value(), settings.mail_from, now=now)
 
 
 def _counter(metrics: CollectorRegistry) -> Counter:
@@ -229,31 +253,31 @@ def _fail_points(name: str) -> FailPoints:
 
 def letter_box(
     database: Database,
-    house: House,
-    shelf: Shelf,
+    app_context: AppContext,
+    file_store: FileStore,
     dispatch: Dispatch,
     office: Office,
     *,
     is_answered: bool,
-) -> channel.Door:
+) -> channel.EmailChannel:
     """Return the door by which letters go out; `is_answered` where a mailbox is read."""
-    enclosures = Enclosures(database, shelf, house.voice.codec, dispatch.look)
-    return channel.Door(office, database, house, enclosures, is_answered=is_answered)
+    enclosures = Enclosures(database, file_store, app_context.renderer.codec, dispatch.look)
+    return channel.EmailChannel(office, database, app_context, enclosures, is_answered=is_answered)
 
 
 def intake(app: App, office: Office, now: Callable[[], datetime]) -> inbound.Intake:
     """Return what takes in the letters that people write."""
     dispatch = Dispatch(
-        app.database, app.house, app.open_forms, now=now, flood=app.flood, bot_id=BY_LETTER
+        app.database, app.context, app.open_forms, now=now, flood=app.flood, bot_id=BY_LETTER
     )
-    door = letter_box(app.database, app.house, app.shelf, dispatch, office, is_answered=True)
+    door = letter_box(app.database, app.context, app.shelf, dispatch, office, is_answered=True)
     return inbound.Intake(
         dispatch,
         app.database,
         app.shelf,
         door,
         now=now,
-        house=app.house,
+        app_context=app.context,
         served=app.housekeeping.served,
     )
 
@@ -263,7 +287,7 @@ def correspondence(app: App, now: Callable[[], datetime]) -> Correspondence | No
     url = app.settings.mailbox_url.get_secret_value()
     if not url or app.office is None:
         return None
-    others = tuple(each for each in app.house.doors if each != EMAIL)
+    others = tuple(each for each in app.context.channels if each != EMAIL)
     taking = intake(app, app.office, now)
     return Correspondence(
         Mailbox(url), taking, app.database, others=others, now=now, committed=app.wake

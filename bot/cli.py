@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings, check_may_play, read_settings, sandboxed
 from bot.config.validators import read_person
 
@@ -43,7 +43,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     except click.ClickException as mistake:
         mistake.show()
         return mistake.exit_code
-    except Halt as halt:
+    except FatalError as halt:
         click.echo(str(halt), err=True)
         return halt.exit_code
     except click.Abort:

@@ -57,12 +57,12 @@ from bot.roadmap.milestones.handlers import FEATURE as MILESTONES
 from bot.roadmap.overview.handlers import FEATURE as ROADMAP_OVERVIEW
 from bot.roadmap.planning.handlers import FEATURE as PLANNING
 from bot.roadmap.reminders.handlers import FEATURE as ROADMAP_REMINDERS
-from bot.ui.app_context import House, Identity
-from bot.ui.callbacks import Codec
+from bot.ui.app_context import AppContext, BotIdentity
+from bot.ui.callbacks import CallbackCodec
 from bot.ui.feature import Command, Feature, merge_features
 from bot.ui.forms.handlers import ROUTES
 from bot.ui.i18n import Language, Texts
-from bot.ui.rendering import Voice
+from bot.ui.rendering import Renderer
 from bot.ui.screen import Text
 
 if TYPE_CHECKING:
@@ -125,22 +125,22 @@ _BUILT_IN = Feature(routes=ROUTES, before_send=OF_THE_HOUSE)
 ALL_FEATURES = merge_features((_BUILT_IN, *FEATURES))
 
 
-def build_house(settings: Settings) -> House:
+def build_app_context(settings: Settings) -> AppContext:
     """Build what does not change while the process lives."""
-    return House(
+    return AppContext(
         cluster_name=settings.cluster_name,
         operator_name=settings.operator_name,
         operator_address=settings.operator_address,
         zone=settings.time_zone,
         default_language=Language(settings.default_language),
-        voice=Voice(Texts(settings.time_zone), _codec()),
+        renderer=Renderer(Texts(settings.time_zone), _codec()),
         features=ALL_FEATURES,
         home=show_home,
         new_ref=lambda: secrets.token_hex(8),
-        disguise=partial(_keyed_hash, _key_of(settings)),
-        identity=Identity(),
-        doors=settings.doors,
-        pages=settings.public_url,
+        hash_address=partial(_keyed_hash, _key_of(settings)),
+        identity=BotIdentity(),
+        channels=settings.doors,
+        public_url=settings.public_url,
     )
 
 
@@ -155,9 +155,9 @@ def _keyed_hash(key: str, address: str) -> str:
 
 
 @cache  # the sandbox builds its product twice
-def _codec() -> Codec:
+def _codec() -> CallbackCodec:
     routes = ALL_FEATURES.routes
-    return Codec(route.trigger for route in routes if not isinstance(route.trigger, str))
+    return CallbackCodec(route.trigger for route in routes if not isinstance(route.trigger, str))
 
 
 def show_home(request: Request, _trigger: object) -> Screen:
@@ -168,8 +168,8 @@ def show_home(request: Request, _trigger: object) -> Screen:
 
 
 def list_commands(
-    house: House, roles: frozenset[Role], language: Language
+    app_context: AppContext, roles: frozenset[Role], language: Language
 ) -> list[tuple[str, str]]:
     """Return the commands of a person's roles, each with what it does."""
-    say = house.voice.texts.plain
+    say = app_context.renderer.texts.plain
     return [(name, say(Text(f"command-{name}"), language)) for name in commands_for(roles)]

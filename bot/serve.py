@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from starlette.routing import BaseRoute
 
     from bot.config.settings import Settings
-    from bot.core.worker import Loop
+    from bot.core.worker import Worker
 
 
 NO_BOT = "0:none"
@@ -124,8 +124,8 @@ async def _accept(app: App, update: Update, stop: asyncio.Event) -> None:
     await app.intake.accept_json(update)
 
 
-async def _introduced_and_served(app: App, stop: asyncio.Event, *beside: Loop) -> None:
-    if TELEGRAM not in app.house.doors:
+async def _introduced_and_served(app: App, stop: asyncio.Event, *beside: Worker) -> None:
+    if TELEGRAM not in app.context.channels:
         await app.serve(stop, polls=False, beside=beside)
         return
     introducing = asyncio.create_task(_introduced_or_ended(app, stop))
@@ -150,7 +150,7 @@ async def _introduced(app: App, stop: asyncio.Event) -> None:
     await app.introduction.keep_trying(stop)
     if stop.is_set():
         return
-    _say(f"The bot answers: {app.house.identity.link}")
+    _say(f"The bot answers: {app.context.identity.link}")
     await app.introduction.keep_describing(stop)
 
 
@@ -163,11 +163,11 @@ async def _announce(app: App, now: datetime) -> None:
         _say(f"ALARM: {alarm}. Compare a copy; `check` says it again.")
     if not (settings.operator_name and settings.operator_address):
         _say("OPERATOR_NAME and OPERATOR_ADDRESS: nobody can register until both are set.")
-    if app.house.pages:
-        _say(f"The members' pages: {app.house.pages}")
+    if app.context.public_url:
+        _say(f"The members' pages: {app.context.public_url}")
     code = await startup.seated(app.database, settings, now)
     if code:
-        way = way_of(app.house, code)
+        way = way_of(app.context, code)
         _say(f"No organiser yet. This code makes one, for 30 minutes and once: {code} ({way})")
     if waiting := await app.database.read(lambda store: store.organisers.list_appointments()):
         _say(f"Organisers who have not come yet: {', '.join(who.value for who in waiting)}")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from starlette.routing import Mount, Route
 
-from bot.channels.web.auth import Doorkeeper
+from bot.channels.web.auth import Authenticator
 from bot.channels.web.embedding import Place
 from bot.channels.web.login import Entry, Login
 from bot.channels.web.mini_app import MiniApp, only_by_bot
@@ -48,12 +48,12 @@ def page_routes(
     """
     is_secure = address.startswith("https:")
     dispatch = Dispatch(
-        app.database, app.house, app.open_forms, now=now, flood=app.flood, bot_id=BY_BROWSER
+        app.database, app.context, app.open_forms, now=now, flood=app.flood, bot_id=BY_BROWSER
     )
 
-    def rooms(place: Place) -> tuple[Doorkeeper, Pages, Entry, Site]:
-        door = Doorkeeper(secret, is_secure=is_secure, is_framed=place.is_framed)
-        pages = Pages(dispatch, app.house, door, place, flood=app.flood)
+    def rooms(place: Place) -> tuple[Authenticator, Pages, Entry, Site]:
+        door = Authenticator(secret, is_secure=is_secure, is_framed=place.is_framed)
+        pages = Pages(dispatch, app.context, door, place, flood=app.flood)
         entry = Entry(app.database, door, place, now=now)
         site = Site(dispatch, app.database, pages, door, entry, app.shelf, committed=app.wake)
         return door, pages, entry, site

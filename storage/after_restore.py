@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
-from storage.sql import Records, instant, maybe_instant, record
+from storage.sql import Repository, instant, maybe_instant, record
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -26,7 +26,7 @@ class Held:
     people: int
 
 
-class Restoration(Records):
+class Restoration(Repository):
     """Messages of the outbox that wait for an organiser's word."""
 
     def begin(self, copied_at: datetime, now: datetime) -> None:

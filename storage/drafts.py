@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 from bot.ui.forms.engine import Draft
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 MAY_BE_CHANGED = timedelta(hours=49)
 """Telegram lets people change a message for 48 hours."""
@@ -24,7 +24,7 @@ class Sent:
     sent_at: datetime
 
 
-class Drafts(Records):
+class Drafts(Repository):
     """Drafts of forms, by person, form and subject."""
 
     def find_open(self, person_id: int) -> Draft | None:

@@ -9,7 +9,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from storage.outbox import State
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -40,7 +40,7 @@ class Posted:
 _posted = partial(record, Posted)
 
 
-class Letters(Records):
+class Letters(Repository):
     """What of the outbox went out by letter."""
 
     def find(self, notice: int) -> Posted | None:

@@ -6,7 +6,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from functools import partial
 
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 TRIED_FOR = timedelta(days=1)
 PAUSE = timedelta(minutes=5)
@@ -39,7 +39,7 @@ class File:
     ref: str = ""
 
 
-class Files(Records):
+class Files(Repository):
     """What was sent, what of it is kept, and how each door knows it."""
 
     def expect(self, sent: Sent) -> None:

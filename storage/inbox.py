@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from storage.sql import Records
+from storage.sql import Repository
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 KEPT = timedelta(days=7)
 
 
-class Inbox(Records):
+class Inbox(Repository):
     """Pairs of a bot and an update; the ids may come out of order and may start again."""
 
     def take(self, bot_id: int, update_id: int, now: datetime, *, fault: str = "") -> bool:

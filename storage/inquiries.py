@@ -18,14 +18,14 @@ from bot.home.inquiries.rules import (
     Subject,
     Unaddressed,
 )
-from storage.sql import Records, dated, instant, record
+from storage.sql import Repository, dated, instant, record
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
 
-class Questions(Records):
+class Questions(Repository):
     """What people write to the organisers."""
 
     def has_got(self, announcement_id: int, person_id: int) -> bool:
@@ -118,7 +118,7 @@ def _inquiry(row: Any) -> Inquiry:  # noqa: ANN401 - a row of the driver
     return record(Inquiry, row, subject=subject, is_erased=is_erased, by_letter=letter)
 
 
-class UnaddressedTexts(Records):
+class UnaddressedTexts(Repository):
     """Texts to nobody in particular, each with the messages of which it is made."""
 
     def find_fresh(self, person_id: int, since: datetime) -> Unaddressed | None:

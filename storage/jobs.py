@@ -7,7 +7,7 @@ from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -31,7 +31,7 @@ class Work:
     tries: int
 
 
-class DueWork(Records):
+class DueWork(Repository):
     """The rows that the clockwork serves."""
 
     def schedule(self, kind: str, about: str, due_at: datetime) -> None:

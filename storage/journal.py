@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from storage.sql import Records
+from storage.sql import Repository
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -26,7 +26,7 @@ class Check:
     broken: int | None
 
 
-class Journal(Records):
+class Journal(Repository):
     """The chain: hash = sha256(previous hash || canonical entry)."""
 
     def append(self, act: str, *, by: str, about: Mapping[str, str | int], now: datetime) -> str:

@@ -7,7 +7,7 @@ from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -33,7 +33,7 @@ class LiveCard:
     opened_at: datetime
 
 
-class LiveCards(Records):
+class LiveCards(Repository):
     """Messages that show a card; a row goes when its message shows something else."""
 
     def open(

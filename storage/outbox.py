@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any
 
 from bot.address import TELEGRAM, Address
-from storage.sql import Records, instant, record
+from storage.sql import Repository, instant, record
 
 TEXTS_ARE_KEPT = timedelta(days=180)
 ATTEMPTS_ARE_KEPT = timedelta(days=90)
@@ -132,7 +132,7 @@ class Verdict:
     before: tuple[int, ...] = ()
 
 
-class Deliveries(Records):
+class Deliveries(Repository):
     """The outbox: one row for each message to one person."""
 
     def plan(  # noqa: PLR0913 - a row has that many columns
@@ -298,7 +298,7 @@ def as_delivery(row: Any, channel: str, **given: object) -> Delivery:  # noqa: A
     return record(Delivery, row, address=address, has_moved=has_moved, **given)
 
 
-class Attempts(Records):
+class Attempts(Repository):
     """Attempts to send; one is recorded before each call of the messenger."""
 
     def conclude(self, delivery: Delivery, verdict: Verdict, now: datetime) -> bool:
@@ -381,7 +381,7 @@ class Notice:
     about: str = ""
 
 
-class Notices(Records):
+class Notices(Repository):
     """The outbox as its readers see it."""
 
     def list_to(

@@ -10,7 +10,7 @@ from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Dossier, Milestone, MilestoneStatus, Phase, Report
 from bot.roadmap.reminders.rules import REMINDERS
 from storage.people.people import Reader, reader
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 _PAGE = 500
 
 
-class Roadmap(Records):
+class Roadmap(Repository):
     """Milestones of the cluster."""
 
     def add(  # noqa: PLR0913 - a milestone has that many parts

@@ -6,7 +6,7 @@ from datetime import timedelta
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from storage.sql import Records
+from storage.sql import Repository
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -17,7 +17,7 @@ LASTS = timedelta(days=30)
 _NOTED = timedelta(hours=1)
 
 
-class Sessions(Records):
+class Sessions(Repository):
     """Sessions can be ended one by one or all together, by their person."""
 
     def open(self, address: Address, token: str, now: datetime) -> bool:

@@ -91,7 +91,7 @@ class Sql:
         self._connection.execute("RELEASE undoable")
 
 
-class Records:
+class Repository:
     """One kind of records in the store, reached by named queries."""
 
     def __init__(self, sql: Sql) -> None:

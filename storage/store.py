@@ -76,7 +76,7 @@ class Store:
     dissents = _of(Dissents)
     doors = _of(Doors)
     drafts = _of(Drafts)
-    due_work = _of(DueWork)
+    jobs = _of(DueWork)
     duties = _of(Duties)
     files = _of(Files)
     follow_ups = _of(FollowUps)

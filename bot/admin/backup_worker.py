@@ -9,9 +9,9 @@ import structlog
 
 from bot.admin.backups import FILES, copies_of, delete_old, make_archive, new_copy
 from bot.admin.erasure_log import remember_erased
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.core.worker import Loop
+from bot.core.worker import Worker
 from bot.threads import run_in_thread
 from storage.database import Database
 from storage.sql import EPOCH
@@ -21,7 +21,7 @@ BETWEEN_LOOKS = timedelta(hours=1)
 log = structlog.get_logger("veche.keeper")
 
 
-class Keeper(Loop):
+class Keeper(Worker):
     """Sees that each day has its copy, and that an erasure reaches beyond the database at once."""
 
     name = "keeper"
@@ -60,7 +60,7 @@ class Keeper(Loop):
         try:
             database, files = self._settings.database_path, self._settings.data_dir / FILES
             copy = make_archive(database, files, new_copy(self._settings, now), now)
-        except Halt as halt:
+        except FatalError as halt:
             log.error("there is no copy of today yet", why=str(halt))  # noqa: TRY400 - it is said in words
             return
         delete_old(self._settings, now)

@@ -21,7 +21,7 @@ from typing import IO
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
 
 from bot.admin.progress_bar import UNSEEN, Progress, Told, shown
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import clock
 from storage.readonly import copy_database, find_damage
@@ -66,17 +66,17 @@ def make_archive(
     `progress` hears of three parts.
     """
     if target.exists():
-        raise Halt(f"{target} is there already: name another file")
+        raise FatalError(f"{target} is there already: name another file")
     try:
         with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
             copy, unfinished = Path(folder, DATABASE), Path(folder, "archive")
             copy_database(database, copy, progress.part())
             if damage := find_damage(copy):
-                raise Halt(f"{database} is damaged ({damage}), so no copy was made of it")
+                raise FatalError(f"{database} is damaged ({damage}), so no copy was made of it")
             _pack(copy, files, unfinished, now, progress)
             unfinished.rename(target)
     except (OSError, sqlite3.Error) as error:
-        raise Halt(f"no copy could be made as {target} ({error})") from None
+        raise FatalError(f"no copy could be made as {target} ({error})") from None
     return Archive(target, _sha256(target))
 
 
@@ -97,9 +97,9 @@ def unpack(file: Path, folder: Path, progress: Progress = UNSEEN) -> Copied:
         zlib.error,
         sqlite3.Error,
     ) as error:
-        raise Halt(f"{file} cannot be read ({error}): take another copy") from None
+        raise FatalError(f"{file} cannot be read ({error}): take another copy") from None
     if damage := find_damage(copy):
-        raise Halt(f"{file} is damaged ({damage}): take another copy")
+        raise FatalError(f"{file} is damaged ({damage}): take another copy")
     return Copied(copy, made_at)
 
 
@@ -183,7 +183,7 @@ def make_copy(settings: Settings, file: Path | None) -> Archive:
     """Make an archive of the database, in a file or folder that is named, else among our copies."""
     database, now = settings.database_path, clock(settings.test_clock_file)()
     if not database.exists():
-        raise Halt(f"there is nothing to copy: no {database} yet")
+        raise FatalError(f"there is nothing to copy: no {database} yet")
     target = file or new_copy(settings, now)
     if target.is_dir():
         target /= new_copy(settings, now).name

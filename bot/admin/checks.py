@@ -11,11 +11,11 @@ from typing import TypeVar
 from bot.address import EMAIL, TELEGRAM
 from bot.admin.errors import check_is_whole, in_words
 from bot.channels.email.imap import FAILURES, Mailbox
-from bot.channels.email.smtp import PostOffice
+from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import connect
-from bot.channels.telegram.sender import Speaker
+from bot.channels.telegram.sender import TelegramSender
 from bot.config.doctor import Finding
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.delivery.channel import NotDelivered
 from bot.people.privacy.rules import Identity
@@ -29,12 +29,12 @@ T = TypeVar("T")
 def looked(settings: Settings, unit: Callable[[Store], T]) -> T:
     """Return what a unit of work reads; raises Halt with the way out when it cannot be read."""
     if not settings.database_path.exists():
-        raise Halt(f"there is no {settings.database_path} yet: the first start makes it")
+        raise FatalError(f"there is no {settings.database_path} yet: the first start makes it")
     check_is_whole(settings)
     try:
         return look(settings.database_path, unit)
     except (NewerSchema, OlderSchema, UnsupportedSchemaError, sqlite3.DatabaseError) as error:
-        raise Halt(in_words(error, settings)) from None
+        raise FatalError(in_words(error, settings)) from None
 
 
 def examine_database(settings: Settings) -> list[Finding]:
@@ -43,7 +43,7 @@ def examine_database(settings: Settings) -> list[Finding]:
         return [Finding("database", "none yet; the first start makes it")]
     try:
         found = looked(settings, lambda store: [_journal(store), _seats(store)])
-    except Halt as halt:
+    except FatalError as halt:
         return [Finding("database", str(halt), is_well=False)]
     return [Finding("database", "whole"), *found]
 
@@ -52,7 +52,7 @@ def verify_journal(settings: Settings) -> list[Finding]:
     """Walk the chain of the journal."""
     try:
         return [looked(settings, _journal)]
-    except Halt as halt:
+    except FatalError as halt:
         return [Finding("database", str(halt), is_well=False)]
 
 
@@ -110,7 +110,7 @@ async def ask_telegram(settings: Settings) -> list[Finding]:
     client = connect(
         token, api_url=settings.telegram_api_url, proxy_url=settings.proxy_url.get_secret_value()
     )
-    speaker = Speaker(client)
+    speaker = TelegramSender(client)
     try:
         me = await speaker.ask(lambda c: c.get_me())
     except NotDelivered as trouble:
@@ -130,7 +130,7 @@ async def try_mail(settings: Settings) -> list[Finding]:
 async def _server(settings: Settings) -> Finding:
     url = settings.mail_url.get_secret_value()
     try:
-        await PostOffice(url, settings.mail_from, now=lambda: datetime.now(UTC)).try_out()
+        await SmtpClient(url, settings.mail_from, now=lambda: datetime.now(UTC)).try_out()
     except NotDelivered as trouble:
         why = trouble.failure.why or f"does not answer: {trouble.failure.detail}"
         return Finding("mail", f"MAIL_URL: {why}", is_well=False)

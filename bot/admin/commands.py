@@ -20,15 +20,15 @@ from bot.admin.control_socket import Json, hand_over, listening
 from bot.admin.organisers import ACTS
 from bot.admin.startup import opened
 from bot.config import data_dir
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import clock
 from bot.people.spreadsheets.rules import Listing
 from bot.refusal import Refusal
-from bot.registry import build_house
-from bot.ui.app_context import House
+from bot.registry import build_app_context
+from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language, refused
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 from storage.database import Busy, Database
 from storage.store import Store
 
@@ -60,7 +60,7 @@ def _done(settings: Settings, asked: Json) -> Json:
     if answer is None:
         answer = _changed_here(settings, asked)
     if "refused" in answer:
-        raise Halt(answer["refused"])
+        raise FatalError(answer["refused"])
     return answer
 
 
@@ -68,7 +68,7 @@ def served(app: App, now: Callable[[], datetime]) -> AbstractAsyncContextManager
     """Do what the console hands over, while inside."""
 
     async def answer(asked: Json) -> Json:
-        done = await perform(app.database, app.house, asked, now=now)
+        done = await perform(app.database, app.context, asked, now=now)
         app.postman.wake()
         return done
 
@@ -82,7 +82,7 @@ def _changed_here(settings: Settings, asked: Json) -> Json:
                 looked(settings, lambda _: None)  # only a start brings a database up to date
             return asyncio.run(_changed(settings, asked))
     except data_dir.Taken as taken:
-        raise Halt(
+        raise FatalError(
             f"the bot (process {taken.holder}) is starting or ending: type this again in a moment"
         ) from None
 
@@ -90,7 +90,7 @@ def _changed_here(settings: Settings, asked: Json) -> Json:
 async def _changed(settings: Settings, asked: Json) -> Json:
     async with _open(settings) as database:
         now = clock(settings.test_clock_file)
-        return await perform(database, build_house(settings), asked, now=now)
+        return await perform(database, build_app_context(settings), asked, now=now)
 
 
 @asynccontextmanager
@@ -103,20 +103,20 @@ async def _open(settings: Settings) -> AsyncIterator[Database]:
 
 
 async def perform(
-    database: Database, house: House, asked: Json, *, now: Callable[[], datetime]
+    database: Database, app_context: AppContext, asked: Json, *, now: Callable[[], datetime]
 ) -> Json:
     """Do it in one transaction; the answer has `refused` where it was not done."""
 
     def unit(store: Store) -> Json:
-        occasion = Occasion(now(), store, house)
+        context = Context(now(), store, app_context)
         if asked["act"] == LOAD:
-            return import_export.load(occasion, asked)
-        return ACTS[asked["act"]](occasion, asked["who"])
+            return import_export.load(context, asked)
+        return ACTS[asked["act"]](context, asked["who"])
 
     try:
         return await database.transaction(unit)
     except Refusal as refusal:
-        return {"refused": house.voice.texts.plain(refused(refusal), Language.EN)}
+        return {"refused": app_context.renderer.texts.plain(refused(refusal), Language.EN)}
     except Busy as busy:
         return {"refused": f"the database cannot be written to ({busy}): type this again later"}
     except Exception:

@@ -15,7 +15,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 
 SOCKET = "control"
 SECONDS_TO_ASK = 5.0
@@ -41,13 +41,15 @@ def hand_over(folder: Path, asked: Json) -> Json | None:
         except (FileNotFoundError, ConnectionRefusedError):
             return None
         except PermissionError:
-            raise Halt(f"{folder} belongs to the bot's user: type this as that user") from None
+            raise FatalError(
+                f"{folder} belongs to the bot's user: type this as that user"
+            ) from None
         with suppress(OSError), line.makefile("rwb") as stream:
             stream.write(_line(asked))
             stream.flush()
             if said := stream.readline():
                 return dict(json.loads(said))
-    raise Halt("the bot did not answer: look whether it was done, and type this again")
+    raise FatalError("the bot did not answer: look whether it was done, and type this again")
 
 
 @asynccontextmanager

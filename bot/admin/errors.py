@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from bot.admin.backups import copies_of
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import is_unavailable
 from storage.migrations.migrate import (
@@ -44,9 +44,11 @@ def check_is_whole(settings: Settings) -> None:
     if not path.exists():
         return
     if not path.stat().st_size:
-        raise Halt(f"{path} is empty: {_way_back(settings)}; or delete it to begin from nothing")
+        raise FatalError(
+            f"{path} is empty: {_way_back(settings)}; or delete it to begin from nothing"
+        )
     if damage := find_damage(path):
-        raise Halt(_damaged(damage, settings))
+        raise FatalError(_damaged(damage, settings))
 
 
 def _damaged(words: str, settings: Settings) -> str:

@@ -10,16 +10,16 @@ from pathlib import Path
 from bot.admin.checks import looked
 from bot.admin.control_socket import Json
 from bot.admin.organisers import CONSOLE
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.workers.spreadsheet_process import read_apart
 from bot.people.spreadsheets import services, views
 from bot.people.spreadsheets.rules import Listing, Plan, planned
-from bot.registry import build_house
+from bot.registry import build_app_context
 from bot.reports.spreadsheet_writer import Table, separated, workbook
-from bot.ui.app_context import House
+from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 from bot.ui.screen import Text
 from storage.store import Store
 
@@ -32,26 +32,26 @@ LOADED = (
 Told = Callable[[int, int], None]
 
 
-class AtConsole(Occasion):
+class AtConsole(Context):
     """Something that whoever runs the bot does."""
 
     @property
-    def by(self) -> str:
+    def actor_ref(self) -> str:
         return CONSOLE
 
 
 def read_list(settings: Settings, file: Path, told: Told | None = None) -> Listing:
     """Return what a file says; raises Halt that names every row with a mistake."""
     if file.stat().st_size > LARGEST:
-        raise Halt(f"{file} is larger than 20 MB: copy the rows into a new workbook")
+        raise FatalError(f"{file} is larger than 20 MB: copy the rows into a new workbook")
     listing = asyncio.run(read_apart(file.read_bytes(), told))
-    house = build_house(settings)
+    app_context = build_app_context(settings)
     if listing.fault:
-        raise Halt(_in_english(house, Text(f"list-fault-{listing.fault}")))
+        raise FatalError(_in_english(app_context, Text(f"list-fault-{listing.fault}")))
     if listing.flaws:
         rows = len({flaw.row for flaw in listing.flaws})
         lines = [Text.of("list-flawed", rows=rows), *map(views.flaw_line, listing.flaws)]
-        raise Halt("\n".join(_in_english(house, line) for line in lines))
+        raise FatalError("\n".join(_in_english(app_context, line) for line in lines))
     return listing
 
 
@@ -59,27 +59,27 @@ def compare(settings: Settings, listing: Listing) -> Json:
     """Return what a list would change, and change nothing."""
     if not settings.database_path.exists():
         return _counted(planned(listing.entries, {}))
-    house = build_house(settings)
+    app_context = build_app_context(settings)
 
     def unit(store: Store) -> Json:
-        return _counted(services.plan(Occasion(datetime.now(UTC), store, house), listing))
+        return _counted(services.plan(Context(datetime.now(UTC), store, app_context), listing))
 
     return looked(settings, unit)
 
 
-def load(occasion: Occasion, asked: Json) -> Json:
+def load(context: Context, asked: Json) -> Json:
     """Load a list for whoever runs the bot; organisers are told, and see to the votes."""
     listing, renews = Listing.from_kept(asked["listing"]), bool(asked["renews"])
-    by_console = AtConsole(occasion.now, occasion.store, occasion.house)
+    by_console = AtConsole(context.now, context.store, context.app)
     found = services.plan(by_console, listing)
-    source = occasion.house.plain(Text.of("list-source-console", day=occasion.today))
+    source = context.app.plain(Text.of("list-source-console", day=context.today))
     new = services.load(by_console, found, renews=renews, source=source)
     renewed = len(found.renewed) if renews else 0
     voting = services.voting(new)
-    upload = occasion.store.uploads.keep_of_console(voting, occasion.now)
+    upload = context.store.uploads.keep_of_console(voting, context.now)
     if new or renewed:
         said = views.of_console(upload, len(new), renewed, votes=bool(voting))
-        occasion.tell_organisers(said, kind="list of console", about=str(upload))
+        context.notify_organisers(said, kind="list of console", key=str(upload))
     return _counted(found) | {"renewed": renewed, "left": len(found.renewed) - renewed}
 
 
@@ -95,20 +95,20 @@ def _counted(found: Plan) -> Json:
 
 def write_table(settings: Settings, name: str, file: Path) -> int:
     """Write a table of the register and return how many rows it has."""
-    house = build_house(settings)
+    app_context = build_app_context(settings)
 
     def unit(store: Store) -> Table:
-        occasion = Occasion(datetime.now(UTC), store, house)
-        return house.features.exports[name](occasion, house.default_language)
+        context = Context(datetime.now(UTC), store, app_context)
+        return app_context.features.exports[name](context, app_context.default_language)
 
     table = looked(settings, unit)
     drawn = separated(table) if file.suffix.lower() == ".csv" else workbook(table)
     try:
         file.write_bytes(drawn)
     except OSError as trouble:
-        raise Halt(f"{file} cannot be written: {trouble.strerror}") from None
+        raise FatalError(f"{file} cannot be written: {trouble.strerror}") from None
     return len(table.rows)
 
 
-def _in_english(house: House, text: Text) -> str:
-    return house.voice.texts.plain(text, Language.EN)
+def _in_english(app_context: AppContext, text: Text) -> str:
+    return app_context.renderer.texts.plain(text, Language.EN)

@@ -17,14 +17,14 @@ from bot.admin.erasure_log import erased_in, remember_erased
 from bot.admin.organisers import CONSOLE
 from bot.admin.progress_bar import shown
 from bot.config import data_dir
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import clock
 from bot.home.after_restore.rules import ASKS_AFTER
 from bot.home.after_restore.services import ASK
 from bot.people.privacy.services import erase
-from bot.registry import build_house
-from bot.ui.request import Occasion
+from bot.registry import build_app_context
+from bot.ui.request import Context
 from storage.database import open_database
 from storage.migrations.migrate import BASELINE_RELEASE, NewerSchema, UnsupportedSchemaError
 from storage.readonly import list_erased
@@ -51,7 +51,7 @@ def restore(settings: Settings, file: Path) -> Restored:
         with data_dir.opened(settings.data_dir):
             return _restored(settings, file, clock(settings.test_clock_file)())
     except data_dir.Taken as taken:
-        raise Halt(
+        raise FatalError(
             f'the bot works (process {taken.holder}): stop it, for example by "systemctl stop '
             f'veche", then type "python -m bot restore {file}" again'
         ) from None
@@ -85,23 +85,23 @@ def _remember_those_of(database: Path, folder: Path) -> None:
 
 async def _prepared(copied: Copied, settings: Settings, now: datetime) -> None:
     """Repeat the erasures, hold what was due, and let the organisers be asked about it."""
-    house, gone = build_house(settings), erased_in(settings.data_dir)
+    app_context, gone = build_app_context(settings), erased_in(settings.data_dir)
 
     def unit(store: Store) -> None:
-        occasion = Occasion(now, store, house)
+        context = Context(now, store, app_context)
         for person in filter(None, map(store.people.find_by_ref, sorted(gone))):
-            erase(occasion, person.id, person.ref)
+            erase(context, person.id, person.ref)
         store.restoration.begin(copied.made_at, now)
         about = {"copied": copied.made_at.isoformat()}
         link = store.journal.append("database restored", by=CONSOLE, about=about, now=now)
-        store.due_work.schedule(ASK, link, now + ASKS_AFTER)
+        store.jobs.schedule(ASK, link, now + ASKS_AFTER)
 
     try:
         database = await open_database(copied.path)
     except NewerSchema:
-        raise Halt("the copy is of a newer version: install that version or newer") from None
+        raise FatalError("the copy is of a newer version: install that version or newer") from None
     except UnsupportedSchemaError:
-        raise Halt(
+        raise FatalError(
             f"the backup is too old for this version: restore it with {BASELINE_RELEASE}, "
             "then start this version"
         ) from None

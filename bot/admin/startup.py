@@ -10,7 +10,7 @@ from datetime import datetime
 from bot.address import Address
 from bot.admin.errors import in_words, no_place
 from bot.admin.organisers import appoint
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.home.menu.rules import WEEK
 from bot.people.staff.rules import new_code
@@ -27,7 +27,7 @@ async def opened(settings: Settings) -> Database:
     try:
         return await open_database(path)
     except (NewerSchema, UnsupportedSchemaError, sqlite3.DatabaseError) as error:
-        raise Halt(in_words(error, settings)) from None
+        raise FatalError(in_words(error, settings)) from None
 
 
 async def alarms(database: Database) -> list[str]:
@@ -43,7 +43,7 @@ def seat_first_organisers(store: Store, people: Sequence[Address], now: datetime
 
     Appoints nobody once an organiser exists.
     """
-    store.due_work.begin(WEEK, now)
+    store.jobs.begin(WEEK, now)
     if store.organisers.has_any():
         return ""
     for address in people:
@@ -64,4 +64,4 @@ async def seated(database: Database, settings: Settings, now: datetime) -> str:
     try:
         return await database.transaction(lambda store: seat_first_organisers(store, people, now))
     except Busy as busy:
-        raise Halt(no_place(settings.database_path, busy)) from None
+        raise FatalError(no_place(settings.database_path, busy)) from None

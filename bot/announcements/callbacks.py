@@ -7,16 +7,16 @@ from typing import Annotated
 
 from bot.announcements.composing.rules import Importance, Topic
 from bot.announcements.delivery_status.rules import How
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 
 
-class OfAnnouncement(Press):
+class OfAnnouncement(Callback):
     """A press that concerns one announcement."""
 
     announcement_id: int
 
 
-class OpenList(Press, tag="nl"):
+class OpenList(Callback, tag="nl"):
     """The announcements, from a page on."""
 
     page: int
@@ -26,7 +26,7 @@ class OpenCard(OfAnnouncement, tag="no"):
     """Where an announcement stands; its progress is refreshed by the same press."""
 
 
-class Compose(Press, tag="nw"):
+class Compose(Callback, tag="nw"):
     """Write a new one."""
 
 
@@ -58,7 +58,7 @@ class TryOut(OfAnnouncement, tag="tt"):
     """Send it to the organiser alone, as people would get it."""
 
 
-class TakeLast(Press, tag="nn"):
+class TakeLast(Callback, tag="nn"):
     """Let the text that came last take the place of the earlier one."""
 
     version: int
@@ -245,25 +245,25 @@ class Remind(OfAnnouncement, tag="wr"):
     """Remind them, in messages of earlier versions."""
 
 
-class Link(Press, tag="cl"):
+class Link(Callback, tag="cl"):
     """Let announcements go to a chat."""
 
     chat_id: int
 
 
-class Decline(Press, tag="cd"):
+class Decline(Callback, tag="cd"):
     """Let no announcements go there, or no more of them."""
 
     chat_id: int
 
 
-class OpenChat(Press, tag="co"):
+class OpenChat(Callback, tag="co"):
     """How a chat stands."""
 
     chat_id: int
 
 
-class OpenChats(Press, tag="cs"):
+class OpenChats(Callback, tag="cs"):
     """The chats that take announcements."""
 
 
@@ -287,13 +287,13 @@ class AskText(OfAnnouncement, tag="ct"):
     """Ask for the new text of an announcement that is out."""
 
 
-class AskToMake(Press, tag="cq"):
+class AskToMake(Callback, tag="cq"):
     """Ask before the new text takes the place of the old one."""
 
     correction_id: int
 
 
-class Make(Press, tag="cm"):
+class Make(Callback, tag="cm"):
     """Let the new text take the place of the old one."""
 
     correction_id: int
@@ -307,21 +307,21 @@ class Withdraw(OfAnnouncement, tag="nx"):
     """Take it back."""
 
 
-class OpenNotifications(Press, tag="io"):
+class OpenNotifications(Callback, tag="io"):
     """When announcements come, and about what."""
 
 
-class OpenBelow(Press, tag="ib"):
+class OpenBelow(Callback, tag="ib"):
     """The same, from under an announcement, which stays as it is."""
 
 
-class KeepQuiet(Press, tag="iq"):
+class KeepQuiet(Callback, tag="iq"):
     """Let normal announcements wait for the end of quiet hours, or not; `wanted` is 1 or 0."""
 
     wanted: int
 
 
-class Mute(Press, tag="im"):
+class Mute(Callback, tag="im"):
     """Mute a topic or let it come again; `wanted` is 1 or 0."""
 
     topic: Topic

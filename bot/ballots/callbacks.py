@@ -6,14 +6,14 @@ from typing import Annotated
 
 from bot.ballots.voting.rules import Ground
 from bot.meetings.callbacks import OfMeeting
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 
 
-class OpenBallots(Press, tag="bl"):
+class OpenBallots(Callback, tag="bl"):
     page: int
 
 
-class OfBallot(Press):
+class OfBallot(Callback):
     """Whatever is pressed about one ballot."""
 
     ballot_id: int
@@ -23,7 +23,7 @@ class BackToBallots(OfBallot, tag="bb"):
     """The page of the list on which a ballot stands."""
 
 
-class Prepare(Press, tag="kn"):
+class Prepare(Callback, tag="kn"):
     """An organiser begins a new ballot."""
 
 
@@ -200,7 +200,7 @@ class ChooseObjector(OfBallot, tag="xf"):
     page: int
 
 
-class OpenRegister(Press, tag="br"):
+class OpenRegister(Callback, tag="br"):
     page: int
 
 
@@ -220,23 +220,23 @@ class Word(OfBallot, tag="mb"):
     """Write down a decision in other words."""
 
 
-class OpenGuide(Press, tag="lg"):
+class OpenGuide(Callback, tag="lg"):
     """The guide."""
 
 
-class OpenForm(Press, tag="lf"):
+class OpenForm(Callback, tag="lf"):
     """One page; `place` counts the forms from 0."""
 
     place: int
 
 
-class OpenGuideFor(Press, tag="lb"):
+class OpenGuideFor(Callback, tag="lb"):
     """The guide, on the way to a vote: every page leads back to the ballot."""
 
     ballot_id: int
 
 
-class OpenFormFor(Press, tag="lp"):
+class OpenFormFor(Callback, tag="lp"):
     """One page, on the way to a vote."""
 
     ballot_id: int

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 
 ROOM_NEEDED = 200 * 1024 * 1024
 NETWORK_DISKS = frozenset({"nfs", "nfs4", "cifs", "smb3", "smbfs", "fuse.sshfs", "fuse.glusterfs"})
@@ -17,7 +17,7 @@ LOCK = "lock"
 MOUNTS = Path("/proc/mounts")
 
 
-class Taken(Halt):
+class Taken(FatalError):
     """Another process works in the folder: `holder` is its number."""
 
     def __init__(self, folder: Path, holder: str) -> None:
@@ -37,7 +37,7 @@ def opened(folder: Path) -> Iterator[None]:
     """
     make_private(folder)
     if disk_kind(folder) in NETWORK_DISKS:
-        raise Halt(
+        raise FatalError(
             f"{folder} lies on a network disk, which cannot hold the database: {elsewhere()}"
         )
     lock = _open_lock(folder)
@@ -53,7 +53,7 @@ def make_private(folder: Path) -> None:
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as error:
-        raise Halt(f"{folder} cannot be made ({error.strerror}): {elsewhere()}") from None
+        raise FatalError(f"{folder} cannot be made ({error.strerror}): {elsewhere()}") from None
     with suppress(OSError):  # not ours, or a disk without modes: writing decides
         folder.chmod(0o700)
 
@@ -104,7 +104,9 @@ def _open_lock(folder: Path) -> int:
     try:
         return os.open(folder / LOCK, os.O_RDWR | os.O_CREAT, 0o600)
     except OSError as error:
-        raise Halt(f"{folder} cannot be written in ({error.strerror}): {elsewhere()}") from None
+        raise FatalError(
+            f"{folder} cannot be written in ({error.strerror}): {elsewhere()}"
+        ) from None
 
 
 def _take(lock: int, folder: Path) -> None:

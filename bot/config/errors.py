@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 
-class Halt(Exception):  # noqa: N818 - it is an answer to whoever started us, not a fault
+class FatalError(Exception):
     """What stops us, in one sentence, with the next command to type where there is one."""
 
     exit_code = 1
 
 
-class SettingsError(Halt):
+class SettingsError(FatalError):
     """A setting is wrong: its name, what is wrong, what is allowed; never the value."""
 
     exit_code = 2

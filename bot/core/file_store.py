@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING
 import structlog
 
 from bot.core.delivery.channel import Failure, NotDelivered, Outcome
-from bot.core.worker import Loop
+from bot.core.worker import Worker
 from bot.core.workers.cleanup import TURNS_BETWEEN_SWEEPS
 from bot.threads import run_in_thread
 from storage.files import Sent
@@ -54,7 +54,7 @@ class Content:
     content: bytes
 
 
-class Shelf:
+class FileStore:
     """Bytes in a folder, each file under its SHA-256, so that the same one stands there once."""
 
     def __init__(
@@ -126,14 +126,14 @@ class Shelf:
         return [path for path in self._folder.glob("*") if not path.name.startswith(".")]
 
 
-class Fetching(Loop):
+class Fetching(Worker):
     """Fetches what people sent by a messenger, and deletes bytes that nothing stands on."""
 
     name = "fetching"
 
     def __init__(
         self,
-        shelf: Shelf,
+        file_store: FileStore,
         database: Database,
         *,
         now: Callable[[], datetime],
@@ -141,7 +141,7 @@ class Fetching(Loop):
     ) -> None:
         """Put everything on a shelf; without a messenger there is nothing to fetch."""
         super().__init__()
-        self._shelf = shelf
+        self._shelf = file_store
         self._database = database
         self._now = now
         self._has_messenger = has_messenger

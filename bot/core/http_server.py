@@ -18,7 +18,7 @@ from starlette.routing import Route
 from starlette.types import ASGIApp
 from uvicorn.protocols.http.h11_impl import H11Protocol
 
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 
 SECONDS_TO_FINISH = 1
 SECONDS_FOR_HEADERS = 10.0
@@ -99,7 +99,7 @@ class Server(uvicorn.Server):
         await asyncio.wait([self._serving, waiting], return_when=asyncio.FIRST_COMPLETED)
         waiting.cancel()
         if not self.started:
-            raise Halt("the web server could not start: the log says why")
+            raise FatalError("the web server could not start: the log says why")
 
     async def stop(self) -> None:
         """Take no more calls, and give the open ones a second to end."""
@@ -135,7 +135,7 @@ def listen(host: str, port: int) -> socket.socket:
         listener.listen(1024)
     except OSError as error:
         listener.close()
-        raise Halt(_cannot_listen(error, host=host, port=port)) from None
+        raise FatalError(_cannot_listen(error, host=host, port=port)) from None
     return listener
 
 

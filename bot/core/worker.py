@@ -14,7 +14,7 @@ LOOKS_EVERY = 1.0
 log = structlog.get_logger("veche.loop")
 
 
-class Loop:
+class Worker:
     """Takes turns until it is stopped; a busy database or a bug costs one turn, not the loop."""
 
     name: str

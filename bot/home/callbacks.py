@@ -3,123 +3,123 @@
 from __future__ import annotations
 
 from bot.home.inquiries.rules import Kind
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.i18n import Language
 
 
-class OpenMenu(Press, tag="mm"):
+class OpenMenu(Callback, tag="mm"):
     """The menu."""
 
 
-class OpenHelp(Press, tag="mh"):
+class OpenHelp(Callback, tag="mh"):
     """What the bot does and how to talk to it."""
 
 
-class OpenLanguages(Press, tag="ml"):
+class OpenLanguages(Callback, tag="ml"):
     """The choice of language."""
 
 
-class SwitchLanguage(Press, tag="ms"):
+class SwitchLanguage(Callback, tag="ms"):
     """Another language from now on."""
 
     language: Language
 
 
-class OpenDesk(Press, tag="dd"):
+class OpenDesk(Callback, tag="dd"):
     """My desk."""
 
 
-class OpenRestoration(Press, tag="yo"):
+class OpenRestoration(Callback, tag="yo"):
     """What waits since a copy was brought back."""
 
 
-class SendHeld(Press, tag="ys"):
+class SendHeld(Callback, tag="ys"):
     """Let it go out; `at` is the second at which the copy was brought back."""
 
     at: int
 
 
-class DropHeld(Press, tag="yd"):
+class DropHeld(Callback, tag="yd"):
     """Let nobody get it."""
 
     at: int
 
 
-class Ask(Press, tag="qn"):
+class Ask(Callback, tag="qn"):
     """Write to the organisers about something, or about nothing in particular."""
 
     kind: Kind
     subject_id: int
 
 
-class AskAboutAnnouncement(Press, tag="qa"):
+class AskAboutAnnouncement(Callback, tag="qa"):
     """The same, from under announcements that version 0.3.0 has sent."""
 
     announcement_id: int
 
 
-class AskFor(Press, tag="qf"):
+class AskFor(Callback, tag="qf"):
     """A message is for this one of several organisations."""
 
     inquiry_id: int
     organisation_id: int
 
 
-class OpenWritten(Press, tag="ql"):
+class OpenWritten(Callback, tag="ql"):
     """What I wrote to the organisers, from a page on."""
 
     page: int
 
 
-class OpenOwn(Press, tag="qi"):
+class OpenOwn(Callback, tag="qi"):
     """One message of mine with its answers."""
 
     inquiry_id: int
 
 
-class OpenInquiry(Press, tag="qo"):
+class OpenInquiry(Callback, tag="qo"):
     """A message as it stands, to organisers."""
 
     inquiry_id: int
 
 
-class AnswerInquiry(Press, tag="qr"):
+class AnswerInquiry(Callback, tag="qr"):
     """Answer it first."""
 
     inquiry_id: int
 
 
-class TakeFiles(Press, tag="qt"):
+class TakeFiles(Callback, tag="qt"):
     """The files that came with it."""
 
     inquiry_id: int
 
 
-class Supplement(Press, tag="qs"):
+class Supplement(Callback, tag="qs"):
     """Add to an answer."""
 
     inquiry_id: int
 
 
-class NoteRead(Press, tag="qd"):
+class NoteRead(Callback, tag="qd"):
     """It needs no answer."""
 
     inquiry_id: int
 
 
-class PassOn(Press, tag="qp"):
+class PassOn(Callback, tag="qp"):
     """What was written to nobody is for the organisers."""
 
     unaddressed_id: int
 
 
-class PassOnLast(Press, tag="qb"):
+class PassOnLast(Callback, tag="qb"):
     """Only the last message is for the organisers; what joined up with it is not."""
 
     unaddressed_id: int
 
 
-class Announce(Press, tag="qm"):
+class Announce(Callback, tag="qm"):
     """What an organiser wrote to nobody is an announcement."""
 
     unaddressed_id: int

@@ -8,18 +8,18 @@ from bot.meetings.attendance.rules import Mode
 from bot.meetings.minutes.rules import Body, Ending, FileKind, Part, Was
 from bot.meetings.reminders.rules import Reminder
 from bot.meetings.rsvp.rules import Answer
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 
 
-class OpenMeetings(Press, tag="tl"):
+class OpenMeetings(Callback, tag="tl"):
     page: int
 
 
-class CallMeeting(Press, tag="tn"):
+class CallMeeting(Callback, tag="tn"):
     """An organiser calls a meeting."""
 
 
-class OfMeeting(Press):
+class OfMeeting(Callback):
     """Whatever is pressed about one meeting."""
 
     meeting_id: int
@@ -301,14 +301,14 @@ class EndItem(OfMeeting, tag="yk"):
     how: Ending
 
 
-class ChooseItem(Press, tag="mo"):
+class ChooseItem(Callback, tag="mo"):
     """A text is for the minutes: of which item?"""
 
     unaddressed_id: int
     meeting_id: int
 
 
-class NoteAt(Press, tag="mp"):
+class NoteAt(Callback, tag="mp"):
     """Write a text down at an item: what was said, or what was resolved."""
 
     unaddressed_id: int
@@ -316,7 +316,7 @@ class NoteAt(Press, tag="mp"):
     item: int
 
 
-class MakeOpinion(Press, tag="xg"):
+class MakeOpinion(Callback, tag="xg"):
     """What was noted last at the item of a ballot is a dissenting opinion.
 
     `organisation_id` is whose, 0 as long as nobody has said it.
@@ -429,7 +429,7 @@ class EntrustItem(OfMeeting, tag="mr"):
     item: int
 
 
-class OfDuty(Press):
+class OfDuty(Callback):
     """Whatever is pressed about one assignment."""
 
     duty_id: int

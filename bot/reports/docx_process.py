@@ -25,7 +25,7 @@ TRIES = 2
 log = structlog.get_logger("veche.papers")
 
 
-class NotWritten(Exception):  # noqa: N818 - an answer to whoever asked, not a fault of theirs
+class DocxError(Exception):
     """A file could not be written, although it was begun again."""
 
 
@@ -67,7 +67,7 @@ class Writer:
         self.line.close()
 
 
-class Scribe:
+class DocxProcess:
     """Writes one file at a time; a writer that dies or hangs costs a second try."""
 
     def __init__(self) -> None:
@@ -86,7 +86,7 @@ class Scribe:
                     log.warning("a Word file was not finished")  # what Python says stands above
                     writer.end()
                     self._writer = None
-        raise NotWritten(told.title)
+        raise DocxError(told.title)
 
     def _at_work(self) -> Writer:
         if self._writer is None or self._writer.process.poll() is not None:
@@ -94,4 +94,4 @@ class Scribe:
         return self._writer
 
 
-write = Scribe().write
+write = DocxProcess().write

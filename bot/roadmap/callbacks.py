@@ -5,39 +5,39 @@ from __future__ import annotations
 from enum import StrEnum
 
 from bot.roadmap.milestones.rules import Phase
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 
 
-class OpenPhases(Press, tag="rp"):
+class OpenPhases(Callback, tag="rp"):
     """The phases with what is done in each."""
 
 
-class OpenPhase(Press, tag="rf"):
+class OpenPhase(Callback, tag="rf"):
     page: int
     phase: Phase
 
 
-class TakeBriefing(Press, tag="lu"):
+class TakeBriefing(Callback, tag="lu"):
     """Draw the page as things stand now."""
 
 
-class NewMilestone(Press, tag="rn"):
+class NewMilestone(Callback, tag="rn"):
     """A new milestone: ask for the responsible organisation, from a page on."""
 
     page: int
 
 
-class NewFor(Press, tag="ro"):
+class NewFor(Callback, tag="ro"):
     """A new milestone of this organisation: ask for the rest."""
 
     organisation_id: int
 
 
-class TakeTemplate(Press, tag="ra"):
+class TakeTemplate(Callback, tag="ra"):
     """The template: ask for the day of the assembly."""
 
 
-class Pick(Press, tag="rk"):
+class Pick(Callback, tag="rk"):
     """Ask for the next responsible organisation of the template; 0 is not chosen yet."""
 
     anchor: int
@@ -46,7 +46,7 @@ class Pick(Press, tag="rk"):
     page: int
 
 
-class Propose(Press, tag="rt"):
+class Propose(Callback, tag="rt"):
     """All three are chosen: show what the template would make."""
 
     anchor: int
@@ -55,7 +55,7 @@ class Propose(Press, tag="rt"):
     authority: int
 
 
-class Make(Press, tag="ry"):
+class Make(Callback, tag="ry"):
     """Make the road map from the template."""
 
     anchor: int
@@ -72,14 +72,14 @@ class View(StrEnum):
     MINE = "mine"
 
 
-class OpenRoadmap(Press, tag="rl"):
+class OpenRoadmap(Callback, tag="rl"):
     """The road map, or a part of it, from a page on."""
 
     view: View
     page: int
 
 
-class OnMilestone(Press):
+class OnMilestone(Callback):
     """Base of all buttons about one milestone."""
 
     milestone_id: int

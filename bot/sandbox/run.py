@@ -20,7 +20,7 @@ from bot.admin import commands, startup
 from bot.app import App, build, intake
 from bot.channels.telegram.client import connect
 from bot.config.settings import Settings
-from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.http_server import health_routes, serve
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import Legend
@@ -173,7 +173,7 @@ class Sandbox:
             (self._folder / name).unlink(missing_ok=True)
         self._telegram.clear()
         quick = QuickTime()
-        app = await self._built(pacing=Pacing(1000, clock=quick.clock, sleep=quick.sleep))
+        app = await self._built(pacing=RateLimiter(1000, clock=quick.clock, sleep=quick.sleep))
         await app.database.risk_power_cuts()
         stage = Stage(app, self._telegram)
         await app.introduction.make()
@@ -185,7 +185,7 @@ class Sandbox:
         self._kept.save()
         (self._folder / "ready").touch()
 
-    async def _built(self, pacing: Pacing | None = None) -> App:
+    async def _built(self, pacing: RateLimiter | None = None) -> App:
         request = WithoutSockets(self._telegram)
         client = connect(self._token, api_url="http://sandbox", request=request)
         database = await startup.opened(self._settings)

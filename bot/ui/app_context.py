@@ -8,15 +8,15 @@ from functools import cached_property
 from zoneinfo import ZoneInfo
 
 from bot.address import MINI_APP, TELEGRAM
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, FormRoute, Handler, MenuEntry, Route
 from bot.ui.i18n import Language
-from bot.ui.rendering import Voice
+from bot.ui.rendering import Renderer
 from bot.ui.screen import Text
 
 
 @dataclass
-class Identity:
+class BotIdentity:
     """The bot's name in its channel: learnt when it first answers, needed only for links."""
 
     username: str = ""
@@ -24,7 +24,7 @@ class Identity:
 
 
 @dataclass(frozen=True)
-class House:
+class AppContext:
     """The cluster, its operator, the words, and what the features offer together.
 
     `disguise` turns an address into a hash that only this installation can make.
@@ -37,18 +37,18 @@ class House:
     operator_address: str
     zone: ZoneInfo
     default_language: Language
-    voice: Voice
+    renderer: Renderer
     features: Feature
     """All features, merged into one."""
     home: Handler
     new_ref: Callable[[], str]
-    disguise: Callable[[str], str]
-    identity: Identity
-    doors: tuple[str, ...] = (TELEGRAM,)
-    pages: str = ""
+    hash_address: Callable[[str], str]
+    identity: BotIdentity
+    channels: tuple[str, ...] = (TELEGRAM,)
+    public_url: str = ""
 
     @cached_property
-    def routes(self) -> Mapping[str | type[Press], Route]:
+    def routes(self) -> Mapping[str | type[Callback], Route]:
         """All routes, by command name or button type."""
         return {route.trigger: route for route in self.features.routes}
 
@@ -60,34 +60,38 @@ class House:
     @property
     def address(self) -> str:
         """Where the cluster is found: its bot, or the members' pages where it has none."""
-        return self.identity.link or self.pages
+        return self.identity.link or self.public_url
 
     def link_with(self, code: str) -> str:
         """Return the address by which somebody comes and brings a code."""
         return f"{self.identity.link}?start={code}" if self.identity.link else self.page_with(code)
 
     def page_with(self, code: str) -> str:
-        return f"{self.pages}/c/start/{code}"
+        return f"{self.public_url}/c/start/{code}"
 
     @property
     def mini_app(self) -> str:
         """The address at which the members' pages open inside Telegram, or nothing."""
-        return f"{self.pages}{MINI_APP}" if self.pages and TELEGRAM in self.doors else ""
+        return (
+            f"{self.public_url}{MINI_APP}" if self.public_url and TELEGRAM in self.channels else ""
+        )
 
     @property
     def entries(self) -> list[MenuEntry]:
         """The entries of the menu for which there is a door."""
-        return [entry for entry in self.features.menu if not entry.door or entry.door in self.doors]
+        return [
+            entry for entry in self.features.menu if not entry.door or entry.door in self.channels
+        ]
 
     def find_entry(self, words: str, language: Language) -> MenuEntry | None:
         """Return the entry that somebody writes instead of pressing it: «собрание?»."""
-        said, say = _without_ending(words), self.voice.texts.plain
+        said, say = _without_ending(words), self.renderer.texts.plain
         labels = ((entry, say(Text(entry.label), language)) for entry in self.entries)
         return next((entry for entry, label in labels if _without_ending(label) == said), None)
 
     def plain(self, text: Text) -> str:
         """Say what is kept as a title or a question for everybody: in the cluster's language."""
-        return self.voice.texts.plain(text, self.default_language)
+        return self.renderer.texts.plain(text, self.default_language)
 
 
 def _without_ending(words: str) -> str:

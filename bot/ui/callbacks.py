@@ -26,7 +26,7 @@ _LARGEST_INT = 2**63 - 1
 
 @dataclass_transform(frozen_default=True)
 @dataclass(frozen=True)
-class Press:
+class Callback:
     """What a button asks for: `class Vote(Press, tag="zv")` and its fields make a frozen dataclass.
 
     A field is an int, a StrEnum or, as the last one only, a str: `Annotated[str, <most bytes>]`.
@@ -40,17 +40,17 @@ class Press:
         cls.TAG = tag
 
 
-class UnknownPress(Exception):  # noqa: N818 - an answer to old or forged data, not a fault
+class UnknownCallbackError(Exception):
     """Button data that no route of this version reads."""
 
 
-class Codec:
+class CallbackCodec:
     """Turns presses into button data and back, for the press types of the routes."""
 
-    def __init__(self, types: Iterable[type[Press]]) -> None:
+    def __init__(self, types: Iterable[type[Callback]]) -> None:
         """Read the types; raise ValueError for a repeated tag, a wrong field, a long press."""
-        self._types: dict[str, type[Press]] = {}
-        self._hints: dict[type[Press], dict[str, Any]] = {}
+        self._types: dict[str, type[Callback]] = {}
+        self._hints: dict[type[Callback], dict[str, Any]] = {}
         for kind in types:
             if self._types.setdefault(kind.TAG, kind) is not kind or not kind.TAG:
                 message = f"press tag {kind.TAG!r} of {kind.__name__} is empty or already taken"
@@ -60,30 +60,30 @@ class Codec:
                 raise ValueError(message)
             self._hints[kind] = _hints(kind)
 
-    def write(self, press: Press) -> str:
+    def encode(self, callback: Callback) -> str:
         """Return the button data; raise ValueError for what is not routed or would not be read."""
-        if self._types.get(press.TAG) is not type(press):
-            message = f"{type(press).__name__} is not routed"
+        if self._types.get(callback.TAG) is not type(callback):
+            message = f"{type(callback).__name__} is not routed"
             raise ValueError(message)
-        hints = self._hints[type(press)]
-        parts = (_written(getattr(press, name), hint) for name, hint in hints.items())
-        return ":".join([press.TAG, *parts])
+        hints = self._hints[type(callback)]
+        parts = (_written(getattr(callback, name), hint) for name, hint in hints.items())
+        return ":".join([callback.TAG, *parts])
 
-    def read(self, data: str) -> Press:
+    def decode(self, data: str) -> Callback:
         """Return the press; raise UnknownPress for what this codec would not have written."""
         data = data.removeprefix(_LASTING)
         tag, *_ = data.split(":", 1)
         kind = self._types.get(tag)
         if kind is None:
-            raise UnknownPress
+            raise UnknownCallbackError
         hints = self._hints[kind]
         parts = data.split(":", len(hints) or 1)[1:]
         if len(parts) != len(hints):
-            raise UnknownPress
+            raise UnknownCallbackError
         try:
             values = [_read(part, hint) for part, hint in zip(parts, hints.values(), strict=True)]
         except ValueError as error:
-            raise UnknownPress from error
+            raise UnknownCallbackError from error
         return kind(*values)
 
 
@@ -96,7 +96,7 @@ def is_lasting(data: str) -> bool:
     return data.startswith(_LASTING)
 
 
-def largest(kind: type[Press]) -> int:
+def largest(kind: type[Callback]) -> int:
     """Return how many bytes the longest press of this type takes."""
     hints = list(_hints(kind).values())
     if any(_bound(hint) is not None for hint in hints[:-1]):
@@ -105,7 +105,7 @@ def largest(kind: type[Press]) -> int:
     return len(kind.TAG) + sum(1 + _room(hint) for hint in hints)
 
 
-def _hints(kind: type[Press]) -> dict[str, Any]:
+def _hints(kind: type[Callback]) -> dict[str, Any]:
     hints = get_type_hints(kind, include_extras=True)
     return {f.name: hints[f.name] for f in fields(kind)}
 

@@ -9,39 +9,39 @@ from datetime import datetime
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.forms.engine import Draft, Form
 from bot.ui.i18n import Language
-from bot.ui.parsing.rich_text import Written
+from bot.ui.parsing.rich_text import RichText
 from bot.ui.pending_responses import Awaits, Matter
-from bot.ui.permissions import Action, Actor, Role, is_allowed
-from bot.ui.request import Due, Occasion, Request, Speaker
+from bot.ui.permissions import Actor, Permission, Role, is_allowed
+from bot.ui.request import Context, ForwardedFrom, JobContext, Request
 from bot.ui.screen import Button, Screen, Text
 
 if TYPE_CHECKING:
     from bot.reports.spreadsheet_writer import Table  # papers stand beside the words
 
 Handler = Callable[[Request, Any], Screen]
-JobHandler = Callable[[Due], None]
+JobHandler = Callable[[JobContext], None]
 Submit = Callable[[Request, Draft], Screen]
 Fresh = Callable[[Request, int], Screen]
 Check = Callable[[Request, Draft, str], Screen | None]
-BeforeSend = Callable[[Occasion, int, str], bool | Screen]
+BeforeSend = Callable[[Context, int, str], bool | Screen]
 """Whether a message to a person (their row) about something still holds.
 
 A Screen says it in other words, where those that were planned are not true any more.
 """
 
-DigestBuilder = Callable[[Occasion, int, Sequence[str]], Screen]
+DigestBuilder = Callable[[Context, int, Sequence[str]], Screen]
 """Says in one message to a person what several would have said, each about something."""
 
 
-def always(_occasion: Occasion, _person_id: int, _about: str) -> bool:
+def always_send(_context: Context, _person_id: int, _key: str) -> bool:
     """Say of a kind of messages that it holds whenever it arrives: it tells what has happened."""
     return True
 
 
-def subject_of(about: str) -> int:
+def id_from_key(about: str) -> int:
     """Return the id with which the subject of a message begins: of "5:2" that is 5."""
     return int(about.partition(":")[0])
 
@@ -55,7 +55,7 @@ class Command:
 
 
 @dataclass(frozen=True)
-class Placed:
+class ChatMembership:
     """The bot's rights in a group or a channel have changed; `kind` is "group" or "channel"."""
 
     chat_id: int
@@ -64,11 +64,11 @@ class Placed:
     can_post: bool
 
 
-ChatMembershipHandler = Callable[[Request, Placed], None]
+ChatMembershipHandler = Callable[[Request, ChatMembership], None]
 
 
 @dataclass(frozen=True)
-class Unasked:
+class FreeMessage:
     """A message that answers no open question: a new one, or an earlier one that was changed.
 
     `album` names the album of which it is a part, `file_name` its file. What came by letter has
@@ -77,12 +77,12 @@ class Unasked:
     """
 
     message_id: int
-    written: Written
+    written: RichText
     album: str = ""
     file_name: str = ""
     is_edited: bool = False
     letter: tuple[str, str] = ("", "")
-    speaker: Speaker | None = None
+    speaker: ForwardedFrom | None = None
     is_sought: bool = False
 
     @property
@@ -90,7 +90,7 @@ class Unasked:
         return bool(self.letter[0])
 
 
-MessageHandler = Callable[[Request, Unasked], Screen | None]
+MessageHandler = Callable[[Request, FreeMessage], Screen | None]
 MessageSuggester = Callable[[Request, int], Screen | None]
 """Returns what a text can become that answered no question, by the id under which it is kept."""
 DeepLinkHandler = Callable[[Request, str], Screen | None]
@@ -103,10 +103,10 @@ class Quoted:
 
     message_id: int
     text: str
-    presses: tuple[Press, ...]
+    presses: tuple[Callback, ...]
 
 
-ReplyHandler = Callable[[Request, Unasked, Quoted], Screen | None]
+ReplyHandler = Callable[[Request, FreeMessage, Quoted], Screen | None]
 ReplyHinter = Callable[[Request, str, Quoted], Screen | None]
 """Says of words that read like a formal act that they are none, with the buttons that are."""
 
@@ -120,7 +120,7 @@ class Subject:
     """
 
     named: Callable[[Request, int], Text]
-    opens: Callable[[int], Press]
+    opens: Callable[[int], Callback]
 
 
 @dataclass(frozen=True)
@@ -136,24 +136,24 @@ class Route:
     its way: a page has a button for it, and not a link.
     """
 
-    trigger: str | type[Press]
+    trigger: str | type[Callback]
     handler: Handler
-    action: Action
-    fresh: Handler | None = None
-    renews: bool = False
-    moves_on: bool = False
+    permission: Permission
+    refresh: Handler | None = None
+    edit_in_place: bool = False
+    remove_buttons: bool = False
     door: str = ""
-    begins: bool = False
+    has_side_effects: bool = False
 
     @property
     def shows(self) -> Handler:
         """The handler that changes nothing."""
-        return self.fresh or self.handler
+        return self.refresh or self.handler
 
     @property
     def only_shows(self) -> bool:
         """Whether nothing changes, however often it is pressed."""
-        return self.fresh is None and not self.begins
+        return self.refresh is None and not self.has_side_effects
 
 
 @dataclass(frozen=True)
@@ -170,12 +170,12 @@ class FormRoute:
     """
 
     form: Form
-    action: Action
+    permission: Permission
     submit: Submit
-    fresh: Fresh
+    refresh: Fresh
     checks: Mapping[str, Check] = field(default_factory=dict)
-    warns: Callable[[Request, Draft], Text] | None = None
-    allows: Callable[[Request, int], object] | None = None
+    warning: Callable[[Request, Draft], Text] | None = None
+    precondition: Callable[[Request, int], object] | None = None
     is_aside: bool = False
 
 
@@ -188,14 +188,14 @@ class MenuEntry:
     """
 
     label: str
-    press: Press
-    action: Action
+    callback: Callback
+    permission: Permission
     place: int
     needless_for: frozenset[Role] = frozenset()
     door: str = ""
 
     def is_for(self, actor: Actor) -> bool:
-        return is_allowed(actor, self.action) and not self.needless_for & actor.roles
+        return is_allowed(actor, self.permission) and not self.needless_for & actor.roles
 
 
 TODAY, IN_DANGER, USUAL_PLACE = 0, 1, 2
@@ -203,7 +203,7 @@ TODAY, IN_DANGER, USUAL_PLACE = 0, 1, 2
 
 
 @dataclass(frozen=True)
-class DeskRow:
+class Task:
     """Something that waits for a person: until when, what, and the button that settles it.
 
     `instead` is the way to be rid of it, or another one. Rows of a lower `place` come first, and of
@@ -221,20 +221,20 @@ class DeskRow:
         return (self.button, self.instead) if self.instead else (self.button,)
 
 
-TaskProvider = Callable[[Request], list[DeskRow]]
-TasksByIdProvider = Callable[[Occasion, int], list[DeskRow]]
+TaskProvider = Callable[[Request], list[Task]]
+TasksByIdProvider = Callable[[Context, int], list[Task]]
 """Returns what awaits an organisation, or a person, by their id."""
 
 
 @dataclass(frozen=True)
-class Kept:
+class PersonalData:
     """What a feature keeps about whoever asks: `key` is the heading, with a paragraph for each."""
 
     key: str
     paragraphs: Sequence[Text]
 
 
-PersonalDataProvider = Callable[[Request], Kept]
+PersonalDataProvider = Callable[[Request], PersonalData]
 HistoryProvider = Callable[[Request, int], list[tuple[datetime, Text]]]
 """What an organisation has done, each with its time: a part of its history."""
 
@@ -249,10 +249,10 @@ class Audience:
 
     key: str
     options: Callable[[Request], list[tuple[int, Text]]]
-    organisations: Callable[[Occasion, int], list[int]]
+    organisations: Callable[[Context, int], list[int]]
 
 
-ExportBuilder = Callable[[Occasion, Language], "Table"]
+ExportBuilder = Callable[[Context, Language], "Table"]
 """Makes what organisers take away as a spreadsheet, with headings in a language."""
 
 

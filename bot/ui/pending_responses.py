@@ -8,7 +8,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
-from bot.ui.request import Addressee, Occasion, Request
+from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Screen, Text
 
 if TYPE_CHECKING:
@@ -65,7 +65,7 @@ class Entered:
     told: Screen
 
 
-Reminders = Sequence[tuple[Addressee, Screen]]
+Reminders = Sequence[tuple[Recipient, Screen]]
 
 
 @dataclass(frozen=True)
@@ -79,7 +79,7 @@ class Awaits:
     """
 
     may_see: Callable[[Request, int], bool]
-    look: Callable[[Occasion, int], Awaited]
-    remind: Callable[[Occasion, int], Reminders]
-    holds: Callable[[Occasion, int, int], bool]
+    look: Callable[[Context, int], Awaited]
+    remind: Callable[[Context, int], Reminders]
+    holds: Callable[[Context, int, int], bool]
     enter: Callable[[Request, int, int, str, str], Entered] | None = None

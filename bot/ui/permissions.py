@@ -34,7 +34,7 @@ class Role(StrEnum):
     INVITED = "invited"
 
 
-class Action(StrEnum):
+class Permission(StrEnum):
     """What people may or may not do; `RIGHTS` says which roles may."""
 
     ENTER = "enter"
@@ -87,43 +87,43 @@ GUESTS = frozenset({Role.PERSON, Role.APPLICANT, Role.GUEST})
 
 AT_MEETING = frozenset({Role.CHAIR, Role.MINUTE_TAKER, Role.TELLER, Role.INVITED})
 
-RIGHTS: dict[Action, frozenset[Role]] = {
-    Action.ENTER: _EVERYBODY,
-    Action.USE_OWN_DATA: _CONSENTED,
-    Action.APPLY: _CONSENTED,
-    Action.SEE_DESK: frozenset({Role.APPLICANT}) | MEMBERS | _OFFICE,
-    Action.SEE_OWN_ORGANISATION: frozenset({Role.APPLICANT}) | MEMBERS,
-    Action.ADMIT_REPRESENTATIVES: MEMBERS | _ORGANISERS,
-    Action.CORRECT_CARDS: MEMBERS | _ORGANISERS,
-    Action.HAND_OVER: MEMBERS,
-    Action.DECIDE_APPLICATIONS: _ORGANISERS,
-    Action.SEE_PARTICIPANTS: MEMBERS | _OFFICE,
-    Action.GET_ACQUAINTED: MEMBERS,
-    Action.EXCLUDE: _ORGANISERS,
-    Action.KEEP_REGISTER: _ORGANISERS,
-    Action.SEE_ROADMAP: MEMBERS | _OFFICE,
-    Action.KEEP_ROADMAP: _ORGANISERS,
-    Action.MANAGE_ORGANISERS: _ORGANISERS,
-    Action.ANNOUNCE: _OFFICE,
-    Action.ACKNOWLEDGE: _CONSENTED,  # whoever got it, whatever they are by now
-    Action.SEE_BALLOTS: MEMBERS | _OFFICE,
-    Action.VOTE: _CONSENTED,  # the rules say in words who may not, and why
-    Action.CALL_BALLOTS: _ORGANISERS,
-    Action.READ_GUIDE: _CONSENTED,
-    Action.LIST_MEETINGS: MEMBERS | _OFFICE | {Role.GUEST},
-    Action.SEE_MEETINGS: MEMBERS | _OFFICE | AT_MEETING,
-    Action.REPLY_TO_MEETINGS: MEMBERS,
-    Action.CALL_MEETINGS: _OFFICE,
-    Action.RUN_MEETINGS: _OFFICE | {Role.CHAIR, Role.MINUTE_TAKER},
-    Action.SEE_SILENT: _CONSENTED,  # whoever asked for the answers says who may see who is silent
-    Action.SEE_TURNOUT: _OFFICE | {Role.CHAIR, Role.TELLER},
-    Action.ENTER_ANSWERS: _OFFICE,
-    Action.ENTER_HANDS: _OFFICE,
-    Action.GIVE_ROLES: _ORGANISERS,
-    Action.ASK_ORGANISERS: _CONSENTED,
-    Action.ANSWER_INQUIRIES: _OFFICE,
-    Action.SET_NOTIFICATIONS: MEMBERS,
-    Action.SETTLE_RESTORATION: _ORGANISERS,
+RIGHTS: dict[Permission, frozenset[Role]] = {
+    Permission.ENTER: _EVERYBODY,
+    Permission.USE_OWN_DATA: _CONSENTED,
+    Permission.APPLY: _CONSENTED,
+    Permission.SEE_DESK: frozenset({Role.APPLICANT}) | MEMBERS | _OFFICE,
+    Permission.SEE_OWN_ORGANISATION: frozenset({Role.APPLICANT}) | MEMBERS,
+    Permission.ADMIT_REPRESENTATIVES: MEMBERS | _ORGANISERS,
+    Permission.CORRECT_CARDS: MEMBERS | _ORGANISERS,
+    Permission.HAND_OVER: MEMBERS,
+    Permission.DECIDE_APPLICATIONS: _ORGANISERS,
+    Permission.SEE_PARTICIPANTS: MEMBERS | _OFFICE,
+    Permission.GET_ACQUAINTED: MEMBERS,
+    Permission.EXCLUDE: _ORGANISERS,
+    Permission.KEEP_REGISTER: _ORGANISERS,
+    Permission.SEE_ROADMAP: MEMBERS | _OFFICE,
+    Permission.KEEP_ROADMAP: _ORGANISERS,
+    Permission.MANAGE_ORGANISERS: _ORGANISERS,
+    Permission.ANNOUNCE: _OFFICE,
+    Permission.ACKNOWLEDGE: _CONSENTED,  # whoever got it, whatever they are by now
+    Permission.SEE_BALLOTS: MEMBERS | _OFFICE,
+    Permission.VOTE: _CONSENTED,  # the rules say in words who may not, and why
+    Permission.CALL_BALLOTS: _ORGANISERS,
+    Permission.READ_GUIDE: _CONSENTED,
+    Permission.LIST_MEETINGS: MEMBERS | _OFFICE | {Role.GUEST},
+    Permission.SEE_MEETINGS: MEMBERS | _OFFICE | AT_MEETING,
+    Permission.REPLY_TO_MEETINGS: MEMBERS,
+    Permission.CALL_MEETINGS: _OFFICE,
+    Permission.RUN_MEETINGS: _OFFICE | {Role.CHAIR, Role.MINUTE_TAKER},
+    Permission.SEE_SILENT: _CONSENTED,  # whoever asked for the answers says who may see who is silent
+    Permission.SEE_TURNOUT: _OFFICE | {Role.CHAIR, Role.TELLER},
+    Permission.ENTER_ANSWERS: _OFFICE,
+    Permission.ENTER_HANDS: _OFFICE,
+    Permission.GIVE_ROLES: _ORGANISERS,
+    Permission.ASK_ORGANISERS: _CONSENTED,
+    Permission.ANSWER_INQUIRIES: _OFFICE,
+    Permission.SET_NOTIFICATIONS: MEMBERS,
+    Permission.SETTLE_RESTORATION: _ORGANISERS,
 }
 
 
@@ -172,7 +172,7 @@ def has_part(actor: Actor) -> bool:
     return Role.SECRETARY in actor.roles or bool(actor.at_meetings)
 
 
-def is_allowed(actor: Actor, action: Action, *, meeting_id: int = 0) -> bool:
+def is_allowed(actor: Actor, action: Permission, *, meeting_id: int = 0) -> bool:
     """Tell whether somebody may do it, or may do it about one meeting."""
     held = actor.roles | actor.at_meetings.get(meeting_id, frozenset())
     return bool(held & RIGHTS[action])

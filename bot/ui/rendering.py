@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from unicodedata import east_asian_width
 
-from bot.ui.callbacks import Codec, lasting
+from bot.ui.callbacks import CallbackCodec, lasting
 from bot.ui.i18n import Language, Texts
 from bot.ui.screen import Button, Screen
 
@@ -50,13 +50,13 @@ class Rendered:
         live = lasting(self.live) if self.live else ""
         return replace(self, buttons=tuple(rows), live=live)
 
-    def kept(self) -> str:
+    def to_json(self) -> str:
         """Return it as JSON for a row of the outbox."""
         return json.dumps(vars(self), ensure_ascii=False)
 
     def digest(self) -> str:
         """Return a hash by which two messages with the same words and buttons are known."""
-        return hashlib.sha256(replace(self, alert="", live="").kept().encode()).hexdigest()
+        return hashlib.sha256(replace(self, alert="", live="").to_json().encode()).hexdigest()
 
     @classmethod
     def from_kept(cls, body: str) -> Rendered:
@@ -88,11 +88,11 @@ def _fitting(row: Row) -> Iterator[Row]:
 
 
 @dataclass(frozen=True)
-class Voice:
+class Renderer:
     """Turns screens into words, with the sentences and buttons of this house."""
 
     texts: Texts
-    codec: Codec
+    codec: CallbackCodec
 
     def render(self, screen: Screen, language: Language) -> Rendered:
         """Return the screen in a language; raises MissingText or ValueError for a bug in a view."""
@@ -110,9 +110,9 @@ class Voice:
             closing=say(screen.closing, language) if screen.closing else "",
             alert=plain(screen.alert, language) if screen.alert else "",
             document=screen.document,
-            live=self.codec.write(screen.live) if screen.live else "",
+            live=self.codec.encode(screen.live) if screen.live else "",
         )
 
     def _button(self, button: Button, language: Language) -> tuple[str, str, str]:
-        data = self.codec.write(button.press) if button.press else ""
+        data = self.codec.encode(button.callback) if button.callback else ""
         return self.texts.plain(button.label, language), data, button.url

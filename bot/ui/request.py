@@ -8,14 +8,14 @@ from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Protocol
 
 from bot.address import Address
-from bot.ui.callbacks import Press, lasting
+from bot.ui.callbacks import Callback, lasting
 from bot.ui.i18n import Language
-from bot.ui.permissions import Action, Actor, is_allowed
+from bot.ui.permissions import Actor, Permission, is_allowed
 from bot.ui.rendering import Rendered
 from bot.ui.screen import Screen
 
 if TYPE_CHECKING:
-    from bot.ui.app_context import House  # whose features answer requests
+    from bot.ui.app_context import AppContext  # whose features answer requests
     from storage.store import Store  # it arrives open
 
 
@@ -24,7 +24,7 @@ CLOCK = "clock"
 """Who did it, as the journal says, when nobody did it but its time had come."""
 
 
-class Addressee(Protocol):
+class Recipient(Protocol):
     @property
     def person_id(self) -> int:
         """The person's row."""
@@ -44,7 +44,7 @@ class Sender:
 
 
 @dataclass(frozen=True)
-class Speaker:
+class ForwardedFrom:
     """Who wrote what somebody forwards, as far as the messenger tells it."""
 
     name: str
@@ -52,26 +52,26 @@ class Speaker:
 
 
 @dataclass(frozen=True)
-class Occasion:
+class Context:
     """One transaction in which something happens; `now` was read right after it began."""
 
     now: datetime
     store: Store
-    house: House
+    app: AppContext
 
     @property
-    def by(self) -> str:
+    def actor_ref(self) -> str:
         """Who does what happens here, as the journal says."""
         return CLOCK
 
     @property
-    def doer(self) -> int:
+    def actor_id(self) -> int:
         """The row of the person who does it; 0 for nobody."""
         return 0
 
-    def enter(self, act: str, **about: str | int) -> str:
+    def audit(self, action: str, **details: str | int) -> str:
         """Enter a formal act into the journal and return the entry's hash."""
-        return self.store.journal.append(act, by=self.by, about=about, now=self.now)
+        return self.store.journal.append(action, by=self.actor_ref, about=details, now=self.now)
 
     @property
     def today(self) -> date:
@@ -81,30 +81,30 @@ class Occasion:
     @property
     def local_now(self) -> datetime:
         """The moment in the cluster's zone."""
-        return self.now.astimezone(self.house.zone)
+        return self.now.astimezone(self.app.zone)
 
-    def renew(self, card: Press) -> None:
+    def refresh_live_cards(self, card: Callback) -> None:
         """Let cards that came by themselves show what is true now; the press is their `live`."""
-        self.store.live_cards.wake(lasting(self.house.voice.codec.write(card)), self.now)
+        self.store.live_cards.wake(lasting(self.app.renderer.codec.encode(card)), self.now)
 
     def in_each_language(self, screen: Screen) -> dict[str, str]:
         """Render once for each language what many people get, as the outbox keeps it."""
-        render = self.house.voice.render
+        render = self.app.renderer.render
         return {
-            "russian": render(screen, Language.RU).kept(),
-            "english": render(screen, Language.EN).kept(),
+            "russian": render(screen, Language.RU).to_json(),
+            "english": render(screen, Language.EN).to_json(),
         }
 
-    def tell(
+    def notify(
         self,
-        person: Addressee,
+        person: Recipient,
         screen: Screen,
         *,
         kind: str,
-        about: str,
-        of: int | None = None,
-        at: datetime | None = None,
-        until: datetime | None = None,
+        key: str,
+        mentions_id: int | None = None,
+        not_before: datetime | None = None,
+        expires_at: datetime | None = None,
     ) -> None:
         """Plan a message; one person gets each `kind` about the same thing once.
 
@@ -112,78 +112,114 @@ class Occasion:
         message is erased. It goes out now, or `at` a later moment. One that still waits at `until`
         is dropped; what else makes it needless is decided by `Feature.before_send`.
         """
-        body = self.house.voice.render(screen, Language(person.language)).kept()
+        body = self.app.renderer.render(screen, Language(person.language)).to_json()
         self.store.deliveries.plan(
             person.person_id,
             kind=kind,
-            about=about,
+            about=key,
             body=body,
             now=self.now,
-            not_before=at,
-            expires_at=until,
-            of=of,
+            not_before=not_before,
+            expires_at=expires_at,
+            of=mentions_id,
         )
 
-    def tell_all(
+    def notify_all(
         self,
-        people: Iterable[Addressee],
+        people: Iterable[Recipient],
         screen: Screen,
         *,
         kind: str,
-        about: str,
-        of: int | None = None,
-        but: int = 0,
-        until: datetime | None = None,
+        key: str,
+        mentions_id: int | None = None,
+        exclude_id: int = 0,
+        expires_at: datetime | None = None,
     ) -> None:
         """Tell several people except one, usually the person who did it: `but` is their row."""
         for person in people:
-            if person.person_id != but:
-                self.tell(person, screen, kind=kind, about=about, of=of, until=until)
+            if person.person_id != exclude_id:
+                self.notify(
+                    person,
+                    screen,
+                    kind=kind,
+                    key=key,
+                    mentions_id=mentions_id,
+                    expires_at=expires_at,
+                )
 
-    def tell_organisers(
-        self, screen: Screen, *, kind: str, about: str, of: int | None = None, but: int = 0
+    def notify_organisers(
+        self,
+        screen: Screen,
+        *,
+        kind: str,
+        key: str,
+        mentions_id: int | None = None,
+        exclude_id: int = 0,
     ) -> None:
         organisers = self.store.organisers.list_all()
-        self.tell_all(organisers, screen, kind=kind, about=about, of=of, but=but)
+        self.notify_all(
+            organisers, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=exclude_id
+        )
 
-    def list_office(self) -> list[Addressee]:
+    def list_staff(self) -> list[Recipient]:
         """Return who does the paperwork: the organisers and the secretaries, each once."""
-        organisers: list[Addressee] = [*self.store.organisers.list_all()]
+        organisers: list[Recipient] = [*self.store.organisers.list_all()]
         known = {organiser.person_id for organiser in organisers}
         secretaries = self.store.roles.list_secretaries()
         return [*organisers, *(each for each in secretaries if each.person_id not in known)]
 
-    def tell_office(
-        self, screen: Screen, *, kind: str, about: str, of: int | None = None, but: int = 0
+    def notify_staff(
+        self,
+        screen: Screen,
+        *,
+        kind: str,
+        key: str,
+        mentions_id: int | None = None,
+        exclude_id: int = 0,
     ) -> None:
         """Tell organisers and secretaries what needs no organiser's decision."""
-        self.tell_all(self.list_office(), screen, kind=kind, about=about, of=of, but=but)
+        self.notify_all(
+            self.list_staff(),
+            screen,
+            kind=kind,
+            key=key,
+            mentions_id=mentions_id,
+            exclude_id=exclude_id,
+        )
 
-    def tell_representatives(
-        self, organisation_id: int, screen: Screen, *, kind: str, about: str, but: int = 0
+    def notify_representatives(
+        self, organisation_id: int, screen: Screen, *, kind: str, key: str, exclude_id: int = 0
     ) -> None:
         people = self.store.organisations.list_representatives(organisation_id)
-        self.tell_all(people, screen, kind=kind, about=about, but=but)
+        self.notify_all(people, screen, kind=kind, key=key, exclude_id=exclude_id)
 
-    def tell_concerned(
-        self, organisation_id: int, screen: Screen, *, kind: str, about: str, of: int | None = None
+    def notify_representatives_and_organisers(
+        self,
+        organisation_id: int,
+        screen: Screen,
+        *,
+        kind: str,
+        key: str,
+        mentions_id: int | None = None,
     ) -> None:
         """Tell all who act for an organisation, and all organisers, what somebody did about it."""
         people = self.store.organisations.list_representatives(organisation_id)
-        everybody: list[Addressee] = [*people, *self.store.organisers.list_all()]
-        self.tell_all(everybody, screen, kind=kind, about=about, of=of, but=self.doer)
+        everybody: list[Recipient] = [*people, *self.store.organisers.list_all()]
+        self.notify_all(
+            everybody, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=self.actor_id
+        )
 
 
 @dataclass(frozen=True)
-class Due(Occasion):
+class JobContext(Context):
     """Work whose time has come; `about` names it, and `due_at` shows how late it is."""
 
-    about: str
+    key: str
     due_at: datetime
 
 
 @dataclass(frozen=True)
-class Request(Occasion):
+class Request(Context):
     """One thing that one person asks.
 
     `pressed_at` is when the person last pressed a button or gave a command, as far as this process
@@ -198,14 +234,14 @@ class Request(Occasion):
     _given: list[tuple[Screen, Rendered]] = field(default_factory=list)
 
     @property
-    def by(self) -> str:
+    def actor_ref(self) -> str:
         return self.actor.ref
 
     @property
-    def doer(self) -> int:
+    def actor_id(self) -> int:
         return self.actor.id
 
-    def may(self, action: Action, *, meeting_id: int = 0) -> bool:
+    def may(self, action: Permission, *, meeting_id: int = 0) -> bool:
         return is_allowed(self.actor, action, meeting_id=meeting_id)
 
     def rendered(self, screen: Screen, language: Language) -> Rendered:
@@ -214,17 +250,17 @@ class Request(Occasion):
             for given, rendered in self._given:
                 if given is screen:
                     return rendered
-        return self.house.voice.render(screen, language)
+        return self.app.renderer.render(screen, language)
 
-    def give_receipt(self, screen: Screen, *, about: str) -> Screen:
+    def give_receipt(self, screen: Screen, *, key: str) -> Screen:
         """Return the screen, and plan it as a receipt in case the direct answer does not arrive."""
-        rendered = self.house.voice.render(screen, self.language)
+        rendered = self.app.renderer.render(screen, self.language)
         self._given.append((screen, rendered))
         row = self.store.deliveries.plan(
             self.actor.id,
             kind="receipt",
-            about=about,
-            body=rendered.kept(),
+            about=key,
+            body=rendered.to_json(),
             now=self.now,
             not_before=self.now + RECEIPT_WAITS,
         )

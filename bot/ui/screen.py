@@ -6,9 +6,9 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 
-PAGE = 8
+PAGE_SIZE = 8
 """How many buttons a list has on one page, one below the other."""
 
 
@@ -48,7 +48,7 @@ class Button:
     """One inline button: a typed press, or an address to open."""
 
     label: Text
-    press: Press | None = None
+    callback: Callback | None = None
     url: str = ""
 
 
@@ -86,19 +86,19 @@ class Screen:
     keys: tuple[tuple[Key, ...], ...] = ()
     closing: Text | None = None
     alert: Text | None = None
-    kept: bool = False
+    send_as_new: bool = False
     document: str = ""
-    paper: Paper | Drawing | None = None
+    file: TextFile | LazyFile | None = None
     refused: bool = False
     language: str = ""
-    live: Press | None = None
-    lasts: bool = False
-    renews: bool = False
-    moves_on: bool = False
+    live: Callback | None = None
+    permanent: bool = False
+    edit_in_place: bool = False
+    remove_buttons: bool = False
 
 
 @dataclass(frozen=True)
-class Paper:
+class TextFile:
     """A small text file made for the person."""
 
     name: str
@@ -106,7 +106,7 @@ class Paper:
 
 
 @dataclass(frozen=True)
-class Drawing:
+class LazyFile:
     """A file that takes a moment to make.
 
     `draw` runs in a thread, after the transaction: it must know everything that it draws. `first`
@@ -114,14 +114,14 @@ class Drawing:
     """
 
     name: str
-    draw: Callable[[], bytes]
-    first: Drawing | None = None
+    render: Callable[[], bytes]
+    first: LazyFile | None = None
 
 
 def screen(
     *paragraphs: Text,
     buttons: Sequence[Sequence[Button]] = (),
-    live: Press | None = None,
+    live: Callback | None = None,
 ) -> Screen:
     """Build the usual screen: paragraphs over rows of buttons."""
     rows = tuple(tuple(row) for row in buttons if row)
@@ -133,7 +133,7 @@ def in_rows(buttons: Sequence[Button], *, width: int = 2) -> list[Sequence[Butto
     return [buttons[start : start + width] for start in range(0, len(buttons), width)]
 
 
-def pages(page: int, *, is_more: bool, to: Callable[[int], Press]) -> list[Button]:
+def pages(page: int, *, is_more: bool, to: Callable[[int], Callback]) -> list[Button]:
     """Return the buttons to the page before and the page after, where there is one."""
     earlier = [Button(Text("page-earlier"), to(page - 1))] if page else []
     later = [Button(Text("page-later"), to(page + 1))] if is_more else []

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from urllib.parse import quote, urlencode
 
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.i18n import with_links
 from bot.ui.parsing.rich_text import for_a_letter
-from bot.ui.screen import Button, Paper, Screen, Text
+from bot.ui.screen import Button, Screen, Text, TextFile
 
 
 def letter_button(label: Text, *, subject: str, body: str, to: str = "") -> Button:
@@ -16,12 +16,12 @@ def letter_button(label: Text, *, subject: str, body: str, to: str = "") -> Butt
     return Button(label, url=f"mailto:{quote(to, safe='@')}?{words}")
 
 
-def take(press: Press) -> Button:
-    return Button(Text("letters-take"), press)
+def take(callback: Callback) -> Button:
+    return Button(Text("letters-take"), callback)
 
 
 def letter(name: str, html: str) -> Screen:
     """Give a notice as plain text, to be copied or taken as a file."""
     written = for_a_letter(with_links(html))
     text = Text.of("letters-text", text=written)
-    return Screen((text,), paper=Paper(f"{name}.txt", written))
+    return Screen((text,), file=TextFile(f"{name}.txt", written))

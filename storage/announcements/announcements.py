@@ -12,7 +12,7 @@ from bot.announcements.delivery_status.rules import Line
 from bot.announcements.overview.rules import Announcement, State
 from bot.announcements.sending.rules import LATELY, Progress, Refused
 from bot.refusal import Refusal
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
-class Announcements(Records):
+class Announcements(Repository):
     """Announcements of the cluster; a method that changes one tells whether it did."""
 
     def compose(self, html: str, *, file: str, by: int, now: datetime) -> int:
@@ -218,7 +218,7 @@ def _announcement(row: Any) -> Announcement:  # noqa: ANN401 - a row of the driv
     )
 
 
-class Manuscripts(Records):
+class Manuscripts(Repository):
     """Messages by their ids, each as the answer of a form keeps it."""
 
     def keep(
@@ -249,7 +249,7 @@ class Manuscripts(Records):
         return found
 
 
-class Pauses(Records):
+class Pauses(Repository):
     """Stops announcements and counts their rejected messages."""
 
     def stop(self, announcement_id: int, now: datetime) -> bool:

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from bot.announcements.corrections.rules import DELETABLE_FOR, Correction, Marked
-from storage.sql import Records, instant, record
+from storage.sql import Repository, instant, record
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     Bodies = Mapping[str, str]
 
 
-class Corrections(Records):
+class Corrections(Repository):
     """New texts for announcements; at most one is published for each version.
 
     `bodies` are the rendered messages: "russian", "english", and "posted" for groups and channels.
@@ -99,7 +99,7 @@ def _marked(row: Any) -> Marked:  # noqa: ANN401 - a row of the driver
     )
 
 
-class FollowUps(Records):
+class FollowUps(Repository):
     """Messages that delete or explain earlier copies of an announcement."""
 
     def take_back(

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.announcements.delivery_status.rules import Copy, Fate, Holder, Told, Unreached, fate
 from storage.people.people import Reader, reader
-from storage.sql import Records, instant, maybe_instant, record
+from storage.sql import Repository, instant, maybe_instant, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 MOST = 1_000_000
 
 
-class Reports(Records):
+class Reports(Repository):
     """The report of an announcement, and the notes that complete it."""
 
     def list_copies(self, announcement: Announcement) -> list[Copy]:
@@ -83,7 +83,7 @@ def _told(row: Any) -> Told | None:  # noqa: ANN401 - a row of the driver
     return record(Told, row, at=instant(row["told_at"])) if row["source"] else None
 
 
-class Acknowledgements(Records):
+class Acknowledgements(Repository):
     """One acknowledgement for each person and announcement."""
 
     def ask(self, announcement_id: int, *, asks: bool) -> bool:

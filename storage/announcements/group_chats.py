@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING, Any
 
 from bot.announcements.group_chats.rules import Chat, ChatKind, ChatStatus, Post
 from bot.refusal import Refusal
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
 
 
-class Chats(Records):
+class Chats(Repository):
     """Groups and channels where the bot is or was an administrator."""
 
     def find(self, telegram_id: int) -> Chat | None:

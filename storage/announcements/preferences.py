@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from bot.announcements.composing.rules import Topic
 from bot.announcements.preferences import rules
-from storage.sql import Records
+from storage.sql import Repository
 
 
-class Preferences(Records):
+class Preferences(Repository):
     """Choices of people; the messages of an announcement are planned by them."""
 
     def get(self, person_id: int) -> rules.Preferences:

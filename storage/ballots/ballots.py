@@ -17,7 +17,7 @@ from bot.meetings.overview.rules import Member
 from storage.meetings.attendance import Attendance
 from storage.meetings.meetings import member
 from storage.people.people import Reader, reader
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 _vote = partial(record, Vote)
 
 
-class Ballots(Records):
+class Ballots(Repository):
     """Ballots of the cluster."""
 
     def prepare(self, ballot: Ballot, *, by: str) -> int | None:
@@ -286,7 +286,7 @@ def _ballot(row: Any) -> Ballot:  # noqa: ANN401 - a row of the driver
     )
 
 
-class Headcounts(Records):
+class Headcounts(Repository):
     """Shows of hands, by their ballots."""
 
     def record(self, ballot_id: int, hands: Headcount, *, ref: str, now: datetime) -> None:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.ballots.dissents.rules import Dissent, Objector
 from storage.meetings.meetings import member
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 _dissent = partial(record, Dissent)
 
 
-class Dissents(Records):
+class Dissents(Repository):
     """One opinion stands for each organisation in a ballot; earlier ones are kept."""
 
     def record(self, objector: Objector, text: str, *, ref: str, now: datetime) -> Dissent:

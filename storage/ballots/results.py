@@ -7,7 +7,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from bot.ballots.results.rules import Decision
-from storage.sql import Records, instant, maybe_instant, record
+from storage.sql import Repository, instant, maybe_instant, record
 
 if TYPE_CHECKING:
     from datetime import tzinfo
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from bot.ballots.overview.rules import Ballot, Option
 
 
-class Decisions(Records):
+class Decisions(Repository):
     """Decisions of the assembly."""
 
     def record(self, ballot: Ballot, winner: Option | None, *, on: date) -> Decision | None:

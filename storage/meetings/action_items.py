@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.meetings.action_items.rules import Duty, DutyState
-from storage.sql import Records, dated, record
+from storage.sql import Repository, dated, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 _duty = partial(record, Duty)
 
 
-class Duties(Records):
+class Duties(Repository):
     """Who does what by when."""
 
     def give(self, duty: Duty, *, by: int, now: datetime) -> int:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.meetings.agenda.rules import Material
 from bot.meetings.overview.rules import Item
 from bot.refusal import Refusal
-from storage.sql import Records, instant, record
+from storage.sql import Repository, instant, record
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 _material = partial(record, Material)
 
 
-class Preparation(Records):
+class Preparation(Repository):
     """Changes of agendas, and the reminders of single meetings."""
 
     def get_item(self, item_id: int) -> tuple[int, Item]:
@@ -94,7 +94,7 @@ class Preparation(Records):
         return {row["organisation_id"]: row["many"] for row in self._sql.all("count_attendance")}
 
 
-class Materials(Records):
+class Materials(Repository):
     """What people read before a meeting."""
 
     def add(

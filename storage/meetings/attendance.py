@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from bot.meetings.attendance.rules import FORGOTTEN_AFTER, HallCode, Presence, RollLine, WrongCodes
 from storage.meetings.meetings import seat
 from storage.people.organisations import authority_of, columns_of
-from storage.sql import Records, dated, record
+from storage.sql import Repository, dated, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 _code = partial(record, HallCode)
 
 
-class Attendance(Records):
+class Attendance(Repository):
     """Rolls and registrations of meetings."""
 
     def fix_roll(self, meeting_id: int) -> int:
@@ -96,7 +96,7 @@ def _line(row: Any) -> RollLine:  # noqa: ANN401 - a row of the driver
     return RollLine(seat(row), record(Presence, row, authority=held))
 
 
-class HallCodes(Records):
+class HallCodes(Repository):
     """The codes of meetings whose registration is open."""
 
     def list_open(self) -> list[HallCode]:

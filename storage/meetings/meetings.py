@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING, Any
 
 from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, Member, Plan, Seat
 from bot.meetings.scheduling.rules import Officer
-from storage.sql import Records, instant, record
+from storage.sql import Repository, instant, record
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date, datetime
 
 
-class Meetings(Records):
+class Meetings(Repository):
     """The meetings of the cluster."""
 
     def call(
@@ -119,7 +119,7 @@ def _meeting(row: Any) -> Meeting:  # noqa: ANN401 - a row of the driver
     return record(Meeting, row, plan=plan, minutes=row["minutes_number"])
 
 
-class MeetingRoles(Records):
+class MeetingRoles(Repository):
     """Roles that people have at one meeting."""
 
     def list_of(self, meeting_id: int) -> list[Officer]:

@@ -7,7 +7,7 @@ from itertools import count, islice
 from typing import TYPE_CHECKING
 
 from bot.meetings.minutes.rules import Acting, Correction, MinutesFile, Part, Protocol
-from storage.sql import Records, dated, record
+from storage.sql import Repository, dated, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from bot.meetings.minutes.rules import Body, FileKind, Place
 
 
-class Minutes(Records):
+class Minutes(Repository):
     """The minutes of all meetings."""
 
     def begin(self, protocol: Protocol) -> None:

@@ -6,14 +6,14 @@ import json
 from typing import TYPE_CHECKING
 
 from bot.meetings.rsvp.rules import Answer
-from storage.sql import Records, dated
+from storage.sql import Repository, dated
 
 if TYPE_CHECKING:
     from collections.abc import Collection
     from datetime import datetime
 
 
-class Replies(Records):
+class Replies(Repository):
     """Replies of organisations to meetings."""
 
     def record(

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.people.accounts.rules import CODE_LIVES
 from bot.people.privacy.rules import Person
 from bot.people.staff.rules import code_hash
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 _person = partial(record, Person)
 
 
-class Doors(Records):
+class Doors(Repository):
     """Addresses beside people, as their owners see them."""
 
     def find_owner(self, email: str) -> Person | None:

@@ -15,14 +15,14 @@ from bot.people.applications.rules import (
     Unanswered,
 )
 from bot.people.organisations.rules import folded
-from storage.sql import Records, instant, record
+from storage.sql import Repository, instant, record
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
 
-class Applications(Records):
+class Applications(Repository):
     """Applications of organisations to take part, and of people to act for one."""
 
     def send(

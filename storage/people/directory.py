@@ -19,7 +19,7 @@ from bot.people.directory.rules import (
     telling,
 )
 from storage.people.organisations import organisation
-from storage.sql import EPOCH, Records, dated, record
+from storage.sql import EPOCH, Repository, dated, record
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -38,7 +38,7 @@ _search = partial(record, Search)
 _EVERYBODY = Search(0, "", "", Part.ANY, 0, EPOCH)
 
 
-class Directory(Records):
+class Directory(Repository):
     """The words of all cards.
 
     The database notes which cards have changed, whoever changed them; a search reads those first.
@@ -114,7 +114,7 @@ class Directory(Records):
         return int(self._sql.value("count_cards_with", stems=json.dumps(word), beyond=_BEYOND))
 
 
-class Searches(Records):
+class Searches(Repository):
     """The searches of the last weeks, each once for its person.
 
     Whoever only looks, as on a page, leaves no trace: the list of everybody has the id 0 then.
@@ -158,7 +158,7 @@ class Searches(Records):
         self._sql.change("forget_old_searches", before=now - _KEPT)
 
 
-class Acquaintances(Records):
+class Acquaintances(Repository):
     """Who asked whom, and whether a contact was given; the contact itself stays with its owner."""
 
     def ask(self, asker_id: int, words: str, now: datetime, *, of: int, to: int) -> Acquaintance:

@@ -7,18 +7,18 @@ from functools import partial
 from typing import TYPE_CHECKING, TypeVar
 
 from bot.people.non_responders.rules import Contact
-from storage.sql import Records, maybe_instant, record
+from storage.sql import Repository, maybe_instant, record
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
     from datetime import datetime
 
-    from bot.ui.request import Addressee
+    from bot.ui.request import Recipient
 
-A = TypeVar("A", bound="Addressee")
+A = TypeVar("A", bound="Recipient")
 
 
-class Silent(Records):
+class Silent(Repository):
     """The people and telephones of participants who are asked for something."""
 
     def list_lost(self, among: Collection[int]) -> list[Contact]:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.people.onboarding.rules import GOOD_FOR, Invitation
 from bot.people.staff.rules import code_hash
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 _invitation = partial(record, Invitation)
 
 
-class Invitations(Records):
+class Invitations(Repository):
     """Links by which people come to act for an organisation, or to be organisers."""
 
     def make(

@@ -20,7 +20,7 @@ from bot.people.organisations.rules import (
     Representative,
     folded,
 )
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -31,7 +31,7 @@ _PARTICULARS = tuple(Particulars.__dataclass_fields__)
 _amendment = partial(record, Amendment)
 
 
-class Organisations(Records):
+class Organisations(Repository):
     """The organisations of the cluster."""
 
     def enter(self, particulars: Particulars, *, votes: bool) -> int | None:
@@ -227,7 +227,7 @@ def representative(row: Any) -> Representative:  # noqa: ANN401 - a row of the d
     return record(Representative, row, authority=held, source=source)
 
 
-class Amendments(Records):
+class Amendments(Repository):
     """What was corrected on the cards of organisations, and what waits to be."""
 
     def propose(

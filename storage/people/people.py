@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from bot.address import TELEGRAM, Address
 from bot.ballots.voting.rules import OwnVote
 from bot.people.privacy.rules import Consent, Identity, Person, Standing
-from storage.sql import Records, dated, record
+from storage.sql import Repository, dated, record
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -29,7 +29,7 @@ class Reader:
 reader = partial(record, Reader)
 
 
-class People(Records):
+class People(Repository):
     """Everybody who has agreed to the processing of their data."""
 
     def find_standing(self, address: Address) -> Standing | None:
@@ -177,7 +177,7 @@ def _standing(row: Any) -> Standing:  # noqa: ANN401 - a row of the driver
     return record(Standing, row, person=_person(row))
 
 
-class OwnActs(Records):
+class OwnActs(Repository):
     """Acts by the person who did them; elsewhere they are found by what they are about."""
 
     def list_votes(self, ref: str) -> list[OwnVote]:

@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Any
 from bot.people.organisations.rules import Authority, Basis
 from bot.people.powers_of_attorney.rules import Power
 from storage.people.organisations import authority_of, columns_of
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
 
 
-class Powers(Records):
+class Powers(Repository):
     """Statements of representatives about their authority."""
 
     def state(

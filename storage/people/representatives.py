@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.people.representatives.rules import EndedMandate, Handover
 from storage.people.organisations import representative
-from storage.sql import Records, dated, record
+from storage.sql import Repository, dated, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from bot.people.organisations.rules import Representative
 
 
-class Mandates(Records):
+class Mandates(Repository):
     """The end of a mandate is a record, so that it can be undone."""
 
     def end(self, mandate: Representative, *, by: int, reason: str, now: datetime) -> int:
@@ -54,7 +54,7 @@ class Mandates(Records):
         return True
 
 
-class Handovers(Records):
+class Handovers(Repository):
     """Offers of the vote between colleagues."""
 
     def offer(self, organisation_id: int, to: int, now: datetime) -> int | None:

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.people.second_approval.rules import Act, Proposal
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 _proposal = partial(record, Proposal)
 
 
-class Proposals(Records):
+class Proposals(Repository):
     """Acts that take two organisers."""
 
     def propose(

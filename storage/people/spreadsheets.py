@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from bot.people.spreadsheets.rules import Listing, Upload, UploadState
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 UNDECIDED_KEPT = timedelta(days=7)
 
 
-class Uploads(Records):
+class Uploads(Repository):
     """What organisers sent, and what was read in it."""
 
     def add(self, file: str, *, by: int, now: datetime) -> int:

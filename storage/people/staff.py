@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.address import Address
 from bot.people.staff.rules import CODE_LIVES, Organiser, RoleHolder, Somebody, code_hash
 from storage.people.people import Reader, reader
-from storage.sql import Records, record
+from storage.sql import Repository, record
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 _organiser = partial(record, Organiser)
 
 
-class Organisers(Records):
+class Organisers(Repository):
     """The people who run the cluster's work in the bot."""
 
     def list_all(self) -> list[Organiser]:
@@ -67,7 +67,7 @@ class Organisers(Records):
         return self._sql.change("use_code", sha256=code_hash(code), at=now) > 0
 
 
-class Roles(Records):
+class Roles(Repository):
     """Secretaries and guests."""
 
     def list_all(self) -> list[RoleHolder]:

@@ -17,8 +17,8 @@ import uvloop
 from bot.announcements.composing.rules import Importance, Scope
 from bot.announcements.sending.services import begin
 from bot.config.settings import Settings
-from bot.registry import build_house
-from bot.ui.request import Occasion
+from bot.registry import build_app_context
+from bot.ui.request import Context
 from storage.database import Database, open_database
 from storage.store import Store
 from tests.bench.cluster import prepare
@@ -81,7 +81,12 @@ def _begin(store: Store) -> None:
     announcement = store.announcements.get(1)
     if announcement is None:
         raise LookupError(1)
-    begin(Occasion(datetime.now(UTC), store, build_house(_settings())), announcement, by=1, ref="")
+    begin(
+        Context(datetime.now(UTC), store, build_app_context(_settings())),
+        announcement,
+        by=1,
+        ref="",
+    )
 
 
 async def _check_whole(database: Database, recipients: int) -> None:

@@ -66,7 +66,7 @@ class Voters(Limited):
     def votes(self, ballot: int, of: int) -> None:
         account = account_of(of)
         self._pressed[str(account).encode()] = time.perf_counter()
-        self.bring([press(of, account, CODEC.write(Cast(ballot, of, 0, "for")))])
+        self.bring([press(of, account, CODEC.encode(Cast(ballot, of, 0, "for")))])
 
     def reply(self, line: Line, method: bytes, body: bytes) -> None:
         super().reply(line, method, body)

@@ -9,7 +9,7 @@ from threading import Thread
 
 from bot.cli import main
 from bot.core.inbound.reply import drawn
-from bot.ui.screen import Drawing
+from bot.ui.screen import LazyFile
 from tests.bench.docx_writer import draw
 
 DOCUMENTS = 50
@@ -25,7 +25,7 @@ def draw_when_wanted() -> None:
 
 
 async def _draw() -> None:
-    await asyncio.gather(*(drawn(Drawing("minutes.docx", draw)) for _ in range(DOCUMENTS)))
+    await asyncio.gather(*(drawn(LazyFile("minutes.docx", draw)) for _ in range(DOCUMENTS)))
 
 
 if __name__ == "__main__":

@@ -48,7 +48,7 @@ def parts_of(file: bytes) -> list[str | list[list[str]]]:
 
 
 def main() -> None:
-    office = docx_process.Scribe()
+    office = docx_process.DocxProcess()
     docx_process.write = office.write
     seconds, written = [], b""
     for _ in range(FILES):

@@ -11,9 +11,9 @@ from zoneinfo import ZoneInfo
 
 from bot.config.settings import Settings
 from bot.core.failpoints import FailPoints
-from bot.core.workers.scheduler import Clockwork
-from bot.registry import build_house
-from bot.ui.request import Due
+from bot.core.workers.scheduler import Scheduler
+from bot.registry import build_app_context
+from bot.ui.request import JobContext
 from storage.database import Database, open_database
 from storage.store import Store
 
@@ -40,22 +40,22 @@ async def _measured(folder: Path) -> float:
 
 def _schedule(store: Store) -> None:
     for number in range(ROWS):
-        store.due_work.schedule("bench", str(number), NOW)
+        store.jobs.schedule("bench", str(number), NOW)
 
 
-def _clockwork(database: Database) -> Clockwork:
+def _clockwork(database: Database) -> Scheduler:
     settings = Settings.model_construct(
         **{name: field.default for name, field in Settings.model_fields.items()}
         | {"time_zone": ZoneInfo("Asia/Novosibirsk"), "default_language": "ru"}
     )
 
-    def serve(due: Due) -> None:
+    def serve(due: JobContext) -> None:
         due.store.people.count_stranger()
 
     serves = {"bench": serve}
-    return Clockwork(
+    return Scheduler(
         database,
-        build_house(settings),
+        build_app_context(settings),
         serves,
         now=lambda: NOW,
         failpoints=FailPoints(),

@@ -93,5 +93,5 @@ async def _wait(stub: Stub, ballot: int, number: int) -> float:
     of = ORGANISATIONS - number
     await stub.is_asked()
     return await stub.hand_out(
-        [press(number, account_of(of), CODEC.write(Choose(ballot, of, "for")))]
+        [press(number, account_of(of), CODEC.encode(Choose(ballot, of, "for")))]
     )

@@ -84,4 +84,4 @@ async def _bot(home: Path) -> AsyncIterator[Stub]:
 async def _wait(stub: Stub, ballot: int, of: int) -> float:
     """Press, and return the seconds until the answer and the edit."""
     await stub.is_asked()
-    return await stub.hand_out([press(of, account_of(of), CODEC.write(Choose(ballot, of, "for")))])
+    return await stub.hand_out([press(of, account_of(of), CODEC.encode(Choose(ballot, of, "for")))])

@@ -15,7 +15,7 @@ from pathlib import Path
 import uvloop
 
 from bot.ballots.callbacks import Cast, Choose
-from bot.ui.callbacks import Codec, Press
+from bot.ui.callbacks import Callback, CallbackCodec
 from tests.bench.cluster import account_of, prepare
 from tests.bench.startup import BARE, OURS, running, settings
 from tests.bench.stub import Update, listening, press
@@ -26,7 +26,7 @@ FEW, MANY = 100, 100_000
 
 PATIENCE = 120
 BARE_AIOGRAM = [sys.executable, "-m", "tests.bench.baseline_aiogram"]
-CODEC = Codec([Choose, Cast])
+CODEC = CallbackCodec([Choose, Cast])
 
 
 def speeds(votes: int = VOTES) -> tuple[float, float, float]:
@@ -82,7 +82,7 @@ async def _cluster(organisations: int) -> AsyncIterator[Callable[[int], Awaitabl
                 async def vote(of: int) -> float:
                     for wanted in (Choose(ballot, of, "for"), Cast(ballot, of, 0, "for")):
                         await stub.is_asked()
-                        pressed = press(next(numbers), account_of(of), CODEC.write(wanted))
+                        pressed = press(next(numbers), account_of(of), CODEC.encode(wanted))
                         seconds = await stub.hand_out([pressed])
                     return seconds
 
@@ -99,10 +99,10 @@ async def _speed(command: list[str], home: Path, ballot: int, *, votes: int) -> 
             return votes / await stub.hand_out(cast)
 
 
-def presses(many: int, press_of: Callable[[int], Press], *, after: int = 0) -> list[Update]:
+def presses(many: int, press_of: Callable[[int], Callback], *, after: int = 0) -> list[Update]:
     """Return one press for each organisation, their updates numbered on from `after`."""
     return [
-        press(after + of, account_of(of), CODEC.write(press_of(of))) for of in range(1, many + 1)
+        press(after + of, account_of(of), CODEC.encode(press_of(of))) for of in range(1, many + 1)
     ]
 
 

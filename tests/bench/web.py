@@ -17,7 +17,7 @@ import uvloop
 
 from bot.address import telegram_account
 from bot.ballots.callbacks import Cast, Choose
-from bot.channels.web.auth import Doorkeeper, Visitor
+from bot.channels.web.auth import Authenticator, Visitor
 from storage.database import open_database
 from storage.store import Store
 from tests.bench.cluster import account_of, prepare
@@ -56,7 +56,7 @@ async def _cluster() -> AsyncIterator[tuple[Vote, Vote, Vote]]:
         secret.touch(mode=0o600)
         secret.write_text(SECRET, encoding="utf-8")
         [ballot] = await prepare(data / "veche.db", organisations=2 * VOTES, ballots=1)
-        door = Doorkeeper(SECRET, is_secure=True)
+        door = Authenticator(SECRET, is_secure=True)
         visitors = await _logged_in(data / "veche.db", door)
         async with listening() as (stub, api):
             given = settings(api) | {"PUBLIC_URL": "https://cluster.example"}
@@ -69,7 +69,7 @@ async def _cluster() -> AsyncIterator[tuple[Vote, Vote, Vote]]:
                         visitor = visitors[of]
                         browser.headers["cookie"] = f"{door.cookie}={door.pass_for(visitor)}"
                         for wanted in (Choose(ballot, of, "for"), Cast(ballot, of, 0, "for")):
-                            page, data = door.page_token(visitor), CODEC.write(wanted)
+                            page, data = door.page_token(visitor), CODEC.encode(wanted)
                             began = time.perf_counter()
                             await browser.post("/press", data={"page": page, "data": data})
                             seen = await browser.get("/now")
@@ -80,7 +80,7 @@ async def _cluster() -> AsyncIterator[tuple[Vote, Vote, Vote]]:
                     async def by_chat(of: int) -> float:
                         for wanted in (Choose(ballot, of, "for"), Cast(ballot, of, 0, "for")):
                             await stub.is_asked()
-                            pressed = press(next(numbers), account_of(of), CODEC.write(wanted))
+                            pressed = press(next(numbers), account_of(of), CODEC.encode(wanted))
                             seconds = await stub.hand_out([pressed])
                         return seconds
 
@@ -101,7 +101,7 @@ def _check(page: httpx.Response, words: str) -> None:
         raise LookupError(page.url, page.history, page.text)
 
 
-async def _logged_in(path: Path, door: Doorkeeper) -> dict[int, Visitor]:
+async def _logged_in(path: Path, door: Authenticator) -> dict[int, Visitor]:
     """Log the representatives in who vote by a page."""
     now = datetime.now(UTC)
     visitors = {of: door.welcome(telegram_account(account_of(of))) for of in range(1, VOTES + 1)}

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from importlib import import_module
 
 from bot.registry import FEATURES
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from tests.lint.test_codebase import WINGS, called, name_of, parsed, sources
 from tests.support.paths import ROOT
 
@@ -56,7 +56,7 @@ def makers_of_buttons() -> Iterator[tuple[str, str]]:
         for maker in parsed(path).body:
             for node in ast.walk(maker) if isinstance(maker, ast.FunctionDef) else ():
                 press = vars(module).get(called(node)) if isinstance(node, ast.Call) else None
-                if isinstance(press, type) and issubclass(press, Press):
+                if isinstance(press, type) and issubclass(press, Callback):
                     yield press.TAG, maker.name
 
 
@@ -68,7 +68,7 @@ def test_what_cannot_be_undone_is_asked_first():
 
 def test_a_form_that_cannot_be_undone_says_what_will_happen():
     forms = [route for feature in FEATURES for route in feature.forms]
-    assert [route.form.name for route in forms if route.form.is_final and not route.warns] == []
+    assert [route.form.name for route in forms if route.form.is_final and not route.warning] == []
 
 
 def test_one_careless_answer_does_nothing_that_weighs():

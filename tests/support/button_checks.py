@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from bot.ui.i18n import Language
-from bot.ui.rendering import Rendered, Voice, room, width
+from bot.ui.rendering import Rendered, Renderer, room, width
 from bot.ui.screen import Screen
 
 wrong: set[str] = set()
@@ -39,11 +39,11 @@ def _missing(rendered: Rendered) -> Iterator[str]:
 
 def watch() -> None:
     """Look at every screen that is rendered from now on."""
-    render = Voice.render
+    render = Renderer.render
 
-    def watched(self: Voice, screen: Screen, language: Language) -> Rendered:
+    def watched(self: Renderer, screen: Screen, language: Language) -> Rendered:
         rendered = render(self, screen, language)
         wrong.update(_cut(screen, rendered), _missing(rendered))
         return rendered
 
-    Voice.render = watched  # type: ignore[method-assign]
+    Renderer.render = watched  # type: ignore[method-assign]

@@ -9,13 +9,13 @@ from typing import Any
 import aiosqlite
 
 from bot.address import telegram_account
-from bot.channels.telegram.channel import Door
+from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import connect
-from bot.channels.telegram.sender import Speaker
-from bot.core.delivery.outbox import Postman
-from bot.core.delivery.rate_limit import Pacing
+from bot.channels.telegram.sender import TelegramSender
+from bot.core.delivery.outbox import OutboxWorker
+from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.failpoints import FailPoints
-from bot.registry import build_house
+from bot.registry import build_app_context
 from bot.sandbox.telegram.fake import Telegram
 from bot.sandbox.telegram.in_process import WithoutSockets
 from bot.ui.rendering import Rendered
@@ -25,7 +25,7 @@ from tests.support.world import settings_for
 
 TOKEN = "123456:AbCdEfGhIjKlMnOpQrStUvWxYz0123456789"
 BEGINNING = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
-HOUSE = build_house(settings_for(Path()))
+HOUSE = build_app_context(settings_for(Path()))
 
 
 class Clock:
@@ -58,20 +58,20 @@ class Post:
         self,
         *,
         wire: WithoutSockets | None = None,
-        pacing: Pacing | None = None,
+        pacing: RateLimiter | None = None,
         **instead: Any,
-    ) -> Postman:
+    ) -> OutboxWorker:
         """Hire a postman who speaks through a wire, at a pace of his own."""
-        self.pacing = pacing or Pacing(28, clock=self.clock.monotonic, sleep=self.clock.sleep)
+        self.pacing = pacing or RateLimiter(28, clock=self.clock.monotonic, sleep=self.clock.sleep)
         request = wire or WithoutSockets(self.telegram)
         client = connect(TOKEN, api_url="http://sandbox", request=request)
-        self.speaker = Speaker(client, self.pacing)
+        self.speaker = TelegramSender(client, self.pacing)
         given = {"database": self.database} | instead
-        self.postman = Postman(
+        self.postman = OutboxWorker(
             given["database"],
-            Door(self.speaker),
+            TelegramChannel(self.speaker),
             self.pacing,
-            house=given.get("house", HOUSE),
+            app_context=given.get("house", HOUSE),
             now=self.clock.now,
             chance=lambda: 0.5,
             failpoints=given.get("failpoints", FailPoints()),
@@ -102,7 +102,7 @@ class Post:
             "kind": "news",
             "about": text,
         } | more
-        wanted |= {"body": Rendered(text).kept(), "now": self.clock.now()}
+        wanted |= {"body": Rendered(text).to_json(), "now": self.clock.now()}
         planned = await self.database.transaction(lambda s: s.deliveries.plan(person, **wanted))
         assert planned is not None
         return planned

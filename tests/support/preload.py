@@ -13,7 +13,7 @@ import bot.sandbox.run
 import bot.serve
 import tests.support.chaos.telegram_server
 import tests.support.fork_server
-from bot.registry import build_house
+from bot.registry import build_app_context
 from storage.database import load_queries
 from tests.support.timeouts import PRODUCT_TIMEOUTS, extend_timeouts
 from tests.support.world import settings_for
@@ -22,5 +22,5 @@ __all__ = ["bot", "tests", "uvicorn"]
 
 extend_timeouts(*PRODUCT_TIMEOUTS)
 load_queries()
-build_house(settings_for(Path()))
+build_app_context(settings_for(Path()))
 gc.freeze()  # else the collector of each process would touch, and so copy, all of it

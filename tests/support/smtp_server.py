@@ -12,7 +12,7 @@ from typing import Any
 
 from aiosmtpd.smtp import SMTP
 
-from bot.channels.email.smtp import PostOffice
+from bot.channels.email.smtp import SmtpClient
 
 SENDER = "Кластер «Обской» <cluster@example.org>"
 
@@ -68,7 +68,7 @@ async def mail_server() -> AsyncIterator[MailServer]:
 
 
 @asynccontextmanager
-async def post_office(mail: MailServer, now: Any) -> AsyncIterator[PostOffice]:
-    office = PostOffice(mail.url, SENDER, now=now)
+async def post_office(mail: MailServer, now: Any) -> AsyncIterator[SmtpClient]:
+    office = SmtpClient(mail.url, SENDER, now=now)
     yield office
     await office.close()

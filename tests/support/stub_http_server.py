@@ -11,7 +11,7 @@ from urllib.parse import parse_qs
 
 import pytest
 
-from bot.channels.telegram.sender import Speaker
+from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import Failure, NotDelivered
 from bot.ui.rendering import Rendered
 
@@ -102,7 +102,7 @@ async def serving() -> AsyncIterator[Server]:
     listening.close()
 
 
-async def failure_of(speaker: Speaker, rendered: Rendered = HELLO) -> Failure:
+async def failure_of(speaker: TelegramSender, rendered: Rendered = HELLO) -> Failure:
     """Send and return how it failed."""
     with pytest.raises(NotDelivered) as caught:
         await speaker.send(7, rendered)

@@ -12,7 +12,7 @@ import httpx
 from starlette.applications import Starlette
 
 from bot.address import telegram_account
-from bot.channels.web.auth import Doorkeeper
+from bot.channels.web.auth import Authenticator
 from bot.web_app import page_routes
 
 if TYPE_CHECKING:
@@ -28,7 +28,7 @@ SECRET = "s" * 32
 
 async def logged_in(world: World, account: int, url: str) -> SetCookieParam:
     """Log somebody in, and return the cookie by which a page at an address without https knows."""
-    door, now = Doorkeeper(SECRET, is_secure=False), world.clock.now()
+    door, now = Authenticator(SECRET, is_secure=False), world.clock.now()
     who = telegram_account(account)
     visitor = door.welcome(who)
     await world.app.database.transaction(lambda store: store.sessions.open(who, visitor.key, now))

@@ -22,7 +22,7 @@ from bot.app import build
 from bot.channels.email.channel import Office
 from bot.channels.telegram.client import connect
 from bot.config.settings import Settings
-from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.file_store import FOLDER
 from bot.registry import ALL_FEATURES
 from bot.sandbox.demo.driver import QuickTime, Stage
@@ -96,7 +96,7 @@ class World(Stage):
         clock: Clock | None = None,
         telegram: Telegram | None = None,
         flood_clock: Callable[[], float] | None = None,
-        pacing: Pacing | None = None,
+        pacing: RateLimiter | None = None,
         mail: Office | None = None,
     ) -> Self:
         clock = clock or Clock()
@@ -110,7 +110,7 @@ class World(Stage):
             client,
             database,
             now=clock.now,
-            pacing=pacing or Pacing(1000, clock=quick.clock, sleep=quick.sleep),
+            pacing=pacing or RateLimiter(1000, clock=quick.clock, sleep=quick.sleep),
             flood_clock=flood_clock or clock.seconds,
             office=mail,
         )
@@ -133,7 +133,7 @@ class World(Stage):
         """Let whoever runs the bot type a command beside it."""
         asked = {"act": act, "who": telegram_account(account)}
         app = self.app
-        return await commands.perform(app.database, app.house, asked, now=self.clock.now)
+        return await commands.perform(app.database, app.context, asked, now=self.clock.now)
 
     async def state(self) -> State:
         """Return what `become` makes of another world."""

@@ -8,7 +8,7 @@ import sys
 import pytest
 
 from bot.config import data_dir
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 
 HOLD = """
 import sys
@@ -33,7 +33,7 @@ def other_process(tmp_path):
 
 def test_a_second_process_is_refused_and_told_who_holds_the_folder(tmp_path, other_process):
     with (
-        pytest.raises(Halt, match=f"process {other_process.pid}.*DATA_DIR="),
+        pytest.raises(FatalError, match=f"process {other_process.pid}.*DATA_DIR="),
         data_dir.opened(tmp_path / "data"),
     ):
         pytest.fail("two processes hold one folder")

@@ -13,7 +13,7 @@ import pytest
 
 from bot.reports import docx_process
 from bot.reports.docx_model import Document, paragraph
-from bot.reports.docx_process import Scribe, Writer
+from bot.reports.docx_process import DocxProcess, Writer
 from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -26,7 +26,7 @@ input()
 
 
 def test_a_file_comes_also_when_its_writer_was_killed():
-    office = Scribe()
+    office = DocxProcess()
     first = office.write(TOLD)
     os.kill(office._writer.process.pid, signal.SIGKILL)
     assert office.write(TOLD) == first == docx_process.write(TOLD)

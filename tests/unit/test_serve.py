@@ -12,7 +12,7 @@ from bot import serve
 from bot.admin import startup
 from bot.admin.errors import check_is_whole
 from bot.channels.telegram.startup import Introduction
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import Busy
 from storage.store import Store
@@ -39,10 +39,10 @@ async def test_a_refused_token_ends_the_process(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def refuse(*_: object) -> None:
-        raise Halt("BOT_TOKEN: refused")
+        raise FatalError("BOT_TOKEN: refused")
 
     monkeypatch.setattr(Introduction, "keep_trying", refuse)
-    with pytest.raises(Halt, match="refused"):
+    with pytest.raises(FatalError, match="refused"):
         await serve._introduced_and_served(world.app, asyncio.Event())
 
 
@@ -68,7 +68,7 @@ def test_a_damaged_database_is_not_built_upon(tmp_path: Path) -> None:
     asyncio.run(_fill(settings))
     wound = settings.database_path.read_bytes()
     settings.database_path.write_bytes(wound[:20480] + bytes(8192) + wound[28672:])
-    with pytest.raises(Halt, match="is damaged"):
+    with pytest.raises(FatalError, match="is damaged"):
         check_is_whole(settings)
 
 

@@ -10,7 +10,7 @@ from typing import Any, get_args, get_type_hints
 import pytest
 
 from bot.registry import FEATURES
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.forms.handlers import ROUTES
 from tests.support.legacy_data import FIXTURES
 from tests.support.world import declared_kinds
@@ -32,7 +32,7 @@ RETIRED: dict[str, set[str]] = {
 """Names of removed features. They must never be used again."""
 
 
-def field_types(callback: type[Press]) -> list[list[str]]:
+def field_types(callback: type[Callback]) -> list[list[str]]:
     """Return what each field accepts, in order: a type, or the values of an enum."""
     hints = get_type_hints(callback, include_extras=True)
     return [accepted_values(hints[field.name]) for field in fields(callback)]

@@ -27,8 +27,17 @@ from bot.home.callbacks import Announce
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import OrganisationStatus, is_able
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
-from bot.ui.feature import Audience, Command, Feature, FormRoute, Kept, Route, Unasked, always
+from bot.ui.callbacks import Callback
+from bot.ui.feature import (
+    Audience,
+    Command,
+    Feature,
+    FormRoute,
+    FreeMessage,
+    PersonalData,
+    Route,
+    always_send,
+)
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.multi_message import holding, messages_of
 from bot.ui.forms.services import (
@@ -39,26 +48,26 @@ from bot.ui.forms.services import (
     take_gathered,
     take_part,
 )
-from bot.ui.parsing.rich_text import Written
-from bot.ui.permissions import Action
+from bot.ui.parsing.rich_text import RichText
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
 
-def compose(request: Request, _trigger: Press | Command) -> Screen:
+def compose(request: Request, _trigger: Callback | Command) -> Screen:
     return open_form(request, ANNOUNCEMENT)
 
 
-def rewrite(request: Request, press: callbacks.Rewrite) -> Screen:
+def rewrite(request: Request, callback: callbacks.Rewrite) -> Screen:
     """Ask for another text, which begins as the present one."""
-    announcement = get_unsent(request, press.announcement_id)
-    given = {"text": Written(announcement.html).kept()}
+    announcement = get_unsent(request, callback.announcement_id)
+    given = {"text": RichText(announcement.html).kept()}
     return open_form(request, ANNOUNCEMENT, subject=announcement.id, given=given)
 
 
 def submit_text(request: Request, draft: Draft) -> Screen:
     """Keep the text and show it as people will see it; files stay until others come."""
-    written, messages = Written.from_kept(draft.answers["text"]), messages_of(draft, "text")
+    written, messages = RichText.from_kept(draft.answers["text"]), messages_of(draft, "text")
     if draft.subject:
         before = get_unsent(request, draft.subject)
         if not written.file:
@@ -68,7 +77,7 @@ def submit_text(request: Request, draft: Draft) -> Screen:
     return views.preview(_composed(request, written, messages))
 
 
-def _composed(request: Request, written: Written, messages: Mapping[str, str]) -> Announcement:
+def _composed(request: Request, written: RichText, messages: Mapping[str, str]) -> Announcement:
     by, now = request.actor.id, request.now
     store = request.store.announcements
     number = store.compose(written.html, file=written.file, by=by, now=now)
@@ -76,22 +85,22 @@ def _composed(request: Request, written: Written, messages: Mapping[str, str]) -
     return store.get(number)
 
 
-def announce_unasked(request: Request, press: Announce) -> Screen:
+def announce_unasked(request: Request, callback: Announce) -> Screen:
     """Make an announcement of a text that an organiser wrote before saying what it is."""
     store = request.store.unaddressed
-    found = store.get(press.unaddressed_id, request.actor.id)
+    found = store.get(callback.unaddressed_id, request.actor.id)
     if found.announcement_id is not None:
         return show_card(request, found.announcement_id)
     if found.is_settled:
         raise Refusal("questions-offer-is-old")
-    messages = {number: Written(html).kept() for number, html in found.messages.items()}
+    messages = {number: RichText(html).kept() for number, html in found.messages.items()}
     announcement = _composed(request, put_together(messages), messages)
     store.settle(found.id, announcement_id=announcement.id)
     return views.preview(announcement)
 
 
 def _rewritten(
-    request: Request, number: int, written: Written, messages: Mapping[str, str]
+    request: Request, number: int, written: RichText, messages: Mapping[str, str]
 ) -> Screen:
     request.store.announcements.rewrite(number, written.html, file=written.file)
     by, now = request.actor.id, request.now
@@ -99,27 +108,27 @@ def _rewritten(
     return views.preview(request.store.announcements.get(number))
 
 
-def attach(request: Request, press: callbacks.Attach) -> Screen:
+def attach(request: Request, callback: callbacks.Attach) -> Screen:
     """Wait for files, and for words if there are any, until their writer says that it is all."""
-    announcement = get_unsent(request, press.announcement_id)
+    announcement = get_unsent(request, callback.announcement_id)
     gather_more(request, ANNOUNCEMENT, _messages_of(request, announcement), subject=announcement.id)
-    return show_open_form(request, press)
+    return show_open_form(request, callback)
 
 
 def _messages_of(request: Request, announcement: Announcement) -> dict[str, str]:
     """Return the messages of an announcement; it is one itself where none were kept."""
-    whole = Written(announcement.html, announcement.file).kept()
+    whole = RichText(announcement.html, announcement.file).kept()
     return request.store.manuscripts.get(announcement.id) or {"1": whole}
 
 
-def claim(request: Request, said: Unasked) -> Screen | None:
+def claim(request: Request, said: FreeMessage) -> Screen | None:
     """Let a message that was changed, or that comes soon after the text, find its announcement."""
-    if not request.may(Action.ANNOUNCE):
+    if not request.may(Permission.ANNOUNCE):
         return None
     return _take_change(request, said) if said.is_edited else _take_more(request, said)
 
 
-def _take_change(request: Request, said: Unasked) -> Screen | None:
+def _take_change(request: Request, said: FreeMessage) -> Screen | None:
     found = find_changed(request, said)
     if found is None or found[0].sent_at is not None:
         return None
@@ -131,7 +140,7 @@ def _take_change(request: Request, said: Unasked) -> Screen | None:
     )
 
 
-def find_changed(request: Request, said: Unasked) -> tuple[Announcement, dict[str, str]] | None:
+def find_changed(request: Request, said: FreeMessage) -> tuple[Announcement, dict[str, str]] | None:
     """Return the announcement of a changed message, and all the messages that it is made of now.
 
     None when it is of no announcement, or says what it said: Telegram tells also of changes that
@@ -157,7 +166,7 @@ def or_as_it_was(
         return views.as_it_was(announcement, refusal)
 
 
-def _take_more(request: Request, said: Unasked) -> Screen | None:
+def _take_more(request: Request, said: FreeMessage) -> Screen | None:
     """Add a message to the announcement that was written just now."""
     number = request.store.manuscripts.find_fresh(request.actor.id, request.now - JOINS_WITHIN)
     if number is None:
@@ -166,7 +175,7 @@ def _take_more(request: Request, said: Unasked) -> Screen | None:
     return or_as_it_was(request, announcement, lambda: _joined(request, announcement, said))
 
 
-def _joined(request: Request, announcement: Announcement, said: Unasked) -> Screen:
+def _joined(request: Request, announcement: Announcement, said: FreeMessage) -> Screen:
     """Show it with the new file; ask first what a text is to do, and wait for a whole album."""
     messages = _messages_of(request, announcement)
     draft = gather_more(request, ANNOUNCEMENT, messages, subject=announcement.id)
@@ -186,10 +195,10 @@ def _get_open(request: Request) -> Draft:
     return draft
 
 
-def take_last(request: Request, press: callbacks.TakeLast) -> Screen:
+def take_last(request: Request, callback: callbacks.TakeLast) -> Screen:
     """Let the text that came last take the place of the earlier ones; files stay."""
     draft = _get_open(request)
-    if draft.version != press.version:
+    if draft.version != callback.version:
         raise Refusal("form-out-of-date")
     return take_gathered(request, holding(draft, without_earlier_words(messages_of(draft, "text"))))
 
@@ -201,15 +210,15 @@ def show_kept(request: Request, announcement_id: int) -> Screen:
     return show_card(request, announcement_id)
 
 
-def preview(request: Request, press: callbacks.Preview) -> Screen:
+def preview(request: Request, callback: callbacks.Preview) -> Screen:
     """Show the very message below its card."""
-    announcement = request.store.announcements.get(press.announcement_id)
+    announcement = request.store.announcements.get(callback.announcement_id)
     return views.preview(announcement)
 
 
-def try_out(request: Request, press: callbacks.TryOut) -> Screen:
+def try_out(request: Request, callback: callbacks.TryOut) -> Screen:
     """Send the very message to the organiser alone, and a second one that says it was a test."""
-    announcement = request.store.announcements.get(press.announcement_id)
+    announcement = request.store.announcements.get(callback.announcement_id)
     check_is_unsent(announcement)
     send_copy(request, announcement, views.message(announcement), kind="announcement test")
     send_copy(request, announcement, views.tried_out(announcement), kind="announcement was test")
@@ -220,27 +229,27 @@ def try_out(request: Request, press: callbacks.TryOut) -> Screen:
 def send_copy(request: Request, announcement: Announcement, copy: Screen, *, kind: str) -> None:
     """Send it to whoever pressed; however often they press, once a minute and version is enough."""
     about = f"{announcement.id}:{announcement.version}:{request.now:%Y-%m-%dT%H:%M}"
-    request.tell(request.store.people.get(request.actor.id), copy, kind=kind, about=about)
+    request.notify(request.store.people.get(request.actor.id), copy, kind=kind, key=about)
 
 
-def ask_to_drop(request: Request, press: callbacks.Drop) -> Screen:
-    return views.sure_to_drop(get_composed(request, press.announcement_id))
+def ask_to_drop(request: Request, callback: callbacks.Drop) -> Screen:
+    return views.sure_to_drop(get_composed(request, callback.announcement_id))
 
 
-def drop(request: Request, press: callbacks.DropForGood) -> Screen:
+def drop(request: Request, callback: callbacks.DropForGood) -> Screen:
     """Throw an unsent text away."""
-    request.store.announcements.drop(get_composed(request, press.announcement_id).id)
-    return list_announcements(request, press)
+    request.store.announcements.drop(get_composed(request, callback.announcement_id).id)
+    return list_announcements(request, callback)
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     written = request.store.own_acts.list_announcements(request.actor.id)
-    return Kept("kept-announcements", [views.own(each) for each in written])
+    return PersonalData("kept-announcements", [views.own(each) for each in written])
 
 
-def ask_audience(request: Request, press: callbacks.OfAnnouncement) -> Screen:
-    announcement = get_composed(request, press.announcement_id)
-    keys = [audience.key for audience in request.house.features.audiences]
+def ask_audience(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
+    announcement = get_composed(request, callback.announcement_id)
+    keys = [audience.key for audience in request.app.features.audiences]
     return views.question(announcement, keys)
 
 
@@ -248,66 +257,66 @@ def show_question(request: Request, announcement_id: int) -> Screen:
     return ask_audience(request, callbacks.AskAudience(announcement_id))
 
 
-def narrow(request: Request, press: callbacks.Narrow) -> Screen:
+def narrow(request: Request, callback: callbacks.Narrow) -> Screen:
     """Let it go to main representatives alone, or to all who act for an organisation."""
-    announcement = get_composed(request, press.announcement_id)
-    wanted = press.wanted is callbacks.Wanted.IN
+    announcement = get_composed(request, callback.announcement_id)
+    wanted = callback.wanted is callbacks.Wanted.IN
     request.store.announcements.narrow(announcement.id, voting_only=wanted)
-    return ask_audience(request, press)
+    return ask_audience(request, callback)
 
 
-def take_everybody(request: Request, press: callbacks.TakeEverybody) -> Screen:
+def take_everybody(request: Request, callback: callbacks.TakeEverybody) -> Screen:
     """Address all participants."""
-    return _address(request, press, Scope.EVERYBODY)
+    return _address(request, callback, Scope.EVERYBODY)
 
 
-def ask_role(request: Request, press: callbacks.AskRole) -> Screen:
-    return views.roles(get_composed(request, press.announcement_id))
+def ask_role(request: Request, callback: callbacks.AskRole) -> Screen:
+    return views.roles(get_composed(request, callback.announcement_id))
 
 
-def take_role(request: Request, press: callbacks.TakeRole) -> Screen:
+def take_role(request: Request, callback: callbacks.TakeRole) -> Screen:
     """Address the participants of one cluster role."""
-    if press.role not in CLUSTER_ROLES:
+    if callback.role not in CLUSTER_ROLES:
         raise Refusal("press-out-of-date")
-    return _address(request, press, Scope.ROLE, cluster_role=press.role)
+    return _address(request, callback, Scope.ROLE, cluster_role=callback.role)
 
 
-def take_chosen(request: Request, press: callbacks.TakeChosen) -> Screen:
-    if not request.store.announcements.list_chosen(press.announcement_id):
+def take_chosen(request: Request, callback: callbacks.TakeChosen) -> Screen:
+    if not request.store.announcements.list_chosen(callback.announcement_id):
         raise Refusal("audiences-nothing-chosen")
-    return _address(request, press, Scope.CHOSEN)
+    return _address(request, callback, Scope.CHOSEN)
 
 
 def _address(
-    request: Request, press: callbacks.OfAnnouncement, audience: Scope, *, cluster_role: str = ""
+    request: Request, callback: callbacks.OfAnnouncement, audience: Scope, *, cluster_role: str = ""
 ) -> Screen:
-    announcement = get_composed(request, press.announcement_id)
+    announcement = get_composed(request, callback.announcement_id)
     request.store.announcements.address(announcement.id, audience, cluster_role=cluster_role)
-    return open_card(request, press)
+    return open_card(request, callback)
 
 
-def list_choice(request: Request, press: callbacks.OfAnnouncement) -> Screen:
+def list_choice(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
     """List the organisations to tick."""
-    announcement = get_composed(request, press.announcement_id)
-    page = press.page if isinstance(press, callbacks.OpenChoice | callbacks.Choose) else 0
+    announcement = get_composed(request, callback.announcement_id)
+    page = callback.page if isinstance(callback, callbacks.OpenChoice | callbacks.Choose) else 0
     many, skipped = views.PAGE + 1, page * views.PAGE
     found = request.store.organisations.list_confirmed(many=many, skipped=skipped)
     chosen = request.store.announcements.list_chosen(announcement.id)
     return views.choice(announcement, found, chosen, page=page)
 
 
-def choose(request: Request, press: callbacks.Choose) -> Screen:
+def choose(request: Request, callback: callbacks.Choose) -> Screen:
     """Tick an organisation, or take the tick away."""
-    announcement = get_composed(request, press.announcement_id)
+    announcement = get_composed(request, callback.announcement_id)
     store = request.store.announcements
-    if press.wanted is callbacks.Wanted.OUT:
-        has_changed = store.leave_out(announcement.id, press.organisation_id)
+    if callback.wanted is callbacks.Wanted.OUT:
+        has_changed = store.leave_out(announcement.id, callback.organisation_id)
     else:
-        _check_takes_part(request, press.organisation_id)
-        has_changed = store.choose(announcement.id, press.organisation_id)
+        _check_takes_part(request, callback.organisation_id)
+        has_changed = store.choose(announcement.id, callback.organisation_id)
     if has_changed and announcement.audience is Scope.CHOSEN:
         store.address(announcement.id, Scope.CHOSEN)
-    return list_choice(request, press)
+    return list_choice(request, callback)
 
 
 def _check_takes_part(request: Request, organisation_id: int) -> None:
@@ -315,8 +324,8 @@ def _check_takes_part(request: Request, organisation_id: int) -> None:
         raise Refusal("participants-none-such")
 
 
-def ask_competence(request: Request, press: callbacks.AskCompetence) -> Screen:
-    announcement = get_composed(request, press.announcement_id)
+def ask_competence(request: Request, callback: callbacks.AskCompetence) -> Screen:
+    announcement = get_composed(request, callback.announcement_id)
     return open_form(request, COMPETENCE, subject=announcement.id)
 
 
@@ -328,24 +337,26 @@ def submit_competence(request: Request, draft: Draft) -> Screen:
     return _tick(request, draft.subject, able)
 
 
-def ask_option(request: Request, press: callbacks.AskOption) -> Screen:
+def ask_option(request: Request, callback: callbacks.AskOption) -> Screen:
     """Ask which announcement or meeting is meant."""
-    announcement = get_composed(request, press.announcement_id)
-    found = _audience(request, press.key).options(request)
-    return views.options(announcement, press.key, found)
+    announcement = get_composed(request, callback.announcement_id)
+    found = _audience(request, callback.key).options(request)
+    return views.options(announcement, callback.key, found)
 
 
-def take_option(request: Request, press: callbacks.TakeOption) -> Screen:
+def take_option(request: Request, callback: callbacks.TakeOption) -> Screen:
     """Tick the organisations that a feature names."""
-    audience = _audience(request, press.key)
-    if press.option not in {option for option, _ in audience.options(request)}:
+    audience = _audience(request, callback.key)
+    if callback.option not in {option for option, _ in audience.options(request)}:
         raise Refusal("press-out-of-date")
-    named = audience.organisations(request, press.option)
-    return _tick(request, press.announcement_id, named, source=f"{press.key}:{press.option}")
+    named = audience.organisations(request, callback.option)
+    return _tick(
+        request, callback.announcement_id, named, source=f"{callback.key}:{callback.option}"
+    )
 
 
 def _audience(request: Request, key: str) -> Audience:
-    for audience in request.house.features.audiences:
+    for audience in request.app.features.audiences:
         if audience.key == key:
             return audience
     raise Refusal("press-out-of-date")
@@ -364,55 +375,59 @@ def _tick(
     return list_choice(request, callbacks.OpenChoice(announcement.id, 0))
 
 
-def rank(request: Request, press: callbacks.Rank) -> Screen:
-    get_composed(request, press.announcement_id)
-    request.store.announcements.rank(press.announcement_id, press.importance)
-    return open_card(request, press)
+def rank(request: Request, callback: callbacks.Rank) -> Screen:
+    get_composed(request, callback.announcement_id)
+    request.store.announcements.rank(callback.announcement_id, callback.importance)
+    return open_card(request, callback)
 
 
-def ask_topic(request: Request, press: callbacks.AskTopic) -> Screen:
-    return views.topics(get_composed(request, press.announcement_id))
+def ask_topic(request: Request, callback: callbacks.AskTopic) -> Screen:
+    return views.topics(get_composed(request, callback.announcement_id))
 
 
-def file_under(request: Request, press: callbacks.FileUnder) -> Screen:
-    get_composed(request, press.announcement_id)
-    request.store.announcements.file_under(press.announcement_id, press.topic)
-    return open_card(request, press)
+def file_under(request: Request, callback: callbacks.FileUnder) -> Screen:
+    get_composed(request, callback.announcement_id)
+    request.store.announcements.file_under(callback.announcement_id, callback.topic)
+    return open_card(request, callback)
 
 
 FEATURE = Feature(
     routes=(
-        Route("announce", compose, Action.ANNOUNCE),
-        Route(callbacks.Compose, compose, Action.ANNOUNCE, fresh=list_announcements),
-        Route(Announce, announce_unasked, Action.ANNOUNCE, fresh=list_announcements),
-        Route(callbacks.Preview, preview, Action.ANNOUNCE),
-        Route(callbacks.TryOut, try_out, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.Rewrite, rewrite, Action.ANNOUNCE, fresh=open_card, moves_on=True),
-        Route(callbacks.Attach, attach, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.Drop, ask_to_drop, Action.ANNOUNCE, fresh=list_announcements),
-        Route(callbacks.DropForGood, drop, Action.ANNOUNCE, fresh=list_announcements),
-        Route(callbacks.TakeLast, take_last, Action.ANNOUNCE, fresh=show_open_form),
-        Route(callbacks.GoOn, ask_audience, Action.ANNOUNCE, moves_on=True),
-        Route(callbacks.AskAudience, ask_audience, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.AskRole, ask_role, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.OpenChoice, list_choice, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.Choose, choose, Action.ANNOUNCE, fresh=list_choice),
-        Route(callbacks.TakeEverybody, take_everybody, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.Narrow, narrow, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.AskCompetence, ask_competence, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.AskOption, ask_option, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.TakeOption, take_option, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.TakeRole, take_role, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.TakeChosen, take_chosen, Action.ANNOUNCE, fresh=list_choice),
-        Route(callbacks.Rank, rank, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.AskTopic, ask_topic, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.FileUnder, file_under, Action.ANNOUNCE, fresh=open_card),
+        Route("announce", compose, Permission.ANNOUNCE),
+        Route(callbacks.Compose, compose, Permission.ANNOUNCE, refresh=list_announcements),
+        Route(Announce, announce_unasked, Permission.ANNOUNCE, refresh=list_announcements),
+        Route(callbacks.Preview, preview, Permission.ANNOUNCE),
+        Route(callbacks.TryOut, try_out, Permission.ANNOUNCE, refresh=open_card),
+        Route(
+            callbacks.Rewrite, rewrite, Permission.ANNOUNCE, refresh=open_card, remove_buttons=True
+        ),
+        Route(callbacks.Attach, attach, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.Drop, ask_to_drop, Permission.ANNOUNCE, refresh=list_announcements),
+        Route(callbacks.DropForGood, drop, Permission.ANNOUNCE, refresh=list_announcements),
+        Route(callbacks.TakeLast, take_last, Permission.ANNOUNCE, refresh=show_open_form),
+        Route(callbacks.GoOn, ask_audience, Permission.ANNOUNCE, remove_buttons=True),
+        Route(callbacks.AskAudience, ask_audience, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.AskRole, ask_role, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.OpenChoice, list_choice, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.Choose, choose, Permission.ANNOUNCE, refresh=list_choice),
+        Route(callbacks.TakeEverybody, take_everybody, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.Narrow, narrow, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.AskCompetence, ask_competence, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.AskOption, ask_option, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.TakeOption, take_option, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.TakeRole, take_role, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.TakeChosen, take_chosen, Permission.ANNOUNCE, refresh=list_choice),
+        Route(callbacks.Rank, rank, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.AskTopic, ask_topic, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.FileUnder, file_under, Permission.ANNOUNCE, refresh=open_card),
     ),
     message_handlers=(claim,),
     forms=(
-        FormRoute(ANNOUNCEMENT, Action.ANNOUNCE, submit_text, show_kept, allows=get_unsent),
-        FormRoute(COMPETENCE, Action.ANNOUNCE, submit_competence, show_question),
+        FormRoute(
+            ANNOUNCEMENT, Permission.ANNOUNCE, submit_text, show_kept, precondition=get_unsent
+        ),
+        FormRoute(COMPETENCE, Permission.ANNOUNCE, submit_competence, show_question),
     ),
-    before_send={"announcement test": always, "announcement was test": always},
+    before_send={"announcement test": always_send, "announcement was test": always_send},
     personal_data=(list_own,),
 )

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 
 
-def ask_again(occasion: Occasion, announcement_id: int) -> None:
+def ask_again(context: Context, announcement_id: int) -> None:
     """Leave out organisations that their audience does not name any more.
 
     Those who «have not acknowledged № 1» may have done so since they were ticked. Organisations
     that somebody ticked one at a time stay.
     """
-    store = occasion.store.announcements
+    store = context.store.announcements
     for source in store.list_sources(announcement_id):
         key, _, option = source.partition(":")
-        for audience in occasion.house.features.audiences:
+        for audience in context.app.features.audiences:
             if audience.key == key:
-                named = audience.organisations(occasion, int(option))
+                named = audience.organisations(context, int(option))
                 store.leave_out_others(announcement_id, source, named)

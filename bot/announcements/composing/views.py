@@ -24,7 +24,7 @@ from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import Organisation
 from bot.quiet_hours import HOURS
 from bot.refusal import Refusal
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.forms.views import Complete, Leave
 from bot.ui.i18n import refused
 from bot.ui.parsing.rich_text import length, words
@@ -39,10 +39,10 @@ def card_button(announcement: Announcement) -> Button:
     return Button(Text("announcements-open"), callbacks.OpenCard(announcement.id))
 
 
-def desk_row(announcement: Announcement, text: Text) -> DeskRow:
+def desk_row(announcement: Announcement, text: Text) -> Task:
     """Return the row of the desk for an announcement that waits for its organiser."""
     label = Text.of("announcements-waits-open", number=announcement.number)
-    return DeskRow(None, text, Button(label, callbacks.OpenCard(announcement.id)))
+    return Task(None, text, Button(label, callbacks.OpenCard(announcement.id)))
 
 
 def named(announcement: Announcement) -> Text:
@@ -125,7 +125,7 @@ def preview(announcement: Announcement) -> Screen:
         on = card_button(announcement) if announcement.audience else go_on
         attach = Button(Text("writing-attach"), callbacks.Attach(announcement.id))
         buttons = ((on,), (rewrite, attach), (drop,))
-    return replace(message(announcement), buttons=buttons, lasts=True)
+    return replace(message(announcement), buttons=buttons, permanent=True)
 
 
 def as_it_was(announcement: Announcement, refusal: Refusal) -> Screen:

@@ -14,28 +14,28 @@ from bot.announcements.overview.handlers import get_with_progress, give_card, op
 from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending.services import copies
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, Kept, Route, Unasked, always
+from bot.ui.feature import Feature, FormRoute, FreeMessage, PersonalData, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.multi_message import messages_of
 from bot.ui.forms.services import open_form
-from bot.ui.parsing.rich_text import Written, length, safe
-from bot.ui.permissions import Action
+from bot.ui.parsing.rich_text import RichText, length, safe
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def ask_text(request: Request, press: callbacks.AskText) -> Screen:
+def ask_text(request: Request, callback: callbacks.AskText) -> Screen:
     """Ask for the new text, which begins as the present one."""
-    announcement = request.store.announcements.get(press.announcement_id)
+    announcement = request.store.announcements.get(callback.announcement_id)
     rules.check_may_be_corrected(announcement)
-    given = {"text": Written(announcement.html).kept()}
+    given = {"text": RichText(announcement.html).kept()}
     return open_form(request, CORRECTION, subject=announcement.id, given=given)
 
 
 def check_fits(request: Request, draft: Draft, text: str) -> Screen | None:
     """Refuse a text that does not fit under the file, while it can still be shortened."""
     announcement = request.store.announcements.get(draft.subject)
-    _check_length(announcement, Written.from_kept(text).html)
+    _check_length(announcement, RichText.from_kept(text).html)
     return None
 
 
@@ -48,7 +48,7 @@ def submit_text(request: Request, draft: Draft) -> Screen:
     announcement = request.store.announcements.get(draft.subject)
     [(message, kept)] = messages_of(draft, "text").items()
     correction = _write(
-        request, announcement, Written.from_kept(kept).html, message_id=int(message)
+        request, announcement, RichText.from_kept(kept).html, message_id=int(message)
     )
     return views.preview(announcement, correction, at=request.now)
 
@@ -62,14 +62,14 @@ def _write(
     return store.get(store.write(announcement, html, message_id=message_id, by=by, now=now))
 
 
-def claim(request: Request, said: Unasked) -> Screen | None:
+def claim(request: Request, said: FreeMessage) -> Screen | None:
     """Offer to correct what is out when its writer changes the message that it came from."""
-    if not said.is_edited or not request.may(Action.ANNOUNCE):
+    if not said.is_edited or not request.may(Permission.ANNOUNCE):
         return None
     return _offer_again(request, said) or _offer(request, said)
 
 
-def _offer(request: Request, said: Unasked) -> Screen | None:
+def _offer(request: Request, said: FreeMessage) -> Screen | None:
     found = find_changed(request, said)
     if found is None or found[0].sent_at is None:
         return None
@@ -84,7 +84,7 @@ def _offer(request: Request, said: Unasked) -> Screen | None:
     return or_as_it_was(request, announcement, offer)
 
 
-def _offer_again(request: Request, said: Unasked) -> Screen | None:
+def _offer_again(request: Request, said: FreeMessage) -> Screen | None:
     """Take the new words of a message that held a correction."""
     store, html = request.store.corrections, safe(said.written.html)
     correction = store.find_by_message(request.actor.id, said.message_id)
@@ -105,19 +105,19 @@ def _offered(request: Request, announcement: Announcement, html: str, *, message
     return views.sure_after_change(announcement, correction, progress)
 
 
-def ask_to_make(request: Request, press: callbacks.AskToMake) -> Screen:
+def ask_to_make(request: Request, callback: callbacks.AskToMake) -> Screen:
     """Ask before copies are changed."""
-    correction = request.store.corrections.get(press.correction_id)
+    correction = request.store.corrections.get(callback.correction_id)
     announcement = request.store.announcements.get(correction.announcement_id)
     rules.check_may_be_made(announcement, correction)
     progress = request.store.announcements.progress(announcement.id, request.now)
     return views.sure(announcement, correction, progress)
 
 
-def make(request: Request, press: callbacks.Make) -> Screen:
+def make(request: Request, callback: callbacks.Make) -> Screen:
     """Let the new text take the place of the old one, once."""
     store, announcements = request.store.corrections, request.store.announcements
-    correction = store.get(press.correction_id)
+    correction = store.get(callback.correction_id)
     rules.check_may_be_made(announcements.get(correction.announcement_id), correction)
     if not store.make(correction, by=request.actor.id, now=request.now):
         raise Refusal("corrections-overtaken")
@@ -125,59 +125,61 @@ def make(request: Request, press: callbacks.Make) -> Screen:
     store.replace_earlier(announcement, copies(request, announcement), now=request.now)
     services.spread(request, announcement)
     about = {"announcement": announcement.id, "correction": correction.id}
-    link = request.enter("announcement corrected", **about)
+    link = request.audit("announcement corrected", **about)
     return give_card(request, announcement.id, about=link)
 
 
-def open_card_of(request: Request, press: callbacks.AskToMake | callbacks.Make) -> Screen:
+def open_card_of(request: Request, callback: callbacks.AskToMake | callbacks.Make) -> Screen:
     """Show where the announcement of a correction stands."""
-    return show_card(request, request.store.corrections.get(press.correction_id).announcement_id)
+    return show_card(request, request.store.corrections.get(callback.correction_id).announcement_id)
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     written = request.store.own_acts.list_corrections(request.actor.id)
-    return Kept("kept-corrections", [own(each) for each in written])
+    return PersonalData("kept-corrections", [own(each) for each in written])
 
 
-def ask(request: Request, press: callbacks.AskToWithdraw) -> Screen:
+def ask(request: Request, callback: callbacks.AskToWithdraw) -> Screen:
     """Ask before it is taken back."""
-    announcement, progress = get_with_progress(request, press)
+    announcement, progress = get_with_progress(request, callback)
     rules.check_may_be_withdrawn(announcement)
     return views.sure_withdrawals(announcement, progress, now=request.now)
 
 
-def withdraw(request: Request, press: callbacks.Withdraw) -> Screen:
+def withdraw(request: Request, callback: callbacks.Withdraw) -> Screen:
     """Take it back: what waits is not sent, copies go, and those who saw one are told."""
     store = request.store.announcements
-    rules.check_may_be_withdrawn(store.get(press.announcement_id))
-    if not store.withdraw(press.announcement_id, request.now):
+    rules.check_may_be_withdrawn(store.get(callback.announcement_id))
+    if not store.withdraw(callback.announcement_id, request.now):
         raise Refusal("withdrawals-already-withdrawn")
-    services.take_back(request, store.get(press.announcement_id))
-    link = request.enter("announcement withdrawn", announcement=press.announcement_id)
-    return give_card(request, press.announcement_id, about=link)
+    services.take_back(request, store.get(callback.announcement_id))
+    link = request.audit("announcement withdrawn", announcement=callback.announcement_id)
+    return give_card(request, callback.announcement_id, about=link)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.AskText, ask_text, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.AskToMake, ask_to_make, Action.ANNOUNCE, fresh=open_card_of),
-        Route(callbacks.Make, make, Action.ANNOUNCE, fresh=open_card_of),
-        Route(callbacks.AskToWithdraw, ask, Action.ANNOUNCE, fresh=open_card),
-        Route(callbacks.Withdraw, withdraw, Action.ANNOUNCE, fresh=open_card),
+        Route(callbacks.AskText, ask_text, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.AskToMake, ask_to_make, Permission.ANNOUNCE, refresh=open_card_of),
+        Route(callbacks.Make, make, Permission.ANNOUNCE, refresh=open_card_of),
+        Route(callbacks.AskToWithdraw, ask, Permission.ANNOUNCE, refresh=open_card),
+        Route(callbacks.Withdraw, withdraw, Permission.ANNOUNCE, refresh=open_card),
     ),
     forms=(
-        FormRoute(CORRECTION, Action.ANNOUNCE, submit_text, show_card, checks={"text": check_fits}),
+        FormRoute(
+            CORRECTION, Permission.ANNOUNCE, submit_text, show_card, checks={"text": check_fits}
+        ),
     ),
     jobs={
         "announcement corrections": services.follow_up,
         "announcement notes": services.follow_up_withdrawals,
     },
     before_send={
-        "announcement corrected": always,
-        "announcement correction": always,
-        "announcement taken back": always,
-        "announcement file taken back": always,
-        "announcement withdrawn": always,
+        "announcement corrected": always_send,
+        "announcement correction": always_send,
+        "announcement taken back": always_send,
+        "announcement file taken back": always_send,
+        "announcement withdrawn": always_send,
     },
     message_handlers=(claim,),
     personal_data=(list_own,),

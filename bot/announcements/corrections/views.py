@@ -23,7 +23,7 @@ def preview(announcement: Announcement, correction: Correction, *, at: datetime)
     seen = message(replace(announcement, html=correction.html, corrected_at=at))
     go_on = Button(Text("corrections-go-on"), callbacks.AskToMake(correction.id))
     other = Button(Text("corrections-other-text"), callbacks.AskText(announcement.id))
-    return replace(seen, buttons=((go_on,), (other, _leave(announcement))), lasts=True)
+    return replace(seen, buttons=((go_on,), (other, _leave(announcement))), permanent=True)
 
 
 def sure(announcement: Announcement, correction: Correction, progress: Progress) -> Screen:

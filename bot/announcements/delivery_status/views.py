@@ -16,10 +16,10 @@ from bot.announcements.sending.rules import Progress
 from bot.home.menu.views import menu_button
 from bot.people.non_responders.views import silent_button, source_text
 from bot.reports.spreadsheet_writer import Cell, Table, workbook
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.parsing.contacts import shown_phone
 from bot.ui.pending_responses import Matter
-from bot.ui.screen import Button, Drawing, Paper, Screen, Text, pages, screen
+from bot.ui.screen import Button, LazyFile, Screen, Text, TextFile, pages, screen
 
 LINES = 15
 HOLDERS = 5
@@ -131,9 +131,9 @@ def table(
         rows=tuple(_row(copy, say=say, now=now) for copy in copies),
         made_at=now,
     )
-    drawing = Drawing(f"announcement-{announcement.id}.xlsx", partial(workbook, made))
+    drawing = LazyFile(f"announcement-{announcement.id}.xlsx", partial(workbook, made))
     text = Text.of("reports-table-caption", number=announcement.number)
-    return Screen((text,), paper=drawing)
+    return Screen((text,), file=drawing)
 
 
 def table_of_all(
@@ -171,8 +171,8 @@ def letter(announcement: Announcement, written: str) -> Screen:
     text = Text.of("reports-letter-text", number=announcement.number, text=written)
     files = len(announcement.file.split())
     file = (Text.of("reports-letter-file", files=files),) if files else ()
-    paper = Paper(f"announcement-{announcement.id}.txt", written)
-    return Screen((*file, text), paper=paper)
+    paper = TextFile(f"announcement-{announcement.id}.txt", written)
+    return Screen((*file, text), file=paper)
 
 
 def choice(announcement: Announcement) -> list[Button]:
@@ -201,12 +201,12 @@ def pressed(announcement: Announcement, at: datetime, *, said: Text | None = Non
     return Screen((), copy_buttons(announcement, at), alert=said)
 
 
-def owed(announcement: Announcement) -> DeskRow:
+def owed(announcement: Announcement) -> Task:
     """Return the row of the desk for an announcement that somebody is to acknowledge."""
     yes = Button(Text("acknowledgements-acknowledge"), callbacks.AcknowledgeHere(announcement.id))
     show = Button(Text("acknowledgements-show"), callbacks.ShowAgain(announcement.id))
     text = Text.of("acknowledgements-owed", subject=subject(announcement))
-    return DeskRow(None, text, yes, instead=show)
+    return Task(None, text, yes, instead=show)
 
 
 def reminder(announcement: Announcement) -> Screen:

@@ -68,9 +68,9 @@ def posts(announcement: Announcement, chosen: Sequence[Post], linked: Sequence[C
 
 
 def _toggle(announcement: Announcement, chat: Chat, *, is_chosen: bool) -> Button:
-    press = callbacks.LeaveOut if is_chosen else callbacks.ChooseChats
+    callback = callbacks.LeaveOut if is_chosen else callbacks.ChooseChats
     key = "chats-row-chosen" if is_chosen else "chats-row"
-    return Button(Text.of(key, title=chat.title), press(announcement.id, chat.id))
+    return Button(Text.of(key, title=chat.title), callback(announcement.id, chat.id))
 
 
 def _line(each: Post) -> Text:

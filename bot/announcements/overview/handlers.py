@@ -9,23 +9,23 @@ from bot.announcements.overview import views
 from bot.announcements.overview.rules import Announcement, check_is_composed, check_is_unsent
 from bot.announcements.sending.rules import Progress
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, MenuEntry, Route, Subject
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
 
-def list_announcements(request: Request, trigger: Press) -> Screen:
+def list_announcements(request: Request, trigger: Callback) -> Screen:
     """List them, the newest first."""
     page = trigger.page if isinstance(trigger, callbacks.OpenList) else 0
     found = request.store.announcements.list_all(many=views.PAGE + 1, skipped=page * views.PAGE)
     return views.announcements(found, page=page)
 
 
-def open_card(request: Request, press: callbacks.OfAnnouncement) -> Screen:
+def open_card(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
     """Show where an announcement stands: also what any refused press about it leads to."""
-    return show_card(request, press.announcement_id)
+    return show_card(request, callback.announcement_id)
 
 
 def show_card(request: Request, announcement_id: int) -> Screen:
@@ -38,13 +38,13 @@ def show_card(request: Request, announcement_id: int) -> Screen:
 
 def give_card(request: Request, announcement_id: int, *, about: str) -> Screen:
     """Answer a formal act with the card, which is its receipt; `about` is the journal's hash."""
-    return request.give_receipt(show_card(request, announcement_id), about=about)
+    return request.give_receipt(show_card(request, announcement_id), key=about)
 
 
 def get_with_progress(
-    request: Request, press: callbacks.OfAnnouncement
+    request: Request, callback: callbacks.OfAnnouncement
 ) -> tuple[Announcement, Progress]:
-    announcement = request.store.announcements.get(press.announcement_id)
+    announcement = request.store.announcements.get(callback.announcement_id)
     return announcement, request.store.announcements.progress(announcement.id, request.now)
 
 
@@ -65,16 +65,16 @@ def get_unsent(request: Request, announcement_id: int) -> Announcement:
 def name_subject(request: Request, announcement_id: int) -> Text:
     """Name an announcement to organisers and to those who have got it."""
     has_got = request.store.questions.has_got(announcement_id, request.actor.id)
-    if not (has_got or request.may(Action.ANNOUNCE)):
+    if not (has_got or request.may(Permission.ANNOUNCE)):
         raise Refusal("announcements-not-got")
     return subject(request.store.announcements.get(announcement_id))
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenList, list_announcements, Action.ANNOUNCE),
-        Route(callbacks.OpenCard, open_card, Action.ANNOUNCE),
+        Route(callbacks.OpenList, list_announcements, Permission.ANNOUNCE),
+        Route(callbacks.OpenCard, open_card, Permission.ANNOUNCE),
     ),
-    menu=(MenuEntry("menu-announcements", callbacks.OpenList(0), Action.ANNOUNCE, 4),),
+    menu=(MenuEntry("menu-announcements", callbacks.OpenList(0), Permission.ANNOUNCE, 4),),
     inquiry_topics={"announcement": Subject(name_subject, callbacks.OpenCard)},
 )

@@ -4,48 +4,48 @@ from __future__ import annotations
 
 from bot.announcements import callbacks
 from bot.announcements.preferences import views
-from bot.ui.callbacks import Press
-from bot.ui.feature import Feature, Kept, MenuEntry, Route
-from bot.ui.permissions import Action
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Feature, MenuEntry, PersonalData, Route
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def show(request: Request, trigger: Press) -> Screen:
+def show(request: Request, trigger: Callback) -> Screen:
     """Show what the person has chosen; from under an announcement as a message of its own."""
     chosen = request.store.preferences.get(request.actor.id)
     return views.notifications(chosen, is_new=isinstance(trigger, callbacks.OpenBelow))
 
 
-def keep_quiet(request: Request, press: callbacks.KeepQuiet) -> Screen:
+def keep_quiet(request: Request, callback: callbacks.KeepQuiet) -> Screen:
     """Let normal announcements wait for the end of quiet hours, or come at any time."""
-    request.store.preferences.keep_quiet_hours(request.actor.id, keeps=press.wanted > 0)
-    return show(request, press)
+    request.store.preferences.keep_quiet_hours(request.actor.id, keeps=callback.wanted > 0)
+    return show(request, callback)
 
 
-def mute(request: Request, press: callbacks.Mute) -> Screen:
+def mute(request: Request, callback: callbacks.Mute) -> Screen:
     """Mute a topic, or let its announcements come again."""
     store = request.store.preferences
-    change = store.mute if press.wanted > 0 else store.unmute
-    change(request.actor.id, press.topic)
-    return show(request, press)
+    change = store.mute if callback.wanted > 0 else store.unmute
+    change(request.actor.id, callback.topic)
+    return show(request, callback)
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     chosen = request.store.preferences.get(request.actor.id)
-    return Kept("menu-notifications", views.notifications(chosen).paragraphs)
+    return PersonalData("menu-notifications", views.notifications(chosen).paragraphs)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenNotifications, show, Action.SET_NOTIFICATIONS),
-        Route(callbacks.OpenBelow, show, Action.SET_NOTIFICATIONS),
-        Route(callbacks.KeepQuiet, keep_quiet, Action.SET_NOTIFICATIONS, fresh=show),
-        Route(callbacks.Mute, mute, Action.SET_NOTIFICATIONS, fresh=show),
+        Route(callbacks.OpenNotifications, show, Permission.SET_NOTIFICATIONS),
+        Route(callbacks.OpenBelow, show, Permission.SET_NOTIFICATIONS),
+        Route(callbacks.KeepQuiet, keep_quiet, Permission.SET_NOTIFICATIONS, refresh=show),
+        Route(callbacks.Mute, mute, Permission.SET_NOTIFICATIONS, refresh=show),
     ),
     menu=(
         MenuEntry(
-            "menu-notifications", callbacks.OpenNotifications(), Action.SET_NOTIFICATIONS, 80
+            "menu-notifications", callbacks.OpenNotifications(), Permission.SET_NOTIFICATIONS, 80
         ),
     ),
     personal_data=(list_own,),

@@ -30,7 +30,7 @@ def notifications(preferences: Preferences, *, is_new: bool = False) -> Screen:
     ]
     listed = Text.of("lines", lines=(Text("preferences-topics"), *topics))
     said = screen(quiet, listed, Text("preferences-anyway"), buttons=rows)
-    return replace(said, kept=is_new)
+    return replace(said, send_as_new=is_new)
 
 
 def _line(topic: Topic, preferences: Preferences) -> Text:

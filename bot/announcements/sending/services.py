@@ -13,14 +13,14 @@ from bot.announcements.group_chats.views import post
 from bot.announcements.overview.rules import Announcement, State
 from bot.announcements.sending import rules, views
 from bot.refusal import Refusal
-from bot.ui.feature import subject_of
+from bot.ui.feature import id_from_key
 from bot.ui.i18n import refused
-from bot.ui.request import Due, Occasion
+from bot.ui.request import Context, JobContext
 from bot.ui.screen import Screen
 
 
 def begin(
-    occasion: Occasion,
+    context: Context,
     announcement: Announcement,
     *,
     by: int,
@@ -32,95 +32,95 @@ def begin(
     Refuses when somebody got there first. What meets quiet hours waits for their end. Its report
     comes when nothing waits any more. One that goes out late says for when it was `meant_for`.
     """
-    store, now = occasion.store, occasion.now
-    opens = opening(announcement.importance, now, occasion.house.zone)
+    store, now = context.store, context.now
+    opens = opening(announcement.importance, now, context.app.zone)
     times = {"opens_at": opens, "meant_for": meant_for}
     if not store.announcements.start(announcement, by=by, now=now, **times):
         raise Refusal("announcements-already-sent")
-    said = copies(occasion, replace(announcement, meant_for=meant_for))
+    said = copies(context, replace(announcement, meant_for=meant_for))
     posted = said.pop("posted")
     people = store.announcements.plan_messages(announcement.id, **said, now=now, opens_at=opens)
     store.chats.plan_posts(announcement.id, body=posted, now=now, opens_at=opens)
-    await_report(occasion, announcement.id, opens or now)
+    await_report(context, announcement.id, opens or now)
     about = {"announcement": announcement.id, "people": people}
     return store.journal.append("announcement sent", by=ref, about=about, now=now)
 
 
-def copies(occasion: Occasion, announcement: Announcement) -> dict[str, str]:
+def copies(context: Context, announcement: Announcement) -> dict[str, str]:
     """Render what people read, and what groups and channels do."""
-    posted = post(announcement, username=occasion.house.identity.username)
-    return rendered(occasion, message(announcement), posted=posted)
+    posted = post(announcement, username=context.app.identity.username)
+    return rendered(context, message(announcement), posted=posted)
 
 
-def rendered(occasion: Occasion, said: Screen, *, posted: Screen) -> dict[str, str]:
+def rendered(context: Context, said: Screen, *, posted: Screen) -> dict[str, str]:
     """Render a message in each language, and as it is posted in the language of the cluster."""
-    in_chats = occasion.house.voice.render(posted, occasion.house.default_language)
-    return {**occasion.in_each_language(said), "posted": in_chats.kept()}
+    in_chats = context.app.renderer.render(posted, context.app.default_language)
+    return {**context.in_each_language(said), "posted": in_chats.to_json()}
 
 
-def send_planned(due: Due) -> None:
+def send_planned(job: JobContext) -> None:
     """Send at the planned moment, or up to twelve hours late; after that ask people again.
 
     The writer hears of it when it goes out late.
     """
-    store = due.store.announcements
-    announcement = store.find(int(due.about))
-    if announcement is None or announcement.due_at is None or announcement.due_at > due.now:
+    store = job.store.announcements
+    announcement = store.find(int(job.key))
+    if announcement is None or announcement.due_at is None or announcement.due_at > job.now:
         return
-    late = rules.lateness(announcement, due.now, due.house.zone)
+    late = rules.lateness(announcement, job.now, job.app.zone)
     if late > rules.SENT_LATE_WITHIN:
-        _give_back(due, announcement, views.missed(announcement))
+        _give_back(job, announcement, views.missed(announcement))
         return
-    ask_again(due, announcement.id)
+    ask_again(job, announcement.id)
     try:
         reach = store.reach(announcement.id)
         rules.check_may_be_sent(announcement, reach, version=announcement.version)
     except Refusal as refusal:
-        _give_back(due, announcement, views.not_sent(announcement, refused(refusal)))
+        _give_back(job, announcement, views.not_sent(announcement, refused(refusal)))
         return
-    person = due.store.people.get(announcement.by)
+    person = job.store.people.get(announcement.by)
     meant_for = announcement.due_at if late > rules.HARDLY_LATE else None
-    begin(due, announcement, by=announcement.by, ref=person.ref, meant_for=meant_for)
+    begin(job, announcement, by=announcement.by, ref=person.ref, meant_for=meant_for)
     if meant_for:
         said = views.late(announcement)
-        tell_concerned(due, announcement, said, kind="announcement late", about=due.about)
+        tell_concerned(job, announcement, said, kind="announcement late", about=job.key)
 
 
-def is_unsent(occasion: Occasion, _person_id: int, about: str) -> bool:
+def is_unsent(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether one that did not go out still waits for somebody to send it."""
-    announcement = occasion.store.announcements.find(subject_of(about))
+    announcement = context.store.announcements.find(id_from_key(key))
     return announcement is not None and announcement.state is State.COMPOSED
 
 
-def _give_back(due: Due, announcement: Announcement, said: Screen) -> None:
+def _give_back(job: JobContext, announcement: Announcement, said: Screen) -> None:
     """Make it a text again that waits for somebody to send it, and say so."""
-    due.store.announcements.unplan(announcement.id)
-    about = f"{announcement.id}:{due.due_at.isoformat()}"
-    tell_concerned(due, announcement, said, kind="announcement not sent", about=about)
+    job.store.announcements.unplan(announcement.id)
+    about = f"{announcement.id}:{job.due_at.isoformat()}"
+    tell_concerned(job, announcement, said, kind="announcement not sent", about=about)
 
 
-def halt(due: Due) -> None:
+def halt(job: JobContext) -> None:
     """Stop an announcement that Telegram rejected for three people, and tell the sender why."""
-    announcement = due.store.announcements.find(int(due.about))
+    announcement = job.store.announcements.find(int(job.key))
     if announcement is None:
         return
-    refused = due.store.pauses.get_refused(announcement.id)
+    refused = job.store.pauses.get_refused(announcement.id)
     if not rules.is_poison(announcement, refused):
         return
-    if due.store.pauses.stop(announcement.id, due.now):
-        due.enter("announcement stopped", announcement=announcement.id)
+    if job.store.pauses.stop(announcement.id, job.now):
+        job.audit("announcement stopped", announcement=announcement.id)
         notice = views.halted(announcement, refused.reason)
-        tell_concerned(due, announcement, notice, kind="campaign halted", about=due.about)
+        tell_concerned(job, announcement, notice, kind="campaign halted", about=job.key)
 
 
-def is_stop_notice(_occasion: Occasion, _person_id: int, about: str) -> bool:
+def is_stop_notice(_context: Context, _person_id: int, key: str) -> bool:
     """Return False for a notice from 0.6.0 (about "id:time"), which offers to resume sending."""
-    return ":" not in about
+    return ":" not in key
 
 
-def notify_stopped_by_upgrade(due: Due) -> None:
+def notify_stopped_by_upgrade(job: JobContext) -> None:
     """Record that migration 0047 stopped a paused announcement, and tell the sender."""
-    announcement = due.store.announcements.get(int(due.about))
-    due.enter("announcement stopped", announcement=announcement.id)
+    announcement = job.store.announcements.get(int(job.key))
+    job.audit("announcement stopped", announcement=announcement.id)
     notice = views.stopped_by_upgrade(announcement)
-    tell_concerned(due, announcement, notice, kind="paused announcement stopped", about=due.about)
+    tell_concerned(job, announcement, notice, kind="paused announcement stopped", about=job.key)

@@ -10,16 +10,16 @@ from bot.ballots.dissents.rules import Objector, Stand, check_may_dissent
 from bot.ballots.overview.rules import Ballot, Choice
 from bot.ballots.voting.rules import Voter, check_may_act
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, Kept, Route, always
+from bot.ui.feature import Feature, FormRoute, PersonalData, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def ask_for_opinion(request: Request, press: callbacks.Object) -> Screen:
-    number = Objector(press.ballot_id, press.organisation_id).number
+def ask_for_opinion(request: Request, callback: callbacks.Object) -> Screen:
+    number = Objector(callback.ballot_id, callback.organisation_id).number
     ballot, objector = _check(request, number)
     found = request.store.dissents.list_of_ballot(ballot.id)
     known = [one.text for one in found if one.organisation_id == objector.organisation_id]
@@ -38,7 +38,7 @@ def _check(request: Request, number: int) -> tuple[Ballot, Objector]:
 
 def _check_acts(request: Request, organisation_id: int) -> None:
     """Refuse whoever may not speak for the organisation now; organisers write down what it said."""
-    if request.may(Action.CALL_MEETINGS):
+    if request.may(Permission.CALL_MEETINGS):
         return
     store = request.store.organisations
     people = store.list_representatives(organisation_id)
@@ -76,15 +76,15 @@ def objectors(request: Request, ballot: Ballot) -> dict[int, str]:
     return {o.id: o.particulars.short_name for o in organisations if o.id in found}
 
 
-def choose_objector(request: Request, press: callbacks.ChooseObjector) -> Screen:
+def choose_objector(request: Request, callback: callbacks.ChooseObjector) -> Screen:
     """Let an organiser say whose opinion it is; nobody is asked where only one was against."""
-    ballot = request.store.ballots.get(press.ballot_id)
+    ballot = request.store.ballots.get(callback.ballot_id)
     if not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
     found = objectors(request, ballot)
     if len(found) == 1:
         return ask_for_opinion(request, callbacks.Object(ballot.id, next(iter(found))))
-    return views.whose(ballot, found, page=press.page)
+    return views.whose(ballot, found, page=callback.page)
 
 
 def record_opinion(request: Request, draft: Draft) -> Screen:
@@ -97,10 +97,12 @@ def record(request: Request, objector: Objector, text: str) -> Screen:
     ref, now = request.actor.ref, request.now
     dissent = request.store.dissents.record(objector, text, ref=ref, now=now)
     about = {"ballot": ballot.id, "organisation": objector.organisation_id}
-    link = request.enter("dissent recorded", **about)
+    link = request.audit("dissent recorded", **about)
     said = views.told(ballot, dissent)
-    request.tell_concerned(objector.organisation_id, said, kind="dissent", about=link)
-    return request.give_receipt(views.recorded(ballot, dissent), about=link)
+    request.notify_representatives_and_organisers(
+        objector.organisation_id, said, kind="dissent", key=link
+    )
+    return request.give_receipt(views.recorded(ballot, dissent), key=link)
 
 
 def with_dissents(request: Request, ballot: Ballot, shown: Screen) -> Screen:
@@ -109,7 +111,8 @@ def with_dissents(request: Request, ballot: Ballot, shown: Screen) -> Screen:
     if ballot.verdict != Verdict.ADOPTED:
         return shown
     own = {
-        o.id: o.particulars.short_name for o in request.store.organisations.list_of(request.doer)
+        o.id: o.particulars.short_name
+        for o in request.store.organisations.list_of(request.actor_id)
     }
     may = {id_: name for id_, name in own.items() if _may_object(request, ballot, id_)}
     return views.with_way(shown, ballot, may)
@@ -123,8 +126,8 @@ def _may_object(request: Request, ballot: Ballot, organisation_id: int) -> bool:
     return True
 
 
-def show_opinions(request: Request, press: callbacks.OfBallot) -> Screen:
-    return _opinions(request, press.ballot_id)
+def show_opinions(request: Request, callback: callbacks.OfBallot) -> Screen:
+    return _opinions(request, callback.ballot_id)
 
 
 def show_after(request: Request, number: int) -> Screen:
@@ -133,23 +136,30 @@ def show_after(request: Request, number: int) -> Screen:
 
 def _opinions(request: Request, ballot_id: int) -> Screen:
     ballot = request.store.ballots.get(ballot_id)
-    if not request.may(Action.SEE_BALLOTS) or ballot.called_at is None:
+    if not request.may(Permission.SEE_BALLOTS) or ballot.called_at is None:
         raise Refusal("ballot-none-such")
     return views.opinions(ballot, request.store.dissents.list_of_ballot(ballot.id))
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     store = request.store
     found = store.dissents.list_by(request.actor.ref)
-    return Kept("kept-dissents", [views.own(store.ballots.get(d.ballot_id), d) for d in found])
+    return PersonalData(
+        "kept-dissents", [views.own(store.ballots.get(d.ballot_id), d) for d in found]
+    )
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Object, ask_for_opinion, Action.VOTE, fresh=show_opinions),
-        Route(callbacks.ChooseObjector, choose_objector, Action.CALL_MEETINGS, fresh=show_opinions),
+        Route(callbacks.Object, ask_for_opinion, Permission.VOTE, refresh=show_opinions),
+        Route(
+            callbacks.ChooseObjector,
+            choose_objector,
+            Permission.CALL_MEETINGS,
+            refresh=show_opinions,
+        ),
     ),
-    forms=(FormRoute(DISSENT, Action.VOTE, record_opinion, show_after, allows=_check),),
-    before_send={"dissent": always},
+    forms=(FormRoute(DISSENT, Permission.VOTE, record_opinion, show_after, precondition=_check),),
+    before_send={"dissent": always_send},
     personal_data=(list_own,),
 )

@@ -8,19 +8,19 @@ from dataclasses import replace
 from bot.ballots import callbacks
 from bot.ballots.dissents.rules import Dissent
 from bot.ballots.overview.rules import Ballot
-from bot.ui.screen import PAGE, Button, Screen, Text, pages, screen
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, pages, screen
 
 
 def whose(ballot: Ballot, names: Mapping[int, str], *, page: int) -> Screen:
     """Ask whose opinion is written down."""
-    found = [*names.items()][page * PAGE : (page + 1) * PAGE]
+    found = [*names.items()][page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
     rows = [
         [Button(Text.of("as-is", text=name), callbacks.Object(ballot.id, id_))]
         for id_, name in found
     ]
     turn = pages(
         page,
-        is_more=len(names) > (page + 1) * PAGE,
+        is_more=len(names) > (page + 1) * PAGE_SIZE,
         to=lambda at: callbacks.ChooseObjector(ballot.id, at),
     )
     said = Text.of("dissent-whose", number=ballot.number, title=ballot.title)

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from bot.ballots import callbacks
 from bot.ballots.legal_form_guide.rules import Both, Guide, LegalForm
 from bot.home.menu.views import menu_button
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.i18n import Language
 from bot.ui.screen import Button, Screen, Text, in_rows, screen
 
@@ -26,7 +26,7 @@ def forms(guide: Guide, language: Language, *, ballot_id: int = 0) -> Screen:
     return screen(Text("guide"), disclaimer, buttons=[*in_rows(buttons), *_out(ballot_id)])
 
 
-def _page_press(ballot_id: int) -> Callable[[int], Press]:
+def _page_press(ballot_id: int) -> Callable[[int], Callback]:
     return lambda place: (
         callbacks.OpenFormFor(ballot_id, place) if ballot_id else callbacks.OpenForm(place)
     )

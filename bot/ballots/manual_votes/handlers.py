@@ -10,79 +10,79 @@ from bot.ballots.voting.rules import Ground, Vote
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, Route
 from bot.ui.pagination import page_at
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def open_hands(request: Request, press: callbacks.OfBallot) -> Screen:
+def open_hands(request: Request, callback: callbacks.OfBallot) -> Screen:
     """Show how votes can be entered, with what was entered so far."""
-    ballot, hands = _given(request, press)
+    ballot, hands = _given(request, callback)
     if ballot.meeting_id is None:
         return views.remote_entry(ballot, hands)
     return views.organisations(ballot, hands, ballot.choices[0], page=0)
 
 
-def pick_hands(request: Request, press: callbacks.PickHands | callbacks.EnterHand) -> Screen:
+def pick_hands(request: Request, callback: callbacks.PickHands | callbacks.EnterHand) -> Screen:
     """Show the organisations, to press those that raised their hand."""
-    ballot, hands = _given(request, press)
-    if press.choice not in ballot.choices:
+    ballot, hands = _given(request, callback)
+    if callback.choice not in ballot.choices:
         raise Refusal("ballot-no-such-choice")
-    return views.organisations(ballot, hands, press.choice, page=press.page)
+    return views.organisations(ballot, hands, callback.choice, page=callback.page)
 
 
-def enter_hand(request: Request, press: callbacks.EnterHand) -> Screen:
-    ballot, hands = _given(request, press)
-    hand = rules.check_may_enter(ballot, hands, press.organisation_id, press.choice)
-    _enter(request, ballot, hand, press.choice, Ground.HAND)
-    return pick_hands(request, press)
+def enter_hand(request: Request, callback: callbacks.EnterHand) -> Screen:
+    ballot, hands = _given(request, callback)
+    hand = rules.check_may_enter(ballot, hands, callback.organisation_id, callback.choice)
+    _enter(request, ballot, hand, callback.choice, Ground.HAND)
+    return pick_hands(request, callback)
 
 
-def enter_rest(request: Request, press: callbacks.EnterRest) -> Screen:
+def enter_rest(request: Request, callback: callbacks.EnterRest) -> Screen:
     """Enter one choice for every checked-in organisation that has no vote yet."""
-    ballot, hands = _given(request, press)
-    rules.check_may_enter_rest(ballot, hands, press.attendance_checksum)
+    ballot, hands = _given(request, callback)
+    rules.check_may_enter_rest(ballot, hands, callback.attendance_checksum)
     for hand in rules.silent(hands):
-        rules.check_may_enter(ballot, hands, hand.organisation_id, press.choice)
-        _enter(request, ballot, hand, press.choice, Ground.HAND)
-    return open_hands(request, press)
+        rules.check_may_enter(ballot, hands, hand.organisation_id, callback.choice)
+        _enter(request, ballot, hand, callback.choice, Ground.HAND)
+    return open_hands(request, callback)
 
 
-def pick_voter(request: Request, press: callbacks.PickVoter) -> Screen:
-    return _voters(request, press, press.ground, page=press.page)
+def pick_voter(request: Request, callback: callbacks.PickVoter) -> Screen:
+    return _voters(request, callback, callback.ground, page=callback.page)
 
 
 def _voters(
-    request: Request, press: callbacks.OfBallot, ground: Ground, *, page: int = 0
+    request: Request, callback: callbacks.OfBallot, ground: Ground, *, page: int = 0
 ) -> Screen:
     """List whose vote may be entered, those without one first."""
     _check_ground(ground)
-    ballot, hands = _given(request, press)
+    ballot, hands = _given(request, callback)
     able = {hand.organisation_id: hand for hand in hands if hand.is_enterable}
     order = sorted(able, key=lambda id_: able[id_].vote is not None)
     shown = page_at(order, page)
     return views.voters(ballot, [able[id_] for id_ in shown.ids], shown, ground)
 
 
-def pick_vote(request: Request, press: callbacks.PickVote | callbacks.EnterVote) -> Screen:
+def pick_vote(request: Request, callback: callbacks.PickVote | callbacks.EnterVote) -> Screen:
     """Ask what an organisation has voted."""
-    _check_ground(press.ground)
-    ballot, hands = _given(request, press)
-    hand = rules.check_may_enter(ballot, hands, press.organisation_id, ballot.choices[0])
-    return views.vote_of(ballot, hand, press.ground)
+    _check_ground(callback.ground)
+    ballot, hands = _given(request, callback)
+    hand = rules.check_may_enter(ballot, hands, callback.organisation_id, ballot.choices[0])
+    return views.vote_of(ballot, hand, callback.ground)
 
 
-def enter_vote(request: Request, press: callbacks.EnterVote) -> Screen:
+def enter_vote(request: Request, callback: callbacks.EnterVote) -> Screen:
     """Enter a vote that came on paper or by telephone."""
-    _check_ground(press.ground)
-    ballot, hands = _given(request, press)
-    hand = rules.check_may_enter(ballot, hands, press.organisation_id, press.choice)
-    vote = _enter(request, ballot, hand, press.choice, press.ground)
-    return views.entered_for(ballot, hand, vote, _voters(request, press, press.ground))
+    _check_ground(callback.ground)
+    ballot, hands = _given(request, callback)
+    hand = rules.check_may_enter(ballot, hands, callback.organisation_id, callback.choice)
+    vote = _enter(request, ballot, hand, callback.choice, callback.ground)
+    return views.entered_for(ballot, hand, vote, _voters(request, callback, callback.ground))
 
 
-def show_voters(request: Request, press: callbacks.EnterVote) -> Screen:
-    return _voters(request, press, press.ground)
+def show_voters(request: Request, callback: callbacks.EnterVote) -> Screen:
+    return _voters(request, callback, callback.ground)
 
 
 def _check_ground(ground: Ground) -> None:
@@ -90,8 +90,8 @@ def _check_ground(ground: Ground) -> None:
         raise Refusal("press-out-of-date")
 
 
-def _given(request: Request, press: callbacks.OfBallot) -> tuple[Ballot, list[Hand]]:
-    ballot = request.store.ballots.get(press.ballot_id)
+def _given(request: Request, callback: callbacks.OfBallot) -> tuple[Ballot, list[Hand]]:
+    ballot = request.store.ballots.get(callback.ballot_id)
     check_is_open(ballot, request.now)
     if not ballot.is_opened:
         raise Refusal("ballot-not-open-yet", at=ballot.opens_at)
@@ -114,21 +114,21 @@ def _enter(request: Request, ballot: Ballot, hand: Hand, choice: str, ground: Gr
     if vote is None:
         raise Refusal("ballot-vote-changed-meanwhile")
     about = {"ballot": ballot.id, "organisation": hand.organisation_id, "version": vote.version}
-    link = request.enter("vote entered", **about, ground=ground)
+    link = request.audit("vote entered", **about, ground=ground)
     told = views.told(ballot, hand, vote)
-    request.tell_representatives(hand.organisation_id, told, kind="vote", about=link)
+    request.notify_representatives(hand.organisation_id, told, kind="vote", key=link)
     return vote
 
 
-_MAY = Action.ENTER_HANDS
+_MAY = Permission.ENTER_HANDS
 FEATURE = Feature(
     routes=(
         Route(callbacks.OpenHands, open_hands, _MAY),
         Route(callbacks.PickHands, pick_hands, _MAY),
-        Route(callbacks.EnterHand, enter_hand, _MAY, fresh=pick_hands),
-        Route(callbacks.EnterRest, enter_rest, _MAY, fresh=open_hands),
+        Route(callbacks.EnterHand, enter_hand, _MAY, refresh=pick_hands),
+        Route(callbacks.EnterRest, enter_rest, _MAY, refresh=open_hands),
         Route(callbacks.PickVoter, pick_voter, _MAY),
-        Route(callbacks.PickVote, pick_vote, _MAY, fresh=open_hands),
-        Route(callbacks.EnterVote, enter_vote, _MAY, fresh=show_voters),
+        Route(callbacks.PickVote, pick_vote, _MAY, refresh=open_hands),
+        Route(callbacks.EnterVote, enter_vote, _MAY, refresh=show_voters),
     ),
 )

@@ -12,7 +12,7 @@ from bot.ballots.overview.views import to_running
 from bot.ballots.voting.rules import Ground, Vote
 from bot.ballots.voting.views import choice_text, until
 from bot.ui.pagination import Page, numbered
-from bot.ui.screen import PAGE, Button, Screen, Text, in_rows, pages, screen
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, in_rows, pages, screen
 
 WITHOUT_A_HALL = (Ground.PHONE, Ground.PAPER)
 
@@ -78,8 +78,8 @@ def organisations(ballot: Ballot, hands: Sequence[Hand], choice: str, *, page: i
     if not hands:
         return screen(heading, Text("hands-nobody"), buttons=[_back(ballot)])
     enterable = [hand for hand in hands if hand.is_enterable]
-    shown = enterable[page * PAGE : (page + 1) * PAGE]
-    is_more = len(enterable) > (page + 1) * PAGE
+    shown = enterable[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
+    is_more = len(enterable) > (page + 1) * PAGE_SIZE
     other_choices = [
         Button(choice_text(ballot, other), callbacks.PickHands(ballot.id, page, other))
         for other in ballot.choices

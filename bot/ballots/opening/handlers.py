@@ -27,22 +27,22 @@ from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 from bot.working_days import days_off
 
-_MAY = Action.CALL_BALLOTS
+_MAY = Permission.CALL_BALLOTS
 
 
-def prepare(request: Request, _press: callbacks.Prepare) -> Screen:
+def prepare(request: Request, _callback: callbacks.Prepare) -> Screen:
     return open_form(request, BALLOT)
 
 
-def change_prepared(request: Request, press: callbacks.ChangePrepared) -> Screen:
+def change_prepared(request: Request, callback: callbacks.ChangePrepared) -> Screen:
     """Open the form with its answers; the ballot that it makes replaces this one."""
-    ballot = _preparing(request, press.ballot_id)
-    answers = answers_of(ballot, _meeting(request, ballot), request.house.zone)
+    ballot = _preparing(request, callback.ballot_id)
+    answers = answers_of(ballot, _meeting(request, ballot), request.app.zone)
     return open_form(request, BALLOT, subject=ballot.id, given=answers)
 
 
@@ -74,7 +74,7 @@ def _offered(request: Request, meetings: list[Meeting]) -> Screen:
 
 def submit_ballot(request: Request, draft: Draft) -> Screen:
     """Keep the ballot, which only organisers see so far, and show it to be checked."""
-    ballot = ballot_of(draft.answers, lambda key: request.house.plain(Text(key)))
+    ballot = ballot_of(draft.answers, lambda key: request.app.plain(Text(key)))
     eligible = request.store.ballots.count_eligible(ballot)
     rules.check_may_open(ballot, eligible=eligible, now=request.now)
     if draft.subject:
@@ -84,9 +84,9 @@ def submit_ballot(request: Request, draft: Draft) -> Screen:
     return _prepared(request, _preparing(request, id_ or 0))
 
 
-def open_prepared(request: Request, press: callbacks.OfBallot) -> Screen:
+def open_prepared(request: Request, callback: callbacks.OfBallot) -> Screen:
     """Show a ballot as it stands to organisers, whether or not it was called by now."""
-    ballot = request.store.ballots.find(press.ballot_id)
+    ballot = request.store.ballots.find(callback.ballot_id)
     if ballot is None:
         raise Refusal("ballot-discarded")
     if ballot.closed_at is not None:
@@ -99,28 +99,28 @@ def open_prepared(request: Request, press: callbacks.OfBallot) -> Screen:
     return _prepared(request, ballot)
 
 
-def call_ballot(request: Request, press: callbacks.CallBallot) -> Screen:
+def call_ballot(request: Request, callback: callbacks.CallBallot) -> Screen:
     """Let it open at its time, or now if that has passed."""
-    ballot = _preparing(request, press.ballot_id)
+    ballot = _preparing(request, callback.ballot_id)
     rules.check_opens_at(ballot, meeting_id=None)
     return _called(request, ballot)
 
 
-def put_to_vote(request: Request, press: callbacks.PutToVote) -> Screen:
+def put_to_vote(request: Request, callback: callbacks.PutToVote) -> Screen:
     """Let it open at its meeting; ask first where too few have registered for a result."""
-    ballot = _puttable(request, press)
-    if _wants_reason(request, ballot, press.meeting_id):
+    ballot = _puttable(request, callback)
+    if _wants_reason(request, ballot, callback.meeting_id):
         return open_form(request, REASON, subject=ballot.id)
-    present = request.store.ballots.count_registered(press.meeting_id)
+    present = request.store.ballots.count_registered(callback.meeting_id)
     eligible = request.store.ballots.count_eligible(ballot)
     if present < quorum_needed(ballot.terms.quorum, eligible):
-        return views.sure_to_put(ballot, press.meeting_id, present=present, eligible=eligible)
+        return views.sure_to_put(ballot, callback.meeting_id, present=present, eligible=eligible)
     return _called(request, ballot)
 
 
-def put_without_quorum(request: Request, press: callbacks.PutWithoutQuorum) -> Screen:
-    ballot = _puttable(request, press)
-    if _wants_reason(request, ballot, press.meeting_id):
+def put_without_quorum(request: Request, callback: callbacks.PutWithoutQuorum) -> Screen:
+    ballot = _puttable(request, callback)
+    if _wants_reason(request, ballot, callback.meeting_id):
         return open_form(request, REASON, subject=ballot.id)
     return _called(request, ballot)
 
@@ -131,10 +131,12 @@ def _wants_reason(request: Request, ballot: Ballot, meeting_id: int) -> bool:
     return item_without_reason(ballot.item, agenda) is not None
 
 
-def _puttable(request: Request, press: callbacks.PutToVote | callbacks.PutWithoutQuorum) -> Ballot:
+def _puttable(
+    request: Request, callback: callbacks.PutToVote | callbacks.PutWithoutQuorum
+) -> Ballot:
     """Return a ballot that waits for this meeting, which must be going on."""
-    ballot = _preparing(request, press.ballot_id)
-    rules.check_opens_at(ballot, meeting_id=press.meeting_id)
+    ballot = _preparing(request, callback.ballot_id)
+    rules.check_opens_at(ballot, meeting_id=callback.meeting_id)
     rules.check_may_put(request.store.meetings.find(ballot.meeting_id or 0))
     return ballot
 
@@ -148,19 +150,19 @@ def _called(request: Request, ballot: Ballot) -> Screen:
         ballot.id, opens_at=opens_at, closes_at=called.closes_at, now=request.now
     ):
         raise Refusal("ballot-called-already")
-    request.store.due_work.schedule("ballot opening", str(ballot.id), opens_at)
-    link = request.enter("ballot called", ballot=ballot.id)
+    request.store.jobs.schedule("ballot opening", str(ballot.id), opens_at)
+    link = request.audit("ballot called", ballot=ballot.id)
     said = views.called(called, now=request.now)
-    request.give_receipt(said, about=link)
+    request.give_receipt(said, key=link)
     return said
 
 
-def ask_to_discard(request: Request, press: callbacks.AskToDiscard) -> Screen:
-    return views.sure_to_discard(_preparing(request, press.ballot_id))
+def ask_to_discard(request: Request, callback: callbacks.AskToDiscard) -> Screen:
+    return views.sure_to_discard(_preparing(request, callback.ballot_id))
 
 
-def discard(request: Request, press: callbacks.Discard) -> Screen:
-    ballot = _preparing(request, press.ballot_id)
+def discard(request: Request, callback: callbacks.Discard) -> Screen:
+    ballot = _preparing(request, callback.ballot_id)
     request.store.ballots.discard(ballot.id, request.now)
     return views.discarded(ballot)
 
@@ -183,7 +185,7 @@ def _days_off(request: Request, ballot: Ballot) -> tuple[date, ...]:
     """Return the official days off on which the ballot would be open."""
     if ballot.closes_at is None:
         return ()
-    zone, opens = request.house.zone, ballot.opens_at or request.now
+    zone, opens = request.app.zone, ballot.opens_at or request.now
     return days_off(opens.astimezone(zone).date(), ballot.closes_at.astimezone(zone).date())
 
 
@@ -203,7 +205,7 @@ def submit_reason(request: Request, draft: Draft) -> Screen:
     item = item_without_reason(ballot.item, request.store.meetings.list_agenda(ballot.meeting_id))
     if item is not None:
         request.store.preparation.record_reason(item.id, draft.answers["text"])
-        request.enter("late item admitted", meeting=ballot.meeting_id, item=item.number)
+        request.audit("late item admitted", meeting=ballot.meeting_id, item=item.number)
     return put_to_vote(request, callbacks.PutToVote(ballot.id, ballot.meeting_id))
 
 
@@ -215,9 +217,9 @@ def _preparing_additions(request: Request, ballot_id: int) -> Ballot:
     return check_is_prepared(request.store.ballots.find(ballot_id))
 
 
-def choose_item_motions(request: Request, press: callbacks.Move) -> Screen:
+def choose_item_motions(request: Request, callback: callbacks.Move) -> Screen:
     """Ask at which item it is decided; one item needs no question."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     check_may_put(meeting)
     items = request.store.meetings.list_agenda(meeting.id)
     if len(items) == 1:
@@ -225,8 +227,8 @@ def choose_item_motions(request: Request, press: callbacks.Move) -> Screen:
     return views.which_item_motions(meeting, items)
 
 
-def ask_for_words(request: Request, press: callbacks.MoveAt) -> Screen:
-    return _ask(request, Place(press.meeting_id, press.item))
+def ask_for_words(request: Request, callback: callbacks.MoveAt) -> Screen:
+    return _ask(request, Place(callback.meeting_id, callback.item))
 
 
 def _ask(request: Request, place: Place) -> Screen:
@@ -269,16 +271,16 @@ def submit_motion(request: Request, draft: Draft) -> Screen:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Prepare, prepare, _MAY, begins=True),
+        Route(callbacks.Prepare, prepare, _MAY, has_side_effects=True),
         Route(callbacks.OpenPrepared, open_prepared, _MAY),
-        Route(callbacks.CallBallot, call_ballot, _MAY, fresh=open_prepared),
-        Route(callbacks.PutToVote, put_to_vote, _MAY, fresh=open_prepared),
-        Route(callbacks.PutWithoutQuorum, put_without_quorum, _MAY, fresh=open_prepared),
-        Route(callbacks.ChangePrepared, change_prepared, _MAY, fresh=open_prepared),
-        Route(callbacks.AskToDiscard, ask_to_discard, _MAY, fresh=open_prepared),
-        Route(callbacks.Discard, discard, _MAY, fresh=open_prepared),
-        Route(callbacks.Move, choose_item_motions, _MAY, begins=True),
-        Route(callbacks.MoveAt, ask_for_words, _MAY, fresh=choose_item_motions),
+        Route(callbacks.CallBallot, call_ballot, _MAY, refresh=open_prepared),
+        Route(callbacks.PutToVote, put_to_vote, _MAY, refresh=open_prepared),
+        Route(callbacks.PutWithoutQuorum, put_without_quorum, _MAY, refresh=open_prepared),
+        Route(callbacks.ChangePrepared, change_prepared, _MAY, refresh=open_prepared),
+        Route(callbacks.AskToDiscard, ask_to_discard, _MAY, refresh=open_prepared),
+        Route(callbacks.Discard, discard, _MAY, refresh=open_prepared),
+        Route(callbacks.Move, choose_item_motions, _MAY, has_side_effects=True),
+        Route(callbacks.MoveAt, ask_for_words, _MAY, refresh=choose_item_motions),
     ),
     forms=(
         FormRoute(
@@ -287,12 +289,16 @@ FEATURE = Feature(
             submit_ballot,
             show_ballots,
             {"ballot_opens": choose_item},
-            allows=_preparing,
+            precondition=_preparing,
         ),
         FormRoute(
-            REASON, Action.CALL_BALLOTS, submit_reason, show_ballot, allows=_preparing_additions
+            REASON,
+            Permission.CALL_BALLOTS,
+            submit_reason,
+            show_ballot,
+            precondition=_preparing_additions,
         ),
-        FormRoute(MOTION, _MAY, submit_motion, show_ballots, allows=_check_place),
+        FormRoute(MOTION, _MAY, submit_motion, show_ballots, precondition=_check_place),
     ),
     jobs={"ballot opening": open_ballot, MEETING_IS_OVER: release},
     before_send={

@@ -10,35 +10,35 @@ from bot.ballots.overview.rules import CLOSING_SECOND, Ballot, is_open_at
 from bot.ballots.reminders.services import set_reminders
 from bot.meetings.overview.rules import MeetingStatus, by_person, names_of
 from bot.refusal import Refusal
-from bot.ui.feature import subject_of
+from bot.ui.feature import id_from_key
 from bot.ui.i18n import refused
-from bot.ui.request import Due, Occasion
+from bot.ui.request import Context, JobContext
 
 
-def open_ballot(due: Due) -> None:
+def open_ballot(job: JobContext) -> None:
     """Freeze the roll and tell its voters; a ballot that cannot open goes back to the organisers.
 
     One that is served late opens late, unless it should be closed by now.
     """
-    ballot = due.store.ballots.find(int(due.about))
+    ballot = job.store.ballots.find(int(job.key))
     if ballot is None or ballot.called_at is None or ballot.is_opened:
         return
-    organisations = due.store.ballots.list_eligible(ballot.meeting_id)
+    organisations = job.store.ballots.list_eligible(ballot.meeting_id)
     try:
-        check_may_open(ballot, eligible=len(organisations), now=due.now)
+        check_may_open(ballot, eligible=len(organisations), now=job.now)
     except Refusal as refusal:
-        _give_back(due, ballot, refusal)
+        _give_back(job, ballot, refusal)
         return
-    numbered = replace(ballot, number=due.store.ballots.next_number())
+    numbered = replace(ballot, number=job.store.ballots.next_number())
     roll = frozen_roll(numbered, organisations)
-    if due.store.ballots.open(numbered, roll):
-        _follow(due, replace(numbered, roll_hash=roll.hash), roll)
+    if job.store.ballots.open(numbered, roll):
+        _follow(job, replace(numbered, roll_hash=roll.hash), roll)
 
 
-def _follow(due: Due, ballot: Ballot, roll: Roll) -> None:
+def _follow(job: JobContext, ballot: Ballot, roll: Roll) -> None:
     """Enter the opening into the journal, plan what comes next, and tell the voters."""
     where = {"meeting": ballot.meeting_id, "item": ballot.item} if ballot.meeting_id else {}
-    due.enter(
+    job.audit(
         "ballot opened",
         ballot=ballot.id,
         number=ballot.number,
@@ -48,39 +48,39 @@ def _follow(due: Due, ballot: Ballot, roll: Roll) -> None:
     )
     if ballot.closes_at is not None:
         closing = ballot.closes_at + CLOSING_SECOND
-        due.store.due_work.schedule("ballot closing", str(ballot.id), closing)
-    set_reminders(due, ballot)
+        job.store.jobs.schedule("ballot closing", str(ballot.id), closing)
+    set_reminders(job, ballot)
     about = f"{ballot.id}:{ballot.number}"
-    for person, seats in by_person(due.store.ballots.list_voters(ballot.id)).items():
-        due.tell(person, opened(ballot, names_of(seats)), kind="ballot opened", about=about)
+    for person, seats in by_person(job.store.ballots.list_voters(ballot.id)).items():
+        job.notify(person, opened(ballot, names_of(seats)), kind="ballot opened", key=about)
 
 
-def is_taking_votes(occasion: Occasion, _person_id: int, about: str) -> bool:
-    ballot = occasion.store.ballots.find(subject_of(about))
-    return ballot is not None and is_open_at(ballot, occasion.now)
+def is_taking_votes(context: Context, _person_id: int, key: str) -> bool:
+    ballot = context.store.ballots.find(id_from_key(key))
+    return ballot is not None and is_open_at(ballot, context.now)
 
 
-def is_being_prepared(occasion: Occasion, _person_id: int, about: str) -> bool:
+def is_being_prepared(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether a ballot that did not open still waits for an organiser."""
-    ballot = occasion.store.ballots.find(subject_of(about))
+    ballot = context.store.ballots.find(id_from_key(key))
     return ballot is not None and ballot.called_at is None
 
 
-def _give_back(due: Due, ballot: Ballot, refusal: Refusal) -> None:
-    due.store.ballots.call_off(ballot.id)
-    about = f"{ballot.id}:{due.due_at.isoformat()}"
-    due.tell_organisers(not_opened(ballot, refused(refusal)), kind="ballot not opened", about=about)
+def _give_back(job: JobContext, ballot: Ballot, refusal: Refusal) -> None:
+    job.store.ballots.call_off(ballot.id)
+    about = f"{ballot.id}:{job.due_at.isoformat()}"
+    job.notify_organisers(not_opened(ballot, refused(refusal)), kind="ballot not opened", key=about)
 
 
-def release(due: Due) -> None:
+def release(job: JobContext) -> None:
     """Let the ballots that waited for a meeting that is over be prepared without one.
 
     Nothing is lost, and nothing opens by itself: the organisers are told and decide.
     """
-    meeting = due.store.meetings.find(int(due.about))
+    meeting = job.store.meetings.find(int(job.key))
     if meeting is None or meeting.status not in {MeetingStatus.CLOSED, MeetingStatus.CANCELLED}:
         return
-    for ballot in due.store.ballots.list_of_meeting(meeting.id):
-        if due.store.ballots.release(ballot.id):
+    for ballot in job.store.ballots.list_of_meeting(meeting.id):
+        if job.store.ballots.release(ballot.id):
             said = released(ballot, meeting)
-            due.tell_organisers(said, kind="ballot released", about=str(ballot.id))
+            job.notify_organisers(said, kind="ballot released", key=str(ballot.id))

@@ -7,15 +7,15 @@ from bot.ballots.manual_votes.rules import silent_ids
 from bot.ballots.overview import views
 from bot.ballots.overview.rules import Ballot, is_open_at
 from bot.people.organisations.rules import Organisation
-from bot.ui.callbacks import Press
-from bot.ui.feature import Command, DeskRow, Feature, MenuEntry, Route
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Command, Feature, MenuEntry, Route, Task
 from bot.ui.pagination import page_at, page_with
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen
 
 
-def list_ballots(request: Request, trigger: Press | Command) -> Screen:
+def list_ballots(request: Request, trigger: Callback | Command) -> Screen:
     """List the ballots, those not over first; to organisers also those being prepared."""
     store, order = request.store.ballots, request.store.ballots.list_order()
     if isinstance(trigger, callbacks.BackToBallots):
@@ -24,38 +24,38 @@ def list_ballots(request: Request, trigger: Press | Command) -> Screen:
         page = page_at(order, trigger.page if isinstance(trigger, callbacks.OpenBallots) else 0)
     found = [store.get(id_) for id_ in page.ids]
     prepared = [] if page.number else store.list_prepared()
-    may_call = request.may(Action.CALL_BALLOTS)
+    may_call = request.may(Permission.CALL_BALLOTS)
     return views.ballots(found, page, prepared=prepared if may_call else None)
 
 
-def list_unvoted(request: Request) -> list[DeskRow]:
+def list_unvoted(request: Request) -> list[Task]:
     """Return the open ballots in which an organisation of the person has no vote."""
     store, today = request.store.ballots, request.today
     found = store.list_unvoted_of(request.actor.id, request.now, today=today)
     return [views.unvoted(ballot, name) for ballot, name in found]
 
 
-def list_ahead(occasion: Occasion, organisation_id: int) -> list[DeskRow]:
+def list_ahead(context: Context, organisation_id: int) -> list[Task]:
     """Return the ballots that open soon, and the open ones in which an organisation may vote.
 
     One that was just accepted is on no roll that was frozen before it came.
     """
-    organisation = occasion.store.organisations.get(organisation_id)
-    name, nearest = organisation.particulars.short_name, list_nearest(occasion)
+    organisation = context.store.organisations.get(organisation_id)
+    name, nearest = organisation.particulars.short_name, list_nearest(context)
     soon = [views.to_open(b) for b in nearest if not b.is_opened and organisation.votes]
-    return [*soon, *(views.unvoted(b, name) for b in nearest if _awaits(occasion, b, organisation))]
+    return [*soon, *(views.unvoted(b, name) for b in nearest if _awaits(context, b, organisation))]
 
 
-def list_nearest(occasion: Occasion) -> list[Ballot]:
+def list_nearest(context: Context) -> list[Ballot]:
     """Return the first page of the ballots: those that are on or come next stand there."""
-    store = occasion.store.ballots
+    store = context.store.ballots
     return [store.get(id_) for id_ in page_at(store.list_order(), 0).ids]
 
 
-def _awaits(occasion: Occasion, ballot: Ballot, organisation: Organisation) -> bool:
+def _awaits(context: Context, ballot: Ballot, organisation: Organisation) -> bool:
     """Tell whether the vote of an organisation is awaited, and not at a meeting."""
-    store, is_remote = occasion.store.ballots, ballot.meeting_id is None
-    may_vote = is_remote and is_open_at(ballot, occasion.now)
+    store, is_remote = context.store.ballots, ballot.meeting_id is None
+    may_vote = is_remote and is_open_at(ballot, context.now)
     if not may_vote or not store.is_on_roll(ballot.id, organisation.id):
         return False
     return store.find_vote(ballot.id, organisation.id) is None
@@ -73,11 +73,11 @@ def with_acts(request: Request, ballot: Ballot, shown: Screen) -> Screen:
 
 FEATURE = Feature(
     routes=(
-        Route("ballots", list_ballots, Action.SEE_BALLOTS),
-        Route(callbacks.OpenBallots, list_ballots, Action.SEE_BALLOTS),
-        Route(callbacks.BackToBallots, list_ballots, Action.SEE_BALLOTS),
+        Route("ballots", list_ballots, Permission.SEE_BALLOTS),
+        Route(callbacks.OpenBallots, list_ballots, Permission.SEE_BALLOTS),
+        Route(callbacks.BackToBallots, list_ballots, Permission.SEE_BALLOTS),
     ),
-    menu=(MenuEntry("menu-ballots", callbacks.OpenBallots(0), Action.SEE_BALLOTS, 8),),
+    menu=(MenuEntry("menu-ballots", callbacks.OpenBallots(0), Permission.SEE_BALLOTS, 8),),
     tasks=(list_unvoted,),
     organisation_tasks=(list_ahead,),
 )

@@ -17,8 +17,8 @@ from bot.home.menu.views import menu_button
 from bot.meetings.callbacks import Manage, OpenMeeting
 from bot.people.non_responders.rules import Contact
 from bot.people.non_responders.views import silent_button, whom_to_phone
-from bot.ui.callbacks import Press
-from bot.ui.feature import DeskRow
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Task
 from bot.ui.pagination import Page, short, with_numbers
 from bot.ui.pending_responses import Matter
 from bot.ui.rendering import room, width
@@ -55,7 +55,7 @@ def ballots(
     return screen(*head, buttons=rows)
 
 
-def _to(ballot: Ballot) -> Press:
+def _to(ballot: Ballot) -> Callback:
     return (
         callbacks.OpenBallot(ballot.id) if ballot.called_at else callbacks.OpenPrepared(ballot.id)
     )
@@ -239,14 +239,14 @@ def to_list(ballot: Ballot | None = None) -> list[Button]:
     return [Button(Text("ballots-back"), back), menu_button()]
 
 
-def unvoted(ballot: Ballot, name: str) -> DeskRow:
+def unvoted(ballot: Ballot, name: str) -> Task:
     """Return the row of the desk for a ballot in which an organisation has not voted."""
     text = Text.of("desk-ballot", number=ballot.number, title=ballot.title, name=name)
     button = Button(Text.of("desk-vote", number=ballot.number), callbacks.OpenBallot(ballot.id))
-    return DeskRow(ballot.closes_at, text, button)
+    return Task(ballot.closes_at, text, button)
 
 
-def to_open(ballot: Ballot) -> DeskRow:
+def to_open(ballot: Ballot) -> Task:
     """Return the row of a ballot that opens soon, for an organisation that was just accepted."""
     text = Text.of("desk-ballot-ahead", title=ballot.title, at=ballot.opens_at)
-    return DeskRow(None, text, Button(Text("ballot-open-card"), callbacks.OpenBallot(ballot.id)))
+    return Task(None, text, Button(Text("ballot-open-card"), callbacks.OpenBallot(ballot.id)))

@@ -14,74 +14,74 @@ from bot.ballots.reminders.rules import is_reminder_due, reminders
 from bot.ballots.reminders.views import reminder, several
 from bot.meetings.overview.rules import by_person, names_of
 from bot.quiet_hours import is_open, next_opening
-from bot.ui.feature import Feature, subject_of
+from bot.ui.feature import Feature, id_from_key
 from bot.ui.pending_responses import Awaited, Awaits, Matter, Owed, Reminders
-from bot.ui.permissions import Action
-from bot.ui.request import Due, Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Button, Screen, Text
 
 
-def set_reminders(occasion: Occasion, ballot: Ballot) -> None:
+def set_reminders(context: Context, ballot: Ballot) -> None:
     """Plan the reminders that are still to come; those of an earlier closing move."""
-    for hours, at in reminders(ballot, occasion.now, occasion.house.zone).items():
-        occasion.store.due_work.schedule("ballot reminder", f"{ballot.id}:{hours}", at)
+    for hours, at in reminders(ballot, context.now, context.app.zone).items():
+        context.store.jobs.schedule("ballot reminder", f"{ballot.id}:{hours}", at)
 
 
-def remind_silent(due: Due) -> None:
+def remind_silent(job: JobContext) -> None:
     """Remind those who have not voted, unless the next reminder is due by now.
 
     A late one that meets quiet hours waits for their end, if the ballot is open by then.
     """
-    ballot_id, _, hours = due.about.partition(":")
-    ballot = due.store.ballots.find(int(ballot_id))
-    if ballot is None or not is_reminder_due(ballot, int(hours), due.now):
+    ballot_id, _, hours = job.key.partition(":")
+    ballot = job.store.ballots.find(int(ballot_id))
+    if ballot is None or not is_reminder_due(ballot, int(hours), job.now):
         return
-    if not is_open(due.now, due.house.zone):
-        opening = next_opening(due.now, due.house.zone)
+    if not is_open(job.now, job.app.zone):
+        opening = next_opening(job.now, job.app.zone)
         if is_open_at(ballot, opening):
-            due.store.due_work.schedule("ballot reminder", due.about, opening)
+            job.store.jobs.schedule("ballot reminder", job.key, opening)
         return
-    about = f"{due.about}:{ballot.number}:{ballot.closes_at:%Y%m%d%H%M}"
-    for person, seats in by_person(due.store.ballots.list_silent_voters(ballot.id)).items():
-        due.tell(person, reminder(ballot, names_of(seats)), kind="ballot reminder", about=about)
+    about = f"{job.key}:{ballot.number}:{ballot.closes_at:%Y%m%d%H%M}"
+    for person, seats in by_person(job.store.ballots.list_silent_voters(ballot.id)).items():
+        job.notify(person, reminder(ballot, names_of(seats)), kind="ballot reminder", key=about)
     if missing_for_quorum(ballot):
-        due.tell_organisers(_danger(due, ballot), kind="ballot quorum", about=about)
+        job.notify_organisers(_danger(job, ballot), kind="ballot quorum", key=about)
 
 
-def _danger(occasion: Occasion, ballot: Ballot) -> Screen:
+def _danger(context: Context, ballot: Ballot) -> Screen:
     """Tell organisers whom to phone while there is still time."""
-    silent = silent_ids(occasion.store.ballots.list_hands(ballot.id))
-    return in_danger(ballot, occasion.store.silent.list_contacts(silent))
+    silent = silent_ids(context.store.ballots.list_hands(ballot.id))
+    return in_danger(ballot, context.store.silent.list_contacts(silent))
 
 
-def danger_still(occasion: Occasion, _person_id: int, about: str) -> Screen | bool:
+def danger_still(context: Context, _person_id: int, key: str) -> Screen | bool:
     """Say what is missing now; nothing once there is a quorum, or the ballot is over."""
-    ballot = occasion.store.ballots.get(subject_of(about))
-    is_missing = is_open_at(ballot, occasion.now) and missing_for_quorum(ballot) > 0
-    return _danger(occasion, ballot) if is_missing else False
+    ballot = context.store.ballots.get(id_from_key(key))
+    is_missing = is_open_at(ballot, context.now) and missing_for_quorum(ballot) > 0
+    return _danger(context, ballot) if is_missing else False
 
 
-def remind_still(occasion: Occasion, person_id: int, about: str) -> Screen | bool:
+def remind_still(context: Context, person_id: int, key: str) -> Screen | bool:
     """Name the organisations that are silent now; drop what a later reminder says again."""
-    ballot_id, hours, *_ = about.split(":")
-    ballot = occasion.store.ballots.get(int(ballot_id))
-    silent = occasion.store.ballots.list_silent_of(ballot.id, person_id)
-    if not silent or not is_reminder_due(ballot, int(hours), occasion.now):
+    ballot_id, hours, *_ = key.split(":")
+    ballot = context.store.ballots.get(int(ballot_id))
+    silent = context.store.ballots.list_silent_of(ballot.id, person_id)
+    if not silent or not is_reminder_due(ballot, int(hours), context.now):
         return False
     return reminder(ballot, names_of([member.seat for member in silent]))
 
 
-def remind_together(occasion: Occasion, _person_id: int, abouts: Sequence[str]) -> Screen:
-    numbers = [subject_of(about) for about in abouts]
-    return several([occasion.store.ballots.get(number) for number in numbers])
+def remind_together(context: Context, _person_id: int, abouts: Sequence[str]) -> Screen:
+    numbers = [id_from_key(about) for about in abouts]
+    return several([context.store.ballots.get(number) for number in numbers])
 
 
-def _look(occasion: Occasion, ballot_id: int) -> Awaited:
+def _look(context: Context, ballot_id: int) -> Awaited:
     """Return who has not voted; at a meeting, of those who are there."""
-    ballot = occasion.store.ballots.get(ballot_id)
-    check_is_open(ballot, occasion.now)
-    silent = silent_ids(occasion.store.ballots.list_hands(ballot.id))
-    since = ballot.opens_at or occasion.now
+    ballot = context.store.ballots.get(ballot_id)
+    check_is_open(ballot, context.now)
+    silent = silent_ids(context.store.ballots.list_hands(ballot.id))
+    since = ballot.opens_at or context.now
     return Awaited(
         Text.of("ballot-silent", number=ballot.number, title=ballot.title),
         Button(Text("ballot-progress"), callbacks.OpenBallot(ballot.id)),
@@ -90,22 +90,22 @@ def _look(occasion: Occasion, ballot_id: int) -> Awaited:
     )
 
 
-def _remind(occasion: Occasion, ballot_id: int) -> Reminders:
-    ballot = occasion.store.ballots.get(ballot_id)
-    voters = by_person(occasion.store.ballots.list_silent_voters(ballot.id))
-    reached = occasion.store.silent.reached(voters)
+def _remind(context: Context, ballot_id: int) -> Reminders:
+    ballot = context.store.ballots.get(ballot_id)
+    voters = by_person(context.store.ballots.list_silent_voters(ballot.id))
+    reached = context.store.silent.reached(voters)
     return [(person, reminder(ballot, names_of(voters[person]))) for person in reached]
 
 
-def _is_silent(occasion: Occasion, ballot_id: int, person_id: int) -> bool:
-    ballot = occasion.store.ballots.get(ballot_id)
-    is_open_ = is_open_at(ballot, occasion.now)
-    return is_open_ and bool(occasion.store.ballots.list_silent_of(ballot.id, person_id))
+def _is_silent(context: Context, ballot_id: int, person_id: int) -> bool:
+    ballot = context.store.ballots.get(ballot_id)
+    is_open_ = is_open_at(ballot, context.now)
+    return is_open_ and bool(context.store.ballots.list_silent_of(ballot.id, person_id))
 
 
 def _may_see(request: Request, ballot_id: int) -> bool:
     meeting_id = request.store.ballots.get(ballot_id).meeting_id or 0
-    return request.may(Action.SEE_TURNOUT, meeting_id=meeting_id)
+    return request.may(Permission.SEE_TURNOUT, meeting_id=meeting_id)
 
 
 FEATURE = Feature(

@@ -11,43 +11,43 @@ from bot.ballots.results.rules import Decision
 from bot.ballots.results.services import close_ballot
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
-from bot.ui.feature import Feature, FormRoute, Route, always
+from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.i18n import Language
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 MOST = 10_000
 
 
-_MAY = Action.CALL_BALLOTS
+_MAY = Permission.CALL_BALLOTS
 
 
-def open_register(request: Request, press: callbacks.OpenRegister) -> Screen:
-    skipped = press.page * views.DECISIONS
+def open_register(request: Request, callback: callbacks.OpenRegister) -> Screen:
+    skipped = callback.page * views.DECISIONS
     found = request.store.decisions.list_page(many=views.DECISIONS + 1, skipped=skipped)
-    may_word = request.may(Action.CALL_BALLOTS)
-    return views.register(found, page=press.page, may_word=may_word)
+    may_word = request.may(Permission.CALL_BALLOTS)
+    return views.register(found, page=callback.page, may_word=may_word)
 
 
-def list_votes(request: Request, press: callbacks.OpenVotes) -> Screen:
+def list_votes(request: Request, callback: callbacks.OpenVotes) -> Screen:
     """List who voted how; not before the end, so that nobody follows the crowd."""
-    ballot = request.store.ballots.find(press.ballot_id)
+    ballot = request.store.ballots.find(callback.ballot_id)
     if ballot is None or not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
     if request.store.headcounts.find(ballot.id):
         raise Refusal("votes-have-no-names")
     found = request.store.ballots.list_votes_by_name(
-        ballot.id, many=views.NAMES + 1, skipped=press.page * views.NAMES
+        ballot.id, many=views.NAMES + 1, skipped=callback.page * views.NAMES
     )
-    return views.votes_by_name(ballot, found, page=press.page)
+    return views.votes_by_name(ballot, found, page=callback.page)
 
 
-def tabulate(occasion: Occasion, language: Language) -> Table:
+def tabulate(context: Context, language: Language) -> Table:
     """Return the whole register, with what was resolved without a ballot, the latest first."""
-    say, store = partial(occasion.house.voice.texts.plain, language=language), occasion.store
+    say, store = partial(context.app.renderer.texts.plain, language=language), context.store
 
     def votes(decision: Decision) -> str:
         if not decision.ballot_id:
@@ -55,43 +55,43 @@ def tabulate(occasion: Occasion, language: Language) -> Table:
         ballot = store.ballots.get(decision.ballot_id)
         return views.in_words(ballot, store.ballots.get_outcome(ballot), say)
 
-    found = [(each, votes(each)) for each in list_decided(occasion, many=MOST)]
-    return views.table(found, say, occasion.local_now)
+    found = [(each, votes(each)) for each in list_decided(context, many=MOST)]
+    return views.table(found, say, context.local_now)
 
 
-def list_decided(occasion: Occasion, *, many: int) -> list[Decision]:
+def list_decided(context: Context, *, many: int) -> list[Decision]:
     """Return the latest decisions, also those that only stand in minutes."""
-    store, zone = occasion.store.decisions, occasion.house.zone
+    store, zone = context.store.decisions, context.app.zone
     found = [*store.list_page(many=many), *store.list_in_minutes(zone, many=many)]
     return sorted(found, key=lambda one: (one.on, one.number), reverse=True)[:many]
 
 
-def tabulate_votes(occasion: Occasion, language: Language) -> Table:
+def tabulate_votes(context: Context, language: Language) -> Table:
     """Return the votes by name of the latest ballots that have ended."""
-    store, say = occasion.store, partial(occasion.house.voice.texts.plain, language=language)
+    store, say = context.store, partial(context.app.renderer.texts.plain, language=language)
     ballots = [store.ballots.get(id_) for id_ in store.ballots.list_order()]
     named = [b for b in ballots if b.verdict and not store.headcounts.find(b.id)]
     found = [
         (ballot, store.ballots.list_votes_by_name(ballot.id, many=MOST, skipped=0))
         for ballot in named[: views.BALLOTS]
     ]
-    return views.table_of_votes(found, say, occasion.local_now)
+    return views.table_of_votes(found, say, context.local_now)
 
 
-def open_decision(request: Request, press: callbacks.OfBallot) -> Screen:
-    return show(request, press.ballot_id)
+def open_decision(request: Request, callback: callbacks.OfBallot) -> Screen:
+    return show(request, callback.ballot_id)
 
 
 def show(request: Request, ballot_id: int) -> Screen:
     return views.card(request.store.decisions.get_of(ballot_id))
 
 
-def ask_for_words(request: Request, press: callbacks.OfBallot) -> Screen:
+def ask_for_words(request: Request, callback: callbacks.OfBallot) -> Screen:
     """Ask how it is to be written down; everybody is told where no minutes will say it."""
-    decision = _changeable(request, press.ballot_id)
+    decision = _changeable(request, callback.ballot_id)
     form = RESOLUTION if decision.meeting_id else TOLD_RESOLUTION
-    words = request.house.voice.texts.plain(views.resolution_of(decision), request.language)
-    return open_form(request, form, subject=press.ballot_id, given={"text": words})
+    words = request.app.renderer.texts.plain(views.resolution_of(decision), request.language)
+    return open_form(request, form, subject=callback.ballot_id, given={"text": words})
 
 
 def _changeable(request: Request, ballot_id: int) -> Decision:
@@ -111,7 +111,7 @@ def submit(request: Request, draft: Draft) -> Screen:
 def _keep(request: Request, draft: Draft) -> str:
     decision = _changeable(request, draft.subject)
     request.store.decisions.word(decision.ballot_id, draft.answers["text"])
-    return request.enter("decision worded", year=decision.year, number=decision.number)
+    return request.audit("decision worded", year=decision.year, number=decision.number)
 
 
 def warn(request: Request, draft: Draft) -> Text:
@@ -124,23 +124,25 @@ def submit_and_tell(request: Request, draft: Draft) -> Screen:
     link = _keep(request, draft)
     said = views.reworded(request.store.decisions.get_of(draft.subject))
     members = request.store.ballots.list_members()
-    request.tell_all(members, said, kind="decision worded", about=link, but=request.actor.id)
-    request.tell_organisers(said, kind="decision worded", about=link, but=request.actor.id)
-    return request.give_receipt(said, about=link)
+    request.notify_all(members, said, kind="decision worded", key=link, exclude_id=request.actor.id)
+    request.notify_organisers(said, kind="decision worded", key=link, exclude_id=request.actor.id)
+    return request.give_receipt(said, key=link)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenRegister, open_register, Action.SEE_BALLOTS),
-        Route(callbacks.OpenVotes, list_votes, Action.SEE_BALLOTS),
+        Route(callbacks.OpenRegister, open_register, Permission.SEE_BALLOTS),
+        Route(callbacks.OpenVotes, list_votes, Permission.SEE_BALLOTS),
         Route(callbacks.OpenDecision, open_decision, _MAY),
-        Route(callbacks.Word, ask_for_words, _MAY, fresh=open_decision),
+        Route(callbacks.Word, ask_for_words, _MAY, refresh=open_decision),
     ),
     jobs={"ballot closing": close_ballot},
-    before_send={"ballot result": always, "decision worded": always},
+    before_send={"ballot result": always_send, "decision worded": always_send},
     exports={"decisions": tabulate, "votes": tabulate_votes},
     forms=(
-        FormRoute(RESOLUTION, _MAY, submit, show, allows=_changeable),
-        FormRoute(TOLD_RESOLUTION, _MAY, submit_and_tell, show, warns=warn, allows=_changeable),
+        FormRoute(RESOLUTION, _MAY, submit, show, precondition=_changeable),
+        FormRoute(
+            TOLD_RESOLUTION, _MAY, submit_and_tell, show, warning=warn, precondition=_changeable
+        ),
     ),
 )

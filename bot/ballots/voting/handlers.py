@@ -25,9 +25,9 @@ from bot.ballots.voting.rules import (
 from bot.people.non_responders.handlers import without_messenger
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, Kept, Quoted, Route, Subject, Unasked, always
+from bot.ui.feature import Feature, FreeMessage, PersonalData, Quoted, Route, Subject, always_send
 from bot.ui.parsing.rich_text import words
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text, screen
 from bot.ui.sharing import letter, take
@@ -36,46 +36,46 @@ REMEMBERED = 20
 """How many votes of an organisation its history shows."""
 
 
-def open_ballot(request: Request, press: callbacks.OfBallot) -> Screen:
+def open_ballot(request: Request, callback: callbacks.OfBallot) -> Screen:
     """Show a ballot as it is now; anyone who may not see it learns why they may not vote.
 
     To organisers the turnout is kept up to date, until the result takes its place.
     """
-    ballot = _get_visible(request, press)
+    ballot = _get_visible(request, callback)
     if ballot.verdict:
         return _result(request, ballot)
     shown = _card(request, ballot, seats_at(request, ballot))
-    if ballot.is_opened and request.may(Action.CALL_BALLOTS):
+    if ballot.is_opened and request.may(Permission.CALL_BALLOTS):
         return replace(shown, live=callbacks.OpenBallot(ballot.id))
     return shown
 
 
-def open_seat(request: Request, press: callbacks.OpenSeat) -> Screen:
+def open_seat(request: Request, callback: callbacks.OpenSeat) -> Screen:
     """Show the choices for one of several organisations that the person votes for."""
-    ballot = _get_called(request, press)
-    return _card(request, ballot, [_able_seat(request, ballot, press.organisation_id)])
+    ballot = _get_called(request, callback)
+    return _card(request, ballot, [_able_seat(request, ballot, callback.organisation_id)])
 
 
-def choose(request: Request, press: callbacks.Choose) -> Screen:
-    ballot = _get_called(request, press)
-    seat = _able_seat(request, ballot, press.organisation_id)
-    check_may_choose(ballot, press.choice, earlier=seat.vote, ref=request.actor.ref)
-    return views.sure(ballot, seat, press.choice, ref=request.actor.ref)
+def choose(request: Request, callback: callbacks.Choose) -> Screen:
+    ballot = _get_called(request, callback)
+    seat = _able_seat(request, ballot, callback.organisation_id)
+    check_may_choose(ballot, callback.choice, earlier=seat.vote, ref=request.actor.ref)
+    return views.sure(ballot, seat, callback.choice, ref=request.actor.ref)
 
 
-def cast_vote(request: Request, press: callbacks.Cast) -> Screen:
+def cast_vote(request: Request, callback: callbacks.Cast) -> Screen:
     """Vote, if the vote that it replaces is still the one that the person saw."""
-    ballot = _get_called(request, press)
-    seat = _able_seat(request, ballot, press.organisation_id)
-    change = check_may_choose(ballot, press.choice, earlier=seat.vote, ref=request.actor.ref)
+    ballot = _get_called(request, callback)
+    seat = _able_seat(request, ballot, callback.organisation_id)
+    change = check_may_choose(ballot, callback.choice, earlier=seat.vote, ref=request.actor.ref)
     if seat.vote and change is Change.REPEATED:
         return views.receipt(ballot, seat, seat.vote)
     vote = None
-    if press.seen == (seat.vote.id if seat.vote else 0):
+    if callback.seen == (seat.vote.id if seat.vote else 0):
         vote = request.store.ballots.record_vote(
             ballot.id,
-            press.organisation_id,
-            press.choice,
+            callback.organisation_id,
+            callback.choice,
             seen=seat.vote,
             ref=request.actor.ref,
             now=request.now,
@@ -88,32 +88,32 @@ def cast_vote(request: Request, press: callbacks.Cast) -> Screen:
 def _follow(request: Request, ballot: Ballot, seat: views.Seat, vote: Vote) -> Screen:
     """Enter the vote into the journal, tell the colleagues, give the receipt."""
     organisation = seat.organisation.id
-    link = request.enter("vote", ballot=ballot.id, organisation=organisation, version=vote.version)
+    link = request.audit("vote", ballot=ballot.id, organisation=organisation, version=vote.version)
     told = views.cast_by_colleague(ballot, seat, vote, by=request.actor.name)
     for colleague in request.store.organisations.list_representatives(organisation):
         if colleague.person_id != request.actor.id:
-            request.tell(colleague, told, kind="vote", about=link, of=request.actor.id)
+            request.notify(colleague, told, kind="vote", key=link, mentions_id=request.actor.id)
     left = [s for s in seats_at(request, ballot) if s.vote is None and s.why_not is None]
     said = views.receipt(ballot, seat, vote, left=left)
-    request.give_receipt(said, about=link)
+    request.give_receipt(said, key=link)
     return said
 
 
-def take_letter(request: Request, press: callbacks.TakeLetter) -> Screen:
+def take_letter(request: Request, callback: callbacks.TakeLetter) -> Screen:
     """Give the question with its rules, or the result, as the text of a letter."""
-    ballot = _get_called(request, press)
+    ballot = _get_called(request, callback)
     shown = _result(request, ballot) if ballot.verdict else _described(request, ballot)
     return letter(f"ballot-{ballot.number}", request.rendered(shown, request.language).html)
 
 
-def open_rules(request: Request, press: callbacks.OpenRules) -> Screen:
-    ballot = _get_visible(request, press)
+def open_rules(request: Request, callback: callbacks.OpenRules) -> Screen:
+    ballot = _get_visible(request, callback)
     return rules(ballot, request.store.ballots.count_eligible(ballot))
 
 
-def check_roll(request: Request, press: callbacks.CheckRoll) -> Screen:
+def check_roll(request: Request, callback: callbacks.CheckRoll) -> Screen:
     """Compare question, rules and roll with those of the opening."""
-    ballot = _get_visible(request, press)
+    ballot = _get_visible(request, callback)
     if not ballot.is_opened:
         raise Refusal("ballot-not-on")
     roll = request.store.ballots.get_roll(ballot)
@@ -136,12 +136,12 @@ def _card(request: Request, ballot: Ballot, seats: list[views.Seat]) -> Screen:
     if meeting is not None:
         rows = views.way_in(meeting, seats, now=request.now)
         shown = replace(shown, buttons=(*map(tuple, rows), *shown.buttons))
-    if request.may(Action.CALL_BALLOTS):
+    if request.may(Permission.CALL_BALLOTS):
         return with_acts(request, ballot, shown)
-    may_see = request.may(Action.SEE_TURNOUT, meeting_id=ballot.meeting_id or 0)
+    may_see = request.may(Permission.SEE_TURNOUT, meeting_id=ballot.meeting_id or 0)
     if not may_see or is_over or not ballot.is_opened:
         return shown
-    return for_office(shown, ballot, may_enter=request.may(Action.ENTER_HANDS))
+    return for_office(shown, ballot, may_enter=request.may(Permission.ENTER_HANDS))
 
 
 def _result(request: Request, ballot: Ballot) -> Screen:
@@ -149,7 +149,7 @@ def _result(request: Request, ballot: Ballot) -> Screen:
     decision = request.store.decisions.find_of(ballot.id)
     shown = result(ballot, came, decision, request.store.ballots.find_run_off(ballot.id))
     shown = with_dissents(request, ballot, shown)
-    is_organiser = request.may(Action.CALL_BALLOTS)
+    is_organiser = request.may(Permission.CALL_BALLOTS)
     if not is_organiser:
         return shown
     is_on = request.store.meetings.is_on(ballot.meeting_id)
@@ -157,18 +157,18 @@ def _result(request: Request, ballot: Ballot) -> Screen:
     return with_row(shown, take(callbacks.TakeLetter(ballot.id)))
 
 
-def _get_called(request: Request, press: callbacks.OfBallot) -> Ballot:
+def _get_called(request: Request, callback: callbacks.OfBallot) -> Ballot:
     """Return a ballot that voters may know of; refuse one that is being prepared, or is again."""
-    ballot = request.store.ballots.get(press.ballot_id)
+    ballot = request.store.ballots.get(callback.ballot_id)
     if ballot.called_at is None:
         raise Refusal("ballot-not-on")
     return ballot
 
 
-def _get_visible(request: Request, press: callbacks.OfBallot) -> Ballot:
+def _get_visible(request: Request, callback: callbacks.OfBallot) -> Ballot:
     """Return a called ballot; refuse anyone who may not see ballots."""
-    ballot = _get_called(request, press)
-    if not request.may(Action.SEE_BALLOTS):
+    ballot = _get_called(request, callback)
+    if not request.may(Permission.SEE_BALLOTS):
         raise _why_not(request, ballot)
     return ballot
 
@@ -242,25 +242,25 @@ def remember_votes(request: Request, organisation_id: int) -> list[tuple[datetim
     return [(vote.at, views.remembered(ballot, vote)) for ballot, vote in votes]
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     """Return the votes that the person cast, for whatever organisation."""
     store = request.store
     votes = store.own_acts.list_votes(request.actor.ref)
-    return Kept("kept-votes", [views.own(store.ballots.get(v.ballot_id), v) for v in votes])
+    return PersonalData("kept-votes", [views.own(store.ballots.get(v.ballot_id), v) for v in votes])
 
 
 def name_subject(request: Request, ballot_id: int) -> Text:
     """Name a ballot to those who may know of it."""
-    if not request.may(Action.SEE_BALLOTS):
+    if not request.may(Permission.SEE_BALLOTS):
         raise Refusal("ballot-none-such")
     ballot = _get_called(request, callbacks.OpenBallot(ballot_id))
     return Text.of("ballot-subject", title=ballot.title)
 
 
-def hear_vote(request: Request, said: Unasked) -> Screen | None:
+def hear_vote(request: Request, said: FreeMessage) -> Screen | None:
     """Open the one ballot that is on for whoever writes «за»: votes are given by buttons alone."""
     text = "" if said.is_edited or said.written.file else words(said.written.html)
-    if not says_a_vote(text) or not request.may(Action.VOTE):
+    if not says_a_vote(text) or not request.may(Permission.VOTE):
         return None
     found = [ballot for ballot in list_nearest(request) if _voters(request, ballot)]
     if len(found) != 1:
@@ -271,10 +271,14 @@ def hear_vote(request: Request, said: Unasked) -> Screen | None:
 
 def say_it_is_no_vote(request: Request, text: str, quoted: Quoted) -> Screen | None:
     """Say so of a reply whose first line is a vote, about the ballot to which it replies."""
-    if not says_a_vote(text.strip().partition("\n")[0]) or not request.may(Action.VOTE):
+    if not says_a_vote(text.strip().partition("\n")[0]) or not request.may(Permission.VOTE):
         return None
     store = request.store.ballots
-    about = {press.ballot_id for press in quoted.presses if isinstance(press, callbacks.OfBallot)}
+    about = {
+        callback.ballot_id
+        for callback in quoted.presses
+        if isinstance(callback, callbacks.OfBallot)
+    }
     found = [store.get(each) for each in about] or list_nearest(request)
     known = [(ballot, _voters(request, ballot)) for ballot in found]
     return views.no_vote([each for each in known if about or each[1]])
@@ -288,16 +292,16 @@ def _voters(request: Request, ballot: Ballot) -> dict[int, str]:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenBallot, open_ballot, Action.VOTE),
-        Route(callbacks.OpenRules, open_rules, Action.VOTE, fresh=open_ballot),
-        Route(callbacks.CheckRoll, check_roll, Action.VOTE, fresh=open_ballot),
-        Route(callbacks.OpenSeat, open_seat, Action.VOTE, fresh=open_ballot),
-        Route(callbacks.Choose, choose, Action.VOTE, fresh=open_ballot),
-        Route(callbacks.Cast, cast_vote, Action.VOTE, fresh=open_ballot),
-        Route(callbacks.TakeLetter, take_letter, Action.CALL_BALLOTS),
+        Route(callbacks.OpenBallot, open_ballot, Permission.VOTE),
+        Route(callbacks.OpenRules, open_rules, Permission.VOTE, refresh=open_ballot),
+        Route(callbacks.CheckRoll, check_roll, Permission.VOTE, refresh=open_ballot),
+        Route(callbacks.OpenSeat, open_seat, Permission.VOTE, refresh=open_ballot),
+        Route(callbacks.Choose, choose, Permission.VOTE, refresh=open_ballot),
+        Route(callbacks.Cast, cast_vote, Permission.VOTE, refresh=open_ballot),
+        Route(callbacks.TakeLetter, take_letter, Permission.CALL_BALLOTS),
     ),
     history=(remember_votes,),
-    before_send={"vote": always},
+    before_send={"vote": always_send},
     personal_data=(list_own,),
     inquiry_topics={"ballot": Subject(name_subject, callbacks.OpenBallot)},
     message_handlers=(hear_vote,),

@@ -11,16 +11,16 @@ from bot.core.delivery.channel import NotDelivered
 from bot.core.inbound.events import Incoming, Pressed
 from bot.core.inbound.reply import files_of
 from bot.meetings.callbacks import TakeCalendar, TakeMaterials
-from bot.ui.callbacks import UnknownPress
+from bot.ui.callbacks import UnknownCallbackError
 from bot.ui.request import Sender
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 
     from bot.address import Address
-    from bot.core.file_store import Shelf
+    from bot.core.file_store import FileStore
     from bot.core.inbound.reply import Reply
-    from bot.ui.callbacks import Codec
+    from bot.ui.callbacks import CallbackCodec
     from bot.ui.rendering import Rendered
     from storage.database import Database
 
@@ -37,10 +37,12 @@ CALENDAR = "text/calendar; method={}; charset=utf-8"
 class Enclosures:
     """Collects what goes along, as much as a mailbox takes."""
 
-    def __init__(self, database: Database, shelf: Shelf, codec: Codec, look: Look) -> None:
+    def __init__(
+        self, database: Database, file_store: FileStore, codec: CallbackCodec, look: Look
+    ) -> None:
         """`look` shows what stands behind a button."""
         self._database = database
-        self._shelf = shelf
+        self._shelf = file_store
         self._codec = codec
         self._look = look
 
@@ -66,8 +68,8 @@ class Enclosures:
     ) -> AsyncIterator[Reply]:
         """Yield what the buttons show that do nothing but give a file."""
         for _, data, _ in (button for row in rendered.buttons for button in row):
-            with suppress(UnknownPress):
-                if data and isinstance(self._codec.read(data), given):
+            with suppress(UnknownCallbackError):
+                if data and isinstance(self._codec.decode(data), given):
                     pressed = Incoming(0, 0, Sender(to, ""), Pressed(data, ""))
                     if reply := await self._look(pressed):
                         yield reply

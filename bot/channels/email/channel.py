@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from bot.address import Address
     from bot.channels.email.attachments import Enclosures
-    from bot.ui.app_context import House
+    from bot.ui.app_context import AppContext
     from bot.ui.rendering import Rendered
     from storage.database import Database
     from storage.store import Store
@@ -44,7 +44,7 @@ class Place:
     answers: str = ""
 
 
-class Door:
+class EmailChannel:
     """Writes letters with links to the pages."""
 
     name = EMAIL
@@ -53,7 +53,7 @@ class Door:
         self,
         office: Office,
         database: Database,
-        house: House,
+        app_context: AppContext,
         enclosures: Enclosures,
         *,
         is_answered: bool,
@@ -61,7 +61,7 @@ class Door:
         """`is_answered` tells whether somebody reads what is answered to a letter."""
         self._office = office
         self._database = database
-        self._house = house
+        self._house = app_context
         self._enclosures = enclosures
         self._is_answered = is_answered
 
@@ -89,7 +89,7 @@ class Door:
     def _letter(self, rendered: Rendered, place: Place, mark: str, left: Sequence[str]) -> Letter:
         letter = letter_of(
             rendered,
-            pages=self._house.pages,
+            pages=self._house.public_url,
             ending=self._ending(place.language),
             mark=mark,
             missing=[self._left(name, place.language) for name in left],
@@ -99,12 +99,12 @@ class Door:
             subject=f"Re: {place.answers}" if place.answers else letter.subject,
             name=place.name,
             follows=place.follows,
-            settings=f"{self._house.pages}/p/{self._house.voice.codec.write(OpenNotifications())}",
+            settings=f"{self._house.public_url}/p/{self._house.renderer.codec.encode(OpenNotifications())}",
         )
 
     async def turn_away(self, to: Address, letter: str) -> None:
         """Answer the letter of somebody unknown; raises NotDelivered."""
-        said = self._house.plain(Text.of("letter-from-stranger", address=self._house.pages))
+        said = self._house.plain(Text.of("letter-from-stranger", address=self._house.public_url))
         subject = self._house.plain(Text("letter-from-stranger-subject"))
         await self._office.send(to, Letter(subject, said, follows=letter))
 
@@ -121,8 +121,8 @@ class Door:
 
     def _ending(self, language: Language) -> str:
         key = "letter-ending-reply" if self._is_answered else "letter-ending"
-        return self._house.voice.texts.plain(Text(key), language)
+        return self._house.renderer.texts.plain(Text(key), language)
 
     def _left(self, name: str, language: Language) -> str:
-        where = Text.of("letter-file-left", name=name, address=self._house.pages)
-        return self._house.voice.texts.plain(where, language)
+        where = Text.of("letter-file-left", name=name, address=self._house.public_url)
+        return self._house.renderer.texts.plain(where, language)

@@ -23,13 +23,13 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
     from datetime import datetime
 
-    from bot.channels.email.channel import Door
+    from bot.channels.email.channel import EmailChannel
     from bot.channels.email.parser import Received
-    from bot.core.file_store import Shelf
+    from bot.core.file_store import FileStore
     from bot.core.inbound.dispatch import Dispatch
     from bot.core.inbound.reply import Reply
     from bot.people.privacy.rules import Person
-    from bot.ui.app_context import House
+    from bot.ui.app_context import AppContext
     from storage.database import Database
     from storage.store import Store
 
@@ -58,20 +58,20 @@ class Intake:
         self,
         dispatch: Dispatch,
         database: Database,
-        shelf: Shelf,
-        door: Door,
+        file_store: FileStore,
+        door: EmailChannel,
         *,
         now: Callable[[], datetime],
-        house: House,
+        app_context: AppContext,
         served: Callable[[tuple[int, ...]], None],
     ) -> None:
         """`served` is told which receipts an answer has made needless."""
         self._dispatch = dispatch
         self._database = database
-        self._shelf = shelf
+        self._shelf = file_store
         self._door = door
         self._now = now
-        self._house = house
+        self._house = app_context
         self._served = served
         self._turned_away: list[datetime] = []
 
@@ -143,7 +143,9 @@ class Intake:
     async def _is_first_today(self, received: Received) -> bool:
         """Note, under a name that nobody can turn back, that an address is answered today."""
         now = self._now()
-        number = _number(self._house.disguise(f"{received.sender.value} {now.date().isoformat()}"))
+        number = _number(
+            self._house.hash_address(f"{received.sender.value} {now.date().isoformat()}")
+        )
         take = self._database.transaction
         return await take(lambda store: store.inbox.take(BY_LETTER, number, now))
 
@@ -161,6 +163,6 @@ def _replied_to(store: Store, received: Received, person_id: int) -> RepliedTo:
     for posted in map(store.letters.find_by_name, received.answers):
         if posted and posted.person_id == person_id and posted.body:
             told = Rendered.from_kept(posted.body)
-            presses = tuple(data for row in told.buttons for _, data, _ in row if data)
-            return RepliedTo(0, words(told.html), presses)
+            callbacks = tuple(data for row in told.buttons for _, data, _ in row if data)
+            return RepliedTo(0, words(told.html), callbacks)
     return RepliedTo(0, "")

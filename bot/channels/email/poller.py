@@ -10,7 +10,7 @@ import structlog
 from bot.address import EMAIL
 from bot.channels.email.imap import FAILURES
 from bot.channels.email.parser import read, returned
-from bot.core.worker import Loop, pause
+from bot.core.worker import Worker, pause
 from storage.database import Busy
 
 if TYPE_CHECKING:
@@ -31,7 +31,7 @@ EVERY = 30.0
 log = structlog.get_logger("veche.mailbox")
 
 
-class Correspondence(Loop):
+class Correspondence(Worker):
     """Takes in one letter after another; each is marked as read when that is committed."""
 
     name = "mailbox"

@@ -41,7 +41,7 @@ _FOR_GOOD = 500
 _STATUS = re.compile(r"\b[245]\.(\d{1,3}\.\d{1,3})\b")
 
 
-class PostOffice:
+class SmtpClient:
     """Hands letters to an SMTP server: `smtps://user:password@host:465` or `smtp://host:587`."""
 
     def __init__(self, url: str, sender: str, *, now: Callable[[], datetime]) -> None:

@@ -8,16 +8,16 @@ from bot.address import TELEGRAM
 
 if TYPE_CHECKING:
     from bot.address import Address
-    from bot.channels.telegram.sender import Speaker
+    from bot.channels.telegram.sender import TelegramSender
     from bot.ui.rendering import Rendered
 
 
-class Door:
+class TelegramChannel:
     """Sends and changes messages in the chats of Telegram."""
 
     name = TELEGRAM
 
-    def __init__(self, speaker: Speaker) -> None:
+    def __init__(self, speaker: TelegramSender) -> None:
         """Speak through a speaker."""
         self._speaker = speaker
 

@@ -30,9 +30,9 @@ from bot.core.inbound.events import (
     Typed,
     Unreadable,
 )
-from bot.ui.feature import Command, Placed
+from bot.ui.feature import ChatMembership, Command
 from bot.ui.parsing.text import tidy
-from bot.ui.request import Sender, Speaker
+from bot.ui.request import ForwardedFrom, Sender
 
 if TYPE_CHECKING:
     from telegram import ChatMemberUpdated, Update, User
@@ -79,7 +79,7 @@ def _member(update: Update) -> Incoming | None:
     return Incoming(update.update_id, change.chat.id, _sender(change.from_user), Reached(can))
 
 
-def _placed(change: ChatMemberUpdated) -> Placed:
+def _placed(change: ChatMemberUpdated) -> ChatMembership:
     """Read the bot's rights: an administrator may write in a group, but not in every channel."""
     member, chat = change.new_chat_member, change.chat
     is_channel = chat.type == Chat.CHANNEL
@@ -87,7 +87,7 @@ def _placed(change: ChatMemberUpdated) -> Placed:
         not is_channel or bool(member.can_post_messages)
     )
     title = tidy(chat.title or "")[:NAME_SHOWN].rstrip() or str(chat.id)
-    return Placed(chat.id, title, "channel" if is_channel else "group", can_post)
+    return ChatMembership(chat.id, title, "channel" if is_channel else "group", can_post)
 
 
 def _written(update: Update, message: Message) -> Incoming | None:
@@ -133,14 +133,14 @@ def _said(message: Message) -> Said:
     return _file(message) or Unreadable()
 
 
-def _speaker(message: Message) -> Speaker | None:
+def _speaker(message: Message) -> ForwardedFrom | None:
     """Return who wrote a message that was forwarded; people may hide all but their name."""
     origin = message.forward_origin
     if isinstance(origin, MessageOriginUser):
         sender = _sender(origin.sender_user)
-        return Speaker(sender.name, sender.address)
+        return ForwardedFrom(sender.name, sender.address)
     if isinstance(origin, MessageOriginHiddenUser):
-        return Speaker(tidy(origin.sender_user_name)[:NAME_SHOWN])
+        return ForwardedFrom(tidy(origin.sender_user_name)[:NAME_SHOWN])
     return None
 
 

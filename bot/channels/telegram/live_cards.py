@@ -12,7 +12,7 @@ import structlog
 
 from bot.address import telegram_account
 from bot.core.delivery.channel import NotDelivered, Outcome
-from bot.core.worker import Loop
+from bot.core.worker import Worker
 from storage.database import Busy
 
 if TYPE_CHECKING:
@@ -20,9 +20,9 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.channels.telegram.edit_locks import Turns
-    from bot.channels.telegram.sender import Speaker
+    from bot.channels.telegram.sender import TelegramSender
     from bot.core.delivery.channel import Failure
-    from bot.core.delivery.rate_limit import Pacing
+    from bot.core.delivery.rate_limit import RateLimiter
     from bot.core.inbound.reply import Reply
     from bot.ui.rendering import Rendered
     from storage.database import Database
@@ -39,7 +39,7 @@ _LASTING = frozenset({Outcome.RECIPIENT_GONE, Outcome.PAYLOAD_BAD})
 log = structlog.get_logger("veche.live")
 
 
-class Renewal(Loop):
+class LiveCardUpdater(Worker):
     """Keeps live cards up to date.
 
     A card is rendered by the button that shows it, with the rights of its reader, at most once in
@@ -53,8 +53,8 @@ class Renewal(Loop):
     def __init__(
         self,
         database: Database,
-        speaker: Speaker,
-        pacing: Pacing,
+        speaker: TelegramSender,
+        pacing: RateLimiter,
         *,
         turns: Turns,
         look: Callable[[LiveCard], Awaitable[Reply | None]],

@@ -16,7 +16,7 @@ from bot.core.delivery.channel import NotDelivered, Outcome
 from bot.core.inbound.events import Incoming, Pressed
 from bot.core.inbound.pending_reply import Saying
 from bot.core.inbound.reply import Reply, files_of, is_long
-from bot.reports.docx_process import NotWritten
+from bot.reports.docx_process import DocxError
 from bot.ui.permissions import Role
 from bot.ui.rendering import Rendered
 from bot.ui.screen import Text
@@ -25,11 +25,11 @@ if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterator, Sequence
 
     from bot.channels.telegram.edit_locks import Turns
-    from bot.channels.telegram.sender import Speaker
-    from bot.core.delivery.rate_limit import Pacing
+    from bot.channels.telegram.sender import TelegramSender
+    from bot.core.delivery.rate_limit import RateLimiter
     from bot.core.inbound.throttling import Flood
     from bot.ui.i18n import Language, Texts
-    from bot.ui.screen import Drawing, Paper
+    from bot.ui.screen import LazyFile, TextFile
 
 TRIES = 3
 SOON, SHOWN_FOR = 1.0, 4.0
@@ -58,8 +58,8 @@ class Answerer:
 
     def __init__(
         self,
-        speaker: Speaker,
-        pacing: Pacing,
+        speaker: TelegramSender,
+        pacing: RateLimiter,
         flood: Flood,
         *,
         turns: Turns,
@@ -187,7 +187,7 @@ class Answerer:
             return await self._said(chat_id, reply, "delivery-repeat" if is_repeat else "")
         try:
             *earlier, (name, content) = await self._drawn(chat_id, reply.paper)
-        except NotWritten:
+        except DocxError:
             return await self._said(chat_id, reply, "delivery-without-file")
         for other, drawn in earlier:
             await self._speaker.send_paper(chat_id, _WORDLESS, name=other, content=drawn)
@@ -198,7 +198,7 @@ class Answerer:
         mark = self._texts.say(Text(key), reply.language) if key else ""
         return await self._speaker.send(chat_id, reply.rendered, repeat_mark=mark)
 
-    async def _drawn(self, chat_id: int, paper: Paper | Drawing) -> list[tuple[str, bytes]]:
+    async def _drawn(self, chat_id: int, paper: TextFile | LazyFile) -> list[tuple[str, bytes]]:
         """Return the files; whoever waits long for them sees that they are on their way."""
         drawing = asyncio.ensure_future(files_of(paper))
         await asyncio.wait([drawing], timeout=SOON)

@@ -20,11 +20,11 @@ from bot.channels.telegram.failures import (
 )
 from bot.channels.telegram.message_layout import Part, inline, is_caption, parts_of
 from bot.core.delivery.channel import NotDelivered, Outcome
-from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.rate_limit import RateLimiter
 
 if TYPE_CHECKING:
     from bot.channels.telegram.uploads import Uploads
-    from bot.core.delivery.rate_limit import Allowance
+    from bot.core.delivery.rate_limit import ChatRateLimit
     from bot.ui.rendering import Rendered
 
 GONE = 0
@@ -35,17 +35,17 @@ T = TypeVar("T")
 _FINAL = (Outcome.RECIPIENT_GONE, Outcome.PAYLOAD_BAD)
 
 
-class Speaker:
+class TelegramSender:
     """Sends, edits and deletes messages; each of its errors is a NotDelivered, safe to log.
 
     It tells the pacing what got through and what was refused. Edits take their turns here, and so
     do all messages of a screen but the first, whose turn the caller takes.
     """
 
-    def __init__(self, client: Client, pacing: Pacing | None = None) -> None:
+    def __init__(self, client: Client, pacing: RateLimiter | None = None) -> None:
         """Speak through a client, at a pace that is shared with whoever else writes."""
         self._client = client
-        self._pacing = pacing or Pacing(NO_HURRY)
+        self._pacing = pacing or RateLimiter(NO_HURRY)
         self.uploads: Uploads | None = None
 
     async def ask(self, call: Callable[[Client], Awaitable[T]]) -> T:
@@ -245,7 +245,7 @@ class Speaker:
 
 
 @contextmanager
-def _noted(allowance: Allowance, chat_id: int, *, began: float) -> Iterator[None]:
+def _noted(allowance: ChatRateLimit, chat_id: int, *, began: float) -> Iterator[None]:
     """Note whether what is called in this block got through, or was refused for a while."""
     try:
         yield

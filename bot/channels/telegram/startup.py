@@ -9,13 +9,13 @@ from dataclasses import dataclass
 import structlog
 from telegram import BotCommand, BotCommandScopeAllPrivateChats
 
-from bot.channels.telegram.sender import Speaker
+from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.updates import ALLOWED_UPDATES, Intake
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.delivery.channel import NotDelivered, Outcome
 from bot.core.worker import pause
-from bot.ui.app_context import House
+from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
 from bot.ui.permissions import Role
 from bot.ui.screen import Text
@@ -31,9 +31,9 @@ log = structlog.get_logger("veche.introduction")
 class Introduction:
     """Makes the bot known to Telegram."""
 
-    speaker: Speaker
+    speaker: TelegramSender
     intake: Intake
-    house: House
+    house: AppContext
     commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]]
     settings: Settings
 
@@ -58,7 +58,7 @@ class Introduction:
             me = await self.speaker.ask(lambda client: client.get_me())
         except NotDelivered as trouble:
             if trouble.failure.outcome is Outcome.TOKEN_BAD:
-                raise Halt(REFUSED) from None
+                raise FatalError(REFUSED) from None
             raise
         self.house.identity.username = me.username or ""
         self.house.identity.link = f"https://t.me/{me.username}"
@@ -75,7 +75,7 @@ class Introduction:
     async def _describe(self, language: Language, code: str) -> None:
         """Say what the bot is for to people who open its chat, before they press Start."""
         said = Text.of("entrance-description", cluster=self.house.cluster_name)
-        words = self.house.voice.texts.plain(said, language)
+        words = self.house.renderer.texts.plain(said, language)
         await self.speaker.ask(
             lambda client: client.set_my_description(words, language_code=code or None)
         )

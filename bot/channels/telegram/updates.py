@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
     from bot.channels.telegram.client import Json
     from bot.channels.telegram.replies import Answerer
-    from bot.channels.telegram.sender import Speaker
+    from bot.channels.telegram.sender import TelegramSender
     from bot.core.delivery.channel import Failure
     from bot.core.failpoints import FailPoints
     from bot.core.inbound.dispatch import Dispatch
@@ -60,7 +60,7 @@ class Intake:
         self,
         dispatch: Dispatch,
         answerer: Answerer,
-        speaker: Speaker,
+        speaker: TelegramSender,
         *,
         failpoints: FailPoints,
         committed: Callable[[], None],
@@ -160,7 +160,7 @@ class Intake:
         if self._lanes.get(person) is lane:
             del self._lanes[person]
 
-    async def poll(self, speaker: Speaker, stop: asyncio.Event) -> None:
+    async def poll(self, speaker: TelegramSender, stop: asyncio.Event) -> None:
         """Ask for updates until `stop`; the offset moves on when a whole batch is committed."""
         offset: int | None = None
         while not stop.is_set():
@@ -169,7 +169,9 @@ class Intake:
                 offset = 1 + max(update["update_id"] for update in batch)
         await asyncio.gather(self._confirm(speaker, offset), self.finish())
 
-    async def _batch(self, speaker: Speaker, offset: int | None, stop: asyncio.Event) -> list[Json]:
+    async def _batch(
+        self, speaker: TelegramSender, offset: int | None, stop: asyncio.Event
+    ) -> list[Json]:
         seconds = 0 if self._trouble else POLL_SECONDS  # soon known whether updates come at all
         asking = asyncio.create_task(_updates(speaker, offset, seconds))
         stopping = asyncio.create_task(stop.wait())
@@ -220,7 +222,7 @@ class Intake:
             await pause(stop, PAUSE_AFTER_TROUBLE)
         return not troubles
 
-    async def _confirm(self, speaker: Speaker, offset: int | None) -> None:
+    async def _confirm(self, speaker: TelegramSender, offset: int | None) -> None:
         """Tell Telegram at the end what was taken in, so that it does not come again."""
         if offset is not None:
             try:
@@ -281,7 +283,7 @@ def _fitting(incoming: Incoming | None) -> Incoming | None:
     return incoming
 
 
-async def _updates(speaker: Speaker, offset: int | None, seconds: int) -> list[Json]:
+async def _updates(speaker: TelegramSender, offset: int | None, seconds: int) -> list[Json]:
     return await speaker.ask(
         lambda client: client.list_updates(offset, seconds=seconds, kinds=ALLOWED_UPDATES)
     )

@@ -11,16 +11,16 @@ from bot.core.delivery.channel import Failure, NotDelivered, Outcome
 from bot.core.file_store import OURS
 
 if TYPE_CHECKING:
-    from bot.core.file_store import Shelf
+    from bot.core.file_store import FileStore
     from storage.database import Database
 
 
 class Uploads:
     """Turns references of our own files into what Telegram takes."""
 
-    def __init__(self, shelf: Shelf, database: Database) -> None:
+    def __init__(self, file_store: FileStore, database: Database) -> None:
         """Upload from a shelf, and remember in the database how Telegram calls a file."""
-        self._shelf = shelf
+        self._shelf = file_store
         self._database = database
 
     async def held(self, reference: str) -> str | InputFile:

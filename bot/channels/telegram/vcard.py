@@ -9,13 +9,13 @@ from bot.core.delivery.channel import NotDelivered
 from bot.core.inbound.events import Incoming, SentFile
 
 if TYPE_CHECKING:
-    from bot.channels.telegram.sender import Speaker
+    from bot.channels.telegram.sender import TelegramSender
 
 LARGEST = 50_000
 """Photos make cards large; one of this size has said all that it says in words."""
 
 
-async def with_card(speaker: Speaker, incoming: Incoming) -> Incoming:
+async def with_card(speaker: TelegramSender, incoming: Incoming) -> Incoming:
     """Return the fact with the text of its card; without it when the file cannot be had."""
     said = incoming.said
     if not isinstance(said, SentFile) or not said.name.lower().endswith(".vcf"):

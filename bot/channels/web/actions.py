@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from bot.channels.web.login import Entry
     from bot.channels.web.rendering import Pages
     from bot.channels.web.screen_cache import Sheets
-    from bot.core.file_store import Shelf
+    from bot.core.file_store import FileStore
     from bot.core.inbound.dispatch import Dispatch
     from bot.core.inbound.events import Said
     from bot.core.inbound.reply import Reply
@@ -58,7 +58,7 @@ class Acts:
         database: Database,
         pages: Pages,
         entry: Entry,
-        shelf: Shelf,
+        file_store: FileStore,
         sheets: Sheets,
         *,
         committed: Callable[[], None],
@@ -68,7 +68,7 @@ class Acts:
         self._database = database
         self._pages = pages
         self._entry = entry
-        self._shelf = shelf
+        self._shelf = file_store
         self._sheets = sheets
         self._committed = committed
         self._last = 0

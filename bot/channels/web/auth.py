@@ -38,7 +38,7 @@ class Visitor:
         return self.called or self.address.value.partition("@")[0]
 
 
-class Doorkeeper:
+class Authenticator:
     """Signs and checks everything that a browser brings back."""
 
     def __init__(self, secret: str, *, is_secure: bool, is_framed: bool = False) -> None:

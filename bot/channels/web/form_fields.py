@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from bot.ui.forms.engine import Draft, Question
     from bot.ui.request import Request
 
-STEPS = frozenset(press.TAG for press in (Back, Skip, Keep, Leave))
+STEPS = frozenset(callback.TAG for callback in (Back, Skip, Keep, Leave))
 """Buttons that move the form: they stand below the field, apart from the answers."""
 
 _FILLS = {"name": "name", "position": "organization-title", "phone": "tel", "email": "email"}
@@ -82,7 +82,7 @@ def told_about(request: Request) -> str:
     if draft is None or not draft.subject:
         return ""
     try:
-        shown = request.house.forms[draft.form].fresh(request, draft.subject)
+        shown = request.app.forms[draft.form].refresh(request, draft.subject)
     except Refusal:
         return ""
     return request.rendered(shown, request.language).html
@@ -93,16 +93,16 @@ def find_asked(request: Request) -> Asked | None:
     draft = open_draft(request)
     if draft is None:
         return None
-    form = request.house.forms[draft.form].form
+    form = request.app.forms[draft.form].form
     question = question_at(form, draft) or (form.questions[0] if form.is_single else None)
     step = request.rendered(show_step(request, draft), request.language)
-    say = request.house.voice.texts.wording(request.language)
+    say = request.app.renderer.texts.wording(request.language)
     number, total = place_in(form, draft)
     asked = Asked(
         step.html,
         "" if form.is_single else say("form-step", step=number, total=total),
         say(f"form-name-{draft.form}"),
-        request.house.voice.codec.write(Resume(draft.subject, draft.form)),
+        request.app.renderer.codec.encode(Resume(draft.subject, draft.form)),
         draft.version,
     )
     if question is None and any(q.waits and q.takes is Takes.FILE for q in form.questions):

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
     from bot.address import Address
     from bot.channels.email.rendering import Letter
-    from bot.channels.web.auth import Doorkeeper
+    from bot.channels.web.auth import Authenticator
     from bot.channels.web.rendering import Pages
     from bot.core.inbound.throttling import Flood
     from bot.people.privacy.rules import Person
@@ -51,7 +51,7 @@ if TYPE_CHECKING:
     from starlette.requests import Request
     from starlette.responses import Response
 
-    from bot.channels.web.auth import Doorkeeper, Visitor
+    from bot.channels.web.auth import Authenticator, Visitor
     from bot.channels.web.embedding import Place
     from storage.database import Database
     from storage.store import Store
@@ -63,7 +63,7 @@ class Entry:
     """Recognises a browser, and keeps its session."""
 
     def __init__(
-        self, database: Database, door: Doorkeeper, place: Place, *, now: Callable[[], datetime]
+        self, database: Database, door: Authenticator, place: Place, *, now: Callable[[], datetime]
     ) -> None:
         """Lead whoever is not known to the login of a place."""
         self._database = database
@@ -170,7 +170,7 @@ class Login:
         self,
         database: Database,
         pages: Pages,
-        door: Doorkeeper,
+        door: Authenticator,
         entry: Entry,
         *,
         send: Callable[[Address, Letter], Awaitable[None]],
@@ -220,7 +220,7 @@ class Login:
 
     def _corrected(self, request: Request, refusal: Refusal, typed: str) -> Response:
         """Say what is wrong with an address; what was meant by it stands in the field already."""
-        said = self._pages.house.voice.texts.plain(refused(refusal), self._pages.spoken(request))
+        said = self._pages.house.renderer.texts.plain(refused(refusal), self._pages.spoken(request))
         return self._page(request, "", said=said, address=refusal.suggestion or typed)
 
     def _fault(self, request: Request, email: str) -> str:

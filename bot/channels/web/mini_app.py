@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from starlette.requests import Request
     from starlette.responses import Response
 
-    from bot.channels.web.auth import Doorkeeper
+    from bot.channels.web.auth import Authenticator
     from bot.channels.web.login import Entry
     from bot.channels.web.rendering import Pages
     from storage.database import Database
@@ -69,7 +69,7 @@ class MiniApp:
         self,
         database: Database,
         pages: Pages,
-        door: Doorkeeper,
+        door: Authenticator,
         entry: Entry,
         *,
         token: str,
@@ -127,5 +127,5 @@ def only_by_bot(pages: Pages) -> Callable[[Request], Awaitable[Response]]:
 
 def _opening(pages: Pages, request: Request, **given: object) -> Response:
     language = pages.spoken(request)
-    title, has_mail = pages.say("page-opening", language), EMAIL in pages.house.doors
+    title, has_mail = pages.say("page-opening", language), EMAIL in pages.house.channels
     return pages.draw("opening.html", language, title=title, has_mail=has_mail, **given)

@@ -10,9 +10,9 @@ from bot.channels.web.tables import table_of
 from bot.home.callbacks import OpenDesk
 from bot.home.menu.views import in_order
 from bot.people.callbacks import OpenTables
-from bot.ui.callbacks import UnknownPress
-from bot.ui.feature import always
-from bot.ui.permissions import MEMBERS, Action, Role
+from bot.ui.callbacks import UnknownCallbackError
+from bot.ui.feature import always_send
+from bot.ui.permissions import MEMBERS, Permission, Role
 from bot.ui.rendering import Rendered
 from bot.ui.screen import screen
 
@@ -21,11 +21,11 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.channels.web.form_fields import Asked
-    from bot.ui.callbacks import Press
+    from bot.ui.callbacks import Callback
     from bot.ui.feature import MenuEntry
     from bot.ui.i18n import Language
     from bot.ui.rendering import Row
-    from bot.ui.request import Occasion, Request
+    from bot.ui.request import Context, Request
     from storage.outbox import Notice
 
 BESIDE, ON_PAGE = 6, 20
@@ -118,7 +118,7 @@ def member(request: Request, at: str, files: Sequence[str] = ()) -> Member:
         ways(request, at),
         told,
         find_asked(request),
-        has_desk=request.may(Action.SEE_DESK),
+        has_desk=request.may(Permission.SEE_DESK),
         table=table_of(request, read(request, at)),
         files=named(request, [*files, *files_of(told)]),
     )
@@ -155,7 +155,7 @@ def label_of(rows: Sequence[Row], data: str) -> str:
 
 def tasks(request: Request) -> list[Task]:
     """Return what waits for whoever looks, what is due first in front."""
-    rows = in_order([row for desk in request.house.features.tasks for row in desk(request)])
+    rows = in_order([row for desk in request.app.features.tasks for row in desk(request)])
     return [
         Task(
             request.rendered(screen(row.text, buttons=[row.buttons]), request.language),
@@ -170,19 +170,21 @@ def awaits_decision(request: Request) -> bool:
     """Tell whether somebody has applied, and nothing is wanted of them before it is decided."""
     is_nothing_else = not request.actor.roles & (MEMBERS | {Role.ORGANISER, Role.SECRETARY})
     is_applicant = Role.APPLICANT in request.actor.roles and is_nothing_else
-    return is_applicant and not any(desk(request) for desk in request.house.features.tasks)
+    return is_applicant and not any(desk(request) for desk in request.app.features.tasks)
 
 
-def _as_of_now(occasion: Occasion, person: int, notice: Notice) -> Told:
+def _as_of_now(context: Context, person: int, notice: Notice) -> Told:
     shown = Rendered.from_kept(notice.body)
-    if occasion.house.features.before_send.get(notice.kind, always)(occasion, person, notice.about):
+    if context.app.features.before_send.get(notice.kind, always_send)(
+        context, person, notice.about
+    ):
         return Told(notice.id, notice.at, shown)
     return Told(notice.id, notice.at, replace(shown, buttons=()), is_settled=bool(shown.buttons))
 
 
 def ways(request: Request, at: str) -> list[Way]:
     """Return the lines that somebody may follow; `at` is the press that led to this page."""
-    entries = [entry for entry in request.house.entries if entry.is_for(request.actor)]
+    entries = [entry for entry in request.app.entries if entry.is_for(request.actor)]
     entries.sort(key=lambda entry: entry.place)
     here = _section(entries, read(request, at))
     found = [_way(request, entry, is_here=entry is here) for entry in entries]
@@ -191,34 +193,34 @@ def ways(request: Request, at: str) -> list[Way]:
 
 
 def _way(request: Request, entry: MenuEntry, *, is_here: bool) -> Way:
-    data = request.house.voice.codec.write(entry.press)
+    data = request.app.renderer.codec.encode(entry.callback)
     is_foremost = entry.place < FOREMOST
-    if isinstance(entry.press, OpenDesk):
-        waiting = sum(len(desk(request)) for desk in request.house.features.tasks)
+    if isinstance(entry.callback, OpenDesk):
+        waiting = sum(len(desk(request)) for desk in request.app.features.tasks)
         return Way(entry.label, data, "/", is_here=is_here, waiting=waiting)
-    path = "/table/participants" if isinstance(entry.press, OpenTables) else ""
+    path = "/table/participants" if isinstance(entry.callback, OpenTables) else ""
     return Way(entry.label, data, path, is_foremost, is_here)
 
 
-def read(request: Request, data: str) -> Press | None:
+def read(request: Request, data: str) -> Callback | None:
     try:
-        return request.house.voice.codec.read(data)
-    except UnknownPress:
+        return request.app.renderer.codec.decode(data)
+    except UnknownCallbackError:
         return None
 
 
-def _section(entries: list[MenuEntry], press: Press | None) -> MenuEntry | None:
+def _section(entries: list[MenuEntry], callback: Callback | None) -> MenuEntry | None:
     """Return the entry to which a page belongs: the one whose story is its own, or its wing's."""
-    if press is None:
+    if callback is None:
         return None
-    nearest = max(entries, key=lambda entry: _shared(entry.press, press), default=None)
-    if nearest is None or _shared(nearest.press, press) < _WING:
+    nearest = max(entries, key=lambda entry: _shared(entry.callback, callback), default=None)
+    if nearest is None or _shared(nearest.callback, callback) < _WING:
         return None
-    wing = [entry for entry in entries if _shared(entry.press, press) >= _WING]
-    return nearest if len(wing) == 1 or _shared(nearest.press, press) > _WING else None
+    wing = [entry for entry in entries if _shared(entry.callback, callback) >= _WING]
+    return nearest if len(wing) == 1 or _shared(nearest.callback, callback) > _WING else None
 
 
-def _shared(one: Press, other: Press) -> int:
+def _shared(one: Callback, other: Callback) -> int:
     """Count the folders that two presses share: `bot.meetings.card` and `bot.meetings.replies`."""
     rooms = zip(type(one).__module__.split("."), type(other).__module__.split("."), strict=False)
     return next((n for n, (a, b) in enumerate(rooms) if a != b), _WING + 1)

@@ -29,13 +29,13 @@ if TYPE_CHECKING:
     from markupsafe import Markup
     from starlette.requests import Request as Browsed
 
-    from bot.channels.web.auth import Doorkeeper, Visitor
+    from bot.channels.web.auth import Authenticator, Visitor
     from bot.channels.web.embedding import Place
     from bot.channels.web.navigation import Member
     from bot.channels.web.screen_cache import Sheet
     from bot.core.inbound.dispatch import Dispatch
     from bot.core.inbound.throttling import Flood
-    from bot.ui.app_context import House
+    from bot.ui.app_context import AppContext
     from bot.ui.rendering import Rendered
     from bot.ui.request import Request
 
@@ -52,15 +52,15 @@ class Pages:
     def __init__(
         self,
         dispatch: Dispatch,
-        house: House,
-        door: Doorkeeper,
+        app_context: AppContext,
+        door: Authenticator,
         place: Place,
         *,
         flood: Flood,
     ) -> None:
         """The first press on a page that was drawn is free."""
         self._dispatch = dispatch
-        self.house = house
+        self.house = app_context
         self._door = door
         self.place = place
         self._flood = flood
@@ -109,7 +109,7 @@ class Pages:
         self, asked: Browsed, visitor: Visitor, *, alert: Callable[[], str]
     ) -> Response | None:
         """Draw what waits for somebody, below an alert; None for whoever has no desk."""
-        desk = self.house.voice.codec.write(OpenDesk())
+        desk = self.house.renderer.codec.encode(OpenDesk())
 
         def unit(request: Request) -> tuple[Member, list[navigation.Task]]:
             member = navigation.member(request, desk)
@@ -159,7 +159,7 @@ class Pages:
             is_step=lambda data: data.partition(":")[0] in STEPS,
             is_sending=lambda data: data.lstrip("=").partition(":")[0] in FINAL,
             mini_app=self.house.mini_app,
-            menu=self.house.voice.codec.write(OpenMenu()),
+            menu=self.house.renderer.codec.encode(OpenMenu()),
             **given,
         )
 
@@ -184,11 +184,11 @@ class Pages:
         return guessed(asked.headers.get("accept-language", ""), self.house.default_language)
 
     def say(self, key: str, language: Language, **values: object) -> str:
-        return self.house.voice.texts.plain(Text.of(key, **values), language)
+        return self.house.renderer.texts.plain(Text.of(key, **values), language)
 
     def draw(self, template: str, language: Language, **given: object) -> Response:
         """Fill a template in a language."""
-        texts, place = self.house.voice.texts, self.place
+        texts, place = self.house.renderer.texts, self.place
         say = texts.wording(language)
 
         def written(words: str) -> Markup:

@@ -20,7 +20,7 @@ from bot.channels.web.tables import Tables
 from bot.core.file_store import LARGEST
 from bot.core.inbound.events import Pressed
 from bot.core.inbound.reply import files_of
-from bot.reports.docx_process import NotWritten
+from bot.reports.docx_process import DocxError
 from bot.ui.feature import Command
 from storage.database import WouldWrite
 
@@ -30,13 +30,13 @@ if TYPE_CHECKING:
     from starlette.requests import Request
     from starlette.responses import Response
 
-    from bot.channels.web.auth import Doorkeeper, Visitor
+    from bot.channels.web.auth import Authenticator, Visitor
     from bot.channels.web.login import Answer, Entry
     from bot.channels.web.rendering import Pages
-    from bot.core.file_store import Shelf
+    from bot.core.file_store import FileStore
     from bot.core.inbound.dispatch import Dispatch
     from bot.core.inbound.events import Said
-    from bot.ui.screen import Drawing, Paper
+    from bot.ui.screen import LazyFile, TextFile
     from storage.database import Database
 
 MAX_UPLOAD_BYTES = 3 * LARGEST
@@ -51,9 +51,9 @@ class Site:
         dispatch: Dispatch,
         database: Database,
         pages: Pages,
-        door: Doorkeeper,
+        door: Authenticator,
         entry: Entry,
-        shelf: Shelf,
+        file_store: FileStore,
         *,
         committed: Callable[[], None],
     ) -> None:
@@ -64,11 +64,11 @@ class Site:
         self._place = pages.place
         self._door = door
         self._entry = entry
-        self._shelf = shelf
+        self._shelf = file_store
         self._sheets = Sheets()
         self._tables = Tables(dispatch, pages)
         self._acts = Acts(
-            dispatch, database, pages, entry, shelf, self._sheets, committed=committed
+            dispatch, database, pages, entry, file_store, self._sheets, committed=committed
         )
         self._known: Callable[[Answer], Callable[..., object]] = partial(
             entry.known, refuse=self._acts.refuse, refuse_long_text=self._acts.refuse_long_text
@@ -177,14 +177,14 @@ class Site:
         return await self._drawn(request, visitor, reply.paper if reply else None, of=of)
 
     async def _drawn(
-        self, request: Request, visitor: Visitor, paper: Paper | Drawing | None, *, of: str
+        self, request: Request, visitor: Visitor, paper: TextFile | LazyFile | None, *, of: str
     ) -> Response:
         """Hand out a file; where it cannot be written, the page `of` which it is says so."""
         if paper is None:
             return self._place.lead(of)
         try:
             return self._saved(await files_of(paper))
-        except NotWritten:
+        except DocxError:
             return await self._acts.again(request, visitor, "page-without-file", at=of)
 
     async def _file(self, request: Request, visitor: Visitor) -> Response:

@@ -13,7 +13,7 @@ from bot.ui.parsing.rich_text import words
 if TYPE_CHECKING:
     from bot.core.inbound.reply import Reply
     from bot.ui.rendering import Rendered, Row
-    from bot.ui.screen import Drawing, Paper
+    from bot.ui.screen import LazyFile, TextFile
 
 _MOST = 10_000
 
@@ -46,7 +46,7 @@ class Sheets:
     def __init__(self) -> None:
         """Begin with empty pages."""
         self._last: OrderedDict[str, Sheet] = OrderedDict()
-        self._papers: dict[str, Paper | Drawing] = {}
+        self._papers: dict[str, TextFile | LazyFile] = {}
 
     def last(self, key: str, *, is_member: bool) -> Sheet | None:
         """Return what is shown now; a sentence above it is said once."""
@@ -100,7 +100,7 @@ class Sheets:
         rows = self._last.get(key, Sheet("")).buttons
         return next((data for row in rows for _, data, _ in row if data.startswith(f"{tag}:")), "")
 
-    def paper(self, key: str) -> Paper | Drawing | None:
+    def paper(self, key: str) -> TextFile | LazyFile | None:
         """Return the file that the last answer brought."""
         return self._papers.get(key)
 
@@ -116,7 +116,7 @@ def _with_fault_apart(shown: Sheet, typed: str) -> Sheet:
 
 
 def sheet(
-    rendered: Rendered, *, paper: Paper | Drawing | None = None, alert: str = "", at: str = ""
+    rendered: Rendered, *, paper: TextFile | LazyFile | None = None, alert: str = "", at: str = ""
 ) -> Sheet:
     """Lay out a screen; the keys that a chat puts in place of its keyboard are answers."""
     return Sheet(

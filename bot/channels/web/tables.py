@@ -15,8 +15,8 @@ from bot.people.callbacks import OpenList, OpenTables
 from bot.reports.spreadsheet_writer import workbook
 from bot.roadmap.callbacks import OpenRoadmap
 from bot.threads import run_in_thread
-from bot.ui.callbacks import Press
-from bot.ui.permissions import Action
+from bot.ui.callbacks import Callback
+from bot.ui.permissions import Permission
 from bot.ui.request import Sender
 
 if TYPE_CHECKING:
@@ -98,12 +98,12 @@ def shown(cell: Cell) -> str:
     return said if len(said) <= LONGEST_CELL else f"{said[:LONGEST_CELL].rstrip()}…"
 
 
-def table_of(request: Request, press: Press | None) -> str:
+def table_of(request: Request, callback: Callback | None) -> str:
     """Return the address of the table that says the same as a card, for those who may see it."""
-    if press is None or not request.may(Action.KEEP_REGISTER):
+    if callback is None or not request.may(Permission.KEEP_REGISTER):
         return ""
-    write = request.house.voice.codec.write
-    match press:
+    write = request.app.renderer.codec.encode
+    match callback:
         case OpenReplies(meeting_id=id_) | Manage(meeting_id=id_):
             return f"/table/replies?of={write(OpenReplies(id_))}"
         case OpenVotes(ballot_id=id_):
@@ -111,7 +111,7 @@ def table_of(request: Request, press: Press | None) -> str:
         case OpenReport(announcement_id=id_):
             return f"/table/deliveries?of={write(OpenReport(id_, 0))}"
     alone = {OpenList: "participants", OpenRegister: "decisions", OpenRoadmap: "roadmap"}
-    name = alone.get(type(press))
+    name = alone.get(type(callback))
     return f"/table/{name}" if name else ""
 
 
@@ -128,7 +128,7 @@ class Tables:
         table, view = await self._made(asked, visitor), View.asked_by(asked.query_params)
         if table is None:
             return self._pages.place.lead("/now")
-        at = self._house.voice.codec.write(OpenTables())
+        at = self._house.renderer.codec.encode(OpenTables())
         member, cards = await self._pages.surrounded(visitor, asked, at), self._cards(table)
         found = view.of_table(table, cards)
         subjects = {card: row[0] for row, card in zip(table.rows, cards, strict=True) if card}
@@ -162,16 +162,16 @@ class Tables:
         return handed([(name, content)], self._pages.place.headers)
 
     def _cards(self, table: Table) -> list[str]:
-        write = self._house.voice.codec.write
+        write = self._house.renderer.codec.encode
         opens = table.opens or [None] * len(table.rows)
-        return [write(each) if isinstance(each, Press) else "" for each in opens]
+        return [write(each) if isinstance(each, Callback) else "" for each in opens]
 
     async def _made(self, asked: Asked, visitor: Visitor) -> Table | None:
         """Return a table as things stand now; None for those who may not see it."""
         make = self._house.features.exports.get(asked.path_params["name"])
 
         def unit(request: Request) -> Table | None:
-            is_theirs = make is not None and request.may(Action.KEEP_REGISTER)
+            is_theirs = make is not None and request.may(Permission.KEEP_REGISTER)
             return make(request, request.language) if make and is_theirs else None
 
         return await self._dispatch.look_into(Sender(visitor.address, ""), unit)

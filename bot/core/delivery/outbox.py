@@ -15,7 +15,7 @@ import structlog
 
 from bot.announcements.sending.rules import REFUSALS_OF_A_POISON
 from bot.core.delivery.channel import Channel, Failure, NotDelivered, Outcome
-from bot.core.delivery.rate_limit import Pacing, Place
+from bot.core.delivery.rate_limit import Place, RateLimiter
 from bot.core.delivery.retry import (
     TOKEN_IS_TRIED_AGAIN_AFTER,
     Outages,
@@ -23,12 +23,12 @@ from bot.core.delivery.retry import (
     verdict_on_death,
 )
 from bot.core.failpoints import FailPoints
-from bot.core.worker import LOOKS_EVERY, Loop, pause
-from bot.ui.app_context import House
-from bot.ui.feature import BeforeSend, always
+from bot.core.worker import LOOKS_EVERY, Worker, pause
+from bot.ui.app_context import AppContext
+from bot.ui.feature import BeforeSend, always_send
 from bot.ui.i18n import Language
 from bot.ui.rendering import Rendered
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 from bot.ui.screen import Text
 from storage.database import Busy, Database
 from storage.outbox import Delivery, Said, State, Verdict, Waiting, Way, Words
@@ -47,13 +47,13 @@ EVER = datetime.max.replace(tzinfo=UTC)
 
 _LOG = logging.getLogger(__name__)
 
-OF_THE_HOUSE: dict[str, BeforeSend] = {"receipt": always, "fault": always}
+OF_THE_HOUSE: dict[str, BeforeSend] = {"receipt": always_send, "fault": always_send}
 """Messages that no feature plans: what a formal act is answered with, and a bug."""
 
 log = structlog.get_logger("veche.outbox")
 
 
-class Postman(Loop):
+class OutboxWorker(Worker):
     """Sends what the outbox holds by one door; each door has one postman.
 
     An attempt is committed before its call. A message that was being sent when the process ended
@@ -66,9 +66,9 @@ class Postman(Loop):
         self,
         database: Database,
         channel: Channel,
-        pacing: Pacing,
+        pacing: RateLimiter,
         *,
-        house: House,
+        app_context: AppContext,
         now: Callable[[], datetime],
         chance: Callable[[], float] = random.random,
         failpoints: FailPoints,
@@ -83,7 +83,7 @@ class Postman(Loop):
         self._database = database
         self._channel = channel
         self._pacing = pacing
-        self._house = house
+        self._house = app_context
         self._now = now
         self._chance = chance
         self._failpoints = failpoints
@@ -145,7 +145,9 @@ class Postman(Loop):
             "resting": self._pacing.resting(),
             "many": max(0, min(self._pacing.places(), room)),
             "is_alone": not in_the_air,
-            "way": Way(self._channel.name, self._house.doors, self._outages.list_down(self._now())),
+            "way": Way(
+                self._channel.name, self._house.channels, self._outages.list_down(self._now())
+            ),
         }
 
         def unit(store: Store) -> list[Delivery]:
@@ -153,7 +155,7 @@ class Postman(Loop):
             for delivery, verdict in landed:
                 self._record(store, delivery, verdict, now)
             self._settle_stranded(store, now)
-            words = true_words(Occasion(now, store, self._house))
+            words = true_words(Context(now, store, self._house))
             claimed = store.deliveries.claim(now, words=words, **wanted)
             is_cut_short = len(claimed) == wanted["many"]
             self._is_more = is_cut_short or store.deliveries.is_any_due(now)
@@ -175,7 +177,7 @@ class Postman(Loop):
         """
         if verdict.outcome == Outcome.RECIPIENT_GONE:
             store.people.mark_unreachable(delivery.person_id, now, by=self._channel.name)
-            if store.people.has_door(delivery.person_id, self._house.doors):
+            if store.people.has_door(delivery.person_id, self._house.channels):
                 verdict = replace(verdict, state=State.READY, not_before=now)
         if not store.attempts.conclude(delivery, verdict, now):
             return
@@ -186,7 +188,7 @@ class Postman(Loop):
         if verdict.outcome == Outcome.PAYLOAD_BAD:
             refused = store.attempts.campaign_refused(delivery, times=REFUSALS_OF_A_POISON)
             if refused:
-                store.due_work.schedule(CAMPAIGN_REFUSED, str(refused), now)
+                store.jobs.schedule(CAMPAIGN_REFUSED, str(refused), now)
 
     def _settle_stranded(self, store: Store, now: datetime) -> None:
         """Settle messages that a dead process was sending: all at the start, then by lease."""
@@ -244,7 +246,7 @@ class Postman(Loop):
             change = self._channel.take_back if delivery.removes else self._channel.replace
             return (await change(delivery.address, delivery.edits, rendered),)
         language = Language(delivery.language)
-        say = self._house.voice.texts.say
+        say = self._house.renderer.texts.say
         mark = say(Text("delivery-repeat"), language) if delivery.maybe else ""
         rendered = Rendered.from_kept(delivery.body)
         return await self._channel.send_all(
@@ -293,17 +295,17 @@ def _keep_card(store: Store, delivery: Delivery, message_id: int, now: datetime)
         store.live_cards.lay_down(delivery.person_id, message_id, live, now)
 
 
-def true_words(occasion: Occasion) -> Words:
+def true_words(context: Context) -> Words:
     """Return what says, in one transaction, how a message reads now, and whether it is needed.
 
     One whose question fails goes as it is: a bad row must not keep all others back.
     """
 
     def say(waiting: Waiting) -> Said | None:
-        if occasion.house.features.before_send.get(waiting.kind, always) is always:
+        if context.app.features.before_send.get(waiting.kind, always_send) is always_send:
             return Said(waiting.body)
         try:
-            return _say(occasion, waiting)
+            return _say(context, waiting)
         except Busy:
             raise
         except Exception as bug:
@@ -313,18 +315,18 @@ def true_words(occasion: Occasion) -> Words:
     return say
 
 
-def _say(occasion: Occasion, waiting: Waiting) -> Said | None:
-    still = occasion.house.features.before_send[waiting.kind]
-    answer = still(occasion, waiting.person_id, waiting.about)
+def _say(context: Context, waiting: Waiting) -> Said | None:
+    still = context.app.features.before_send[waiting.kind]
+    answer = still(context, waiting.person_id, waiting.about)
     if answer is False:
         return None
-    if (together := occasion.house.features.digests.get(waiting.kind)) is not None:
-        beside = occasion.store.deliveries.list_beside(waiting, occasion.now)
-        if others := [w for w in beside if still(occasion, w.person_id, w.about)]:
-            screen = together(occasion, waiting.person_id, [w.about for w in (waiting, *others)])
-            return Said(_kept(occasion, screen, waiting), tuple(w.id for w in others))
-    return Said(waiting.body if answer is True else _kept(occasion, answer, waiting))
+    if (together := context.app.features.digests.get(waiting.kind)) is not None:
+        beside = context.store.deliveries.list_beside(waiting, context.now)
+        if others := [w for w in beside if still(context, w.person_id, w.about)]:
+            screen = together(context, waiting.person_id, [w.about for w in (waiting, *others)])
+            return Said(_kept(context, screen, waiting), tuple(w.id for w in others))
+    return Said(waiting.body if answer is True else _kept(context, answer, waiting))
 
 
-def _kept(occasion: Occasion, screen: Screen, waiting: Waiting) -> str:
-    return occasion.house.voice.render(screen, Language(waiting.language)).kept()
+def _kept(context: Context, screen: Screen, waiting: Waiting) -> str:
+    return context.app.renderer.render(screen, Language(waiting.language)).to_json()

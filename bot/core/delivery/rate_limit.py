@@ -36,7 +36,7 @@ class Place:
     at: float
 
 
-class Pacing:
+class RateLimiter:
     """Everybody who writes shares one bot and its limits; all waits are in seconds of `clock`.
 
     An answer stands in line for its turn: whoever has waited longest goes first. The outbox sends
@@ -60,8 +60,8 @@ class Pacing:
         self._lately: deque[Place] = deque()
         self._line: list[tuple[float, int]] = []
         self._numbers = count()
-        self.messages = Allowance(clock, private=TO_A_PERSON, group=TO_A_GROUP)
-        self.edits = Allowance(clock, private=EDITS, group=TO_A_GROUP)
+        self.messages = ChatRateLimit(clock, private=TO_A_PERSON, group=TO_A_GROUP)
+        self.edits = ChatRateLimit(clock, private=EDITS, group=TO_A_GROUP)
         self._outbox_shut_until = clock()
         self._tried_at, self._tries_after = clock(), SHORTEST_PROBE
 
@@ -189,7 +189,7 @@ class Pacing:
         return left if left > _AT_ONCE else 0.0
 
 
-class Allowance:
+class ChatRateLimit:
     """So many messages in so many seconds for each chat, and none while it is paused.
 
     A refusal pauses the chat that it concerns. Only when several chats were refused in a row, and

@@ -12,8 +12,8 @@ from bot.core.inbound.events import Incoming, InGroup, Pressed, Reached, Said, t
 from bot.core.inbound.form_input import CutMessages
 from bot.core.inbound.reply import Reply, is_document, note_screen
 from bot.core.inbound.router import Router, offered
-from bot.core.inbound.throttling import Documents, Flood, Reaction
-from bot.ui.callbacks import UnknownPress, is_lasting
+from bot.core.inbound.throttling import DoubleTapGuard, Flood, Reaction
+from bot.ui.callbacks import UnknownCallbackError, is_lasting
 from bot.ui.feature import Command
 from bot.ui.i18n import Language, guessed
 from bot.ui.parsing.text import LONGEST_MESSAGE
@@ -28,14 +28,16 @@ if TYPE_CHECKING:
 
     from bot.core.inbound.form_input import OpenForms
     from bot.people.privacy.rules import Standing
-    from bot.ui.app_context import House
+    from bot.ui.app_context import AppContext
     from bot.ui.forms.engine import Draft
     from storage.database import Database
     from storage.live_cards import LiveCard
     from storage.store import Store
 
 _MOST_PEOPLE = 1_000
-_TEXT_TOO_LONG = Screen((Text.of("text-too-long", limit=LONGEST_MESSAGE),), kept=True, refused=True)
+_TEXT_TOO_LONG = Screen(
+    (Text.of("text-too-long", limit=LONGEST_MESSAGE),), send_as_new=True, refused=True
+)
 T = TypeVar("T")
 
 log = structlog.get_logger(__name__)
@@ -47,7 +49,7 @@ class Dispatch:
     def __init__(
         self,
         database: Database,
-        house: House,
+        app_context: AppContext,
         open_forms: OpenForms,
         *,
         now: Callable[[], datetime],
@@ -56,12 +58,12 @@ class Dispatch:
     ) -> None:
         """`now` is read once in each transaction, right after its BEGIN."""
         self._database = database
-        self._house = house
-        self._router = Router(house)
+        self._house = app_context
+        self._router = Router(app_context)
         self._now = now
         self._flood = flood
         self._cut_messages = CutMessages()
-        self._documents = Documents()
+        self._documents = DoubleTapGuard()
         self._forms = open_forms
         self._pressed: dict[Address, datetime] = {}
         self._bot_id = bot_id
@@ -134,7 +136,7 @@ class Dispatch:
             shown = self._router.shown_again(request, card.press)
             if shown is None:
                 return None
-            return self._reply(request, replace(shown, lasts=is_lasting(card.press)), None)
+            return self._reply(request, replace(shown, permanent=is_lasting(card.press)), None)
 
         return await self._database.read(unit)
 
@@ -162,10 +164,10 @@ class Dispatch:
     def only_shows(self, data: str) -> bool:
         """Tell whether a button leads somewhere and changes nothing."""
         try:
-            press = self._house.voice.codec.read(data)
-        except UnknownPress:
+            callback = self._house.renderer.codec.decode(data)
+        except UnknownCallbackError:
             return False
-        return self._house.routes[type(press)].only_shows
+        return self._house.routes[type(callback)].only_shows
 
     def _costs(self, incoming: Incoming, draft: Draft | None, *, is_new: bool) -> bool:
         if not is_new:
@@ -200,14 +202,14 @@ class Dispatch:
         rendered, lasts = request.rendered(answer, language), is_document(request, answer, said)
         return Reply(
             rendered=rendered.lasting() if lasts else rendered,
-            kept=answer.kept or answer.lasts,
-            paper=answer.paper,
+            kept=answer.send_as_new or answer.permanent,
+            paper=answer.file,
             receipts=tuple(request.receipts),
             roles=request.actor.roles,
             language=language,
             lasts=lasts,
-            renews=answer.renews,
-            moves_on=answer.moves_on,
+            renews=answer.edit_in_place,
+            moves_on=answer.remove_buttons,
             refused=answer.refused,
         )
 
@@ -261,7 +263,7 @@ def _report_fault(request: Request, bug: Exception, code: str) -> None:
     notice = screen(Text.of("fault-notice", code=code, kind=type(bug).__name__))
     about = f"{type(bug).__name__}:{request.today.isoformat()}"
     for organiser in request.store.organisers.list_all():
-        request.tell(organiser, notice, kind="fault", about=about)
+        request.notify(organiser, notice, kind="fault", key=about)
 
 
 def _warning(said: object) -> Screen:

@@ -7,9 +7,9 @@ from datetime import UTC, datetime
 
 from bot.address import Address
 from bot.ui.callbacks import is_lasting
-from bot.ui.feature import Command, Placed
+from bot.ui.feature import ChatMembership, Command
 from bot.ui.parsing.rich_text import words
-from bot.ui.request import Sender, Speaker
+from bot.ui.request import ForwardedFrom, Sender
 
 
 @dataclass(frozen=True)
@@ -54,7 +54,7 @@ class Typed:
     html: str = field(default="", compare=False)
     message_id: int = field(default=0, compare=False)
     replied_to: RepliedTo | None = field(default=None, compare=False)
-    speaker: Speaker | None = field(default=None, compare=False)
+    speaker: ForwardedFrom | None = field(default=None, compare=False)
     is_sought: bool = field(default=False, compare=False)
     asked: int | None = field(default=None, compare=False)
 
@@ -144,7 +144,7 @@ Said = (
     | Edited
     | Reached
     | InGroup
-    | Placed
+    | ChatMembership
 )
 
 

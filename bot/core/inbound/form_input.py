@@ -9,12 +9,12 @@ from datetime import datetime, timedelta
 from bot.address import Address
 from bot.core.inbound.events import Edited, Incoming, Mailed, SentFile, SharedContact, Typed
 from bot.refusal import Refusal
-from bot.ui.feature import Unasked
+from bot.ui.feature import FreeMessage
 from bot.ui.forms import engine as forms
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.multi_message import gathered
 from bot.ui.forms.services import take_answer, take_navigation, take_part
-from bot.ui.parsing.rich_text import Written, words
+from bot.ui.parsing.rich_text import RichText, words
 from bot.ui.parsing.text import LONGEST_MESSAGE
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Tappable, Text, screen
@@ -58,15 +58,15 @@ def at_its_question(request: Request, said: object, form: forms.Form, draft: Dra
     return draft
 
 
-def unasked(said: object) -> Unasked | None:
+def unasked(said: object) -> FreeMessage | None:
     """Return a message that answers no open question, as features are asked about it."""
     now = said.now if isinstance(said, Edited) else said
     if isinstance(now, Mailed):
-        written = Written(html.escape(now.text, quote=False), " ".join(now.files))
-        return Unasked(0, written, letter=(now.name, now.subject))
+        written = RichText(html.escape(now.text, quote=False), " ".join(now.files))
+        return FreeMessage(0, written, letter=(now.name, now.subject))
     if not isinstance(now, Typed | SentFile):
         return None
-    message, is_edited = Unasked(now.message_id, _written(now)), isinstance(said, Edited)
+    message, is_edited = FreeMessage(now.message_id, _written(now)), isinstance(said, Edited)
     if isinstance(now, SentFile):
         return replace(message, album=now.album, file_name=now.name, is_edited=is_edited)
     loose = replace(message, speaker=now.speaker, is_sought=now.is_sought)
@@ -160,8 +160,10 @@ def _is_part(said: Typed | SentFile, question: forms.Question | None) -> bool:
     return isinstance(said, SentFile) and bool(said.album or (may_gather and not said.caption))
 
 
-def _written(said: Typed | SentFile) -> Written:
-    return Written(said.html) if isinstance(said, Typed) else Written(said.caption, said.reference)
+def _written(said: Typed | SentFile) -> RichText:
+    return (
+        RichText(said.html) if isinstance(said, Typed) else RichText(said.caption, said.reference)
+    )
 
 
 def _expected(question: forms.Question | None) -> str:

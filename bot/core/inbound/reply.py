@@ -13,7 +13,7 @@ from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import words
 from bot.ui.parsing.text import LONGEST_MESSAGE
 from bot.ui.permissions import Role
-from bot.ui.screen import Drawing, Paper, Screen
+from bot.ui.screen import LazyFile, Screen, TextFile
 
 if TYPE_CHECKING:
     from bot.core.inbound.events import Said
@@ -36,7 +36,7 @@ class Reply:
 
     rendered: Rendered
     kept: bool = False
-    paper: Paper | Drawing | None = None
+    paper: TextFile | LazyFile | None = None
     receipts: tuple[int, ...] = ()
     roles: frozenset[Role] = frozenset()
     language: Language = Language.RU
@@ -70,9 +70,9 @@ def is_document(request: Request, answer: Screen, said: Said | None) -> bool:
     A receipt is one, but for a card that changes by itself. A document whose buttons change, or
     that is renewed, stays one.
     """
-    if answer.lasts or (request.receipts and not answer.live):
+    if answer.permanent or (request.receipts and not answer.live):
         return True
-    stays = answer.renews or not answer.paragraphs
+    stays = answer.edit_in_place or not answer.paragraphs
     return stays and isinstance(said, Pressed) and said.is_on_document
 
 
@@ -103,17 +103,19 @@ def is_long(rendered: Rendered) -> bool:
     return len(words(rendered.html).encode("utf-16-le")) // 2 > LONGEST_MESSAGE
 
 
-async def files_of(paper: Paper | Drawing) -> list[tuple[str, bytes]]:
+async def files_of(paper: TextFile | LazyFile) -> list[tuple[str, bytes]]:
     """Return a file as its name and content, after the one that comes before it.
 
     Raises NotWritten when there is none for now.
     """
-    if isinstance(paper, Paper):
+    if isinstance(paper, TextFile):
         return [(paper.name, paper.content.encode())]
     earlier = await files_of(paper.first) if paper.first else []
     return [*earlier, (paper.name, await drawn(paper))]
 
 
-async def drawn(drawing: Drawing) -> bytes:
+async def drawn(drawing: LazyFile) -> bytes:
     """Draw on a thread; whoever opens a file that is kept does not stand in this line."""
-    return await asyncio.get_running_loop().run_in_executor(_DRAWERS, call_for_future, drawing.draw)
+    return await asyncio.get_running_loop().run_in_executor(
+        _DRAWERS, call_for_future, drawing.render
+    )

@@ -29,9 +29,9 @@ from bot.core.inbound.form_input import (
 from bot.people.onboarding.views import before_writing
 from bot.people.staff.rules import code_in
 from bot.refusal import Refusal
-from bot.ui.app_context import House
-from bot.ui.callbacks import Press, UnknownPress
-from bot.ui.feature import Command, Handler, Placed, Quoted, Route
+from bot.ui.app_context import AppContext
+from bot.ui.callbacks import Callback, UnknownCallbackError
+from bot.ui.feature import ChatMembership, Command, Handler, Quoted, Route
 from bot.ui.forms import engine as forms
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import show_step
@@ -46,9 +46,9 @@ ALERT_LIMIT = 200
 class Router:
     """Finds the handler that answers, if its person has the right to ask."""
 
-    def __init__(self, house: House) -> None:
+    def __init__(self, app_context: AppContext) -> None:
         """Route inside this house."""
-        self._house = house
+        self._house = app_context
 
     def answered(
         self, request: Request, incoming: Incoming, draft: Draft | None, *, is_new: bool
@@ -59,7 +59,7 @@ class Router:
                 return self._out_of_date(request)
             case Pressed(data=data):
                 return self._press(request, data, is_new=is_new)
-            case Placed() as placed:
+            case ChatMembership() as placed:
                 for handler in self._house.features.on_chat_membership if is_new else ():
                     handler(request, placed)
                 return None
@@ -75,54 +75,60 @@ class Router:
 
     def _press(self, request: Request, data: str, *, is_new: bool) -> Screen:
         try:
-            press = self._house.voice.codec.read(data)
-        except UnknownPress:
+            callback = self._house.renderer.codec.decode(data)
+        except UnknownCallbackError:
             return self._out_of_date(request)
-        route = self._house.routes[type(press)]
-        if not may_press(request, route, press):
+        route = self._house.routes[type(callback)]
+        if not may_press(request, route, callback):
             return self._out_of_date(request)
-        answer = self._routed(request, route, press, is_new=is_new)
-        renews = route.renews and not answer.kept
-        return replace(answer, renews=renews or answer.renews, moves_on=route.moves_on)
+        answer = self._routed(request, route, callback, is_new=is_new)
+        renews = route.edit_in_place and not answer.send_as_new
+        return replace(
+            answer,
+            edit_in_place=renews or answer.edit_in_place,
+            remove_buttons=route.remove_buttons,
+        )
 
-    def _routed(self, request: Request, route: Route, press: Press, *, is_new: bool) -> Screen:
+    def _routed(
+        self, request: Request, route: Route, callback: Callback, *, is_new: bool
+    ) -> Screen:
         if not is_new:
-            return self._shown(request, route.shows, press)
+            return self._shown(request, route.shows, callback)
         try:
             with request.store.undoable():
-                return route.handler(request, press)
+                return route.handler(request, callback)
         except Refusal as refusal:
             request.receipts.clear()
-            return self._refused_press(request, route, press, refusal)
+            return self._refused_press(request, route, callback, refusal)
 
     def shown_again(self, request: Request, data: str) -> Screen | None:
         """Return what a button shows now; None when its reader may not see it any more."""
         try:
-            press = self._house.voice.codec.read(data)
-            route = self._house.routes[type(press)]
-            return route.shows(request, press) if may_press(request, route, press) else None
-        except (UnknownPress, Refusal):
+            callback = self._house.renderer.codec.decode(data)
+            route = self._house.routes[type(callback)]
+            return route.shows(request, callback) if may_press(request, route, callback) else None
+        except (UnknownCallbackError, Refusal):
             return None
 
     def _refused_press(
-        self, request: Request, route: Route, press: Press, refusal: Refusal
+        self, request: Request, route: Route, callback: Callback, refusal: Refusal
     ) -> Screen:
         sentence = refused(refusal)
-        is_short = len(self._house.voice.texts.plain(sentence, request.language)) <= ALERT_LIMIT
-        if route.fresh is None:
+        is_short = len(self._house.renderer.texts.plain(sentence, request.language)) <= ALERT_LIMIT
+        if route.refresh is None:
             return (
                 Screen((), alert=sentence, refused=True)
                 if is_short
-                else Screen((sentence,), kept=True, refused=True)
+                else Screen((sentence,), send_as_new=True, refused=True)
             )
-        fresh = self._shown(request, route.fresh, press)
+        fresh = self._shown(request, route.refresh, callback)
         if is_short:
             return replace(fresh, alert=sentence, refused=True)
         return replace(fresh, paragraphs=(sentence, *fresh.paragraphs), refused=True)
 
-    def _shown(self, request: Request, shows: Handler, press: Press) -> Screen:
+    def _shown(self, request: Request, shows: Handler, callback: Callback) -> Screen:
         try:
-            return shows(request, press)
+            return shows(request, callback)
         except Refusal:
             return self._house.home(request, None)
 
@@ -138,7 +144,7 @@ class Router:
         if is_new and request.actor.person_id is not None:
             request.store.drafts.leave_all(request.actor.id)
         route = self._house.routes.get(command.name)
-        if route is None or not is_allowed(request.actor, route.action):
+        if route is None or not is_allowed(request.actor, route.permission):
             return self._home_after(request, Text("command-unknown"))
         try:
             with request.store.undoable():
@@ -162,7 +168,7 @@ class Router:
         if draft is None or (isinstance(said, Edited) and not is_known_to(draft, said)):
             return self._unexpected(request, said, draft, is_new=is_new)
         route = self._house.forms.get(draft.form)
-        if route is None or not is_allowed(request.actor, route.action):
+        if route is None or not is_allowed(request.actor, route.permission):
             request.store.drafts.drop(request.actor.id, draft)
             return self._house.home(request, None)
         if not is_new:
@@ -207,15 +213,15 @@ class Router:
         replied_to = said.replied_to if isinstance(said, Typed | Mailed) else None
         if message is None or replied_to is None or request.actor.person_id is None:
             return None
-        presses = tuple(self._known(replied_to.buttons))
-        quoted = Quoted(replied_to.message_id, replied_to.text, presses)
+        callbacks = tuple(self._known(replied_to.buttons))
+        quoted = Quoted(replied_to.message_id, replied_to.text, callbacks)
         handlers = self._house.features.reply_handlers
         return _first(request, [partial(handler, request, message, quoted) for handler in handlers])
 
-    def _known(self, buttons: Iterable[str]) -> Iterable[Press]:
+    def _known(self, buttons: Iterable[str]) -> Iterable[Callback]:
         for data in buttons:
-            with suppress(UnknownPress):
-                yield self._house.voice.codec.read(data)
+            with suppress(UnknownCallbackError):
+                yield self._house.renderer.codec.decode(data)
 
     def _without_keys(
         self, request: Request, answer: Screen | None, draft: Draft | None, incoming: Incoming
@@ -240,7 +246,7 @@ class Router:
 def _aside(answer: Screen | None, said: object, *, is_amid_form: bool) -> Screen | None:
     """Leave an open question or confirmation its buttons; files of an album share one answer."""
     is_aside = is_amid_form or isinstance(said, Typed)
-    return replace(answer, kept=True) if answer and is_aside else answer
+    return replace(answer, send_as_new=True) if answer and is_aside else answer
 
 
 def _first(request: Request, answers: Iterable[Callable[[], Screen | None]]) -> Screen | None:
@@ -260,14 +266,14 @@ def _with_correction(answer: Screen) -> Screen:
 
 
 def _only_private(request: Request) -> Screen:
-    link = Button(Text("group-open-private"), url=request.house.identity.link)
+    link = Button(Text("group-open-private"), url=request.app.identity.link)
     return screen(Text("group-only-private"), buttons=[[link]])
 
 
-def may_press(request: Request, route: Route, press: Press) -> bool:
+def may_press(request: Request, route: Route, callback: Callback) -> bool:
     """Tell whether somebody may press it; one about a meeting is for its officers too."""
-    meeting_id = getattr(press, "meeting_id", 0)
-    return is_allowed(request.actor, route.action, meeting_id=meeting_id)
+    meeting_id = getattr(callback, "meeting_id", 0)
+    return is_allowed(request.actor, route.permission, meeting_id=meeting_id)
 
 
 def offered(request: Request, answer: Screen) -> Screen:
@@ -277,12 +283,12 @@ def offered(request: Request, answer: Screen) -> Screen:
     """
     is_helper = Role.ORGANISER not in request.actor.roles and has_part(request.actor)
 
-    def is_offered(press: Press | None) -> bool:
-        if press is None:
+    def is_offered(callback: Callback | None) -> bool:
+        if callback is None:
             return True
-        route = request.house.routes[type(press)]
-        has_door = not route.door or route.door in request.house.doors
-        return has_door and (not is_helper or may_press(request, route, press))
+        route = request.app.routes[type(callback)]
+        has_door = not route.door or route.door in request.app.channels
+        return has_door and (not is_helper or may_press(request, route, callback))
 
-    rows = (tuple(b for b in row if is_offered(b.press)) for row in answer.buttons)
+    rows = (tuple(b for b in row if is_offered(b.callback)) for row in answer.buttons)
     return replace(answer, buttons=tuple(row for row in rows if row))

@@ -99,7 +99,7 @@ def _forget_oldest(entries: OrderedDict[Any, Any]) -> None:
         entries.popitem(last=False)
 
 
-class Documents:
+class DoubleTapGuard:
     """Knows the documents of the last moments, and what was just said below them."""
 
     def __init__(self) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.core.worker import Loop
+from bot.core.worker import Worker
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -19,7 +19,7 @@ TURNS_BETWEEN_SWEEPS = 3600
 CARDS_A_TURN = 20
 
 
-class Housekeeping(Loop):
+class Housekeeping(Worker):
     """Cancels many receipts at once, so that no answer costs a commit of its own.
 
     After an update no card can be searched yet: they are read a few at a time, while people are

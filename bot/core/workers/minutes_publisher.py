@@ -9,24 +9,24 @@ import structlog
 
 from bot.core.delivery.channel import NotDelivered
 from bot.core.inbound.reply import drawn
-from bot.core.worker import Loop
+from bot.core.worker import Worker
 from bot.meetings.minutes_approval.services import corrected_by_hand, draw, publish
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 from storage.database import Busy
 
 if TYPE_CHECKING:
     from collections.abc import Callable
     from datetime import datetime
 
-    from bot.core.file_store import Shelf
-    from bot.ui.app_context import House
+    from bot.core.file_store import FileStore
+    from bot.ui.app_context import AppContext
     from storage.database import Database
     from storage.store import Store
 
 log = structlog.get_logger("veche.printing")
 
 
-class Printing(Loop):
+class Printing(Worker):
     """Prints what waits in `minutes`; what a kill has interrupted is drawn again."""
 
     name = "printing"
@@ -34,8 +34,8 @@ class Printing(Loop):
     def __init__(
         self,
         database: Database,
-        house: House,
-        shelf: Shelf,
+        app_context: AppContext,
+        file_store: FileStore,
         *,
         now: Callable[[], datetime],
         committed: Callable[[], None],
@@ -43,8 +43,8 @@ class Printing(Loop):
         """`committed` is called when messages wait in the outbox."""
         super().__init__()
         self._database = database
-        self._house = house
-        self._shelf = shelf
+        self._house = app_context
+        self._shelf = file_store
         self._now = now
         self._committed = committed
 
@@ -66,8 +66,8 @@ class Printing(Loop):
     async def _turn(self) -> None:
         await self.print_waiting()
 
-    def _at(self, store: Store) -> Occasion:
-        return Occasion(self._now(), store, self._house)
+    def _at(self, store: Store) -> Context:
+        return Context(self._now(), store, self._house)
 
     async def _corrected(self, meeting_id: int) -> str:
         """Return where the file is that was corrected by hand, under its own name; "" for none."""

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.core.worker import Loop
-from bot.ui.request import Due
+from bot.core.worker import Worker
+from bot.ui.request import JobContext
 from storage.database import Busy
 
 if TYPE_CHECKING:
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.core.failpoints import FailPoints
-    from bot.ui.app_context import House
+    from bot.ui.app_context import AppContext
     from bot.ui.feature import JobHandler
     from storage.database import Database
     from storage.jobs import Work
@@ -30,7 +30,7 @@ TRIES = 3
 log = structlog.get_logger("veche.clockwork")
 
 
-class Clockwork(Loop):
+class Scheduler(Worker):
     """Does the work of the table `due_work`, each kind by the function that its feature names.
 
     Work is claimed in the same transaction in which it is done: a process that is killed leaves it
@@ -44,7 +44,7 @@ class Clockwork(Loop):
     def __init__(
         self,
         database: Database,
-        house: House,
+        app_context: AppContext,
         serves: Mapping[str, JobHandler],
         *,
         now: Callable[[], datetime],
@@ -54,7 +54,7 @@ class Clockwork(Loop):
         """`committed` is called after each commit, so that the outbox looks for new messages."""
         super().__init__()
         self._database = database
-        self._house = house
+        self._house = app_context
         self._serves = serves
         self._now = now
         self._failpoints = failpoints
@@ -71,7 +71,7 @@ class Clockwork(Loop):
 
     def _serve_some(self, store: Store) -> int:
         now = self._now()
-        due = store.due_work.list_due(now, many=AT_ONCE)
+        due = store.jobs.list_due(now, many=AT_ONCE)
         restored_at = store.restoration.find_moment() if due else None
         for work in due:
             was_before = restored_at is not None and work.due_at <= restored_at
@@ -84,9 +84,9 @@ class Clockwork(Loop):
     def _serve(self, store: Store, work: Work, now: datetime) -> None:
         try:
             with store.undoable():
-                if store.due_work.take(work, now):
-                    occasion = Due(now, store, self._house, work.about, work.due_at)
-                    self._serves[work.kind](occasion)
+                if store.jobs.take(work, now):
+                    context = JobContext(now, store, self._house, work.about, work.due_at)
+                    self._serves[work.kind](context)
         except Busy:
             raise
         except Exception as bug:
@@ -95,6 +95,6 @@ class Clockwork(Loop):
 
     def _put_off(self, store: Store, work: Work, now: datetime) -> None:
         if work.tries + 1 >= TRIES:
-            store.due_work.give_up(work, now)
+            store.jobs.give_up(work, now)
             return
-        store.due_work.put_off(work, now + SECONDS_BEFORE_ANOTHER_TRY)
+        store.jobs.put_off(work, now + SECONDS_BEFORE_ANOTHER_TRY)

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 import structlog
 
 from bot.core.delivery.channel import NotDelivered, Outcome
-from bot.core.worker import LOOKS_EVERY, Loop, pause
+from bot.core.worker import LOOKS_EVERY, Worker, pause
 from bot.core.workers.spreadsheet_process import read_apart
 from bot.people.spreadsheets.rules import Listing
 from bot.people.spreadsheets.services import take_in
 from bot.reports.spreadsheet_reader import Fault
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 from storage.database import Busy
 
 if TYPE_CHECKING:
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.people.spreadsheets.rules import Upload
-    from bot.ui.app_context import House
+    from bot.ui.app_context import AppContext
     from storage.database import Database
     from storage.store import Store
 
@@ -31,7 +31,7 @@ _FINAL = (Outcome.PAYLOAD_BAD, Outcome.RECIPIENT_GONE)
 log = structlog.get_logger("veche.lists")
 
 
-class ListReader(Loop):
+class ListReader(Worker):
     """Reads what waits in `uploads`, one file after another; a file is read again after a kill."""
 
     name = "reader of lists"
@@ -39,7 +39,7 @@ class ListReader(Loop):
     def __init__(
         self,
         database: Database,
-        house: House,
+        app_context: AppContext,
         fetch: Callable[[str], Awaitable[bytes]],
         *,
         now: Callable[[], datetime],
@@ -48,7 +48,7 @@ class ListReader(Loop):
         """`fetch` returns a file of the channel, or raises NotDelivered."""
         super().__init__()
         self._database = database
-        self._house = house
+        self._house = app_context
         self._fetch = fetch
         self._now = now
         self._committed = committed
@@ -91,4 +91,4 @@ class ListReader(Loop):
         self._committed()
 
     def _shown(self, store: Store, upload: Upload, listing: Listing) -> None:
-        take_in(Occasion(self._now(), store, self._house), upload, listing)
+        take_in(Context(self._now(), store, self._house), upload, listing)

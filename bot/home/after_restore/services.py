@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from bot.home.after_restore import views
 from bot.home.after_restore.rules import by_subject
-from bot.ui.request import Due, Occasion
+from bot.ui.request import Context, JobContext
 from bot.ui.screen import Screen
 
 ASK = "restored"
 """The due work and the message; the database keeps this name."""
 
 
-def held(occasion: Occasion) -> Screen:
+def held(context: Context) -> Screen:
     """Show what waits; say so when nothing waits for a word any more."""
-    store = occasion.store.restoration
+    store = context.store.restoration
     restored_at = store.find_moment()
     if restored_at is None:
         return views.settled()
@@ -21,8 +21,8 @@ def held(occasion: Occasion) -> Screen:
     return views.restored(store.find_copied(), restored_at, by_subject(kinds))
 
 
-def ask(due: Due) -> None:
+def ask(job: JobContext) -> None:
     """Ask every organiser; with nothing to ask about, say that the database is an earlier one."""
-    due.tell_organisers(held(due), kind=ASK, about=due.about)
-    if not due.store.restoration.list_held():
-        due.store.restoration.let_go()
+    job.notify_organisers(held(job), kind=ASK, key=job.key)
+    if not job.store.restoration.list_held():
+        job.store.restoration.let_go()

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from bot.home import callbacks
 from bot.home.menu.views import menu_button
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.screen import Button, Screen, Text, screen
 
 
@@ -39,6 +39,6 @@ def settled() -> Screen:
     return screen(Text("restored-decided"), buttons=[[menu_button()]])
 
 
-def awaited() -> DeskRow:
+def awaited() -> Task:
     button = Button(Text("desk-restored-open"), callbacks.OpenRestoration())
-    return DeskRow(None, Text("desk-restored"), button)
+    return Task(None, Text("desk-restored"), button)

@@ -10,37 +10,37 @@ from bot.home.inquiries import rules, views
 from bot.home.inquiries.forms import ANSWER, ANSWER_BY_LETTER, INQUIRY, SUPPLEMENT, words_of
 from bot.home.inquiries.rules import NO_LETTER, ByLetter, Inquiry, Kind, Subject, Unaddressed
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.feature import (
-    DeskRow,
     Feature,
     FormRoute,
-    Kept,
+    FreeMessage,
     MenuEntry,
+    PersonalData,
     Quoted,
     Route,
-    Unasked,
-    always,
-    subject_of,
+    Task,
+    always_send,
+    id_from_key,
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import find_unfinished, open_form, with_begun
 from bot.ui.parsing.rich_text import words
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request, Speaker
-from bot.ui.screen import PAGE, Screen, Text
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, ForwardedFrom, Request
+from bot.ui.screen import PAGE_SIZE, Screen, Text
 
 OnInquiry = (
     callbacks.OpenInquiry | callbacks.AnswerInquiry | callbacks.Supplement | callbacks.NoteRead
 )
 
 
-def ask(request: Request, press: callbacks.Ask) -> Screen:
-    return _ask_about(request, Subject(press.kind, press.subject_id))
+def ask(request: Request, callback: callbacks.Ask) -> Screen:
+    return _ask_about(request, Subject(callback.kind, callback.subject_id))
 
 
-def ask_about_it(request: Request, press: callbacks.AskAboutAnnouncement) -> Screen:
-    return _ask_about(request, Subject(Kind.ANNOUNCEMENT, press.announcement_id))
+def ask_about_it(request: Request, callback: callbacks.AskAboutAnnouncement) -> Screen:
+    return _ask_about(request, Subject(Kind.ANNOUNCEMENT, callback.announcement_id))
 
 
 def _ask_about(request: Request, subject: Subject) -> Screen:
@@ -74,7 +74,7 @@ def hand_over(
     )
     card = views.card(inquiry, _matter(request, subject))
     shown = replace(card, live=callbacks.OpenInquiry(inquiry.id)) if len(served) > 1 else card
-    request.tell_office(shown, kind="inquiry", about=str(inquiry.id), of=by, but=by)
+    request.notify_staff(shown, kind="inquiry", key=str(inquiry.id), mentions_id=by, exclude_id=by)
     return inquiry
 
 
@@ -86,7 +86,7 @@ def receipt(request: Request, inquiry: Inquiry, others: Sequence[Screen] = ()) -
     for other in others:
         paragraphs, rows = (*other.paragraphs, *said.paragraphs), (*other.buttons, *said.buttons)
         said = replace(said, paragraphs=paragraphs, buttons=rows)
-    return request.give_receipt(said, about=_enter(request, "organisers asked", inquiry))
+    return request.give_receipt(said, key=_enter(request, "organisers asked", inquiry))
 
 
 def _served(request: Request) -> dict[int, str]:
@@ -95,13 +95,13 @@ def _served(request: Request) -> dict[int, str]:
     return {organisation.id: organisation.particulars.short_name for organisation in mine}
 
 
-def ask_for(request: Request, press: callbacks.AskFor) -> Screen:
+def ask_for(request: Request, callback: callbacks.AskFor) -> Screen:
     """Say for which of one's organisations a message is; the organisers' card says so too."""
-    inquiry, served = _get_own(request, press.inquiry_id), _served(request)
-    if press.organisation_id not in served:
+    inquiry, served = _get_own(request, callback.inquiry_id), _served(request)
+    if callback.organisation_id not in served:
         raise Refusal("questions-not-yours")
-    request.store.questions.speak_for(inquiry.id, served[press.organisation_id])
-    request.renew(callbacks.OpenInquiry(inquiry.id))
+    request.store.questions.speak_for(inquiry.id, served[callback.organisation_id])
+    request.refresh_live_cards(callbacks.OpenInquiry(inquiry.id))
     asked = request.store.questions.get(inquiry.id)
     return views.asked(asked, _matter(request, asked.subject), {})
 
@@ -109,8 +109,8 @@ def ask_for(request: Request, press: callbacks.AskFor) -> Screen:
 def check_may_ask(request: Request, subject: Subject) -> None:
     """Refuse a message that nobody would read, that is one too many, or about a foreign thing."""
     if subject.kind:
-        request.house.features.inquiry_topics[subject.kind].named(request, subject.id)
-    sender = request.house.disguise(request.actor.address.value)
+        request.app.features.inquiry_topics[subject.kind].named(request, subject.id)
+    sender = request.app.hash_address(request.actor.address.value)
     count = request.store.questions.count_unanswered_of
     unanswered = count(request.actor.id, sender, request.now)
     rules.check_may_ask(unanswered=unanswered, is_read=is_read(request))
@@ -118,14 +118,14 @@ def check_may_ask(request: Request, subject: Subject) -> None:
 
 def is_read(request: Request) -> bool:
     """Tell whether an organiser or a secretary beside the actor reads what is written."""
-    return any(reader.person_id != request.actor.id for reader in request.list_office())
+    return any(reader.person_id != request.actor.id for reader in request.list_staff())
 
 
 def _matter(request: Request, subject: Subject) -> views.Matter | None:
     """Name what a message is about; None for nothing in particular, or when it is gone."""
     if not subject.kind:
         return None
-    known = request.house.features.inquiry_topics[subject.kind]
+    known = request.app.features.inquiry_topics[subject.kind]
     try:
         return views.Matter(known.named(request, subject.id), known.opens(subject.id))
     except Refusal:
@@ -138,17 +138,17 @@ def note_written(request: Request, subject: Subject, messages: Iterable[str]) ->
     request.store.drafts.note_sent(request.actor.id, sent, request.now)
 
 
-def list_written(request: Request, trigger: Press) -> Screen:
+def list_written(request: Request, trigger: Callback) -> Screen:
     """List what the person wrote to the organisers, the newest first."""
     page = trigger.page if isinstance(trigger, callbacks.OpenWritten) else 0
     known = request.store.questions.list_own
-    found = known(request.actor.id, many=PAGE + 1, skipped=page * PAGE)
+    found = known(request.actor.id, many=PAGE_SIZE + 1, skipped=page * PAGE_SIZE)
     return views.written(found, page=page)
 
 
-def open_written(request: Request, press: callbacks.OpenOwn) -> Screen:
+def open_written(request: Request, callback: callbacks.OpenOwn) -> Screen:
     """Show one's own message with its answers."""
-    inquiry = _get_own(request, press.inquiry_id)
+    inquiry = _get_own(request, callback.inquiry_id)
     return views.own_card(inquiry, _matter(request, inquiry.subject))
 
 
@@ -159,8 +159,8 @@ def _get_own(request: Request, inquiry_id: int) -> Inquiry:
     return inquiry
 
 
-def open_inquiry(request: Request, press: OnInquiry) -> Screen:
-    return show_inquiry(request, press.inquiry_id)
+def open_inquiry(request: Request, callback: OnInquiry) -> Screen:
+    return show_inquiry(request, callback.inquiry_id)
 
 
 def show_inquiry(request: Request, inquiry_id: int) -> Screen:
@@ -168,21 +168,21 @@ def show_inquiry(request: Request, inquiry_id: int) -> Screen:
     return views.card(inquiry, _matter(request, inquiry.subject))
 
 
-def take_files(request: Request, press: callbacks.TakeFiles) -> Screen:
+def take_files(request: Request, callback: callbacks.TakeFiles) -> Screen:
     """Give organisers what came with a letter."""
-    return views.files(request.store.questions.get(press.inquiry_id))
+    return views.files(request.store.questions.get(callback.inquiry_id))
 
 
-def answer(request: Request, press: callbacks.AnswerInquiry) -> Screen:
+def answer(request: Request, callback: callbacks.AnswerInquiry) -> Screen:
     """Ask for the answer; a message that has one already is shown with it instead."""
-    rules.check_may_be_answered(request.store.questions.get(press.inquiry_id))
-    return open_form(request, ANSWER, subject=press.inquiry_id)
+    rules.check_may_be_answered(request.store.questions.get(callback.inquiry_id))
+    return open_form(request, ANSWER, subject=callback.inquiry_id)
 
 
-def supplement(request: Request, press: callbacks.Supplement) -> Screen:
+def supplement(request: Request, callback: callbacks.Supplement) -> Screen:
     """Ask what is to be added."""
-    rules.check_may_be_supplemented(request.store.questions.get(press.inquiry_id))
-    return open_form(request, SUPPLEMENT, subject=press.inquiry_id)
+    rules.check_may_be_supplemented(request.store.questions.get(callback.inquiry_id))
+    return open_form(request, SUPPLEMENT, subject=callback.inquiry_id)
 
 
 def submit_answer(request: Request, draft: Draft) -> Screen:
@@ -211,54 +211,54 @@ def give_answer(request: Request, inquiry_id: int, text: str) -> Screen:
     newest, about = inquiry.answers[-1], f"{inquiry.id}:{number}"
     matter = _matter(request, inquiry.subject)
     told = views.answered(inquiry, newest, matter)
-    request.tell(inquiry, told, kind="inquiry answer", about=about)
+    request.notify(inquiry, told, kind="inquiry answer", key=about)
     if inquiry.by_letter.name:
         request.store.letters.prefer(inquiry.person_id, "inquiry answer", about)
     told = views.answered_by_colleague(inquiry, newest)
-    request.tell_office(told, kind="inquiry answered", about=about, of=by, but=by)
+    request.notify_staff(told, kind="inquiry answered", key=about, mentions_id=by, exclude_id=by)
     link = _enter(request, "inquiry answered", inquiry)
-    return request.give_receipt(views.card(inquiry, matter), about=link)
+    return request.give_receipt(views.card(inquiry, matter), key=link)
 
 
-def note_read(request: Request, press: callbacks.NoteRead) -> Screen:
+def note_read(request: Request, callback: callbacks.NoteRead) -> Screen:
     """Take a message off the desks that needs no answer; whoever wrote hears that it was read."""
     store = request.store.questions
-    if store.settle(press.inquiry_id, request.now):
-        inquiry = store.get(press.inquiry_id)
-        request.tell(inquiry, views.read(inquiry), kind="inquiry read", about=str(inquiry.id))
+    if store.settle(callback.inquiry_id, request.now):
+        inquiry = store.get(callback.inquiry_id)
+        request.notify(inquiry, views.read(inquiry), kind="inquiry read", key=str(inquiry.id))
         _enter(request, "inquiry read", inquiry)
-    return show_inquiry(request, press.inquiry_id)
+    return show_inquiry(request, callback.inquiry_id)
 
 
 def _enter(request: Request, act: str, inquiry: Inquiry) -> str:
     subject = inquiry.subject
     about = {str(subject.kind): subject.id} if subject.kind else {}
-    return request.enter(act, inquiry=inquiry.id, **about)
+    return request.audit(act, inquiry=inquiry.id, **about)
 
 
-def list_unanswered(request: Request) -> list[DeskRow]:
+def list_unanswered(request: Request) -> list[Task]:
     """Return the messages that wait for any organiser."""
-    if not request.may(Action.ANSWER_INQUIRIES):
+    if not request.may(Permission.ANSWER_INQUIRIES):
         return []
     return [views.unanswered(inquiry) for inquiry in request.store.questions.list_unanswered()]
 
 
-def is_waiting(occasion: Occasion, _person_id: int, about: str) -> bool:
-    return occasion.store.questions.get(subject_of(about)).answered_at is None
+def is_waiting(context: Context, _person_id: int, key: str) -> bool:
+    return context.store.questions.get(id_from_key(key)).answered_at is None
 
 
 def show_home(request: Request, _subject: int) -> Screen:
     """Show the menu: what is there to do when nothing is asked any more."""
-    return request.house.home(request, None)
+    return request.app.home(request, None)
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     """Return what the person wrote, and what they answered to others."""
     written = request.store.questions.list_of(request.actor.id)
-    return Kept("kept-questions", [views.own(each) for each in written])
+    return PersonalData("kept-questions", [views.own(each) for each in written])
 
 
-def take_reply(request: Request, said: Unasked, quoted: Quoted) -> Screen | None:
+def take_reply(request: Request, said: FreeMessage, quoted: Quoted) -> Screen | None:
     """Bring what replies to a message of ours to the organisers, with what it is about.
 
     An organiser's reply to such a message answers it.
@@ -280,12 +280,12 @@ def take_reply(request: Request, said: Unasked, quoted: Quoted) -> Screen | None
 
 def _answers(request: Request, quoted: Quoted) -> int | None:
     """Return the message to which an organiser replies."""
-    if not request.may(Action.ANSWER_INQUIRIES):
+    if not request.may(Permission.ANSWER_INQUIRIES):
         return None
     return next((p.inquiry_id for p in quoted.presses if isinstance(p, OnInquiry)), None)
 
 
-def _take_letter(request: Request, said: Unasked, quoted: Quoted) -> Screen:
+def _take_letter(request: Request, said: FreeMessage, quoted: Quoted) -> Screen:
     """Bring a letter to the organisers, whatever it replies to: nobody else would read it.
 
     An organiser's answer waits until they have confirmed it.
@@ -303,7 +303,7 @@ def _still_there(request: Request, subject: Subject) -> Subject:
     """Return what a letter is about; nothing in particular when its writer sees it no more."""
     try:
         if subject.kind:
-            request.house.features.inquiry_topics[subject.kind].named(request, subject.id)
+            request.app.features.inquiry_topics[subject.kind].named(request, subject.id)
     except Refusal:
         return Subject()
     return subject
@@ -317,7 +317,7 @@ def _subject_of(request: Request, quoted: Quoted) -> Subject | None:
     """
     subject = views.subject_of(quoted.presses)
     announcement = request.store.questions.find_told(request.actor.id, quoted.message_id)
-    if announcement is None and (not subject.kind or request.may(Action.ANSWER_INQUIRIES)):
+    if announcement is None and (not subject.kind or request.may(Permission.ANSWER_INQUIRIES)):
         return None
     if announcement and not subject.kind:
         subject = Subject(Kind.ANNOUNCEMENT, announcement)
@@ -326,11 +326,11 @@ def _subject_of(request: Request, quoted: Quoted) -> Subject | None:
     return None if is_answer else subject
 
 
-def take(request: Request, said: Unasked) -> Screen | None:
+def take(request: Request, said: FreeMessage) -> Screen | None:
     """Keep a text that answers no question, and offer what can be made of it."""
     if said.is_edited:
         return _take_change(request, said)
-    may_announce = request.may(Action.ANNOUNCE)
+    may_announce = request.may(Permission.ANNOUNCE)
     if said.written.file or not (may_announce or is_read(request)):
         return None
     if not may_announce:
@@ -343,7 +343,7 @@ def take(request: Request, said: Unasked) -> Screen | None:
     return _offer(request, kept)
 
 
-def _name_of(request: Request, speaker: Speaker) -> str:
+def _name_of(request: Request, speaker: ForwardedFrom) -> str:
     """Name whoever wrote what was forwarded, with the organisation where we know them."""
     known = speaker.address and request.store.people.find_by_address(speaker.address)
     if not known:
@@ -353,7 +353,7 @@ def _name_of(request: Request, speaker: Speaker) -> str:
     return f"{known.name}{where}"
 
 
-def _kept(request: Request, said: Unasked) -> Unaddressed:
+def _kept(request: Request, said: FreeMessage) -> Unaddressed:
     """Keep a text; it joins what the person has written just now."""
     store, by, now = request.store.unaddressed, request.actor.id, request.now
     since = now - rules.JOINS_WITHIN
@@ -371,16 +371,16 @@ def _plain(messages: Mapping[str, str]) -> str:
 
 
 def _offer(request: Request, kept: Unaddressed) -> Screen:
-    may_announce, draft = request.may(Action.ANNOUNCE), find_unfinished(request)
+    may_announce, draft = request.may(Permission.ANNOUNCE), find_unfinished(request)
     others = [
         shown
-        for offer in request.house.features.message_suggestions
+        for offer in request.app.features.message_suggestions
         if (shown := offer(request, kept.id))
     ]
     return views.offer(kept, draft, others, may_announce=may_announce, is_read=is_read(request))
 
 
-def _take_change(request: Request, said: Unasked) -> Screen | None:
+def _take_change(request: Request, said: FreeMessage) -> Screen | None:
     """Take the new words of a text that still waits; of one that was sent say that it stands."""
     store, by = request.store.unaddressed, request.actor.id
     loose = store.find_of_message(by, said.message_id)
@@ -395,37 +395,37 @@ def _take_change(request: Request, said: Unasked) -> Screen | None:
 def _told_that_it_stands(request: Request, message_id: int) -> Screen | None:
     """Lead to what can be done about a form that was sent, once for each sending."""
     sent = request.store.drafts.take_sent(request.actor.id, message_id)
-    route = request.house.forms.get(sent.form) if sent else None
-    if sent is None or route is None or not request.may(route.action):
+    route = request.app.forms.get(sent.form) if sent else None
+    if sent is None or route is None or not request.may(route.permission):
         return None
     if sent.form == INQUIRY.name:
         return views.stands(sent.form, views.write_again(Subject.of_number(sent.subject)))
-    return views.stands(sent.form, route.fresh(request, sent.subject))
+    return views.stands(sent.form, route.refresh(request, sent.subject))
 
 
 def heard(request: Request, text: str, quoted: Quoted) -> list[Screen]:
     """Say of a reply to a message of ours what it is not, however much it reads like it."""
     return [
-        said for hear in request.house.features.reply_hints if (said := hear(request, text, quoted))
+        said for hear in request.app.features.reply_hints if (said := hear(request, text, quoted))
     ]
 
 
-def pass_on(request: Request, press: callbacks.PassOn) -> Screen:
+def pass_on(request: Request, callback: callbacks.PassOn) -> Screen:
     """Pass on what was written to nobody in particular, once."""
     store = request.store.unaddressed
-    found = store.get(press.unaddressed_id, request.actor.id)
+    found = store.get(callback.unaddressed_id, request.actor.id)
     if found.is_settled:
-        return show_passed_on(request, press)
+        return show_passed_on(request, callback)
     inquiry = hand_over(request, Subject(), words_of(found.text))
     note_written(request, Subject(), found.messages)
     store.settle(found.id, inquiry_id=inquiry.id)
     return with_begun(request, receipt(request, inquiry))
 
 
-def pass_on_last(request: Request, press: callbacks.PassOnLast) -> Screen:
+def pass_on_last(request: Request, callback: callbacks.PassOnLast) -> Screen:
     """Drop what was written before the last message, and pass that on."""
     store, now = request.store.unaddressed, request.now
-    found = store.get(press.unaddressed_id, request.actor.id)
+    found = store.get(callback.unaddressed_id, request.actor.id)
     if not found.is_settled:
         number = max(found.messages, key=int)
         last = {number: found.messages[number]}
@@ -433,54 +433,69 @@ def pass_on_last(request: Request, press: callbacks.PassOnLast) -> Screen:
     return pass_on(request, callbacks.PassOn(found.id))
 
 
-def show_passed_on(request: Request, press: callbacks.PassOn | callbacks.PassOnLast) -> Screen:
+def show_passed_on(request: Request, callback: callbacks.PassOn | callbacks.PassOnLast) -> Screen:
     """Show the offer, or what became of it."""
-    found = request.store.unaddressed.get(press.unaddressed_id, request.actor.id)
+    found = request.store.unaddressed.get(callback.unaddressed_id, request.actor.id)
     if found.inquiry_id is not None:
         return views.asked(request.store.questions.get(found.inquiry_id), None)
-    return request.house.home(request, press) if found.is_settled else _offer(request, found)
+    return request.app.home(request, callback) if found.is_settled else _offer(request, found)
 
 
-def list_own_unasked(request: Request) -> Kept:
+def list_own_unasked(request: Request) -> PersonalData:
     """Return what the person wrote and has not passed on."""
     found = request.store.unaddressed.list_of(request.actor.id)
-    return Kept("kept-unaddressed", [Text("kept-loose", each) for each in found])
+    return PersonalData("kept-unaddressed", [Text("kept-loose", each) for each in found])
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Ask, ask, Action.ASK_ORGANISERS, fresh=list_written),
-        Route(callbacks.OpenWritten, list_written, Action.ASK_ORGANISERS),
-        Route(callbacks.OpenOwn, open_written, Action.ASK_ORGANISERS, fresh=list_written),
-        Route(callbacks.AskAboutAnnouncement, ask_about_it, Action.ASK_ORGANISERS, begins=True),
-        Route(callbacks.AskFor, ask_for, Action.ASK_ORGANISERS, fresh=open_written, renews=True),
-        Route(callbacks.OpenInquiry, open_inquiry, Action.ANSWER_INQUIRIES),
-        Route(callbacks.TakeFiles, take_files, Action.ANSWER_INQUIRIES),
-        Route(callbacks.AnswerInquiry, answer, Action.ANSWER_INQUIRIES, fresh=open_inquiry),
-        Route(callbacks.Supplement, supplement, Action.ANSWER_INQUIRIES, fresh=open_inquiry),
-        Route(callbacks.NoteRead, note_read, Action.ANSWER_INQUIRIES, fresh=open_inquiry),
-        Route(callbacks.PassOn, pass_on, Action.ASK_ORGANISERS, fresh=show_passed_on),
-        Route(callbacks.PassOnLast, pass_on_last, Action.ASK_ORGANISERS, fresh=show_passed_on),
-    ),
-    forms=(
-        FormRoute(INQUIRY, Action.ASK_ORGANISERS, submit_inquiry, show_home, is_aside=True),
-        FormRoute(ANSWER, Action.ANSWER_INQUIRIES, submit_answer, show_inquiry),
-        FormRoute(SUPPLEMENT, Action.ANSWER_INQUIRIES, submit_supplement, show_inquiry),
-        FormRoute(
-            ANSWER_BY_LETTER,
-            Action.ANSWER_INQUIRIES,
-            submit_supplement,
-            show_inquiry,
-            warns=confirm_answer,
+        Route(callbacks.Ask, ask, Permission.ASK_ORGANISERS, refresh=list_written),
+        Route(callbacks.OpenWritten, list_written, Permission.ASK_ORGANISERS),
+        Route(callbacks.OpenOwn, open_written, Permission.ASK_ORGANISERS, refresh=list_written),
+        Route(
+            callbacks.AskAboutAnnouncement,
+            ask_about_it,
+            Permission.ASK_ORGANISERS,
+            has_side_effects=True,
+        ),
+        Route(
+            callbacks.AskFor,
+            ask_for,
+            Permission.ASK_ORGANISERS,
+            refresh=open_written,
+            edit_in_place=True,
+        ),
+        Route(callbacks.OpenInquiry, open_inquiry, Permission.ANSWER_INQUIRIES),
+        Route(callbacks.TakeFiles, take_files, Permission.ANSWER_INQUIRIES),
+        Route(callbacks.AnswerInquiry, answer, Permission.ANSWER_INQUIRIES, refresh=open_inquiry),
+        Route(callbacks.Supplement, supplement, Permission.ANSWER_INQUIRIES, refresh=open_inquiry),
+        Route(callbacks.NoteRead, note_read, Permission.ANSWER_INQUIRIES, refresh=open_inquiry),
+        Route(callbacks.PassOn, pass_on, Permission.ASK_ORGANISERS, refresh=show_passed_on),
+        Route(
+            callbacks.PassOnLast, pass_on_last, Permission.ASK_ORGANISERS, refresh=show_passed_on
         ),
     ),
-    menu=(MenuEntry("questions-ask", callbacks.Ask(Kind.NOTHING, 0), Action.ASK_ORGANISERS, 80),),
+    forms=(
+        FormRoute(INQUIRY, Permission.ASK_ORGANISERS, submit_inquiry, show_home, is_aside=True),
+        FormRoute(ANSWER, Permission.ANSWER_INQUIRIES, submit_answer, show_inquiry),
+        FormRoute(SUPPLEMENT, Permission.ANSWER_INQUIRIES, submit_supplement, show_inquiry),
+        FormRoute(
+            ANSWER_BY_LETTER,
+            Permission.ANSWER_INQUIRIES,
+            submit_supplement,
+            show_inquiry,
+            warning=confirm_answer,
+        ),
+    ),
+    menu=(
+        MenuEntry("questions-ask", callbacks.Ask(Kind.NOTHING, 0), Permission.ASK_ORGANISERS, 80),
+    ),
     tasks=(list_unanswered,),
     before_send={
         "inquiry": is_waiting,
-        "inquiry answer": always,
-        "inquiry answered": always,
-        "inquiry read": always,
+        "inquiry answer": always_send,
+        "inquiry answered": always_send,
+        "inquiry read": always_send,
     },
     personal_data=(list_own, list_own_unasked),
     reply_handlers=(take_reply,),

@@ -8,11 +8,11 @@ from dataclasses import dataclass, replace
 from bot.home import callbacks
 from bot.home.inquiries.rules import Answer, Inquiry, Kind, Subject, Unaddressed
 from bot.home.menu.views import menu_button, resume, unfinished
-from bot.ui.callbacks import Press
-from bot.ui.feature import DeskRow
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Task
 from bot.ui.forms.engine import Draft
 from bot.ui.pagination import numbered
-from bot.ui.screen import PAGE, Button, Screen, Tappable, Text, pages, screen
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Tappable, Text, pages, screen
 
 LONGEST_QUOTE = 300
 LONGEST_LINE = 60
@@ -23,7 +23,7 @@ class Matter:
     """What a message is about, in words, and the press that shows it to organisers."""
 
     named: Text
-    opens: Press
+    opens: Callback
 
 
 def ask_button(kind: Kind = Kind.NOTHING, subject_id: int = 0) -> Button:
@@ -31,14 +31,14 @@ def ask_button(kind: Kind = Kind.NOTHING, subject_id: int = 0) -> Button:
     return Button(Text("questions-ask"), callbacks.Ask(kind, subject_id))
 
 
-def subject_of(presses: tuple[Press, ...]) -> Subject:
+def subject_of(callbacks_: tuple[Callback, ...]) -> Subject:
     """Tell from its buttons what a message is about: the first kind of which it names one thing."""
     named: dict[Kind, set[int]] = {}
-    for press in presses:
-        if isinstance(press, callbacks.Ask) and press.kind:
-            named.setdefault(press.kind, set()).add(press.subject_id)
+    for callback in callbacks_:
+        if isinstance(callback, callbacks.Ask) and callback.kind:
+            named.setdefault(callback.kind, set()).add(callback.subject_id)
         for kind in Kind:
-            if (id_ := getattr(press, f"{kind}_id", None)) is not None:
+            if (id_ := getattr(callback, f"{kind}_id", None)) is not None:
                 named.setdefault(kind, set()).add(id_)
     alone = (Subject(kind, *ids) for kind, ids in named.items() if len(ids) == 1)
     return next(alone, Subject())
@@ -79,13 +79,13 @@ def with_own(asked_: Screen) -> Screen:
 
 def written(found: Sequence[Inquiry], *, page: int) -> Screen:
     """List a page of one's own messages; one too many says that there is a next."""
-    shown = found[:PAGE]
+    shown = found[:PAGE_SIZE]
     said, rows = numbered(
         [_own_line(each) for each in shown],
         [callbacks.OpenOwn(each.id) for each in shown],
-        first=page * PAGE + 1,
+        first=page * PAGE_SIZE + 1,
     )
-    turn = pages(page, is_more=len(found) > PAGE, to=callbacks.OpenWritten)
+    turn = pages(page, is_more=len(found) > PAGE_SIZE, to=callbacks.OpenWritten)
     listed = [Text("questions-list"), said] if shown else [Text("questions-none")]
     return screen(*listed, buttons=[*rows, turn, [menu_button()]])
 
@@ -206,12 +206,12 @@ def answered_by_colleague(inquiry: Inquiry, answer: Answer) -> Screen:
     )
 
 
-def unanswered(inquiry: Inquiry) -> DeskRow:
+def unanswered(inquiry: Inquiry) -> Task:
     """Return the row of the desk for a message that no organiser has answered."""
     whose = inquiry.organisation or inquiry.name
     text = Text.of("questions-waits", number=str(inquiry.id), name=whose)
     label = Text.of("questions-waits-open", number=str(inquiry.id))
-    return DeskRow(None, text, Button(label, callbacks.OpenInquiry(inquiry.id)))
+    return Task(None, text, Button(label, callbacks.OpenInquiry(inquiry.id)))
 
 
 def _answer(key: str, inquiry: Inquiry, answer: Answer) -> Text:

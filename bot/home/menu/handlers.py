@@ -10,11 +10,11 @@ from bot.home.inquiries.views import ask_button
 from bot.home.menu import rules, views
 from bot.home.menu.rules import WEEK
 from bot.home.menu.services import begin_week, say_week
-from bot.ui.callbacks import Press
-from bot.ui.feature import Command, DeskRow, Feature, Kept, MenuEntry, Route, Unasked
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Command, Feature, FreeMessage, MenuEntry, PersonalData, Route, Task
 from bot.ui.forms.services import find_unfinished, list_begun
 from bot.ui.parsing.rich_text import words
-from bot.ui.permissions import Action, Role
+from bot.ui.permissions import Permission, Role
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
@@ -34,48 +34,48 @@ def open_menu(request: Request, command: Command) -> Screen:
     """Show the menu; a text just written that waits for a word of its writer keeps its buttons."""
     since = request.pressed_at or request.now - _WAITS
     waits = request.store.unaddressed.find_fresh(request.actor.id, since)
-    return replace(show_menu(request, command), kept=waits is not None)
+    return replace(show_menu(request, command), send_as_new=waits is not None)
 
 
-def show_menu(request: Request, _trigger: Press | Command | None) -> Screen:
+def show_menu(request: Request, _trigger: Callback | Command | None) -> Screen:
     """Show what this person may do, an unfinished form first."""
-    entries = [entry for entry in request.house.entries if entry.is_for(request.actor)]
+    entries = [entry for entry in request.app.entries if entry.is_for(request.actor)]
     entries.sort(key=lambda entry: entry.place)
     draft = find_unfinished(request)
     role = next(role for role in _ROLES_SHOWN if role in request.actor.roles)
-    line = views.standing(request.house.cluster_name, request.actor.name, role)
+    line = views.standing(request.app.cluster_name, request.actor.name, role)
     is_new = role is Role.PERSON and draft is None
     advice = [Text("menu-newcomer")] if is_new else []
-    return views.menu(line, entries, draft, advice=advice, page=request.house.mini_app)
+    return views.menu(line, entries, draft, advice=advice, page=request.app.mini_app)
 
 
-def lead_to_section(request: Request, said: Unasked) -> Screen | None:
+def lead_to_section(request: Request, said: FreeMessage) -> Screen | None:
     """Open the section whose name somebody writes instead of pressing it."""
     if said.is_edited or said.written.file:
         return None
-    entry = request.house.find_entry(words(said.written.html), request.language)
+    entry = request.app.find_entry(words(said.written.html), request.language)
     if entry is None or not entry.is_for(request.actor):
         return None
-    return request.house.routes[type(entry.press)].shows(request, entry.press)
+    return request.app.routes[type(entry.callback)].shows(request, entry.callback)
 
 
-def go_home(request: Request, press: callbacks.OpenMenu) -> Screen:
+def go_home(request: Request, callback: callbacks.OpenMenu) -> Screen:
     """Show the menu, or the greeting to a stranger who read the help."""
-    return request.house.home(request, press)
+    return request.app.home(request, callback)
 
 
-def show_help(request: Request, _trigger: Press | Command) -> Screen:
-    ask = [ask_button()] if request.may(Action.ASK_ORGANISERS) else []
+def show_help(request: Request, _trigger: Callback | Command) -> Screen:
+    ask = [ask_button()] if request.may(Permission.ASK_ORGANISERS) else []
     return views.help_screen(commands_for(request.actor.roles), ask)
 
 
-def show_languages(_request: Request, _trigger: Press | Command) -> Screen:
+def show_languages(_request: Request, _trigger: Callback | Command) -> Screen:
     return views.languages()
 
 
-def switch_language(request: Request, press: callbacks.SwitchLanguage) -> Screen:
-    request.store.people.choose_language(request.actor.id, press.language)
-    return replace(show_menu(request, press), language=press.language)
+def switch_language(request: Request, callback: callbacks.SwitchLanguage) -> Screen:
+    request.store.people.choose_language(request.actor.id, callback.language)
+    return replace(show_menu(request, callback), language=callback.language)
 
 
 def leave(request: Request, command: Command) -> Screen:
@@ -98,44 +98,46 @@ def commands_for(roles: frozenset[Role]) -> tuple[str, ...]:
     return (*desk, *own, *members, *organisers, *rules.EVERYBODY)
 
 
-def show_desk(request: Request, _trigger: Press | Command) -> Screen:
+def show_desk(request: Request, _trigger: Callback | Command) -> Screen:
     """Show everything that waits for the person, the nearest deadline first."""
-    rows = [row for source in request.house.features.tasks for row in source(request)]
+    rows = [row for source in request.app.features.tasks for row in source(request)]
     return views.desk(views.in_order(rows), now=request.now)
 
 
-def list_unfinished(request: Request) -> list[DeskRow]:
+def list_unfinished(request: Request) -> list[Task]:
     """Return the forms in which something was answered and that were not sent."""
-    forms = request.house.forms
+    forms = request.app.forms
     begun = [draft for draft in list_begun(request) if draft.is_begun]
     return [views.unfinished_desk(forms[draft.form].form, draft) for draft in begun]
 
 
-def list_drafts(request: Request) -> Kept:
+def list_drafts(request: Request) -> PersonalData:
     """Return what was answered in forms that were not sent."""
     drafts = request.store.drafts.list_of(request.actor.id)
-    forms = request.house.forms
+    forms = request.app.forms
     known = [views.draft(forms[draft.form].form, draft) for draft in drafts if draft.form in forms]
-    return Kept("kept-drafts", known)
+    return PersonalData("kept-drafts", known)
 
 
 FEATURE = Feature(
     routes=(
-        Route("menu", open_menu, Action.USE_OWN_DATA),
-        Route("help", show_help, Action.ENTER),
-        Route("language", show_languages, Action.USE_OWN_DATA),
-        Route("cancel", leave, Action.USE_OWN_DATA),
-        Route(callbacks.OpenMenu, go_home, Action.ENTER),
-        Route(callbacks.OpenHelp, show_help, Action.ENTER),
-        Route(callbacks.OpenLanguages, show_languages, Action.USE_OWN_DATA),
-        Route(callbacks.SwitchLanguage, switch_language, Action.USE_OWN_DATA, fresh=show_menu),
-        Route("desk", show_desk, Action.SEE_DESK),
-        Route(callbacks.OpenDesk, show_desk, Action.SEE_DESK),
+        Route("menu", open_menu, Permission.USE_OWN_DATA),
+        Route("help", show_help, Permission.ENTER),
+        Route("language", show_languages, Permission.USE_OWN_DATA),
+        Route("cancel", leave, Permission.USE_OWN_DATA),
+        Route(callbacks.OpenMenu, go_home, Permission.ENTER),
+        Route(callbacks.OpenHelp, show_help, Permission.ENTER),
+        Route(callbacks.OpenLanguages, show_languages, Permission.USE_OWN_DATA),
+        Route(
+            callbacks.SwitchLanguage, switch_language, Permission.USE_OWN_DATA, refresh=show_menu
+        ),
+        Route("desk", show_desk, Permission.SEE_DESK),
+        Route(callbacks.OpenDesk, show_desk, Permission.SEE_DESK),
     ),
     menu=(
-        MenuEntry("menu-help", callbacks.OpenHelp(), Action.USE_OWN_DATA, 90),
-        MenuEntry("menu-language", callbacks.OpenLanguages(), Action.USE_OWN_DATA, 91),
-        MenuEntry("menu-desk", callbacks.OpenDesk(), Action.SEE_DESK, 1),
+        MenuEntry("menu-help", callbacks.OpenHelp(), Permission.USE_OWN_DATA, 90),
+        MenuEntry("menu-language", callbacks.OpenLanguages(), Permission.USE_OWN_DATA, 91),
+        MenuEntry("menu-desk", callbacks.OpenDesk(), Permission.SEE_DESK, 1),
     ),
     message_handlers=(lead_to_section,),
     tasks=(list_unfinished,),

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from itertools import count
 
 from bot.home import callbacks
-from bot.ui.feature import DeskRow, MenuEntry
+from bot.ui.feature import MenuEntry, Task
 from bot.ui.forms.engine import Draft, Form, place_in
 from bot.ui.forms.multi_message import PARTS, gathered
 from bot.ui.forms.views import answer_lines, delete_button, resume_button
@@ -32,7 +32,7 @@ def menu(
 
     `page` is the address of the same as a page, where there is one.
     """
-    buttons = [Button(Text(entry.label), entry.press) for entry in entries]
+    buttons = [Button(Text(entry.label), entry.callback) for entry in entries]
     own = [[Button(Text("menu-page"), url=page)]] if page else []
     rows = [*resume(draft), *in_rows(buttons), *own]
     return screen(standing, *advice, *unfinished(draft), buttons=rows)
@@ -72,12 +72,12 @@ def menu_button() -> Button:
     return Button(Text("menu-button"), callbacks.OpenMenu())
 
 
-def in_order(rows: Sequence[DeskRow]) -> list[DeskRow]:
+def in_order(rows: Sequence[Task]) -> list[Task]:
     """Return what leads the desk first, then the nearest deadline."""
     return sorted(rows, key=lambda row: (row.place, row.until or _NO_DEADLINE))
 
 
-def week(rows: Sequence[DeskRow], *, now: datetime) -> Screen:
+def week(rows: Sequence[Task], *, now: datetime) -> Screen:
     """Say on a Monday all that somebody owes, each with the button that settles it."""
     listed = _told_apart(rows[:MOST])
     lines = tuple(_line(row, now) for row in listed)
@@ -86,7 +86,7 @@ def week(rows: Sequence[DeskRow], *, now: datetime) -> Screen:
     return screen(Text.of("desk-week", lines=lines), *more, buttons=[*buttons, [menu_button()]])
 
 
-def desk(rows: Sequence[DeskRow], *, now: datetime) -> Screen:
+def desk(rows: Sequence[Task], *, now: datetime) -> Screen:
     """List what waits, the nearest deadline first; say so when nothing does."""
     if not rows:
         return screen(Text("desk-empty"), buttons=[[menu_button()]])
@@ -97,14 +97,14 @@ def desk(rows: Sequence[DeskRow], *, now: datetime) -> Screen:
     return screen(Text.of("desk", lines=lines), *more, buttons=[*buttons, [menu_button()]])
 
 
-def with_rows(shown: Screen, rows: Sequence[DeskRow], *, now: datetime) -> Screen:
+def with_rows(shown: Screen, rows: Sequence[Task], *, now: datetime) -> Screen:
     """Add what awaits an organisation to its welcome, each with the button that settles it."""
     said = Text.of("desk", lines=tuple(_line(row, now) for row in rows[:MOST]))
     buttons = tuple((row.button,) for row in rows[:MOST])
     return replace(shown, paragraphs=(*shown.paragraphs, said), buttons=(*buttons, *shown.buttons))
 
 
-def _told_apart(rows: Sequence[DeskRow]) -> list[DeskRow]:
+def _told_apart(rows: Sequence[Task]) -> list[Task]:
     """Number the rows whose buttons would read alike, in both places."""
     labels = [row.button.label for row in rows]
     numbers = count(1)
@@ -114,7 +114,7 @@ def _told_apart(rows: Sequence[DeskRow]) -> list[DeskRow]:
     ]
 
 
-def _with_number(row: DeskRow, number: int) -> DeskRow:
+def _with_number(row: Task, number: int) -> Task:
     button, *others = [
         replace(b, label=Text.of("desk-button-numbered", number=number, label=b.label))
         for b in row.buttons
@@ -123,18 +123,18 @@ def _with_number(row: DeskRow, number: int) -> DeskRow:
     return replace(row, text=text, button=button, instead=next(iter(others), None))
 
 
-def _line(row: DeskRow, now: datetime) -> Text:
+def _line(row: Task, now: datetime) -> Text:
     if row.until is None:
         return Text.of("desk-line", what=row.text)
     key = "desk-line-late" if row.until < now else "desk-line-until"
     return Text.of(key, what=row.text, until=row.until)
 
 
-def unfinished_desk(form: Form, draft: Draft) -> DeskRow:
+def unfinished_desk(form: Form, draft: Draft) -> Task:
     step, total = place_in(form, draft)
     text = Text.of("desk-draft", form=Text(f"form-name-{form.name}"), step=step, total=total)
     delete = replace(delete_button(draft), label=Text("desk-delete"))
-    return DeskRow(None, text, resume_button(draft), instead=delete)
+    return Task(None, text, resume_button(draft), instead=delete)
 
 
 def draft(form: Form, begun: Draft) -> Text:

@@ -24,34 +24,34 @@ from bot.people.directory.rules import Part as Among
 from bot.people.directory.rules import Search
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.refusal import Refusal
-from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, Route, always
+from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.person_names import is_meant
-from bot.ui.permissions import Action
-from bot.ui.request import Addressee, Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Screen, Text
 
-Holder = tuple[Organisation | None, Addressee | None]
+Holder = tuple[Organisation | None, Recipient | None]
 """Who has an assignment: all participants, an organisation, one who acts for it, an organiser."""
 
 
-def list_duties(request: Request, press: callbacks.OpenDuties | callbacks.EntrustItem) -> Screen:
+def list_duties(request: Request, callback: callbacks.OpenDuties | callbacks.EntrustItem) -> Screen:
     """Show what was given at a meeting; what is in a draft is for organisers alone."""
-    may_keep = request.may(Action.CALL_MEETINGS)
-    found = request.store.duties.list_of_meeting(press.meeting_id)
+    may_keep = request.may(Permission.CALL_MEETINGS)
+    found = request.store.duties.list_of_meeting(callback.meeting_id)
     shown = [duty for duty in found if may_keep or duty.told_at]
-    return views.duties(press.meeting_id, shown, may_keep=may_keep)
+    return views.duties(callback.meeting_id, shown, may_keep=may_keep)
 
 
-def entrust(request: Request, press: callbacks.EntrustItem | Entrust) -> Screen:
+def entrust(request: Request, callback: callbacks.EntrustItem | Entrust) -> Screen:
     """Ask who does what by when; what was decided stands above, to be copied."""
-    if not isinstance(press, Entrust):
-        if asked := reason_first(request, Place(press.meeting_id, press.item, Part.HEARD)):
+    if not isinstance(callback, Entrust):
+        if asked := reason_first(request, Place(callback.meeting_id, callback.item, Part.HEARD)):
             return asked
-        return open_form(request, DUTIES, subject=Source(press.meeting_id, press.item).number)
-    decision = request.store.decisions.get_of(press.ballot_id)
-    asked = open_form(request, DUTIES, subject=Source(ballot_id=press.ballot_id).number)
+        return open_form(request, DUTIES, subject=Source(callback.meeting_id, callback.item).number)
+    decision = request.store.decisions.get_of(callback.ballot_id)
+    asked = open_form(request, DUTIES, subject=Source(ballot_id=callback.ballot_id).number)
     return views.how_to_give(asked, resolution_of(decision))
 
 
@@ -109,10 +109,10 @@ def submit(request: Request, draft: Draft) -> Screen:
         _give(request, source, line, _find(request, number, line), is_told=is_told)
         for number, line in enumerate(read_lines(draft.answers["duties"]), 1)
     ]
-    link = request.enter("assignments given", many=len(given), first=given[0].id)
+    link = request.audit("assignments given", many=len(given), first=given[0].id)
     if is_told:
-        tell_responsible(request, given, about=link)
-    return request.give_receipt(views.given(given, is_told=is_told), about=link)
+        tell_responsible(request, given, key=link)
+    return request.give_receipt(views.given(given, is_told=is_told), key=link)
 
 
 def _place_of(request: Request, source: Source) -> Source:
@@ -145,12 +145,12 @@ def show_source(request: Request, subject: int) -> Screen:
     return list_duties(request, callbacks.OpenDuties(source.meeting_id))
 
 
-def open_duty(request: Request, press: callbacks.OfDuty) -> Screen:
-    duty = request.store.duties.get(press.duty_id)
-    may_keep = request.may(Action.CALL_MEETINGS)
+def open_duty(request: Request, callback: callbacks.OfDuty) -> Screen:
+    duty = request.store.duties.get(callback.duty_id)
+    may_keep = request.may(Permission.CALL_MEETINGS)
     if not duty.told_at and not may_keep:
         raise Refusal("duties-none-such")
-    may_plan = request.may(Action.KEEP_ROADMAP)
+    may_plan = request.may(Permission.KEEP_ROADMAP)
     return views.card(duty, is_own=_is_own(request, duty), may_keep=may_keep, may_plan=may_plan)
 
 
@@ -161,91 +161,91 @@ def _is_own(request: Request, duty: Duty) -> bool:
     return is_theirs or duty.person_id == request.actor.id
 
 
-def report_done(request: Request, press: callbacks.ReportDone) -> Screen:
+def report_done(request: Request, callback: callbacks.ReportDone) -> Screen:
     """End an assignment; organisers hear of it, and may open it again."""
-    duty = request.store.duties.get(press.duty_id)
-    if not _is_own(request, duty) and not request.may(Action.CALL_MEETINGS):
+    duty = request.store.duties.get(callback.duty_id)
+    if not _is_own(request, duty) and not request.may(Permission.CALL_MEETINGS):
         raise Refusal("duties-not-yours")
     link = _settle(request, duty, DutyState.DONE)
     said = views.reported(duty)
-    request.tell_organisers(said, kind="assignment", about=link, but=request.actor.id)
-    return open_duty(request, press)
+    request.notify_organisers(said, kind="assignment", key=link, exclude_id=request.actor.id)
+    return open_duty(request, callback)
 
 
 def _settle(request: Request, duty: Duty, state: DutyState) -> str:
     if not request.store.duties.settle(duty.id, state, by=request.actor.id, now=request.now):
         raise Refusal("duties-settled")
-    return request.enter(f"assignment {state}", assignment=duty.id)
+    return request.audit(f"assignment {state}", assignment=duty.id)
 
 
-def drop(request: Request, press: callbacks.Drop) -> Screen:
-    duty = request.store.duties.get(press.duty_id)
+def drop(request: Request, callback: callbacks.Drop) -> Screen:
+    duty = request.store.duties.get(callback.duty_id)
     link = _settle(request, duty, DutyState.DROPPED)
-    return _told(request, press, duty, "duties-dropped", link)
+    return _told(request, callback, duty, "duties-dropped", link)
 
 
-def reopen(request: Request, press: callbacks.Reopen) -> Screen:
-    duty = request.store.duties.get(press.duty_id)
+def reopen(request: Request, callback: callbacks.Reopen) -> Screen:
+    duty = request.store.duties.get(callback.duty_id)
     if not request.store.duties.reopen(duty.id):
         raise Refusal("duties-settled")
-    link = request.enter("assignment open again", assignment=duty.id)
-    return _told(request, press, duty, "duties-reopened", link)
+    link = request.audit("assignment open again", assignment=duty.id)
+    return _told(request, callback, duty, "duties-reopened", link)
 
 
-def _told(request: Request, press: callbacks.OfDuty, duty: Duty, key: str, link: str) -> Screen:
+def _told(request: Request, callback: callbacks.OfDuty, duty: Duty, key: str, link: str) -> Screen:
     """Tell the responsible, if they know of it."""
     if not duty.told_at:
-        return open_duty(request, press)
+        return open_duty(request, callback)
     said, by = views.told_of(key, duty), request.actor.id
     if duty.person_id:
         person = request.store.people.get(duty.person_id)
-        request.tell_all([person], said, kind="assignment", about=link, but=by)
+        request.notify_all([person], said, kind="assignment", key=link, exclude_id=by)
     elif where := duty.organisation_id:
-        request.tell_representatives(where, said, kind="assignment", about=link, but=by)
-    return open_duty(request, press)
+        request.notify_representatives(where, said, kind="assignment", key=link, exclude_id=by)
+    return open_duty(request, callback)
 
 
-def list_own(request: Request) -> list[DeskRow]:
+def list_own(request: Request) -> list[Task]:
     """Return what the person's organisations have to do."""
     mine = request.store.organisations.list_of(request.actor.id)
     found = {d.id: d for o in mine if o.is_confirmed for d in awaited_of(request, o.id)}
     return [*list_owed(request, request.actor.id), *_rows(request, [*found.values()])]
 
 
-def list_awaited(occasion: Occasion, organisation_id: int) -> list[DeskRow]:
-    return _rows(occasion, awaited_of(occasion, organisation_id))
+def list_awaited(context: Context, organisation_id: int) -> list[Task]:
+    return _rows(context, awaited_of(context, organisation_id))
 
 
-def list_owed(occasion: Occasion, person_id: int) -> list[DeskRow]:
+def list_owed(context: Context, person_id: int) -> list[Task]:
     """Return what the person was given by name."""
-    return _rows(occasion, awaited_by(occasion, person_id))
+    return _rows(context, awaited_by(context, person_id))
 
 
-def _rows(occasion: Occasion, found: Sequence[Duty]) -> list[DeskRow]:
-    return [views.row(duty, occasion.house.zone) for duty in found]
+def _rows(context: Context, found: Sequence[Duty]) -> list[Task]:
+    return [views.row(duty, context.app.zone) for duty in found]
 
 
-def list_kept(request: Request) -> Kept:
+def list_kept(request: Request) -> PersonalData:
     """Return what the person was given by name."""
     found = request.store.duties.list_given_to(request.actor.id)
-    return Kept("kept-assignments", [Text("kept-assignment", each) for each in found])
+    return PersonalData("kept-assignments", [Text("kept-assignment", each) for each in found])
 
 
-_MAY = Action.CALL_MEETINGS
+_MAY = Permission.CALL_MEETINGS
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenDuties, list_duties, Action.SEE_MEETINGS),
-        Route(callbacks.EntrustItem, entrust, _MAY, fresh=list_duties),
-        Route(Entrust, entrust, _MAY, begins=True),
-        Route(callbacks.OpenDuty, open_duty, Action.SEE_MEETINGS),
-        Route(callbacks.ReportDone, report_done, Action.SEE_MEETINGS, fresh=open_duty),
-        Route(callbacks.Reopen, reopen, _MAY, fresh=open_duty),
-        Route(callbacks.Drop, drop, _MAY, fresh=open_duty),
+        Route(callbacks.OpenDuties, list_duties, Permission.SEE_MEETINGS),
+        Route(callbacks.EntrustItem, entrust, _MAY, refresh=list_duties),
+        Route(Entrust, entrust, _MAY, has_side_effects=True),
+        Route(callbacks.OpenDuty, open_duty, Permission.SEE_MEETINGS),
+        Route(callbacks.ReportDone, report_done, Permission.SEE_MEETINGS, refresh=open_duty),
+        Route(callbacks.Reopen, reopen, _MAY, refresh=open_duty),
+        Route(callbacks.Drop, drop, _MAY, refresh=open_duty),
     ),
     forms=(FormRoute(DUTIES, _MAY, submit, show_source, {"duties": check_who}),),
     tasks=(list_own,),
     organisation_tasks=(list_awaited,),
     person_tasks=(list_owed,),
     personal_data=(list_kept,),
-    before_send={"assignment": always, "assignments": always},
+    before_send={"assignment": always_send, "assignments": always_send},
 )

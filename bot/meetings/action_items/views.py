@@ -9,7 +9,7 @@ from datetime import date, datetime, time, tzinfo
 from bot.home.menu.views import menu_button
 from bot.meetings import callbacks
 from bot.meetings.action_items.rules import Duty, DutyState
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.pagination import numbered
 from bot.ui.parsing.person_names import initials
 from bot.ui.screen import Button, Screen, Text, screen
@@ -130,10 +130,10 @@ def told_of(key: str, duty: Duty) -> Screen:
     return screen(Text.of(key, what=duty_line(duty)), buttons=[[look]])
 
 
-def row(duty: Duty, zone: tzinfo) -> DeskRow:
+def row(duty: Duty, zone: tzinfo) -> Task:
     until = datetime.combine(duty.due, END_OF_DAY, zone)
     text = Text.of("desk-duty", text=duty.text)
-    return DeskRow(until, text, Button(Text("duties-open"), callbacks.OpenDuty(duty.id)))
+    return Task(until, text, Button(Text("duties-open"), callbacks.OpenDuty(duty.id)))
 
 
 def first_on_agenda(found: Sequence[Duty], today: date) -> list[Text]:

@@ -11,7 +11,7 @@ from bot.meetings.scheduling.rules import agenda_of, written
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Asked, Form, Question, Takes
 from bot.ui.forms.questions import one_question
-from bot.ui.parsing.rich_text import Written, words
+from bot.ui.parsing.rich_text import RichText, words
 from bot.ui.parsing.text import line, paragraph
 
 LONGEST_NOTE = 300
@@ -32,22 +32,22 @@ NEW_ITEMS = one_question("agenda_add", _items)
 ITEM = one_question("agenda_item", _one_item)
 
 
-def note_of(written: Written) -> str:
+def note_of(written: RichText) -> str:
     """Return what was written with the files, in one line."""
     said = words(written.html)
     return line(LONGEST_NOTE)(said) if said.strip() else ""
 
 
-def _joined(parts: Sequence[Written]) -> Written:
+def _joined(parts: Sequence[RichText]) -> RichText:
     found = [file for part in parts for file in part.files]
     if len(found) > MOST_AT_ONCE:
         raise Refusal("materials-too-many-at-once", most=MOST_AT_ONCE)
-    return Written(" ".join(part.html for part in parts if part.html), " ".join(found))
+    return RichText(" ".join(part.html for part in parts if part.html), " ".join(found))
 
 
 def _files(text: str, _asked: Asked) -> str:
     try:
-        written = Written.from_kept(text)
+        written = RichText.from_kept(text)
     except ValueError:
         raise Refusal("materials-no-file") from None
     if not written.file:
@@ -57,7 +57,7 @@ def _files(text: str, _asked: Asked) -> str:
 
 
 def _one_file(text: str, asked: Asked) -> str:
-    written = Written.from_kept(_files(text, asked))
+    written = RichText.from_kept(_files(text, asked))
     if len(written.files) > 1:
         raise Refusal("materials-one-file", count=len(written.files))
     return written.kept()

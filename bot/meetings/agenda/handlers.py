@@ -18,26 +18,26 @@ from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.pagination import page_at
-from bot.ui.parsing.rich_text import Written
-from bot.ui.permissions import Action
+from bot.ui.parsing.rich_text import RichText
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
 Move = callbacks.RaiseItem | callbacks.LowerItem
 
 
-_MAY = Action.CALL_MEETINGS
+_MAY = Permission.CALL_MEETINGS
 
 Take = callbacks.TakeMaterials | callbacks.TakeMore
 
 
-_SEE, _MAY_MATERIALS = Action.SEE_MEETINGS, Action.CALL_MEETINGS
+_SEE, _MAY_MATERIALS = Permission.SEE_MEETINGS, Permission.CALL_MEETINGS
 
 
-def open_agenda(request: Request, press: callbacks.OpenAgenda) -> Screen:
-    meeting = request.store.meetings.get(press.meeting_id)
+def open_agenda(request: Request, callback: callbacks.OpenAgenda) -> Screen:
+    meeting = request.store.meetings.get(callback.meeting_id)
     is_open = rules.takes_items(meeting, request.now, is_voted=_is_voted(request, meeting))
-    may_change = request.may(Action.CALL_MEETINGS) and is_open
+    may_change = request.may(Permission.CALL_MEETINGS) and is_open
     items = request.store.meetings.list_agenda(meeting.id)
     undone = (
         [] if meeting.is_over else first_on_agenda(request.store.duties.list_open(), request.today)
@@ -56,9 +56,9 @@ def _takes_changes(request: Request, meeting: Meeting) -> bool:
     return rules.takes_changes(meeting, request.now, is_voted=_is_voted(request, meeting))
 
 
-def edit_agenda(request: Request, press: callbacks.EditAgenda | callbacks.AddItems) -> Screen:
+def edit_agenda(request: Request, callback: callbacks.EditAgenda | callbacks.AddItems) -> Screen:
     """Show what can be changed; at the hour of the meeting its registration comes first."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     if meeting.status is not MeetingStatus.ANNOUNCED:
         _extendable(request, meeting.id)
     return _editor(request, meeting)
@@ -92,8 +92,8 @@ def _extendable(request: Request, meeting_id: int) -> Meeting:
     return meeting
 
 
-def open_item(request: Request, press: callbacks.OfItem) -> Screen:
-    return _item(request, press.item_id)
+def open_item(request: Request, callback: callbacks.OfItem) -> Screen:
+    return _item(request, callback.item_id)
 
 
 def show_item(request: Request, item_id: int) -> Screen:
@@ -106,9 +106,9 @@ def _item(request: Request, item_id: int) -> Screen:
     return views.one_item(meeting, request.store.meetings.list_agenda(meeting_id), item)
 
 
-def add_items(request: Request, press: callbacks.AddItems) -> Screen:
+def add_items(request: Request, callback: callbacks.AddItems) -> Screen:
     """Ask for the new items."""
-    return open_form(request, NEW_ITEMS, subject=_extendable(request, press.meeting_id).id)
+    return open_form(request, NEW_ITEMS, subject=_extendable(request, callback.meeting_id).id)
 
 
 def submit_items(request: Request, draft: Draft) -> Screen:
@@ -121,10 +121,10 @@ def submit_items(request: Request, draft: Draft) -> Screen:
     return done(Text("agenda-done-at-meeting"), _editor(request, meeting))
 
 
-def rewrite_item(request: Request, press: callbacks.RewriteItem) -> Screen:
+def rewrite_item(request: Request, callback: callbacks.RewriteItem) -> Screen:
     """Ask for the item once more, with the words of now to copy."""
-    _, item = item_to_change(request, press.item_id)
-    return open_form(request, ITEM, subject=press.item_id, given={"text": written([item])})
+    _, item = item_to_change(request, callback.item_id)
+    return open_form(request, ITEM, subject=callback.item_id, given={"text": written([item])})
 
 
 def item_to_change(request: Request, item_id: int) -> tuple[Meeting, Item]:
@@ -142,28 +142,28 @@ def submit_item(request: Request, draft: Draft) -> Screen:
     return views.reworded(shown, meeting, item) if item.noticed else shown
 
 
-def call_correction(request: Request, press: callbacks.CallCorrection) -> Screen:
+def call_correction(request: Request, callback: callbacks.CallCorrection) -> Screen:
     """Take the organiser's word that only a typing error was corrected; both stay on record."""
-    meeting, _ = item_to_change(request, press.item_id)
+    meeting, _ = item_to_change(request, callback.item_id)
     shown = _change(
-        request, meeting.id, lambda items: rules.corrected(items, press.item_id), "corrected"
+        request, meeting.id, lambda items: rules.corrected(items, callback.item_id), "corrected"
     )
-    return done(shown.paragraphs[0], _item(request, press.item_id))
+    return done(shown.paragraphs[0], _item(request, callback.item_id))
 
 
-def move_item(request: Request, press: Move) -> Screen:
+def move_item(request: Request, callback: Move) -> Screen:
     """Move it by one place, and stay with it: the next press moves it on."""
-    by = -1 if isinstance(press, callbacks.RaiseItem) else 1
-    meeting, _ = item_to_change(request, press.item_id)
+    by = -1 if isinstance(callback, callbacks.RaiseItem) else 1
+    meeting, _ = item_to_change(request, callback.item_id)
     shown = _change(
-        request, meeting.id, lambda items: rules.moved(items, press.item_id, by=by), "moved"
+        request, meeting.id, lambda items: rules.moved(items, callback.item_id, by=by), "moved"
     )
-    return done(shown.paragraphs[0], _item(request, press.item_id))
+    return done(shown.paragraphs[0], _item(request, callback.item_id))
 
 
-def take_item_out(request: Request, press: callbacks.TakeItemOut) -> Screen:
+def take_item_out(request: Request, callback: callbacks.TakeItemOut) -> Screen:
     """Take an item out, unless a ballot waits for it or words for the minutes stand at it."""
-    meeting, item = item_to_change(request, press.item_id)
+    meeting, item = item_to_change(request, callback.item_id)
     for ballot in request.store.ballots.list_of_meeting(meeting.id):
         if ballot.item == item.number:
             raise Refusal("agenda-has-ballot", title=ballot.title)
@@ -171,7 +171,7 @@ def take_item_out(request: Request, press: callbacks.TakeItemOut) -> Screen:
     if any(text for (number, _), text in texts.items() if number == item.number):
         return views.has_notes(meeting, item)
     return _change(
-        request, meeting.id, lambda items: rules.without(items, press.item_id), "taken-out"
+        request, meeting.id, lambda items: rules.without(items, callback.item_id), "taken-out"
     )
 
 
@@ -190,29 +190,29 @@ def _change(
 def _arrange(request: Request, meeting: Meeting, agenda: Sequence[Item], what: str) -> None:
     by, now = request.actor.id, request.now
     request.store.preparation.arrange(meeting.id, agenda, by=by, now=now)
-    request.enter("agenda changed", meeting=meeting.id, what=what)
+    request.audit("agenda changed", meeting=meeting.id, what=what)
 
 
-def take(request: Request, press: Take) -> Screen:
+def take(request: Request, callback: Take) -> Screen:
     """Send the files, and note for organisers which organisations have them."""
-    if request.store.materials.list_of(press.meeting_id):
+    if request.store.materials.list_of(callback.meeting_id):
         own = (seat.organisation_id for seat in own_seats(request))
-        request.store.materials.note_taken(press.meeting_id, own, request.now)
-    return show_files(request, press)
+        request.store.materials.note_taken(callback.meeting_id, own, request.now)
+    return show_files(request, callback)
 
 
-def show_files(request: Request, press: Take) -> Screen:
-    meeting = request.store.meetings.get(press.meeting_id)
+def show_files(request: Request, callback: Take) -> Screen:
+    meeting = request.store.meetings.get(callback.meeting_id)
     found = request.store.materials.list_of(meeting.id)
-    page = press.page if isinstance(press, callbacks.TakeMore) else 0
+    page = callback.page if isinstance(callback, callbacks.TakeMore) else 0
     return views.files(meeting, found, page=page) if found else views.none_yet(meeting)
 
 
 def keep(
-    request: Request, press: callbacks.KeepMaterials | callbacks.KeepPage | callbacks.AddFiles
+    request: Request, callback: callbacks.KeepMaterials | callbacks.KeepPage | callbacks.AddFiles
 ) -> Screen:
-    page = press.page if isinstance(press, callbacks.KeepPage) else 0
-    return _kept(request, press.meeting_id, page=page)
+    page = callback.page if isinstance(callback, callbacks.KeepPage) else 0
+    return _kept(request, callback.meeting_id, page=page)
 
 
 def show_kept(request: Request, meeting_id: int) -> Screen:
@@ -236,8 +236,8 @@ def _meeting(request: Request, meeting_id: int) -> Meeting:
     return meeting
 
 
-def add_files(request: Request, press: callbacks.AddFiles) -> Screen:
-    return open_form(request, OF_MEETING, subject=_meeting(request, press.meeting_id).id)
+def add_files(request: Request, callback: callbacks.AddFiles) -> Screen:
+    return open_form(request, OF_MEETING, subject=_meeting(request, callback.meeting_id).id)
 
 
 def submit_files(request: Request, draft: Draft) -> Screen:
@@ -245,9 +245,9 @@ def submit_files(request: Request, draft: Draft) -> Screen:
     return done(said, _kept(request, draft.subject))
 
 
-def add_item_files(request: Request, press: callbacks.AddItemFiles) -> Screen:
-    item_to_change(request, press.item_id)
-    return open_form(request, OF_ITEM, subject=press.item_id)
+def add_item_files(request: Request, callback: callbacks.AddItemFiles) -> Screen:
+    item_to_change(request, callback.item_id)
+    return open_form(request, OF_ITEM, subject=callback.item_id)
 
 
 def submit_item_files(request: Request, draft: Draft) -> Screen:
@@ -281,17 +281,17 @@ def _told(request: Request, meeting: Meeting, *, many: int) -> Text:
     return views.added(many, at)
 
 
-def open_file(request: Request, press: callbacks.OfFile) -> Screen:
-    return show_file(request, press.file_id)
+def open_file(request: Request, callback: callbacks.OfFile) -> Screen:
+    return show_file(request, callback.file_id)
 
 
 def show_file(request: Request, file_id: int) -> Screen:
     return views.one_file(request.store.materials.get(file_id))
 
 
-def send_again(request: Request, press: callbacks.SendAgain) -> Screen:
+def send_again(request: Request, callback: callbacks.SendAgain) -> Screen:
     """Ask for the new edition."""
-    return open_form(request, AGAIN, subject=request.store.materials.get(press.file_id).id)
+    return open_form(request, AGAIN, subject=request.store.materials.get(callback.file_id).id)
 
 
 def submit_edition(request: Request, draft: Draft) -> Screen:
@@ -304,13 +304,13 @@ def submit_edition(request: Request, draft: Draft) -> Screen:
     return done(said, show_file(request, file.id))
 
 
-def _written(draft: Draft) -> Written:
-    return Written.from_kept(draft.answers["text"])
+def _written(draft: Draft) -> RichText:
+    return RichText.from_kept(draft.answers["text"])
 
 
-def remove(request: Request, press: callbacks.RemoveFile) -> Screen:
+def remove(request: Request, callback: callbacks.RemoveFile) -> Screen:
     """Take a file away; its editions stay on record."""
-    file = request.store.materials.get(press.file_id)
+    file = request.store.materials.get(callback.file_id)
     request.store.materials.remove(file.id, request.now)
     shown = _kept(request, file.meeting_id)
     return done(Text.of("materials-removed", name=file.name), shown)
@@ -318,36 +318,38 @@ def remove(request: Request, press: callbacks.RemoveFile) -> Screen:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenAgenda, open_agenda, Action.SEE_MEETINGS),
+        Route(callbacks.OpenAgenda, open_agenda, Permission.SEE_MEETINGS),
         Route(callbacks.EditAgenda, edit_agenda, _MAY),
         Route(callbacks.OpenItem, open_item, _MAY),
-        Route(callbacks.AddItems, add_items, _MAY, fresh=edit_agenda),
-        Route(callbacks.RewriteItem, rewrite_item, _MAY, fresh=open_item),
-        Route(callbacks.CallCorrection, call_correction, _MAY, fresh=open_item),
-        Route(callbacks.RaiseItem, move_item, _MAY, fresh=open_item),
-        Route(callbacks.LowerItem, move_item, _MAY, fresh=open_item),
-        Route(callbacks.TakeItemOut, take_item_out, _MAY, fresh=edit_agenda),
-        Route(callbacks.TakeMaterials, take, _SEE, fresh=show_files),
-        Route(callbacks.TakeMore, take, _SEE, fresh=show_files),
+        Route(callbacks.AddItems, add_items, _MAY, refresh=edit_agenda),
+        Route(callbacks.RewriteItem, rewrite_item, _MAY, refresh=open_item),
+        Route(callbacks.CallCorrection, call_correction, _MAY, refresh=open_item),
+        Route(callbacks.RaiseItem, move_item, _MAY, refresh=open_item),
+        Route(callbacks.LowerItem, move_item, _MAY, refresh=open_item),
+        Route(callbacks.TakeItemOut, take_item_out, _MAY, refresh=edit_agenda),
+        Route(callbacks.TakeMaterials, take, _SEE, refresh=show_files),
+        Route(callbacks.TakeMore, take, _SEE, refresh=show_files),
         Route(callbacks.KeepMaterials, keep, _MAY_MATERIALS),
         Route(callbacks.KeepPage, keep, _MAY_MATERIALS),
-        Route(callbacks.AddFiles, add_files, _MAY_MATERIALS, fresh=keep),
+        Route(callbacks.AddFiles, add_files, _MAY_MATERIALS, refresh=keep),
         Route(callbacks.OpenFile, open_file, _MAY_MATERIALS),
-        Route(callbacks.SendAgain, send_again, _MAY_MATERIALS, fresh=open_file),
-        Route(callbacks.RemoveFile, remove, _MAY_MATERIALS, fresh=open_file),
-        Route(callbacks.AddItemFiles, add_item_files, _MAY_MATERIALS, fresh=open_item),
+        Route(callbacks.SendAgain, send_again, _MAY_MATERIALS, refresh=open_file),
+        Route(callbacks.RemoveFile, remove, _MAY_MATERIALS, refresh=open_file),
+        Route(callbacks.AddItemFiles, add_item_files, _MAY_MATERIALS, refresh=open_item),
     ),
     forms=(
-        FormRoute(NEW_ITEMS, _MAY, submit_items, show_agenda, allows=_extendable),
-        FormRoute(ITEM, _MAY, submit_item, show_item, allows=item_to_change),
-        FormRoute(OF_MEETING, _MAY_MATERIALS, submit_files, show_kept, allows=_meeting),
-        FormRoute(OF_ITEM, _MAY_MATERIALS, submit_item_files, show_item, allows=item_to_change),
+        FormRoute(NEW_ITEMS, _MAY, submit_items, show_agenda, precondition=_extendable),
+        FormRoute(ITEM, _MAY, submit_item, show_item, precondition=item_to_change),
+        FormRoute(OF_MEETING, _MAY_MATERIALS, submit_files, show_kept, precondition=_meeting),
+        FormRoute(
+            OF_ITEM, _MAY_MATERIALS, submit_item_files, show_item, precondition=item_to_change
+        ),
         FormRoute(
             AGAIN,
             _MAY_MATERIALS,
             submit_edition,
             show_file,
-            allows=lambda request, file_id: request.store.materials.get(file_id),
+            precondition=lambda request, file_id: request.store.materials.get(file_id),
         ),
     ),
     jobs={rules.TELL: tell_changes},

@@ -7,29 +7,29 @@ from datetime import datetime
 from bot.meetings.agenda import views
 from bot.meetings.agenda.rules import TELL, Difference, difference, told_at
 from bot.meetings.overview.rules import Meeting, MeetingStatus
-from bot.ui.feature import subject_of
-from bot.ui.request import Due, Occasion
+from bot.ui.feature import id_from_key
+from bot.ui.request import Context, JobContext
 
 
-def tell_later(occasion: Occasion, meeting: Meeting) -> datetime:
+def tell_later(context: Context, meeting: Meeting) -> datetime:
     """Let everybody be told of the changes so far, and of those of the next minutes."""
-    at = told_at(meeting.plan, occasion.now, occasion.house.zone)
-    occasion.store.due_work.schedule(TELL, str(meeting.id), at)
+    at = told_at(meeting.plan, context.now, context.app.zone)
+    context.store.jobs.schedule(TELL, str(meeting.id), at)
     return at
 
 
-def tell_changes(due: Due) -> None:
+def tell_changes(job: JobContext) -> None:
     """Tell everybody who is invited, and the organisers, what is different; each once."""
-    meeting = due.store.meetings.get(int(due.about))
-    known = due.store.preparation.take_told(meeting.id, due.now)
-    files = due.store.materials.take_untold(meeting.id, due.now)
-    agenda = due.store.meetings.list_agenda(meeting.id)
+    meeting = job.store.meetings.get(int(job.key))
+    known = job.store.preparation.take_told(meeting.id, job.now)
+    files = job.store.materials.take_untold(meeting.id, job.now)
+    agenda = job.store.meetings.list_agenda(meeting.id)
     found = difference(known, agenda) if known else Difference()
-    if not (found or files) or not _is_to_come(meeting, due.now):
+    if not (found or files) or not _is_to_come(meeting, job.now):
         return
-    said, about = views.changed(meeting, found, files), f"{meeting.id}:{due.now:%Y%m%dT%H%M%S}"
-    due.tell_all(due.store.meetings.list_members(), said, kind="meeting agenda", about=about)
-    due.tell_organisers(said, kind="meeting agenda", about=about)
+    said, about = views.changed(meeting, found, files), f"{meeting.id}:{job.now:%Y%m%dT%H%M%S}"
+    job.notify_all(job.store.meetings.list_members(), said, kind="meeting agenda", key=about)
+    job.notify_organisers(said, kind="meeting agenda", key=about)
 
 
 def _is_to_come(meeting: Meeting, now: datetime) -> bool:
@@ -38,5 +38,5 @@ def _is_to_come(meeting: Meeting, now: datetime) -> bool:
     return is_on and now <= meeting.plan.starts
 
 
-def is_still_news(occasion: Occasion, _person_id: int, about: str) -> bool:
-    return _is_to_come(occasion.store.meetings.get(subject_of(about)), occasion.now)
+def is_still_news(context: Context, _person_id: int, key: str) -> bool:
+    return _is_to_come(context.store.meetings.get(id_from_key(key)), context.now)

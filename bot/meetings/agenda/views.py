@@ -46,8 +46,8 @@ def agenda(
 
 def editor(meeting: Meeting, items: Sequence[Item]) -> Screen:
     """Show the agenda with a button for each item."""
-    presses = [callbacks.OpenItem(meeting.id, item.id) for item in items]
-    _, rows = numbered([Text("agenda-change")] * len(items), presses, first=1)
+    callbacks_ = [callbacks.OpenItem(meeting.id, item.id) for item in items]
+    _, rows = numbered([Text("agenda-change")] * len(items), callbacks_, first=1)
     return screen(
         Text.of("agenda-of", title=meeting.title),
         agenda_lines(items),
@@ -62,8 +62,8 @@ def editor(meeting: Meeting, items: Sequence[Item]) -> Screen:
 
 def at_meeting(meeting: Meeting, items: Sequence[Item]) -> Screen:
     """Show the agenda of a meeting that has begun: it can decide an item, and add one."""
-    presses = [MoveAt(meeting.id, item.number) for item in items]
-    _, rows = numbered([Text("motion-button")] * len(items), presses, first=1)
+    callbacks_ = [MoveAt(meeting.id, item.number) for item in items]
+    _, rows = numbered([Text("motion-button")] * len(items), callbacks_, first=1)
     return screen(
         Text.of("agenda-of", title=meeting.title),
         agenda_lines(items),
@@ -114,8 +114,8 @@ def one_item(meeting: Meeting, items: Sequence[Item], item: Item) -> Screen:
 
 def _slip(meeting: Meeting, item: Item) -> list[Button]:
     """Return the button for a change that may be no more than a typing error."""
-    press = callbacks.CallCorrection(meeting.id, item.id)
-    return [Button(Text("agenda-slip"), press)] if is_small_correction(item) else []
+    callback = callbacks.CallCorrection(meeting.id, item.id)
+    return [Button(Text("agenda-slip"), callback)] if is_small_correction(item) else []
 
 
 def reworded(shown: Screen, meeting: Meeting, item: Item) -> Screen:
@@ -211,8 +211,8 @@ def _name(file: Material) -> str | Text:
 def kept(meeting: Meeting, found: Sequence[Material], place: Page, taken: Readers) -> Screen:
     """Show organisers the files, and which organisations have taken them."""
     shown = [file for file in found if file.id in place.ids]
-    presses = [callbacks.OpenFile(meeting.id, file.id) for file in shown]
-    lines, rows = numbered([file_line(file) for file in shown], presses, first=place.first)
+    callbacks_ = [callbacks.OpenFile(meeting.id, file.id) for file in shown]
+    lines, rows = numbered([file_line(file) for file in shown], callbacks_, first=place.first)
     turn = pages(
         place.number, is_more=place.is_more, to=lambda at: callbacks.KeepPage(meeting.id, at)
     )

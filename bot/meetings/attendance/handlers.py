@@ -27,36 +27,36 @@ from bot.meetings.scheduling.views import who_is_told
 from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
 from bot.reports.checkin_poster import Entrance
-from bot.ui.feature import DeskRow, Feature, Kept, Route, Unasked, subject_of
+from bot.ui.feature import Feature, FreeMessage, PersonalData, Route, Task, id_from_key
 from bot.ui.i18n import refused
 from bot.ui.parsing.rich_text import words
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text
 
 OnOpening = callbacks.OpenRegistration | callbacks.OpenEarly | callbacks.TakeOpeningBack
 OnTick = callbacks.OpenRoll | callbacks.Tick | callbacks.Untick
 
 
-_MAY = Action.RUN_MEETINGS
+_MAY = Permission.RUN_MEETINGS
 
 
-def open_registration(request: Request, press: callbacks.OpenRegistration) -> Screen:
+def open_registration(request: Request, callback: callbacks.OpenRegistration) -> Screen:
     """Open it now; long before the meeting ask first, for everybody is told."""
-    meeting = _openable(request, press.meeting_id)
+    meeting = _openable(request, callback.meeting_id)
     if rules.is_early(meeting.plan, request.now):
         who = who_is_told(request.store.meetings.list_members())
         return views.sure_to_open(meeting, who, now=request.now)
     return _open(request, meeting)
 
 
-def open_early(request: Request, press: callbacks.OpenEarly) -> Screen:
-    return _open(request, _openable(request, press.meeting_id))
+def open_early(request: Request, callback: callbacks.OpenEarly) -> Screen:
+    return _open(request, _openable(request, callback.meeting_id))
 
 
 def _openable(request: Request, meeting_id: int) -> Meeting:
     meeting = request.store.meetings.get(meeting_id)
-    held_on = meeting.plan.day(request.house.zone)
+    held_on = meeting.plan.day(request.app.zone)
     rules.check_may_open(meeting, today=request.today, held_on=held_on)
     return meeting
 
@@ -67,9 +67,9 @@ def _open(request: Request, meeting: Meeting) -> Screen:
         raise Refusal("attendance-opened-already")
     request.store.attendance.fix_roll(meeting.id)
     taken = {each.code for each in request.store.hall_codes.list_open()}
-    request.store.hall_codes.keep(new_code(meeting.id, request.house.new_ref(), taken))
+    request.store.hall_codes.keep(new_code(meeting.id, request.app.new_ref(), taken))
     begun = request.store.meetings.get(meeting.id)
-    request.enter("registration opened", meeting=meeting.id, **_mark(request, meeting))
+    request.audit("registration opened", meeting=meeting.id, **_mark(request, meeting))
     if not begun.is_entered_late:
         said = partial(views.opened, begun, now=request.now)
         tell_invited(request, begun, said, kind="meeting registration", about=_opening(begun))
@@ -81,15 +81,15 @@ def _opening(meeting: Meeting) -> str:
     return f"{meeting.id}:{meeting.opened_at:%Y%m%dT%H%M%S}"
 
 
-def take_opening_back(request: Request, press: callbacks.TakeOpeningBack) -> Screen:
+def take_opening_back(request: Request, callback: callbacks.TakeOpeningBack) -> Screen:
     """Make the meeting what it was before its registration opened, as long as nobody used it."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     rules.check_is_open(meeting)
     if not _is_unused(request, meeting):
         raise Refusal("attendance-used")
     request.store.attendance.drop_roll(meeting.id)
     request.store.meetings.take_opening_back(meeting.id)
-    request.enter("registration taken back", meeting=meeting.id)
+    request.audit("registration taken back", meeting=meeting.id)
     set_next_call(request, meeting)
     return done(Text("attendance-taken-back"), show_console(request, meeting.id))
 
@@ -106,27 +106,27 @@ def _mark(request: Request, meeting: Meeting) -> dict[str, str]:
     return {"entered": "afterwards"} if meeting.plan.is_past(request.now) else {}
 
 
-def is_registering(occasion: Occasion, _person_id: int, about: str) -> bool:
+def is_registering(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether people may still register themselves."""
-    meeting = occasion.store.meetings.get(subject_of(about))
+    meeting = context.store.meetings.get(id_from_key(key))
     is_open = meeting.status is MeetingStatus.REGISTRATION
-    is_this_one = is_open and about in {_opening(meeting), str(meeting.id)}
-    return is_this_one and not meeting.plan.is_past(occasion.now)
+    is_this_one = is_open and key in {_opening(meeting), str(meeting.id)}
+    return is_this_one and not meeting.plan.is_past(context.now)
 
 
-def show_day(request: Request, press: OnOpening) -> Screen:
+def show_day(request: Request, callback: OnOpening) -> Screen:
     """Show the roll once registration has begun, else the card."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     if meeting.status is MeetingStatus.REGISTRATION:
         return show_roll(request, meeting)
     return card(meeting, Standing(), now=request.now, may_manage=True)
 
 
-def check_in(request: Request, press: callbacks.CheckIn) -> Screen:
+def check_in(request: Request, callback: callbacks.CheckIn) -> Screen:
     """Register the organisation that the person acts for, by their own authority."""
-    meeting = request.store.meetings.get(press.meeting_id)
-    seat = own_seat(request, press.organisation_id)
-    said = register_own(request, meeting, seat, press.mode)
+    meeting = request.store.meetings.get(callback.meeting_id)
+    seat = own_seat(request, callback.organisation_id)
+    said = register_own(request, meeting, seat, callback.mode)
     return done(said, what_is_next(request, meeting, (seat,)))
 
 
@@ -155,42 +155,44 @@ def register_own(request: Request, meeting: Meeting, seat: Seat, mode: rules.Mod
     own = next(line for line in roll if line.seat.organisation_id == seat.organisation_id)
     said = views.registered(meeting, own)
     if link:
-        request.give_receipt(told(said, meeting), about=link)
+        request.give_receipt(told(said, meeting), key=link)
     return said
 
 
-def open_roll(request: Request, press: OnTick) -> Screen:
+def open_roll(request: Request, callback: OnTick) -> Screen:
     """Show the roll and the quorum as they are now, or as they were at the closing."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     if meeting.status is not MeetingStatus.CLOSED:
         rules.check_is_open(meeting)
-    return show_roll(request, meeting, page=press.page)
+    return show_roll(request, meeting, page=callback.page)
 
 
-def tick(request: Request, press: callbacks.Tick) -> Screen:
+def tick(request: Request, callback: callbacks.Tick) -> Screen:
     """Register an organisation on an organiser's word; ask by whom, where several may have come."""
-    meeting = request.store.meetings.get(press.meeting_id)
-    able = _able_to_come(request, meeting, press)
-    if len(able) > 1 and not request.store.attendance.is_present(meeting.id, press.organisation_id):
-        return views.who_came(press, able)
-    return _tick(request, meeting, press, able[0])
+    meeting = request.store.meetings.get(callback.meeting_id)
+    able = _able_to_come(request, meeting, callback)
+    if len(able) > 1 and not request.store.attendance.is_present(
+        meeting.id, callback.organisation_id
+    ):
+        return views.who_came(callback, able)
+    return _tick(request, meeting, callback, able[0])
 
 
-def tick_by_name(request: Request, press: callbacks.TickByName) -> Screen:
+def tick_by_name(request: Request, callback: callbacks.TickByName) -> Screen:
     """Register an organisation by the one of its representatives who came."""
-    meeting = request.store.meetings.get(press.meeting_id)
-    able = _able_to_come(request, meeting, press)
-    came = next((each for each in able if each.person_id == press.person_id), None)
+    meeting = request.store.meetings.get(callback.meeting_id)
+    able = _able_to_come(request, meeting, callback)
+    came = next((each for each in able if each.person_id == callback.person_id), None)
     if came is None:
         raise Refusal("attendance-no-authority")
-    return _tick(request, meeting, press, came)
+    return _tick(request, meeting, callback, came)
 
 
 def _able_to_come(
-    request: Request, meeting: Meeting, press: callbacks.Tick | callbacks.TickByName
+    request: Request, meeting: Meeting, callback: callbacks.Tick | callbacks.TickByName
 ) -> list[Representative]:
     rules.check_is_open(meeting)
-    return able_to_come(request, meeting, press.organisation_id)
+    return able_to_come(request, meeting, callback.organisation_id)
 
 
 def able_to_come(request: Request, meeting: Meeting, organisation_id: int) -> list[Representative]:
@@ -204,31 +206,31 @@ def able_to_come(request: Request, meeting: Meeting, organisation_id: int) -> li
 def list_able(request: Request, meeting: Meeting, organisation_id: int) -> list[Representative]:
     """Return who could act for an organisation on the day of the meeting."""
     people = request.store.organisations.list_representatives(organisation_id)
-    held_on = meeting.plan.day(request.house.zone)
+    held_on = meeting.plan.day(request.app.zone)
     return rules.in_force(people, min(request.today, held_on))
 
 
 def _tick(
     request: Request,
     meeting: Meeting,
-    press: callbacks.Tick | callbacks.TickByName,
+    callback: callbacks.Tick | callbacks.TickByName,
     acting: Representative,
 ) -> Screen:
     """Register it as it replied: in the hall or online."""
-    reply = request.store.replies.of_meeting(meeting.id).get(press.organisation_id)
+    reply = request.store.replies.of_meeting(meeting.id).get(callback.organisation_id)
     mode = rules.usual_mode(meeting.plan, promised_online=reply is Answer.ONLINE)
     register(request, meeting, acting, mode)
-    return show_roll(request, meeting, page=press.page)
+    return show_roll(request, meeting, page=callback.page)
 
 
-def untick(request: Request, press: callbacks.Untick) -> Screen:
+def untick(request: Request, callback: callbacks.Untick) -> Screen:
     """Take a registration back."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     rules.check_is_open(meeting)
-    organisation = press.organisation_id
+    organisation = callback.organisation_id
     if request.store.attendance.withdraw(meeting.id, organisation, request.now):
-        request.enter("registration withdrawn", meeting=meeting.id, organisation=organisation)
-    return show_roll(request, meeting, page=press.page)
+        request.audit("registration withdrawn", meeting=meeting.id, organisation=organisation)
+    return show_roll(request, meeting, page=callback.page)
 
 
 def register(request: Request, meeting: Meeting, acting: Representative, mode: rules.Mode) -> str:
@@ -239,14 +241,14 @@ def register(request: Request, meeting: Meeting, acting: Representative, mode: r
     if not attendance.check_in(meeting.id, acting, mode, by=request.actor.id, now=request.now):
         return ""
     about = {"meeting": meeting.id, "organisation": organisation}
-    return request.enter("organisation registered", **about, **_mark(request, meeting))
+    return request.audit("organisation registered", **about, **_mark(request, meeting))
 
 
-def list_to_run(request: Request) -> list[DeskRow]:
+def list_to_run(request: Request) -> list[Task]:
     """Return the meetings that an organiser has still to open or to close."""
-    if not request.may(Action.CALL_MEETINGS):
+    if not request.may(Permission.CALL_MEETINGS):
         return []
-    tomorrow = datetime.combine(request.today + timedelta(days=1), time(), request.house.zone)
+    tomorrow = datetime.combine(request.today + timedelta(days=1), time(), request.app.zone)
     found = request.store.meetings.list_to_run(request.now - rules.ENTERED_WITHIN, tomorrow)
     rows = (views.to_run(meeting, request.now) for meeting in found)
     return [row for row in rows if row]
@@ -259,21 +261,21 @@ def show_roll(request: Request, meeting: Meeting, *, page: int = 0) -> Screen:
     return views.roll(meeting, lines, coming, page=page, is_unused=is_unused)
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     registered = request.store.attendance.list_of(request.actor.id)
-    return Kept("kept-attendance", [Text("kept-registration", each) for each in registered])
+    return PersonalData("kept-attendance", [Text("kept-registration", each) for each in registered])
 
 
-def ask_to_tick(request: Request, press: callbacks.AskToTickExpected) -> Screen:
+def ask_to_tick(request: Request, callback: callbacks.AskToTickExpected) -> Screen:
     """Show who will be registered."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     back = Button(Text("form-back"), callbacks.OpenRoll(meeting.id, 0))
     return views.sure(meeting, _arrivals(request, meeting), back)
 
 
-def tick_expected(request: Request, press: callbacks.TickExpected) -> Screen:
+def tick_expected(request: Request, callback: callbacks.TickExpected) -> Screen:
     """Register those who promised to come and have an authority in force."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     awaited = _arrivals(request, meeting)
     came = [each for each in awaited if each.acting]
     for each in came:
@@ -302,19 +304,19 @@ def _arrivals(request: Request, meeting: Meeting) -> list[Arrival]:
     ]
 
 
-def show_current(request: Request, press: callbacks.OfMeeting) -> Screen:
-    return open_roll(request, callbacks.OpenRoll(press.meeting_id, 0))
+def show_current(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    return open_roll(request, callbacks.OpenRoll(callback.meeting_id, 0))
 
 
-def show_code(request: Request, press: callbacks.ShowCode) -> Screen:
-    meeting, entrance = _entrance(request, press.meeting_id)
+def show_code(request: Request, callback: callbacks.ShowCode) -> Screen:
+    meeting, entrance = _entrance(request, callback.meeting_id)
     return views.on_the_wall(meeting, entrance)
 
 
-def print_code(request: Request, press: callbacks.PrintCode) -> Screen:
+def print_code(request: Request, callback: callbacks.PrintCode) -> Screen:
     """Give the sheet in the language of whoever prints it."""
-    meeting, entrance = _entrance(request, press.meeting_id)
-    say, language = request.house.voice.texts.plain, request.language
+    meeting, entrance = _entrance(request, callback.meeting_id)
+    say, language = request.app.renderer.texts.plain, request.language
     steps = [say(Text(key), language) for key in ("hall-code-scan", "hall-code-type")]
     return views.on_the_door(entrance, meeting.title, steps, language=language)
 
@@ -326,10 +328,10 @@ def _entrance(request: Request, meeting_id: int) -> tuple[Meeting, Entrance]:
     shown = next((each for each in codes if each.meeting_id == meeting.id), None)
     if shown is None:
         raise Refusal("hall-code-none")
-    return meeting, Entrance(shown.code, request.house.link_with(shown.link))
+    return meeting, Entrance(shown.code, request.app.link_with(shown.link))
 
 
-def take_code(request: Request, said: Unasked) -> Screen | None:
+def take_code(request: Request, said: FreeMessage) -> Screen | None:
     """Register whoever types the code from the wall; slow down whoever tries others."""
     typed = "" if said.is_edited or said.written.file else rules.code_in(words(said.written.html))
     codes = request.store.hall_codes.list_open() if typed else []
@@ -374,26 +376,30 @@ def _come_in(request: Request, code: HallCode) -> Screen:
     return done(Text.of("lines", lines=tuple(said)), what_is_next(request, meeting, seats))
 
 
-def list_own_hall_codes(request: Request) -> Kept:
+def list_own_hall_codes(request: Request) -> PersonalData:
     wrong = request.store.hall_codes.find_wrong(request.actor.id, request.now)
     lines = [Text.of("kept-wrong-code", many=wrong.many, at=wrong.at)] if wrong else []
-    return Kept("kept-wrong-codes", lines)
+    return PersonalData("kept-wrong-codes", lines)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenRegistration, open_registration, Action.RUN_MEETINGS, fresh=show_day),
-        Route(callbacks.OpenEarly, open_early, Action.RUN_MEETINGS, fresh=show_day),
-        Route(callbacks.TakeOpeningBack, take_opening_back, Action.RUN_MEETINGS, fresh=show_day),
-        Route(callbacks.CheckIn, check_in, Action.REPLY_TO_MEETINGS, fresh=open_for),
-        Route(callbacks.OpenRoll, open_roll, Action.RUN_MEETINGS),
-        Route(callbacks.Tick, tick, Action.RUN_MEETINGS, fresh=open_roll),
-        Route(callbacks.TickByName, tick_by_name, Action.RUN_MEETINGS, fresh=open_roll),
-        Route(callbacks.Untick, untick, Action.RUN_MEETINGS, fresh=open_roll),
-        Route(callbacks.AskToTickExpected, ask_to_tick, _MAY, fresh=show_current),
-        Route(callbacks.TickExpected, tick_expected, _MAY, fresh=show_current),
-        Route(callbacks.ShowCode, show_code, Action.RUN_MEETINGS, fresh=show_day),
-        Route(callbacks.PrintCode, print_code, Action.RUN_MEETINGS, fresh=show_day),
+        Route(
+            callbacks.OpenRegistration, open_registration, Permission.RUN_MEETINGS, refresh=show_day
+        ),
+        Route(callbacks.OpenEarly, open_early, Permission.RUN_MEETINGS, refresh=show_day),
+        Route(
+            callbacks.TakeOpeningBack, take_opening_back, Permission.RUN_MEETINGS, refresh=show_day
+        ),
+        Route(callbacks.CheckIn, check_in, Permission.REPLY_TO_MEETINGS, refresh=open_for),
+        Route(callbacks.OpenRoll, open_roll, Permission.RUN_MEETINGS),
+        Route(callbacks.Tick, tick, Permission.RUN_MEETINGS, refresh=open_roll),
+        Route(callbacks.TickByName, tick_by_name, Permission.RUN_MEETINGS, refresh=open_roll),
+        Route(callbacks.Untick, untick, Permission.RUN_MEETINGS, refresh=open_roll),
+        Route(callbacks.AskToTickExpected, ask_to_tick, _MAY, refresh=show_current),
+        Route(callbacks.TickExpected, tick_expected, _MAY, refresh=show_current),
+        Route(callbacks.ShowCode, show_code, Permission.RUN_MEETINGS, refresh=show_day),
+        Route(callbacks.PrintCode, print_code, Permission.RUN_MEETINGS, refresh=show_day),
     ),
     before_send={"meeting registration": is_registering},
     personal_data=(list_own, list_own_hall_codes),

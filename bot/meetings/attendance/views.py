@@ -13,8 +13,8 @@ from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat
 from bot.meetings.overview.views import back_to, buttons_of, quorum_line, with_card
 from bot.people.organisations.rules import Representative
 from bot.reports.checkin_poster import Entrance, picture, sheet
-from bot.ui.feature import TODAY, USUAL_PLACE, DeskRow
-from bot.ui.screen import PAGE, Button, Drawing, Screen, Text, pages, screen
+from bot.ui.feature import TODAY, USUAL_PLACE, Task
+from bot.ui.screen import PAGE_SIZE, Button, LazyFile, Screen, Text, pages, screen
 
 
 def open_button(meeting: Meeting, now: datetime) -> Button:
@@ -61,8 +61,8 @@ def roll(
     if meeting.status is MeetingStatus.CLOSED:
         return _final(meeting, lines)
     awaited = {seat.organisation_id for seat in expected(lines, promised)}
-    shown = in_order(lines, promised)[page * PAGE : (page + 1) * PAGE]
-    is_more = len(lines) > (page + 1) * PAGE
+    shown = in_order(lines, promised)[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
+    is_more = len(lines) > (page + 1) * PAGE_SIZE
     turn = pages(page, is_more=is_more, to=lambda at: callbacks.OpenRoll(meeting.id, at))
     again = Button(Text("attendance-refresh"), callbacks.OpenRoll(meeting.id, page))
     undo = Button(Text("attendance-take-back"), callbacks.TakeOpeningBack(meeting.id))
@@ -99,14 +99,14 @@ def _who_is_there(shown: Sequence[RollLine]) -> tuple[Text, ...]:
     return (Text.of("attendance-who-is-there", lines=came),) if came else ()
 
 
-def who_came(press: callbacks.Tick, able: Sequence[Representative]) -> Screen:
+def who_came(callback: callbacks.Tick, able: Sequence[Representative]) -> Screen:
     """Ask which of several representatives is there."""
-    where = (press.meeting_id, press.page, press.organisation_id)
+    where = (callback.meeting_id, callback.page, callback.organisation_id)
     rows = [
         [Button(Text.of("as-is", text=each.name), callbacks.TickByName(*where, each.person_id))]
         for each in able
     ]
-    back = Button(Text("form-back"), callbacks.OpenRoll(press.meeting_id, press.page))
+    back = Button(Text("form-back"), callbacks.OpenRoll(callback.meeting_id, callback.page))
     return screen(Text("attendance-who-came"), buttons=[*rows, [back]])
 
 
@@ -117,7 +117,7 @@ def _final(meeting: Meeting, lines: Sequence[RollLine]) -> Screen:
     return screen(head, quorum_line(quorum(lines)), buttons=buttons)
 
 
-def to_run(meeting: Meeting, now: datetime) -> DeskRow | None:
+def to_run(meeting: Meeting, now: datetime) -> Task | None:
     """Return the row of a meeting that waits for an organiser; none while it is going on."""
     is_past = meeting.plan.is_past(now)
     if meeting.status is MeetingStatus.ANNOUNCED:
@@ -130,7 +130,7 @@ def to_run(meeting: Meeting, now: datetime) -> DeskRow | None:
     manage = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
     run = open_button(meeting, now) if is_ahead else manage
     said = Text.of(key, title=meeting.title, at=meeting.plan.starts)
-    return DeskRow(None, said, run, place=USUAL_PLACE if is_past else TODAY)
+    return Task(None, said, run, place=USUAL_PLACE if is_past else TODAY)
 
 
 def _tick(meeting: Meeting, line: RollLine, page: int, awaited: Collection[int]) -> Button:
@@ -187,14 +187,14 @@ def on_the_wall(meeting: Meeting, entrance: Entrance) -> Screen:
     return Screen(
         shown.paragraphs,
         shown.buttons,
-        paper=Drawing(f"{entrance.code}.png", partial(picture, entrance)),
+        file=LazyFile(f"{entrance.code}.png", partial(picture, entrance)),
     )
 
 
 def on_the_door(entrance: Entrance, title: str, steps: Sequence[str], *, language: str) -> Screen:
     """Give the sheet to print."""
     draw = partial(sheet, entrance, title, steps, language=language)
-    return Screen((Text("hall-code-sheet"),), paper=Drawing(f"{entrance.code}.html", draw))
+    return Screen((Text("hall-code-sheet"),), file=LazyFile(f"{entrance.code}.html", draw))
 
 
 def wrong(

@@ -26,19 +26,19 @@ from bot.meetings.scheduling.rules import of_role
 from bot.people.non_responders.handlers import without_messenger
 from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
-from bot.ui.feature import DeskRow, Feature, Kept, Route, always
+from bot.ui.feature import Feature, PersonalData, Route, Task, always_send
 from bot.ui.i18n import Language
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import PAGE, Screen, Text
+from bot.ui.screen import PAGE_SIZE, Screen, Text
 from bot.ui.sharing import letter
 
-_MAY = Action.CALL_MEETINGS
+_MAY = Permission.CALL_MEETINGS
 
 
-def ask_to_close(request: Request, press: callbacks.OfMeeting) -> Screen:
+def ask_to_close(request: Request, callback: callbacks.OfMeeting) -> Screen:
     """Ask before the meeting is closed; a ballot that is under way comes first."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     check_is_open(meeting)
     ballots = request.store.ballots.list_of_meeting(meeting.id)
     running = next((b for b in ballots if b.is_under_way), None)
@@ -48,22 +48,22 @@ def ask_to_close(request: Request, press: callbacks.OfMeeting) -> Screen:
     return views.sure_to_close(meeting, request.store.attendance.list_roll(meeting.id), waiting)
 
 
-def close(request: Request, press: callbacks.CloseMeeting) -> Screen:
+def close(request: Request, callback: callbacks.CloseMeeting) -> Screen:
     """Close the meeting: organisers get the draft, everybody else only what is approved."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     check_is_open(meeting)
     for ballot in request.store.ballots.list_of_meeting(meeting.id):
         if ballot.is_under_way:
             raise Refusal("minutes-ballot-first", title=ballot.title)
-    held_on, by = meeting.plan.day(request.house.zone), request.actor.id
+    held_on, by = meeting.plan.day(request.app.zone), request.actor.id
     if not request.store.meetings.close(meeting.id, held_on=held_on, by=by, now=request.now):
         raise Refusal("attendance-closed")
     request.store.minutes.begin(_begun(request, meeting))
-    link = request.enter("meeting closed", meeting=meeting.id)
-    request.store.due_work.schedule(MEETING_IS_OVER, str(meeting.id), request.now)
+    link = request.audit("meeting closed", meeting=meeting.id)
+    request.store.jobs.schedule(MEETING_IS_OVER, str(meeting.id), request.now)
     said = views.closed(meeting)
-    request.give_receipt(said, about=link)
-    request.tell_organisers(said, kind="minutes in draft", about=link, but=by)
+    request.give_receipt(said, key=link)
+    request.notify_organisers(said, kind="minutes in draft", key=link, exclude_id=by)
     return _minutes(request, request.store.meetings.get(meeting.id), is_whole=True, with_file=True)
 
 
@@ -83,27 +83,29 @@ def _begun(request: Request, meeting: Meeting) -> Protocol:
     return Protocol(meeting.id, body, chair, secretary, counted)
 
 
-def open_minutes(request: Request, press: callbacks.OpenMinutes) -> Screen:
+def open_minutes(request: Request, callback: callbacks.OpenMinutes) -> Screen:
     """Show the minutes; a draft is for organisers, the chair and whoever takes the minutes."""
-    return _minutes(request, _readable(request, press.meeting_id))
+    return _minutes(request, _readable(request, callback.meeting_id))
 
 
 def _readable(request: Request, meeting_id: int) -> Meeting:
     is_approved = request.store.minutes.get(meeting_id).is_approved
-    if not (is_approved or request.may(Action.RUN_MEETINGS, meeting_id=meeting_id)):
+    if not (is_approved or request.may(Permission.RUN_MEETINGS, meeting_id=meeting_id)):
         raise Refusal("minutes-not-approved-yet")
     return request.store.meetings.get(meeting_id)
 
 
-def read_draft(request: Request, press: callbacks.ReadDraft) -> Screen:
+def read_draft(request: Request, callback: callbacks.ReadDraft) -> Screen:
     """Give all words of a draft."""
-    return _minutes(request, _readable(request, press.meeting_id), is_whole=True)
+    return _minutes(request, _readable(request, callback.meeting_id), is_whole=True)
 
 
-def show_end(request: Request, press: callbacks.OfMeeting) -> Screen:
+def show_end(request: Request, callback: callbacks.OfMeeting) -> Screen:
     """Show the minutes of a closed meeting, else what must be answered before it is closed."""
-    is_over = request.store.minutes.find(press.meeting_id) is not None
-    return show_minutes(request, press.meeting_id) if is_over else ask_to_close(request, press)
+    is_over = request.store.minutes.find(callback.meeting_id) is not None
+    return (
+        show_minutes(request, callback.meeting_id) if is_over else ask_to_close(request, callback)
+    )
 
 
 def show_minutes(request: Request, meeting_id: int) -> Screen:
@@ -118,18 +120,18 @@ def _minutes(
         return _approved(request, meeting, protocol)
     course = course_of(request, meeting)
     minutes = write(request, meeting, request.language, course)
-    may_write = request.may(Action.CALL_MEETINGS)
+    may_write = request.may(Permission.CALL_MEETINGS)
     shown = views.draft(meeting, minutes, course.unsaid(), may_write=may_write, is_whole=is_whole)
     if not with_file:
         return shown
     say = speech(request, request.language)
-    return replace(shown, paper=drawing(callbacks.PaperKind.MINUTES, minutes, say))
+    return replace(shown, file=drawing(callbacks.PaperKind.MINUTES, minutes, say))
 
 
 def _approved(request: Request, meeting: Meeting, protocol: Protocol) -> Screen:
     """Show the words that were approved, and what was wrong in them."""
     wrong = request.store.minutes.list_corrections(meeting.id)
-    may_correct = request.may(Action.CALL_MEETINGS)
+    may_correct = request.may(Permission.CALL_MEETINGS)
     words = _approved_words(request, meeting, protocol)
     return views.approved(meeting, words, wrong, may_correct=may_correct)
 
@@ -140,9 +142,9 @@ def _approved_words(request: Request, meeting: Meeting, protocol: Protocol) -> t
     return views.frozen(kept) if kept else views.words_of(write(request, meeting, request.language))
 
 
-def take_letter(request: Request, press: callbacks.TakeLetter) -> Screen:
+def take_letter(request: Request, callback: callbacks.TakeLetter) -> Screen:
     """Give approved minutes as the text of a letter."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     protocol = request.store.minutes.get(meeting.id)
     check_is_approved(protocol)
     words = _approved_words(request, meeting, protocol)
@@ -151,22 +153,22 @@ def take_letter(request: Request, press: callbacks.TakeLetter) -> Screen:
     return letter(f"minutes-{meeting.id}", request.rendered(shown, request.language).html)
 
 
-def list_to_approve(request: Request) -> list[DeskRow]:
+def list_to_approve(request: Request) -> list[Task]:
     """Return the minutes that wait for an organiser's approval."""
-    if not request.may(Action.CALL_MEETINGS):
+    if not request.may(Permission.CALL_MEETINGS):
         return []
     get = request.store.meetings.get
     return [views.to_approve(get(id_)) for id_ in request.store.minutes.list_in_draft()]
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     """Return what the person wrote into minutes."""
     written = request.store.minutes.list_texts_by(request.actor.id)
-    return Kept("kept-minutes", [Text("kept-minutes-text", each) for each in written])
+    return PersonalData("kept-minutes", [Text("kept-minutes-text", each) for each in written])
 
 
-def open_presence(request: Request, press: callbacks.OpenPresence) -> Screen:
-    return _roll(request, _in_draft(request, press.meeting_id), press.page)
+def open_presence(request: Request, callback: callbacks.OpenPresence) -> Screen:
+    return _roll(request, _in_draft(request, callback.meeting_id), callback.page)
 
 
 def _in_draft(request: Request, meeting_id: int) -> Meeting:
@@ -178,27 +180,27 @@ def _roll(request: Request, meeting: Meeting, page: int) -> Screen:
     return views.roll(meeting, request.store.attendance.list_roll(meeting.id), page=page)
 
 
-def correct(request: Request, press: callbacks.CorrectPresence) -> Screen:
+def correct(request: Request, callback: callbacks.CorrectPresence) -> Screen:
     """Enter an organisation, or take it out; ask first where it voted, or the quorum turns.
 
     Ballots keep their result: they count who was registered when they were closed.
     """
-    meeting = _in_draft(request, press.meeting_id)
+    meeting = _in_draft(request, callback.meeting_id)
     roll = request.store.attendance.list_roll(meeting.id)
-    line = _line_of(roll, press.organisation_id)
-    page = roll.index(line) // PAGE
-    if (line.presence is not None) is (press.was is Was.THERE):
+    line = _line_of(roll, callback.organisation_id)
+    page = roll.index(line) // PAGE_SIZE
+    if (line.presence is not None) is (callback.was is Was.THERE):
         return _roll(request, meeting, page)
-    able = _able(request, meeting, press)
+    able = _able(request, meeting, callback)
     if len(able) > 1:
-        return views.who_came(press, able, page=page)
-    now, then = quorum(roll), quorum_after(roll, press.organisation_id, press.was)
-    cast = _cast(request, meeting, press.organisation_id) if press.was is Was.AWAY else []
+        return views.who_came(callback, able, page=page)
+    now, then = quorum(roll), quorum_after(roll, callback.organisation_id, callback.was)
+    cast = _cast(request, meeting, callback.organisation_id) if callback.was is Was.AWAY else []
     turns = now.is_there != then.is_there
-    if (turns or cast) and not isinstance(press, callbacks.CorrectSurely):
+    if (turns or cast) and not isinstance(callback, callbacks.CorrectSurely):
         quorums = (now, then) if turns else None
-        return views.sure(press, line.seat.name, cast, quorums, page=page)
-    _keep(request, meeting, press.organisation_id, able)
+        return views.sure(callback, line.seat.name, cast, quorums, page=page)
+    _keep(request, meeting, callback.organisation_id, able)
     return _roll(request, meeting, page)
 
 
@@ -221,13 +223,13 @@ def _line_of(roll: list[RollLine], organisation_id: int) -> RollLine:
 
 
 def _able(
-    request: Request, meeting: Meeting, press: callbacks.CorrectPresence
+    request: Request, meeting: Meeting, callback: callbacks.CorrectPresence
 ) -> list[Representative]:
     """Return who may have come for an organisation, or the one who was named."""
-    if press.was is Was.AWAY:
+    if callback.was is Was.AWAY:
         return []
-    able = able_to_come(request, meeting, press.organisation_id)
-    return [one for one in able if one.person_id == press.person_id] or able
+    able = able_to_come(request, meeting, callback.organisation_id)
+    return [one for one in able if one.person_id == callback.person_id] or able
 
 
 def _keep(
@@ -244,27 +246,27 @@ def _keep(
         attendance.withdraw(meeting.id, organisation_id, now)
     was = Was.THERE if came else Was.AWAY
     about = {"meeting": meeting.id, "organisation": organisation_id, "was": was.value}
-    request.enter("attendance corrected", **about)
+    request.audit("attendance corrected", **about)
 
 
 def show_state(
-    request: Request, press: callbacks.OpenPresence | callbacks.CorrectPresence
+    request: Request, callback: callbacks.OpenPresence | callbacks.CorrectPresence
 ) -> Screen:
-    return show_minutes(request, press.meeting_id)
+    return show_minutes(request, callback.meeting_id)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.AskToCloseMeeting, ask_to_close, Action.RUN_MEETINGS, fresh=show_end),
-        Route(callbacks.CloseMeeting, close, Action.RUN_MEETINGS, fresh=show_end),
-        Route(callbacks.OpenMinutes, open_minutes, Action.SEE_MEETINGS),
-        Route(callbacks.ReadDraft, read_draft, Action.SEE_MEETINGS),
-        Route(callbacks.TakeLetter, take_letter, Action.CALL_MEETINGS),
-        Route(callbacks.OpenPresence, open_presence, _MAY, fresh=show_state),
-        Route(callbacks.CorrectPresence, correct, _MAY, fresh=show_state),
-        Route(callbacks.CorrectSurely, correct, _MAY, fresh=show_state),
+        Route(callbacks.AskToCloseMeeting, ask_to_close, Permission.RUN_MEETINGS, refresh=show_end),
+        Route(callbacks.CloseMeeting, close, Permission.RUN_MEETINGS, refresh=show_end),
+        Route(callbacks.OpenMinutes, open_minutes, Permission.SEE_MEETINGS),
+        Route(callbacks.ReadDraft, read_draft, Permission.SEE_MEETINGS),
+        Route(callbacks.TakeLetter, take_letter, Permission.CALL_MEETINGS),
+        Route(callbacks.OpenPresence, open_presence, _MAY, refresh=show_state),
+        Route(callbacks.CorrectPresence, correct, _MAY, refresh=show_state),
+        Route(callbacks.CorrectSurely, correct, _MAY, refresh=show_state),
     ),
     tasks=(list_to_approve,),
     personal_data=(list_own,),
-    before_send={"minutes in draft": always},
+    before_send={"minutes in draft": always_send},
 )

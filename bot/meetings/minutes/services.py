@@ -31,16 +31,16 @@ from bot.people.organisations.views import ground_of
 from bot.refusal import Refusal
 from bot.reports import models
 from bot.ui.i18n import Language
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 from bot.ui.screen import Text
 
 MOST_VOTERS = 10_000
 Say = Callable[[Text], str]
 
 
-def speech(occasion: Occasion, language: Language) -> models.Say:
+def speech(context: Context, language: Language) -> models.Say:
     """Return what writes the words of a paper in a language."""
-    plain = occasion.house.voice.texts.plain
+    plain = context.app.renderer.texts.plain
 
     def say(key: str, /, **values: object) -> str:
         return plain(Text(key, values), language)
@@ -48,24 +48,24 @@ def speech(occasion: Occasion, language: Language) -> models.Say:
     return say
 
 
-def course_of(occasion: Occasion, meeting: Meeting) -> Course:
+def course_of(context: Context, meeting: Meeting) -> Course:
     """Gather what was voted on, written down and given to somebody."""
-    store = occasion.store
+    store = context.store
     protocol = store.minutes.find(meeting.id)
     ballots = [b for b in store.ballots.list_of_meeting(meeting.id) if b.verdict]
     return Course(
         protocol or Protocol(meeting.id, body_of(meeting.title)),
         store.meetings.list_agenda(meeting.id),
         store.minutes.texts(meeting.id),
-        [_voted(occasion, ballot) for ballot in ballots],
+        [_voted(context, ballot) for ballot in ballots],
         store.duties.list_of_meeting(meeting.id),
         quorum(store.attendance.list_roll(meeting.id)).is_there,
     )
 
 
-def _voted(occasion: Occasion, ballot: Ballot) -> Voted:
+def _voted(context: Context, ballot: Ballot) -> Voted:
     """Count again: all ballots were over before the closing, and nothing changes them."""
-    store = occasion.store
+    store = context.store
     outcome = store.ballots.get_outcome(ballot)
     by_name = store.ballots.list_votes_by_name(ballot.id, many=MOST_VOTERS, skipped=0)
     return Voted(
@@ -78,19 +78,19 @@ def _voted(occasion: Occasion, ballot: Ballot) -> Voted:
 
 
 def write(
-    occasion: Occasion, meeting: Meeting, language: Language, course: Course | None = None
+    context: Context, meeting: Meeting, language: Language, course: Course | None = None
 ) -> models.Minutes:
     """Return the minutes of a meeting in a language, as they stand now."""
-    course = course or course_of(occasion, meeting)
-    texts, house = occasion.house.voice.texts, occasion.house
+    course = course or course_of(context, meeting)
+    texts, app_context = context.app.renderer.texts, context.app
     say, protocol = partial(texts.plain, language=language), course.protocol
-    roll = occasion.store.attendance.list_roll(meeting.id)
-    acting = occasion.store.minutes.list_acting(meeting.id)
-    counted, held_on = quorum(roll), meeting.plan.day(house.zone)
+    roll = context.store.attendance.list_roll(meeting.id)
+    acting = context.store.minutes.list_acting(meeting.id)
+    counted, held_on = quorum(roll), meeting.plan.day(app_context.zone)
     return models.Minutes(
-        cluster=house.cluster_name,
+        cluster=app_context.cluster_name,
         body=meeting.title,
-        number=protocol.number or occasion.store.minutes.plan_number(protocol, held_on.year),
+        number=protocol.number or context.store.minutes.plan_number(protocol, held_on.year),
         held_on=held_on,
         is_draft=not protocol.is_approved,
         hours=texts.hours(meeting.plan.starts, protocol.closed_at, language),
@@ -104,12 +104,12 @@ def write(
             for one in roll
             if one.presence
         ),
-        apologies=_apologies(occasion, meeting, roll, say),
+        apologies=_apologies(context, meeting, roll, say),
         quorum=models.Quorum(counted.registered, counted.eligible, counted.is_there),
         items=tuple(item_of(course, item.number, say) for item in course.items),
         assignments=tuple(map(partial(assignment, say=say), course.duties)),
         annexes=_annexes(course),
-        remarks=_remarks(occasion, meeting, roll, course, say),
+        remarks=_remarks(context, meeting, roll, course, say),
     )
 
 
@@ -247,9 +247,9 @@ def _annexes(course: Course) -> tuple[models.Annex, ...]:
     )
 
 
-def _apologies(occasion: Occasion, meeting: Meeting, roll: Sequence[RollLine], say: Say) -> str:
+def _apologies(context: Context, meeting: Meeting, roll: Sequence[RollLine], say: Say) -> str:
     """Name the absent who had said that they could not come, and how an organiser learnt it."""
-    replies, store = occasion.store.replies, occasion.store
+    replies, store = context.store.replies, context.store
     answers = replied(
         store.meetings.list_seats(), replies.of_meeting(meeting.id), replies.sources(meeting.id)
     )
@@ -263,21 +263,21 @@ def _apologies(occasion: Occasion, meeting: Meeting, roll: Sequence[RollLine], s
 
 
 def _remarks(
-    occasion: Occasion, meeting: Meeting, roll: Sequence[RollLine], course: Course, say: Say
+    context: Context, meeting: Meeting, roll: Sequence[RollLine], course: Course, say: Say
 ) -> tuple[str, ...]:
     late = (
         [Text.of("minutes-entered-late", at=meeting.opened_at)] if meeting.is_entered_late else []
     )
     classes = dict.fromkeys(voted.ballot.terms.decision_class for voted in course.voted)
     force = [say(Text(f"minutes-force-{each}")) for each in classes]
-    return (*map(say, late), *map(say, _counted_then(occasion, roll, course)), *force)
+    return (*map(say, late), *map(say, _counted_then(context, roll, course)), *force)
 
 
-def _counted_then(occasion: Occasion, roll: Sequence[RollLine], course: Course) -> list[Text]:
+def _counted_then(context: Context, roll: Sequence[RollLine], course: Course) -> list[Text]:
     """Explain why a ballot counted others than those who are listed as present."""
     seats = {line.seat.organisation_id: line for line in roll if line.seat.votes}
     listed = {id_ for id_, line in seats.items() if line.presence}
-    present_at = occasion.store.attendance.list_present
+    present_at = context.store.attendance.list_present
     then = [
         present_at(voted.ballot.meeting_id, voted.ballot.closed_at) & seats.keys()
         for voted in course.voted

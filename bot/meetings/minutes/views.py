@@ -18,8 +18,8 @@ from bot.meetings.overview.rules import Meeting
 from bot.meetings.overview.views import back_to, quorum_line
 from bot.people.organisations.rules import Representative
 from bot.reports.models import Item, Minutes, Person, Present, Quorum, Resolution
-from bot.ui.feature import DeskRow
-from bot.ui.screen import PAGE, Button, Markup, Screen, Text, pages, screen
+from bot.ui.feature import Task
+from bot.ui.screen import PAGE_SIZE, Button, Markup, Screen, Text, pages, screen
 from bot.ui.sharing import take
 
 
@@ -54,9 +54,9 @@ def closed(meeting: Meeting) -> Screen:
     )
 
 
-def to_approve(meeting: Meeting) -> DeskRow:
+def to_approve(meeting: Meeting) -> Task:
     open_ = Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting.id))
-    return DeskRow(None, Text.of("desk-minutes", title=meeting.title), open_)
+    return Task(None, Text.of("desk-minutes", title=meeting.title), open_)
 
 
 def draft(
@@ -88,7 +88,7 @@ def draft(
             [back_to(meeting)],
         ],
     )
-    return replace(said, lasts=is_whole)
+    return replace(said, permanent=is_whole)
 
 
 def approved(
@@ -108,7 +108,7 @@ def approved(
             [back_to(meeting)],
         ],
     )
-    return replace(said, lasts=True)
+    return replace(said, permanent=True)
 
 
 def with_corrections(words: Sequence[Text], corrections: Sequence[Correction]) -> Sequence[Text]:
@@ -258,8 +258,8 @@ def presence_button(meeting: Meeting) -> Button:
 
 def roll(meeting: Meeting, lines: Sequence[RollLine], *, page: int) -> Screen:
     """Show everybody on the roll: a press corrects, another takes that back."""
-    shown = lines[page * PAGE : (page + 1) * PAGE]
-    is_more = len(lines) > (page + 1) * PAGE
+    shown = lines[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
+    is_more = len(lines) > (page + 1) * PAGE_SIZE
     return screen(
         Text.of("presence", title=meeting.title),
         quorum_line(quorum(lines)),
@@ -283,25 +283,25 @@ def _line_presence(meeting: Meeting, line: RollLine) -> Button:
 
 
 def who_came(
-    press: callbacks.CorrectPresence, able: Sequence[Representative], *, page: int
+    callback: callbacks.CorrectPresence, able: Sequence[Representative], *, page: int
 ) -> Screen:
     """Ask which of several representatives was there."""
-    where = (press.meeting_id, press.organisation_id)
+    where = (callback.meeting_id, callback.organisation_id)
     rows = [
         [
             Button(
                 Text.of("as-is", text=one.name),
-                callbacks.CorrectPresence(*where, one.person_id, press.was),
+                callbacks.CorrectPresence(*where, one.person_id, callback.was),
             )
         ]
         for one in able
     ]
-    back = Button(Text("form-back"), callbacks.OpenPresence(press.meeting_id, page))
+    back = Button(Text("form-back"), callbacks.OpenPresence(callback.meeting_id, page))
     return screen(Text("attendance-who-came"), buttons=[*rows, [back]])
 
 
 def sure(
-    press: callbacks.CorrectPresence,
+    callback: callbacks.CorrectPresence,
     name: str,
     cast: Sequence[Cast],
     quorums: tuple[attendance.Quorum, attendance.Quorum] | None,
@@ -313,11 +313,11 @@ def sure(
     `quorums` are those of now and of then, None where nothing turns.
     """
     surely = callbacks.CorrectSurely(
-        press.meeting_id, press.organisation_id, press.person_id, press.was
+        callback.meeting_id, callback.organisation_id, callback.person_id, callback.was
     )
-    back = Button(Text("form-back"), callbacks.OpenPresence(press.meeting_id, page))
+    back = Button(Text("form-back"), callbacks.OpenPresence(callback.meeting_id, page))
     return screen(
-        Text.of(f"presence-sure-{press.was}", name=name),
+        Text.of(f"presence-sure-{callback.was}", name=name),
         *([Text.of("presence-voted", lines=tuple(map(_voted, cast)))] if cast else []),
         *(_turns(*quorums) if quorums else []),
         buttons=[[Button(Text("presence-yes"), surely)], [back]],

@@ -25,23 +25,23 @@ from bot.meetings.overview.rules import Meeting, Seat, check_not_cancelled
 from bot.people.organisations.rules import is_in_force
 from bot.refusal import Refusal
 from bot.reports.models import Minutes, Present
-from bot.ui.feature import Feature, FormRoute, Route, Unasked, always
+from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.questions import SCANS
 from bot.ui.forms.services import open_form
 from bot.ui.i18n import Language
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
 _MOST_OFFERED = 3
 
 
-def ask_to_approve(request: Request, press: callbacks.OfMeeting) -> Screen:
+def ask_to_approve(request: Request, callback: callbacks.OfMeeting) -> Screen:
     """Ask before the approval; who signs must be named first."""
-    meeting, protocol = _draft(request, press.meeting_id)
+    meeting, protocol = _draft(request, callback.meeting_id)
     if not protocol.chair:
-        return ask_for_heads(request, press)
+        return ask_for_heads(request, callback)
     if not protocol.secretary:
         protocol = _name_heads(request, protocol, {})
     number = request.store.minutes.plan_number(protocol, _year(request, meeting))
@@ -66,18 +66,18 @@ def _draft(request: Request, meeting_id: int) -> tuple[Meeting, Protocol]:
 
 
 def _year(request: Request, meeting: Meeting) -> int:
-    return meeting.plan.day(request.house.zone).year
+    return meeting.plan.day(request.app.zone).year
 
 
-def ask_for_heads(request: Request, press: callbacks.OfMeeting) -> Screen:
+def ask_for_heads(request: Request, callback: callbacks.OfMeeting) -> Screen:
     """Ask who signs; what is complete may be copied, else only the chair is missing."""
-    _, protocol = _draft(request, press.meeting_id)
+    _, protocol = _draft(request, callback.meeting_id)
     known = views.heads(protocol)
     if protocol.names_heads:
-        plain, language = request.house.voice.texts.plain, request.language
+        plain, language = request.app.renderer.texts.plain, request.language
         named = "\n".join(plain(each, language) for each in known)
-        return open_form(request, HEADS, subject=press.meeting_id, given={"text": named})
-    return views.with_known(open_form(request, HEADS, subject=press.meeting_id), known)
+        return open_form(request, HEADS, subject=callback.meeting_id, given={"text": named})
+    return views.with_known(open_form(request, HEADS, subject=callback.meeting_id), known)
 
 
 def submit_heads(request: Request, draft: Draft) -> Screen:
@@ -98,32 +98,32 @@ def _name_heads(request: Request, protocol: Protocol, named: Mapping[str, list[s
     return request.store.minutes.get(protocol.meeting_id)
 
 
-def turn_body(request: Request, press: callbacks.TurnBody) -> Screen:
-    _draft(request, press.meeting_id)
-    request.store.minutes.turn_to(press.meeting_id, press.body)
-    return ask_to_approve(request, press)
+def turn_body(request: Request, callback: callbacks.TurnBody) -> Screen:
+    _draft(request, callback.meeting_id)
+    request.store.minutes.turn_to(callback.meeting_id, callback.body)
+    return ask_to_approve(request, callback)
 
 
-def approve(request: Request, press: callbacks.Approve) -> Screen:
+def approve(request: Request, callback: callbacks.Approve) -> Screen:
     """Number the minutes and keep their words; the file is drawn and sent after the commit."""
-    meeting, protocol = _draft(request, press.meeting_id)
+    meeting, protocol = _draft(request, callback.meeting_id)
     minutes, by = request.store.minutes, request.actor.id
     if not protocol.names_heads:
         raise Refusal("minutes-heads-missing")
-    if minutes.plan_number(protocol, _year(request, meeting)) != press.number:
+    if minutes.plan_number(protocol, _year(request, meeting)) != callback.number:
         raise Refusal("approval-number-taken")
     number = minutes.approve(protocol, year=_year(request, meeting), by=by, now=request.now)
     if number is None:
-        raise Refusal("minutes-are-approved", number=press.number)
+        raise Refusal("minutes-are-approved", number=callback.number)
     meeting = request.store.meetings.get(meeting.id)
     _freeze(request, meeting)
-    link = request.enter("minutes approved", meeting=meeting.id, number=number)
-    return request.give_receipt(views.approved(meeting, minutes.get(meeting.id)), about=link)
+    link = request.audit("minutes approved", meeting=meeting.id, number=number)
+    return request.give_receipt(views.approved(meeting, minutes.get(meeting.id)), key=link)
 
 
 def _freeze(request: Request, meeting: Meeting) -> None:
     """Keep the words as they are read now: names and records may change later."""
-    render = request.house.voice.render
+    render = request.app.renderer.render
     russian, english = (
         render(Screen(words_of(write(request, meeting, language))), language).html
         for language in (Language.RU, Language.EN)
@@ -131,13 +131,13 @@ def _freeze(request: Request, meeting: Meeting) -> None:
     request.store.minutes.freeze(meeting.id, russian=russian, english=english)
 
 
-def show_state(request: Request, press: callbacks.OfMeeting) -> Screen:
-    return show_minutes(request, press.meeting_id)
+def show_state(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    return show_minutes(request, callback.meeting_id)
 
 
-def ask_for_corrected(request: Request, press: callbacks.OfMeeting) -> Screen:
-    _draft(request, press.meeting_id)
-    return open_form(request, CORRECTED, subject=press.meeting_id)
+def ask_for_corrected(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    _draft(request, callback.meeting_id)
+    return open_form(request, CORRECTED, subject=callback.meeting_id)
 
 
 def submit_corrected(request: Request, draft: Draft) -> Screen:
@@ -145,9 +145,9 @@ def submit_corrected(request: Request, draft: Draft) -> Screen:
     return _keep(request, draft.subject, FileKind.CORRECTED, draft.answers["minutes_file"])
 
 
-def ask_for_signed(request: Request, press: callbacks.OfMeeting) -> Screen:
-    _approved(request, press.meeting_id)
-    return open_form(request, SIGNED, subject=press.meeting_id)
+def ask_for_signed(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    _approved(request, callback.meeting_id)
+    return open_form(request, SIGNED, subject=callback.meeting_id)
 
 
 def submit_signed(request: Request, draft: Draft) -> Screen:
@@ -173,30 +173,30 @@ def _keep(request: Request, meeting_id: int, kind: FileKind, reference: str) -> 
     request.store.files.share(reference)
     file_id = minutes.add_file(meeting_id, kind, reference, by=by, now=now)
     about = f"{meeting_id}:{file_id}"
-    request.store.due_work.schedule(KEPT, about, now)
+    request.store.jobs.schedule(KEPT, about, now)
     file = next(one for one in _files(request, meeting_id) if one.id == file_id)
     if kind is FileKind.CORRECTED:
         told = views.came_from_colleague(meeting, file, request.store.people.get(by).name)
-        request.tell_organisers(told, kind="minutes file", about=about, but=by)
+        request.notify_organisers(told, kind="minutes file", key=about, exclude_id=by)
     day = day_in(file.name)
-    other_day = day if day != meeting.plan.day(request.house.zone) else None
+    other_day = day if day != meeting.plan.day(request.app.zone) else None
     said = views.kept(meeting, file, other_day=other_day)
-    return request.give_receipt(said, about=f"minutes file:{about}")
+    return request.give_receipt(said, key=f"minutes file:{about}")
 
 
 def _files(request: Request, meeting_id: int) -> list[MinutesFile]:
     return request.store.minutes.list_files(meeting_id)
 
 
-def drop_file(request: Request, press: callbacks.DropFile) -> Screen:
+def drop_file(request: Request, callback: callbacks.DropFile) -> Screen:
     """Let a corrected file count no more: it was the wrong one."""
-    _draft(request, press.meeting_id)
-    if request.store.minutes.drop_file(press.meeting_id, press.file_id, request.now):
-        request.enter("minutes file dropped", meeting=press.meeting_id, file=press.file_id)
-    return open_files(request, callbacks.OpenFiles(press.meeting_id))
+    _draft(request, callback.meeting_id)
+    if request.store.minutes.drop_file(callback.meeting_id, callback.file_id, request.now):
+        request.audit("minutes file dropped", meeting=callback.meeting_id, file=callback.file_id)
+    return open_files(request, callbacks.OpenFiles(callback.meeting_id))
 
 
-def take_unasked(request: Request, said: Unasked) -> Screen | None:
+def take_unasked(request: Request, said: FreeMessage) -> Screen | None:
     """Ask whether a file that an organiser sends is the corrected minutes, or the signed copy."""
     name = said.file_name.lower()
     if said.is_edited or not name.endswith((*WRITTEN, *SCANS)) or not _may(request):
@@ -211,7 +211,7 @@ def take_unasked(request: Request, said: Unasked) -> Screen | None:
         if name.endswith(kinds)
         for id_ in ids
     ]
-    day, zone = day_in(name), request.house.zone
+    day, zone = day_in(name), request.app.zone
     of_day = [one for one in found if one[0].plan.day(zone) == day]
     found = (of_day or found)[:_MOST_OFFERED]
     if not found:
@@ -230,20 +230,20 @@ def _too_late(request: Request, name: str) -> Screen | None:
 
 
 def _may(request: Request) -> bool:
-    return request.may(Action.CALL_MEETINGS)
+    return request.may(Permission.CALL_MEETINGS)
 
 
-def take_offered(request: Request, press: callbacks.FileIsMinutes) -> Screen:
-    reference = request.store.files.get_shared(press.file_id)
-    if press.kind is FileKind.SIGNED:
-        return _keep_signed(request, press.meeting_id, reference)
-    _draft(request, press.meeting_id)
-    return _keep(request, press.meeting_id, FileKind.CORRECTED, reference)
+def take_offered(request: Request, callback: callbacks.FileIsMinutes) -> Screen:
+    reference = request.store.files.get_shared(callback.file_id)
+    if callback.kind is FileKind.SIGNED:
+        return _keep_signed(request, callback.meeting_id, reference)
+    _draft(request, callback.meeting_id)
+    return _keep(request, callback.meeting_id, FileKind.CORRECTED, reference)
 
 
-def ask_for_correction(request: Request, press: callbacks.OfMeeting) -> Screen:
-    _approved(request, press.meeting_id)
-    return open_form(request, CORRECTION, subject=press.meeting_id)
+def ask_for_correction(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    _approved(request, callback.meeting_id)
+    return open_form(request, CORRECTION, subject=callback.meeting_id)
 
 
 def warn_of_correction(request: Request, draft: Draft) -> Text:
@@ -256,16 +256,16 @@ def submit_correction(request: Request, draft: Draft) -> Screen:
     protocol, text = _approved(request, draft.subject), draft.answers["text"]
     by, now = request.actor.id, request.now
     request.store.minutes.correct(draft.subject, text, by=by, now=now)
-    link = request.enter("minutes corrected", meeting=draft.subject)
+    link = request.audit("minutes corrected", meeting=draft.subject)
     said = views.corrected(request.store.meetings.get(draft.subject), protocol, text)
-    request.tell_all(readers(request), said, kind="minutes corrected", about=link, but=by)
-    return request.give_receipt(said, about=link)
+    request.notify_all(readers(request), said, kind="minutes corrected", key=link, exclude_id=by)
+    return request.give_receipt(said, key=link)
 
 
-def open_files(request: Request, press: callbacks.OfMeeting) -> Screen:
-    meeting, protocol = _readable(request, press.meeting_id)
+def open_files(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    meeting, protocol = _readable(request, callback.meeting_id)
     kept = request.store.minutes.list_files(meeting.id)
-    may_keep = request.may(Action.CALL_MEETINGS)
+    may_keep = request.may(Permission.CALL_MEETINGS)
     return views.files(meeting, kept, may_keep=may_keep, is_approved=protocol.is_approved)
 
 
@@ -273,20 +273,20 @@ def _readable(request: Request, meeting_id: int) -> tuple[Meeting, Protocol]:
     """Return a meeting and its minutes; a draft is for organisers alone."""
     meeting = request.store.meetings.get(meeting_id)
     protocol = request.store.minutes.get(meeting_id)
-    if not protocol.is_approved and not request.may(Action.CALL_MEETINGS):
+    if not protocol.is_approved and not request.may(Permission.CALL_MEETINGS):
         raise Refusal("minutes-not-approved-yet")
     return meeting, protocol
 
 
-def take_paper(request: Request, press: callbacks.TakePaper) -> Screen:
+def take_paper(request: Request, callback: callbacks.TakePaper) -> Screen:
     """Draw a file; approved minutes were drawn once, and that file is given again."""
-    meeting, _ = _readable(request, press.meeting_id)
+    meeting, _ = _readable(request, callback.meeting_id)
     drawn = latest(request.store.minutes.list_files(meeting.id), FileKind.DRAWN)
-    if press.kind is callbacks.PaperKind.MINUTES and drawn is not None:
+    if callback.kind is callbacks.PaperKind.MINUTES and drawn is not None:
         return views.kept_files(meeting.id, drawn)
     told = write(request, meeting, request.language)
-    paper = views.drawing(press.kind, told, speech(request, request.language))
-    return views.drawn(meeting.id, paper, _words(press.kind, told))
+    paper = views.drawing(callback.kind, told, speech(request, request.language))
+    return views.drawn(meeting.id, paper, _words(callback.kind, told))
 
 
 def _words(kind: callbacks.PaperKind, told: Minutes) -> list[Text]:
@@ -299,36 +299,36 @@ def _words(kind: callbacks.PaperKind, told: Minutes) -> list[Text]:
             return views.votes_by_name(told) or [Text("papers-no-votes")]
 
 
-def take_kept(request: Request, press: callbacks.TakeKept) -> Screen:
-    meeting, _ = _readable(request, press.meeting_id)
+def take_kept(request: Request, callback: callbacks.TakeKept) -> Screen:
+    meeting, _ = _readable(request, callback.meeting_id)
     found = request.store.minutes.list_files(meeting.id)
-    file = next((one for one in found if one.id == press.file_id), None)
+    file = next((one for one in found if one.id == callback.file_id), None)
     if file is None:
         raise Refusal("papers-none-such")
     return views.kept_files(meeting.id, file)
 
 
-def choose_extract(request: Request, press: callbacks.OfMeeting) -> Screen:
-    meeting, _ = _readable(request, press.meeting_id)
+def choose_extract(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    meeting, _ = _readable(request, callback.meeting_id)
     return views.which_item(meeting, request.store.meetings.list_agenda(meeting.id))
 
 
-def take_extract(request: Request, press: callbacks.TakeExtract) -> Screen:
-    meeting, _ = _readable(request, press.meeting_id)
+def take_extract(request: Request, callback: callbacks.TakeExtract) -> Screen:
+    meeting, _ = _readable(request, callback.meeting_id)
     told = write(request, meeting, request.language)
-    item = next((one for one in told.items if one.number == press.item), None)
+    item = next((one for one in told.items if one.number == callback.item), None)
     if item is None:
         raise Refusal("course-no-such-item")
     say = speech(request, request.language)
-    return views.extract(meeting.id, told, press.item, say, item_words(item))
+    return views.extract(meeting.id, told, callback.item, say, item_words(item))
 
 
-def take_sheet(request: Request, press: callbacks.TakeSheet) -> Screen:
+def take_sheet(request: Request, callback: callbacks.TakeSheet) -> Screen:
     """Draw the list on which people sign in the hall: everybody who is invited."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     check_not_cancelled(meeting)
-    house, say = request.house, speech(request, request.language)
-    held_on, people = meeting.plan.day(house.zone), request.store.organisations.list_people()
+    app_context, say = request.app, speech(request, request.language)
+    held_on, people = meeting.plan.day(app_context.zone), request.store.organisations.list_people()
     came = {line.seat: line.presence for line in request.store.attendance.list_roll(meeting.id)}
 
     def line(seat: Seat) -> Present:
@@ -338,11 +338,11 @@ def take_sheet(request: Request, press: callbacks.TakeSheet) -> Screen:
         return views.expected(seat, able, there.person if there else "", say)
 
     told = Minutes(
-        house.cluster_name,
+        app_context.cluster_name,
         meeting.title,
         None,
         held_on,
-        hours=house.voice.texts.hours(meeting.plan.starts, None, request.language),
+        hours=app_context.renderer.texts.hours(meeting.plan.starts, None, request.language),
         place=meeting.plan.place,
         present=tuple(map(line, came or request.store.meetings.list_seats())),
     )
@@ -351,41 +351,47 @@ def take_sheet(request: Request, press: callbacks.TakeSheet) -> Screen:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.AskToApprove, ask_to_approve, Action.CALL_MEETINGS, fresh=show_state),
-        Route(callbacks.NameHeads, ask_for_heads, Action.CALL_MEETINGS, fresh=show_state),
-        Route(callbacks.TurnBody, turn_body, Action.CALL_MEETINGS, fresh=show_state),
-        Route(callbacks.Approve, approve, Action.CALL_MEETINGS, fresh=show_state),
-        Route(callbacks.SendCorrected, ask_for_corrected, Action.CALL_MEETINGS, fresh=show_state),
-        Route(callbacks.SendSigned, ask_for_signed, Action.CALL_MEETINGS, fresh=show_state),
-        Route(callbacks.DropFile, drop_file, Action.CALL_MEETINGS, fresh=show_state),
-        Route(callbacks.FileIsMinutes, take_offered, Action.CALL_MEETINGS, fresh=show_state),
-        Route(callbacks.Correct, ask_for_correction, Action.CALL_MEETINGS, fresh=show_state),
-        Route(callbacks.OpenFiles, open_files, Action.SEE_MEETINGS),
-        Route(callbacks.TakePaper, take_paper, Action.SEE_MEETINGS),
-        Route(callbacks.TakeSheet, take_sheet, Action.RUN_MEETINGS),
-        Route(callbacks.TakeKept, take_kept, Action.SEE_MEETINGS),
-        Route(callbacks.ChooseExtract, choose_extract, Action.SEE_MEETINGS),
-        Route(callbacks.TakeExtract, take_extract, Action.SEE_MEETINGS),
+        Route(callbacks.AskToApprove, ask_to_approve, Permission.CALL_MEETINGS, refresh=show_state),
+        Route(callbacks.NameHeads, ask_for_heads, Permission.CALL_MEETINGS, refresh=show_state),
+        Route(callbacks.TurnBody, turn_body, Permission.CALL_MEETINGS, refresh=show_state),
+        Route(callbacks.Approve, approve, Permission.CALL_MEETINGS, refresh=show_state),
+        Route(
+            callbacks.SendCorrected, ask_for_corrected, Permission.CALL_MEETINGS, refresh=show_state
+        ),
+        Route(callbacks.SendSigned, ask_for_signed, Permission.CALL_MEETINGS, refresh=show_state),
+        Route(callbacks.DropFile, drop_file, Permission.CALL_MEETINGS, refresh=show_state),
+        Route(callbacks.FileIsMinutes, take_offered, Permission.CALL_MEETINGS, refresh=show_state),
+        Route(callbacks.Correct, ask_for_correction, Permission.CALL_MEETINGS, refresh=show_state),
+        Route(callbacks.OpenFiles, open_files, Permission.SEE_MEETINGS),
+        Route(callbacks.TakePaper, take_paper, Permission.SEE_MEETINGS),
+        Route(callbacks.TakeSheet, take_sheet, Permission.RUN_MEETINGS),
+        Route(callbacks.TakeKept, take_kept, Permission.SEE_MEETINGS),
+        Route(callbacks.ChooseExtract, choose_extract, Permission.SEE_MEETINGS),
+        Route(callbacks.TakeExtract, take_extract, Permission.SEE_MEETINGS),
     ),
     forms=(
-        FormRoute(HEADS, Action.CALL_MEETINGS, submit_heads, show_minutes, allows=_draft),
-        FormRoute(CORRECTED, Action.CALL_MEETINGS, submit_corrected, show_minutes, allows=_draft),
-        FormRoute(SIGNED, Action.CALL_MEETINGS, submit_signed, show_minutes, allows=_approved),
+        FormRoute(HEADS, Permission.CALL_MEETINGS, submit_heads, show_minutes, precondition=_draft),
+        FormRoute(
+            CORRECTED, Permission.CALL_MEETINGS, submit_corrected, show_minutes, precondition=_draft
+        ),
+        FormRoute(
+            SIGNED, Permission.CALL_MEETINGS, submit_signed, show_minutes, precondition=_approved
+        ),
         FormRoute(
             CORRECTION,
-            Action.CALL_MEETINGS,
+            Permission.CALL_MEETINGS,
             submit_correction,
             show_minutes,
-            warns=warn_of_correction,
-            allows=_approved,
+            warning=warn_of_correction,
+            precondition=_approved,
         ),
     ),
     jobs={KEPT: enter_file},
     message_handlers=(take_unasked,),
     before_send={
-        "minutes": always,
-        "minutes file": always,
-        "minutes signed": always,
-        "minutes corrected": always,
+        "minutes": always_send,
+        "minutes file": always_send,
+        "minutes signed": always_send,
+        "minutes corrected": always_send,
     },
 )

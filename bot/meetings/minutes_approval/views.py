@@ -15,7 +15,7 @@ from bot.people.organisations.views import ground_of
 from bot.reports import annexes, minutes
 from bot.reports.models import Minutes, NamedVote, Present, Say
 from bot.ui.pagination import numbered
-from bot.ui.screen import Button, Drawing, Screen, Text, screen
+from bot.ui.screen import Button, LazyFile, Screen, Text, screen
 
 _DRAWN: dict[callbacks.PaperKind, Callable[[Minutes, Say], bytes]] = {
     callbacks.PaperKind.MINUTES: minutes.minutes,
@@ -230,7 +230,7 @@ def to_sign(meeting: Meeting, told: Minutes, say: Say) -> Screen:
     said = Text.of("papers-to-sign", count=len(lines), lines=lines)
     back = ((Button(Text("meeting-manage"), callbacks.Manage(meeting.id)),),)
     paper = drawing(callbacks.PaperKind.ATTENDANCE, told, say)
-    return Screen((said,), back, paper=paper, lasts=True)
+    return Screen((said,), back, file=paper, permanent=True)
 
 
 def name_of(kind: callbacks.PaperKind, told: Minutes, say: Say) -> str:
@@ -238,14 +238,14 @@ def name_of(kind: callbacks.PaperKind, told: Minutes, say: Say) -> str:
     return f"{say(f'papers-name-{kind}')} {told.held_on:%d.%m.%Y}.docx"
 
 
-def drawing(kind: callbacks.PaperKind, told: Minutes, say: Say) -> Drawing:
-    return Drawing(name_of(kind, told, say), lambda: _DRAWN[kind](told, say))
+def drawing(kind: callbacks.PaperKind, told: Minutes, say: Say) -> LazyFile:
+    return LazyFile(name_of(kind, told, say), lambda: _DRAWN[kind](told, say))
 
 
-def drawn(meeting_id: int, paper: Drawing, words: Sequence[Text]) -> Screen:
+def drawn(meeting_id: int, paper: LazyFile, words: Sequence[Text]) -> Screen:
     """Give a file with its facts as text; both stay in the chat."""
     back = ((Button(Text("minutes-files"), callbacks.OpenFiles(meeting_id)),),)
-    return Screen(tuple(words), back, paper=paper, lasts=True)
+    return Screen(tuple(words), back, file=paper, permanent=True)
 
 
 def kept_files(meeting_id: int, file: MinutesFile) -> Screen:
@@ -259,8 +259,8 @@ def kept_files(meeting_id: int, file: MinutesFile) -> Screen:
 
 def which_item(meeting: Meeting, found: Sequence[Item]) -> Screen:
     lines = [Text.of("as-is", text=item.title) for item in found]
-    presses = [callbacks.TakeExtract(meeting.id, item.number) for item in found]
-    said, rows = numbered(lines, presses, first=1)
+    callbacks_ = [callbacks.TakeExtract(meeting.id, item.number) for item in found]
+    said, rows = numbered(lines, callbacks_, first=1)
     back = [Button(Text("minutes-files"), callbacks.OpenFiles(meeting.id))]
     return screen(Text("papers-extract-which"), said, buttons=[*rows, back])
 
@@ -268,7 +268,7 @@ def which_item(meeting: Meeting, found: Sequence[Item]) -> Screen:
 def extract(meeting_id: int, told: Minutes, item: int, say: Say, words: Text) -> Screen:
     """Give one item as a file of its own."""
     name = f"{say('papers-name-extract')} {told.held_on:%d.%m.%Y}, {item}.docx"
-    paper = Drawing(name, lambda: minutes.extract(told, item, say))
+    paper = LazyFile(name, lambda: minutes.extract(told, item, say))
     return drawn(meeting_id, paper, (words,))
 
 

@@ -24,7 +24,7 @@ from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.rich_text import words
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
@@ -37,13 +37,13 @@ OnItem = (
 )
 
 
-def open_items(request: Request, press: callbacks.OfMeeting) -> Screen:
-    meeting = request.store.meetings.get(press.meeting_id)
+def open_items(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    meeting = request.store.meetings.get(callback.meeting_id)
     return views.items(meeting, request.store.meetings.list_agenda(meeting.id))
 
 
-def open_item(request: Request, press: OnItem) -> Screen:
-    return _item(request, press.meeting_id, press.item)
+def open_item(request: Request, callback: OnItem) -> Screen:
+    return _item(request, callback.meeting_id, callback.item)
 
 
 def _item(request: Request, meeting_id: int, number: int) -> Screen:
@@ -86,12 +86,12 @@ def _endings(request: Request, meeting_id: int, number: int) -> list[Ending]:
     return [*([] if text else [Ending.NOTED]), *([] if text == "" else [Ending.NONE])]
 
 
-def end_item(request: Request, press: callbacks.EndItem) -> Screen:
+def end_item(request: Request, callback: callbacks.EndItem) -> Screen:
     """Write that the information was noted, or that nothing was resolved; go on to the next one."""
-    place = _writable(request, Place(press.meeting_id, press.item, Part.RESOLVED).number)
-    plain, language = request.house.voice.texts.plain, request.house.default_language
+    place = _writable(request, Place(callback.meeting_id, callback.item, Part.RESOLVED).number)
+    plain, language = request.app.renderer.texts.plain, request.app.default_language
     noted = plain(Text("minutes-noted"), language)
-    _write(request, place, noted if press.how is Ending.NOTED else "")
+    _write(request, place, noted if callback.how is Ending.NOTED else "")
     left = course_of(request, request.store.meetings.get(place.meeting_id)).unsaid()
     if not left:
         return _item(request, place.meeting_id, place.item)
@@ -101,13 +101,13 @@ def end_item(request: Request, press: callbacks.EndItem) -> Screen:
 
 def _words(request: Request, meeting_id: int, number: int) -> Text:
     meeting = request.store.meetings.get(meeting_id)
-    say = partial(request.house.voice.texts.plain, language=request.language)
+    say = partial(request.app.renderer.texts.plain, language=request.language)
     return item_words(item_of(course_of(request, meeting), number, say))
 
 
-def ask_for_part(request: Request, press: callbacks.WritePart) -> Screen:
+def ask_for_part(request: Request, callback: callbacks.WritePart) -> Screen:
     """Ask for the words of a part; those of now may be copied, left as they are or deleted."""
-    place = Place(press.meeting_id, press.item, press.part)
+    place = Place(callback.meeting_id, callback.item, callback.part)
     _writable(request, place.number)
     if place.part is Part.RESOLVED and (asked := reason_first(request, place)):
         return asked
@@ -148,7 +148,7 @@ def show_part(request: Request, subject: int) -> Screen:
 
 def offer_note(request: Request, unaddressed_id: int) -> Screen | None:
     """Offer to write a text down while a meeting goes on, else in the latest draft."""
-    if not request.may(Action.CALL_MEETINGS):
+    if not request.may(Permission.CALL_MEETINGS):
         return None
     ids = _going_on(request) or request.store.minutes.list_in_draft()[-1:]
     return views.offered(unaddressed_id, ids)
@@ -159,18 +159,18 @@ def _going_on(request: Request) -> list[int]:
     return [meeting.id for meeting in ahead if meeting.status is MeetingStatus.REGISTRATION]
 
 
-def choose_item(request: Request, press: callbacks.ChooseItem) -> Screen:
-    request.store.unaddressed.get(press.unaddressed_id, request.actor.id)
-    meeting = request.store.meetings.get(press.meeting_id)
+def choose_item(request: Request, callback: callbacks.ChooseItem) -> Screen:
+    request.store.unaddressed.get(callback.unaddressed_id, request.actor.id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     check_takes_notes(meeting, request.store.minutes.find(meeting.id))
     found = request.store.meetings.list_agenda(meeting.id)
-    return views.which_item(press.unaddressed_id, meeting, found)
+    return views.which_item(callback.unaddressed_id, meeting, found)
 
 
-def note(request: Request, press: callbacks.NoteAt) -> Screen:
+def note(request: Request, callback: callbacks.NoteAt) -> Screen:
     """Add a text to what was said at an item."""
-    found = request.store.unaddressed.get(press.unaddressed_id, request.actor.id)
-    place = _writable(request, Place(press.meeting_id, press.item, Part.SPOKE).number)
+    found = request.store.unaddressed.get(callback.unaddressed_id, request.actor.id)
+    place = _writable(request, Place(callback.meeting_id, callback.item, Part.SPOKE).number)
     written = _add(request, place, _spoken(found))
     speaker = found.speakers.get(max(found.messages, key=int), "")
     after = len(f"{speaker}: ") if speaker else 0
@@ -182,20 +182,20 @@ def note(request: Request, press: callbacks.NoteAt) -> Screen:
     )
 
 
-def make_opinion(request: Request, press: callbacks.MakeOpinion) -> Screen:
+def make_opinion(request: Request, callback: callbacks.MakeOpinion) -> Screen:
     """Move what was noted last from what was said to the dissenting opinions."""
-    ballot = request.store.ballots.get(press.ballot_id)
+    ballot = request.store.ballots.get(callback.ballot_id)
     if not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
     spoke = _writable(request, Place(ballot.meeting_id or 0, ballot.item, Part.SPOKE).number)
-    if request.store.minutes.find_latest(spoke) != press.written:
+    if request.store.minutes.find_latest(spoke) != callback.written:
         raise Refusal("course-changed-meanwhile")
     names = objectors(request, ballot)
-    whose = press.organisation_id or (next(iter(names)) if len(names) == 1 else 0)
+    whose = callback.organisation_id or (next(iter(names)) if len(names) == 1 else 0)
     if not whose:
-        return views.whose_opinion(press, spoke, names)
+        return views.whose_opinion(callback, spoke, names)
     *before, last = _text_at(request, spoke).splitlines()
-    record(request, Objector(press.ballot_id, whose), opinion_in(last))
+    record(request, Objector(callback.ballot_id, whose), opinion_in(last))
     _write(request, spoke, "\n".join(before))
     return _item(request, spoke.meeting_id, spoke.item)
 
@@ -220,12 +220,12 @@ def _add(request: Request, place: Place, text: str) -> int:
     return _write(request, place, written)
 
 
-def make_resolution(request: Request, press: callbacks.MakeResolution) -> Screen:
+def make_resolution(request: Request, callback: callbacks.MakeResolution) -> Screen:
     """Move what was noted last at an item from what was said to what was resolved."""
-    spoke = _writable(request, Place(press.meeting_id, press.item, Part.SPOKE).number)
-    if request.store.minutes.find_latest(spoke) != press.written:
+    spoke = _writable(request, Place(callback.meeting_id, callback.item, Part.SPOKE).number)
+    if request.store.minutes.find_latest(spoke) != callback.written:
         raise Refusal("course-changed-meanwhile")
-    return reason_first(request, spoke) or _resolve_last(request, spoke, press.after)
+    return reason_first(request, spoke) or _resolve_last(request, spoke, callback.after)
 
 
 def _resolve_last(request: Request, spoke: Place, after: int = 0) -> Screen:
@@ -254,7 +254,7 @@ def submit_reason(request: Request, draft_: Draft) -> Screen:
     agenda = request.store.meetings.list_agenda(place.meeting_id)
     if item := item_without_reason(place.item, agenda):
         request.store.preparation.record_reason(item.id, draft_.answers["text"])
-        request.enter("late item admitted", meeting=place.meeting_id, item=item.number)
+        request.audit("late item admitted", meeting=place.meeting_id, item=item.number)
     if place.part is Part.SPOKE:
         return _resolve_last(request, place)
     if place.part is Part.HEARD:
@@ -262,22 +262,22 @@ def submit_reason(request: Request, draft_: Draft) -> Screen:
     return ask_for_part(request, callbacks.WritePart(place.meeting_id, place.item, place.part))
 
 
-_MAY = Action.CALL_MEETINGS
+_MAY = Permission.CALL_MEETINGS
 FEATURE = Feature(
     routes=(
         Route(callbacks.OpenItems, open_items, _MAY),
         Route(callbacks.OpenItemCourse, open_item, _MAY),
-        Route(callbacks.WritePart, ask_for_part, _MAY, fresh=open_item),
-        Route(callbacks.EndItem, end_item, _MAY, fresh=open_item),
+        Route(callbacks.WritePart, ask_for_part, _MAY, refresh=open_item),
+        Route(callbacks.EndItem, end_item, _MAY, refresh=open_item),
         Route(callbacks.ChooseItem, choose_item, _MAY),
-        Route(callbacks.NoteAt, note, _MAY, fresh=open_item),
-        Route(callbacks.MakeResolution, make_resolution, _MAY, fresh=open_item),
-        Route(callbacks.MakeOpinion, make_opinion, _MAY, fresh=show_opinions),
+        Route(callbacks.NoteAt, note, _MAY, refresh=open_item),
+        Route(callbacks.MakeResolution, make_resolution, _MAY, refresh=open_item),
+        Route(callbacks.MakeOpinion, make_opinion, _MAY, refresh=show_opinions),
     ),
     forms=(
-        FormRoute(ADMISSION, _MAY, submit_reason, show_part, allows=_writable),
-        FormRoute(PART, _MAY, submit_part, show_part, allows=_writable),
-        FormRoute(PART_AGAIN, _MAY, submit_part, show_part, allows=_writable),
+        FormRoute(ADMISSION, _MAY, submit_reason, show_part, precondition=_writable),
+        FormRoute(PART, _MAY, submit_part, show_part, precondition=_writable),
+        FormRoute(PART_AGAIN, _MAY, submit_part, show_part, precondition=_writable),
     ),
     message_suggestions=(offer_note,),
 )

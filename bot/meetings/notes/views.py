@@ -75,8 +75,8 @@ def _wording(number: int, decisions: Sequence[int]) -> Text:
 def which_item(unaddressed_id: int, meeting: Meeting, found: Sequence[Item]) -> Screen:
     """Ask to which item a text belongs."""
     lines = [Text.of("as-is", text=shorter(each.title)) for each in found]
-    presses = [callbacks.NoteAt(unaddressed_id, meeting.id, each.number) for each in found]
-    said, rows = numbered(lines, presses, first=1)
+    callbacks_ = [callbacks.NoteAt(unaddressed_id, meeting.id, each.number) for each in found]
+    said, rows = numbered(lines, callbacks_, first=1)
     return screen(Text("course-note-which"), said, buttons=rows)
 
 
@@ -115,10 +115,12 @@ def noted(
     )
 
 
-def whose_opinion(press: callbacks.MakeOpinion, place: Place, names: Mapping[int, str]) -> Screen:
+def whose_opinion(
+    callback: callbacks.MakeOpinion, place: Place, names: Mapping[int, str]
+) -> Screen:
     """Ask which of those who were against has the opinion."""
     rows = [
-        [Button(Text.of("as-is", text=name), replace(press, organisation_id=id_))]
+        [Button(Text.of("as-is", text=name), replace(callback, organisation_id=id_))]
         for id_, name in names.items()
     ]
     back = Button(Text("course-item"), callbacks.OpenItemCourse(place.meeting_id, place.item))

@@ -17,11 +17,11 @@ from bot.meetings.scheduling.views import officers_of
 from bot.people.organisations.rules import is_in_force
 from bot.refusal import Refusal
 from bot.reports.ical import Event, calendar
-from bot.ui.feature import DeskRow, Feature, MenuEntry, Route, Subject
+from bot.ui.feature import Feature, MenuEntry, Route, Subject, Task
 from bot.ui.pagination import page_at, page_with
-from bot.ui.permissions import GUESTS, Action
-from bot.ui.request import Occasion, Request
-from bot.ui.screen import Paper, Screen, Text
+from bot.ui.permissions import GUESTS, Permission
+from bot.ui.request import Context, Request
+from bot.ui.screen import Screen, Text, TextFile
 
 
 def list_meetings(request: Request, trigger: object) -> Screen:
@@ -33,27 +33,27 @@ def list_meetings(request: Request, trigger: object) -> Screen:
         place = page_with(order, trigger.meeting_id)
     else:
         place = page_at(order, trigger.page if isinstance(trigger, callbacks.OpenMeetings) else 0)
-    may_call, zone = request.may(Action.CALL_MEETINGS), request.house.zone
+    may_call, zone = request.may(Permission.CALL_MEETINGS), request.app.zone
     found = [store.get(id_) for id_ in place.ids]
     return views.meetings(found, place, may_call=may_call, zone=zone)
 
 
-def open_meeting(request: Request, press: callbacks.OpenMeeting) -> Screen:
+def open_meeting(request: Request, callback: callbacks.OpenMeeting) -> Screen:
     """Show a meeting with all the person's organisations."""
-    return card_for(request, request.store.meetings.get(press.meeting_id), own_seats(request))
+    return card_for(request, request.store.meetings.get(callback.meeting_id), own_seats(request))
 
 
 def open_for(
-    request: Request, press: callbacks.OpenFor | callbacks.Reply | callbacks.CheckIn
+    request: Request, callback: callbacks.OpenFor | callbacks.Reply | callbacks.CheckIn
 ) -> Screen:
     """Show a meeting with one of the person's organisations."""
-    meeting = request.store.meetings.get(press.meeting_id)
-    return card_for(request, meeting, (own_seat(request, press.organisation_id),))
+    meeting = request.store.meetings.get(callback.meeting_id)
+    return card_for(request, meeting, (own_seat(request, callback.organisation_id),))
 
 
-def take_calendar(request: Request, press: callbacks.TakeCalendar) -> Screen:
+def take_calendar(request: Request, callback: callbacks.TakeCalendar) -> Screen:
     """Give the file for a calendar; a newer one replaces the event of an older one."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     items = request.store.meetings.list_agenda(meeting.id)
     event = Event(
         uid=f"{meeting.ref}@veche",
@@ -65,26 +65,26 @@ def take_calendar(request: Request, press: callbacks.TakeCalendar) -> Screen:
         place=meeting.plan.place,
         link=meeting.plan.link,
         description=written(items),
-        organiser=request.house.cluster_name,
-        organiser_address=request.house.address,
+        organiser=request.app.cluster_name,
+        organiser_address=request.app.address,
         is_cancelled=meeting.status is MeetingStatus.CANCELLED,
     )
-    return views.calendar(meeting, Paper("meeting.ics", calendar(event)))
+    return views.calendar(meeting, TextFile("meeting.ics", calendar(event)))
 
 
-def list_unanswered(request: Request) -> list[DeskRow]:
+def list_unanswered(request: Request) -> list[Task]:
     """Return the meetings to which an organisation of the person has not replied."""
     awaiting = request.store.meetings.list_awaiting(request.actor.id, request.now)
     return [unanswered(meeting) for meeting in awaiting]
 
 
-def list_ahead(occasion: Occasion, organisation_id: int) -> list[DeskRow]:
+def list_ahead(context: Context, organisation_id: int) -> list[Task]:
     """Return the meetings to which an organisation may reply, and has not."""
-    store = occasion.store
+    store = context.store
     return [
         unanswered(meeting)
         for meeting in store.meetings.list_ahead()
-        if takes_replies(meeting, occasion.now)
+        if takes_replies(meeting, context.now)
         and organisation_id not in store.replies.of_meeting(meeting.id)
     ]
 
@@ -107,7 +107,7 @@ def card_for(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Scr
         now=request.now,
         quorum=quorum(roll) if roll else None,
         others=(*officers, *named(request.store.materials.list_of(meeting.id))),
-        may_manage=request.may(Action.RUN_MEETINGS, meeting_id=meeting.id),
+        may_manage=request.may(Permission.RUN_MEETINGS, meeting_id=meeting.id),
     )
 
 
@@ -151,30 +151,30 @@ def tell_invited(
     """
     invited = by_person(request.store.meetings.list_members())
     for person, seats in invited.items():
-        request.tell(person, said(seats), kind=kind, about=about)
-    request.tell_all(
-        request.store.meeting_roles.list_of(meeting.id), said(()), kind=kind, about=about
+        request.notify(person, said(seats), kind=kind, key=about)
+    request.notify_all(
+        request.store.meeting_roles.list_of(meeting.id), said(()), kind=kind, key=about
     )
     return len(invited)
 
 
 def name_subject(request: Request, meeting_id: int) -> Text:
     """Name a meeting to those who may know of it."""
-    if not request.may(Action.SEE_MEETINGS, meeting_id=meeting_id):
+    if not request.may(Permission.SEE_MEETINGS, meeting_id=meeting_id):
         raise Refusal("meeting-none-such")
-    return views.subject(request.store.meetings.get(meeting_id), request.house.zone)
+    return views.subject(request.store.meetings.get(meeting_id), request.app.zone)
 
 
 FEATURE = Feature(
     routes=(
-        Route("meetings", list_meetings, Action.LIST_MEETINGS),
-        Route(callbacks.OpenMeetings, list_meetings, Action.LIST_MEETINGS),
-        Route(callbacks.BackToMeetings, list_meetings, Action.LIST_MEETINGS),
-        Route(callbacks.OpenMeeting, open_meeting, Action.SEE_MEETINGS),
-        Route(callbacks.OpenFor, open_for, Action.REPLY_TO_MEETINGS),
-        Route(callbacks.TakeCalendar, take_calendar, Action.SEE_MEETINGS),
+        Route("meetings", list_meetings, Permission.LIST_MEETINGS),
+        Route(callbacks.OpenMeetings, list_meetings, Permission.LIST_MEETINGS),
+        Route(callbacks.BackToMeetings, list_meetings, Permission.LIST_MEETINGS),
+        Route(callbacks.OpenMeeting, open_meeting, Permission.SEE_MEETINGS),
+        Route(callbacks.OpenFor, open_for, Permission.REPLY_TO_MEETINGS),
+        Route(callbacks.TakeCalendar, take_calendar, Permission.SEE_MEETINGS),
     ),
-    menu=(MenuEntry("menu-meetings", callbacks.OpenMeetings(0), Action.LIST_MEETINGS, 7),),
+    menu=(MenuEntry("menu-meetings", callbacks.OpenMeetings(0), Permission.LIST_MEETINGS, 7),),
     tasks=(list_unanswered,),
     organisation_tasks=(list_ahead,),
     inquiry_topics={"meeting": Subject(name_subject, callbacks.OpenMeeting)},

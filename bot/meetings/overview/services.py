@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from bot.meetings.overview.rules import Seat
 from bot.people.organisations.rules import OrganisationStatus
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 
 
-def seats_of(occasion: Occasion, person_id: int) -> tuple[Seat, ...]:
+def seats_of(context: Context, person_id: int) -> tuple[Seat, ...]:
     """Return the participants and observers that a person acts for."""
-    found = occasion.store.organisations.list_of(person_id)
+    found = context.store.organisations.list_of(person_id)
     return tuple(
         Seat(o.id, o.particulars.short_name, o.votes)
         for o in found

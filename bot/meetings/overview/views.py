@@ -15,7 +15,7 @@ from bot.meetings.rsvp.rules import Answer, possible_answers, takes_replies
 from bot.people.non_responders.views import said_by
 from bot.people.powers_of_attorney.views import state_for
 from bot.ui.pagination import Page, numbered
-from bot.ui.screen import Button, Paper, Screen, Tappable, Text, in_rows, pages, screen
+from bot.ui.screen import Button, Screen, Tappable, Text, TextFile, in_rows, pages, screen
 
 
 @dataclass(frozen=True)
@@ -217,10 +217,10 @@ def agenda_line(item: Item) -> Text:
     return Text.of("agenda-line", **topic, speaker=speaker, minutes=minutes, added=added)
 
 
-def calendar(meeting: Meeting, paper: Paper) -> Screen:
+def calendar(meeting: Meeting, paper: TextFile) -> Screen:
     """Give the file for a calendar beside the card."""
     said = "cancels" if meeting.status is MeetingStatus.CANCELLED else "file"
-    return Screen((Text(f"meeting-calendar-{said}"),), paper=paper)
+    return Screen((Text(f"meeting-calendar-{said}"),), file=paper)
 
 
 def told(said: Text, meeting: Meeting) -> Screen:

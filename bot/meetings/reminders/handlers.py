@@ -15,23 +15,23 @@ from bot.meetings.scheduling.rules import check_may_change
 from bot.people.callbacks import RemindSilent
 from bot.people.non_responders.handlers import remind, show_silent
 from bot.refusal import Refusal
-from bot.ui.feature import DeskRow, Feature, Route
+from bot.ui.feature import Feature, Route, Task
 from bot.ui.pending_responses import Matter
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
-_MAY = Action.CALL_MEETINGS
+_MAY = Permission.CALL_MEETINGS
 
 
-def list_to_lead(request: Request) -> list[DeskRow]:
+def list_to_lead(request: Request) -> list[Task]:
     """Return the meetings that are under way, want a quorum, or wait for replies."""
-    if not request.may(Action.CALL_MEETINGS):
+    if not request.may(Permission.CALL_MEETINGS):
         return []
     return [row for each in request.store.meetings.list_ahead() for row in _rows(request, each)]
 
 
-def _rows(request: Request, meeting: Meeting) -> list[DeskRow]:
+def _rows(request: Request, meeting: Meeting) -> list[Task]:
     """Return what one meeting needs most: a quorum before single replies."""
     if meeting.status is MeetingStatus.REGISTRATION:
         return [] if meeting.plan.is_past(request.now) else [views.under_way(meeting)]
@@ -47,9 +47,9 @@ def _rows(request: Request, meeting: Meeting) -> list[DeskRow]:
     return []
 
 
-def extend_replies(request: Request, press: callbacks.ExtendReplies) -> Screen:
+def extend_replies(request: Request, callback: callbacks.ExtendReplies) -> Screen:
     """Give the silent another day once the deadline has passed, and remind them."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     check_may_change(meeting)
     if not takes_replies(meeting, request.now):
         _extend(request, meeting)
@@ -60,40 +60,40 @@ def extend_replies(request: Request, press: callbacks.ExtendReplies) -> Screen:
 
 
 def _extend(request: Request, meeting: Meeting) -> None:
-    until = another_deadline(meeting.plan, request.now, request.house.zone)
+    until = another_deadline(meeting.plan, request.now, request.app.zone)
     plan, by = replace(meeting.plan, reply_by=until), request.actor.id
     if not request.store.meetings.change(meeting, plan, by=by, now=request.now):
         raise Refusal("meeting-changed-meanwhile")
-    request.enter("meeting changed", meeting=meeting.id, edition=meeting.edition + 1)
-    over = replies_over_at(plan, request.house.zone)
-    request.store.due_work.schedule(Reminder.REPLIES_OVER, str(meeting.id), over)
+    request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition + 1)
+    over = replies_over_at(plan, request.app.zone)
+    request.store.jobs.schedule(Reminder.REPLIES_OVER, str(meeting.id), over)
 
 
 def open_reminders(
-    request: Request, press: callbacks.OpenReminders | callbacks.ChooseReminder
+    request: Request, callback: callbacks.OpenReminders | callbacks.ChooseReminder
 ) -> Screen:
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     chosen = request.store.preparation.list_reminder_choices(meeting.id)
-    return views.choices(meeting, chosen, request.house.zone)
+    return views.choices(meeting, chosen, request.app.zone)
 
 
-def choose_reminder(request: Request, press: callbacks.ChooseReminder) -> Screen:
+def choose_reminder(request: Request, callback: callbacks.ChooseReminder) -> Screen:
     """Turn a reminder of this meeting on or off."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     check_may_change(meeting)
     store = request.store.preparation
-    was_on = is_on(press.which, store.list_reminder_choices(meeting.id))
-    store.choose_reminder(meeting.id, press.which, is_on=not was_on)
+    was_on = is_on(callback.which, store.list_reminder_choices(meeting.id))
+    store.choose_reminder(meeting.id, callback.which, is_on=not was_on)
     services.set_chosen(request, meeting)
-    return open_reminders(request, press)
+    return open_reminders(request, callback)
 
 
 FEATURE = Feature(
     tasks=(list_to_lead,),
     routes=(
-        Route(callbacks.ExtendReplies, extend_replies, _MAY, fresh=manage),
+        Route(callbacks.ExtendReplies, extend_replies, _MAY, refresh=manage),
         Route(callbacks.OpenReminders, open_reminders, _MAY),
-        Route(callbacks.ChooseReminder, choose_reminder, _MAY, fresh=open_reminders),
+        Route(callbacks.ChooseReminder, choose_reminder, _MAY, refresh=open_reminders),
     ),
     jobs={
         Reminder.TO_REPLY: services.remind_to_reply,

@@ -16,26 +16,26 @@ from bot.meetings.rsvp.rules import Answer, Forecast
 from bot.people.non_responders.rules import Contact
 from bot.people.non_responders.views import MOST as MOST_TO_PHONE
 from bot.people.non_responders.views import contact_line, silent_button
-from bot.ui.feature import IN_DANGER, TODAY, DeskRow
+from bot.ui.feature import IN_DANGER, TODAY, Task
 from bot.ui.pending_responses import Matter
 from bot.ui.screen import Button, Screen, Text, screen
 
 
-def unanswered(meeting: Meeting) -> DeskRow:
+def unanswered(meeting: Meeting) -> Task:
     """Return the row of a meeting that waits for a reply of the person's organisation."""
     button = Button(Text("desk-meeting-open"), callbacks.OpenMeeting(meeting.id))
-    return DeskRow(meeting.plan.reply_by, Text.of("desk-meeting", title=meeting.title), button)
+    return Task(meeting.plan.reply_by, Text.of("desk-meeting", title=meeting.title), button)
 
 
-def under_way(meeting: Meeting) -> DeskRow:
+def under_way(meeting: Meeting) -> Task:
     run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
     text = Text.of("desk-meeting-under-way", title=meeting.title)
-    return DeskRow(None, text, run, place=TODAY)
+    return Task(None, text, run, place=TODAY)
 
 
 def in_danger(
     meeting: Meeting, expected: Forecast, contacts: Sequence[Contact], *, takes_replies: bool
-) -> DeskRow:
+) -> Task:
     """Say how many promises are missing, and whom to phone."""
     lines = tuple(contact_line(each) for each in contacts)
     text = Text.of(
@@ -49,9 +49,9 @@ def in_danger(
     who = Button(Text("meeting-who-answered-button"), callbacks.OpenReplies(meeting.id))
     if not lines:
         run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
-        return DeskRow(None, text, run, place=IN_DANGER)
+        return Task(None, text, run, place=IN_DANGER)
     remind = _remind(meeting, takes_replies=takes_replies)
-    return DeskRow(None, text, remind, instead=who, place=IN_DANGER)
+    return Task(None, text, remind, instead=who, place=IN_DANGER)
 
 
 def _remind(meeting: Meeting, *, takes_replies: bool) -> Button:
@@ -60,9 +60,9 @@ def _remind(meeting: Meeting, *, takes_replies: bool) -> Button:
     return Button(Text("meeting-extend"), callbacks.ExtendReplies(meeting.id))
 
 
-def replies_due(meeting: Meeting, silent: int) -> DeskRow:
+def replies_due(meeting: Meeting, silent: int) -> Task:
     text = Text.of("desk-replies-due", title=meeting.title, count=silent)
-    return DeskRow(meeting.plan.reply_by, text, _remind(meeting, takes_replies=True))
+    return Task(meeting.plan.reply_by, text, _remind(meeting, takes_replies=True))
 
 
 def reminder(

@@ -25,27 +25,29 @@ from bot.meetings.rsvp.rules import (
 from bot.people.non_responders.handlers import show_silent
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
-from bot.ui.feature import Feature, Kept, Quoted, Route, always
+from bot.ui.feature import Feature, PersonalData, Quoted, Route, always_send
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import words
 from bot.ui.pending_responses import Awaited, Awaits, Entered, Matter, Owed, Reminders
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text
 
 
-def reply(request: Request, press: callbacks.Reply) -> Screen:
+def reply(request: Request, callback: callbacks.Reply) -> Screen:
     """Take the reply of an organisation; its other representatives are told."""
-    meeting = request.store.meetings.get(press.meeting_id)
-    seat = own_seat(request, press.organisation_id)
-    check_may_reply(meeting, press.answer, now=request.now)
-    said = views.taken(meeting, seat, press.answer)
+    meeting = request.store.meetings.get(callback.meeting_id)
+    seat = own_seat(request, callback.organisation_id)
+    check_may_reply(meeting, callback.answer, now=request.now)
+    said = views.taken(meeting, seat, callback.answer)
     if request.store.replies.record(
-        meeting.id, seat.organisation_id, press.answer, by=request.actor.id, now=request.now
+        meeting.id, seat.organisation_id, callback.answer, by=request.actor.id, now=request.now
     ):
-        _follow(request, press, told(said, meeting))
+        _follow(request, callback, told(said, meeting))
     shown = done(said, card_for(request, meeting, own_seats(request)))
-    return _with_way_for_colleague(request, seat, shown) if press.answer is Answer.DEPUTY else shown
+    return (
+        _with_way_for_colleague(request, seat, shown) if callback.answer is Answer.DEPUTY else shown
+    )
 
 
 def _with_way_for_colleague(request: Request, seat: Seat, shown: Screen) -> Screen:
@@ -55,56 +57,58 @@ def _with_way_for_colleague(request: Request, seat: Seat, shown: Screen) -> Scre
     names = [each.name for each in people if each.person_id != request.actor.id]
     particulars = organisation.particulars
     words = views.invitation(particulars.short_name, particulars.inn)
-    invitation = request.house.voice.texts.plain(words, request.language)
+    invitation = request.app.renderer.texts.plain(words, request.language)
     door = request.actor.address.channel
-    share = views.share_button(request.house, invitation, door=door)
+    share = views.share_button(request.app, invitation, door=door)
     return views.with_colleague(shown, names, share)
 
 
-def _follow(request: Request, press: callbacks.Reply, said: Screen) -> None:
+def _follow(request: Request, callback: callbacks.Reply, said: Screen) -> None:
     """Enter the reply into the journal, give a receipt, and tell the colleagues."""
-    link = request.enter(
+    link = request.audit(
         "meeting answered",
-        meeting=press.meeting_id,
-        organisation=press.organisation_id,
-        answer=press.answer,
+        meeting=callback.meeting_id,
+        organisation=callback.organisation_id,
+        answer=callback.answer,
     )
-    request.give_receipt(said, about=link)
-    for colleague in request.store.organisations.list_representatives(press.organisation_id):
+    request.give_receipt(said, key=link)
+    for colleague in request.store.organisations.list_representatives(callback.organisation_id):
         if colleague.person_id != request.actor.id:
-            request.tell(colleague, said, kind="meeting answered", about=link)
+            request.notify(colleague, said, kind="meeting answered", key=link)
 
 
-def open_replies(request: Request, press: callbacks.OpenReplies | callbacks.OpenAnswers) -> Screen:
+def open_replies(
+    request: Request, callback: callbacks.OpenReplies | callbacks.OpenAnswers
+) -> Screen:
     """Show who comes; to those who run the meeting, who answered what."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     seats = request.store.meetings.list_seats()
     replies, sources = _replies(request, meeting.id)
     found = replied(seats, replies, sources)
-    page = press.page if isinstance(press, callbacks.OpenAnswers) else 0
-    if not request.may(Action.RUN_MEETINGS, meeting_id=meeting.id):
+    page = callback.page if isinstance(callback, callbacks.OpenAnswers) else 0
+    if not request.may(Permission.RUN_MEETINGS, meeting_id=meeting.id):
         return views.who_comes(meeting, found, page=page)
     quiet = {seat.organisation_id for seat in silent(seats, replies)}
-    lost = request.store.silent.list_lost(quiet) if request.may(Action.ENTER_ANSWERS) else []
+    lost = request.store.silent.list_lost(quiet) if request.may(Permission.ENTER_ANSWERS) else []
     return views.who_answered(meeting, found, lost, silent=len(quiet), page=page)
 
 
-def _replies(occasion: Occasion, meeting_id: int) -> tuple[dict[int, Answer], dict[int, str]]:
-    store = occasion.store.replies
+def _replies(context: Context, meeting_id: int) -> tuple[dict[int, Answer], dict[int, str]]:
+    store = context.store.replies
     return store.of_meeting(meeting_id), store.sources(meeting_id)
 
 
-def open_silent(request: Request, press: callbacks.OfMeeting) -> Screen:
-    return show_silent(request, Matter.MEETING, press.meeting_id)
+def open_silent(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    return show_silent(request, Matter.MEETING, callback.meeting_id)
 
 
-def _look(occasion: Occasion, meeting_id: int) -> Awaited:
+def _look(context: Context, meeting_id: int) -> Awaited:
     """Return who has not replied, and those for whom an organiser may enter another reply.
 
     After the deadline these are all: organisations tell the organisers when their plans change.
     """
-    meeting, now = occasion.store.meetings.get(meeting_id), occasion.now
-    replies, sources = _replies(occasion, meeting.id)
+    meeting, now = context.store.meetings.get(meeting_id), context.now
+    replies, sources = _replies(context, meeting.id)
     theirs = {} if takes_replies(meeting, now) else replies
     answers = (a for a in possible_answers(meeting.plan) if a is not Answer.DEPUTY)
     return Awaited(
@@ -112,7 +116,7 @@ def _look(occasion: Occasion, meeting_id: int) -> Awaited:
         Button(Text("meeting-who-answered-button"), callbacks.OpenReplies(meeting.id)),
         [
             Owed(id_, id_, meeting.called_at, entered=views.reply_of(id_, replies, sources))
-            for id_ in (seat.organisation_id for seat in occasion.store.meetings.list_seats())
+            for id_ in (seat.organisation_id for seat in context.store.meetings.list_seats())
             if id_ not in replies or id_ in sources or id_ in theirs
         ],
         {answer.value: Text(f"meeting-entered-{answer}") for answer in answers}
@@ -121,25 +125,25 @@ def _look(occasion: Occasion, meeting_id: int) -> Awaited:
     )
 
 
-def _remind(occasion: Occasion, meeting_id: int) -> Reminders:
-    meeting = occasion.store.meetings.get(meeting_id)
-    if not takes_replies(meeting, occasion.now):
+def _remind(context: Context, meeting_id: int) -> Reminders:
+    meeting = context.store.meetings.get(meeting_id)
+    if not takes_replies(meeting, context.now):
         return ()
-    replies = occasion.store.replies.of_meeting(meeting.id)
-    members = occasion.store.meetings.list_members()
+    replies = context.store.replies.of_meeting(meeting.id)
+    members = context.store.meetings.list_members()
     quiet = by_person([m for m in members if m.seat.organisation_id not in replies])
-    said = partial(reminder, Reminder.TO_REPLY, meeting, now=occasion.now)
+    said = partial(reminder, Reminder.TO_REPLY, meeting, now=context.now)
     return [
-        (person, said(quiet[person], replies)) for person in occasion.store.silent.reached(quiet)
+        (person, said(quiet[person], replies)) for person in context.store.silent.reached(quiet)
     ]
 
 
-def _is_silent(occasion: Occasion, meeting_id: int, person_id: int) -> bool:
+def _is_silent(context: Context, meeting_id: int, person_id: int) -> bool:
     """Tell whether an organisation of a person still has to reply."""
-    meeting = occasion.store.meetings.get(meeting_id)
-    replies = occasion.store.replies.of_meeting(meeting.id)
-    mine = seats_of(occasion, person_id)
-    return takes_replies(meeting, occasion.now) and any(
+    meeting = context.store.meetings.get(meeting_id)
+    replies = context.store.replies.of_meeting(meeting.id)
+    mine = seats_of(context, person_id)
+    return takes_replies(meeting, context.now) and any(
         seat.organisation_id not in replies for seat in mine
     )
 
@@ -161,7 +165,7 @@ def _enter(
 
 
 AWAITS = Awaits(
-    may_see=lambda request, meeting_id: request.may(Action.RUN_MEETINGS, meeting_id=meeting_id),
+    may_see=lambda request, meeting_id: request.may(Permission.RUN_MEETINGS, meeting_id=meeting_id),
     look=_look,
     remind=_remind,
     holds=_is_silent,
@@ -175,7 +179,7 @@ def offer_reply(request: Request, unaddressed_id: int) -> Screen | None:
     latest = (meant(words(messages[number])) for number in sorted(messages, key=int, reverse=True))
     answers = next(filter(None, latest), ())
     seats = own_seats(request) if answers else ()
-    if not seats or not request.may(Action.REPLY_TO_MEETINGS):
+    if not seats or not request.may(Permission.REPLY_TO_MEETINGS):
         return None
     store, now = request.store.meetings, request.now
     open_ = [meeting for meeting in store.list_ahead() if takes_replies(meeting, now)]
@@ -189,37 +193,41 @@ def offer_reply(request: Request, unaddressed_id: int) -> Screen | None:
 def say_it_is_no_reply(request: Request, text: str, quoted: Quoted) -> Screen | None:
     """Say so of words that read like a reply, with the buttons of that invitation."""
     answers, seats = meant(text), own_seats(request)
-    if not answers or not seats or not request.may(Action.REPLY_TO_MEETINGS):
+    if not answers or not seats or not request.may(Permission.REPLY_TO_MEETINGS):
         return None
     store, now = request.store.meetings, request.now
-    about = {press.meeting_id for press in quoted.presses if isinstance(press, callbacks.OfMeeting)}
+    about = {
+        callback.meeting_id
+        for callback in quoted.presses
+        if isinstance(callback, callbacks.OfMeeting)
+    }
     found = [store.get(each) for each in about] or store.list_awaiting(request.actor.id, now)
     open_ = [meeting for meeting in found if takes_replies(meeting, now)]
     return views.no_reply(open_[0], seats, answers, now=now) if len(open_) == 1 else None
 
 
-def tabulate(occasion: Occasion, language: Language) -> Table:
+def tabulate(context: Context, language: Language) -> Table:
     """Return who answered what to the latest meetings, the nearest first."""
-    store, say = occasion.store, partial(occasion.house.voice.texts.plain, language=language)
+    store, say = context.store, partial(context.app.renderer.texts.plain, language=language)
     meetings = [store.meetings.get(id_) for id_ in store.meetings.list_order()[: views.MEETINGS]]
-    found = [(meeting, *_replies(occasion, meeting.id)) for meeting in meetings]
-    return views.table(found, store.meetings.list_seats(), say, occasion.local_now)
+    found = [(meeting, *_replies(context, meeting.id)) for meeting in meetings]
+    return views.table(found, store.meetings.list_seats(), say, context.local_now)
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     replies = request.store.replies.list_of(request.actor.id)
-    return Kept("kept-replies", [views.own(reply) for reply in replies])
+    return PersonalData("kept-replies", [views.own(reply) for reply in replies])
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Reply, reply, Action.REPLY_TO_MEETINGS, fresh=open_for),
-        Route(callbacks.OpenReplies, open_replies, Action.SEE_MEETINGS),
-        Route(callbacks.OpenAnswers, open_replies, Action.SEE_MEETINGS),
-        Route(callbacks.OpenSilent, open_silent, Action.RUN_MEETINGS),
-        Route(callbacks.Nudge, open_silent, Action.RUN_MEETINGS),
+        Route(callbacks.Reply, reply, Permission.REPLY_TO_MEETINGS, refresh=open_for),
+        Route(callbacks.OpenReplies, open_replies, Permission.SEE_MEETINGS),
+        Route(callbacks.OpenAnswers, open_replies, Permission.SEE_MEETINGS),
+        Route(callbacks.OpenSilent, open_silent, Permission.RUN_MEETINGS),
+        Route(callbacks.Nudge, open_silent, Permission.RUN_MEETINGS),
     ),
-    before_send={"meeting answered": always},
+    before_send={"meeting answered": always_send},
     personal_data=(list_own,),
     message_suggestions=(offer_reply,),
     reply_hints=(say_it_is_no_reply,),

@@ -29,7 +29,7 @@ from bot.people.non_responders.views import (
     with_source,
 )
 from bot.reports.spreadsheet_writer import Table
-from bot.ui.app_context import House
+from bot.ui.app_context import AppContext
 from bot.ui.pending_responses import Matter
 from bot.ui.screen import Button, Screen, Text, in_rows, pages, screen
 from bot.ui.sharing import letter_button
@@ -102,12 +102,14 @@ def invitation(organisation: str, inn: str) -> Text:
     return Text.of("meeting-invitation", name=organisation, inn=inn)
 
 
-def share_button(house: House, words: str, *, door: str) -> Button:
+def share_button(app_context: AppContext, words: str, *, door: str) -> Button:
     """Let Telegram, or a letter for whoever comes by e-mail, ask to whom the words go."""
     label = Text("meeting-invite-colleague")
     if door != TELEGRAM:
-        return letter_button(label, subject=house.cluster_name, body=f"{words}\n{house.pages}")
-    query = urlencode({"url": house.address, "text": words}, quote_via=quote)
+        return letter_button(
+            label, subject=app_context.cluster_name, body=f"{words}\n{app_context.public_url}"
+        )
+    query = urlencode({"url": app_context.address, "text": words}, quote_via=quote)
     return Button(label, url=f"https://t.me/share/url?{query}")
 
 

@@ -35,10 +35,10 @@ from bot.meetings.scheduling.services import is_news, notice_of, say_call
 from bot.people.non_responders.handlers import without_messenger
 from bot.people.staff.handlers import ROLE, ask_who, look_for, picked
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, Kept, Route, always
+from bot.ui.feature import Feature, FormRoute, PersonalData, Route, always_send
 from bot.ui.forms.engine import REVIEW, Draft, asked, is_complete, question_at, started
 from bot.ui.forms.services import ask, open_form
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 from bot.ui.sharing import letter
@@ -48,7 +48,7 @@ OnOne = callbacks.Manage | callbacks.Change | callbacks.Cancel
 OnOffice = callbacks.OpenOffices | callbacks.NameOfficer | callbacks.TakeOffice
 
 
-def call_meeting(request: Request, _press: callbacks.CallMeeting) -> Screen:
+def call_meeting(request: Request, _callback: callbacks.CallMeeting) -> Screen:
     """Ask for the title, the time and the rest."""
     return open_form(request, MEETING)
 
@@ -60,7 +60,7 @@ def submit_meeting(request: Request, draft: Draft) -> Screen:
         draft.answers["meeting_title"],
         plan,
         rules.agenda_of(draft.answers["meeting_agenda"]),
-        ref=request.house.new_ref(),
+        ref=request.app.new_ref(),
         by=request.actor.id,
         now=request.now,
     )
@@ -93,12 +93,12 @@ def ask_for_item(request: Request, draft: Draft, answer: str) -> Screen | None:
     return done(views.about_file(name, is_asked=bool(waiting)), ask(request, draft))
 
 
-def manage(request: Request, press: OnOne) -> Screen:
+def manage(request: Request, callback: OnOne) -> Screen:
     """Show how a meeting stands; on its day the screen is kept up to date."""
-    shown = show_console(request, press.meeting_id)
-    status = request.store.meetings.get(press.meeting_id).status
+    shown = show_console(request, callback.meeting_id)
+    status = request.store.meetings.get(callback.meeting_id).status
     is_under_way = status is MeetingStatus.REGISTRATION
-    return replace(shown, live=callbacks.Manage(press.meeting_id)) if is_under_way else shown
+    return replace(shown, live=callbacks.Manage(callback.meeting_id)) if is_under_way else shown
 
 
 def show_console(request: Request, meeting_id: int) -> Screen:
@@ -111,16 +111,16 @@ def show_console(request: Request, meeting_id: int) -> Screen:
         meeting,
         seats,
         replies,
-        lost=request.store.silent.list_lost(quiet) if request.may(Action.ENTER_ANSWERS) else (),
+        lost=request.store.silent.list_lost(quiet) if request.may(Permission.ENTER_ANSWERS) else (),
         quorum=quorum(roll) if roll else None,
         ballots=request.store.ballots.list_of_meeting(meeting.id),
         now=request.local_now,
     )
 
 
-def change(request: Request, press: callbacks.Change) -> Screen:
+def change(request: Request, callback: callbacks.Change) -> Screen:
     """Open the form with the plan as it is."""
-    meeting = _changeable(request, press.meeting_id)
+    meeting = _changeable(request, callback.meeting_id)
     return open_form(request, CHANGE, subject=meeting.id, given=answers_of(meeting.plan))
 
 
@@ -166,15 +166,15 @@ def submit_change(request: Request, draft: Draft) -> Screen:
 def _forget_other_drafts(request: Request, meeting: Meeting) -> None:
     """Drop the changes that colleagues have begun: they began with the old plan."""
     drafts = request.store.drafts
-    for organiser in request.list_office():
+    for organiser in request.list_staff():
         draft = drafts.find(organiser.person_id, CHANGE.name, meeting.id)
         if draft is not None and organiser.person_id != request.actor.id:
             drafts.drop(organiser.person_id, draft)
 
 
-def cancel(request: Request, press: callbacks.Cancel) -> Screen:
+def cancel(request: Request, callback: callbacks.Cancel) -> Screen:
     """Ask for the reason."""
-    meeting = _changeable(request, press.meeting_id)
+    meeting = _changeable(request, callback.meeting_id)
     return open_form(request, CANCELLATION, subject=meeting.id)
 
 
@@ -205,7 +205,7 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
     meeting = request.store.meetings.get(meeting.id)
     link = _journal(request, "meeting cancelled", meeting)
     drop_reminders(request, meeting, Reminder)
-    request.store.due_work.schedule(MEETING_IS_OVER, str(meeting.id), request.now)
+    request.store.jobs.schedule(MEETING_IS_OVER, str(meeting.id), request.now)
     said = views.cancelled(meeting)
     _tell_everybody(request, meeting, lambda _seats: said, kind="meeting")
     return _done(request, meeting, Text("meeting-cancel-told"), about=link)
@@ -213,7 +213,7 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
 
 def _done(request: Request, meeting: Meeting, said: Text, *, about: str) -> Screen:
     shown = done(said, show_console(request, meeting.id))
-    request.give_receipt(shown, about=about)
+    request.give_receipt(shown, key=about)
     return shown
 
 
@@ -227,12 +227,12 @@ def _tell_everybody(
     about = f"{meeting.id}:{meeting.edition}"
     invited = tell_invited(request, meeting, said, kind=kind, about=about)
     shown = views.for_organisers(said(()), meeting)
-    request.tell_office(shown, kind=kind, about=about, but=request.actor.id)
+    request.notify_staff(shown, kind=kind, key=about, exclude_id=request.actor.id)
     return invited
 
 
 def _journal(request: Request, act: str, meeting: Meeting) -> str:
-    return request.enter(act, meeting=meeting.id, edition=meeting.edition)
+    return request.audit(act, meeting=meeting.id, edition=meeting.edition)
 
 
 def propose_deadline(request: Request, draft: Draft, _answer: str) -> Screen | None:
@@ -242,13 +242,13 @@ def propose_deadline(request: Request, draft: Draft, _answer: str) -> Screen | N
         return None
     before = request.store.meetings.get(draft.subject).plan
     starts = datetime.fromisoformat(draft.answers["meeting_starts"])
-    proposed = reply_by(before, starts, request.now, request.house.zone).isoformat()
+    proposed = reply_by(before, starts, request.now, request.app.zone).isoformat()
     return ask(request, replace(draft, answers={**draft.answers, REPLY_BY: proposed}, step=REVIEW))
 
 
-def call_again(request: Request, press: callbacks.CallAgain) -> Screen:
+def call_again(request: Request, callback: callbacks.CallAgain) -> Screen:
     """Ask only for the new date: the form knows everything else."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     agenda = request.store.meetings.list_agenda(meeting.id)
     files = request.store.materials.list_of(meeting.id)
     given = answers_to_repeat(meeting, agenda, files)
@@ -265,22 +265,22 @@ def carry_over(request: Request, before_id: int, meeting: Meeting) -> None:
         store.preparation.choose_reminder(meeting.id, kind, is_on=is_on)
     items = {item.title: item.number for item in store.meetings.list_agenda(meeting.id)}
     store.preparation.put_off_ballots(before_id, meeting.id, items)
-    officers = store.meeting_roles.list_of(before_id) if request.may(Action.GIVE_ROLES) else []
+    officers = store.meeting_roles.list_of(before_id) if request.may(Permission.GIVE_ROLES) else []
     for one in officers:
         store.meeting_roles.give(meeting.id, one.person_id, one.role, by=by, now=now)
-        link = request.enter(
+        link = request.audit(
             "meeting role given",
             meeting=meeting.id,
             person=store.people.get(one.person_id).ref,
             role=one.role,
         )
-        request.tell_all(
-            [one], views.named(meeting, callbacks.Office(one.role)), kind="meeting role", about=link
+        request.notify_all(
+            [one], views.named(meeting, callbacks.Office(one.role)), kind="meeting role", key=link
         )
 
 
-def open_offices(request: Request, press: OnOffice) -> Screen:
-    return _shown(request, request.store.meetings.get(press.meeting_id))
+def open_offices(request: Request, callback: OnOffice) -> Screen:
+    return _shown(request, request.store.meetings.get(callback.meeting_id))
 
 
 def _staffed(request: Request, meeting_id: int) -> Meeting:
@@ -290,9 +290,9 @@ def _staffed(request: Request, meeting_id: int) -> Meeting:
     return meeting
 
 
-def ask_for_officer(request: Request, press: callbacks.NameOfficer) -> Screen:
-    meeting = _staffed(request, press.meeting_id)
-    return ask_who(request, OFFICER, press.office, subject=meeting.id)
+def ask_for_officer(request: Request, callback: callbacks.NameOfficer) -> Screen:
+    meeting = _staffed(request, callback.meeting_id)
+    return ask_who(request, OFFICER, callback.office, subject=meeting.id)
 
 
 def name_officer(request: Request, draft: Draft) -> Screen:
@@ -304,7 +304,7 @@ def name_officer(request: Request, draft: Draft) -> Screen:
         raise Refusal("roles-has-it", name=person.name)
     link = _enter(request, meeting.id, person.person_id, office, "meeting role given")
     if person.is_here and person.person_id != by:
-        request.tell(person, views.named(meeting, office), kind="meeting role", about=link)
+        request.notify(person, views.named(meeting, office), kind="meeting role", key=link)
     said = Text.of("offices-named", name=person.name, role=Text(f"role-{office}"))
     return _shown(request, meeting, said)
 
@@ -313,15 +313,15 @@ def show_offices(request: Request, meeting_id: int) -> Screen:
     return _shown(request, request.store.meetings.get(meeting_id))
 
 
-def take_office(request: Request, press: callbacks.TakeOffice) -> Screen:
-    meeting, now = _staffed(request, press.meeting_id), request.now
-    if not request.store.meeting_roles.take(meeting.id, press.person_id, press.office, now):
+def take_office(request: Request, callback: callbacks.TakeOffice) -> Screen:
+    meeting, now = _staffed(request, callback.meeting_id), request.now
+    if not request.store.meeting_roles.take(meeting.id, callback.person_id, callback.office, now):
         raise Refusal("roles-taken-before")
-    link = _enter(request, meeting.id, press.person_id, press.office, "meeting role taken")
-    person = request.store.people.get(press.person_id)
-    told = views.relieved(meeting, press.office)
-    request.tell(person, told, kind="meeting role", about=link)
-    said = Text.of("offices-taken", name=person.name, role=Text(f"role-{press.office}"))
+    link = _enter(request, meeting.id, callback.person_id, callback.office, "meeting role taken")
+    person = request.store.people.get(callback.person_id)
+    told = views.relieved(meeting, callback.office)
+    request.notify(person, told, kind="meeting role", key=link)
+    said = Text.of("offices-taken", name=person.name, role=Text(f"role-{callback.office}"))
     return _shown(request, meeting, said)
 
 
@@ -329,17 +329,17 @@ def _enter(
     request: Request, meeting_id: int, person_id: int, office: callbacks.Office, act: str
 ) -> str:
     ref = request.store.people.get(person_id).ref
-    return request.enter(act, meeting=meeting_id, person=ref, role=office)
+    return request.audit(act, meeting=meeting_id, person=ref, role=office)
 
 
 def _shown(request: Request, meeting: Meeting, said: Text | None = None) -> Screen:
     return views.offices(meeting, request.store.meeting_roles.list_of(meeting.id), said)
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     """Return what the person is at meetings."""
     store = request.store
-    return Kept(
+    return PersonalData(
         "kept-meeting-roles",
         [
             Text.of("offices-line", name=store.meetings.get(id_).title, role=Text(f"role-{role}"))
@@ -349,9 +349,9 @@ def list_own(request: Request) -> Kept:
     )
 
 
-def take_letter(request: Request, press: callbacks.TakeLetterLetters) -> Screen:
+def take_letter(request: Request, callback: callbacks.TakeLetterLetters) -> Screen:
     """Give the notice of a meeting with its agenda, or that it is off."""
-    meeting = request.store.meetings.get(press.meeting_id)
+    meeting = request.store.meetings.get(callback.meeting_id)
     if meeting.status is MeetingStatus.CANCELLED:
         shown = views.cancelled(meeting)
     else:
@@ -374,20 +374,20 @@ def _notice(request: Request, meeting: Meeting) -> Screen:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.CallMeeting, call_meeting, Action.CALL_MEETINGS, fresh=list_meetings),
-        Route(callbacks.Manage, manage, Action.RUN_MEETINGS),
-        Route(callbacks.Change, change, Action.CALL_MEETINGS, fresh=manage),
-        Route(callbacks.Cancel, cancel, Action.CALL_MEETINGS, fresh=manage),
-        Route(callbacks.CallAgain, call_again, Action.CALL_MEETINGS, fresh=open_meeting),
-        Route(callbacks.OpenOffices, open_offices, Action.GIVE_ROLES),
-        Route(callbacks.NameOfficer, ask_for_officer, Action.GIVE_ROLES, fresh=open_offices),
-        Route(callbacks.TakeOffice, take_office, Action.GIVE_ROLES, fresh=open_offices),
-        Route(callbacks.TakeLetterLetters, take_letter, Action.CALL_MEETINGS),
+        Route(callbacks.CallMeeting, call_meeting, Permission.CALL_MEETINGS, refresh=list_meetings),
+        Route(callbacks.Manage, manage, Permission.RUN_MEETINGS),
+        Route(callbacks.Change, change, Permission.CALL_MEETINGS, refresh=manage),
+        Route(callbacks.Cancel, cancel, Permission.CALL_MEETINGS, refresh=manage),
+        Route(callbacks.CallAgain, call_again, Permission.CALL_MEETINGS, refresh=open_meeting),
+        Route(callbacks.OpenOffices, open_offices, Permission.GIVE_ROLES),
+        Route(callbacks.NameOfficer, ask_for_officer, Permission.GIVE_ROLES, refresh=open_offices),
+        Route(callbacks.TakeOffice, take_office, Permission.GIVE_ROLES, refresh=open_offices),
+        Route(callbacks.TakeLetterLetters, take_letter, Permission.CALL_MEETINGS),
     ),
     forms=(
         FormRoute(
             MEETING,
-            Action.CALL_MEETINGS,
+            Permission.CALL_MEETINGS,
             submit_meeting,
             list_meetings,
             checks={
@@ -395,39 +395,39 @@ FEATURE = Feature(
                 REPLY_BY: ask_for_item,
                 FILES: ask_for_item,
             },
-            warns=warn_of_call,
+            warning=warn_of_call,
         ),
         FormRoute(
             CHANGE,
-            Action.CALL_MEETINGS,
+            Permission.CALL_MEETINGS,
             submit_change,
             show_console,
             checks=dict.fromkeys(OF_PLAN, ask_for_deadline),
-            warns=warn_of_change,
-            allows=_changeable,
+            warning=warn_of_change,
+            precondition=_changeable,
         ),
         FormRoute(
             CANCELLATION,
-            Action.CALL_MEETINGS,
+            Permission.CALL_MEETINGS,
             submit_cancellation,
             show_console,
-            warns=warn_of_cancellation,
-            allows=_changeable,
+            warning=warn_of_cancellation,
+            precondition=_changeable,
         ),
         FormRoute(
             OFFICER,
-            Action.GIVE_ROLES,
+            Permission.GIVE_ROLES,
             name_officer,
             show_offices,
             {"text": look_for},
-            allows=_staffed,
+            precondition=_staffed,
         ),
     ),
     before_send={
-        "meeting": always,
+        "meeting": always_send,
         "meeting called": say_call,
         "meeting changed": is_news,
-        "meeting role": always,
+        "meeting role": always_send,
     },
     personal_data=(list_own,),
 )

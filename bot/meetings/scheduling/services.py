@@ -9,33 +9,33 @@ from bot.meetings.overview.rules import Meeting, Seat, is_ahead
 from bot.meetings.overview.services import seats_of
 from bot.meetings.rsvp.rules import takes_replies
 from bot.meetings.scheduling import views
-from bot.ui.feature import subject_of
-from bot.ui.request import Occasion
+from bot.ui.feature import id_from_key
+from bot.ui.request import Context
 from bot.ui.screen import Screen
 
 
-def notice_of(occasion: Occasion, meeting: Meeting) -> Callable[[tuple[Seat, ...]], Screen]:
+def notice_of(context: Context, meeting: Meeting) -> Callable[[tuple[Seat, ...]], Screen]:
     """Return what announces a meeting to somebody, by the organisations they act for."""
-    agenda = occasion.store.meetings.list_agenda(meeting.id)
-    files = occasion.store.materials.list_of(meeting.id)
-    return partial(views.notice, meeting, agenda=agenda, files=files, now=occasion.local_now)
+    agenda = context.store.meetings.list_agenda(meeting.id)
+    files = context.store.materials.list_of(meeting.id)
+    return partial(views.notice, meeting, agenda=agenda, files=files, now=context.local_now)
 
 
-def say_call(occasion: Occasion, person_id: int, about: str) -> Screen | bool:
+def say_call(context: Context, person_id: int, key: str) -> Screen | bool:
     """Call people to a meeting as it is planned now; not once it should have begun."""
-    meeting_id, _, edition = about.partition(":")
-    meeting = occasion.store.meetings.get(int(meeting_id))
-    if not is_ahead(meeting, occasion.now):
+    meeting_id, _, edition = key.partition(":")
+    meeting = context.store.meetings.get(int(meeting_id))
+    if not is_ahead(meeting, context.now):
         return False
-    if takes_replies(meeting, occasion.now) and edition == str(meeting.edition):
+    if takes_replies(meeting, context.now) and edition == str(meeting.edition):
         return True
-    seats = seats_of(occasion, person_id)
-    said = notice_of(occasion, meeting)(seats)
-    is_named = meeting.id in occasion.store.meeting_roles.held_by(person_id)
+    seats = seats_of(context, person_id)
+    said = notice_of(context, meeting)(seats)
+    is_named = meeting.id in context.store.meeting_roles.held_by(person_id)
     return said if seats or is_named else views.for_organisers(said, meeting)
 
 
-def is_news(occasion: Occasion, _person_id: int, about: str) -> bool:
+def is_news(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether a change matters: the meeting has not begun."""
-    meeting = occasion.store.meetings.get(subject_of(about))
-    return is_ahead(meeting, occasion.now)
+    meeting = context.store.meetings.get(id_from_key(key))
+    return is_ahead(meeting, context.now)

@@ -285,10 +285,10 @@ def officers_of(officers: Sequence[Officer]) -> tuple[Text, ...]:
 
 def offices(meeting: Meeting, officers: Sequence[Officer], said: Text | None = None) -> Screen:
     """Show organisers who is what; a number takes that role back."""
-    presses = [
+    callbacks_ = [
         callbacks.TakeOffice(meeting.id, o.person_id, callbacks.Office(o.role)) for o in officers
     ]
-    listed, rows = numbered([_line(officer) for officer in officers], presses, first=1)
+    listed, rows = numbered([_line(officer) for officer in officers], callbacks_, first=1)
     name = [
         Button(Text(f"offices-name-{office}"), callbacks.NameOfficer(meeting.id, office))
         for office in callbacks.Office

@@ -12,27 +12,27 @@ from bot.people.accounts.forms import PERSON_NAME
 from bot.people.privacy.rules import Person
 from bot.people.staff.rules import new_code
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
-from bot.ui.feature import Feature, FormRoute, MenuEntry, Route, always
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Feature, FormRoute, MenuEntry, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.permissions import Action, Role, actor_of
-from bot.ui.request import Due, Occasion, Request
+from bot.ui.permissions import Permission, Role, actor_of
+from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Screen, Text
 
 RECOVERY_CANCELLED = "recovery cancelled"
 
 
-def show_doors(request: Request, _press: Press) -> Screen:
+def show_doors(request: Request, _callback: Callback) -> Screen:
     people, mine = request.store.people, request.actor.id
     identities = people.list_identities(mine)
     return views.doors(
         identities,
         email=request.store.doors.own_email(mine),
-        missing=rules.missing(identities, request.house.doors),
+        missing=rules.missing(identities, request.app.channels),
         can_link_telegram=_can_link_telegram(request),
         is_on_pages=request.store.sessions.is_anywhere(mine, request.now),
-        pages=request.house.pages,
+        pages=request.app.public_url,
         name="" if request.store.organisations.list_of(mine) else request.actor.name,
     )
 
@@ -47,7 +47,7 @@ def recognised(request: Request) -> Screen | None:
     addresses = [o.address for o in request.store.people.list_identities(owner.id)] if owner else []
     if owner is None or not addresses or email in addresses:
         return None
-    has_chat = TELEGRAM in request.house.doors
+    has_chat = TELEGRAM in request.app.channels
     return views.known_by_mail(owner.name, request.language, has_chat=has_chat)
 
 
@@ -64,23 +64,23 @@ def _owner(request: Request) -> Person | None:
     return request.store.doors.find_owner(address.value) if address.channel == EMAIL else None
 
 
-def ask_in_chat(request: Request, _press: callbacks.AskInChat) -> Screen:
+def ask_in_chat(request: Request, _callback: callbacks.AskInChat) -> Screen:
     """Ask the person in their chat whether it is they who came by e-mail."""
     owner = _owner(request)
     if owner is not None:
         email = request.sender.address.value
         about = f"{owner.ref}:{request.today.isoformat()}"
-        request.tell(owner, views.is_it_you(email), kind="door asked for", about=about)
+        request.notify(owner, views.is_it_you(email), kind="door asked for", key=about)
     return views.asked_in_chat()
 
 
-def come_back(request: Request, _press: callbacks.ComeBack) -> Screen:
-    return request.house.home(request, None)
+def come_back(request: Request, _callback: callbacks.ComeBack) -> Screen:
+    return request.app.home(request, None)
 
 
-def allow_mail(request: Request, _press: callbacks.AllowMail) -> Screen:
+def allow_mail(request: Request, _callback: callbacks.AllowMail) -> Screen:
     """Let the address of one's own card be a door."""
-    if EMAIL not in request.house.doors:
+    if EMAIL not in request.app.channels:
         raise Refusal("press-out-of-date")
     email = request.store.doors.own_email(request.actor.id)
     if not email:
@@ -92,11 +92,11 @@ def allow_mail(request: Request, _press: callbacks.AllowMail) -> Screen:
         known = request.store.people.find_by_address(address)
         if known is None or known.id != request.actor.id:
             raise Refusal("door-taken")
-    request.enter("door opened", person=request.actor.ref, door=EMAIL)
-    return views.mail_allowed(email, request.house.pages)
+    request.audit("door opened", person=request.actor.ref, door=EMAIL)
+    return views.mail_allowed(email, request.app.public_url)
 
 
-def refuse(request: Request, press: callbacks.NotMine) -> Screen:
+def refuse(request: Request, callback: callbacks.NotMine) -> Screen:
     """Note that somebody else tried, and close the door where it was opened.
 
     Whoever comes by it cannot have been asked.
@@ -105,29 +105,29 @@ def refuse(request: Request, press: callbacks.NotMine) -> Screen:
         raise Refusal("press-out-of-date")
     request.store.sessions.end_all(request.actor.id)
     if request.store.doors.close(request.actor.id, EMAIL, request.now):
-        request.enter("door closed", person=request.actor.ref, door=EMAIL)
-    shown = show_doors(request, press)
+        request.audit("door closed", person=request.actor.ref, door=EMAIL)
+    shown = show_doors(request, callback)
     return replace(shown, paragraphs=(Text("door-closed"), *shown.paragraphs))
 
 
-def prefer(request: Request, press: callbacks.Prefer) -> Screen:
+def prefer(request: Request, callback: callbacks.Prefer) -> Screen:
     identities = request.store.people.list_identities(request.actor.id)
-    rules.check_may_prefer(identities, press.channel)
-    request.store.people.prefer(request.actor.id, press.channel)
-    return show_doors(request, press)
+    rules.check_may_prefer(identities, callback.channel)
+    request.store.people.prefer(request.actor.id, callback.channel)
+    return show_doors(request, callback)
 
 
-def make_code(request: Request, press: callbacks.MakeCode) -> Screen:
+def make_code(request: Request, callback: callbacks.MakeCode) -> Screen:
     """Make a link that connects Telegram once, in place of any account linked before."""
-    if not _can_link_telegram(request) or not request.house.identity.link:
-        return show_doors(request, press)
+    if not _can_link_telegram(request) or not request.app.identity.link:
+        return show_doors(request, callback)
     code = new_code()
     request.store.doors.keep_code(request.actor.id, code, request.now)
-    return views.code(f"{request.house.identity.link}?start={code}")
+    return views.code(f"{request.app.identity.link}?start={code}")
 
 
 def _can_link_telegram(request: Request) -> bool:
-    return TELEGRAM in request.house.doors and request.actor.address.channel != TELEGRAM
+    return TELEGRAM in request.app.channels and request.actor.address.channel != TELEGRAM
 
 
 def unlink_old_telegram(request: Request, person: Person) -> bool:
@@ -142,15 +142,15 @@ def unlink_old_telegram(request: Request, person: Person) -> bool:
         return False
     old_address = Address(TELEGRAM, addresses[TELEGRAM])
     old_account = people.name_contact(
-        ref=request.house.new_ref(),
+        ref=request.app.new_ref(),
         name=f"Telegram {old_address.value}",
         language=person.language,
         now=request.now,
     )
     people.move_identity(person.id, old_address, to=old_account.id, now=request.now)
-    about = request.enter("door closed", person=person.ref, door=TELEGRAM)
+    about = request.audit("door closed", person=person.ref, door=TELEGRAM)
     notice = views.telegram_replaced(request.sender.name)
-    request.tell(old_account, notice, kind="telegram replaced", about=about, of=person.id)
+    request.notify(old_account, notice, kind="telegram replaced", key=about, mentions_id=person.id)
     return True
 
 
@@ -164,7 +164,7 @@ def finish_linking(request: Request, person: Person, *, replaced: bool) -> None:
     if replaced and not any(each.is_preferred for each in store.people.list_identities(person.id)):
         store.people.prefer(person.id, TELEGRAM)
     notice, about = views.telegram_connected(request.sender.name), f"{person.ref}:{request.now}"
-    request.tell(person, notice, kind="door opened", about=about)
+    request.notify(person, notice, kind="door opened", key=about)
     store.letters.prefer(person.id, kind="door opened", about=about)
 
 
@@ -181,13 +181,13 @@ def _shown(request: Request, person: Person) -> str:
     return next((one.address for one in identities if one.channel == EMAIL), person.name)
 
 
-def join(request: Request, press: callbacks.Join) -> Screen:
+def join(request: Request, callback: callbacks.Join) -> Screen:
     """Make one person of two who have said by both doors that they are the same.
 
     The one who has no part in the cluster is erased; nothing of an organisation is lost.
     """
     store, mine = request.store, request.store.people.get(request.actor.id)
-    other = store.doors.find_by_code(press.code, request.now)
+    other = store.doors.find_by_code(callback.code, request.now)
     if other is None or other.id == mine.id:
         raise Refusal("press-out-of-date")
     address, people = _shown(request, other), sorted((other, mine), key=partial(_part, request))
@@ -197,7 +197,7 @@ def join(request: Request, press: callbacks.Join) -> Screen:
     gone, stays = people
     store.people.join(stays.id, gone.id, request.now)
     finish_linking(request, stays, replaced=replaced)
-    request.enter("people joined", person=stays.ref, other=gone.ref)
+    request.audit("people joined", person=stays.ref, other=gone.ref)
     return views.joined(address)
 
 
@@ -212,7 +212,7 @@ def _part(request: Request, person: Person) -> int:
     return 2 if roles - {Role.APPLICANT} else len(roles)
 
 
-def ask_name(request: Request, _press: callbacks.SayName) -> Screen:
+def ask_name(request: Request, _callback: callbacks.SayName) -> Screen:
     _check_may_say_name(request)
     return open_form(request, PERSON_NAME)
 
@@ -221,7 +221,7 @@ def keep_name(request: Request, draft: Draft) -> Screen:
     _check_may_say_name(request)
     name = draft.answers["text"]
     request.store.people.rename(request.actor.id, name)
-    return request.house.home(replace(request, actor=replace(request.actor, name=name)), None)
+    return request.app.home(replace(request, actor=replace(request.actor, name=name)), None)
 
 
 def _check_may_say_name(request: Request, _subject: int = 0) -> None:
@@ -230,62 +230,66 @@ def _check_may_say_name(request: Request, _subject: int = 0) -> None:
         raise Refusal("door-name-stands")
 
 
-def log_out(request: Request, press: callbacks.LogOut) -> Screen:
+def log_out(request: Request, callback: callbacks.LogOut) -> Screen:
     request.store.sessions.end_all(request.actor.id)
-    shown = show_doors(request, press)
+    shown = show_doors(request, callback)
     return replace(shown, paragraphs=(Text("door-logged-out"), *shown.paragraphs))
 
 
-def is_asked(occasion: Occasion, person_id: int, _about: str) -> bool:
+def is_asked(context: Context, person_id: int, _key: str) -> bool:
     """Tell whether somebody still waits to be let in by e-mail."""
-    doors = occasion.store.people.list_identities(person_id)
+    doors = context.store.people.list_identities(person_id)
     return all(door.channel != EMAIL for door in doors)
 
 
-def notify_recovery_cancelled(due: Due) -> None:
+def notify_recovery_cancelled(job: JobContext) -> None:
     """Tell both accounts and the organisers that the upgrade undid an account recovery.
 
     Migration 0046 schedules this job, with `about` set to "claim id:owner id:claimant id".
     """
-    claim_id, owner_id, claimant_id = map(int, due.about.split(":"))
-    owner, claimant = due.store.people.get(owner_id), due.store.people.get(claimant_id)
-    about = due.enter("account refused", claim=claim_id)
-    due.tell(owner, views.recovery_cancelled_for_owner(), kind=RECOVERY_CANCELLED, about=about)
+    claim_id, owner_id, claimant_id = map(int, job.key.split(":"))
+    owner, claimant = job.store.people.get(owner_id), job.store.people.get(claimant_id)
+    about = job.audit("account refused", claim=claim_id)
+    job.notify(owner, views.recovery_cancelled_for_owner(), kind=RECOVERY_CANCELLED, key=about)
     notice = views.recovery_cancelled_for_claimant()
-    due.tell(claimant, notice, kind=RECOVERY_CANCELLED, about=about)
+    job.notify(claimant, notice, kind=RECOVERY_CANCELLED, key=about)
     notice = views.recovery_cancelled_for_organisers(owner.name)
-    due.tell_organisers(notice, kind=RECOVERY_CANCELLED, about=about, of=owner.id)
+    job.notify_organisers(notice, kind=RECOVERY_CANCELLED, key=about, mentions_id=owner.id)
 
 
 def _show_again(request: Request, _subject: int) -> Screen:
-    return request.house.home(request, None)
+    return request.app.home(request, None)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenDoors, show_doors, Action.USE_OWN_DATA),
-        Route(callbacks.AllowMail, allow_mail, Action.USE_OWN_DATA, fresh=show_doors),
-        Route(callbacks.NotMine, refuse, Action.USE_OWN_DATA, fresh=show_doors),
-        Route(callbacks.AskInChat, ask_in_chat, Action.ENTER, begins=True),
-        Route(callbacks.ComeBack, come_back, Action.ENTER),
-        Route(callbacks.SayName, ask_name, Action.USE_OWN_DATA, fresh=show_doors),
-        Route(callbacks.Prefer, prefer, Action.USE_OWN_DATA, fresh=show_doors),
-        Route(callbacks.MakeCode, make_code, Action.USE_OWN_DATA, fresh=show_doors),
-        Route(callbacks.Join, join, Action.USE_OWN_DATA, fresh=show_doors),
-        Route(callbacks.LogOut, log_out, Action.USE_OWN_DATA, fresh=show_doors),
+        Route(callbacks.OpenDoors, show_doors, Permission.USE_OWN_DATA),
+        Route(callbacks.AllowMail, allow_mail, Permission.USE_OWN_DATA, refresh=show_doors),
+        Route(callbacks.NotMine, refuse, Permission.USE_OWN_DATA, refresh=show_doors),
+        Route(callbacks.AskInChat, ask_in_chat, Permission.ENTER, has_side_effects=True),
+        Route(callbacks.ComeBack, come_back, Permission.ENTER),
+        Route(callbacks.SayName, ask_name, Permission.USE_OWN_DATA, refresh=show_doors),
+        Route(callbacks.Prefer, prefer, Permission.USE_OWN_DATA, refresh=show_doors),
+        Route(callbacks.MakeCode, make_code, Permission.USE_OWN_DATA, refresh=show_doors),
+        Route(callbacks.Join, join, Permission.USE_OWN_DATA, refresh=show_doors),
+        Route(callbacks.LogOut, log_out, Permission.USE_OWN_DATA, refresh=show_doors),
     ),
     forms=(
         FormRoute(
-            PERSON_NAME, Action.USE_OWN_DATA, keep_name, _show_again, allows=_check_may_say_name
+            PERSON_NAME,
+            Permission.USE_OWN_DATA,
+            keep_name,
+            _show_again,
+            precondition=_check_may_say_name,
         ),
     ),
     deep_links=(follow_code,),
-    menu=(MenuEntry("menu-doors", callbacks.OpenDoors(), Action.USE_OWN_DATA, 89, door=EMAIL),),
+    menu=(MenuEntry("menu-doors", callbacks.OpenDoors(), Permission.USE_OWN_DATA, 89, door=EMAIL),),
     jobs={RECOVERY_CANCELLED: notify_recovery_cancelled},
     before_send={
         "door asked for": is_asked,
-        "door opened": always,
-        "telegram replaced": always,
-        RECOVERY_CANCELLED: always,
+        "door opened": always_send,
+        "telegram replaced": always_send,
+        RECOVERY_CANCELLED: always_send,
     },
 )

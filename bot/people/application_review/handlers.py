@@ -39,24 +39,24 @@ from bot.people.second_approval.services import (
     seconds_for,
 )
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.feature import (
     Command,
-    DeskRow,
     Feature,
     FormRoute,
     Handler,
     MenuEntry,
     Route,
     Subject,
-    always,
-    subject_of,
+    Task,
+    always_send,
+    id_from_key,
 )
 from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.services import open_form
-from bot.ui.permissions import Action, Role
-from bot.ui.request import Occasion, Request
-from bot.ui.screen import PAGE, Screen, Text
+from bot.ui.permissions import Permission, Role
+from bot.ui.request import Context, Request
+from bot.ui.screen import PAGE_SIZE, Screen, Text
 from bot.working_days import working_days_after
 
 OnOne = (
@@ -70,16 +70,16 @@ OnOne = (
 )
 
 
-def open_queue(request: Request, trigger: Press | Command) -> Screen:
+def open_queue(request: Request, trigger: Callback | Command) -> Screen:
     page = trigger.page if isinstance(trigger, callbacks.OpenQueue) else 0
     store = request.store.applications
-    waiting = store.list_waiting(many=PAGE, skipped=page * PAGE)
+    waiting = store.list_waiting(many=PAGE_SIZE, skipped=page * PAGE_SIZE)
     silent = len(store.list_awaiting())
     return views.queue(waiting, total=store.count_waiting(), silent=silent, page=page)
 
 
-def open_one(request: Request, press: OnOne) -> Screen:
-    return show_card(request, press.application_id)
+def open_one(request: Request, callback: OnOne) -> Screen:
+    return show_card(request, callback.application_id)
 
 
 def show_card(request: Request, application_id: int) -> Screen:
@@ -92,20 +92,22 @@ def show_card(request: Request, application_id: int) -> Screen:
     return views.application_card(case, may_decide=may_decide, waits_until=at)
 
 
-def open_scan(request: Request, press: callbacks.OpenScan) -> Screen:
-    case = _case(request, press.application_id)
+def open_scan(request: Request, callback: callbacks.OpenScan) -> Screen:
+    case = _case(request, callback.application_id)
     may_look = case.is_shown_to(request.actor.id, is_organiser=_is_organiser(request))
     if not may_look or not case.application.answers.get("scan"):
         raise Refusal("application-none")
     return views.scan(case.application)
 
 
-def accept(request: Request, press: callbacks.AcceptDeciding | callbacks.AcceptObserving) -> Screen:
+def accept(
+    request: Request, callback: callbacks.AcceptDeciding | callbacks.AcceptObserving
+) -> Screen:
     """Accept a new participant, a colleague, or whoever is to act for a known organisation."""
-    case = _to_decide(request, press.application_id)
+    case = _to_decide(request, callback.application_id)
     application, organisation = case.application, case.organisation
     if organisation is None:
-        observes = isinstance(press, callbacks.AcceptObserving)
+        observes = isinstance(callback, callbacks.AcceptObserving)
         _accept_organisation(request, application, observes=observes)
     elif case.decider is not None or is_contact(application.answers):
         admit_colleague(request, application, organisation, by=request.actor.id)
@@ -137,31 +139,31 @@ def _propose_mandate(
     request: Request, application: Application, organisation: Organisation
 ) -> None:
     proposal = propose(request, Act.MANDATE, organisation.id, application_id=application.id)
-    request.renew(callbacks.Open(application.id))
-    request.enter("mandate proposed", application=application.id, organisation=organisation.id)
+    request.refresh_live_cards(callbacks.Open(application.id))
+    request.audit("mandate proposed", application=application.id, organisation=organisation.id)
     seconds = seconds_for(request, proposal)
     at, case = effective_at(request, proposal), look_into(request, application)
-    request.tell_all(
+    request.notify_all(
         [o for o in request.store.organisers.list_all() if o.person_id in seconds],
         views.application_card(case, waits_until=at),
         kind="mandate proposed",
-        about=str(proposal.id),
-        of=application.person_id,
+        key=str(proposal.id),
+        mentions_id=application.person_id,
     )
-    request.tell_all(
+    request.notify_all(
         case.team,
         replacement_proposed(organisation, application, at),
         kind="mandate proposed",
-        about=str(proposal.id),
-        of=application.person_id,
+        key=str(proposal.id),
+        mentions_id=application.person_id,
     )
 
 
 def asks_first(form: Form) -> Handler:
     """Make the handler that asks whoever decides for the question or the reason."""
 
-    def ask(request: Request, press: OnOne) -> Screen:
-        application = _to_decide(request, press.application_id).application
+    def ask(request: Request, callback: OnOne) -> Screen:
+        application = _to_decide(request, callback.application_id).application
         return open_form(request, form, subject=application.id)
 
     return ask
@@ -171,7 +173,7 @@ def submit_question(request: Request, draft: Draft) -> Screen:
     """Bring the question to the applicant."""
     application = _to_decide(request, draft.subject).application
     request.store.applications.ask(application.id, draft.answers["text"], request.now)
-    request.renew(callbacks.Open(application.id))
+    request.refresh_live_cards(callbacks.Open(application.id))
     return _tell_of_decision(request, application.id, "applicant asked", views.asked)
 
 
@@ -224,22 +226,22 @@ def _is_organiser(request: Request) -> bool:
     return Role.ORGANISER in request.actor.roles
 
 
-def is_waiting(occasion: Occasion, _person_id: int, about: str) -> bool:
+def is_waiting(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether an application still waits for a decision."""
-    application = occasion.store.applications.get(subject_of(about))
+    application = context.store.applications.get(id_from_key(key))
     return application.status in WAITING
 
 
-def list_to_decide(request: Request) -> list[DeskRow]:
+def list_to_decide(request: Request) -> list[Task]:
     """Return what the person may decide: applications, or those of colleagues who join."""
     store, is_organiser = request.store, _is_organiser(request)
     led = store.organisations.list_led_by(request.actor.id)
     joining = [each for id_ in led for each in store.applications.list_joining(id_)]
-    others = store.applications.list_waiting(many=PAGE) if is_organiser else []
+    others = store.applications.list_waiting(many=PAGE_SIZE) if is_organiser else []
     cases = [look_into(request, each) for each in {a.id: a for a in (*joining, *others)}.values()]
     return [
         views.to_decide(
-            case.application, promised_by(case.application, request.house.zone, working_days_after)
+            case.application, promised_by(case.application, request.app.zone, working_days_after)
         )
         for case in cases
         if case.may_be_decided_by(request.actor.id, is_organiser=is_organiser)
@@ -257,11 +259,17 @@ def name_subject(request: Request, application_id: int) -> Text:
 
 FEATURE = Feature(
     routes=(
-        Route("applications", open_queue, Action.DECIDE_APPLICATIONS),
-        Route(callbacks.OpenQueue, open_queue, Action.DECIDE_APPLICATIONS),
-        Route(callbacks.Open, open_one, Action.ADMIT_REPRESENTATIVES),
+        Route("applications", open_queue, Permission.DECIDE_APPLICATIONS),
+        Route(callbacks.OpenQueue, open_queue, Permission.DECIDE_APPLICATIONS),
+        Route(callbacks.Open, open_one, Permission.ADMIT_REPRESENTATIVES),
         *(
-            Route(button, answer, Action.ADMIT_REPRESENTATIVES, fresh=open_one, renews=True)
+            Route(
+                button,
+                answer,
+                Permission.ADMIT_REPRESENTATIVES,
+                refresh=open_one,
+                edit_in_place=True,
+            )
             for button, answer in (
                 (callbacks.AcceptDeciding, accept),
                 (callbacks.AcceptObserving, accept),
@@ -270,38 +278,48 @@ FEATURE = Feature(
                 (callbacks.RefuseDeciding, asks_first(REFUSAL_REASON)),
             )
         ),
-        Route(callbacks.OpenScan, open_scan, Action.ADMIT_REPRESENTATIVES, fresh=open_one),
+        Route(callbacks.OpenScan, open_scan, Permission.ADMIT_REPRESENTATIVES, refresh=open_one),
     ),
     forms=(
         FormRoute(
-            QUESTION, Action.ADMIT_REPRESENTATIVES, submit_question, show_card, allows=_to_decide
+            QUESTION,
+            Permission.ADMIT_REPRESENTATIVES,
+            submit_question,
+            show_card,
+            precondition=_to_decide,
         ),
         FormRoute(
-            RETURN_REASON, Action.ADMIT_REPRESENTATIVES, submit_return, show_card, allows=_to_decide
+            RETURN_REASON,
+            Permission.ADMIT_REPRESENTATIVES,
+            submit_return,
+            show_card,
+            precondition=_to_decide,
         ),
         FormRoute(
             REFUSAL_REASON,
-            Action.ADMIT_REPRESENTATIVES,
+            Permission.ADMIT_REPRESENTATIVES,
             submit_refusal,
             show_card,
-            warns=warn_of_refusal,
-            allows=_to_decide,
+            warning=warn_of_refusal,
+            precondition=_to_decide,
         ),
     ),
-    menu=(MenuEntry("menu-applications", callbacks.OpenQueue(0), Action.DECIDE_APPLICATIONS, 3),),
+    menu=(
+        MenuEntry("menu-applications", callbacks.OpenQueue(0), Permission.DECIDE_APPLICATIONS, 3),
+    ),
     jobs={KIND: recall_promises},
     tasks=(list_to_decide,),
     inquiry_topics={"application": Subject(name_subject, callbacks.Open)},
     before_send={
         "application": is_waiting,
         "application replied": is_waiting,
-        "applicant asked": always,
-        "application returned": always,
-        "application refused": always,
-        "application accepted": always,
-        "representative admitted": always,
-        "colleague joined": always,
-        "acts for several": always,
+        "applicant asked": always_send,
+        "application returned": always_send,
+        "application refused": always_send,
+        "application accepted": always_send,
+        "representative admitted": always_send,
+        "colleague joined": always_send,
+        "acts for several": always_send,
         "mandate proposed": is_proposed,
         KIND: recall_still,
     },

@@ -17,7 +17,7 @@ from bot.people.representatives import views as representatives_views
 from bot.people.second_approval.rules import Act, Proposal
 from bot.quiet_hours import is_open, next_at
 from bot.refusal import Refusal
-from bot.ui.request import Addressee, Due, Occasion
+from bot.ui.request import Context, JobContext, Recipient
 from bot.ui.screen import Screen
 from bot.working_days import working_days_after
 
@@ -25,9 +25,9 @@ KIND = "applications promised"
 LONGEST_QUEUE = 200
 
 
-def look_into(occasion: Occasion, application: Application) -> Case:
+def look_into(context: Context, application: Application) -> Case:
     """Return an application with everything that whoever decides it should know."""
-    store, by = occasion.store, application.decided_by
+    store, by = context.store, application.decided_by
     organisation = store.organisations.find_by_inn(application.inn)
     return Case(
         application,
@@ -39,16 +39,16 @@ def look_into(occasion: Occasion, application: Application) -> Case:
             for one in store.organisations.list_of(application.person_id)
             if one.is_confirmed and one != organisation
         ),
-        _proposal(occasion, application, organisation),
+        _proposal(context, application, organisation),
         store.people.get(by).name if by else "",
     )
 
 
 def _proposal(
-    occasion: Occasion, application: Application, organisation: Organisation | None
+    context: Context, application: Application, organisation: Organisation | None
 ) -> Proposal | None:
     """Return what waits for a second organiser: the acceptance, or the vote that follows it."""
-    proposals = occasion.store.proposals
+    proposals = context.store.proposals
     if organisation is None or application.status is not ApplicationStatus.ACCEPTED:
         return proposals.find_of(application.id)
     about = proposals.list_about(organisation.id)
@@ -56,67 +56,65 @@ def _proposal(
 
 
 def tell_deciders(
-    occasion: Occasion, application: Application, said: Screen, *, kind: str, about: str
+    context: Context, application: Application, said: Screen, *, kind: str, about: str
 ) -> bool:
     """Tell those who may decide: the voting colleague of whoever joins, else the organisers.
 
     False when there is nobody.
     """
-    case = look_into(occasion, application)
+    case = look_into(context, application)
     organisers = [
         organiser
-        for organiser in occasion.store.organisers.list_all()
+        for organiser in context.store.organisers.list_all()
         if case.may_be_decided_by(organiser.person_id, is_organiser=True)
     ]
-    deciders: list[Addressee] = [case.decider] if case.decider else [*organisers]
-    occasion.tell_all(deciders, said, kind=kind, about=about, of=application.person_id)
+    deciders: list[Recipient] = [case.decider] if case.decider else [*organisers]
+    context.notify_all(deciders, said, kind=kind, key=about, mentions_id=application.person_id)
     return bool(deciders)
 
 
-def admit_organisation(occasion: Occasion, application: Application, *, by: int) -> Organisation:
+def admit_organisation(context: Context, application: Application, *, by: int) -> Organisation:
     """Let a new organisation take part as an observer does; its vote is a matter of its own."""
-    organisations = occasion.store.organisations
+    organisations = context.store.organisations
     organisation_id = organisations.enter(rules.particulars_of(application.answers), votes=False)
     if organisation_id is None:
         raise Refusal("application-inn-registered")
-    settle(
-        occasion, application, ApplicationStatus.ACCEPTED, by=by, organisation_id=organisation_id
-    )
+    settle(context, application, ApplicationStatus.ACCEPTED, by=by, organisation_id=organisation_id)
     organisations.record_change(
-        organisation_id, OrganisationStatus.CONFIRMED, by_ref=occasion.by, now=occasion.now
+        organisation_id, OrganisationStatus.CONFIRMED, by_ref=context.actor_ref, now=context.now
     )
     organisation = organisations.get(organisation_id)
-    seat(occasion, application, organisation)
+    seat(context, application, organisation)
     return organisation
 
 
 def admit_colleague(
-    occasion: Occasion, application: Application, organisation: Organisation, *, by: int
+    context: Context, application: Application, organisation: Organisation, *, by: int
 ) -> None:
     """Let somebody act for a participant; the colleagues are told."""
     rules.check_may_join(organisation)
-    settle(occasion, application, ApplicationStatus.ACCEPTED, by=by)
-    colleagues = occasion.store.organisations.list_representatives(organisation.id)
-    seat(occasion, application, organisation)
+    settle(context, application, ApplicationStatus.ACCEPTED, by=by)
+    colleagues = context.store.organisations.list_representatives(organisation.id)
+    seat(context, application, organisation)
     is_contact = rules.is_contact(application.answers)
     said = (welcome_contact if is_contact else representatives_views.welcome_colleague)(
         organisation
     )
     about = enter_and_welcome(
-        occasion, "representative admitted", application, organisation.id, said
+        context, "representative admitted", application, organisation.id, said
     )
-    occasion.tell_all(
+    context.notify_all(
         colleagues,
         representatives_views.colleague_joined(organisation, application),
         kind="colleague joined",
-        about=about,
-        of=application.person_id,
-        but=occasion.doer,
+        key=about,
+        mentions_id=application.person_id,
+        exclude_id=context.actor_id,
     )
 
 
 def settle(
-    occasion: Occasion,
+    context: Context,
     application: Application,
     status: ApplicationStatus,
     *,
@@ -125,45 +123,45 @@ def settle(
     organisation_id: int | None = None,
 ) -> None:
     """Decide an application; refused when somebody got there first."""
-    is_first = occasion.store.applications.decide(
+    is_first = context.store.applications.decide(
         application.id,
         status,
         by=by,
-        now=occasion.now,
+        now=context.now,
         reason=reason,
         organisation_id=organisation_id,
     )
     if not is_first:
         raise Refusal("application-settled-meanwhile")
-    occasion.renew(callbacks.Open(application.id))
+    context.refresh_live_cards(callbacks.Open(application.id))
 
 
-def enter_and_tell(occasion: Occasion, act: str, application: Application, said: Screen) -> str:
+def enter_and_tell(context: Context, act: str, application: Application, said: Screen) -> str:
     """Enter an act into the journal, tell the applicant of it, and return the entry's hash."""
-    applicant = occasion.store.people.get(application.person_id)
-    about = occasion.enter(
+    applicant = context.store.people.get(application.person_id)
+    about = context.audit(
         act, application=application.id, inn=application.inn, applicant=applicant.ref
     )
-    occasion.tell(applicant, said, kind=act, about=about)
+    context.notify(applicant, said, kind=act, key=about)
     return about
 
 
 def enter_and_welcome(
-    occasion: Occasion, act: str, application: Application, where: int, welcome: Screen
+    context: Context, act: str, application: Application, where: int, welcome: Screen
 ) -> str:
     """Do the same for somebody who has just got their part: the message ends with what waits."""
-    said = with_what_awaits(occasion, where, welcome)
-    return enter_and_tell(occasion, act, application, said)
+    said = with_what_awaits(context, where, welcome)
+    return enter_and_tell(context, act, application, said)
 
 
-def seat(occasion: Occasion, application: Application, organisation: Organisation) -> None:
+def seat(context: Context, application: Application, organisation: Organisation) -> None:
     """Let the applicant act for an organisation."""
     person, about = application.person_id, str(application.id)
-    let_act(occasion, person, application.answers, organisation, about=about)
+    let_act(context, person, application.answers, organisation, about=about)
 
 
 def let_act(
-    occasion: Occasion,
+    context: Context,
     person_id: int,
     answers: Mapping[str, str],
     organisation: Organisation,
@@ -175,7 +173,7 @@ def let_act(
 
     Where nobody votes for it, whoever brought a contact does not make them a representative alone.
     """
-    organisations = occasion.store.organisations
+    organisations = context.store.organisations
     others = [o for o in organisations.list_of(person_id) if o.is_confirmed]
     added = organisations.add_representative(
         organisation.id,
@@ -184,85 +182,85 @@ def let_act(
         phone=answers["phone"],
         email=answers["email"],
         authority=rules.authority_of(answers),
-        now=occasion.now,
+        now=context.now,
     )
     if added is None:
         raise Refusal("application-already-acts")
     if rules.is_contact(answers):
         team = organisations.list_representatives(organisation.id)
-        if (named_by or occasion.doer) and not any(one.is_voting for one in team):
-            organisations.note_who_named(added, named_by or occasion.doer)
-    elif occasion.doer:
-        occasion.store.powers.note_verified(added, occasion.doer, occasion.now)
-    watch(occasion, occasion.store.mandates.get_holder(added))
+        if (named_by or context.actor_id) and not any(one.is_voting for one in team):
+            organisations.note_who_named(added, named_by or context.actor_id)
+    elif context.actor_id:
+        context.store.powers.note_verified(added, context.actor_id, context.now)
+    watch(context, context.store.mandates.get_holder(added))
     if others:
         served = [*others, organisation]
-        _tell_of_several(occasion, person_id, answers["name"], served, about=about)
+        _tell_of_several(context, person_id, answers["name"], served, about=about)
 
 
 def _tell_of_several(
-    occasion: Occasion, person: int, name: str, served: list[Organisation], *, about: str
+    context: Context, person: int, name: str, served: list[Organisation], *, about: str
 ) -> None:
     """Tell the main representatives of all these organisations, and the organisers."""
-    store = occasion.store
+    store = context.store
     teams = [r for each in served for r in store.organisations.list_representatives(each.id)]
     voting = [r for r in teams if r.is_voting and r.person_id != person]
-    occasion.tell_all(
+    context.notify_all(
         [*voting, *store.organisers.list_all()],
         representatives_views.acts_for_several(name, served),
         kind="acts for several",
-        about=about,
-        of=person,
-        but=person,
+        key=about,
+        mentions_id=person,
+        exclude_id=person,
     )
 
 
-def recall_on_promised_day(occasion: Occasion, application: Application) -> None:
+def recall_on_promised_day(context: Context, application: Application) -> None:
     """Let those who decide be reminded in the morning of the day that was promised."""
-    day = rules.promised_by(application, occasion.house.zone, working_days_after).date()
-    _recall(occasion, datetime.combine(day, rules.REMINDED_AT, tzinfo=occasion.house.zone))
+    day = rules.promised_by(application, context.app.zone, working_days_after).date()
+    _recall(context, datetime.combine(day, rules.REMINDED_AT, tzinfo=context.app.zone))
 
 
-def recall_promises(due: Due) -> None:
+def recall_promises(job: JobContext) -> None:
     """Remind organisers and main representatives of what is promised today or is late.
 
     Again each working day, until it is decided.
     """
-    late = _list_late(due)
+    late = _list_late(job)
     if not late:
         return
-    if is_open(due.now, due.house.zone):
+    if is_open(job.now, job.app.zone):
         deciders = [case.decider for case, _ in late if case.decider is not None]
-        people: list[Addressee] = [*due.store.organisers.list_all(), *deciders]
+        people: list[Recipient] = [*job.store.organisers.list_all(), *deciders]
         for person in people:
-            if said := _promised_to(due, person.person_id, late):
-                due.tell(person, said, kind=KIND, about=due.today.isoformat())
-    _recall(due, next_at(rules.REMINDED_AT, due.now, due.house.zone))
+            if said := _promised_to(job, person.person_id, late):
+                job.notify(person, said, kind=KIND, key=job.today.isoformat())
+    _recall(job, next_at(rules.REMINDED_AT, job.now, job.app.zone))
 
 
-def recall_still(occasion: Occasion, person_id: int, about: str) -> Screen | bool:
+def recall_still(context: Context, person_id: int, key: str) -> Screen | bool:
     """Name what still waits for a person; another day has its own reminder."""
-    if about != occasion.today.isoformat():
+    if key != context.today.isoformat():
         return False
-    return _promised_to(occasion, person_id, _list_late(occasion)) or False
+    return _promised_to(context, person_id, _list_late(context)) or False
 
 
-def _list_late(occasion: Occasion) -> list[tuple[Case, datetime]]:
+def _list_late(context: Context) -> list[tuple[Case, datetime]]:
     """Return the applications promised for today or earlier, each with its promise."""
-    waiting = occasion.store.applications.list_waiting(many=LONGEST_QUEUE)
-    zone, today = occasion.house.zone, occasion.today
+    waiting = context.store.applications.list_waiting(many=LONGEST_QUEUE)
+    zone, today = context.app.zone, context.today
     promises = [
-        (look_into(occasion, one), rules.promised_by(one, zone, working_days_after))
+        (look_into(context, one), rules.promised_by(one, zone, working_days_after))
         for one in waiting
     ]
     return [(case, until) for case, until in promises if until.date() <= today]
 
 
 def _promised_to(
-    occasion: Occasion, person_id: int, late: list[tuple[Case, datetime]]
+    context: Context, person_id: int, late: list[tuple[Case, datetime]]
 ) -> Screen | None:
     """Say in one message all that waits for a person; organisers also see who is silent."""
-    organisers = {organiser.person_id for organiser in occasion.store.organisers.list_all()}
+    organisers = {organiser.person_id for organiser in context.store.organisers.list_all()}
     is_organiser = person_id in organisers
     own = [
         (case, until)
@@ -273,5 +271,5 @@ def _promised_to(
     return views.promised(own) if own else None
 
 
-def _recall(occasion: Occasion, at: datetime) -> None:
-    occasion.store.due_work.schedule(KIND, at.date().isoformat(), at)
+def _recall(context: Context, at: datetime) -> None:
+    context.store.jobs.schedule(KIND, at.date().isoformat(), at)

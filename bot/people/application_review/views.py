@@ -12,10 +12,10 @@ from bot.people.applications.views import answers_given, open_button, subject
 from bot.people.directory.views import second_thoughts
 from bot.people.non_responders.views import silent_button
 from bot.people.organisations.rules import Representative, votes_by_default
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.parsing.contacts import shown_phone
 from bot.ui.pending_responses import Matter
-from bot.ui.screen import PAGE, Button, Screen, Tappable, Text, pages, screen
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Tappable, Text, pages, screen
 
 
 def application_card(
@@ -169,7 +169,7 @@ def queue(waiting: Sequence[Application], *, total: int, silent: int, page: int)
     """List what waits for a decision; so many applicants are `silent` themselves."""
     owed = [silent_button(Matter.APPLICATION, 0, "applications-silent-button")] if silent else []
     rows = [[Button(_line(a), callbacks.Open(a.id))] for a in waiting]
-    turn = pages(page, is_more=(page + 1) * PAGE < total, to=callbacks.OpenQueue)
+    turn = pages(page, is_more=(page + 1) * PAGE_SIZE < total, to=callbacks.OpenQueue)
     said = Text.of("admission-waiting", count=total) if waiting else Text("admission-none")
     return screen(said, buttons=[*rows, turn, owed, [menu_button()]])
 
@@ -180,10 +180,10 @@ def _line(application: Application) -> Text:
     )
 
 
-def to_decide(application: Application, until: datetime) -> DeskRow:
+def to_decide(application: Application, until: datetime) -> Task:
     """Return the row of the desk, due when the applicant was promised a decision."""
     text = Text.of("desk-application", number=application.id, name=subject(application))
-    return DeskRow(until, text, _open(application))
+    return Task(until, text, _open(application))
 
 
 def _open(application: Application) -> Button:
@@ -200,10 +200,12 @@ def promised(due: Sequence[tuple[Case, datetime]]) -> Screen:
             day=until.date(),
             decider=_silent(case),
         )
-        for case, until in due[:PAGE]
+        for case, until in due[:PAGE_SIZE]
     )
-    buttons = [[_open(case.application)] for case, _ in due[:PAGE]]
-    queue_ = [Button(Text("admission-queue"), callbacks.OpenQueue(0))] if len(due) > PAGE else []
+    buttons = [[_open(case.application)] for case, _ in due[:PAGE_SIZE]]
+    queue_ = (
+        [Button(Text("admission-queue"), callbacks.OpenQueue(0))] if len(due) > PAGE_SIZE else []
+    )
     text = Text.of("admission-promised", count=len(due), lines=lines)
     return screen(text, buttons=[*buttons, queue_, [menu_button()]])
 

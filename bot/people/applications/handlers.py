@@ -28,13 +28,22 @@ from bot.people.applications.services import (
 from bot.people.organisations.handlers import open_card, open_mine
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
-from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, MenuEntry, Quoted, Route, Unasked
+from bot.ui.feature import (
+    Feature,
+    FormRoute,
+    FreeMessage,
+    MenuEntry,
+    PersonalData,
+    Quoted,
+    Route,
+    Task,
+)
 from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.services import open_draft, open_form, show_open_form, take_answer
 from bot.ui.parsing import requisites
 from bot.ui.parsing.rich_text import words
 from bot.ui.pending_responses import Matter
-from bot.ui.permissions import MEMBERS, Action, Role
+from bot.ui.permissions import MEMBERS, Permission, Role
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
@@ -48,7 +57,7 @@ OnMine = (
 )
 
 
-def apply(request: Request, press: callbacks.Apply) -> Screen:
+def apply(request: Request, callback: callbacks.Apply) -> Screen:
     """Open the form, or show the application that waits, or the participant one acts for."""
     latest = request.store.applications.find_latest_of(request.actor.id)
     if latest is not None and latest.status in rules.WAITING:
@@ -58,7 +67,7 @@ def apply(request: Request, press: callbacks.Apply) -> Screen:
     is_under_way = begun is not None and begun.form == APPLICATION.name
     mine = request.store.organisations.list_of(request.actor.id)
     if any(each.is_confirmed for each in mine) and not is_under_way:
-        return views.acts_already(open_mine(request, press))
+        return views.acts_already(open_mine(request, callback))
     is_withdrawn = latest is not None and latest.status is ApplicationStatus.WITHDRAWN
     if latest and is_withdrawn and latest.answers and not drafts.list_of(request.actor.id):
         return views.my_application(latest)
@@ -73,7 +82,7 @@ def _begin(
     return open_form(request, form, subject=subject, answers=answers)
 
 
-def take_loose_requisites(request: Request, said: Unasked) -> Screen | None:
+def take_loose_requisites(request: Request, said: FreeMessage) -> Screen | None:
     """Begin an application where a newcomer sends an ИНН or requisites without being asked.
 
     A draft of the same organisation goes on with them; one of another is offered as it was.
@@ -92,7 +101,7 @@ def take_loose_requisites(request: Request, said: Unasked) -> Screen | None:
     return take_answer(request, noted, text)
 
 
-def apply_for_another(request: Request, _press: callbacks.ApplyForAnother) -> Screen:
+def apply_for_another(request: Request, _callback: callbacks.ApplyForAnother) -> Screen:
     return _begin(request, APPLICATION)
 
 
@@ -109,18 +118,18 @@ def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
     return views.already_known(known)
 
 
-def ask_to_join(request: Request, press: callbacks.AskToJoin) -> Screen:
+def ask_to_join(request: Request, callback: callbacks.AskToJoin) -> Screen:
     """Open the short form of a representative."""
-    organisation = _foreign(request, press.organisation_id)
+    organisation = _foreign(request, callback.organisation_id)
     begun = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
     if begun is not None and not begun.answers:
         request.store.drafts.drop(request.actor.id, begun)
     return _begin(request, JOINING, subject=organisation.id)
 
 
-def claim(request: Request, press: callbacks.Claim) -> Screen:
+def claim(request: Request, callback: callbacks.Claim) -> Screen:
     """Go on with the whole form, for an organisation that somebody else represents."""
-    organisation = _foreign(request, press.organisation_id)
+    organisation = _foreign(request, callback.organisation_id)
     begun = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
     if begun is not None:
         request.store.drafts.drop(request.actor.id, begun)
@@ -165,12 +174,12 @@ def _send(
     card, about = replace(application_card(case), live=live), str(application.id)
     is_heard = tell_deciders(request, application, card, kind="application", about=about)
     said = views.sent(application, is_heard=is_heard)
-    return request.give_receipt(said, about=f"application:{about}")
+    return request.give_receipt(said, key=f"application:{about}")
 
 
 def count_of_day(request: Request) -> int:
     """Return how many applications the person has sent in 24 hours."""
-    sender = request.house.disguise(request.actor.address.value)
+    sender = request.app.hash_address(request.actor.address.value)
     return request.store.applications.count_of_day(request.actor.id, sender, request.now)
 
 
@@ -186,7 +195,7 @@ def record(
     if number is None:
         raise Refusal("application-already-waits")
     request.store.people.rename(actor.id, answers["name"])
-    request.enter("application sent", application=number, kind=kind, inn=inn)
+    request.audit("application sent", application=number, kind=kind, inn=inn)
     application = applications.get(number)
     recall_on_promised_day(request, application)
     return application
@@ -194,19 +203,19 @@ def record(
 
 def _show_latest(request: Request, _subject: int) -> Screen:
     latest = request.store.applications.find_latest_of(request.actor.id)
-    return views.my_application(latest) if latest else request.house.home(request, None)
+    return views.my_application(latest) if latest else request.app.home(request, None)
 
 
-def open_application(request: Request, press: OnMine) -> Screen:
-    return show_mine(request, press.application_id)
+def open_application(request: Request, callback: OnMine) -> Screen:
+    return show_mine(request, callback.application_id)
 
 
 def show_mine(request: Request, application_id: int) -> Screen:
     return views.my_application(_mine(request, application_id))
 
 
-def correct(request: Request, press: callbacks.Correct) -> Screen:
-    application = _mine(request, press.application_id)
+def correct(request: Request, callback: callbacks.Correct) -> Screen:
+    application = _mine(request, callback.application_id)
     rules.check_may_correct(application, request.actor.id)
     form, subject = FORMS[application.kind], application.organisation_id or 0
     if application.status is ApplicationStatus.RETURNED:
@@ -223,24 +232,24 @@ def _begin_again(request: Request, application: Application) -> Screen:
     return open_form(request, form, subject=subject, answers=application.answers)
 
 
-def withdraw_to_correct(request: Request, press: callbacks.WithdrawToCorrect) -> Screen:
+def withdraw_to_correct(request: Request, callback: callbacks.WithdrawToCorrect) -> Screen:
     """Take an application back and begin with its answers: nobody has to type them again."""
     if count_of_day(request) >= rules.PER_DAY:
         raise Refusal("application-correct-tomorrow", limit=rules.PER_DAY)
-    _take_back(request, press.application_id)
-    application = _mine(request, press.application_id)
+    _take_back(request, callback.application_id)
+    application = _mine(request, callback.application_id)
     return views.withdrawn_to_correct(application, _begin_again(request, application))
 
 
-def ask_to_withdraw(request: Request, press: callbacks.AskToWithdraw) -> Screen:
-    application = _mine(request, press.application_id)
+def ask_to_withdraw(request: Request, callback: callbacks.AskToWithdraw) -> Screen:
+    application = _mine(request, callback.application_id)
     rules.check_is_waiting(application)
     return views.sure_to_withdraw(application)
 
 
-def withdraw(request: Request, press: callbacks.Withdraw) -> Screen:
-    _take_back(request, press.application_id)
-    return show_mine(request, press.application_id)
+def withdraw(request: Request, callback: callbacks.Withdraw) -> Screen:
+    _take_back(request, callback.application_id)
+    return show_mine(request, callback.application_id)
 
 
 def _take_back(request: Request, application_id: int) -> None:
@@ -249,19 +258,19 @@ def _take_back(request: Request, application_id: int) -> None:
     request.store.applications.decide(
         application.id, ApplicationStatus.WITHDRAWN, by=request.actor.id, now=request.now
     )
-    request.renew(callbacks.Open(application.id))
-    request.enter("application withdrawn", application=application.id)
+    request.refresh_live_cards(callbacks.Open(application.id))
+    request.audit("application withdrawn", application=application.id)
 
 
-def give_reply(request: Request, press: callbacks.GiveReply) -> Screen:
+def give_reply(request: Request, callback: callbacks.GiveReply) -> Screen:
     """Ask for the reply, or for what is to be added to it."""
-    application = _mine(request, press.application_id)
+    application = _mine(request, callback.application_id)
     rules.check_may_reply(application)
     form = SUPPLEMENT if application.reply else REPLY
     return open_form(request, form, subject=application.id)
 
 
-def take_loose_reply(request: Request, said: Unasked) -> Screen | None:
+def take_loose_reply(request: Request, said: FreeMessage) -> Screen | None:
     """Take a text as the reply that is awaited: many people type it without pressing anything."""
     latest = request.store.applications.find_latest_of(request.actor.id)
     is_awaited = latest is not None and latest.status is ApplicationStatus.ASKED
@@ -272,9 +281,9 @@ def take_loose_reply(request: Request, said: Unasked) -> Screen | None:
     return take_answer(request, draft, words(said.written.html)) if draft else None
 
 
-def take_quoting_reply(request: Request, said: Unasked, quoted: Quoted) -> Screen | None:
+def take_quoting_reply(request: Request, said: FreeMessage, quoted: Quoted) -> Screen | None:
     """Do the same for a text that quotes the question, whatever form is open."""
-    is_reply = any(isinstance(press, callbacks.GiveReply) for press in quoted.presses)
+    is_reply = any(isinstance(callback, callbacks.GiveReply) for callback in quoted.presses)
     return take_loose_reply(request, said) if is_reply else None
 
 
@@ -303,44 +312,55 @@ def _mine(request: Request, application_id: int) -> Application:
     return application
 
 
-def list_mine(request: Request) -> list[DeskRow]:
+def list_mine(request: Request) -> list[Task]:
     """Return the reply or the correction that is awaited from the applicant."""
     latest = request.store.applications.find_latest_of(request.actor.id)
     return views.owed(latest) if latest else []
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     found = request.store.applications.list_of(request.actor.id)
-    return Kept("kept-applications", [p for a in found for p in views.my_application(a).paragraphs])
+    return PersonalData(
+        "kept-applications", [p for a in found for p in views.my_application(a).paragraphs]
+    )
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Apply, apply, Action.APPLY, fresh=show_open_form),
-        Route(callbacks.ApplyForAnother, apply_for_another, Action.APPLY, fresh=show_open_form),
-        Route(callbacks.Claim, claim, Action.APPLY, fresh=show_open_form),
-        Route(callbacks.AskToJoin, ask_to_join, Action.APPLY, fresh=show_open_form),
-        Route(callbacks.OpenApplication, open_application, Action.APPLY),
-        Route(callbacks.Correct, correct, Action.APPLY, fresh=open_application),
-        Route(callbacks.AskToWithdraw, ask_to_withdraw, Action.APPLY, fresh=open_application),
-        Route(callbacks.Withdraw, withdraw, Action.APPLY, fresh=open_application),
+        Route(callbacks.Apply, apply, Permission.APPLY, refresh=show_open_form),
         Route(
-            callbacks.WithdrawToCorrect, withdraw_to_correct, Action.APPLY, fresh=open_application
+            callbacks.ApplyForAnother, apply_for_another, Permission.APPLY, refresh=show_open_form
         ),
-        Route(callbacks.GiveReply, give_reply, Action.APPLY, fresh=open_application),
+        Route(callbacks.Claim, claim, Permission.APPLY, refresh=show_open_form),
+        Route(callbacks.AskToJoin, ask_to_join, Permission.APPLY, refresh=show_open_form),
+        Route(callbacks.OpenApplication, open_application, Permission.APPLY),
+        Route(callbacks.Correct, correct, Permission.APPLY, refresh=open_application),
+        Route(callbacks.AskToWithdraw, ask_to_withdraw, Permission.APPLY, refresh=open_application),
+        Route(callbacks.Withdraw, withdraw, Permission.APPLY, refresh=open_application),
+        Route(
+            callbacks.WithdrawToCorrect,
+            withdraw_to_correct,
+            Permission.APPLY,
+            refresh=open_application,
+        ),
+        Route(callbacks.GiveReply, give_reply, Permission.APPLY, refresh=open_application),
     ),
     forms=(
         FormRoute(
-            APPLICATION, Action.APPLY, submit_application, _show_latest, checks={"inn": check_inn}
+            APPLICATION,
+            Permission.APPLY,
+            submit_application,
+            _show_latest,
+            checks={"inn": check_inn},
         ),
-        FormRoute(JOINING, Action.APPLY, submit_joining, _show_latest),
-        FormRoute(REPLY, Action.APPLY, submit_reply, show_mine),
-        FormRoute(SUPPLEMENT, Action.APPLY, submit_reply, show_mine),
+        FormRoute(JOINING, Permission.APPLY, submit_joining, _show_latest),
+        FormRoute(REPLY, Permission.APPLY, submit_reply, show_mine),
+        FormRoute(SUPPLEMENT, Permission.APPLY, submit_reply, show_mine),
     ),
     jobs={DRAFT_WAITS: recall_draft},
     before_send={DRAFT_WAITS: draft_waits_still},
     message_handlers=(take_loose_requisites, take_loose_reply),
-    menu=(MenuEntry("menu-apply", callbacks.Apply(), Action.APPLY, 10, needless_for=MEMBERS),),
+    menu=(MenuEntry("menu-apply", callbacks.Apply(), Permission.APPLY, 10, needless_for=MEMBERS),),
     tasks=(list_mine,),
     reply_handlers=(take_quoting_reply,),
     personal_data=(list_own,),

@@ -9,78 +9,78 @@ from bot.people.application_review.views import asked, returned
 from bot.people.applications.rules import REMINDED_AT, Application, ApplicationStatus, Unanswered
 from bot.people.applications.views import draft_waits, subject
 from bot.people.non_responders.rules import Contact
-from bot.ui.feature import subject_of
+from bot.ui.feature import id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.pending_responses import Awaited, Awaits, Owed, Reminders
-from bot.ui.permissions import Action
-from bot.ui.request import Due, Occasion
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, JobContext
 from bot.ui.screen import Button, Screen, Text
 from bot.working_days import working_days_after
 
 DRAFT_WAITS = "draft waits"
 
 
-def recall_next_working_day(occasion: Occasion, form: str, subject: int) -> None:
+def recall_next_working_day(context: Context, form: str, subject: int) -> None:
     """Let whoever begins a form be reminded of it in the morning of the next working day."""
-    _recall(occasion, f"{occasion.doer}:{subject}:{form}")
+    _recall(context, f"{context.actor_id}:{subject}:{form}")
 
 
-def recall_draft(due: Due) -> None:
+def recall_draft(job: JobContext) -> None:
     """Remind somebody of a draft; one on which they worked today waits for another day."""
-    draft = _find(due, due.about)
+    draft = _find(job, job.key)
     if draft is None or not draft.is_begun or draft.changed_at is None:
         return
-    if draft.changed_at.astimezone(due.house.zone).date() == due.today:
-        _recall(due, due.about)
+    if draft.changed_at.astimezone(job.app.zone).date() == job.today:
+        _recall(job, job.key)
         return
-    person = due.store.people.get(subject_of(due.about))
-    about = f"{due.about}:{draft.version}"
-    due.tell(person, draft_waits(draft), kind=DRAFT_WAITS, about=about)
+    person = job.store.people.get(id_from_key(job.key))
+    about = f"{job.key}:{draft.version}"
+    job.notify(person, draft_waits(draft), kind=DRAFT_WAITS, key=about)
 
 
-def draft_waits_still(occasion: Occasion, _person_id: int, about: str) -> bool:
+def draft_waits_still(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether the draft is as it was when its owner was to be reminded."""
-    draft = _find(occasion, about)
-    return draft is not None and about.endswith(f":{draft.version}")
+    draft = _find(context, key)
+    return draft is not None and key.endswith(f":{draft.version}")
 
 
-def _recall(occasion: Occasion, about: str) -> None:
-    day = working_days_after(occasion.today, 1)
-    at = datetime.combine(day, REMINDED_AT, tzinfo=occasion.house.zone)
-    occasion.store.due_work.schedule(DRAFT_WAITS, about, at)
+def _recall(context: Context, about: str) -> None:
+    day = working_days_after(context.today, 1)
+    at = datetime.combine(day, REMINDED_AT, tzinfo=context.app.zone)
+    context.store.jobs.schedule(DRAFT_WAITS, about, at)
 
 
-def _find(occasion: Occasion, about: str) -> Draft | None:
+def _find(context: Context, about: str) -> Draft | None:
     person, subject, form = about.split(":")[:3]
-    return occasion.store.drafts.find(int(person), form, int(subject))
+    return context.store.drafts.find(int(person), form, int(subject))
 
 
-def _look(occasion: Occasion, _subject: int) -> Awaited:
+def _look(context: Context, _subject: int) -> Awaited:
     """Return the applicants who were asked, or have something to correct."""
-    waiting = occasion.store.applications.list_awaiting()
+    waiting = context.store.applications.list_awaiting()
     back = Button(Text("menu-applications"), callbacks.OpenQueue(0))
-    return Awaited(Text("applications-silent"), back, [_owed(occasion, one) for one in waiting])
+    return Awaited(Text("applications-silent"), back, [_owed(context, one) for one in waiting])
 
 
-def _owed(occasion: Occasion, one: Unanswered) -> Owed:
+def _owed(context: Context, one: Unanswered) -> Owed:
     application = one.application
     about = Text.of("applications-silent-about", number=application.id, state=application.status)
     contact = Contact(
         organisation_id=0,
-        name=occasion.house.plain(Text.of("as-is", text=subject(application))),
-        person=occasion.store.people.get(application.person_id).name,
+        name=context.app.plain(Text.of("as-is", text=subject(application))),
+        person=context.store.people.get(application.person_id).name,
         phone=application.answers.get("phone", ""),
         is_lost=one.is_lost,
     )
     return Owed(application.id, 0, one.since, about=about, contact=contact)
 
 
-def _remind(occasion: Occasion, _subject: int) -> Reminders:
+def _remind(context: Context, _subject: int) -> Reminders:
     """Bring each applicant the question, or what is to be corrected, once more."""
-    people = occasion.store.people
+    people = context.store.people
     return [
         (people.get(one.application.person_id), _said(one.application))
-        for one in occasion.store.applications.list_awaiting()
+        for one in context.store.applications.list_awaiting()
         if not one.is_lost
     ]
 
@@ -90,13 +90,13 @@ def _said(application: Application) -> Screen:
     return asked(application) if is_asked else returned(application)
 
 
-def _is_silent(occasion: Occasion, _subject: int, person_id: int) -> bool:
-    waiting = occasion.store.applications.list_awaiting()
+def _is_silent(context: Context, _subject: int, person_id: int) -> bool:
+    waiting = context.store.applications.list_awaiting()
     return any(one.application.person_id == person_id for one in waiting)
 
 
 AWAITS = Awaits(
-    may_see=lambda request, _subject: request.may(Action.DECIDE_APPLICATIONS),
+    may_see=lambda request, _subject: request.may(Permission.DECIDE_APPLICATIONS),
     look=_look,
     remind=_remind,
     holds=_is_silent,

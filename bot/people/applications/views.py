@@ -11,7 +11,7 @@ from bot.people import callbacks
 from bot.people.applications.forms import FORMS
 from bot.people.applications.rules import WAITING, Application, ApplicationStatus, is_correctable
 from bot.people.organisations.rules import Organisation
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.views import answer_lines, delete_button, resume_button
 from bot.ui.screen import Button, Screen, Tappable, Text, screen
@@ -128,17 +128,17 @@ def _another(application: Application) -> list[Button]:
     return [Button(Text("menu-apply"), callbacks.Apply())] if is_refused else []
 
 
-def owed(application: Application) -> list[DeskRow]:
+def owed(application: Application) -> list[Task]:
     """Return the row of the desk for a reply or a correction that is awaited."""
     number = application.id
     if application.status is ApplicationStatus.ASKED:
         text = Text.of("desk-reply", number=number)
         return [
-            DeskRow(None, text, Button(Text("application-give-reply"), callbacks.GiveReply(number)))
+            Task(None, text, Button(Text("application-give-reply"), callbacks.GiveReply(number)))
         ]
     if application.status is ApplicationStatus.RETURNED:
         text = Text.of("desk-correct", number=number)
-        return [DeskRow(None, text, Button(Text("application-correct"), callbacks.Correct(number)))]
+        return [Task(None, text, Button(Text("application-correct"), callbacks.Correct(number)))]
     return []
 
 

@@ -18,26 +18,26 @@ from bot.people.organisations.views import correct_button
 from bot.people.second_approval.services import list_prospects
 from bot.people.spreadsheets.views import send_button, tables_button
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.feature import (
     Command,
-    DeskRow,
     Feature,
     FormRoute,
-    Kept,
+    FreeMessage,
     MenuEntry,
+    PersonalData,
     Route,
-    Unasked,
-    always,
-    subject_of,
+    Task,
+    always_send,
+    id_from_key,
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.rich_text import words
 from bot.ui.parsing.text import tidy
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
-from bot.ui.screen import PAGE, Button, Screen, Text
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Text
 
 OnOne = (
     callbacks.OpenParticipant
@@ -50,7 +50,7 @@ OnOne = (
 OnRequest = callbacks.OpenRequest | callbacks.GiveContact | callbacks.NotNow
 
 
-def list_participants(request: Request, trigger: Press | Command) -> Screen:
+def list_participants(request: Request, trigger: Callback | Command) -> Screen:
     """Show everybody by pages, or whom the words behind the command name."""
     sought = tidy(trigger.payload) if isinstance(trigger, Command) else ""
     if sought:
@@ -61,16 +61,16 @@ def list_participants(request: Request, trigger: Press | Command) -> Screen:
 
 def page_of_participants(request: Request, page: int) -> list[Organisation]:
     """Return a page by name, and one organisation more where there is a next page."""
-    return request.store.organisations.list_confirmed(many=PAGE + 1, skipped=page * PAGE)
+    return request.store.organisations.list_confirmed(many=PAGE_SIZE + 1, skipped=page * PAGE_SIZE)
 
 
-def search_again(request: Request, said: Unasked) -> Screen | None:
+def search_again(request: Request, said: FreeMessage) -> Screen | None:
     """Look for what is typed into a field for it, or while the list or a card was opened last.
 
     What finds nobody and is too long for a search is left to whom it may concern.
     """
     text = tidy(words(said.written.html))
-    if said.is_edited or said.written.file or not request.may(Action.SEE_PARTICIPANTS):
+    if said.is_edited or said.written.file or not request.may(Permission.SEE_PARTICIPANTS):
         return None
     latest = request.store.searches.find_latest(request.actor.id)
     is_open = rules.is_on_screen(latest, pressed_at=request.pressed_at, now=request.now)
@@ -96,9 +96,9 @@ def _look_for(request: Request, text: str) -> Screen:
     return _found(request, search, matches)
 
 
-def open_search(request: Request, press: callbacks.OpenSearch) -> Screen:
-    search = request.store.searches.get(press.search_id, request.actor.id)
-    return _page(request, search, press.page)
+def open_search(request: Request, callback: callbacks.OpenSearch) -> Screen:
+    search = request.store.searches.get(callback.search_id, request.actor.id)
+    return _page(request, search, callback.page)
 
 
 def _page(request: Request, search: Search, page: int) -> Screen:
@@ -116,14 +116,14 @@ def _others(request: Request, search: Search) -> Matches:
 
 def _everybody(request: Request, search: Search) -> Screen:
     found = request.store.organisations.list_confirmed(
-        many=PAGE + 1, skipped=search.page * PAGE, cluster_role=search.cluster_role
+        many=PAGE_SIZE + 1, skipped=search.page * PAGE_SIZE, cluster_role=search.cluster_role
     )
-    tools = [send_button(), tables_button()] if request.may(Action.KEEP_REGISTER) else []
+    tools = [send_button(), tables_button()] if request.may(Permission.KEEP_REGISTER) else []
     if not found:
         return _with_absent(request, views.nobody_yet(tools))
-    here = [(organisation, Part.ANY) for organisation in found[:PAGE]]
-    shown = views.participants(search, here, is_near=False, is_more=len(found) > PAGE)
-    if not request.may(Action.EXCLUDE):
+    here = [(organisation, Part.ANY) for organisation in found[:PAGE_SIZE]]
+    shown = views.participants(search, here, is_near=False, is_more=len(found) > PAGE_SIZE)
+    if not request.may(Permission.EXCLUDE):
         return shown
     made = views.made_acquaintances(request.store.acquaintances.count())
     *rows, menu = shown.buttons
@@ -140,7 +140,7 @@ def _invite_all(request: Request) -> list[tuple[Button]]:
 
 def _with_absent(request: Request, shown: Screen) -> Screen:
     """Lead organisers to those who do not take part now, where there are any."""
-    if not request.may(Action.EXCLUDE) or not request.store.organisations.list_absent(many=1):
+    if not request.may(Permission.EXCLUDE) or not request.store.organisations.list_absent(many=1):
         return shown
     return replace(shown, buttons=(*shown.buttons[:-1], (absent_button(),), *shown.buttons[-1:]))
 
@@ -148,7 +148,7 @@ def _with_absent(request: Request, shown: Screen) -> Screen:
 def _found(request: Request, search: Search, matches: Matches) -> Screen:
     if not matches.found:
         return views.nobody_found(search, request.store.organisations.count_roles())
-    start, end = search.page * PAGE, (search.page + 1) * PAGE
+    start, end = search.page * PAGE_SIZE, (search.page + 1) * PAGE_SIZE
     here = [(_get(request, m.organisation_id), m.part) for m in matches.found[start:end]]
     is_more = len(matches.found) > end
     return views.participants(search, here, is_near=matches.is_near, is_more=is_more)
@@ -158,9 +158,9 @@ def _get(request: Request, organisation_id: int) -> Organisation:
     return request.store.organisations.get(organisation_id)
 
 
-def choose_role(request: Request, press: callbacks.ChooseRole) -> Screen:
+def choose_role(request: Request, callback: callbacks.ChooseRole) -> Screen:
     """Show the cluster roles of those who were found, or of everybody."""
-    search = request.store.searches.get(press.search_id, request.actor.id)
+    search = request.store.searches.get(callback.search_id, request.actor.id)
     if not search.words:
         return views.choose_role(search, request.store.organisations.count_roles())
     found = _others(request, replace(search, cluster_role="")).found
@@ -168,30 +168,30 @@ def choose_role(request: Request, press: callbacks.ChooseRole) -> Screen:
     return views.choose_role(search, roles)
 
 
-def list_of_role(request: Request, press: callbacks.OfRole) -> Screen:
+def list_of_role(request: Request, callback: callbacks.OfRole) -> Screen:
     """Show the same search among one cluster role; without a search, everybody of that role."""
-    if press.cluster_role and press.cluster_role not in CLUSTER_ROLES:
+    if callback.cluster_role and callback.cluster_role not in CLUSTER_ROLES:
         raise Refusal("press-out-of-date")
     searches, person = request.store.searches, request.actor.id
-    sought = searches.get(press.search_id, person).words if press.search_id else ""
-    search = searches.begin(person, sought, request.now, cluster_role=press.cluster_role)
+    sought = searches.get(callback.search_id, person).words if callback.search_id else ""
+    search = searches.begin(person, sought, request.now, cluster_role=callback.cluster_role)
     return _page(request, search, 0)
 
 
-def find_partners(request: Request, press: callbacks.WhoNeeds | callbacks.WhoOffers) -> Screen:
+def find_partners(request: Request, callback: callbacks.WhoNeeds | callbacks.WhoOffers) -> Screen:
     """Look for what one's own organisation offers among needs, and the other way round."""
     mine = request.store.organisations.list_of(request.actor.id)
-    own = next((o for o in mine if o.id == press.organisation_id), None)
+    own = next((o for o in mine if o.id == callback.organisation_id), None)
     if own is None:
         raise Refusal("organisation-none")
-    p, needed = own.particulars, isinstance(press, callbacks.WhoNeeds)
+    p, needed = own.particulars, isinstance(callback, callbacks.WhoNeeds)
     sought, part = (p.offers, Part.NEEDS) if needed else (p.needs, Part.OFFERS)
     search = request.store.searches.begin(request.actor.id, sought, request.now, part=part)
     return _page(request, search, 0)
 
 
-def open_participant(request: Request, press: OnOne) -> Screen:
-    return show_participant(request, press.organisation_id)
+def open_participant(request: Request, callback: OnOne) -> Screen:
+    return show_participant(request, callback.organisation_id)
 
 
 def show_participant(request: Request, organisation_id: int) -> Screen:
@@ -202,7 +202,7 @@ def show_participant(request: Request, organisation_id: int) -> Screen:
         request.store.searches.look(latest, latest.page, request.now)
     back, today = views.back_to(latest), request.today
     found = request.store.organisations.list_representatives(organisation.id)
-    if request.may(Action.EXCLUDE):
+    if request.may(Permission.EXCLUDE):
         return _for_organiser(request, organisation, found, back)
     if not organisation.is_confirmed:
         raise Refusal("participants-none-such")
@@ -248,19 +248,19 @@ def _acquaintance(
     return None, views.ask_for_contact(organisation.id)
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     """Return what the person looked for."""
     known = request.store.searches.list_of(request.actor.id)
-    return Kept("kept-searches", [Text("kept-search", each) for each in known])
+    return PersonalData("kept-searches", [Text("kept-search", each) for each in known])
 
 
-def ask(request: Request, press: callbacks.AskForContact) -> Screen:
+def ask(request: Request, callback: callbacks.AskForContact) -> Screen:
     """Ask what to add; where the other side has asked first, its request is shown instead."""
-    own = _asking(request, press.organisation_id)
-    theirs = request.store.acquaintances.find_latest(of=press.organisation_id, to=own.id)
+    own = _asking(request, callback.organisation_id)
+    theirs = request.store.acquaintances.find_latest(of=callback.organisation_id, to=own.id)
     if theirs and theirs.waits:
         return _shown(request, theirs)
-    return open_form(request, INTRODUCTION, subject=press.organisation_id)
+    return open_form(request, INTRODUCTION, subject=callback.organisation_id)
 
 
 def _asking(request: Request, organisation_id: int) -> Organisation:
@@ -286,13 +286,13 @@ def submit(request: Request, draft: Draft) -> Screen:
     asked = request.store.acquaintances.ask(by, words, request.now, of=own.id, to=draft.subject)
     for person in request.store.organisations.list_representatives(draft.subject):
         said = views.request(asked, own, person)
-        request.tell(person, said, kind="contact asked", about=str(asked.id), of=by)
+        request.notify(person, said, kind="contact asked", key=str(asked.id), mentions_id=by)
     look_soon(request, asked)
-    return request.give_receipt(views.sent(asked), about=f"contact:{asked.id}")
+    return request.give_receipt(views.sent(asked), key=f"contact:{asked.id}")
 
 
-def open_request(request: Request, press: OnRequest) -> Screen:
-    return _shown(request, request.store.acquaintances.get(press.acquaintance_id))
+def open_request(request: Request, callback: OnRequest) -> Screen:
+    return _shown(request, request.store.acquaintances.get(callback.acquaintance_id))
 
 
 def _shown(request: Request, acquaintance: Acquaintance) -> Screen:
@@ -309,76 +309,82 @@ def _own_mandate(request: Request, acquaintance: Acquaintance) -> Representative
     return own
 
 
-def give_contact(request: Request, press: callbacks.GiveContact) -> Screen:
+def give_contact(request: Request, callback: callbacks.GiveContact) -> Screen:
     """Send one's own contact to whoever asked for it."""
-    acquaintance, own = _answered(request, press, is_made=True)
+    acquaintance, own = _answered(request, callback, is_made=True)
     said, about = views.contact(acquaintance, own), str(acquaintance.id)
-    request.tell(acquaintance, said, kind="contact given", about=about, of=own.person_id)
-    return request.give_receipt(views.settled(acquaintance), about=f"contact given:{about}")
+    request.notify(acquaintance, said, kind="contact given", key=about, mentions_id=own.person_id)
+    return request.give_receipt(views.settled(acquaintance), key=f"contact given:{about}")
 
 
-def say_not_now(request: Request, press: callbacks.NotNow) -> Screen:
-    acquaintance, _ = _answered(request, press, is_made=False)
+def say_not_now(request: Request, callback: callbacks.NotNow) -> Screen:
+    acquaintance, _ = _answered(request, callback, is_made=False)
     said = views.not_now(acquaintance)
-    request.tell(acquaintance, said, kind="contact declined", about=str(acquaintance.id))
+    request.notify(acquaintance, said, kind="contact declined", key=str(acquaintance.id))
     return views.settled(acquaintance)
 
 
 def _answered(
-    request: Request, press: callbacks.GiveContact | callbacks.NotNow, *, is_made: bool
+    request: Request, callback: callbacks.GiveContact | callbacks.NotNow, *, is_made: bool
 ) -> tuple[Acquaintance, Representative]:
     """Keep an answer, and return the request as it is then, with whoever answers."""
     store = request.store.acquaintances
-    own = _own_mandate(request, store.get(press.acquaintance_id))
-    rules.check_may_answer(store.get(press.acquaintance_id))
-    store.answer(press.acquaintance_id, by=own.person_id, is_made=is_made, now=request.now)
-    return store.get(press.acquaintance_id), own
+    own = _own_mandate(request, store.get(callback.acquaintance_id))
+    rules.check_may_answer(store.get(callback.acquaintance_id))
+    store.answer(callback.acquaintance_id, by=own.person_id, is_made=is_made, now=request.now)
+    return store.get(callback.acquaintance_id), own
 
 
-def list_waiting(request: Request) -> list[DeskRow]:
+def list_waiting(request: Request) -> list[Task]:
     """Return the requests to one's own organisations that nobody has answered."""
     return [
         views.waiting(a) for a in request.store.acquaintances.list_waiting_for(request.actor.id)
     ]
 
 
-def is_waiting(occasion: Occasion, _person_id: int, about: str) -> bool:
-    return occasion.store.acquaintances.get(subject_of(about)).waits
+def is_waiting(context: Context, _person_id: int, key: str) -> bool:
+    return context.store.acquaintances.get(id_from_key(key)).waits
 
 
-def list_own_acquaintances(request: Request) -> Kept:
+def list_own_acquaintances(request: Request) -> PersonalData:
     person = request.actor.id
     known = request.store.acquaintances.list_of(person)
-    return Kept("kept-acquaintances", [views.own(each, person) for each in known])
+    return PersonalData("kept-acquaintances", [views.own(each, person) for each in known])
 
 
 FEATURE = Feature(
     routes=(
-        Route("participants", list_participants, Action.SEE_PARTICIPANTS),
-        Route(callbacks.OpenList, list_participants, Action.SEE_PARTICIPANTS),
-        Route(callbacks.OpenSearch, open_search, Action.SEE_PARTICIPANTS),
-        Route(callbacks.ChooseRole, choose_role, Action.SEE_PARTICIPANTS),
-        Route(callbacks.OfRole, list_of_role, Action.SEE_PARTICIPANTS, begins=True),
-        Route(callbacks.WhoNeeds, find_partners, Action.SEE_PARTICIPANTS, begins=True),
-        Route(callbacks.WhoOffers, find_partners, Action.SEE_PARTICIPANTS, begins=True),
-        Route(callbacks.OpenParticipant, open_participant, Action.SEE_PARTICIPANTS),
-        Route(callbacks.AskForContact, ask, Action.GET_ACQUAINTED, fresh=open_participant),
-        Route(callbacks.OpenRequest, open_request, Action.GET_ACQUAINTED),
-        Route(callbacks.GiveContact, give_contact, Action.GET_ACQUAINTED, fresh=open_request),
-        Route(callbacks.NotNow, say_not_now, Action.GET_ACQUAINTED, fresh=open_request),
+        Route("participants", list_participants, Permission.SEE_PARTICIPANTS),
+        Route(callbacks.OpenList, list_participants, Permission.SEE_PARTICIPANTS),
+        Route(callbacks.OpenSearch, open_search, Permission.SEE_PARTICIPANTS),
+        Route(callbacks.ChooseRole, choose_role, Permission.SEE_PARTICIPANTS),
+        Route(callbacks.OfRole, list_of_role, Permission.SEE_PARTICIPANTS, has_side_effects=True),
+        Route(
+            callbacks.WhoNeeds, find_partners, Permission.SEE_PARTICIPANTS, has_side_effects=True
+        ),
+        Route(
+            callbacks.WhoOffers, find_partners, Permission.SEE_PARTICIPANTS, has_side_effects=True
+        ),
+        Route(callbacks.OpenParticipant, open_participant, Permission.SEE_PARTICIPANTS),
+        Route(callbacks.AskForContact, ask, Permission.GET_ACQUAINTED, refresh=open_participant),
+        Route(callbacks.OpenRequest, open_request, Permission.GET_ACQUAINTED),
+        Route(callbacks.GiveContact, give_contact, Permission.GET_ACQUAINTED, refresh=open_request),
+        Route(callbacks.NotNow, say_not_now, Permission.GET_ACQUAINTED, refresh=open_request),
     ),
-    menu=(MenuEntry("menu-participants", callbacks.OpenList(0), Action.SEE_PARTICIPANTS, 6),),
+    menu=(MenuEntry("menu-participants", callbacks.OpenList(0), Permission.SEE_PARTICIPANTS, 6),),
     message_handlers=(search_again,),
     personal_data=(list_own, list_own_acquaintances),
     forms=(
-        FormRoute(INTRODUCTION, Action.GET_ACQUAINTED, submit, show_participant, allows=_asking),
+        FormRoute(
+            INTRODUCTION, Permission.GET_ACQUAINTED, submit, show_participant, precondition=_asking
+        ),
     ),
     tasks=(list_waiting,),
     jobs={UNHEARD: say_if_unheard},
     before_send={
         "contact asked": is_waiting,
-        "contact given": always,
-        "contact declined": always,
+        "contact given": always_send,
+        "contact declined": always_send,
         "contact unheard": is_waiting,
     },
 )

@@ -15,11 +15,11 @@ from bot.people.organisations.rules import Organisation, Representative
 from bot.people.organisations.views import business_of, card_of, mandate_buttons, people_of
 from bot.people.second_approval.rules import Act, Proposal
 from bot.people.second_approval.views import Prospect, answers_of, drop_button, outlook
-from bot.ui.callbacks import Press
-from bot.ui.feature import DeskRow
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Task
 from bot.ui.pagination import numbered
 from bot.ui.parsing.contacts import shown_phone
-from bot.ui.screen import PAGE, Button, Screen, Tappable, Text, pages, screen
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Tappable, Text, pages, screen
 
 
 def partner_buttons(organisation: Organisation) -> list[list[Button]]:
@@ -35,8 +35,8 @@ def participants(
 ) -> Screen:
     """Show a page of the list or of what was found, and say how to look for others."""
     lines = [_line(organisation, part, search) for organisation, part in found]
-    presses = [callbacks.OpenParticipant(organisation.id) for organisation, _ in found]
-    said, buttons = numbered(lines, presses, first=search.page * PAGE + 1)
+    callbacks_ = [callbacks.OpenParticipant(organisation.id) for organisation, _ in found]
+    said, buttons = numbered(lines, callbacks_, first=search.page * PAGE_SIZE + 1)
     turn = pages(
         search.page, is_more=is_more, to=lambda page: callbacks.OpenSearch(search.id, page)
     )
@@ -127,8 +127,8 @@ def participant_rows(
     found: Sequence[Organisation],
     *,
     page: int,
-    chosen: Callable[[int], Press],
-    turned: Callable[[int], Press],
+    chosen: Callable[[int], Callback],
+    turned: Callable[[int], Callback],
 ) -> list[list[Button]]:
     """Return a button for each organisation of a page, and those that turn it.
 
@@ -136,9 +136,9 @@ def participant_rows(
     """
     rows = [
         [Button(Text.of("as-is", text=o.particulars.short_name), chosen(o.id))]
-        for o in found[:PAGE]
+        for o in found[:PAGE_SIZE]
     ]
-    return [*rows, pages(page, is_more=len(found) > PAGE, to=turned)]
+    return [*rows, pages(page, is_more=len(found) > PAGE_SIZE, to=turned)]
 
 
 def participant(
@@ -315,9 +315,9 @@ def not_heard(acquaintance: Acquaintance) -> Screen:
     return screen(text, buttons=[[ask_button()], [menu_button()]])
 
 
-def waiting(acquaintance: Acquaintance) -> DeskRow:
+def waiting(acquaintance: Acquaintance) -> Task:
     text = Text.of("acquaintance-waits", organisation=acquaintance.asking)
-    return DeskRow(
+    return Task(
         None, text, Button(Text("acquaintance-open"), callbacks.OpenRequest(acquaintance.id))
     )
 

@@ -15,17 +15,17 @@ from bot.people.second_approval.rules import Act
 from bot.people.second_approval.services import effective_at, is_proposed, propose
 from bot.people.second_approval.views import proposed
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, Route, always
+from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import PAGE, Screen, Text
+from bot.ui.screen import PAGE_SIZE, Screen, Text
 
 
-def exclude(request: Request, press: callbacks.Exclude) -> Screen:
+def exclude(request: Request, callback: callbacks.Exclude) -> Screen:
     """Ask for the reason and the typed confirmation."""
-    organisation = request.store.organisations.get(press.organisation_id)
+    organisation = request.store.organisations.get(callback.organisation_id)
     rules.check_may_be_excluded(organisation)
     return open_form(request, EXCLUSION, subject=organisation.id)
 
@@ -44,17 +44,19 @@ def submit_exclusion(request: Request, draft: Draft) -> Screen:
     rules.check_may_be_excluded(organisation)
     reason = draft.answers["text"]
     proposal = propose(request, Act.EXCLUSION, organisation.id, reason=reason)
-    about = request.enter("exclusion proposed", exclusion=proposal.id, organisation=organisation.id)
+    about = request.audit("exclusion proposed", exclusion=proposal.id, organisation=organisation.id)
     warning = views.warning(organisation, reason)
     but = request.actor.id
-    request.tell_representatives(organisation.id, warning, kind="exclusion", about=about, but=but)
+    request.notify_representatives(
+        organisation.id, warning, kind="exclusion", key=about, exclude_id=but
+    )
     asked, about = views.asked(organisation, proposal), str(proposal.id)
-    request.tell_organisers(asked, kind="exclusion proposed", about=about, but=but)
+    request.notify_organisers(asked, kind="exclusion proposed", key=about, exclude_id=but)
     return proposed(organisation, proposal, at=effective_at(request, proposal))
 
 
-def ask_why(request: Request, press: callbacks.Suspend) -> Screen:
-    return open_form(request, SUSPENSION, subject=_to_suspend(request, press.organisation_id).id)
+def ask_why(request: Request, callback: callbacks.Suspend) -> Screen:
+    return open_form(request, SUSPENSION, subject=_to_suspend(request, callback.organisation_id).id)
 
 
 def _to_suspend(request: Request, organisation_id: int) -> Organisation:
@@ -79,35 +81,41 @@ def suspend(request: Request, draft: Draft) -> Screen:
     """Let the part of an organisation rest at once; any organiser can end that."""
     organisation, reason = _to_suspend(request, draft.subject), draft.answers["text"]
     end_part(request, organisation, OrganisationStatus.SUSPENDED, reason)
-    about = request.enter("organisation suspended", organisation=organisation.id)
+    about = request.audit("organisation suspended", organisation=organisation.id)
     said = views.suspended(organisation, reason)
-    request.tell_concerned(organisation.id, said, kind="membership", about=about)
+    request.notify_representatives_and_organisers(
+        organisation.id, said, kind="membership", key=about
+    )
     return show_participant(request, organisation.id)
 
 
-def resume(request: Request, press: callbacks.Resume) -> Screen:
+def resume(request: Request, callback: callbacks.Resume) -> Screen:
     """Let an organisation take part again."""
-    organisation = _foreign(request, press.organisation_id)
+    organisation = _foreign(request, callback.organisation_id)
     rules.check_may_resume(organisation)
     begin_again(request, organisation)
-    about = request.enter("organisation resumed", organisation=organisation.id)
+    about = request.audit("organisation resumed", organisation=organisation.id)
     said = views.resumed(organisation)
-    request.tell_concerned(organisation.id, said, kind="membership", about=about)
+    request.notify_representatives_and_organisers(
+        organisation.id, said, kind="membership", key=about
+    )
     return said
 
 
-def ask_to_leave(request: Request, press: callbacks.AskToLeave) -> Screen:
-    return views.sure_to_leave(_to_leave(request, press.organisation_id))
+def ask_to_leave(request: Request, callback: callbacks.AskToLeave) -> Screen:
+    return views.sure_to_leave(_to_leave(request, callback.organisation_id))
 
 
-def leave(request: Request, press: callbacks.LeaveCluster) -> Screen:
+def leave(request: Request, callback: callbacks.LeaveCluster) -> Screen:
     """End the part of one's own organisation; its people and the organisers are told."""
-    organisation = _to_leave(request, press.organisation_id)
+    organisation = _to_leave(request, callback.organisation_id)
     end_part(request, organisation, OrganisationStatus.WITHDRAWN)
-    about = request.enter("organisation left", organisation=organisation.id)
+    about = request.audit("organisation left", organisation=organisation.id)
     said = views.left(organisation, request.actor.name)
-    request.tell_concerned(organisation.id, said, kind="membership", about=about)
-    return request.give_receipt(said, about=about)
+    request.notify_representatives_and_organisers(
+        organisation.id, said, kind="membership", key=about
+    )
+    return request.give_receipt(said, key=about)
 
 
 def _to_leave(request: Request, organisation_id: int) -> Organisation:
@@ -117,22 +125,22 @@ def _to_leave(request: Request, organisation_id: int) -> Organisation:
     return organisation
 
 
-def propose_return(request: Request, press: callbacks.ProposeReturn) -> Screen:
+def propose_return(request: Request, callback: callbacks.ProposeReturn) -> Screen:
     """Propose to take an organisation back that is out."""
-    organisation = _foreign(request, press.organisation_id)
+    organisation = _foreign(request, callback.organisation_id)
     rules.check_may_return(organisation)
     proposal = propose(request, Act.READMISSION, organisation.id)
-    request.enter("return proposed", proposal=proposal.id, organisation=organisation.id)
+    request.audit("return proposed", proposal=proposal.id, organisation=organisation.id)
     asked, about = views.asked_to_return(organisation, proposal), str(proposal.id)
-    request.tell_organisers(asked, kind="return proposed", about=about, but=request.actor.id)
+    request.notify_organisers(asked, kind="return proposed", key=about, exclude_id=request.actor.id)
     return proposed(organisation, proposal, at=effective_at(request, proposal))
 
 
-def open_absent(request: Request, press: callbacks.OpenAbsent) -> Screen:
+def open_absent(request: Request, callback: callbacks.OpenAbsent) -> Screen:
     """List the organisations that do not take part now."""
-    skipped = press.page * PAGE
-    found = request.store.organisations.list_absent(many=PAGE + 1, skipped=skipped)
-    return views.absent(found, press.page)
+    skipped = callback.page * PAGE_SIZE
+    found = request.store.organisations.list_absent(many=PAGE_SIZE + 1, skipped=skipped)
+    return views.absent(found, callback.page)
 
 
 def remember_application(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
@@ -141,47 +149,47 @@ def remember_application(request: Request, organisation_id: int) -> list[tuple[d
     return [views.applied(application.sent_at) for application in sent]
 
 
-def show_own(request: Request, press: callbacks.AskToLeave | callbacks.LeaveCluster) -> Screen:
-    return open_card(request, callbacks.OpenCard(press.organisation_id))
+def show_own(request: Request, callback: callbacks.AskToLeave | callbacks.LeaveCluster) -> Screen:
+    return open_card(request, callbacks.OpenCard(callback.organisation_id))
 
 
 def show_one(
-    request: Request, press: callbacks.Suspend | callbacks.Resume | callbacks.ProposeReturn
+    request: Request, callback: callbacks.Suspend | callbacks.Resume | callbacks.ProposeReturn
 ) -> Screen:
-    return show_participant(request, press.organisation_id)
+    return show_participant(request, callback.organisation_id)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Exclude, exclude, Action.EXCLUDE, fresh=open_participant),
-        Route(callbacks.Suspend, ask_why, Action.EXCLUDE, fresh=show_one),
-        Route(callbacks.Resume, resume, Action.EXCLUDE, fresh=show_one),
-        Route(callbacks.AskToLeave, ask_to_leave, Action.HAND_OVER, fresh=show_own),
-        Route(callbacks.LeaveCluster, leave, Action.HAND_OVER, fresh=show_own),
-        Route(callbacks.ProposeReturn, propose_return, Action.EXCLUDE, fresh=show_one),
-        Route(callbacks.OpenAbsent, open_absent, Action.EXCLUDE),
+        Route(callbacks.Exclude, exclude, Permission.EXCLUDE, refresh=open_participant),
+        Route(callbacks.Suspend, ask_why, Permission.EXCLUDE, refresh=show_one),
+        Route(callbacks.Resume, resume, Permission.EXCLUDE, refresh=show_one),
+        Route(callbacks.AskToLeave, ask_to_leave, Permission.HAND_OVER, refresh=show_own),
+        Route(callbacks.LeaveCluster, leave, Permission.HAND_OVER, refresh=show_own),
+        Route(callbacks.ProposeReturn, propose_return, Permission.EXCLUDE, refresh=show_one),
+        Route(callbacks.OpenAbsent, open_absent, Permission.EXCLUDE),
     ),
     forms=(
         FormRoute(
             EXCLUSION,
-            Action.EXCLUDE,
+            Permission.EXCLUDE,
             submit_exclusion,
             show_participant,
             checks={"inn_again": check_inn},
         ),
         FormRoute(
             SUSPENSION,
-            Action.EXCLUDE,
+            Permission.EXCLUDE,
             suspend,
             show_participant,
-            warns=warn_of_suspension,
-            allows=_to_suspend,
+            warning=warn_of_suspension,
+            precondition=_to_suspend,
         ),
     ),
     before_send={
-        "exclusion": always,
+        "exclusion": always_send,
         "exclusion proposed": is_proposed,
-        "membership": always,
+        "membership": always_send,
         "return proposed": is_proposed,
     },
     history=(remember_application,),

@@ -11,7 +11,7 @@ from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.people.second_approval.rules import Act, Proposal
 from bot.people.second_approval.views import answers
 from bot.ui.pagination import numbered
-from bot.ui.screen import PAGE, Button, Screen, Text, pages, screen
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, pages, screen
 
 
 def asked(organisation: Organisation, proposal: Proposal) -> Screen:
@@ -105,7 +105,7 @@ def absent(found: Sequence[Organisation], page: int) -> Screen:
     """List the organisations that do not take part now; one more than fits says there are more."""
     if not found:
         return screen(Text("membership-none-absent"), buttons=[[menu_button()]])
-    shown = found[:PAGE]
+    shown = found[:PAGE_SIZE]
     lines = [
         Text.of(
             "membership-absent-line",
@@ -114,7 +114,7 @@ def absent(found: Sequence[Organisation], page: int) -> Screen:
         )
         for each in shown
     ]
-    presses = [callbacks.OpenParticipant(each.id) for each in shown]
-    said, rows = numbered(lines, presses, first=page * PAGE + 1)
-    turn = pages(page, is_more=len(found) > PAGE, to=callbacks.OpenAbsent)
+    callbacks_ = [callbacks.OpenParticipant(each.id) for each in shown]
+    said, rows = numbered(lines, callbacks_, first=page * PAGE_SIZE + 1)
+    turn = pages(page, is_more=len(found) > PAGE_SIZE, to=callbacks.OpenAbsent)
     return screen(Text("membership-absent-list"), said, buttons=[*rows, turn, [menu_button()]])

@@ -10,12 +10,12 @@ from bot.people.non_responders.forms import SOURCE
 from bot.people.non_responders.rules import SOURCES, Contact, check_may_remind
 from bot.quiet_hours import is_open, next_opening
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, Route, always
+from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.pending_responses import Awaited, Awaits, Matter, Owed
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 PRESS = "press"
@@ -28,24 +28,24 @@ _MATTERS, _ROOM = tuple(Matter), 10
 def without_messenger(request: Request, what: str) -> tuple[Text, ...]:
     """Return the end of a letter: how to reply, vote or read without a messenger."""
     organisers = request.store.silent.list_organisers()
-    return views.without_messenger(what, request.house.pages, organisers)
+    return views.without_messenger(what, request.app.public_url, organisers)
 
 
-def open_silent(request: Request, press: callbacks.OnMatter) -> Screen:
+def open_silent(request: Request, callback: callbacks.OnMatter) -> Screen:
     """Show who has not answered, with the telephones."""
-    awaits, awaited = _look(request, press)
+    awaits, awaited = _look(request, callback)
     found = [(o, c) for o, c in _with_contacts(request, awaited) if o.entered is None]
-    page = press.page if isinstance(press, callbacks.OpenSilent) else 0
-    may_enter = request.may(Action.ENTER_ANSWERS)
-    people = len(awaits.remind(request, press.subject)) if may_enter else 0
+    page = callback.page if isinstance(callback, callbacks.OpenSilent) else 0
+    may_enter = request.may(Permission.ENTER_ANSWERS)
+    people = len(awaits.remind(request, callback.subject)) if may_enter else 0
     return views.silent(
-        press,
+        callback,
         awaited,
         found,
         page=page,
         people=people,
         may_enter=may_enter,
-        zone=request.house.zone,
+        zone=request.app.zone,
     )
 
 
@@ -54,110 +54,112 @@ def show_silent(request: Request, matter: Matter, subject: int) -> Screen:
     return open_silent(request, callbacks.OpenSilent(matter, subject, 0))
 
 
-def remind(request: Request, press: callbacks.RemindSilent) -> Screen:
+def remind(request: Request, callback: callbacks.RemindSilent) -> Screen:
     """Remind those who can be reached, once an hour; in quiet hours at their end."""
-    awaits, _ = _look(request, press)
-    reminders, store = awaits.remind(request, press.subject), request.store.silent
-    reminded_at = store.reminded_at(press.matter, press.subject)
+    awaits, _ = _look(request, callback)
+    reminders, store = awaits.remind(request, callback.subject), request.store.silent
+    reminded_at = store.reminded_at(callback.matter, callback.subject)
     check_may_remind(len(reminders), reminded_at, request.now)
-    store.note_reminder(press.matter, press.subject, request.now)
-    zone = request.house.zone
+    store.note_reminder(callback.matter, callback.subject, request.now)
+    zone = request.app.zone
     opens = None if is_open(request.now, zone) else next_opening(request.now, zone)
-    about = f"{press.matter}:{press.subject}:{int(request.now.timestamp())}"
+    about = f"{callback.matter}:{callback.subject}:{int(request.now.timestamp())}"
     for person, reminder in reminders:
-        request.tell(person, reminder, kind="silent reminder", about=about, at=opens)
+        request.notify(person, reminder, kind="silent reminder", key=about, not_before=opens)
     key = "silent-reminder-waits" if opens else "silent-reminder-goes"
     said = Text.of(key, people=len(reminders), at=opens or request.now)
-    return _below(said, open_silent(request, press))
+    return _below(said, open_silent(request, callback))
 
 
-def is_still_silent(occasion: Occasion, person_id: int, about: str) -> bool:
+def is_still_silent(context: Context, person_id: int, key: str) -> bool:
     """Tell whether the answer that a reminder asks for is still missing."""
-    matter, subject, _ = about.split(":")
-    return occasion.house.features.pending_responses[Matter(matter)].holds(
-        occasion, int(subject), person_id
+    matter, subject, _ = key.split(":")
+    return context.app.features.pending_responses[Matter(matter)].holds(
+        context, int(subject), person_id
     )
 
 
-def choose_owed(request: Request, press: callbacks.OnMatter) -> Screen:
+def choose_owed(request: Request, callback: callbacks.OnMatter) -> Screen:
     """Ask whose answer came; where there is one only, ask what it was."""
-    _, awaited = _enterable(request, press)
+    _, awaited = _enterable(request, callback)
     if len(awaited.owed) > 1:
-        return _list_owed(request, press)
+        return _list_owed(request, callback)
     [owed] = awaited.owed
-    return choose_answer(request, callbacks.ChooseAnswer(press.matter, press.subject, owed.id))
+    return choose_answer(
+        request, callbacks.ChooseAnswer(callback.matter, callback.subject, owed.id)
+    )
 
 
-def _list_owed(request: Request, press: callbacks.OnMatter) -> Screen:
-    _, awaited = _enterable(request, press)
-    page = press.page if isinstance(press, callbacks.ChooseOwed) else 0
-    return views.choose_owed(press, awaited, _with_contacts(request, awaited), page=page)
+def _list_owed(request: Request, callback: callbacks.OnMatter) -> Screen:
+    _, awaited = _enterable(request, callback)
+    page = callback.page if isinstance(callback, callbacks.ChooseOwed) else 0
+    return views.choose_owed(callback, awaited, _with_contacts(request, awaited), page=page)
 
 
-def choose_answer(request: Request, press: callbacks.ChooseAnswer) -> Screen:
+def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
     """Ask what was answered, unless there is one answer only."""
-    _, awaited = _enterable(request, press)
-    owed, contact = _owed(request, awaited, press.owed_id)
+    _, awaited = _enterable(request, callback)
+    owed, contact = _owed(request, awaited, callback.owed_id)
     if len(awaited.answers) > 1:
-        return views.choose_answer(press, awaited, owed, contact)
+        return views.choose_answer(callback, awaited, owed, contact)
     [answer] = awaited.answers
     return enter_answer(
-        request, callbacks.EnterAnswer(press.matter, press.subject, press.owed_id, answer)
+        request, callbacks.EnterAnswer(callback.matter, callback.subject, callback.owed_id, answer)
     )
 
 
-def enter_answer(request: Request, press: callbacks.EnterAnswer) -> Screen:
+def enter_answer(request: Request, callback: callbacks.EnterAnswer) -> Screen:
     """Ask how the answer came."""
-    _, awaited = _enterable(request, press)
-    _owed(request, awaited, press.owed_id)
-    if press.answer not in awaited.answers:
+    _, awaited = _enterable(request, callback)
+    _owed(request, awaited, callback.owed_id)
+    if callback.answer not in awaited.answers:
         raise Refusal("press-out-of-date")
-    given = {PRESS: request.house.voice.codec.write(press)}
-    asked = open_form(request, SOURCE, subject=_number(press), given=given)
-    return replace(asked, kept=False)  # one answer after another is entered on one screen
+    given = {PRESS: request.app.renderer.codec.encode(callback)}
+    asked = open_form(request, SOURCE, subject=_number(callback), given=given)
+    return replace(asked, send_as_new=False)  # one answer after another is entered on one screen
 
 
 def submit_source(request: Request, draft: Draft) -> Screen:
     """Keep the answer, and tell the organisation, which may change it."""
-    press = request.house.voice.codec.read(draft.given[PRESS])
-    if not isinstance(press, callbacks.EnterAnswer):
-        raise TypeError(press)
+    callback = request.app.renderer.codec.decode(draft.given[PRESS])
+    if not isinstance(callback, callbacks.EnterAnswer):
+        raise TypeError(callback)
     source = draft.answers["source"]
-    awaits, awaited = _enterable(request, press)
-    _, contact = _owed(request, awaited, press.owed_id)
+    awaits, awaited = _enterable(request, callback)
+    _, contact = _owed(request, awaited, callback.owed_id)
     if awaits.enter is None:
         raise Refusal("press-out-of-date")
-    entered = awaits.enter(request, press.subject, press.owed_id, press.answer, source)
-    link = request.enter(
+    entered = awaits.enter(request, callback.subject, callback.owed_id, callback.answer, source)
+    link = request.audit(
         "answer entered",
-        matter=press.matter.name.lower(),
-        subject=press.subject,
+        matter=callback.matter.name.lower(),
+        subject=callback.subject,
         organisation=entered.organisation_id,
-        answer=press.answer,
+        answer=callback.answer,
         source=source if source in SOURCES else "other",
     )
     organisation = entered.organisation_id
-    request.tell_representatives(organisation, entered.told, kind="answer entered", about=link)
-    said = views.entered(contact, awaited.answers[press.answer], source)
-    return request.give_receipt(_below(said, _next(request, press)), about=link)
+    request.notify_representatives(organisation, entered.told, kind="answer entered", key=link)
+    said = views.entered(contact, awaited.answers[callback.answer], source)
+    return request.give_receipt(_below(said, _next(request, callback)), key=link)
 
 
-def _next(request: Request, press: callbacks.OnMatter) -> Screen:
+def _next(request: Request, callback: callbacks.OnMatter) -> Screen:
     """Ask for the next answer that came, or show that nothing is awaited any more."""
-    _, awaited = _look(request, press)
+    _, awaited = _look(request, callback)
     is_more = any(owed.entered is None for owed in awaited.owed)
-    return _list_owed(request, press) if is_more else open_silent(request, press)
+    return _list_owed(request, callback) if is_more else open_silent(request, callback)
 
 
-def _look(request: Request, press: callbacks.OnMatter) -> tuple[Awaits, Awaited]:
-    awaits = request.house.features.pending_responses[press.matter]
-    if not awaits.may_see(request, press.subject):
+def _look(request: Request, callback: callbacks.OnMatter) -> tuple[Awaits, Awaited]:
+    awaits = request.app.features.pending_responses[callback.matter]
+    if not awaits.may_see(request, callback.subject):
         raise Refusal("press-out-of-date")
-    return awaits, awaits.look(request, press.subject)
+    return awaits, awaits.look(request, callback.subject)
 
 
-def _enterable(request: Request, press: callbacks.OnMatter) -> tuple[Awaits, Awaited]:
-    awaits, awaited = _look(request, press)
+def _enterable(request: Request, callback: callbacks.OnMatter) -> tuple[Awaits, Awaited]:
+    awaits, awaited = _look(request, callback)
     if not awaited.answers or not awaited.owed:
         raise Refusal("silent-nothing-to-enter")
     return awaits, awaited
@@ -193,9 +195,9 @@ def _below(said: Text, shown: Screen) -> Screen:
     return replace(shown, paragraphs=(said, *shown.paragraphs))
 
 
-def _number(press: callbacks.OnMatter) -> int:
+def _number(callback: callbacks.OnMatter) -> int:
     """Name in one number what a draft is about."""
-    return press.subject * _ROOM + _MATTERS.index(press.matter) + 1
+    return callback.subject * _ROOM + _MATTERS.index(callback.matter) + 1
 
 
 def show_numbered(request: Request, number: int) -> Screen:
@@ -206,12 +208,12 @@ def show_numbered(request: Request, number: int) -> Screen:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenSilent, open_silent, Action.SEE_SILENT),
-        Route(callbacks.RemindSilent, remind, Action.ENTER_ANSWERS, fresh=open_silent),
-        Route(callbacks.ChooseOwed, choose_owed, Action.ENTER_ANSWERS, fresh=open_silent),
-        Route(callbacks.ChooseAnswer, choose_answer, Action.ENTER_ANSWERS, fresh=open_silent),
-        Route(callbacks.EnterAnswer, enter_answer, Action.ENTER_ANSWERS, fresh=open_silent),
+        Route(callbacks.OpenSilent, open_silent, Permission.SEE_SILENT),
+        Route(callbacks.RemindSilent, remind, Permission.ENTER_ANSWERS, refresh=open_silent),
+        Route(callbacks.ChooseOwed, choose_owed, Permission.ENTER_ANSWERS, refresh=open_silent),
+        Route(callbacks.ChooseAnswer, choose_answer, Permission.ENTER_ANSWERS, refresh=open_silent),
+        Route(callbacks.EnterAnswer, enter_answer, Permission.ENTER_ANSWERS, refresh=open_silent),
     ),
-    forms=(FormRoute(SOURCE, Action.ENTER_ANSWERS, submit_source, show_numbered),),
-    before_send={"silent reminder": is_still_silent, "answer entered": always},
+    forms=(FormRoute(SOURCE, Permission.ENTER_ANSWERS, submit_source, show_numbered),),
+    before_send={"silent reminder": is_still_silent, "answer entered": always_send},
 )

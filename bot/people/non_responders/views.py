@@ -10,7 +10,7 @@ from bot.people.non_responders.rules import SOURCES, Contact
 from bot.ui.pagination import numbered
 from bot.ui.parsing.contacts import shown_phone
 from bot.ui.pending_responses import Awaited, Matter, Owed
-from bot.ui.screen import PAGE, Button, Screen, Tappable, Text, in_rows, pages, screen
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Tappable, Text, in_rows, pages, screen
 
 MOST = 12
 """How many are named on a card; the rest is a number, for the card has other things to say."""
@@ -66,7 +66,7 @@ def silent_button(matter: Matter, subject: int, label: str = "silent-button") ->
 
 
 def silent(
-    press: callbacks.OnMatter,
+    callback: callbacks.OnMatter,
     awaited: Awaited,
     found: Sequence[tuple[Owed, Contact]],
     *,
@@ -104,9 +104,9 @@ def silent(
             pages(
                 page,
                 is_more=len(found) > (page + 1) * ON_PAGE,
-                to=lambda at: callbacks.OpenSilent(press.matter, press.subject, at),
+                to=lambda at: callbacks.OpenSilent(callback.matter, callback.subject, at),
             ),
-            *(_acts(press, awaited, able if people else 0) if may_enter else []),
+            *(_acts(callback, awaited, able if people else 0) if may_enter else []),
             [awaited.back],
         ],
     )
@@ -126,11 +126,12 @@ def _day(owed: Owed, zone: tzinfo) -> date | None:
     return owed.since.astimezone(zone).date() if owed.since else None
 
 
-def _acts(press: callbacks.OnMatter, awaited: Awaited, able: int) -> list[list[Button]]:
+def _acts(callback: callbacks.OnMatter, awaited: Awaited, able: int) -> list[list[Button]]:
     remind = Button(
-        Text.of("silent-remind", count=able), callbacks.RemindSilent(press.matter, press.subject)
+        Text.of("silent-remind", count=able),
+        callbacks.RemindSilent(callback.matter, callback.subject),
     )
-    enter = Button(Text("silent-enter"), callbacks.ChooseOwed(press.matter, press.subject, 0))
+    enter = Button(Text("silent-enter"), callbacks.ChooseOwed(callback.matter, callback.subject, 0))
     return [
         [remind] if able else [],
         [enter] if awaited.answers and awaited.owed else [],
@@ -139,18 +140,24 @@ def _acts(press: callbacks.OnMatter, awaited: Awaited, able: int) -> list[list[B
 
 
 def choose_owed(
-    press: callbacks.OnMatter, awaited: Awaited, found: Sequence[tuple[Owed, Contact]], *, page: int
+    callback: callbacks.OnMatter,
+    awaited: Awaited,
+    found: Sequence[tuple[Owed, Contact]],
+    *,
+    page: int,
 ) -> Screen:
     """Ask whose answer came; what was entered before may be corrected."""
-    shown = found[page * PAGE : (page + 1) * PAGE]
-    presses = [callbacks.ChooseAnswer(press.matter, press.subject, owed.id) for owed, _ in shown]
-    said, rows = numbered([_named(*pair) for pair in shown], presses, first=page * PAGE + 1)
+    shown = found[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
+    callbacks_ = [
+        callbacks.ChooseAnswer(callback.matter, callback.subject, owed.id) for owed, _ in shown
+    ]
+    said, rows = numbered([_named(*pair) for pair in shown], callbacks_, first=page * PAGE_SIZE + 1)
     turn = pages(
         page,
-        is_more=len(found) > (page + 1) * PAGE,
-        to=lambda at: callbacks.ChooseOwed(press.matter, press.subject, at),
+        is_more=len(found) > (page + 1) * PAGE_SIZE,
+        to=lambda at: callbacks.ChooseOwed(callback.matter, callback.subject, at),
     )
-    back = Button(Text("form-back"), callbacks.OpenSilent(press.matter, press.subject, 0))
+    back = Button(Text("form-back"), callbacks.OpenSilent(callback.matter, callback.subject, 0))
     head = Text.of("silent-choose", title=awaited.title)
     return screen(head, said, buttons=[*rows, turn, [back]])
 
@@ -165,15 +172,15 @@ def _named(owed: Owed, contact: Contact) -> Text:
 
 
 def choose_answer(
-    press: callbacks.OnMatter, awaited: Awaited, owed: Owed, contact: Contact
+    callback: callbacks.OnMatter, awaited: Awaited, owed: Owed, contact: Contact
 ) -> Screen:
     rows = in_rows(
         [
-            Button(label, callbacks.EnterAnswer(press.matter, press.subject, owed.id, answer))
+            Button(label, callbacks.EnterAnswer(callback.matter, callback.subject, owed.id, answer))
             for answer, label in awaited.answers.items()
         ]
     )
-    back = Button(Text("form-back"), callbacks.ChooseOwed(press.matter, press.subject, 0))
+    back = Button(Text("form-back"), callbacks.ChooseOwed(callback.matter, callback.subject, 0))
     head = Text.of("silent-what", name=_named(owed, contact), title=awaited.title)
     return screen(head, buttons=[*rows, [back]])
 

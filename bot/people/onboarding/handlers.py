@@ -27,14 +27,14 @@ from bot.people.second_approval.services import ask_seconds, effective_at, propo
 from bot.people.staff.handlers import list_organisers
 from bot.people.staff.rules import looks_like_code
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
-from bot.ui.feature import Command, DeskRow, Feature, FormRoute, Kept, Route, always
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Command, Feature, FormRoute, PersonalData, Route, Task, always_send
 from bot.ui.forms.engine import REVIEW, Draft, rechecked, started
 from bot.ui.forms.services import open_form, submitted
 from bot.ui.i18n import Language, refused
 from bot.ui.pagination import page_at
-from bot.ui.permissions import Action, Actor, Role, actor_of
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Actor, Permission, Role, actor_of
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 LATEST = 100
@@ -46,7 +46,7 @@ def start(request: Request, command: Command) -> Screen:
         request.store.people.count_stranger()
         return come_in(request, command)
     if not command.payload:
-        return request.house.home(request, None)
+        return request.app.home(request, None)
     person = request.store.people.get(request.actor.id)
     return _with_code(request, person, _code(command))
 
@@ -56,16 +56,16 @@ def come_in(request: Request, command: Command) -> Screen:
     if request.actor.person_id is None:
         code = _code(command)
         return recognised(request) or greet(request, greeted(request, request.language, code), code)
-    return request.house.home(request, None)
+    return request.app.home(request, None)
 
 
 def greeted(request: Request, language: Language, code: str) -> Screen:
     """Greet a stranger; whoever is known by another door is only asked about this one."""
-    house, address = request.house, request.actor.address
+    app_context, address = request.app, request.actor.address
     known = request.store.people.find_by_address(address)
     if known is not None:
-        return views.another_door(house, address.channel, language, known.name)
-    return views.greeting(house, address.channel, language, code)
+        return views.another_door(app_context, address.channel, language, known.name)
+    return views.greeting(app_context, address.channel, language, code)
 
 
 def _code(command: Command) -> str:
@@ -74,32 +74,32 @@ def _code(command: Command) -> str:
     return code if not code or looks_like_code(code) else views.NO_CODE
 
 
-def choose_language(request: Request, press: callbacks.ChooseLanguage) -> Screen:
+def choose_language(request: Request, callback: callbacks.ChooseLanguage) -> Screen:
     """Say the same in the other language, or show the menu to people who have agreed."""
     if request.actor.person_id is not None:
-        return request.house.home(request, None)
-    return greet(request, greeted(request, press.language, press.code), press.code)
+        return request.app.home(request, None)
+    return greet(request, greeted(request, callback.language, callback.code), callback.code)
 
 
-def agree(request: Request, press: callbacks.Agree) -> Screen:
-    if not (request.house.operator_name and request.house.operator_address):
+def agree(request: Request, callback: callbacks.Agree) -> Screen:
+    if not (request.app.operator_name and request.app.operator_address):
         raise Refusal("consent-operator-missing")
     if request.actor.person_id is not None:
-        return request.house.home(request, None)
+        return request.app.home(request, None)
     people, address = request.store.people, request.actor.address
-    opener = request.store.doors.find_by_code(press.code, request.now) if press.code else None
+    opener = request.store.doors.find_by_code(callback.code, request.now) if callback.code else None
     known = people.find_by_address(address) or _known_elsewhere(request, opener)
     person = known or people.enter(
         address,
-        ref=request.house.new_ref(),
+        ref=request.app.new_ref(),
         name=request.sender.name,
-        language=press.language,
+        language=callback.language,
         now=request.now,
     )
     if person is None:
-        return request.house.home(request, None)
-    people.record_consent(person.id, _consent(request, press.language))
-    return _with_code(request, person, "" if opener else press.code, has_read=True)
+        return request.app.home(request, None)
+    people.record_consent(person.id, _consent(request, callback.language))
+    return _with_code(request, person, "" if opener else callback.code, has_read=True)
 
 
 def _known_elsewhere(request: Request, opener: Person | None) -> Person | None:
@@ -111,33 +111,33 @@ def _known_elsewhere(request: Request, opener: Person | None) -> Person | None:
         return None
     if opener:
         finish_linking(request, person, replaced=replaced)
-    request.enter("door opened", person=person.ref, door=address.channel)
+    request.audit("door opened", person=person.ref, door=address.channel)
     return person
 
 
-def decline(request: Request, press: callbacks.Decline) -> Screen:
+def decline(request: Request, callback: callbacks.Decline) -> Screen:
     """Keep nothing; whoever takes part by another door goes on there, and this one is closed."""
     address = request.actor.address
     known = request.store.people.find_by_address(address) if not request.actor.person_id else None
     if known is None:
-        return views.declined(press.language, press.code)
+        return views.declined(callback.language, callback.code)
     if request.store.doors.close(known.id, address.channel, request.now):
-        request.enter("door closed", person=known.ref, door=address.channel)
-    return views.door_declined(press.language)
+        request.audit("door closed", person=known.ref, door=address.channel)
+    return views.door_declined(callback.language)
 
 
-def say_not_me(request: Request, press: callbacks.NotMe) -> Screen:
+def say_not_me(request: Request, callback: callbacks.NotMe) -> Screen:
     """Let go of an address that somebody else has put on their card, and greet its owner."""
     address = request.actor.address
     known = request.store.people.find_by_address(address) if not request.actor.person_id else None
     if known is not None and request.store.doors.close(known.id, address.channel, request.now):
-        request.enter("door closed", person=known.ref, door=address.channel)
-    return choose_language(request, callbacks.ChooseLanguage(press.language, ""))
+        request.audit("door closed", person=known.ref, door=address.channel)
+    return choose_language(request, callbacks.ChooseLanguage(callback.language, ""))
 
 
 def _consent(request: Request, language: Language) -> Consent:
     door = request.actor.address.channel
-    text = request.house.voice.texts.plain(views.consent_text(request.house, door), language)
+    text = request.app.renderer.texts.plain(views.consent_text(request.app, door), language)
     return Consent(CONSENT_VERSIONS[door], language, fingerprint(text), request.now, door)
 
 
@@ -154,10 +154,10 @@ def _with_code(request: Request, person: Person, code: str, *, has_read: bool = 
     led = None if is_new else _followed(known, code) or open_link(known, code, has_read=has_read)
     if led is not None:
         return replace(led, language=person.language)
-    home = request.house.home(known, None)
+    home = request.app.home(known, None)
     if is_new:
         origin = "settings" if by_settings else "code"
-        known.enter("organiser added", organiser=person.ref, by=origin)
+        known.audit("organiser added", organiser=person.ref, by=origin)
         is_nameless = accounts_rules.is_nameless(known.actor.name, known.actor.address)
         home = open_form(known, PERSON_NAME) if is_nameless else home
         home = replace(home, paragraphs=(*views.appointed().paragraphs, *home.paragraphs))
@@ -174,17 +174,19 @@ def _actor(request: Request) -> Actor:
 
 def _followed(request: Request, code: str) -> Screen | None:
     """Return what a link leads to that some feature has made."""
-    followed = (follow(request, code) for follow in request.house.features.deep_links)
+    followed = (follow(request, code) for follow in request.app.features.deep_links)
     return next((shown for shown in followed if shown), None) if code else None
 
 
 def list_invitations(
-    request: Request, press: callbacks.OpenInvitations | callbacks.Invite
+    request: Request, callback: callbacks.OpenInvitations | callbacks.Invite
 ) -> Screen:
     """Show the links of an organisation, and whom of its people can be invited by name."""
-    organisation, team = _to_invite(request, press.organisation_id)
+    organisation, team = _to_invite(request, callback.organisation_id)
     found = {i.id: i for i in request.store.invitations.list_to(organisation.id, many=LATEST)}
-    page = page_at([*found], press.page if isinstance(press, callbacks.OpenInvitations) else 0)
+    page = page_at(
+        [*found], callback.page if isinstance(callback, callbacks.OpenInvitations) else 0
+    )
     shown = [look_into(request, found[each]) for each in page.ids]
     is_own = any(one.person_id == request.actor.id for one in team)
     back = (
@@ -195,26 +197,26 @@ def list_invitations(
     return views.invitations(organisation, rules.contacts_of(team), shown, page, back=back)
 
 
-def invite(request: Request, press: callbacks.Invite) -> Screen:
-    organisation, team = _to_invite(request, press.organisation_id)
+def invite(request: Request, callback: callbacks.Invite) -> Screen:
+    organisation, team = _to_invite(request, callback.organisation_id)
     rules.check_has_room(request.store.invitations.count_open(organisation.id, request.now))
-    contact = next((one for one in rules.contacts_of(team) if one.id == press.contact_id), None)
-    if press.contact_id and contact is None:
+    contact = next((one for one in rules.contacts_of(team) if one.id == callback.contact_id), None)
+    if callback.contact_id and contact is None:
         raise Refusal("invitation-contact-came")
     made, address = make_link(request, organisation.id, contact)
-    request.enter("invitation made", invitation=made.invitation.id, organisation=organisation.id)
+    request.audit("invitation made", invitation=made.invitation.id, organisation=organisation.id)
     return _given(request, made, address)
 
 
 def _given(request: Request, made: views.Told, address: str) -> Screen:
     """Give a link in the way in which it is passed on: forwarded in a chat, or by letter."""
-    house = request.house
+    app_context = request.app
     if request.actor.address.channel == EMAIL:
-        return views.link_by_page(made, address, house=house, language=request.language)
-    return views.link(made, address, cluster=house.cluster_name)
+        return views.link_by_page(made, address, app_context=app_context, language=request.language)
+    return views.link(made, address, cluster=app_context.cluster_name)
 
 
-def invite_all(request: Request, _press: Press) -> Screen:
+def invite_all(request: Request, _callback: Callback) -> Screen:
     """Invite to every participant for whom nobody acts."""
     return invite_many(request, request.store.invitations.list_unrepresented(many=MOST_AT_ONCE))
 
@@ -226,9 +228,9 @@ def invite_many(request: Request, organisations: Sequence[int]) -> Screen:
     if not wanted:
         raise Refusal("invitation-nobody-left")
     made = [_for_contact(request, each) for each in wanted[:MOST_AT_ONCE]]
-    request.enter("invitations made", organisations=len(made))
-    house, language = request.house, request.language
-    return views.all_links(made, house=house, language=language, now=request.local_now)
+    request.audit("invitations made", organisations=len(made))
+    app_context, language = request.app, request.language
+    return views.all_links(made, app_context=app_context, language=language, now=request.local_now)
 
 
 def _for_contact(request: Request, organisation_id: int) -> tuple[views.Told, str]:
@@ -237,18 +239,18 @@ def _for_contact(request: Request, organisation_id: int) -> tuple[views.Told, st
     return make_link(request, organisation_id, next(iter(rules.contacts_of(team)), None))
 
 
-def open_one(request: Request, press: callbacks.OpenInvitation | callbacks.Revoke) -> Screen:
-    told = look_into(request, _own(request, press.invitation_id))
+def open_one(request: Request, callback: callbacks.OpenInvitation | callbacks.Revoke) -> Screen:
+    told = look_into(request, _own(request, callback.invitation_id))
     is_awaited = told.organisation is None and told.state is State.TAKEN
     return who_came(request, told) if is_awaited else views.invitation(told)
 
 
-def revoke(request: Request, press: callbacks.Revoke) -> Screen:
-    invitation = _own(request, press.invitation_id)
+def revoke(request: Request, callback: callbacks.Revoke) -> Screen:
+    invitation = _own(request, callback.invitation_id)
     if not request.store.invitations.revoke(invitation.id, request.now):
         raise Refusal("invitation-cannot-be-revoked")
-    request.enter("invitation revoked", invitation=invitation.id)
-    return open_one(request, press)
+    request.audit("invitation revoked", invitation=invitation.id)
+    return open_one(request, callback)
 
 
 def _own(request: Request, invitation_id: int) -> Invitation:
@@ -272,32 +274,37 @@ def _to_invite(
     return organisation, team
 
 
-def invite_organiser(request: Request, _press: Press) -> Screen:
+def invite_organiser(request: Request, _callback: Callback) -> Screen:
     made, address = make_link(request, None)
-    request.enter("invitation made", invitation=made.invitation.id)
+    request.audit("invitation made", invitation=made.invitation.id)
     return _given(request, made, address)
 
 
-def confirm_organiser(request: Request, press: callbacks.ConfirmOrganiser) -> Screen:
+def confirm_organiser(request: Request, callback: callbacks.ConfirmOrganiser) -> Screen:
     """Let the one who came be an organiser; the others are told."""
-    invitation = _settled(request, press.invitation_id, is_confirmed=True)
+    invitation = _settled(request, callback.invitation_id, is_confirmed=True)
     taker = request.store.people.get(invitation.taken_by or 0)
     request.store.organisers.add(taker.id, request.now)
-    about = request.enter("organiser added", organiser=taker.ref, by="invitation")
+    about = request.audit("organiser added", organiser=taker.ref, by="invitation")
     said = views.confirmed(look_into(request, invitation))
-    request.tell(taker, views.appointed(), kind="organiser", about=about)
+    request.notify(taker, views.appointed(), kind="organiser", key=about)
     organisers = [o for o in request.store.organisers.list_all() if o.person_id != taker.id]
-    request.tell_all(
-        organisers, said, kind="organiser", about=about, of=taker.id, but=request.actor.id
+    request.notify_all(
+        organisers,
+        said,
+        kind="organiser",
+        key=about,
+        mentions_id=taker.id,
+        exclude_id=request.actor.id,
     )
     return said
 
 
-def decline_organiser(request: Request, press: callbacks.DeclineOrganiser) -> Screen:
-    invitation = _settled(request, press.invitation_id, is_confirmed=False)
+def decline_organiser(request: Request, callback: callbacks.DeclineOrganiser) -> Screen:
+    invitation = _settled(request, callback.invitation_id, is_confirmed=False)
     taker = request.store.people.get(invitation.taken_by or 0)
-    about = request.enter("organiser declined", person=taker.ref)
-    request.tell(taker, views.you_are_declined(), kind="organiser", about=about)
+    about = request.audit("organiser declined", person=taker.ref)
+    request.notify(taker, views.you_are_declined(), kind="organiser", key=about)
     return views.declined_invitations(look_into(request, invitation))
 
 
@@ -311,7 +318,7 @@ def _settled(request: Request, invitation_id: int, *, is_confirmed: bool) -> Inv
     return request.store.invitations.get(invitation.id)
 
 
-def list_to_confirm(request: Request) -> list[DeskRow]:
+def list_to_confirm(request: Request) -> list[Task]:
     """Return who came by a link to be an organiser and waits."""
     if Role.ORGANISER not in request.actor.roles:
         return []
@@ -320,10 +327,10 @@ def list_to_confirm(request: Request) -> list[DeskRow]:
     return [views.desk_row(look_into(request, one)) for one in came]
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     """Return the links that the person has made or by which they came."""
     found = request.store.invitations.list_of(request.actor.id)
-    return Kept("kept-invitations", [views.own(look_into(request, one)) for one in found])
+    return PersonalData("kept-invitations", [views.own(look_into(request, one)) for one in found])
 
 
 def greet(request: Request, shown: Screen, code: str) -> Screen:
@@ -353,7 +360,7 @@ def open_link(request: Request, code: str, *, has_read: bool = False) -> Screen 
                 return _go_on(request, _taken(request, told))
             return views.invitation_arrivals(told, code)
     except Refusal as refusal:
-        return _above(request.house.home(request, None), refusal)
+        return _above(request.app.home(request, None), refusal)
 
 
 def _above(shown: Screen, refusal: Refusal) -> Screen:
@@ -371,21 +378,21 @@ def _good(request: Request, invitation: Invitation) -> views.Told:
     return told
 
 
-def show_link(request: Request, press: views.OfLink) -> Screen:
+def show_link(request: Request, callback: views.OfLink) -> Screen:
     """Show how a link stands now, or where somebody is without it."""
     if request.actor.person_id is None:
-        return request.house.home(request, None)
-    return open_link(request, press.code) or request.house.home(request, None)
+        return request.app.home(request, None)
+    return open_link(request, callback.code) or request.app.home(request, None)
 
 
-def accept(request: Request, press: callbacks.Accept | callbacks.AcceptAsAnother) -> Screen:
+def accept(request: Request, callback: callbacks.Accept | callbacks.AcceptAsAnother) -> Screen:
     """Let the invitation be theirs: the first one gets it."""
-    told = _of(request, press)
-    return _go_on(request, _taken(request, told, is_contact=isinstance(press, callbacks.Accept)))
+    told = _of(request, callback)
+    return _go_on(request, _taken(request, told, is_contact=isinstance(callback, callbacks.Accept)))
 
 
-def _of(request: Request, press: views.OfLink) -> views.Told:
-    invitation = request.store.invitations.find(press.code)
+def _of(request: Request, callback: views.OfLink) -> views.Told:
+    invitation = request.store.invitations.find(callback.code)
     if invitation is None:
         raise Refusal("press-out-of-date")
     return _good(request, invitation)
@@ -400,7 +407,7 @@ def _taken(request: Request, told: views.Told, *, is_contact: bool = True) -> vi
     taken = look_into(request, invitations.get(number))
     if taken.organisation is None:
         maker, said = request.store.people.get(taken.invitation.made_by), who_came(request, taken)
-        request.tell(maker, said, kind="organiser came", about=str(number), of=actor.id)
+        request.notify(maker, said, kind="organiser came", key=str(number), mentions_id=actor.id)
     return taken
 
 
@@ -414,7 +421,7 @@ def _go_on(request: Request, told: views.Told) -> Screen:
     answers = _known(request, told.contact)
     begun = rechecked(INVITED, started(INVITED, subject=number, answers=answers), now=now)
     if begun.step == REVIEW:
-        return submitted(request, request.house.forms[INVITED.name], begun)
+        return submitted(request, request.app.forms[INVITED.name], begun)
     recall_next_working_day(request, INVITED.name, number)
     return open_form(request, INVITED, subject=number, answers=begun.answers)
 
@@ -459,10 +466,10 @@ def submit(request: Request, draft: Draft) -> Screen:
     application = record(request, Kind.JOINING, p.inn, answers, organisation.id)
     maker, number = told.invitation.made_by, application.id
     proposal = propose(request, Act.MANDATE, organisation.id, application_id=number, by=maker)
-    request.enter("mandate proposed", application=number, organisation=organisation.id)
+    request.audit("mandate proposed", application=number, organisation=organisation.id)
     ask_seconds(request)
     said = views.vote_waits(organisation, at=effective_at(request, proposal))
-    return request.give_receipt(said, about=f"application:{number}")
+    return request.give_receipt(said, key=f"application:{number}")
 
 
 def _mine(request: Request, invitation_id: int) -> tuple[views.Told, Organisation]:
@@ -476,78 +483,84 @@ def _mine(request: Request, invitation_id: int) -> tuple[views.Told, Organisatio
     return told, told.organisation
 
 
-def ask_to_erase(request: Request, press: callbacks.AskToErase) -> Screen:
-    return views.sure_to_erase(_contact(request, press)[1], press.code)
+def ask_to_erase(request: Request, callback: callbacks.AskToErase) -> Screen:
+    return views.sure_to_erase(_contact(request, callback)[1], callback.code)
 
 
-def erase(request: Request, press: callbacks.Erase) -> Screen:
+def erase(request: Request, callback: callbacks.Erase) -> Screen:
     """Erase a contact who does not want to be known; that takes no consent."""
-    told, contact = _contact(request, press)
+    told, contact = _contact(request, callback)
     store, now = request.store, request.now
     store.people.erase(contact.person_id, now)
     about = {"person": contact.ref}
     link = store.journal.append("contact erased", by=contact.ref, about=about, now=now)
     maker = store.people.get(told.invitation.made_by)
-    request.tell(maker, views.contact_erased(told.name), kind="contact erased", about=link)
+    request.notify(maker, views.contact_erased(told.name), kind="contact erased", key=link)
     return views.erased()
 
 
-def _contact(request: Request, press: views.OfLink) -> tuple[views.Told, Representative]:
-    told = _of(request, press)
+def _contact(request: Request, callback: views.OfLink) -> tuple[views.Told, Representative]:
+    told = _of(request, callback)
     if told.contact is None:
         raise Refusal("invitation-contact-came")
     return told, told.contact
 
 
-def is_awaited(occasion: Occasion, _person_id: int, about: str) -> bool:
+def is_awaited(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether somebody who came to be an organiser still waits for a word."""
-    invitation = occasion.store.invitations.get(int(about))
-    return invitation.state(occasion.now) is State.TAKEN
+    invitation = context.store.invitations.get(int(key))
+    return invitation.state(context.now) is State.TAKEN
 
 
 FEATURE = Feature(
     routes=(
-        Route("start", start, Action.ENTER, fresh=come_in),
-        Route(callbacks.ChooseLanguage, choose_language, Action.ENTER),
-        Route(callbacks.Agree, agree, Action.ENTER, fresh=choose_language),
-        Route(callbacks.NotMe, say_not_me, Action.ENTER, fresh=choose_language),
-        Route(callbacks.Decline, decline, Action.ENTER, fresh=choose_language),
-        Route(callbacks.OpenInvitations, list_invitations, Action.ADMIT_REPRESENTATIVES),
-        Route(callbacks.Invite, invite, Action.ADMIT_REPRESENTATIVES, fresh=list_invitations),
-        Route(callbacks.OpenInvitation, open_one, Action.ADMIT_REPRESENTATIVES),
-        Route(callbacks.Revoke, revoke, Action.ADMIT_REPRESENTATIVES, fresh=open_one),
-        Route(callbacks.InviteAll, invite_all, Action.EXCLUDE, fresh=list_participants),
+        Route("start", start, Permission.ENTER, refresh=come_in),
+        Route(callbacks.ChooseLanguage, choose_language, Permission.ENTER),
+        Route(callbacks.Agree, agree, Permission.ENTER, refresh=choose_language),
+        Route(callbacks.NotMe, say_not_me, Permission.ENTER, refresh=choose_language),
+        Route(callbacks.Decline, decline, Permission.ENTER, refresh=choose_language),
+        Route(callbacks.OpenInvitations, list_invitations, Permission.ADMIT_REPRESENTATIVES),
+        Route(callbacks.Invite, invite, Permission.ADMIT_REPRESENTATIVES, refresh=list_invitations),
+        Route(callbacks.OpenInvitation, open_one, Permission.ADMIT_REPRESENTATIVES),
+        Route(callbacks.Revoke, revoke, Permission.ADMIT_REPRESENTATIVES, refresh=open_one),
+        Route(callbacks.InviteAll, invite_all, Permission.EXCLUDE, refresh=list_participants),
         Route(
             callbacks.InviteOrganiser,
             invite_organiser,
-            Action.MANAGE_ORGANISERS,
-            fresh=list_organisers,
+            Permission.MANAGE_ORGANISERS,
+            refresh=list_organisers,
         ),
         Route(
-            callbacks.ConfirmOrganiser, confirm_organiser, Action.MANAGE_ORGANISERS, fresh=open_one
+            callbacks.ConfirmOrganiser,
+            confirm_organiser,
+            Permission.MANAGE_ORGANISERS,
+            refresh=open_one,
         ),
         Route(
-            callbacks.DeclineOrganiser, decline_organiser, Action.MANAGE_ORGANISERS, fresh=open_one
+            callbacks.DeclineOrganiser,
+            decline_organiser,
+            Permission.MANAGE_ORGANISERS,
+            refresh=open_one,
         ),
-        Route(callbacks.Accept, accept, Action.USE_OWN_DATA, fresh=show_link),
-        Route(callbacks.AcceptAsAnother, accept, Action.USE_OWN_DATA, fresh=show_link),
-        Route(callbacks.AskToErase, ask_to_erase, Action.ENTER, fresh=show_link),
-        Route(callbacks.Erase, erase, Action.ENTER, fresh=show_link),
+        Route(callbacks.Accept, accept, Permission.USE_OWN_DATA, refresh=show_link),
+        Route(callbacks.AcceptAsAnother, accept, Permission.USE_OWN_DATA, refresh=show_link),
+        Route(callbacks.AskToErase, ask_to_erase, Permission.ENTER, refresh=show_link),
+        Route(callbacks.Erase, erase, Permission.ENTER, refresh=show_link),
     ),
     tasks=(list_to_confirm,),
     personal_data=(list_own,),
     forms=(
         FormRoute(
             INVITED,
-            Action.USE_OWN_DATA,
+            Permission.USE_OWN_DATA,
             submit,
-            lambda request, _subject: request.house.home(request, None),
-            allows=_mine,
+            lambda request, _subject: request.app.home(request, None),
+            precondition=_mine,
         ),
     ),
     before_send={
         "organiser came": is_awaited,
-        "invitation accepted": always,
-        "contact erased": always,
+        "invitation accepted": always_send,
+        "contact erased": always_send,
     },
 )

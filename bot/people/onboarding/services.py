@@ -17,17 +17,17 @@ from bot.people.privacy.rules import Identity
 from bot.people.second_approval.rules import Act
 from bot.people.second_approval.services import effective_at
 from bot.people.staff.rules import new_code
-from bot.ui.request import Occasion, Request
+from bot.ui.request import Context, Request
 from bot.ui.screen import Markup, Screen
 
 
-def look_into(occasion: Occasion, invitation: Invitation) -> views.Told:
+def look_into(context: Context, invitation: Invitation) -> views.Told:
     """Return an invitation with the names of all concerned."""
-    store, where, number = occasion.store, invitation.organisation_id, invitation.contact_id
+    store, where, number = context.store, invitation.organisation_id, invitation.contact_id
     team = store.organisations.list_representatives(where) if where and number else []
     return views.Told(
         invitation,
-        invitation.state(occasion.now),
+        invitation.state(context.now),
         store.organisations.get(where) if where else None,
         maker=store.people.get(invitation.made_by).name,
         contact=next((one for one in contacts_of(team) if one.id == number), None),
@@ -35,10 +35,10 @@ def look_into(occasion: Occasion, invitation: Invitation) -> views.Told:
     )
 
 
-def who_came(occasion: Occasion, told: views.Told) -> Screen:
+def who_came(context: Context, told: views.Told) -> Screen:
     """Ask whether the right one has come; their account tells more than the name in it."""
-    person = occasion.store.people.get(told.invitation.taken_by or 0)
-    known = occasion.store.people.list_identities(person.id)
+    person = context.store.people.get(told.invitation.taken_by or 0)
+    known = context.store.people.list_identities(person.id)
     return views.came(told, Markup(", ".join(_account(one, person.name) for one in known)))
 
 
@@ -49,21 +49,21 @@ def _account(identity: Identity, name: str) -> str:
 
 
 def make_link(
-    occasion: Occasion, organisation_id: int | None, contact: Representative | None = None
+    context: Context, organisation_id: int | None, contact: Representative | None = None
 ) -> tuple[views.Told, str]:
     """Make a link for one person; only whoever sees this answer knows its address."""
     code = new_code()
-    made = occasion.store.invitations.make(
+    made = context.store.invitations.make(
         code,
-        by=occasion.doer,
-        now=occasion.now,
+        by=context.actor_id,
+        now=context.now,
         organisation_id=organisation_id,
         contact_id=contact.id if contact else None,
     )
-    house, told = occasion.house, look_into(occasion, made)
-    has_choice = {TELEGRAM, EMAIL} <= set(house.doors)
-    page = house.page_with(code) if has_choice else ""
-    return replace(told, page=page), house.link_with(code)
+    app_context, told = context.app, look_into(context, made)
+    has_choice = {TELEGRAM, EMAIL} <= set(app_context.channels)
+    page = app_context.page_with(code) if has_choice else ""
+    return replace(told, page=page), app_context.link_with(code)
 
 
 def seat_first(
@@ -77,15 +77,15 @@ def seat_first(
     about, maker = f"invitation:{number}", store.people.get(told.invitation.made_by)
     let_act(request, actor.id, answers, organisation, about=about, named_by=maker.id)
     store.people.rename(actor.id, answers["name"])
-    link = request.enter(
+    link = request.audit(
         "representative invited", invitation=number, organisation=organisation.id, person=actor.ref
     )
     said = views.came_arrivals(organisation, answers)
-    request.tell(maker, said, kind="invitation accepted", about=link, of=actor.id)
+    request.notify(maker, said, kind="invitation accepted", key=link, mentions_id=actor.id)
     if is_contact(answers):
-        return request.give_receipt(welcome_contact(organisation), about=link)
+        return request.give_receipt(welcome_contact(organisation), key=link)
     proposals = store.proposals.list_about(organisation.id)
     votes = [effective_at(request, one) for one in proposals if one.act is Act.VOTE]
     welcome = views.welcome(organisation, votes_from=next(iter(votes), None))
     said = with_what_awaits(request, organisation.id, welcome)
-    return request.give_receipt(said, about=link)
+    return request.give_receipt(said, key=link)

@@ -16,13 +16,13 @@ from bot.people.privacy.rules import CONSENT_VERSIONS
 from bot.people.second_approval.views import waits
 from bot.reports.qr import Ticket, picture, sheet
 from bot.reports.spreadsheet_writer import Cell, Table, workbook
-from bot.ui.app_context import House
-from bot.ui.callbacks import Press
-from bot.ui.feature import DeskRow
+from bot.ui.app_context import AppContext
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Task
 from bot.ui.i18n import Language
 from bot.ui.pagination import Page, numbered
 from bot.ui.parsing.contacts import shown_phone
-from bot.ui.screen import Button, Drawing, Markup, Screen, Tappable, Text, pages, screen
+from bot.ui.screen import Button, LazyFile, Markup, Screen, Tappable, Text, pages, screen
 from bot.ui.sharing import letter_button
 
 NO_CODE = "-"
@@ -34,22 +34,22 @@ COLUMNS = ("organisation", "contact", "phone", "email", "link", "letter")
 OfLink = callbacks.Accept | callbacks.AcceptAsAnother | callbacks.AskToErase | callbacks.Erase
 
 
-def greeting(house: House, door: str, language: Language, code: str) -> Screen:
+def greeting(app_context: AppContext, door: str, language: Language, code: str) -> Screen:
     """Say what people get here, and ask for their consent; the other language is a button."""
-    shown = consent(house, door, language, code)
-    hello = Text.of("entrance-greeting", cluster=house.cluster_name)
+    shown = consent(app_context, door, language, code)
+    hello = Text.of("entrance-greeting", cluster=app_context.cluster_name)
     return replace(shown, paragraphs=(hello, *shown.paragraphs))
 
 
-def another_door(house: House, door: str, language: Language, name: str) -> Screen:
+def another_door(app_context: AppContext, door: str, language: Language, name: str) -> Screen:
     """Ask somebody known for their consent to a door that is new to them."""
-    shown = consent(house, door, language, "")
+    shown = consent(app_context, door, language, "")
     paragraphs = (Text.of("entrance-another", name=name), *shown.paragraphs)
     other = Button(Text.of("entrance-not-me", name=name), callbacks.NotMe(language))
     return replace(shown, paragraphs=paragraphs, buttons=(*shown.buttons, (other,)))
 
 
-def consent(house: House, door: str, language: Language, code: str) -> Screen:
+def consent(app_context: AppContext, door: str, language: Language, code: str) -> Screen:
     """Sum the consent up above its whole text, which is folded."""
     agree = Button(Text("consent-agree"), callbacks.Agree(language, code))
     decline = Button(Text("consent-refuse"), callbacks.Decline(language, code))
@@ -58,31 +58,31 @@ def consent(house: House, door: str, language: Language, code: str) -> Screen:
         for each in Language
         if each is not language
     )
-    whole = Text.of("consent-whole", text=consent_text(house, door))
+    whole = Text.of("consent-whole", text=consent_text(app_context, door))
     said = (Text("consent-summary"), whole)
     return Screen(said, ((agree, decline), others), language=language)
 
 
-def before_writing(house: House, door: str, language: Language) -> Screen:
+def before_writing(app_context: AppContext, door: str, language: Language) -> Screen:
     """Answer a stranger who writes: whom they can ask now, and the consent that opens the bot.
 
     The consent comes whole: nothing is known of a stranger, not even whether they have read it.
     """
-    shown = consent(house, door, language, "")
-    operator = {"operator": house.operator_name, "address": house.operator_address}
+    shown = consent(app_context, door, language, "")
+    operator = {"operator": app_context.operator_name, "address": app_context.operator_address}
     is_known = all(operator.values())
     otherwise = [Text("entrance-write-to-operator", operator)] if is_known else []
     said = (Text("entrance-before-writing"), *otherwise, *shown.paragraphs)
     return replace(shown, paragraphs=said)
 
 
-def consent_text(house: House, door: str) -> Text:
+def consent_text(app_context: AppContext, door: str) -> Text:
     """Return the text whose fingerprint is kept with the consent; it names this door alone."""
     return Text.of(
         "consent-text",
-        operator=house.operator_name,
-        address=house.operator_address,
-        cluster=house.cluster_name,
+        operator=app_context.operator_name,
+        address=app_context.operator_address,
+        cluster=app_context.cluster_name,
         version=CONSENT_VERSIONS[door],
         door=door,
     )
@@ -139,7 +139,7 @@ def invitations(
     shown: Sequence[Told],
     page: Page,
     *,
-    back: Press,
+    back: Callback,
 ) -> Screen:
     """List the links of an organisation; a contact who has not come yet has a button."""
     where = organisation.id
@@ -160,8 +160,8 @@ def _numbered(
 ) -> tuple[list[Text], Sequence[Sequence[Button]]]:
     if not shown:
         return [], []
-    presses = [callbacks.OpenInvitation(one.invitation.id) for one in shown]
-    said, rows = numbered([*map(line, shown)], presses, first=first)
+    callbacks_ = [callbacks.OpenInvitation(one.invitation.id) for one in shown]
+    said, rows = numbered([*map(line, shown)], callbacks_, first=first)
     return [said], rows
 
 
@@ -203,18 +203,20 @@ def link(told: Told, address: str, *, cluster: str) -> Screen:
     key = "invitation-words" if told.organisation else "invitation-words-organiser"
     invited = Text(key, {**values, "name": told.name} if told.organisation else values)
     way = Text("invitation-link", {"link": Tappable(address), "until": values["until"]})
-    code = Drawing("invitation.png", partial(picture, address))
-    return Screen((invited, way, *_other_way(told)), paper=code, alert=Text("invitation-forward"))
+    code = LazyFile("invitation.png", partial(picture, address))
+    return Screen((invited, way, *_other_way(told)), file=code, alert=Text("invitation-forward"))
 
 
-def link_by_page(told: Told, address: str, *, house: House, language: Language) -> Screen:
+def link_by_page(
+    told: Told, address: str, *, app_context: AppContext, language: Language
+) -> Screen:
     """Give a link to whoever comes by e-mail: it leads to the page, and a letter is written."""
-    page, say = told.page or address, partial(house.voice.texts.plain, language=language)
-    shown = link(replace(told, page=""), page, cluster=house.cluster_name)
+    page, say = told.page or address, partial(app_context.renderer.texts.plain, language=language)
+    shown = link(replace(told, page=""), page, cluster=app_context.cluster_name)
     to = told.contact.email if told.contact else ""
     body = "\n\n".join(map(say, shown.paragraphs))
     letter = letter_button(
-        Text("invitation-by-letter"), subject=house.cluster_name, body=body, to=to
+        Text("invitation-by-letter"), subject=app_context.cluster_name, body=body, to=to
     )
     return replace(shown, alert=Text("invitation-send"), buttons=((letter,), (menu_button(),)))
 
@@ -225,20 +227,26 @@ def _other_way(told: Told) -> list[Text]:
 
 
 def all_links(
-    made: Sequence[tuple[Told, str]], *, house: House, language: Language, now: datetime
+    made: Sequence[tuple[Told, str]], *, app_context: AppContext, language: Language, now: datetime
 ) -> Screen:
     """Give many links: a table with a letter for each, and sheets with their codes to print."""
-    say, cluster = partial(house.voice.texts.plain, language=language), house.cluster_name
-    words = {"cluster": cluster, "bot": house.identity.username and f"@{house.identity.username}"}
+    say, cluster = (
+        partial(app_context.renderer.texts.plain, language=language),
+        app_context.cluster_name,
+    )
+    words = {
+        "cluster": cluster,
+        "bot": app_context.identity.username and f"@{app_context.identity.username}",
+    }
     title, until = say(Text("invitation-all-title")), made[0][0].invitation.expires_at
     head = tuple(say(Text(f"invitation-column-{name}")) for name in COLUMNS)
     rows = tuple(_row(told, address, words, say=say) for told, address in made)
-    table = Drawing("invitations.xlsx", partial(workbook, Table(title, head, rows, now)))
+    table = LazyFile("invitations.xlsx", partial(workbook, Table(title, head, rows, now)))
     tickets = [Ticket(a, told.name, told.contact.name if told.contact else "") for told, a in made]
     codes = partial(sheet, f"{cluster}: {title}", tickets, language=language)
     text = Text.of("invitation-all-made", count=len(made), until=until)
     return Screen(
-        (text,), ((menu_button(),),), paper=Drawing("invitations.html", codes, first=table)
+        (text,), ((menu_button(),),), file=LazyFile("invitations.html", codes, first=table)
     )
 
 
@@ -290,11 +298,11 @@ def own(told: Told) -> Text:
     return Text.of("kept-invitation", name=told.name or told.maker, what=line(told))
 
 
-def desk_row(told: Told) -> DeskRow:
+def desk_row(told: Told) -> Task:
     """Return the row of the desk for organisers: somebody waits to become one."""
     text = Text.of("desk-organiser-came", name=told.taker)
-    press = callbacks.OpenInvitation(told.invitation.id)
-    return DeskRow(None, text, Button(Text("desk-open-organiser"), press))
+    callback = callbacks.OpenInvitation(told.invitation.id)
+    return Task(None, text, Button(Text("desk-open-organiser"), callback))
 
 
 def greeting_arrivals(told: Told, shown: Screen, code: str) -> Screen:

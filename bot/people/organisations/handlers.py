@@ -27,23 +27,23 @@ from bot.people.organisations.rules import (
 from bot.people.powers_of_attorney.views import state_button
 from bot.people.second_approval.rules import Act
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.feature import (
     Command,
-    DeskRow,
     Feature,
     FormRoute,
-    Kept,
     MenuEntry,
+    PersonalData,
     Route,
-    always,
-    subject_of,
+    Task,
+    always_send,
+    id_from_key,
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import ask, open_form
 from bot.ui.parsing.identifiers import check_ogrn_fits
-from bot.ui.permissions import Action, Role
-from bot.ui.request import Addressee, Occasion, Request
+from bot.ui.permissions import Permission, Role
+from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Screen, Text
 
 REMEMBERED = 10
@@ -52,7 +52,7 @@ REMEMBERED = 10
 OnOne = callbacks.OpenAmendment | callbacks.AcceptAmendments | callbacks.Refuse
 
 
-def open_mine(request: Request, _trigger: Press | Command) -> Screen:
+def open_mine(request: Request, _trigger: Callback | Command) -> Screen:
     """Show my organisation, or to an applicant how the application stands."""
     organisations = request.store.organisations.list_of(request.actor.id)
     if len(organisations) > 1:
@@ -65,36 +65,36 @@ def open_mine(request: Request, _trigger: Press | Command) -> Screen:
     return my_application(application)
 
 
-def open_card(request: Request, press: callbacks.OpenCard | callbacks.TellNeeds) -> Screen:
-    return _card(request, _mine(request, press.organisation_id))
+def open_card(request: Request, callback: callbacks.OpenCard | callbacks.TellNeeds) -> Screen:
+    return _card(request, _mine(request, callback.organisation_id))
 
 
 def open_representatives(
     request: Request,
-    press: callbacks.OpenRepresentatives | callbacks.AskToHandOver | callbacks.HandOver,
+    callback: callbacks.OpenRepresentatives | callbacks.AskToHandOver | callbacks.HandOver,
 ) -> Screen:
-    organisation = _mine(request, press.organisation_id)
+    organisation = _mine(request, callback.organisation_id)
     found = request.store.organisations.list_representatives(organisation.id)
     return views.representatives(organisation, found, today=request.today)
 
 
-def open_history(request: Request, press: callbacks.OpenHistory) -> Screen:
+def open_history(request: Request, callback: callbacks.OpenHistory) -> Screen:
     """Show what became of an organisation and what it did, with the numbers of receipts."""
-    organisation = _mine(request, press.organisation_id)
+    organisation = _mine(request, callback.organisation_id)
     turns = rules.turns_of(
         request.store.organisations.list_changes(organisation.id), votes=organisation.votes
     )
     changes = [views.change(one, turn) for one, turn in turns]
     acts = (
         act
-        for remember in request.house.features.history
+        for remember in request.app.features.history
         for act in remember(request, organisation.id)
     )
     return views.history(organisation, sorted([*acts, *changes], key=lambda event: event[0]))
 
 
-def tell_needs(request: Request, press: callbacks.TellNeeds) -> Screen:
-    organisation = _mine(request, press.organisation_id)
+def tell_needs(request: Request, callback: callbacks.TellNeeds) -> Screen:
+    organisation = _mine(request, callback.organisation_id)
     now = organisation.particulars.needs
     given = {"text": now} if now else None
     return open_form(request, NEEDS, subject=organisation.id, given=given)
@@ -158,18 +158,18 @@ def _mine(request: Request, organisation_id: int) -> Organisation:
 
 
 def colleague_of(
-    request: Request, press: callbacks.AskToHandOver | callbacks.HandOver
+    request: Request, callback: callbacks.AskToHandOver | callbacks.HandOver
 ) -> tuple[Organisation, Representative]:
     """Return an organisation and the colleague who may get its vote from this person."""
-    organisation = _mine(request, press.organisation_id)
+    organisation = _mine(request, callback.organisation_id)
     found = request.store.organisations.list_representatives(organisation.id)
     colleague = rules.check_may_hand_over(
-        found, from_person=request.actor.id, to=press.representative_id
+        found, from_person=request.actor.id, to=callback.representative_id
     )
     return organisation, colleague
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     """Return for which organisations the person acts, with what they told of themselves."""
     store = request.store.organisations
     acts = [
@@ -178,20 +178,20 @@ def list_own(request: Request) -> Kept:
         for representative in store.list_representatives(organisation.id)
         if representative.person_id == request.actor.id
     ]
-    return Kept("kept-organisations", acts)
+    return PersonalData("kept-organisations", acts)
 
 
-def correct_card(request: Request, press: callbacks.CorrectCard) -> Screen:
+def correct_card(request: Request, callback: callbacks.CorrectCard) -> Screen:
     """Ask which line of the card is wrong."""
-    is_over = _is_over(request, press.organisation_id)
-    organisation = request.store.organisations.get(press.organisation_id)
+    is_over = _is_over(request, callback.organisation_id)
+    organisation = request.store.organisations.get(callback.organisation_id)
     return views.lines_of(organisation, is_over=is_over)
 
 
-def correct_line(request: Request, press: callbacks.CorrectLine) -> Screen:
+def correct_line(request: Request, callback: callbacks.CorrectLine) -> Screen:
     """Ask for one line below what it says now."""
-    _is_over(request, press.organisation_id)
-    organisation, field = request.store.organisations.get(press.organisation_id), press.field
+    _is_over(request, callback.organisation_id)
+    organisation, field = request.store.organisations.get(callback.organisation_id), callback.field
     if field in CHOICES:
         return views.choices_of(organisation, field, CHOICES[field])
     now = value_of(organisation.particulars, field)
@@ -266,11 +266,11 @@ def submit_correction(request: Request, draft: Draft) -> Screen:
     return _correct(request, line.id, Field(line.of), draft.answers["text"])
 
 
-def set_line(request: Request, press: callbacks.SetLine) -> Screen:
+def set_line(request: Request, callback: callbacks.SetLine) -> Screen:
     """Take a value from its button; what is written comes as a message."""
-    if press.field not in CHOICES:
+    if callback.field not in CHOICES:
         raise Refusal("form-choose-button")
-    return _correct(request, press.organisation_id, press.field, press.value)
+    return _correct(request, callback.organisation_id, callback.field, callback.value)
 
 
 def _correct(request: Request, organisation_id: int, field: Field, text: str) -> Screen:
@@ -289,7 +289,7 @@ def _correct(request: Request, organisation_id: int, field: Field, text: str) ->
     return _count_at_once(request, organisation, amendment, is_over=is_over)
 
 
-def _deciders(request: Request, organisation_id: int) -> list[Addressee]:
+def _deciders(request: Request, organisation_id: int) -> list[Recipient]:
     """Return the organisers who may check what an organisation says of itself: not its own."""
     team = request.store.organisations.list_representatives(organisation_id)
     own = {one.person_id for one in team}
@@ -300,15 +300,15 @@ def _ask(
     request: Request,
     organisation: Organisation,
     amendment: Amendment,
-    deciders: list[Addressee],
+    deciders: list[Recipient],
 ) -> Screen:
     """Bring the difference to the organisers; the old value stands until one of them accepts."""
     asked = views.card_amendments(organisation, amendment)
     shown = replace(asked, live=callbacks.OpenAmendment(amendment.id))
     about = str(amendment.id)
-    request.tell_all(deciders, shown, kind="amendment", about=about, of=request.actor.id)
-    link = request.enter("correction asked", organisation=organisation.id, amendment=amendment.id)
-    return request.give_receipt(views.sent(organisation, amendment), about=link)
+    request.notify_all(deciders, shown, kind="amendment", key=about, mentions_id=request.actor.id)
+    link = request.audit("correction asked", organisation=organisation.id, amendment=amendment.id)
+    return request.give_receipt(views.sent(organisation, amendment), key=link)
 
 
 def _count_at_once(
@@ -317,16 +317,16 @@ def _count_at_once(
     link = _write(request, organisation, amendment)
     if is_over:
         told = views.done_by_organiser(organisation, amendment)
-        request.tell_representatives(organisation.id, told, kind="card corrected", about=link)
+        request.notify_representatives(organisation.id, told, kind="card corrected", key=link)
     said = views.done(request.store.organisations.get(organisation.id), amendment)
     return views.with_way_back(
         _above(said, show_card_amendments(request, organisation.id)), amendment
     )
 
 
-def put_back(request: Request, press: callbacks.PutBack) -> Screen:
+def put_back(request: Request, callback: callbacks.PutBack) -> Screen:
     """Undo a correction, unless the line was corrected again since."""
-    amendment = request.store.amendments.get(press.amendment_id)
+    amendment = request.store.amendments.get(callback.amendment_id)
     organisation = request.store.organisations.get(amendment.organisation_id)
     _is_over(request, organisation.id)
     if value_of(organisation.particulars, amendment.field) != amendment.becomes:
@@ -343,15 +343,15 @@ def _write(request: Request, organisation: Organisation, amendment: Amendment) -
     if not settled:
         rules.check_is_open(request.store.amendments.get(amendment.id))
     request.store.organisations.correct(organisation.id, after)
-    return request.enter("card corrected", organisation=organisation.id, amendment=amendment.id)
+    return request.audit("card corrected", organisation=organisation.id, amendment=amendment.id)
 
 
 def _above(said: Text, shown: Screen) -> Screen:
     return replace(shown, paragraphs=(said, *shown.paragraphs))
 
 
-def open_amendment(request: Request, press: OnOne) -> Screen:
-    return show_amendment(request, press.amendment_id)
+def open_amendment(request: Request, callback: OnOne) -> Screen:
+    return show_amendment(request, callback.amendment_id)
 
 
 def show_amendment(request: Request, amendment_id: int) -> Screen:
@@ -361,22 +361,22 @@ def show_amendment(request: Request, amendment_id: int) -> Screen:
     )
 
 
-def accept(request: Request, press: callbacks.AcceptAmendments) -> Screen:
+def accept(request: Request, callback: callbacks.AcceptAmendments) -> Screen:
     """Let the card say what its people want; they are told."""
-    amendment = _to_settle(request, press.amendment_id)
+    amendment = _to_settle(request, callback.amendment_id)
     organisation = request.store.organisations.get(amendment.organisation_id)
     rules.check_still_fits(amendment, organisation.particulars)
     if amendment.field is Field.INN:
         _check_inn_is_free(request, organisation.id, amendment.becomes)
     link = _write(request, organisation, amendment)
-    request.renew(callbacks.OpenAmendment(amendment.id))
+    request.refresh_live_cards(callbacks.OpenAmendment(amendment.id))
     told = views.accepted(request.store.organisations.get(organisation.id), amendment)
-    request.tell_representatives(organisation.id, told, kind="amendment settled", about=link)
+    request.notify_representatives(organisation.id, told, kind="amendment settled", key=link)
     return show_amendment(request, amendment.id)
 
 
-def ask_why(request: Request, press: callbacks.Refuse) -> Screen:
-    return open_form(request, REFUSAL, subject=_to_settle(request, press.amendment_id).id)
+def ask_why(request: Request, callback: callbacks.Refuse) -> Screen:
+    return open_form(request, REFUSAL, subject=_to_settle(request, callback.amendment_id).id)
 
 
 def refuse(request: Request, draft: Draft) -> Screen:
@@ -386,11 +386,11 @@ def refuse(request: Request, draft: Draft) -> Screen:
     store.amendments.settle(amendment.id, is_accepted=False, by=by, now=request.now, reason=reason)
     settled = store.amendments.get(amendment.id)
     where = settled.organisation_id
-    request.renew(callbacks.OpenAmendment(amendment.id))
-    link = request.enter("correction refused", organisation=where, amendment=amendment.id)
+    request.refresh_live_cards(callbacks.OpenAmendment(amendment.id))
+    link = request.audit("correction refused", organisation=where, amendment=amendment.id)
     told = views.refused(store.organisations.get(where), settled)
     author = store.people.get(settled.proposed_by)
-    request.tell(author, told, kind="amendment settled", about=link)
+    request.notify(author, told, kind="amendment settled", key=link)
     return show_amendment(request, amendment.id)
 
 
@@ -403,13 +403,13 @@ def _to_settle(request: Request, amendment_id: int) -> Amendment:
     return amendment
 
 
-def is_open(occasion: Occasion, _person_id: int, about: str) -> bool:
-    return occasion.store.amendments.get(subject_of(about)).settled_at is None
+def is_open(context: Context, _person_id: int, key: str) -> bool:
+    return context.store.amendments.get(id_from_key(key)).settled_at is None
 
 
-def list_to_check(request: Request) -> list[DeskRow]:
+def list_to_check(request: Request) -> list[Task]:
     """Return the corrections that wait for this organiser."""
-    if not request.may(Action.EXCLUDE):
+    if not request.may(Permission.EXCLUDE):
         return []
     get, mine = request.store.organisations.get, request.store.organisations.list_of
     own = {organisation.id for organisation in mine(request.actor.id)}
@@ -425,51 +425,59 @@ def remember(request: Request, organisation_id: int) -> list[tuple[datetime, Tex
     return [views.remembered(each) for each in found[-REMEMBERED:]]
 
 
-def list_own_amendments(request: Request) -> Kept:
+def list_own_amendments(request: Request) -> PersonalData:
     found = request.store.amendments.list_by(request.actor.id)
-    return Kept("kept-amendments", [views.own_amendments(each) for each in found])
+    return PersonalData("kept-amendments", [views.own_amendments(each) for each in found])
 
 
-_MAY, _CHECKS = Action.CORRECT_CARDS, {"text": check_value}
+_MAY, _CHECKS = Permission.CORRECT_CARDS, {"text": check_value}
 
 
 FEATURE = Feature(
     routes=(
-        Route("organisation", open_mine, Action.SEE_OWN_ORGANISATION),
-        Route(callbacks.OpenMine, open_mine, Action.SEE_OWN_ORGANISATION),
-        Route(callbacks.OpenCard, open_card, Action.SEE_OWN_ORGANISATION, fresh=open_mine),
+        Route("organisation", open_mine, Permission.SEE_OWN_ORGANISATION),
+        Route(callbacks.OpenMine, open_mine, Permission.SEE_OWN_ORGANISATION),
+        Route(callbacks.OpenCard, open_card, Permission.SEE_OWN_ORGANISATION, refresh=open_mine),
         Route(
             callbacks.OpenRepresentatives,
             open_representatives,
-            Action.SEE_OWN_ORGANISATION,
-            fresh=open_mine,
+            Permission.SEE_OWN_ORGANISATION,
+            refresh=open_mine,
         ),
-        Route(callbacks.OpenHistory, open_history, Action.SEE_OWN_ORGANISATION, fresh=open_mine),
-        Route(callbacks.TellNeeds, tell_needs, Action.SEE_OWN_ORGANISATION, fresh=open_card),
-        Route(callbacks.CorrectCard, correct_card, _MAY),
-        Route(callbacks.CorrectLine, correct_line, _MAY, fresh=correct_card),
-        Route(callbacks.SetLine, set_line, _MAY, fresh=correct_card),
-        Route(callbacks.PutBack, put_back, _MAY, begins=True),
-        Route(callbacks.OpenAmendment, open_amendment, Action.EXCLUDE),
         Route(
-            callbacks.AcceptAmendments, accept, Action.EXCLUDE, fresh=open_amendment, renews=True
+            callbacks.OpenHistory, open_history, Permission.SEE_OWN_ORGANISATION, refresh=open_mine
         ),
-        Route(callbacks.Refuse, ask_why, Action.EXCLUDE, fresh=open_amendment),
+        Route(callbacks.TellNeeds, tell_needs, Permission.SEE_OWN_ORGANISATION, refresh=open_card),
+        Route(callbacks.CorrectCard, correct_card, _MAY),
+        Route(callbacks.CorrectLine, correct_line, _MAY, refresh=correct_card),
+        Route(callbacks.SetLine, set_line, _MAY, refresh=correct_card),
+        Route(callbacks.PutBack, put_back, _MAY, has_side_effects=True),
+        Route(callbacks.OpenAmendment, open_amendment, Permission.EXCLUDE),
+        Route(
+            callbacks.AcceptAmendments,
+            accept,
+            Permission.EXCLUDE,
+            refresh=open_amendment,
+            edit_in_place=True,
+        ),
+        Route(callbacks.Refuse, ask_why, Permission.EXCLUDE, refresh=open_amendment),
     ),
     forms=(
-        FormRoute(NEEDS, Action.SEE_OWN_ORGANISATION, submit_needs, show_card),
+        FormRoute(NEEDS, Permission.SEE_OWN_ORGANISATION, submit_needs, show_card),
         *(
-            FormRoute(form, _MAY, submit_correction, show_line, _CHECKS, allows=_allows)
+            FormRoute(form, _MAY, submit_correction, show_line, _CHECKS, precondition=_allows)
             for form in FORMS
         ),
-        FormRoute(REFUSAL, Action.EXCLUDE, refuse, show_amendment, allows=_to_settle),
+        FormRoute(REFUSAL, Permission.EXCLUDE, refuse, show_amendment, precondition=_to_settle),
     ),
-    menu=(MenuEntry("menu-organisation", callbacks.OpenMine(), Action.SEE_OWN_ORGANISATION, 5),),
+    menu=(
+        MenuEntry("menu-organisation", callbacks.OpenMine(), Permission.SEE_OWN_ORGANISATION, 5),
+    ),
     before_send={
-        "vote handed over": always,
+        "vote handed over": always_send,
         "amendment": is_open,
-        "amendment settled": always,
-        "card corrected": always,
+        "amendment settled": always_send,
+        "card corrected": always_send,
     },
     personal_data=(list_own, list_own_amendments),
     tasks=(list_to_check,),

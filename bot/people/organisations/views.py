@@ -20,7 +20,7 @@ from bot.people.organisations.rules import (
     Representative,
     value_of,
 )
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.parsing.contacts import shown_phone
 from bot.ui.screen import Button, Screen, Tappable, Text, in_rows, screen
 
@@ -393,11 +393,11 @@ def remembered(amendment: Amendment) -> tuple[datetime, Text]:
     return at, Text.of("amendment-remembered", at=at, difference=said, name=by)
 
 
-def to_check(organisation: Organisation, amendment: Amendment) -> DeskRow:
+def to_check(organisation: Organisation, amendment: Amendment) -> Task:
     """Return the row of the desk of whoever may accept it."""
     name, label = organisation.particulars.short_name, label_of(amendment.field)
     text = Text.of("desk-amendment", name=name, label=label)
-    return DeskRow(
+    return Task(
         None, text, Button(Text("desk-amendment-open"), callbacks.OpenAmendment(amendment.id))
     )
 

@@ -23,19 +23,19 @@ from bot.people.powers_of_attorney.services import (
     warn_of_end,
 )
 from bot.refusal import Refusal
-from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, Route, always, subject_of
+from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.permissions import Action, Role
-from bot.ui.request import Addressee, Occasion, Request
+from bot.ui.permissions import Permission, Role
+from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Screen
 
 OnPower = callbacks.OpenPower | callbacks.AcceptPower | callbacks.RefusePower
 
 
-def state(request: Request, press: callbacks.StatePower) -> Screen:
+def state(request: Request, callback: callbacks.StatePower) -> Screen:
     """Ask by what right somebody acts; a deputy only for the new power of attorney."""
-    own = _own_at(request, press.organisation_id)
+    own = _own_at(request, callback.organisation_id)
     begun = request.store.drafts.find(request.actor.id, POWER.name, own.id)
     is_deputy = own.authority.basis is Basis.PROXY and begun is None
     answers = {"basis": str(Basis.PROXY)} if is_deputy else None
@@ -65,16 +65,16 @@ def submit(request: Request, draft: Draft) -> Screen:
     from_ = rules.holds_from(own, team, request.now)
     stated = authority_of(draft.answers)
     power = store.powers.state(own.id, stated, now=request.now, holds_from=from_)
-    link = request.enter("power stated", organisation=organisation.id, power=power.id)
+    link = request.audit("power stated", organisation=organisation.id, power=power.id)
     if from_ == request.now:
         begin(request, organisation, power, link)
     elif from_ is not None:
-        store.due_work.schedule(HOLDS, str(power.id), from_)
+        store.jobs.schedule(HOLDS, str(power.id), from_)
     _ask_to_check(request, organisation, own, power)
     said = views.sent(organisation, store.powers.get(power.id))
     if from_ == request.now:
         said = with_what_awaits(request, organisation.id, said)
-    return request.give_receipt(said, about=link)
+    return request.give_receipt(said, key=link)
 
 
 def _ask_to_check(
@@ -82,7 +82,7 @@ def _ask_to_check(
 ) -> None:
     team = request.store.organisations.list_representatives(organisation.id)
     organisers = {each.person_id for each in request.store.organisers.list_all()}
-    people: list[Addressee] = [*request.store.organisers.list_all(), *team]
+    people: list[Recipient] = [*request.store.organisers.list_all(), *team]
     checkers = {
         each.person_id: each
         for each in people
@@ -93,11 +93,11 @@ def _ask_to_check(
     shown = views.card(organisation, own, request.store.powers.get(power.id))
     asked = replace(shown, live=callbacks.OpenPower(power.id))
     about = str(power.id)
-    request.tell_all(checkers.values(), asked, kind="power", about=about, of=own.person_id)
+    request.notify_all(checkers.values(), asked, kind="power", key=about, mentions_id=own.person_id)
 
 
-def open_power(request: Request, press: OnPower) -> Screen:
-    return show_power(request, press.power_id)
+def open_power(request: Request, callback: OnPower) -> Screen:
+    return show_power(request, callback.power_id)
 
 
 def show_power(request: Request, power_id: int) -> Screen:
@@ -105,8 +105,8 @@ def show_power(request: Request, power_id: int) -> Screen:
     return views.card(request.store.organisations.get(holder.organisation_id), holder, power)
 
 
-def open_scan(request: Request, press: callbacks.OpenPowerScan) -> Screen:
-    power, _ = _to_see(request, press.power_id)
+def open_scan(request: Request, callback: callbacks.OpenPowerScan) -> Screen:
+    power, _ = _to_see(request, callback.power_id)
     if not power.stated.scan:
         raise Refusal("power-none")
     return views.scan(power)
@@ -123,13 +123,13 @@ def _to_see(request: Request, power_id: int) -> tuple[Power, Representative]:
     return power, holder
 
 
-def accept(request: Request, press: callbacks.AcceptPower) -> Screen:
+def accept(request: Request, callback: callbacks.AcceptPower) -> Screen:
     """Note that it was checked: by whom, and when."""
-    power, holder = _to_see(request, press.power_id)
+    power, holder = _to_see(request, callback.power_id)
     organisation = request.store.organisations.get(holder.organisation_id)
     link = _settle(request, power, organisation, is_accepted=True)
     follow(request, organisation, power, link)
-    request.tell(holder, views.accepted(organisation, power), kind="power checked", about=link)
+    request.notify(holder, views.accepted(organisation, power), kind="power checked", key=link)
     return show_power(request, power.id)
 
 
@@ -144,13 +144,13 @@ def _settle(
     rules.check_is_open(power)
     by, settle = request.actor.id, request.store.powers.settle
     settle(power, is_accepted=is_accepted, by=by, now=request.now, reason=reason)
-    request.renew(callbacks.OpenPower(power.id))
+    request.refresh_live_cards(callbacks.OpenPower(power.id))
     act = "power checked" if is_accepted else "power refused"
-    return request.enter(act, organisation=organisation.id, power=power.id)
+    return request.audit(act, organisation=organisation.id, power=power.id)
 
 
-def ask_why(request: Request, press: callbacks.RefusePower) -> Screen:
-    return open_form(request, REFUSAL, subject=_open(request, press.power_id).id)
+def ask_why(request: Request, callback: callbacks.RefusePower) -> Screen:
+    return open_form(request, REFUSAL, subject=_open(request, callback.power_id).id)
 
 
 def _open(request: Request, power_id: int) -> Power:
@@ -166,11 +166,11 @@ def refuse(request: Request, draft: Draft) -> Screen:
     link = _settle(request, power, organisation, is_accepted=False, reason=draft.answers["text"])
     follow(request, organisation, power, link)
     told = views.refused(organisation, request.store.powers.get(power.id))
-    request.tell(holder, told, kind="power checked", about=link)
+    request.notify(holder, told, kind="power checked", key=link)
     return show_power(request, power.id)
 
 
-def open_ending(request: Request, _press: callbacks.OpenEnding) -> Screen:
+def open_ending(request: Request, _callback: callbacks.OpenEnding) -> Screen:
     """List whose power of attorney has run out or will soon."""
     get, holder = request.store.organisations.get, request.store.mandates.get_holder
     ids = request.store.powers.list_ending(request.today + rules.WARNED_BEFORE)
@@ -181,12 +181,12 @@ def open_ending(request: Request, _press: callbacks.OpenEnding) -> Screen:
 _MOST = 24
 
 
-def list_waiting(request: Request) -> list[DeskRow]:
+def list_waiting(request: Request) -> list[Task]:
     """Return what a person has to bring, and what waits for their check."""
     return [*_own_rows(request), *_rows_to_check(request), *_rows_of_organisers(request)]
 
 
-def _own_rows(request: Request) -> list[DeskRow]:
+def _own_rows(request: Request) -> list[Task]:
     rows = []
     for organisation in request.store.organisations.list_of(request.actor.id):
         own = _own_at(request, organisation.id)
@@ -195,13 +195,13 @@ def _own_rows(request: Request) -> list[DeskRow]:
         if own.authority.basis is Basis.CONTACT:
             rows.append(views.own_missing(organisation))
         elif rules.is_ending(own.authority, request.today) and own.authority.valid_until:
-            zone = request.house.zone
+            zone = request.app.zone
             until = datetime.combine(own.authority.valid_until, time(23, 59), tzinfo=zone)
             rows.append(views.own_ending(organisation, until))
     return rows
 
 
-def _rows_to_check(request: Request) -> list[DeskRow]:
+def _rows_to_check(request: Request) -> list[Task]:
     rows = []
     for power in request.store.powers.list_open():
         holder = request.store.mandates.get_holder(power.representative_id)
@@ -212,52 +212,54 @@ def _rows_to_check(request: Request) -> list[DeskRow]:
     return rows
 
 
-def _rows_of_organisers(request: Request) -> list[DeskRow]:
-    if not request.may(Action.EXCLUDE):
+def _rows_of_organisers(request: Request) -> list[Task]:
+    if not request.may(Permission.EXCLUDE):
         return []
     many = len(request.store.powers.list_ending(request.today + rules.WARNED_BEFORE))
     return [views.some_end(many)] if many else []
 
 
-def is_unchecked(occasion: Occasion, _person_id: int, about: str) -> bool:
-    return occasion.store.powers.get(subject_of(about)).settled_at is None
+def is_unchecked(context: Context, _person_id: int, key: str) -> bool:
+    return context.store.powers.get(id_from_key(key)).settled_at is None
 
 
 def show_mine(request: Request, _representative_id: int) -> Screen:
     return open_mine(request, callbacks.OpenMine())
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     found = request.store.powers.list_of(request.actor.id)
-    return Kept("kept-powers", [views.own(each) for each in found])
+    return PersonalData("kept-powers", [views.own(each) for each in found])
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.StatePower, state, Action.SEE_OWN_ORGANISATION, begins=True),
-        Route(callbacks.OpenPower, open_power, Action.ADMIT_REPRESENTATIVES),
-        Route(callbacks.OpenPowerScan, open_scan, Action.ADMIT_REPRESENTATIVES),
+        Route(callbacks.StatePower, state, Permission.SEE_OWN_ORGANISATION, has_side_effects=True),
+        Route(callbacks.OpenPower, open_power, Permission.ADMIT_REPRESENTATIVES),
+        Route(callbacks.OpenPowerScan, open_scan, Permission.ADMIT_REPRESENTATIVES),
         Route(
             callbacks.AcceptPower,
             accept,
-            Action.ADMIT_REPRESENTATIVES,
-            fresh=open_power,
-            renews=True,
+            Permission.ADMIT_REPRESENTATIVES,
+            refresh=open_power,
+            edit_in_place=True,
         ),
-        Route(callbacks.RefusePower, ask_why, Action.ADMIT_REPRESENTATIVES, fresh=open_power),
-        Route(callbacks.OpenEnding, open_ending, Action.EXCLUDE),
+        Route(callbacks.RefusePower, ask_why, Permission.ADMIT_REPRESENTATIVES, refresh=open_power),
+        Route(callbacks.OpenEnding, open_ending, Permission.EXCLUDE),
     ),
     forms=(
-        FormRoute(POWER, Action.SEE_OWN_ORGANISATION, submit, show_mine, allows=_own),
-        FormRoute(REFUSAL, Action.ADMIT_REPRESENTATIVES, refuse, show_power, allows=_open),
+        FormRoute(POWER, Permission.SEE_OWN_ORGANISATION, submit, show_mine, precondition=_own),
+        FormRoute(
+            REFUSAL, Permission.ADMIT_REPRESENTATIVES, refuse, show_power, precondition=_open
+        ),
     ),
     jobs={ENDS: warn_of_end, HOLDS: let_hold},
     tasks=(list_waiting,),
     personal_data=(list_own,),
     before_send={
         "power": is_unchecked,
-        "power checked": always,
+        "power checked": always_send,
         ENDS: ends_still,
-        HOLDS: always,
+        HOLDS: always_send,
     },
 )

@@ -7,77 +7,79 @@ from bot.people.organisations.services import pass_vote_on
 from bot.people.powers_of_attorney import rules, views
 from bot.people.powers_of_attorney.rules import Power
 from bot.quiet_hours import is_open, next_at
-from bot.ui.feature import subject_of
-from bot.ui.request import Due, Occasion
+from bot.ui.feature import id_from_key
+from bot.ui.request import Context, JobContext
 
 ENDS = "power ends"
 HOLDS = "power holds"
 
 
-def watch(occasion: Occasion, holder: Representative) -> None:
+def watch(context: Context, holder: Representative) -> None:
     """Let people hear in time that a power of attorney ends."""
     until = holder.authority.valid_until
-    at = rules.next_warning(until, occasion.now, occasion.house.zone) if until else None
+    at = rules.next_warning(until, context.now, context.app.zone) if until else None
     if at is not None:
-        occasion.store.due_work.schedule(ENDS, str(holder.id), at)
+        context.store.jobs.schedule(ENDS, str(holder.id), at)
 
 
-def begin(occasion: Occasion, organisation: Organisation, power: Power, link: str) -> None:
+def begin(context: Context, organisation: Organisation, power: Power, link: str) -> None:
     """Let somebody act by what they stated; where nobody votes for the organisation, they do."""
-    occasion.store.powers.begin(power, occasion.now)
-    follow(occasion, organisation, power, link)
+    context.store.powers.begin(power, context.now)
+    follow(context, organisation, power, link)
 
 
-def follow(occasion: Occasion, organisation: Organisation, power: Power, link: str) -> None:
+def follow(context: Context, organisation: Organisation, power: Power, link: str) -> None:
     """Put in order what depends on by whom an organisation is represented now."""
-    holder = occasion.store.mandates.get_holder(power.representative_id)
-    watch(occasion, holder)
-    team = occasion.store.organisations.list_representatives(organisation.id)
+    holder = context.store.mandates.get_holder(power.representative_id)
+    watch(context, holder)
+    team = context.store.organisations.list_representatives(organisation.id)
     acting = [one for one in team if one.authority.basis is not Basis.CONTACT]
     if acting and not any(one.is_voting for one in acting):
-        pass_vote_on(occasion, organisation, link)
+        pass_vote_on(context, organisation, link)
 
 
-def let_hold(due: Due) -> None:
+def let_hold(job: JobContext) -> None:
     """Let the word of a contact count that nobody has checked in a day."""
-    power = due.store.powers.get(int(due.about))
-    holder = due.store.mandates.find_holder(power.representative_id)
+    power = job.store.powers.get(int(job.key))
+    holder = job.store.mandates.find_holder(power.representative_id)
     if holder is None or power.settled_at is not None or power.began_at is not None:
         return
-    organisation = due.store.organisations.get(holder.organisation_id)
-    link = due.enter("power holds", organisation=organisation.id, power=power.id)
-    begin(due, organisation, power, link)
-    due.tell(holder, views.holds_now(organisation), kind=HOLDS, about=link)
+    organisation = job.store.organisations.get(holder.organisation_id)
+    link = job.audit("power holds", organisation=organisation.id, power=power.id)
+    begin(job, organisation, power, link)
+    job.notify(holder, views.holds_now(organisation), kind=HOLDS, key=link)
 
 
-def warn_of_end(due: Due) -> None:
+def warn_of_end(job: JobContext) -> None:
     """Tell a representative, and whoever can sign another one, that a power of attorney ends."""
-    holder = due.store.mandates.find_holder(int(due.about))
+    holder = job.store.mandates.find_holder(int(job.key))
     until = holder.authority.valid_until if holder else None
-    if holder is None or until is None or until < due.today:
+    if holder is None or until is None or until < job.today:
         return
-    if not is_open(due.now, due.house.zone):
-        at = next_at(rules.WARNED_AT, due.now, due.house.zone)
-        due.store.due_work.schedule(ENDS, due.about, at)
+    if not is_open(job.now, job.app.zone):
+        at = next_at(rules.WARNED_AT, job.now, job.app.zone)
+        job.store.jobs.schedule(ENDS, job.key, at)
         return
-    organisation = due.store.organisations.get(holder.organisation_id)
-    if organisation.is_confirmed and rules.is_ending(holder.authority, due.today):
-        _warn(due, organisation, holder)
-    watch(due, holder)
+    organisation = job.store.organisations.get(holder.organisation_id)
+    if organisation.is_confirmed and rules.is_ending(holder.authority, job.today):
+        _warn(job, organisation, holder)
+    watch(job, holder)
 
 
-def _warn(due: Due, organisation: Organisation, holder: Representative) -> None:
-    until = holder.authority.valid_until or due.today
-    which = "last" if rules.is_last_warning(until, due.today) else "first"
+def _warn(job: JobContext, organisation: Organisation, holder: Representative) -> None:
+    until = holder.authority.valid_until or job.today
+    which = "last" if rules.is_last_warning(until, job.today) else "first"
     about = f"{holder.id}:{until}:{which}"
-    due.tell(holder, views.ends(organisation, holder), kind=ENDS, about=about)
-    team = due.store.organisations.list_representatives(organisation.id)
+    job.notify(holder, views.ends(organisation, holder), kind=ENDS, key=about)
+    team = job.store.organisations.list_representatives(organisation.id)
     signs = [one for one in team if one.is_voting or one.authority.is_head]
     said = views.colleague_ends(organisation, holder)
-    due.tell_all(signs, said, kind=ENDS, about=about, of=holder.person_id, but=holder.person_id)
+    job.notify_all(
+        signs, said, kind=ENDS, key=about, mentions_id=holder.person_id, exclude_id=holder.person_id
+    )
 
 
-def ends_still(occasion: Occasion, _person_id: int, about: str) -> bool:
+def ends_still(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether no other power of attorney has come meanwhile."""
-    holder = occasion.store.mandates.find_holder(subject_of(about))
-    return holder is not None and str(holder.authority.valid_until) == about.split(":")[1]
+    holder = context.store.mandates.find_holder(id_from_key(key))
+    return holder is not None and str(holder.authority.valid_until) == key.split(":")[1]

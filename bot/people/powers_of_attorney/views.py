@@ -10,7 +10,7 @@ from bot.people import callbacks
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.organisations.views import authority
 from bot.people.powers_of_attorney.rules import Power
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.pagination import numbered
 from bot.ui.parsing.contacts import shown_phone
 from bot.ui.screen import Button, Screen, Text, screen
@@ -125,8 +125,10 @@ def ending(found: Sequence[tuple[Organisation, Representative]], *, today: date)
     if not found:
         return screen(Text("power-none-ending"), buttons=[[menu_button()]])
     lines = [_line(organisation, holder, today=today) for organisation, holder in found]
-    presses = [callbacks.OpenMandate(organisation.id, holder.id) for organisation, holder in found]
-    said, rows = numbered(lines, presses, first=1)
+    callbacks_ = [
+        callbacks.OpenMandate(organisation.id, holder.id) for organisation, holder in found
+    ]
+    said, rows = numbered(lines, callbacks_, first=1)
     return screen(Text("power-ending"), said, buttons=[*rows, [menu_button()]])
 
 
@@ -141,28 +143,28 @@ def _line(organisation: Organisation, holder: Representative, *, today: date) ->
     )
 
 
-def own_ending(organisation: Organisation, until: datetime) -> DeskRow:
+def own_ending(organisation: Organisation, until: datetime) -> Task:
     """Return the row of the desk for whoever has to bring another one."""
     text = Text.of("desk-power-ends", name=organisation.particulars.short_name)
-    return DeskRow(until, text, state_button(organisation.id))
+    return Task(until, text, state_button(organisation.id))
 
 
-def own_missing(organisation: Organisation) -> DeskRow:
+def own_missing(organisation: Organisation) -> Task:
     """Return the row of a contact who has never said by what right they act."""
     text = Text.of("desk-power-missing", name=organisation.particulars.short_name)
-    return DeskRow(None, text, state_button(organisation.id, Basis.CONTACT))
+    return Task(None, text, state_button(organisation.id, Basis.CONTACT))
 
 
-def to_check(holder: Representative, power: Power) -> DeskRow:
+def to_check(holder: Representative, power: Power) -> Task:
     """Return the row of whoever may check what somebody stated."""
     text = Text.of("desk-power-check", name=holder.name)
-    return DeskRow(None, text, Button(Text("desk-power-open"), callbacks.OpenPower(power.id)))
+    return Task(None, text, Button(Text("desk-power-open"), callbacks.OpenPower(power.id)))
 
 
-def some_end(many: int) -> DeskRow:
+def some_end(many: int) -> Task:
     """Return the row that tells organisers how many end."""
     text = Text.of("desk-powers-end", count=many)
-    return DeskRow(None, text, Button(Text("desk-powers-open"), callbacks.OpenEnding()))
+    return Task(None, text, Button(Text("desk-powers-open"), callbacks.OpenEnding()))
 
 
 def own(power: Power) -> Text:

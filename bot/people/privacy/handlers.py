@@ -10,32 +10,32 @@ from bot.people.privacy.rules import Consent
 from bot.people.privacy.services import erase
 from bot.people.staff.rules import check_may_leave
 from bot.reports.html_page import Chapter, page
-from bot.ui.callbacks import Press
-from bot.ui.feature import Command, Feature, Kept, Route, always
-from bot.ui.permissions import Action, Role
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Command, Feature, PersonalData, Route, always_send
+from bot.ui.permissions import Permission, Role
 from bot.ui.request import Request
-from bot.ui.screen import Markup, Paper, Screen, Text
+from bot.ui.screen import Markup, Screen, Text, TextFile
 
 
-def show_what_is_kept(request: Request, _trigger: Press | Command) -> Screen:
+def show_what_is_kept(request: Request, _trigger: Callback | Command) -> Screen:
     consents = request.store.people.list_consents(request.actor.id)
-    return views.what_is_kept(consents, Paper("my-data.html", _everything(request, consents)))
+    return views.what_is_kept(consents, TextFile("my-data.html", _everything(request, consents)))
 
 
-def ask_to_forget(_request: Request, _trigger: Press | Command) -> Screen:
+def ask_to_forget(_request: Request, _trigger: Callback | Command) -> Screen:
     return views.sure_to_forget()
 
 
-def forget(request: Request, _press: callbacks.Forget) -> Screen:
+def forget(request: Request, _callback: callbacks.Forget) -> Screen:
     """Withdraw the consent and erase everything personal."""
     store, actor = request.store, request.actor
     if Role.ORGANISER in actor.roles:
         check_may_leave(store.organisers.list_all(), actor.id)
     for application in store.applications.list_of(actor.id):
-        request.renew(
+        request.refresh_live_cards(
             callbacks.Open(application.id)
         )  # what organisers were shown is shown without a name
-    sender = request.house.disguise(actor.address.value)
+    sender = request.app.hash_address(actor.address.value)
     store.applications.keep_count(actor.id, sender, request.now)
     store.questions.keep_count(actor.id, sender, request.now)
     erase(request, actor.id, actor.ref)
@@ -50,11 +50,13 @@ def _everything(request: Request, consents: Sequence[Consent]) -> str:
     sent = request.store.deliveries.list_texts_to(person.id)
     kept = [
         views.person(person, identities, request.actor.roles, consents),
-        *(keeps(request) for keeps in request.house.features.personal_data),
-        Kept("kept-messages", [Text.of("kept-message", at=at, text=Markup(t)) for at, t in sent]),
+        *(keeps(request) for keeps in request.app.features.personal_data),
+        PersonalData(
+            "kept-messages", [Text.of("kept-message", at=at, text=Markup(t)) for at, t in sent]
+        ),
         views.to_check(consents),
     ]
-    texts, language = request.house.voice.texts, request.language
+    texts, language = request.app.renderer.texts, request.language
     chapters = [
         Chapter(
             texts.plain(Text(each.key), language),
@@ -67,10 +69,10 @@ def _everything(request: Request, consents: Sequence[Consent]) -> str:
 
 FEATURE = Feature(
     routes=(
-        Route("mydata", show_what_is_kept, Action.USE_OWN_DATA),
-        Route("forget", ask_to_forget, Action.USE_OWN_DATA),
-        Route(callbacks.AskToForget, ask_to_forget, Action.USE_OWN_DATA),
-        Route(callbacks.Forget, forget, Action.USE_OWN_DATA, fresh=ask_to_forget),
+        Route("mydata", show_what_is_kept, Permission.USE_OWN_DATA),
+        Route("forget", ask_to_forget, Permission.USE_OWN_DATA),
+        Route(callbacks.AskToForget, ask_to_forget, Permission.USE_OWN_DATA),
+        Route(callbacks.Forget, forget, Permission.USE_OWN_DATA, refresh=ask_to_forget),
     ),
-    before_send={"nobody left": always},
+    before_send={"nobody left": always_send},
 )

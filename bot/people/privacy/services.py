@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 from bot.people.organisations.services import pass_vote_on
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 
 
-def erase(occasion: Occasion, person_id: int, ref: str) -> None:
+def erase(context: Context, person_id: int, ref: str) -> None:
     """Withdraw the consent and erase everything personal; `ref` is the name in the journal."""
-    store = occasion.store
+    store = context.store
     organisations = store.organisations.list_of(person_id)
-    store.people.erase(person_id, occasion.now)
-    link = store.journal.append(
-        "consent withdrawn", by=ref, about={"person": ref}, now=occasion.now
-    )
+    store.people.erase(person_id, context.now)
+    link = store.journal.append("consent withdrawn", by=ref, about={"person": ref}, now=context.now)
     for organisation in organisations:
-        pass_vote_on(occasion, organisation, link)
+        pass_vote_on(context, organisation, link)

@@ -7,15 +7,15 @@ from collections.abc import Collection, Sequence
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.privacy.rules import Consent, Identity, Person
-from bot.ui.feature import Kept
+from bot.ui.feature import PersonalData
 from bot.ui.permissions import Role
-from bot.ui.screen import Button, Paper, Screen, Text, screen
+from bot.ui.screen import Button, Screen, Text, TextFile, screen
 
 
-def what_is_kept(consents: Sequence[Consent], paper: Paper) -> Screen:
+def what_is_kept(consents: Sequence[Consent], paper: TextFile) -> Screen:
     text = Text.of("mydata", consents=tuple(map(_agreed, consents)))
     erase = Button(Text("mydata-forget"), callbacks.AskToForget())
-    return Screen((text,), ((erase,), (menu_button(),)), paper=paper)
+    return Screen((text,), ((erase,), (menu_button(),)), file=paper)
 
 
 def person(
@@ -23,7 +23,7 @@ def person(
     identities: Sequence[Identity],
     roles: Collection[Role],
     consents: Sequence[Consent],
-) -> Kept:
+) -> PersonalData:
     """Say who the person is to the bot, and to what they agreed."""
     acting = sorted(set(roles) - {Role.PERSON, Role.APPLICANT})
     held = tuple(Text.of("kept-role", role=Text(f"role-{role}")) for role in acting)
@@ -33,7 +33,7 @@ def person(
         Text.of("kept-language", language=Text(f"language-{known.language}")),
         *held,
     )
-    return Kept("kept-person", [Text.of("lines", lines=lines), *map(_agreed, consents)])
+    return PersonalData("kept-person", [Text.of("lines", lines=lines), *map(_agreed, consents)])
 
 
 def _agreed(consent: Consent) -> Text:
@@ -42,9 +42,11 @@ def _agreed(consent: Consent) -> Text:
     return Text.of("kept-consent", version=consent.version, at=consent.agreed_at, by=by)
 
 
-def to_check(consents: Sequence[Consent]) -> Kept:
+def to_check(consents: Sequence[Consent]) -> PersonalData:
     """Give the fingerprints of the consent's words, for whoever wants to compare them."""
-    return Kept("kept-check", [Text.of("kept-checksum", sha256=one.sha256) for one in consents])
+    return PersonalData(
+        "kept-check", [Text.of("kept-checksum", sha256=one.sha256) for one in consents]
+    )
 
 
 def sure_to_forget() -> Screen:

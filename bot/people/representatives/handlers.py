@@ -20,28 +20,28 @@ from bot.people.representatives import rules, views
 from bot.people.representatives.forms import DETAIL, REASON, read
 from bot.people.representatives.rules import EndedMandate, Handover, may_change
 from bot.refusal import Refusal
-from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, Route, always, subject_of
+from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.permissions import Action, Role
-from bot.ui.request import Addressee, Occasion, Request
+from bot.ui.permissions import Permission, Role
+from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Screen, Text
 
 OnOffer = callbacks.OpenOffer | callbacks.TakeVote | callbacks.DeclineVote | callbacks.TakeOfferBack
 
 
-def correct_details(request: Request, press: callbacks.CorrectDetails) -> Screen:
-    return views.details_of(*_to_correct(request, press.representative_id))
+def correct_details(request: Request, callback: callbacks.CorrectDetails) -> Screen:
+    return views.details_of(*_to_correct(request, callback.representative_id))
 
 
-def correct_detail(request: Request, press: callbacks.CorrectDetail) -> Screen:
+def correct_detail(request: Request, callback: callbacks.CorrectDetail) -> Screen:
     """Ask for one detail below what it says now."""
-    holder = _to_say(request, press.representative_id, press.detail)
-    written = views.written(press.detail, holder)
-    now = request.house.voice.texts.plain(written, request.language)
+    holder = _to_say(request, callback.representative_id, callback.detail)
+    written = views.written(callback.detail, holder)
+    now = request.app.renderer.texts.plain(written, request.language)
     given = {"text": now} if now else None
-    asked = open_form(request, DETAIL, subject=Line(holder.id, press.detail).number, given=given)
-    return replace(asked, paragraphs=(heading(press.detail), *asked.paragraphs))
+    asked = open_form(request, DETAIL, subject=Line(holder.id, callback.detail).number, given=given)
+    return replace(asked, paragraphs=(heading(callback.detail), *asked.paragraphs))
 
 
 def check_detail(_request: Request, draft: Draft, text: str) -> None:
@@ -67,10 +67,10 @@ def submit_detail(request: Request, draft: Draft) -> Screen:
 def _tell(request: Request, holder: Representative, detail: Detail, value: str) -> None:
     """Tell a person what an organiser has corrected; a contact who never came has no address."""
     where = holder.organisation_id
-    link = request.enter("details corrected", organisation=where, person=holder.ref)
+    link = request.audit("details corrected", organisation=where, person=holder.ref)
     if request.store.people.list_identities(holder.person_id):
         said = views.corrected_by_organiser(holder, detail, value)
-        request.tell(holder, said, kind="details corrected", about=link)
+        request.notify(holder, said, kind="details corrected", key=link)
 
 
 def show_person(request: Request, number: int) -> Screen:
@@ -99,8 +99,10 @@ def _to_correct(
     return holder, rules.details_for(team, holder, request.actor.id, is_organiser=is_organiser)
 
 
-def open_mandate(request: Request, press: callbacks.OpenMandate | callbacks.EndMandate) -> Screen:
-    return show_mandate(request, press.representative_id)
+def open_mandate(
+    request: Request, callback: callbacks.OpenMandate | callbacks.EndMandate
+) -> Screen:
+    return show_mandate(request, callback.representative_id)
 
 
 def show_mandate(request: Request, representative_id: int) -> Screen:
@@ -146,8 +148,8 @@ def _acts(
     return [check, hand_over, correct, [views.end_button(holder)] if may_change else []]
 
 
-def ask_why(request: Request, press: callbacks.EndMandate) -> Screen:
-    holder = _to_end(request, press.representative_id)
+def ask_why(request: Request, callback: callbacks.EndMandate) -> Screen:
+    holder = _to_end(request, callback.representative_id)
     organisation = request.store.organisations.get(holder.organisation_id)
     asked = open_form(request, REASON, subject=holder.id)
     return replace(asked, paragraphs=(views.whose(organisation, holder), *asked.paragraphs))
@@ -165,7 +167,7 @@ def end_mandate(request: Request, draft: Draft) -> Screen:
     mandates, reason = request.store.mandates, draft.answers["text"]
     holder = _to_end(request, draft.subject)
     number = mandates.end(holder, by=request.actor.id, reason=reason, now=request.now)
-    link = request.enter("mandate ended", organisation=holder.organisation_id, person=holder.ref)
+    link = request.audit("mandate ended", organisation=holder.organisation_id, person=holder.ref)
     organisation = request.store.organisations.get(holder.organisation_id)
     pass_vote_on(request, organisation, link)
     _tell_of_end(request, organisation, mandates.get(number), link)
@@ -177,26 +179,26 @@ def _tell_of_end(
 ) -> None:
     """Tell everybody concerned; organisers and the main representative can undo it."""
     team, person = _team(request, ended), ended.person_id
-    undoers: list[Addressee] = [
+    undoers: list[Recipient] = [
         *(r for r in team if r.is_voting),
         *request.store.organisers.list_all(),
     ]
     for people, may_give_back in ((undoers, True), (team, False)):
-        request.tell_all(
+        request.notify_all(
             [one for one in people if one.person_id != person],
             views.ended(organisation, ended, may_give_back=may_give_back),
             kind="mandate ended",
-            about=link,
-            of=person,
-            but=request.actor.id,
+            key=link,
+            mentions_id=person,
+            exclude_id=request.actor.id,
         )
     said = views.your_mandate_ended(organisation, ended)
-    request.tell(ended, said, kind="mandate ended", about=link)
+    request.notify(ended, said, kind="mandate ended", key=link)
 
 
-def open_ended(request: Request, press: callbacks.GiveBack) -> Screen:
+def open_ended(request: Request, callback: callbacks.GiveBack) -> Screen:
     """Show what has become of a mandate that was ended, to organisers and colleagues only."""
-    ended = request.store.mandates.get(press.ended_id)
+    ended = request.store.mandates.get(callback.ended_id)
     is_colleague = any(r.person_id == request.actor.id for r in _team(request, ended))
     if not is_colleague and not _is_organiser(request):
         raise Refusal("mandate-not-yours")
@@ -206,16 +208,18 @@ def open_ended(request: Request, press: callbacks.GiveBack) -> Screen:
     return views.ended(organisation, ended, may_give_back=_may_change(request, ended))
 
 
-def give_back(request: Request, press: callbacks.GiveBack) -> Screen:
+def give_back(request: Request, callback: callbacks.GiveBack) -> Screen:
     """Let an ended mandate hold again, with its vote."""
-    ended = request.store.mandates.get(press.ended_id)
+    ended = request.store.mandates.get(callback.ended_id)
     _check_may_change(request, ended)
     if not request.store.mandates.give_back(ended, by=request.actor.id, now=request.now):
         raise Refusal("mandate-not-ended")
     organisation = request.store.organisations.get(ended.organisation_id)
-    link = request.enter("mandate given back", organisation=organisation.id, mandate=ended.id)
+    link = request.audit("mandate given back", organisation=organisation.id, mandate=ended.id)
     said, person = views.given_back(organisation, ended), ended.person_id
-    request.tell_concerned(organisation.id, said, kind="mandate back", about=link, of=person)
+    request.notify_representatives_and_organisers(
+        organisation.id, said, kind="mandate back", key=link, mentions_id=person
+    )
     return said
 
 
@@ -243,36 +247,36 @@ def _is_organiser(request: Request) -> bool:
     return Role.ORGANISER in request.actor.roles
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     """Return which mandates of the person were ended, and why."""
     ended = request.store.mandates.list_ended_of(request.actor.id)
-    return Kept("kept-mandates", [Text("kept-mandate", each) for each in ended])
+    return PersonalData("kept-mandates", [Text("kept-mandate", each) for each in ended])
 
 
-def ask_to_hand_over(request: Request, press: callbacks.AskToHandOver) -> Screen:
+def ask_to_hand_over(request: Request, callback: callbacks.AskToHandOver) -> Screen:
     """Ask the giver first; an offer that waits is shown instead."""
-    organisation, colleague = colleague_of(request, press)
+    organisation, colleague = colleague_of(request, callback)
     if handover := request.store.handovers.find_open(organisation.id):
         return views.offered(organisation, handover)
     return sure_to_hand_over(organisation, colleague)
 
 
-def offer(request: Request, press: callbacks.HandOver) -> Screen:
+def offer(request: Request, callback: callbacks.HandOver) -> Screen:
     """Offer the vote; it stays where it is until the colleague accepts."""
-    organisation, colleague = colleague_of(request, press)
+    organisation, colleague = colleague_of(request, callback)
     number = request.store.handovers.offer(organisation.id, colleague.id, request.now)
     if number is None:
         raise Refusal("handover-one-waits")
     handover = request.store.handovers.get(number)
-    request.enter("vote offered", organisation=organisation.id, to=colleague.ref)
+    request.audit("vote offered", organisation=organisation.id, to=colleague.ref)
     asked, about = views.asks(organisation, handover), str(number)
-    request.tell(colleague, asked, kind="vote offered", about=about, of=request.actor.id)
-    return request.give_receipt(views.offered(organisation, handover), about=f"handover:{number}")
+    request.notify(colleague, asked, kind="vote offered", key=about, mentions_id=request.actor.id)
+    return request.give_receipt(views.offered(organisation, handover), key=f"handover:{number}")
 
 
-def open_offer(request: Request, press: OnOffer) -> Screen:
+def open_offer(request: Request, callback: OnOffer) -> Screen:
     """Show an offer to both as it stands, or the organisation when it is over."""
-    handover = request.store.handovers.get(press.handover_id)
+    handover = request.store.handovers.get(callback.handover_id)
     organisation = request.store.organisations.get(handover.organisation_id)
     if handover.settled_at is None and handover.from_person == request.actor.id:
         return views.offered(organisation, handover)
@@ -281,10 +285,10 @@ def open_offer(request: Request, press: OnOffer) -> Screen:
     return open_mine(request, callbacks.OpenMine())
 
 
-def take(request: Request, press: callbacks.TakeVote) -> Screen:
+def take(request: Request, callback: callbacks.TakeVote) -> Screen:
     """Take the vote that a colleague offers; every representative is told."""
     handover, organisations = (
-        request.store.handovers.get(press.handover_id),
+        request.store.handovers.get(callback.handover_id),
         request.store.organisations,
     )
     rules.check_may_take(handover, request.actor.id)
@@ -294,21 +298,23 @@ def take(request: Request, press: callbacks.TakeVote) -> Screen:
     request.store.handovers.settle(handover.id, is_accepted=True, now=request.now)
     organisations.hand_over_vote(where, from_person=giver, to=taker.id)
     moved = {"from": request.store.people.get(giver).ref, "to": request.actor.ref}
-    link = request.enter("vote handed over", organisation=where, **moved)
+    link = request.audit("vote handed over", organisation=where, **moved)
     said = vote_handed_over(organisations.get(where), taker)
     but = request.actor.id
-    request.tell_all(team, said, kind="vote handed over", about=link, of=but, but=but)
-    return request.give_receipt(said, about=link)
+    request.notify_all(
+        team, said, kind="vote handed over", key=link, mentions_id=but, exclude_id=but
+    )
+    return request.give_receipt(said, key=link)
 
 
-def decline(request: Request, press: callbacks.DeclineVote) -> Screen:
-    handover = request.store.handovers.get(press.handover_id)
+def decline(request: Request, callback: callbacks.DeclineVote) -> Screen:
+    handover = request.store.handovers.get(callback.handover_id)
     rules.check_may_take(handover, request.actor.id)
     return _end(request, handover)
 
 
-def take_back(request: Request, press: callbacks.TakeOfferBack) -> Screen:
-    handover = request.store.handovers.get(press.handover_id)
+def take_back(request: Request, callback: callbacks.TakeOfferBack) -> Screen:
+    handover = request.store.handovers.get(callback.handover_id)
     rules.check_may_take_back(handover, request.actor.id)
     return _end(request, handover)
 
@@ -320,63 +326,75 @@ def _end(request: Request, handover: Handover) -> Screen:
     is_giver = handover.from_person == request.actor.id
     said = (views.taken_back if is_giver else views.declined)(organisation, handover)
     other = request.store.people.get(handover.to_person if is_giver else handover.from_person)
-    request.tell(other, said, kind="vote stays", about=str(handover.id), of=request.actor.id)
+    request.notify(
+        other, said, kind="vote stays", key=str(handover.id), mentions_id=request.actor.id
+    )
     return said
 
 
-def list_offered(request: Request) -> list[DeskRow]:
+def list_offered(request: Request) -> list[Task]:
     """Return the votes that are offered to the person."""
     mine = request.store.organisations.list_of(request.actor.id)
     found = [(each, request.store.handovers.find_open(each.id)) for each in mine]
     return [views.waits(o, h) for o, h in found if h and h.to_person == request.actor.id]
 
 
-def is_offered(occasion: Occasion, _person_id: int, about: str) -> bool:
-    handover = occasion.store.handovers.get(subject_of(about))
-    return occasion.store.handovers.find_open(handover.organisation_id) == handover
+def is_offered(context: Context, _person_id: int, key: str) -> bool:
+    handover = context.store.handovers.get(id_from_key(key))
+    return context.store.handovers.find_open(handover.organisation_id) == handover
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.CorrectDetails, correct_details, Action.CORRECT_CARDS),
-        Route(callbacks.CorrectDetail, correct_detail, Action.CORRECT_CARDS, fresh=correct_details),
-        Route(callbacks.OpenMandate, open_mandate, Action.ADMIT_REPRESENTATIVES),
-        Route(callbacks.EndMandate, ask_why, Action.ADMIT_REPRESENTATIVES, fresh=open_mandate),
-        Route(callbacks.GiveBack, give_back, Action.ADMIT_REPRESENTATIVES, fresh=open_ended),
+        Route(callbacks.CorrectDetails, correct_details, Permission.CORRECT_CARDS),
         Route(
-            callbacks.AskToHandOver, ask_to_hand_over, Action.HAND_OVER, fresh=open_representatives
+            callbacks.CorrectDetail,
+            correct_detail,
+            Permission.CORRECT_CARDS,
+            refresh=correct_details,
         ),
-        Route(callbacks.HandOver, offer, Action.HAND_OVER, fresh=open_representatives),
-        Route(callbacks.OpenOffer, open_offer, Action.HAND_OVER),
-        Route(callbacks.TakeVote, take, Action.HAND_OVER, fresh=open_offer),
-        Route(callbacks.DeclineVote, decline, Action.HAND_OVER, fresh=open_offer),
-        Route(callbacks.TakeOfferBack, take_back, Action.HAND_OVER, fresh=open_offer),
+        Route(callbacks.OpenMandate, open_mandate, Permission.ADMIT_REPRESENTATIVES),
+        Route(
+            callbacks.EndMandate, ask_why, Permission.ADMIT_REPRESENTATIVES, refresh=open_mandate
+        ),
+        Route(callbacks.GiveBack, give_back, Permission.ADMIT_REPRESENTATIVES, refresh=open_ended),
+        Route(
+            callbacks.AskToHandOver,
+            ask_to_hand_over,
+            Permission.HAND_OVER,
+            refresh=open_representatives,
+        ),
+        Route(callbacks.HandOver, offer, Permission.HAND_OVER, refresh=open_representatives),
+        Route(callbacks.OpenOffer, open_offer, Permission.HAND_OVER),
+        Route(callbacks.TakeVote, take, Permission.HAND_OVER, refresh=open_offer),
+        Route(callbacks.DeclineVote, decline, Permission.HAND_OVER, refresh=open_offer),
+        Route(callbacks.TakeOfferBack, take_back, Permission.HAND_OVER, refresh=open_offer),
     ),
     forms=(
         FormRoute(
             DETAIL,
-            Action.CORRECT_CARDS,
+            Permission.CORRECT_CARDS,
             submit_detail,
             show_person,
             checks={"text": check_detail},
-            allows=_allows,
+            precondition=_allows,
         ),
         FormRoute(
             REASON,
-            Action.ADMIT_REPRESENTATIVES,
+            Permission.ADMIT_REPRESENTATIVES,
             end_mandate,
             show_mandate,
-            warns=warn_of_end,
-            allows=_to_end,
+            warning=warn_of_end,
+            precondition=_to_end,
         ),
     ),
     before_send={
-        "details corrected": always,
-        "mandate ended": always,
-        "mandate back": always,
-        "organisation entrusted": always,
+        "details corrected": always_send,
+        "mandate ended": always_send,
+        "mandate back": always_send,
+        "organisation entrusted": always_send,
         "vote offered": is_offered,
-        "vote stays": always,
+        "vote stays": always_send,
     },
     personal_data=(list_own,),
     tasks=(list_offered,),

@@ -8,43 +8,43 @@ from bot.people.applications.rules import Application, ApplicationStatus, Kind
 from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.people.representatives import views
 from bot.people.second_approval.rules import Proposal
-from bot.ui.request import Addressee, Occasion
+from bot.ui.request import Context, Recipient
 from bot.ui.screen import Screen
 
 
-def entrust(occasion: Occasion, proposal: Proposal) -> Screen:
+def entrust(context: Context, proposal: Proposal) -> Screen:
     """Let the applicant alone act for a known organisation, which is a participant again."""
-    store, by = occasion.store, occasion.doer or proposal.proposed_by
+    store, by = context.store, context.actor_id or proposal.proposed_by
     application = store.applications.get(proposal.application_id or 0)
     where = proposal.organisation_id
-    settle(occasion, application, ApplicationStatus.ACCEPTED, by=by, organisation_id=where)
+    settle(context, application, ApplicationStatus.ACCEPTED, by=by, organisation_id=where)
     before = store.organisations.list_representatives(where)
     for representative in before:
-        store.mandates.end(representative, by=by, reason="", now=occasion.now)
-    organisation = _taken_back(occasion, application, where)
-    seat(occasion, application, organisation)
+        store.mandates.end(representative, by=by, reason="", now=context.now)
+    organisation = _taken_back(context, application, where)
+    seat(context, application, organisation)
     welcome = views.welcome(organisation)
-    about = enter_and_welcome(occasion, "organisation entrusted", application, where, welcome)
+    about = enter_and_welcome(context, "organisation entrusted", application, where, welcome)
     said = views.entrusted(organisation, application)
-    everybody: list[Addressee] = [*before, *store.organisers.list_all()]
-    occasion.tell_all(
+    everybody: list[Recipient] = [*before, *store.organisers.list_all()]
+    context.notify_all(
         everybody,
         said,
         kind="organisation entrusted",
-        about=about,
-        of=application.person_id,
-        but=occasion.doer,
+        key=about,
+        mentions_id=application.person_id,
+        exclude_id=context.actor_id,
     )
     return said
 
 
-def _taken_back(occasion: Occasion, application: Application, where: int) -> Organisation:
+def _taken_back(context: Context, application: Application, where: int) -> Organisation:
     """Return the organisation as its new representative describes it, a participant again."""
-    organisations = occasion.store.organisations
+    organisations = context.store.organisations
     if application.kind is Kind.ORGANISATION:
         organisations.correct(where, rules.particulars_of(application.answers))
     if not organisations.get(where).is_confirmed:
         organisations.record_change(
-            where, OrganisationStatus.CONFIRMED, by_ref=occasion.by, now=occasion.now
+            where, OrganisationStatus.CONFIRMED, by_ref=context.actor_ref, now=context.now
         )
     return organisations.get(where)

@@ -12,7 +12,7 @@ from bot.people.applications.rules import Application
 from bot.people.organisations.rules import Basis, Detail, Organisation, Representative
 from bot.people.organisations.views import label_of, needs_button, people_of, stands_now
 from bot.people.representatives.rules import EndedMandate, Handover
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.parsing.contacts import shown_phone
 from bot.ui.screen import Button, Screen, Text, in_rows, screen
 
@@ -266,7 +266,7 @@ def taken_back(organisation: Organisation, handover: Handover) -> Screen:
     return screen(text, buttons=[[menu_button()]])
 
 
-def waits(organisation: Organisation, handover: Handover) -> DeskRow:
+def waits(organisation: Organisation, handover: Handover) -> Task:
     """Return the row of the desk of the colleague."""
     text = Text.of("desk-handover", name=organisation.particulars.short_name)
-    return DeskRow(None, text, Button(Text("desk-handover-open"), callbacks.OpenOffer(handover.id)))
+    return Task(None, text, Button(Text("desk-handover-open"), callbacks.OpenOffer(handover.id)))

@@ -23,15 +23,15 @@ from bot.people.second_approval.services import (
     subjects,
 )
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
-from bot.ui.feature import DeskRow, Feature, Route, always
-from bot.ui.permissions import Action
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Feature, Route, Task, always_send
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def confirm(request: Request, press: callbacks.Confirm) -> Screen:
-    proposal = _proposal(request, press)
+def confirm(request: Request, callback: callbacks.Confirm) -> Screen:
+    proposal = _proposal(request, callback)
     seconds = seconds_for(request, proposal)
     rules.check_may_confirm(proposal, request.actor.id, seconds=seconds)
     about = subjects(request, [proposal])
@@ -41,33 +41,33 @@ def confirm(request: Request, press: callbacks.Confirm) -> Screen:
     return said
 
 
-def drop(request: Request, press: callbacks.Drop) -> Screen:
+def drop(request: Request, callback: callbacks.Drop) -> Screen:
     """Drop a proposal; all who heard of it are told."""
-    proposal, store = _proposal(request, press), request.store
+    proposal, store = _proposal(request, callback), request.store
     seconds = seconds_for(request, proposal)
     rules.check_may_drop(proposal, request.actor.id, seconds=seconds)
     store.proposals.settle(proposal.id, is_confirmed=False, by=request.actor.id, now=request.now)
-    request.renew(callbacks.OpenVotes())
+    request.refresh_live_cards(callbacks.OpenVotes())
     where = proposal.organisation_id
-    about = request.enter(f"{proposal.act} dropped", proposal=proposal.id, organisation=where)
+    about = request.audit(f"{proposal.act} dropped", proposal=proposal.id, organisation=where)
     said = views.dropped(store.organisations.get(where), proposal)
-    request.tell_concerned(where, said, kind="proposal dropped", about=about)
+    request.notify_representatives_and_organisers(where, said, kind="proposal dropped", key=about)
     return said
 
 
-def open_votes(request: Request, _press: Press) -> Screen:
+def open_votes(request: Request, _callback: Callback) -> Screen:
     """List the new organisations whose vote waits for this organiser."""
     return views.votes_to_confirm(list_votes_for(request, request.actor.id))
 
 
-def confirm_votes(request: Request, press: callbacks.ConfirmVotes) -> Screen:
+def confirm_votes(request: Request, callback: callbacks.ConfirmVotes) -> Screen:
     """Give a vote to all that were listed, name them, and show what has come since."""
     waiting = list_votes_for(request, request.actor.id)
-    given = [one for one in waiting if one.proposal.id <= press.last]
+    given = [one for one in waiting if one.proposal.id <= callback.last]
     for one in given:
         carry_out(request, one.proposal)
     _tell_proposers(request, given)
-    left = open_votes(request, press)
+    left = open_votes(request, callback)
     said = (views.given_votes(given),) if given else ()
     return replace(left, paragraphs=(*said, *left.paragraphs))
 
@@ -77,45 +77,47 @@ def _tell_proposers(request: Request, given: Sequence[views.Subject]) -> None:
     for person_id in {one.proposal.proposed_by for one in given}:
         own = [one for one in given if one.proposal.proposed_by == person_id]
         proposer, about = request.store.people.get(person_id), str(own[-1].proposal.id)
-        request.tell(proposer, views.votes_confirmed(own), kind="votes confirmed", about=about)
+        request.notify(proposer, views.votes_confirmed(own), kind="votes confirmed", key=about)
 
 
-def give_observer_vote(request: Request, press: callbacks.ProposeVote) -> Screen:
+def give_observer_vote(request: Request, callback: callbacks.ProposeVote) -> Screen:
     """Propose that an observer gets a vote."""
-    organisation = request.store.organisations.get(press.organisation_id)
+    organisation = request.store.organisations.get(callback.organisation_id)
     check_may_get_vote(organisation)
     proposal = propose_vote(request, organisation)
     return views.proposed(organisation, proposal, at=effective_at(request, proposal))
 
 
-def _proposal(request: Request, press: callbacks.Confirm | callbacks.Drop) -> Proposal:
-    proposal = request.store.proposals.get(press.proposal_id)
-    if proposal.organisation_id != press.organisation_id:
+def _proposal(request: Request, callback: callbacks.Confirm | callbacks.Drop) -> Proposal:
+    proposal = request.store.proposals.get(callback.proposal_id)
+    if proposal.organisation_id != callback.organisation_id:
         raise Refusal("proposal-settled")
     return proposal
 
 
-def list_to_confirm(request: Request) -> list[DeskRow]:
+def list_to_confirm(request: Request) -> list[Task]:
     """Return the votes that wait for this organiser."""
-    found = list_votes_for(request, request.actor.id) if request.may(Action.EXCLUDE) else []
+    found = list_votes_for(request, request.actor.id) if request.may(Permission.EXCLUDE) else []
     return [views.votes_waiting(found, effective_at(request, found[0].proposal))] if found else []
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Confirm, confirm, Action.EXCLUDE, fresh=open_participant),
-        Route(callbacks.Drop, drop, Action.EXCLUDE, fresh=open_participant),
-        Route(callbacks.OpenVotes, open_votes, Action.EXCLUDE),
-        Route(callbacks.ConfirmVotes, confirm_votes, Action.EXCLUDE, fresh=open_votes),
-        Route(callbacks.ProposeVote, give_observer_vote, Action.EXCLUDE, fresh=open_participant),
+        Route(callbacks.Confirm, confirm, Permission.EXCLUDE, refresh=open_participant),
+        Route(callbacks.Drop, drop, Permission.EXCLUDE, refresh=open_participant),
+        Route(callbacks.OpenVotes, open_votes, Permission.EXCLUDE),
+        Route(callbacks.ConfirmVotes, confirm_votes, Permission.EXCLUDE, refresh=open_votes),
+        Route(
+            callbacks.ProposeVote, give_observer_vote, Permission.EXCLUDE, refresh=open_participant
+        ),
     ),
     jobs={KIND: look_at_proposals},
     tasks=(list_to_confirm,),
     before_send={
         "votes proposed": is_vote_awaited,
-        "votes confirmed": always,
+        "votes confirmed": always_send,
         KIND: is_proposed,
-        "proposal dropped": always,
-        "vote given": always,
+        "proposal dropped": always_send,
+        "vote given": always_send,
     },
 )

@@ -15,13 +15,13 @@ from bot.people.second_approval import rules, views
 from bot.people.second_approval.rules import OBJECTIONS, Act, Proposal
 from bot.quiet_hours import is_open, next_at
 from bot.refusal import Refusal
-from bot.ui.feature import subject_of
-from bot.ui.request import Addressee, Due, Occasion, Request
+from bot.ui.feature import id_from_key
+from bot.ui.request import Context, JobContext, Recipient, Request
 from bot.ui.screen import Screen
 
 KIND = "proposals"
 
-ACTS: Mapping[Act, Callable[[Occasion, Proposal], Screen]] = {
+ACTS: Mapping[Act, Callable[[Context, Proposal], Screen]] = {
     Act.VOTE: give_vote,
     Act.EXCLUSION: exclude,
     Act.MANDATE: entrust,
@@ -71,18 +71,18 @@ def ask_seconds(request: Request) -> None:
     Each is asked once, until their list is empty again; what comes meanwhile appears in the same
     message.
     """
-    request.renew(callbacks.OpenVotes())
+    request.refresh_live_cards(callbacks.OpenVotes())
     for organiser in request.store.organisers.list_all():
         found = list_votes_for(request, organiser.person_id)
         if found:
             asked = replace(views.votes_to_confirm(found), live=callbacks.OpenVotes())
             about = str(found[0].proposal.id)
-            request.tell(organiser, asked, kind="votes proposed", about=about)
+            request.notify(organiser, asked, kind="votes proposed", key=about)
 
 
-def seconds_for(occasion: Occasion, proposal: Proposal) -> list[int]:
+def seconds_for(context: Context, proposal: Proposal) -> list[int]:
     """Return the organisers who may confirm a proposal."""
-    store = occasion.store
+    store = context.store
     team = store.organisations.list_representatives(proposal.organisation_id)
     number = proposal.application_id
     applicant = [store.applications.get(number).person_id] if number else []
@@ -118,40 +118,40 @@ def _prospect(request: Request, proposal: Proposal) -> views.Prospect:
     )
 
 
-def effective_at(occasion: Occasion, proposal: Proposal) -> datetime:
+def effective_at(context: Context, proposal: Proposal) -> datetime:
     """Return when a proposal takes effect by itself."""
-    has_second = bool(seconds_for(occasion, proposal))
-    return rules.effective_at(proposal, has_second=has_second, zone=occasion.house.zone)
+    has_second = bool(seconds_for(context, proposal))
+    return rules.effective_at(proposal, has_second=has_second, zone=context.app.zone)
 
 
-def is_proposed(occasion: Occasion, _person_id: int, about: str) -> bool:
+def is_proposed(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether a proposal still waits for somebody to confirm or drop it."""
-    return occasion.store.proposals.get(subject_of(about)).settled_at is None
+    return context.store.proposals.get(id_from_key(key)).settled_at is None
 
 
-def is_vote_awaited(occasion: Occasion, person_id: int, _about: str) -> bool:
+def is_vote_awaited(context: Context, person_id: int, _key: str) -> bool:
     """Tell whether any vote waits for an organiser; the list renews itself."""
-    return bool(list_votes_for(occasion, person_id))
+    return bool(list_votes_for(context, person_id))
 
 
-def list_votes_for(occasion: Occasion, person_id: int) -> list[views.Subject]:
+def list_votes_for(context: Context, person_id: int) -> list[views.Subject]:
     """Return the votes that an organiser may confirm together, the oldest first.
 
     They are of new organisations, and of those for which somebody has come who was invited.
     """
-    votes = [p for p in occasion.store.proposals.list_open() if _is_listed(occasion, p)]
-    return subjects(occasion, [p for p in votes if person_id in seconds_for(occasion, p)])
+    votes = [p for p in context.store.proposals.list_open() if _is_listed(context, p)]
+    return subjects(context, [p for p in votes if person_id in seconds_for(context, p)])
 
 
-def _is_listed(occasion: Occasion, proposal: Proposal) -> bool:
+def _is_listed(context: Context, proposal: Proposal) -> bool:
     if proposal.act is not Act.MANDATE:
         return proposal.act is Act.VOTE
-    guest = occasion.store.applications.get(proposal.application_id or 0).person_id
-    return occasion.store.invitations.has_brought(guest, proposal.organisation_id)
+    guest = context.store.applications.get(proposal.application_id or 0).person_id
+    return context.store.invitations.has_brought(guest, proposal.organisation_id)
 
 
-def subjects(occasion: Occasion, proposals: Sequence[Proposal]) -> list[views.Subject]:
-    store = occasion.store
+def subjects(context: Context, proposals: Sequence[Proposal]) -> list[views.Subject]:
+    store = context.store
     return [
         views.Subject(
             p,
@@ -163,59 +163,59 @@ def subjects(occasion: Occasion, proposals: Sequence[Proposal]) -> list[views.Su
     ]
 
 
-def carry_out(occasion: Occasion, proposal: Proposal) -> Screen:
+def carry_out(context: Context, proposal: Proposal) -> Screen:
     """Do what was proposed; refused when somebody settled it first."""
-    is_first = occasion.store.proposals.settle(
-        proposal.id, is_confirmed=True, by=occasion.doer or None, now=occasion.now
+    is_first = context.store.proposals.settle(
+        proposal.id, is_confirmed=True, by=context.actor_id or None, now=context.now
     )
     if not is_first:
         raise Refusal("proposal-settled")
-    occasion.renew(callbacks.OpenVotes())
-    return ACTS[proposal.act](occasion, proposal)
+    context.refresh_live_cards(callbacks.OpenVotes())
+    return ACTS[proposal.act](context, proposal)
 
 
-def look_at_proposals(due: Due) -> None:
+def look_at_proposals(job: JobContext) -> None:
     """Let those take effect whose day has passed, and tell everybody of those that wait."""
-    for proposal in due.store.proposals.list_open():
-        if proposal.takes_effect_at is not None and proposal.takes_effect_at <= due.now:
-            _take_effect(due, proposal)
-    waiting = [p for p in due.store.proposals.list_open() if p.takes_effect_at is None]
-    ripe = [p for p in waiting if _notice_at(due, p) <= due.now]
-    if ripe and is_open(due.now, due.house.zone):
-        _tell_everybody(due, ripe)
+    for proposal in job.store.proposals.list_open():
+        if proposal.takes_effect_at is not None and proposal.takes_effect_at <= job.now:
+            _take_effect(job, proposal)
+    waiting = [p for p in job.store.proposals.list_open() if p.takes_effect_at is None]
+    ripe = [p for p in waiting if _notice_at(job, p) <= job.now]
+    if ripe and is_open(job.now, job.app.zone):
+        _tell_everybody(job, ripe)
     elif ripe:
-        _schedule(due, next_at(rules.NOTICES_GO, due.now, due.house.zone))
+        _schedule(job, next_at(rules.NOTICES_GO, job.now, job.app.zone))
     for proposal in waiting:
         if proposal not in ripe:
-            _schedule(due, _notice_at(due, proposal))
+            _schedule(job, _notice_at(job, proposal))
 
 
-def _take_effect(due: Due, proposal: Proposal) -> None:
+def _take_effect(job: JobContext, proposal: Proposal) -> None:
     """Do what was proposed, or drop it when it has become impossible."""
     try:
-        with due.store.undoable():
-            carry_out(due, proposal)
+        with job.store.undoable():
+            carry_out(job, proposal)
     except Refusal:
-        due.store.proposals.settle(proposal.id, is_confirmed=False, by=None, now=due.now)
+        job.store.proposals.settle(proposal.id, is_confirmed=False, by=None, now=job.now)
 
 
-def _tell_everybody(due: Due, proposals: Sequence[Proposal]) -> None:
-    at = due.now + OBJECTIONS
+def _tell_everybody(job: JobContext, proposals: Sequence[Proposal]) -> None:
+    at = job.now + OBJECTIONS
     for proposal in proposals:
-        due.store.proposals.announce(proposal, at)
-    _schedule(due, at)
-    said = views.notice(subjects(due, proposals), at)
-    everybody: list[Addressee] = [
-        *due.store.ballots.list_members(),
-        *due.store.organisers.list_all(),
+        job.store.proposals.announce(proposal, at)
+    _schedule(job, at)
+    said = views.notice(subjects(job, proposals), at)
+    everybody: list[Recipient] = [
+        *job.store.ballots.list_members(),
+        *job.store.organisers.list_all(),
     ]
-    due.tell_all(everybody, said, kind="proposals", about=str(proposals[0].id), until=at)
+    job.notify_all(everybody, said, kind="proposals", key=str(proposals[0].id), expires_at=at)
 
 
-def _notice_at(occasion: Occasion, proposal: Proposal) -> datetime:
-    has_second = bool(seconds_for(occasion, proposal))
-    return rules.notice_at(proposal, has_second=has_second, zone=occasion.house.zone)
+def _notice_at(context: Context, proposal: Proposal) -> datetime:
+    has_second = bool(seconds_for(context, proposal))
+    return rules.notice_at(proposal, has_second=has_second, zone=context.app.zone)
 
 
-def _schedule(occasion: Occasion, at: datetime) -> None:
-    occasion.store.due_work.schedule(KIND, at.isoformat(), at)
+def _schedule(context: Context, at: datetime) -> None:
+    context.store.jobs.schedule(KIND, at.isoformat(), at)

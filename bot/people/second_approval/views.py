@@ -10,7 +10,7 @@ from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.organisations.rules import Organisation
 from bot.people.second_approval.rules import Act, Proposal
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.screen import Button, Screen, Text, screen
 
 AT_ONCE = 40
@@ -125,10 +125,10 @@ def _line(one: Subject) -> Text:
     return Text.of("proposal-guest-line", name=p.short_name, inn=p.inn, who=who, by=by)
 
 
-def votes_waiting(found: Sequence[Subject], until: datetime) -> DeskRow:
+def votes_waiting(found: Sequence[Subject], until: datetime) -> Task:
     """Return the row of the desk for whoever may confirm new votes."""
     text = Text.of("desk-votes", count=len(found))
-    return DeskRow(until, text, Button(Text("desk-open-votes"), callbacks.OpenVotes()))
+    return Task(until, text, Button(Text("desk-open-votes"), callbacks.OpenVotes()))
 
 
 def notice(found: Sequence[Subject], at: datetime) -> Screen:

@@ -15,22 +15,31 @@ from bot.people.spreadsheets.parser import LIST, SPREADSHEETS
 from bot.people.spreadsheets.rules import Listing, Upload, UploadState
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
-from bot.ui.callbacks import Press
-from bot.ui.feature import DeskRow, Feature, FormRoute, Kept, MenuEntry, Route, Unasked, always
+from bot.ui.callbacks import Callback
+from bot.ui.feature import (
+    Feature,
+    FormRoute,
+    FreeMessage,
+    MenuEntry,
+    PersonalData,
+    Route,
+    Task,
+    always_send,
+)
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.i18n import Language
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 
-def ask_for_list(request: Request, _press: Press) -> Screen:
+def ask_for_list(request: Request, _callback: Callback) -> Screen:
     """Ask for the file; who has none takes the template."""
     return views.with_template(open_form(request, LIST))
 
 
-def take_template(request: Request, _press: Press) -> Screen:
+def take_template(request: Request, _callback: Callback) -> Screen:
     return views.template(_say(request), request.local_now)
 
 
@@ -38,10 +47,10 @@ def take_file(request: Request, draft: Draft) -> Screen:
     return _begun(request, draft.answers["sheet"])
 
 
-def take_sheet(request: Request, said: Unasked) -> Screen | None:
+def take_sheet(request: Request, said: FreeMessage) -> Screen | None:
     """Look into a spreadsheet that an organiser sends of their own accord."""
     is_sheet = said.file_name.lower().endswith(SPREADSHEETS) and not said.is_edited
-    if not is_sheet or not request.may(Action.KEEP_REGISTER):
+    if not is_sheet or not request.may(Permission.KEEP_REGISTER):
         return None
     return _begun(request, said.written.file)
 
@@ -52,32 +61,32 @@ def _begun(request: Request, file: str) -> Screen:
     return views.reading()
 
 
-def open_upload(request: Request, press: callbacks.OfUpload) -> Screen:
-    return services.show(request, _upload(request, press))
+def open_upload(request: Request, callback: callbacks.OfUpload) -> Screen:
+    return services.show(request, _upload(request, callback))
 
 
-def open_rest(request: Request, press: callbacks.OpenRest) -> Screen:
+def open_rest(request: Request, callback: callbacks.OpenRest) -> Screen:
     """Show what would be loaded without the rows in which there are mistakes."""
-    upload = _undecided(request, press)
+    upload = _undecided(request, callback)
     return views.checked(upload, upload.listing, services.plan(request, upload.listing))
 
 
-def take_check(request: Request, press: callbacks.TakeCheck) -> Screen:
+def take_check(request: Request, callback: callbacks.TakeCheck) -> Screen:
     """Give everything that was found in a list as a file."""
-    upload = _undecided(request, press)
+    upload = _undecided(request, callback)
     found = services.plan(request, upload.listing)
     return views.check_file(upload.listing, found, _say(request), request.local_now)
 
 
-def keep_list(request: Request, press: callbacks.KeepList) -> Screen:
+def keep_list(request: Request, callback: callbacks.KeepList) -> Screen:
     """Load what was shown; when participants have changed since, it is shown again."""
-    upload, store = _undecided(request, press), request.store
+    upload, store = _undecided(request, callback), request.store
     found = services.plan(request, upload.listing)
-    if found.mark != press.mark:
+    if found.mark != callback.mark:
         raise Refusal("list-changed-meanwhile")
     source = Text.of("list-source", day=request.today)
-    renews = bool(press.renews)
-    new = services.load(request, found, renews=renews, source=request.house.plain(source))
+    renews = bool(callback.renews)
+    new = services.load(request, found, renews=renews, source=request.app.plain(source))
     store.uploads.settle(upload.id, UploadState.KEPT, tuple(new))
     at = _propose_votes(request, services.voting(new))
     listing = upload.listing
@@ -86,18 +95,18 @@ def keep_list(request: Request, press: callbacks.KeepList) -> Screen:
     )
     many = len(found.renewed) if renews else 0
     said = views.loaded(tuple(new), many, votes_at=at, faulty=faulty)
-    return request.give_receipt(said, about=f"upload:{upload.id}")
+    return request.give_receipt(said, key=f"upload:{upload.id}")
 
 
-def drop_list(request: Request, press: callbacks.DropList) -> Screen:
-    upload = _undecided(request, press)
+def drop_list(request: Request, callback: callbacks.DropList) -> Screen:
+    upload = _undecided(request, callback)
     request.store.uploads.settle(upload.id, UploadState.DROPPED)
-    return open_upload(request, press)
+    return open_upload(request, callback)
 
 
-def propose_votes_of(request: Request, press: callbacks.ProposeVotes) -> Screen:
+def propose_votes_of(request: Request, callback: callbacks.ProposeVotes) -> Screen:
     """Propose a vote for organisations that came by the console, where no organiser acts."""
-    upload = _awaiting(request, press)
+    upload = _awaiting(request, callback)
     get = request.store.organisations.get
     silent = [one for one in map(get, upload.organisations) if one.is_confirmed and not one.votes]
     proposed = {p.organisation_id for p in request.store.proposals.list_open()}
@@ -114,39 +123,39 @@ def _propose_votes(request: Request, organisations: Sequence[int]) -> datetime |
     return effective_at(request, proposals[0])
 
 
-def leave_observers(request: Request, press: callbacks.LeaveObservers) -> Screen:
-    return views.left_observers(len(_awaiting(request, press).organisations))
+def leave_observers(request: Request, callback: callbacks.LeaveObservers) -> Screen:
+    return views.left_observers(len(_awaiting(request, callback).organisations))
 
 
-def _awaiting(request: Request, press: callbacks.OfUpload) -> Upload:
+def _awaiting(request: Request, callback: callbacks.OfUpload) -> Upload:
     """Return a list of the console whose votes are decided now, by the first organiser."""
-    if not request.store.uploads.note_votes_proposed(press.upload_id):
+    if not request.store.uploads.note_votes_proposed(callback.upload_id):
         raise Refusal("list-decided")
-    return request.store.uploads.get(press.upload_id)
+    return request.store.uploads.get(callback.upload_id)
 
 
-def _upload(request: Request, press: callbacks.OfUpload) -> Upload:
+def _upload(request: Request, callback: callbacks.OfUpload) -> Upload:
     """Return a list of one's own: another organiser has their own file."""
-    upload = request.store.uploads.get(press.upload_id)
+    upload = request.store.uploads.get(callback.upload_id)
     if upload.sent_by not in {None, request.actor.id}:
         raise Refusal("list-none-such")
     return upload
 
 
-def _undecided(request: Request, press: callbacks.OfUpload) -> Upload:
-    upload = _upload(request, press)
+def _undecided(request: Request, callback: callbacks.OfUpload) -> Upload:
+    upload = _upload(request, callback)
     if upload.state is not UploadState.READ:
         raise Refusal("list-decided")
     return upload
 
 
 def _say(request: Request) -> views.Say:
-    return partial(request.house.voice.texts.plain, language=request.language)
+    return partial(request.app.renderer.texts.plain, language=request.language)
 
 
-def list_waiting(request: Request) -> list[DeskRow]:
+def list_waiting(request: Request) -> list[Task]:
     """Return the lists that were checked and not decided, and votes that nobody has proposed."""
-    if not request.may(Action.KEEP_REGISTER):
+    if not request.may(Permission.KEEP_REGISTER):
         return []
     mine = request.store.uploads.list_of(request.actor.id)
     read = [one for one in mine if one.state is UploadState.READ and _is_ready(one.listing)]
@@ -158,81 +167,87 @@ def _is_ready(listing: Listing) -> bool:
     return bool(listing.entries) and not listing.flaws
 
 
-def list_own(request: Request) -> Kept:
-    return Kept("kept-lists", [*map(views.own, request.store.uploads.list_of(request.actor.id))])
+def list_own(request: Request) -> PersonalData:
+    return PersonalData(
+        "kept-lists", [*map(views.own, request.store.uploads.list_of(request.actor.id))]
+    )
 
 
-def list_tables(request: Request, _press: Press) -> Screen:
-    return views.tables([*request.house.features.exports])
+def list_tables(request: Request, _callback: Callback) -> Screen:
+    return views.tables([*request.app.features.exports])
 
 
-def take_table(request: Request, press: callbacks.TakeTable) -> Screen:
-    make = request.house.features.exports.get(press.name)
+def take_table(request: Request, callback: callbacks.TakeTable) -> Screen:
+    make = request.app.features.exports.get(callback.name)
     if make is None:
         raise Refusal("table-none-such")
     return views.drawn(make(request, request.language))
 
 
-def participants(occasion: Occasion, language: Language) -> Table:
-    return _of_present(occasion, language, views.participants)
+def participants(context: Context, language: Language) -> Table:
+    return _of_present(context, language, views.participants)
 
 
-def representatives(occasion: Occasion, language: Language) -> Table:
-    return _of_present(occasion, language, views.representatives)
+def representatives(context: Context, language: Language) -> Table:
+    return _of_present(context, language, views.representatives)
 
 
-def tasks(occasion: Occasion, language: Language) -> Table:
+def tasks(context: Context, language: Language) -> Table:
     """Return what every story says that it awaits from an organisation."""
     organisations, sources = (
-        occasion.store.organisations,
-        occasion.house.features.organisation_tasks,
+        context.store.organisations,
+        context.app.features.organisation_tasks,
     )
     found = [
         (each, row)
         for each in organisations.list_all()
         if each.is_confirmed
-        for row in in_order([row for source in sources for row in source(occasion, each.id)])
+        for row in in_order([row for source in sources for row in source(context, each.id)])
     ]
     return views.tasks(
-        found, organisations.list_people(), _say_exporting(occasion, language), occasion.local_now
+        found, organisations.list_people(), _say_exporting(context, language), context.local_now
     )
 
 
-def _of_present(occasion: Occasion, language: Language, make: views.Make) -> Table:
-    organisations = occasion.store.organisations
+def _of_present(context: Context, language: Language, make: views.Make) -> Table:
+    organisations = context.store.organisations
     present = [each for each in organisations.list_all() if each.is_confirmed]
     return make(
-        present, organisations.list_people(), _say_exporting(occasion, language), occasion.local_now
+        present, organisations.list_people(), _say_exporting(context, language), context.local_now
     )
 
 
-def _say_exporting(occasion: Occasion, language: Language) -> views.Say:
-    return partial(occasion.house.voice.texts.plain, language=language)
+def _say_exporting(context: Context, language: Language) -> views.Say:
+    return partial(context.app.renderer.texts.plain, language=language)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.SendList, ask_for_list, Action.KEEP_REGISTER, begins=True),
-        Route(callbacks.TakeTemplate, take_template, Action.KEEP_REGISTER),
-        Route(callbacks.OpenUpload, open_upload, Action.KEEP_REGISTER),
-        Route(callbacks.OpenRest, open_rest, Action.KEEP_REGISTER, fresh=open_upload),
-        Route(callbacks.TakeCheck, take_check, Action.KEEP_REGISTER, fresh=open_upload),
-        Route(callbacks.KeepList, keep_list, Action.KEEP_REGISTER, fresh=open_upload),
-        Route(callbacks.DropList, drop_list, Action.KEEP_REGISTER, fresh=open_upload),
-        Route(callbacks.ProposeVotes, propose_votes_of, Action.KEEP_REGISTER, fresh=open_upload),
-        Route(callbacks.LeaveObservers, leave_observers, Action.KEEP_REGISTER, fresh=open_upload),
-        Route(callbacks.OpenTables, list_tables, Action.KEEP_REGISTER),
-        Route(callbacks.TakeTable, take_table, Action.KEEP_REGISTER),
+        Route(callbacks.SendList, ask_for_list, Permission.KEEP_REGISTER, has_side_effects=True),
+        Route(callbacks.TakeTemplate, take_template, Permission.KEEP_REGISTER),
+        Route(callbacks.OpenUpload, open_upload, Permission.KEEP_REGISTER),
+        Route(callbacks.OpenRest, open_rest, Permission.KEEP_REGISTER, refresh=open_upload),
+        Route(callbacks.TakeCheck, take_check, Permission.KEEP_REGISTER, refresh=open_upload),
+        Route(callbacks.KeepList, keep_list, Permission.KEEP_REGISTER, refresh=open_upload),
+        Route(callbacks.DropList, drop_list, Permission.KEEP_REGISTER, refresh=open_upload),
+        Route(
+            callbacks.ProposeVotes, propose_votes_of, Permission.KEEP_REGISTER, refresh=open_upload
+        ),
+        Route(
+            callbacks.LeaveObservers, leave_observers, Permission.KEEP_REGISTER, refresh=open_upload
+        ),
+        Route(callbacks.OpenTables, list_tables, Permission.KEEP_REGISTER),
+        Route(callbacks.TakeTable, take_table, Permission.KEEP_REGISTER),
     ),
-    forms=(FormRoute(LIST, Action.KEEP_REGISTER, take_file, lambda r, _: r.house.home(r, None)),),
+    forms=(FormRoute(LIST, Permission.KEEP_REGISTER, take_file, lambda r, _: r.app.home(r, None)),),
     tasks=(list_waiting,),
     message_handlers=(take_sheet,),
     personal_data=(list_own,),
     before_send={
         "list read": services.is_undecided,
-        "card renewed": always,
-        "list of console": always,
+        "card renewed": always_send,
+        "list of console": always_send,
     },
-    menu=(MenuEntry("menu-tables", callbacks.OpenTables(), Action.KEEP_REGISTER, 7),),
+    menu=(MenuEntry("menu-tables", callbacks.OpenTables(), Permission.KEEP_REGISTER, 7),),
     exports={"participants": participants, "representatives": representatives, "tasks": tasks},
 )

@@ -29,9 +29,9 @@ from bot.people.spreadsheets.rules import (
     Upload,
 )
 from bot.reports.spreadsheet_writer import Cell, Table, workbook
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.parsing.contacts import shown_phone
-from bot.ui.screen import Button, Drawing, Screen, Text, screen
+from bot.ui.screen import Button, LazyFile, Screen, Text, screen
 
 _LONGEST_CELL = 40
 
@@ -67,8 +67,8 @@ def template(say: Say, now: datetime) -> Screen:
     example = tuple(_example(key, say) for key in COLUMNS)
     title, values = say(Text("list-title")), say(Text("list-values"))
     table = Table(title, head, (example,), now, choices(say), values)
-    drawing = Drawing(f"{title}.xlsx", partial(workbook, table))
-    return Screen((Text("list-template"),), ((menu_button(),),), paper=drawing)
+    drawing = LazyFile(f"{title}.xlsx", partial(workbook, table))
+    return Screen((Text("list-template"),), ((menu_button(),),), file=drawing)
 
 
 def choices(say: Say) -> dict[int, tuple[str, ...]]:
@@ -97,7 +97,7 @@ def faulty(listing: Listing) -> Screen:
     return screen(Text(f"list-fault-{listing.fault}"), buttons=[*send, [menu_button()]])
 
 
-def faulty_rows(listing: Listing, say: Say, now: datetime) -> Drawing:
+def faulty_rows(listing: Listing, say: Say, now: datetime) -> LazyFile:
     """Give back what could not be loaded, as a list that is corrected and sent again."""
     title = say(Text("list-faulty"))
     head = (*(say(Text(f"list-heading-{key}")) for key in COLUMNS), say(Text("list-to-correct")))
@@ -106,7 +106,7 @@ def faulty_rows(listing: Listing, say: Say, now: datetime) -> Drawing:
         for one in listing.faulty
     )
     table = Table(title, head, rows, now, choices(say), say(Text("list-values")))
-    return Drawing(f"{title}.xlsx", partial(workbook, table))
+    return LazyFile(f"{title}.xlsx", partial(workbook, table))
 
 
 def _reasons(listing: Listing, row: int, say: Say) -> str:
@@ -244,8 +244,8 @@ def check_file(listing: Listing, plan: Plan, say: Say, now: datetime) -> Screen:
     ]
     title = say(Text("list-check"))
     table = Table(title, head, (*wrong, *new, *renewed), now)
-    drawing = Drawing(f"{title}.xlsx", partial(workbook, table))
-    return Screen((Text("list-check-file"),), ((menu_button(),),), paper=drawing)
+    drawing = LazyFile(f"{title}.xlsx", partial(workbook, table))
+    return Screen((Text("list-check-file"),), ((menu_button(),),), file=drawing)
 
 
 def _found(entry: Entry, each: Difference, say: Say) -> tuple[str, ...]:
@@ -255,14 +255,14 @@ def _found(entry: Entry, each: Difference, say: Say) -> tuple[str, ...]:
 
 
 def loaded(
-    new: Sequence[int], renewed: int, *, votes_at: datetime | None, faulty: Drawing | None = None
+    new: Sequence[int], renewed: int, *, votes_at: datetime | None, faulty: LazyFile | None = None
 ) -> Screen:
     """Say what a list has brought, and what follows; `faulty` are the rows that were left out."""
     head = Text.of("list-loaded", new=len(new), renewed=renewed)
     votes = [Text("list-votes-wait"), waits(votes_at)] if votes_at else []
     left = [Text("list-left-out")] if faulty else []
     said = screen(head, *votes, *left, buttons=[*next_steps(new), [menu_button()]])
-    return replace(said, paper=faulty)
+    return replace(said, file=faulty)
 
 
 def next_steps(new: Sequence[int]) -> list[list[Button]]:
@@ -305,16 +305,16 @@ def left_observers(many: int) -> Screen:
     return screen(Text.of("list-left-observers", count=many), buttons=[[menu_button()]])
 
 
-def to_decide(upload: Upload) -> DeskRow:
+def to_decide(upload: Upload) -> Task:
     """Return the row of the desk for a list that was checked and not loaded."""
     text = Text.of("desk-list", count=len(upload.listing.entries))
-    return DeskRow(None, text, Button(Text("desk-open-list"), callbacks.OpenUpload(upload.id)))
+    return Task(None, text, Button(Text("desk-open-list"), callbacks.OpenUpload(upload.id)))
 
 
-def votes_to_propose(upload: Upload) -> DeskRow:
+def votes_to_propose(upload: Upload) -> Task:
     """Return the row for organisations that came by the console."""
     text = Text.of("desk-list-votes", count=len(upload.organisations))
-    return DeskRow(None, text, Button(Text("desk-open-votes"), callbacks.OpenUpload(upload.id)))
+    return Task(None, text, Button(Text("desk-open-votes"), callbacks.OpenUpload(upload.id)))
 
 
 def own(upload: Upload) -> Text:
@@ -335,9 +335,9 @@ def tables_button() -> Button:
 
 def drawn(table: Table) -> Screen:
     """Give a table as a file that is named by what it is and by its day."""
-    drawing = Drawing(f"{table.title} {table.made_at:%d.%m.%Y}.xlsx", partial(workbook, table))
+    drawing = LazyFile(f"{table.title} {table.made_at:%d.%m.%Y}.xlsx", partial(workbook, table))
     text = Text.of("table-drawn", title=table.title, rows=len(table.rows))
-    return Screen((text,), ((menu_button(),),), paper=drawing)
+    return Screen((text,), ((menu_button(),),), file=drawing)
 
 
 def participants(found: Sequence[Organisation], people: People, say: Say, now: datetime) -> Table:
@@ -387,7 +387,7 @@ def _representative(organisation: Organisation, one: Representative, say: Say) -
 
 
 def tasks(
-    found: Sequence[tuple[Organisation, DeskRow]], people: People, say: Say, now: datetime
+    found: Sequence[tuple[Organisation, Task]], people: People, say: Say, now: datetime
 ) -> Table:
     """Return what waits for each organisation, with whom to phone."""
     task = say(Text("table-task")), say(Text("table-until"))
@@ -399,7 +399,7 @@ def tasks(
 
 def _task(
     organisation: Organisation,
-    row: DeskRow,
+    row: Task,
     people: Sequence[Representative],
     say: Say,
     now: datetime,

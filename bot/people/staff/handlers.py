@@ -10,41 +10,41 @@ from bot.people.staff import views
 from bot.people.staff.forms import WHO
 from bot.people.staff.rules import RoleHolder, Somebody, check_may_leave, find, matching
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
-from bot.ui.feature import Command, Feature, FormRoute, Kept, MenuEntry, Route, always
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Command, Feature, FormRoute, MenuEntry, PersonalData, Route, always_send
 from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.services import open_form, show_step
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import PAGE, Screen, Text
+from bot.ui.screen import PAGE_SIZE, Screen, Text
 
 ROLE = "role"
 """Under this name a draft keeps what the person will be."""
 
 
-def list_organisers(request: Request, _trigger: Press | Command) -> Screen:
+def list_organisers(request: Request, _trigger: Callback | Command) -> Screen:
     appointed = request.store.organisers.list_appointments()
     return views.organisers(request.store.organisers.list_all(), len(appointed))
 
 
-def ask_to_step_down(request: Request, _press: Press) -> Screen:
+def ask_to_step_down(request: Request, _callback: Callback) -> Screen:
     """Ask before the role is given up; the last organiser cannot."""
     check_may_leave(request.store.organisers.list_all(), request.actor.id)
     return views.sure_to_step_down()
 
 
-def step_down(request: Request, _press: callbacks.StepDown) -> Screen:
+def step_down(request: Request, _callback: callbacks.StepDown) -> Screen:
     organisers, actor = request.store.organisers, request.actor
     check_may_leave(organisers.list_all(), actor.id)
     organisers.remove(actor.id, request.now)
-    request.enter("organiser left", organiser=actor.ref)
+    request.audit("organiser left", organiser=actor.ref)
     about = f"{actor.ref}:{request.now.isoformat()}"
     said = views.colleague_left(actor.name)
-    request.tell_organisers(said, kind="organiser left", about=about, of=actor.id)
+    request.notify_organisers(said, kind="organiser left", key=about, mentions_id=actor.id)
     return views.stepped_down()
 
 
-def list_roles(request: Request, _press: Press) -> Screen:
+def list_roles(request: Request, _callback: Callback) -> Screen:
     return views.roles(request.store.roles.list_all())
 
 
@@ -52,7 +52,7 @@ def ask_who(request: Request, form: Form, role: str, *, subject: int = 0) -> Scr
     """Ask who gets a role, with everybody where they are few."""
     asked = open_form(request, form, subject=subject, given={ROLE: role})
     people = request.store.roles.list_people()
-    return _choice(request, people) if len(people) <= PAGE else asked
+    return _choice(request, people) if len(people) <= PAGE_SIZE else asked
 
 
 def look_for(request: Request, draft: Draft, answer: str) -> Screen | None:
@@ -81,8 +81,8 @@ def picked(request: Request, draft: Draft) -> Somebody:
     return find(request.store.roles.list_people(), person_id)
 
 
-def ask_for_role(request: Request, press: callbacks.GiveRole) -> Screen:
-    return ask_who(request, WHO, press.role)
+def ask_for_role(request: Request, callback: callbacks.GiveRole) -> Screen:
+    return ask_who(request, WHO, callback.role)
 
 
 def give_role(request: Request, draft: Draft) -> Screen:
@@ -96,35 +96,37 @@ def give_role(request: Request, draft: Draft) -> Screen:
     return _tell(request, person.person_id, role, is_given=True)
 
 
-def open_holder(request: Request, press: callbacks.OpenHolder) -> Screen:
-    person = find(request.store.roles.list_people(), press.person_id)
-    return views.holder(person, press.role)
+def open_holder(request: Request, callback: callbacks.OpenHolder) -> Screen:
+    person = find(request.store.roles.list_people(), callback.person_id)
+    return views.holder(person, callback.role)
 
 
-def take_role(request: Request, press: callbacks.TakeRole) -> Screen:
-    if not request.store.roles.take(press.person_id, press.role, request.now):
+def take_role(request: Request, callback: callbacks.TakeRole) -> Screen:
+    if not request.store.roles.take(callback.person_id, callback.role, request.now):
         raise Refusal("roles-taken-before")
-    return _tell(request, press.person_id, press.role, is_given=False)
+    return _tell(request, callback.person_id, callback.role, is_given=False)
 
 
 def _tell(request: Request, person_id: int, role: callbacks.Given, *, is_given: bool) -> Screen:
     """Enter it into the journal, tell whom it concerns, and show the roles as they are now."""
     person = request.store.people.get(person_id)
     act = "role given" if is_given else "role taken"
-    link = request.enter(act, person=person.ref, role=role)
+    link = request.audit(act, person=person.ref, role=role)
     told = views.given(role) if is_given else views.taken(role)
-    request.tell(person, told, kind="role", about=link)
+    request.notify(person, told, kind="role", key=link)
     key = "roles-colleague-given" if is_given else "roles-colleague-taken"
     said = views.colleague(key, person.name, role, by=request.actor.name)
     but = request.actor.id
-    request.tell_organisers(said, kind="role of a colleague", about=link, of=person.id, but=but)
+    request.notify_organisers(
+        said, kind="role of a colleague", key=link, mentions_id=person.id, exclude_id=but
+    )
     shown = show_roles(request, 0)
     return replace(shown, paragraphs=(said.paragraphs[0], *shown.paragraphs))
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     mine = [each for each in request.store.roles.list_all() if each.person_id == request.actor.id]
-    return Kept("kept-roles", [Text.of("kept-role-since", **_own(each)) for each in mine])
+    return PersonalData("kept-roles", [Text.of("kept-role-since", **_own(each)) for each in mine])
 
 
 def _own(holder: RoleHolder) -> dict[str, object]:
@@ -137,27 +139,29 @@ def show_roles(request: Request, _subject: int) -> Screen:
 
 FEATURE = Feature(
     routes=(
-        Route("organisers", list_organisers, Action.MANAGE_ORGANISERS),
-        Route(callbacks.ListOrganisers, list_organisers, Action.MANAGE_ORGANISERS),
+        Route("organisers", list_organisers, Permission.MANAGE_ORGANISERS),
+        Route(callbacks.ListOrganisers, list_organisers, Permission.MANAGE_ORGANISERS),
         Route(
             callbacks.AskToStepDown,
             ask_to_step_down,
-            Action.MANAGE_ORGANISERS,
-            fresh=list_organisers,
+            Permission.MANAGE_ORGANISERS,
+            refresh=list_organisers,
         ),
-        Route(callbacks.StepDown, step_down, Action.MANAGE_ORGANISERS, fresh=list_organisers),
-        Route(callbacks.ListRoles, list_roles, Action.GIVE_ROLES),
-        Route(callbacks.GiveRole, ask_for_role, Action.GIVE_ROLES, begins=True),
-        Route(callbacks.OpenHolder, open_holder, Action.GIVE_ROLES, fresh=list_roles),
-        Route(callbacks.TakeRole, take_role, Action.GIVE_ROLES, fresh=list_roles),
+        Route(callbacks.StepDown, step_down, Permission.MANAGE_ORGANISERS, refresh=list_organisers),
+        Route(callbacks.ListRoles, list_roles, Permission.GIVE_ROLES),
+        Route(callbacks.GiveRole, ask_for_role, Permission.GIVE_ROLES, has_side_effects=True),
+        Route(callbacks.OpenHolder, open_holder, Permission.GIVE_ROLES, refresh=list_roles),
+        Route(callbacks.TakeRole, take_role, Permission.GIVE_ROLES, refresh=list_roles),
     ),
-    menu=(MenuEntry("menu-organisers", callbacks.ListOrganisers(), Action.MANAGE_ORGANISERS, 20),),
+    menu=(
+        MenuEntry("menu-organisers", callbacks.ListOrganisers(), Permission.MANAGE_ORGANISERS, 20),
+    ),
     before_send={
-        "organiser": always,
-        "organiser left": always,
-        "role": always,
-        "role of a colleague": always,
+        "organiser": always_send,
+        "organiser left": always_send,
+        "role": always_send,
+        "role of a colleague": always_send,
     },
-    forms=(FormRoute(WHO, Action.GIVE_ROLES, give_role, show_roles, {"text": look_for}),),
+    forms=(FormRoute(WHO, Permission.GIVE_ROLES, give_role, show_roles, {"text": look_for}),),
     personal_data=(list_own,),
 )

@@ -12,7 +12,7 @@ from bot.people.staff.rules import GIVEN, Organiser, RoleHolder, Somebody
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.views import Answer
 from bot.ui.pagination import numbered
-from bot.ui.screen import PAGE, Button, Screen, Text, screen
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, screen
 
 MARK = "#"
 
@@ -55,8 +55,10 @@ def roles_button() -> Button:
 def roles(holders: Sequence[RoleHolder]) -> Screen:
     """List who has a role, and say what each role may do."""
     about = tuple(Text(f"roles-about-{role}") for role in GIVEN)
-    presses = [callbacks.OpenHolder(each.person_id, callbacks.Given(each.role)) for each in holders]
-    said, rows = numbered([_holder(each) for each in holders], presses, first=1)
+    callbacks_ = [
+        callbacks.OpenHolder(each.person_id, callbacks.Given(each.role)) for each in holders
+    ]
+    said, rows = numbered([_holder(each) for each in holders], callbacks_, first=1)
     give = [
         [Button(Text(f"roles-give-{role}"), callbacks.GiveRole(role))] for role in callbacks.Given
     ]
@@ -87,9 +89,9 @@ def named(person: Somebody) -> Text:
 
 def choose(draft: Draft, found: Sequence[Somebody], asked: Screen) -> Screen:
     """Show these people above the question who is `asked` for: a number or another name says it."""
-    presses = [_pick(draft, person) for person in found[:PAGE]]
-    lines, rows = numbered([named(person) for person in found[:PAGE]], presses, first=1)
-    many = [Text.of("roles-choose-among", count=len(found))] if len(found) > PAGE else []
+    callbacks = [_pick(draft, person) for person in found[:PAGE_SIZE]]
+    lines, rows = numbered([named(person) for person in found[:PAGE_SIZE]], callbacks, first=1)
+    many = [Text.of("roles-choose-among", count=len(found))] if len(found) > PAGE_SIZE else []
     said = (*many, lines) if found else (Text("roles-nobody-found"),)
     return replace(
         asked,

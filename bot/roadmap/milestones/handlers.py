@@ -31,22 +31,22 @@ from bot.roadmap.milestones.rules import (
 from bot.roadmap.milestones.services import ask_still, find_responsible
 from bot.roadmap.overview.rules import MOST
 from bot.roadmap.reminders.rules import next_reminder
-from bot.ui.feature import Feature, FormRoute, Kept, Route, Subject, always
+from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Subject, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text, dated
 
 
-def open_milestone(request: Request, press: callbacks.OnMilestone) -> Screen:
-    return show_card(request, press.milestone_id)
+def open_milestone(request: Request, callback: callbacks.OnMilestone) -> Screen:
+    return show_card(request, callback.milestone_id)
 
 
 def show_card(request: Request, milestone_id: int) -> Screen:
     """Show the card as it is now, with the buttons of whoever looks."""
     dossier = request.store.roadmap.get_dossier(milestone_id)
-    is_organiser = request.may(Action.KEEP_ROADMAP)
+    is_organiser = request.may(Permission.KEEP_ROADMAP)
     may_report = is_organiser or dossier.milestone.organisation_id in _mine(request)
     shown = views.card(dossier, today=request.today, may_report=may_report, may_decide=is_organiser)
     if not is_organiser or dossier.milestone.status not in rules.UNFINISHED:
@@ -55,20 +55,20 @@ def show_card(request: Request, milestone_id: int) -> Screen:
     return views.for_organisers(shown, dossier.milestone, lost)
 
 
-def open_history(request: Request, press: callbacks.OpenHistory) -> Screen:
-    dossier = request.store.roadmap.get_dossier(press.milestone_id)
-    return views.history(dossier, zone=request.house.zone)
+def open_history(request: Request, callback: callbacks.OpenHistory) -> Screen:
+    dossier = request.store.roadmap.get_dossier(callback.milestone_id)
+    return views.history(dossier, zone=request.app.zone)
 
 
-def open_file(request: Request, press: callbacks.OpenFile) -> Screen:
-    dossier = _theirs(request, press.milestone_id)
+def open_file(request: Request, callback: callbacks.OpenFile) -> Screen:
+    dossier = _theirs(request, callback.milestone_id)
     if dossier.achievement is None or not dossier.achievement.file:
         raise Refusal("milestone-no-file")
     return views.file(dossier.milestone, dossier.achievement)
 
 
-def start(request: Request, press: callbacks.Start) -> Screen:
-    dossier = _theirs(request, press.milestone_id)
+def start(request: Request, callback: callbacks.Start) -> Screen:
+    dossier = _theirs(request, callback.milestone_id)
     milestone, entered = dossier.milestone, rules.entered_as_done(dossier)
     if entered:
         request.store.roadmap.settle(
@@ -79,13 +79,13 @@ def start(request: Request, press: callbacks.Start) -> Screen:
     was = (MilestoneStatus.PLANNED, MilestoneStatus.POSTPONED, MilestoneStatus.REPORTED)
     change_status(request, milestone.id, MilestoneStatus.IN_PROGRESS, was=was)
     record_event(request, milestone.id, Kind.STARTED)
-    request.enter("milestone begun", **milestone.named)
+    request.audit("milestone begun", **milestone.named)
     return show_card(request, milestone.id)
 
 
-def report_done(request: Request, press: callbacks.ReportDone) -> Screen:
+def report_done(request: Request, callback: callbacks.ReportDone) -> Screen:
     """Ask what was done."""
-    milestone = _reportable(request, press.milestone_id)
+    milestone = _reportable(request, callback.milestone_id)
     return open_form(request, DONE, subject=milestone.id)
 
 
@@ -104,9 +104,9 @@ def submit_done(request: Request, draft: Draft) -> Screen:
     return _bring(request, report, "milestone reported done", "milestone-done-reported")
 
 
-def report_problem(request: Request, press: callbacks.ReportProblem) -> Screen:
+def report_problem(request: Request, callback: callbacks.ReportProblem) -> Screen:
     """Ask what is in the way."""
-    milestone = _without_problem(request, press.milestone_id)
+    milestone = _without_problem(request, callback.milestone_id)
     return open_form(request, PROBLEM, subject=milestone.id)
 
 
@@ -117,20 +117,20 @@ def submit_problem(request: Request, draft: Draft) -> Screen:
     return _bring(request, report, "milestone problem reported", "milestone-has-problem")
 
 
-def solve_problem(request: Request, press: callbacks.SolveProblem) -> Screen:
-    dossier = _theirs(request, press.milestone_id)
+def solve_problem(request: Request, callback: callbacks.SolveProblem) -> Screen:
+    dossier = _theirs(request, callback.milestone_id)
     problem = rules.check_is_waiting(dossier.waiting(Kind.PROBLEM))
     request.store.roadmap.settle(problem.id, is_accepted=True, by=request.actor.id, now=request.now)
-    about = request.enter("milestone problem solved", **dossier.milestone.named)
+    about = request.audit("milestone problem solved", **dossier.milestone.named)
     said = views.notice("milestone-problem-over", dossier.milestone)
-    request.tell_organisers(said, kind="milestone", about=about, but=request.actor.id)
+    request.notify_organisers(said, kind="milestone", key=about, exclude_id=request.actor.id)
     return show_card(request, dossier.milestone.id)
 
 
-def ask_to_move(request: Request, press: callbacks.AskToMove) -> Screen:
+def ask_to_move(request: Request, callback: callbacks.AskToMove) -> Screen:
     """Ask for the new due date and the reason."""
-    milestone = movable(request, press.milestone_id)
-    form = MOVE if request.may(Action.KEEP_ROADMAP) else POSTPONEMENT
+    milestone = movable(request, callback.milestone_id)
+    form = MOVE if request.may(Permission.KEEP_ROADMAP) else POSTPONEMENT
     return open_form(request, form, subject=milestone.id)
 
 
@@ -176,8 +176,8 @@ def movable(request: Request, milestone_id: int) -> Milestone:
 def _bring(request: Request, report: Report, act: str, key: str) -> Screen:
     """Keep a report and bring it to the organisers; its author gets the card as a receipt."""
     milestone = keep_report(request, report, key)
-    about = request.enter(act, **milestone.named)
-    return request.give_receipt(show_card(request, milestone.id), about=about)
+    about = request.audit(act, **milestone.named)
+    return request.give_receipt(show_card(request, milestone.id), key=about)
 
 
 def keep_report(request: Request, report: Report, key: str) -> Milestone:
@@ -188,14 +188,16 @@ def keep_report(request: Request, report: Report, key: str) -> Milestone:
     dossier = request.store.roadmap.get_dossier(report.milestone_id)
     kept, me, subject = dossier.reports[-1], request.actor.id, f"{report.milestone_id}:{number}"
     asked = views.asked(key, dossier, kept, today=request.today)
-    request.tell_organisers(asked, kind="milestone report", about=subject, of=me, but=me)
+    request.notify_organisers(
+        asked, kind="milestone report", key=subject, mentions_id=me, exclude_id=me
+    )
     return dossier.milestone
 
 
-def is_report_waiting(occasion: Occasion, _person_id: int, about: str) -> bool:
+def is_report_waiting(context: Context, _person_id: int, key: str) -> bool:
     """Tell whether an organiser still has to answer a report."""
-    milestone_id, _, report_id = about.partition(":")
-    reports = occasion.store.roadmap.get_dossier(int(milestone_id)).reports
+    milestone_id, _, report_id = key.partition(":")
+    reports = context.store.roadmap.get_dossier(int(milestone_id)).reports
     return any(str(each.id) == report_id and each.settled_at is None for each in reports)
 
 
@@ -233,7 +235,7 @@ def record_event(
 def _theirs(request: Request, milestone_id: int) -> Dossier:
     """Return a milestone of the actor's organisations; an organiser may report on any."""
     dossier = request.store.roadmap.get_dossier(milestone_id)
-    if not request.may(Action.KEEP_ROADMAP):
+    if not request.may(Permission.KEEP_ROADMAP):
         rules.check_is_theirs(dossier.milestone, _mine(request))
     return dossier
 
@@ -243,28 +245,28 @@ def _mine(request: Request) -> set[int]:
     return {each.id for each in mine if each.is_confirmed}
 
 
-def list_own(request: Request) -> Kept:
+def list_own(request: Request) -> PersonalData:
     """Return what the person said or did about milestones."""
-    store, zone = request.store.roadmap, request.house.zone
+    store, zone = request.store.roadmap, request.app.zone
     reports = store.list_reports_by(request.actor.id)
-    return Kept(
+    return PersonalData(
         "kept-reports", [views.own(store.get(r.milestone_id), r, zone=zone) for r in reports]
     )
 
 
 def name_subject(request: Request, milestone_id: int) -> Text:
     """Name a milestone to those who may know of it."""
-    if not request.may(Action.SEE_ROADMAP):
+    if not request.may(Permission.SEE_ROADMAP):
         raise Refusal("milestone-none-such")
     milestone = request.store.roadmap.get(milestone_id)
     return Text.of("milestone-subject", title=views.titled(milestone))
 
 
-def confirm_done(request: Request, press: callbacks.ConfirmDone) -> Screen:
+def confirm_done(request: Request, callback: callbacks.ConfirmDone) -> Screen:
     """Confirm that a milestone is done, and tell the whole cluster."""
-    dossier, report = _pressed(request, press, Kind.DONE)
+    dossier, report = _pressed(request, callback, Kind.DONE)
     roadmap, milestone = request.store.roadmap, dossier.milestone
-    done_on = report.at.astimezone(request.house.zone).date()
+    done_on = report.at.astimezone(request.app.zone).date()
     _settle(request, report, is_accepted=True)
     change_status(
         request,
@@ -274,19 +276,21 @@ def confirm_done(request: Request, press: callbacks.ConfirmDone) -> Screen:
         done_on=done_on,
     )
     roadmap.settle_all(milestone.id, by=request.actor.id, now=request.now)
-    about = request.enter("milestone reached", **milestone.named)
+    about = request.audit("milestone reached", **milestone.named)
     opened = rules.opened_by(milestone.id, roadmap.list_all(many=MOST))
     said = views.reached(dossier, opened, on=done_on)
     everybody = roadmap.list_everybody()
-    request.tell_all(everybody, said, kind="milestone reached", about=about, but=request.actor.id)
-    request.give_receipt(said, about=about)
+    request.notify_all(
+        everybody, said, kind="milestone reached", key=about, exclude_id=request.actor.id
+    )
+    request.give_receipt(said, key=about)
     return show_card(request, milestone.id)
 
 
-def return_done(request: Request, press: callbacks.ReturnDone) -> Screen:
+def return_done(request: Request, callback: callbacks.ReturnDone) -> Screen:
     """Ask what is missing."""
-    _pressed(request, press, Kind.DONE)
-    return open_form(request, DONE_RETURNED, subject=press.milestone_id)
+    _pressed(request, callback, Kind.DONE)
+    return open_form(request, DONE_RETURNED, subject=callback.milestone_id)
 
 
 def submit_return(request: Request, draft: Draft) -> Screen:
@@ -298,9 +302,9 @@ def submit_return(request: Request, draft: Draft) -> Screen:
     return _announce(request, "milestone returned", milestone, "milestone-returned", why=why)
 
 
-def approve_move(request: Request, press: callbacks.ApproveMove) -> Screen:
+def approve_move(request: Request, callback: callbacks.ApproveMove) -> Screen:
     """Approve the new due date; the history keeps the old one."""
-    dossier, report = _pressed(request, press, Kind.POSTPONEMENT)
+    dossier, report = _pressed(request, callback, Kind.POSTPONEMENT)
     rules.check_is_open(dossier.milestone)
     _settle(request, report, is_accepted=True)
     return _moved(request, dossier.milestone, report)
@@ -328,14 +332,14 @@ def _moved(
     if tells_organisers:
         said, me = views.notice("milestone-moved", milestone, **days), request.actor.id
         about = f"{milestone.id}:{new}:{request.now.isoformat()}"
-        request.tell_organisers(said, kind="milestone", about=about, but=me)
+        request.notify_organisers(said, kind="milestone", key=about, exclude_id=me)
     return _announce(request, "milestone moved", milestone, "milestone-moved", **days)
 
 
-def refuse_move(request: Request, press: callbacks.RefuseMove) -> Screen:
+def refuse_move(request: Request, callback: callbacks.RefuseMove) -> Screen:
     """Ask why the due date stays."""
-    _pressed(request, press, Kind.POSTPONEMENT)
-    return open_form(request, DUE_KEPT, subject=press.milestone_id)
+    _pressed(request, callback, Kind.POSTPONEMENT)
+    return open_form(request, DUE_KEPT, subject=callback.milestone_id)
 
 
 def submit_refusal(request: Request, draft: Draft) -> Screen:
@@ -348,17 +352,17 @@ def submit_refusal(request: Request, draft: Draft) -> Screen:
     return _announce(request, act, milestone, "milestone-not-moved", **said)
 
 
-def choose_responsible(request: Request, press: callbacks.ChooseResponsible) -> Screen:
-    rules.check_is_unfinished(request.store.roadmap.get(press.milestone_id))
-    found = page_of_participants(request, press.page)
-    return views.choose_responsible(found, press.milestone_id, page=press.page)
+def choose_responsible(request: Request, callback: callbacks.ChooseResponsible) -> Screen:
+    rules.check_is_unfinished(request.store.roadmap.get(callback.milestone_id))
+    found = page_of_participants(request, callback.page)
+    return views.choose_responsible(found, callback.milestone_id, page=callback.page)
 
 
-def assign(request: Request, press: callbacks.Assign) -> Screen:
+def assign(request: Request, callback: callbacks.Assign) -> Screen:
     """Make another organisation responsible; the old one and the new one are told."""
-    milestone = request.store.roadmap.get(press.milestone_id)
+    milestone = request.store.roadmap.get(callback.milestone_id)
     rules.check_is_unfinished(milestone)
-    organisation = request.store.organisations.get(press.organisation_id)
+    organisation = request.store.organisations.get(callback.organisation_id)
     if not organisation.is_confirmed:
         raise Refusal("participants-none-such")
     if not request.store.roadmap.assign(milestone.id, organisation.id):
@@ -366,14 +370,14 @@ def assign(request: Request, press: callbacks.Assign) -> Screen:
     name = organisation.particulars.short_name
     record_event(request, milestone.id, Kind.ASSIGNED, note=name)
     said = views.notice("milestone-assigned", milestone, name=name, due=dated(milestone.due))
-    about = request.enter("milestone assigned", **milestone.named)
+    about = request.audit("milestone assigned", **milestone.named)
     for organisation_id in (milestone.organisation_id, organisation.id):
         _tell_responsible(request, said, organisation_id, about=about)
     return show_card(request, milestone.id)
 
 
-def reopen(request: Request, press: callbacks.Reopen) -> Screen:
-    milestone = request.store.roadmap.get(press.milestone_id)
+def reopen(request: Request, callback: callbacks.Reopen) -> Screen:
+    milestone = request.store.roadmap.get(callback.milestone_id)
     rules.check_may_reopen(milestone)
     was = (MilestoneStatus.DONE,)
     change_status(request, milestone.id, MilestoneStatus.IN_PROGRESS, was=was)
@@ -381,10 +385,10 @@ def reopen(request: Request, press: callbacks.Reopen) -> Screen:
     return _announce(request, "milestone reopened", milestone, "milestone-reopened")
 
 
-def cancel(request: Request, press: callbacks.Cancel) -> Screen:
+def cancel(request: Request, callback: callbacks.Cancel) -> Screen:
     """Ask for the reason of a cancellation."""
-    _unfinished(request, press.milestone_id)
-    return open_form(request, CANCELLATION, subject=press.milestone_id)
+    _unfinished(request, callback.milestone_id)
+    return open_form(request, CANCELLATION, subject=callback.milestone_id)
 
 
 def _unfinished(request: Request, milestone_id: int) -> Milestone:
@@ -414,11 +418,11 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
     return _announce(request, "milestone cancelled", milestone, "milestone-cancelled", why=why)
 
 
-def _pressed(request: Request, press: callbacks.OnReport, kind: Kind) -> tuple[Dossier, Report]:
+def _pressed(request: Request, callback: callbacks.OnReport, kind: Kind) -> tuple[Dossier, Report]:
     """Return the report to which the pressed button belongs, if it still waits."""
-    dossier = request.store.roadmap.get_dossier(press.milestone_id)
+    dossier = request.store.roadmap.get_dossier(callback.milestone_id)
     report = rules.check_is_waiting(dossier.waiting(kind))
-    if report.id != press.report_id:
+    if report.id != callback.report_id:
         raise Refusal("milestone-report-settled")
     return dossier, report
 
@@ -440,62 +444,78 @@ def _announce(
     request: Request, act: str, milestone: Milestone, key: str, **values: object
 ) -> Screen:
     """Enter a decision into the journal, tell the responsible of it, and show the card."""
-    about = request.enter(act, **milestone.named)
+    about = request.audit(act, **milestone.named)
     said = views.notice(key, milestone, **values)
     _tell_responsible(request, said, milestone.organisation_id, about=about)
     return show_card(request, milestone.id)
 
 
 def _tell_responsible(request: Request, said: Screen, organisation_id: int, *, about: str) -> None:
-    request.tell_representatives(
-        organisation_id, said, kind="milestone", about=about, but=request.actor.id
+    request.notify_representatives(
+        organisation_id, said, kind="milestone", key=about, exclude_id=request.actor.id
     )
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenMilestone, open_milestone, Action.SEE_ROADMAP),
-        Route(callbacks.OpenHistory, open_history, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(callbacks.OpenFile, open_file, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(callbacks.Start, start, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(callbacks.ReportDone, report_done, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(callbacks.ReportProblem, report_problem, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(callbacks.SolveProblem, solve_problem, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(callbacks.AskToMove, ask_to_move, Action.SEE_ROADMAP, fresh=open_milestone),
-        Route(callbacks.ConfirmDone, confirm_done, Action.KEEP_ROADMAP, fresh=open_milestone),
-        Route(callbacks.ReturnDone, return_done, Action.KEEP_ROADMAP, fresh=open_milestone),
-        Route(callbacks.ApproveMove, approve_move, Action.KEEP_ROADMAP, fresh=open_milestone),
-        Route(callbacks.RefuseMove, refuse_move, Action.KEEP_ROADMAP, fresh=open_milestone),
+        Route(callbacks.OpenMilestone, open_milestone, Permission.SEE_ROADMAP),
+        Route(callbacks.OpenHistory, open_history, Permission.SEE_ROADMAP, refresh=open_milestone),
+        Route(callbacks.OpenFile, open_file, Permission.SEE_ROADMAP, refresh=open_milestone),
+        Route(callbacks.Start, start, Permission.SEE_ROADMAP, refresh=open_milestone),
+        Route(callbacks.ReportDone, report_done, Permission.SEE_ROADMAP, refresh=open_milestone),
+        Route(
+            callbacks.ReportProblem, report_problem, Permission.SEE_ROADMAP, refresh=open_milestone
+        ),
+        Route(
+            callbacks.SolveProblem, solve_problem, Permission.SEE_ROADMAP, refresh=open_milestone
+        ),
+        Route(callbacks.AskToMove, ask_to_move, Permission.SEE_ROADMAP, refresh=open_milestone),
+        Route(callbacks.ConfirmDone, confirm_done, Permission.KEEP_ROADMAP, refresh=open_milestone),
+        Route(callbacks.ReturnDone, return_done, Permission.KEEP_ROADMAP, refresh=open_milestone),
+        Route(callbacks.ApproveMove, approve_move, Permission.KEEP_ROADMAP, refresh=open_milestone),
+        Route(callbacks.RefuseMove, refuse_move, Permission.KEEP_ROADMAP, refresh=open_milestone),
         Route(
             callbacks.ChooseResponsible,
             choose_responsible,
-            Action.KEEP_ROADMAP,
-            fresh=open_milestone,
+            Permission.KEEP_ROADMAP,
+            refresh=open_milestone,
         ),
-        Route(callbacks.Assign, assign, Action.KEEP_ROADMAP, fresh=open_milestone),
-        Route(callbacks.Reopen, reopen, Action.KEEP_ROADMAP, fresh=open_milestone),
-        Route(callbacks.Cancel, cancel, Action.KEEP_ROADMAP, fresh=open_milestone),
+        Route(callbacks.Assign, assign, Permission.KEEP_ROADMAP, refresh=open_milestone),
+        Route(callbacks.Reopen, reopen, Permission.KEEP_ROADMAP, refresh=open_milestone),
+        Route(callbacks.Cancel, cancel, Permission.KEEP_ROADMAP, refresh=open_milestone),
     ),
     forms=(
-        FormRoute(DONE, Action.SEE_ROADMAP, submit_done, show_card, allows=_reportable),
-        FormRoute(PROBLEM, Action.SEE_ROADMAP, submit_problem, show_card, allows=_without_problem),
-        FormRoute(POSTPONEMENT, Action.SEE_ROADMAP, submit_postponement, show_card, allows=movable),
-        FormRoute(DONE_RETURNED, Action.KEEP_ROADMAP, submit_return, show_card),
-        FormRoute(MOVE, Action.KEEP_ROADMAP, submit_move, show_card, allows=movable),
-        FormRoute(DUE_KEPT, Action.KEEP_ROADMAP, submit_refusal, show_card),
+        FormRoute(DONE, Permission.SEE_ROADMAP, submit_done, show_card, precondition=_reportable),
+        FormRoute(
+            PROBLEM,
+            Permission.SEE_ROADMAP,
+            submit_problem,
+            show_card,
+            precondition=_without_problem,
+        ),
+        FormRoute(
+            POSTPONEMENT,
+            Permission.SEE_ROADMAP,
+            submit_postponement,
+            show_card,
+            precondition=movable,
+        ),
+        FormRoute(DONE_RETURNED, Permission.KEEP_ROADMAP, submit_return, show_card),
+        FormRoute(MOVE, Permission.KEEP_ROADMAP, submit_move, show_card, precondition=movable),
+        FormRoute(DUE_KEPT, Permission.KEEP_ROADMAP, submit_refusal, show_card),
         FormRoute(
             CANCELLATION,
-            Action.KEEP_ROADMAP,
+            Permission.KEEP_ROADMAP,
             submit_cancellation,
             show_card,
-            warns=warn_of_cancellation,
-            allows=_unfinished,
+            warning=warn_of_cancellation,
+            precondition=_unfinished,
         ),
     ),
     before_send={
-        "milestone": always,
+        "milestone": always_send,
         "milestone report": is_report_waiting,
-        "milestone reached": always,
+        "milestone reached": always_send,
         "milestones left": ask_still,
     },
     personal_data=(list_own,),

@@ -16,27 +16,27 @@ from bot.roadmap.milestones import rules as milestones
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus
 from bot.roadmap.milestones.views import titled
 from bot.roadmap.overview import rules, views
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.feature import Command, Feature, MenuEntry, Route
 from bot.ui.i18n import Language
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 _READ = 50
 """How many of the latest decisions are looked at."""
 
 
-def show_roadmap(request: Request, trigger: Press | Command) -> Screen:
+def show_roadmap(request: Request, trigger: Callback | Command) -> Screen:
     """Show what is next, what is overdue, or what my organisations are responsible for."""
     milestones = request.store.roadmap.list_all(many=rules.MOST)
     if not isinstance(trigger, callbacks.OpenRoadmap) or trigger.view is callbacks.View.NEXT:
-        may_plan = request.may(Action.KEEP_ROADMAP)
+        may_plan = request.may(Permission.KEEP_ROADMAP)
         return views.coming(milestones, today=request.today, may_plan=may_plan)
     found = _part(request, milestones, view=trigger.view)
     shown = views.part_of(trigger.view, found, today=request.today, page=trigger.page)
     is_late = found and trigger.view is callbacks.View.OVERDUE
-    return views.with_silent(shown) if is_late and request.may(Action.ENTER_ANSWERS) else shown
+    return views.with_silent(shown) if is_late and request.may(Permission.ENTER_ANSWERS) else shown
 
 
 def _part(
@@ -48,26 +48,26 @@ def _part(
     return [m for m in milestones if m.organisation_id in mine]
 
 
-def open_phases(request: Request, _press: callbacks.OpenPhases) -> Screen:
+def open_phases(request: Request, _callback: callbacks.OpenPhases) -> Screen:
     return views.phases(request.store.roadmap.list_all(many=rules.MOST))
 
 
-def open_phase(request: Request, press: callbacks.OpenPhase) -> Screen:
-    found = rules.of_phase(request.store.roadmap.list_all(many=rules.MOST), press.phase)
-    return views.phase(press.phase, found, today=request.today, page=press.page)
+def open_phase(request: Request, callback: callbacks.OpenPhase) -> Screen:
+    found = rules.of_phase(request.store.roadmap.list_all(many=rules.MOST), callback.phase)
+    return views.phase(callback.phase, found, today=request.today, page=callback.page)
 
 
-def tabulate(occasion: Occasion, language: Language) -> Table:
+def tabulate(context: Context, language: Language) -> Table:
     """Return the whole road map, the earliest milestone first."""
-    say = partial(occasion.house.voice.texts.plain, language=language)
-    found = occasion.store.roadmap.list_all(many=rules.MOST)
-    owners = {each.id: each for each in occasion.store.organisations.list_all()}
-    return views.table(found, owners, say, occasion.local_now)
+    say = partial(context.app.renderer.texts.plain, language=language)
+    found = context.store.roadmap.list_all(many=rules.MOST)
+    owners = {each.id: each for each in context.store.organisations.list_all()}
+    return views.table(found, owners, say, context.local_now)
 
 
-def take_briefing(request: Request, _press: callbacks.TakeBriefing) -> Screen:
+def take_briefing(request: Request, _callback: callbacks.TakeBriefing) -> Screen:
     """Draw the page from the records of now."""
-    plain, language = request.house.voice.texts.plain, request.language
+    plain, language = request.app.renderer.texts.plain, request.language
 
     def say(key: str, /, **values: object) -> str:
         return plain(Text(key, values), language)
@@ -82,7 +82,7 @@ def _summary(request: Request, say: Say) -> Summary:
     found = request.store.roadmap.list_all(many=rules.MOST)
     late = rules.overdue(found, request.today)
     return Summary(
-        cluster=request.house.cluster_name,
+        cluster=request.app.cluster_name,
         made_on=request.today,
         participants=(
             (say("briefing-voting"), voting),
@@ -141,17 +141,17 @@ def _assignment(request: Request, milestone: Milestone, say: Say) -> Assignment:
 
 FEATURE = Feature(
     routes=(
-        Route("roadmap", show_roadmap, Action.SEE_ROADMAP),
-        Route(callbacks.OpenRoadmap, show_roadmap, Action.SEE_ROADMAP),
-        Route(callbacks.OpenPhases, open_phases, Action.SEE_ROADMAP),
-        Route(callbacks.OpenPhase, open_phase, Action.SEE_ROADMAP),
-        Route(callbacks.TakeBriefing, take_briefing, Action.KEEP_ROADMAP),
+        Route("roadmap", show_roadmap, Permission.SEE_ROADMAP),
+        Route(callbacks.OpenRoadmap, show_roadmap, Permission.SEE_ROADMAP),
+        Route(callbacks.OpenPhases, open_phases, Permission.SEE_ROADMAP),
+        Route(callbacks.OpenPhase, open_phase, Permission.SEE_ROADMAP),
+        Route(callbacks.TakeBriefing, take_briefing, Permission.KEEP_ROADMAP),
     ),
     exports={"roadmap": tabulate},
     menu=(
         MenuEntry(
-            "menu-roadmap", callbacks.OpenRoadmap(callbacks.View.NEXT, 0), Action.SEE_ROADMAP, 9
+            "menu-roadmap", callbacks.OpenRoadmap(callbacks.View.NEXT, 0), Permission.SEE_ROADMAP, 9
         ),
-        MenuEntry("menu-briefing", callbacks.TakeBriefing(), Action.KEEP_ROADMAP, 10),
+        MenuEntry("menu-briefing", callbacks.TakeBriefing(), Permission.KEEP_ROADMAP, 10),
     ),
 )

@@ -24,9 +24,9 @@ from bot.roadmap.milestones.views import (
     titled,
 )
 from bot.roadmap.overview import rules
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.pending_responses import Matter
-from bot.ui.screen import PAGE, Button, Drawing, Screen, Text, in_rows, pages, screen
+from bot.ui.screen import PAGE_SIZE, Button, LazyFile, Screen, Text, in_rows, pages, screen
 
 MOST_IN_NEXT = 8
 
@@ -146,12 +146,12 @@ def _listed(
     page: int,
     today: date,
     head: Text,
-    turn: Callable[[int], Press],
+    turn: Callable[[int], Callback],
 ) -> Screen:
-    shown = found[page * PAGE : (page + 1) * PAGE]
+    shown = found[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
     lines = tuple(line_of(m, today=today) for m in shown)
     listed = [Text.of("lines", lines=lines)] if lines else []
-    around = pages(page, is_more=len(found) > (page + 1) * PAGE, to=turn)
+    around = pages(page, is_more=len(found) > (page + 1) * PAGE_SIZE, to=turn)
     buttons = [*_openers(shown), around, [roadmap_button()]]
     return screen(head, *listed, buttons=buttons)
 
@@ -197,8 +197,8 @@ def briefing(told: Summary, say: Say) -> Screen:
             *_part("briefing-assignments", [_task(one) for one in told.assignments[:MOST]]),
         ),
         ((Button(Text("briefing-again"), callbacks.TakeBriefing()), menu_button()),),
-        paper=Drawing(name, lambda: summary(told, say)),
-        lasts=True,
+        file=LazyFile(name, lambda: summary(told, say)),
+        permanent=True,
     )
 
 

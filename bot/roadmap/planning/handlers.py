@@ -18,36 +18,36 @@ from bot.roadmap.overview.views import coming
 from bot.roadmap.planning import rules, views
 from bot.roadmap.planning.forms import ANCHOR, LONGEST_TITLE, MILESTONE, inn_in
 from bot.roadmap.planning.rules import Part, Typical
-from bot.ui.callbacks import Press
-from bot.ui.feature import Feature, FormRoute, Route, always
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, dated
 
 
-def show_roadmap(request: Request, _asked: Press | int) -> Screen:
+def show_roadmap(request: Request, _asked: Callback | int) -> Screen:
     milestones = request.store.roadmap.list_all(many=MOST)
     return coming(milestones, today=request.today, may_plan=True)
 
 
-def choose_owner(request: Request, press: callbacks.NewMilestone) -> Screen:
-    return views.choose_owner(page_of_participants(request, press.page), page=press.page)
+def choose_owner(request: Request, callback: callbacks.NewMilestone) -> Screen:
+    return views.choose_owner(page_of_participants(request, callback.page), page=callback.page)
 
 
-def new_milestone(request: Request, press: callbacks.NewFor) -> Screen:
+def new_milestone(request: Request, callback: callbacks.NewFor) -> Screen:
     """Ask for the rest of a new milestone; a draft that was left is offered."""
-    organisation = _owner(request, press.organisation_id)
+    organisation = _owner(request, callback.organisation_id)
     known = request.store.drafts.find(request.actor.id, MILESTONE.name, organisation.id)
     p = organisation.particulars
     given = None if known else {"responsible": f"{p.short_name}, {p.inn}"}
     return open_form(request, MILESTONE, subject=organisation.id, given=given)
 
 
-def from_assignment(request: Request, press: MakeMilestone) -> Screen:
+def from_assignment(request: Request, callback: MakeMilestone) -> Screen:
     """Plan what was given at a meeting: who, what and by when are known already."""
-    duty = request.store.duties.get(press.duty_id)
+    duty = request.store.duties.get(callback.duty_id)
     if duty.organisation_id is None:
         raise Refusal("duties-of-everybody")
     p = _owner(request, duty.organisation_id).particulars
@@ -86,14 +86,14 @@ def submit_milestone(request: Request, draft: Draft) -> Screen:
         needs=_needed(request, answers.get("needs_done", "")),
     )
     milestone = roadmap.get(_added(request, number))
-    about = request.enter("milestone added", milestone=milestone.id)
+    about = request.audit("milestone added", milestone=milestone.id)
     name = organisation.particulars.short_name
     said = notice("milestone-assigned", milestone, name=name, due=dated(milestone.due))
     _tell(request, organisation.id, said, about)
     return show_card(request, milestone.id)
 
 
-def take_template(request: Request, _press: callbacks.TakeTemplate) -> Screen:
+def take_template(request: Request, _callback: callbacks.TakeTemplate) -> Screen:
     """Ask for the day from which the template counts."""
     _check_no_template(request)
     return open_form(request, ANCHOR)
@@ -104,35 +104,35 @@ def submit_anchor(request: Request, draft: Draft) -> Screen:
     return pick(request, callbacks.Pick(anchor, 0, 0, 0))
 
 
-def pick(request: Request, press: callbacks.Pick) -> Screen:
+def pick(request: Request, callback: callbacks.Pick) -> Screen:
     """Ask for the next responsible organisation of the template."""
     _check_no_template(request)
-    part = Part.CENTRE if press.host else Part.HOST
-    part = Part.AUTHORITY if press.centre else part
-    return views.pick(press, part, page_of_participants(request, press.page))
+    part = Part.CENTRE if callback.host else Part.HOST
+    part = Part.AUTHORITY if callback.centre else part
+    return views.pick(callback, part, page_of_participants(request, callback.page))
 
 
-def propose(request: Request, press: callbacks.Propose) -> Screen:
+def propose(request: Request, callback: callbacks.Propose) -> Screen:
     """Show what the template would make."""
     _check_no_template(request)
-    return views.proposal(press, _parts(request, press), today=request.today)
+    return views.proposal(callback, _parts(request, callback), today=request.today)
 
 
-def make(request: Request, press: callbacks.Make) -> Screen:
+def make(request: Request, callback: callbacks.Make) -> Screen:
     """Make the road map from the template; each responsible organisation is told once."""
     _check_no_template(request)
-    anchor, owners = rules.anchor_of(press.anchor), _parts(request, press)
+    anchor, owners = rules.anchor_of(callback.anchor), _parts(request, callback)
     ids: dict[str, int] = {}
     for typical in rules.TEMPLATE:
         needs = [ids[code] for code in typical.needs]
         number = _add(request, typical, owners[typical.part], anchor=anchor, needs=needs)
         ids[typical.code] = _added(request, number)
-    about = request.enter("road map made", anchor=anchor.isoformat())
+    about = request.audit("road map made", anchor=anchor.isoformat())
     shares = Counter(owners[typical.part].id for typical in rules.TEMPLATE)
     for owner in {each.id: each for each in owners.values()}.values():
         _tell(request, owner.id, views.entrusted(owner, shares[owner.id]), about)
     said = show_roadmap(request, 0)
-    return request.give_receipt(said, about=about)
+    return request.give_receipt(said, key=about)
 
 
 def _add(
@@ -159,11 +159,13 @@ def _added(request: Request, number: int | None) -> int:
     return number
 
 
-def _parts(request: Request, press: callbacks.Propose | callbacks.Make) -> dict[Part, Organisation]:
+def _parts(
+    request: Request, callback: callbacks.Propose | callbacks.Make
+) -> dict[Part, Organisation]:
     return {
-        Part.HOST: _owner(request, press.host),
-        Part.CENTRE: _owner(request, press.centre),
-        Part.AUTHORITY: _owner(request, press.authority),
+        Part.HOST: _owner(request, callback.host),
+        Part.CENTRE: _owner(request, callback.centre),
+        Part.AUTHORITY: _owner(request, callback.authority),
     }
 
 
@@ -198,30 +200,30 @@ def _confirmed(organisation: Organisation | None) -> Organisation:
 def _tell(request: Request, organisation_id: int, said: Screen, about: str) -> None:
     """Tell the responsible; people who represent two organisations are told of both."""
     about = f"{organisation_id}:{about}"
-    request.tell_representatives(
-        organisation_id, said, kind="milestone entrusted", about=about, but=request.actor.id
+    request.notify_representatives(
+        organisation_id, said, kind="milestone entrusted", key=about, exclude_id=request.actor.id
     )
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.NewMilestone, choose_owner, Action.KEEP_ROADMAP),
-        Route(callbacks.NewFor, new_milestone, Action.KEEP_ROADMAP, fresh=show_roadmap),
-        Route(MakeMilestone, from_assignment, Action.KEEP_ROADMAP, fresh=show_roadmap),
-        Route(callbacks.TakeTemplate, take_template, Action.KEEP_ROADMAP, fresh=show_roadmap),
-        Route(callbacks.Pick, pick, Action.KEEP_ROADMAP, fresh=show_roadmap),
-        Route(callbacks.Propose, propose, Action.KEEP_ROADMAP, fresh=show_roadmap),
-        Route(callbacks.Make, make, Action.KEEP_ROADMAP, fresh=show_roadmap),
+        Route(callbacks.NewMilestone, choose_owner, Permission.KEEP_ROADMAP),
+        Route(callbacks.NewFor, new_milestone, Permission.KEEP_ROADMAP, refresh=show_roadmap),
+        Route(MakeMilestone, from_assignment, Permission.KEEP_ROADMAP, refresh=show_roadmap),
+        Route(callbacks.TakeTemplate, take_template, Permission.KEEP_ROADMAP, refresh=show_roadmap),
+        Route(callbacks.Pick, pick, Permission.KEEP_ROADMAP, refresh=show_roadmap),
+        Route(callbacks.Propose, propose, Permission.KEEP_ROADMAP, refresh=show_roadmap),
+        Route(callbacks.Make, make, Permission.KEEP_ROADMAP, refresh=show_roadmap),
     ),
     forms=(
         FormRoute(
             MILESTONE,
-            Action.KEEP_ROADMAP,
+            Permission.KEEP_ROADMAP,
             submit_milestone,
             show_roadmap,
             checks={"responsible": check_responsible, "needs_done": check_needs},
         ),
-        FormRoute(ANCHOR, Action.KEEP_ROADMAP, submit_anchor, show_roadmap),
+        FormRoute(ANCHOR, Permission.KEEP_ROADMAP, submit_anchor, show_roadmap),
     ),
-    before_send={"milestone entrusted": always},
+    before_send={"milestone entrusted": always_send},
 )

@@ -11,7 +11,7 @@ from bot.roadmap import callbacks
 from bot.roadmap.milestones.views import roadmap_button
 from bot.roadmap.planning import rules
 from bot.roadmap.planning.rules import Part
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.screen import Button, Screen, Text, dated, screen
 
 
@@ -22,15 +22,15 @@ def choose_owner(found: Sequence[Organisation], *, page: int) -> Screen:
     return _chooser(Text("roadmap-choose-owner"), rows, found)
 
 
-def pick(press: callbacks.Pick, part: Part, found: Sequence[Organisation]) -> Screen:
+def pick(callback: callbacks.Pick, part: Part, found: Sequence[Organisation]) -> Screen:
     """Ask which organisation is responsible for one part of the template."""
     rows = participant_rows(
         found,
-        page=press.page,
-        chosen=lambda organisation_id: _picked(press, part, organisation_id),
-        turned=lambda to: callbacks.Pick(press.anchor, press.host, press.centre, to),
+        page=callback.page,
+        chosen=lambda organisation_id: _picked(callback, part, organisation_id),
+        turned=lambda to: callbacks.Pick(callback.anchor, callback.host, callback.centre, to),
     )
-    head = Text.of(f"roadmap-pick-{part}", anchor=dated(rules.anchor_of(press.anchor)))
+    head = Text.of(f"roadmap-pick-{part}", anchor=dated(rules.anchor_of(callback.anchor)))
     return _chooser(head, rows, found)
 
 
@@ -40,18 +40,18 @@ def _chooser(head: Text, rows: Sequence[Sequence[Button]], found: Sequence[Organ
     return screen(head, buttons=[*rows, [roadmap_button()]])
 
 
-def _picked(press: callbacks.Pick, part: Part, organisation_id: int) -> Press:
+def _picked(callback: callbacks.Pick, part: Part, organisation_id: int) -> Callback:
     if part is rules.Part.HOST:
-        return callbacks.Pick(press.anchor, organisation_id, 0, 0)
+        return callbacks.Pick(callback.anchor, organisation_id, 0, 0)
     if part is rules.Part.CENTRE:
-        return callbacks.Pick(press.anchor, press.host, organisation_id, 0)
-    return callbacks.Propose(press.anchor, press.host, press.centre, organisation_id)
+        return callbacks.Pick(callback.anchor, callback.host, organisation_id, 0)
+    return callbacks.Propose(callback.anchor, callback.host, callback.centre, organisation_id)
 
 
 def proposal(
-    press: callbacks.Propose, owners: Mapping[Part, Organisation], *, today: date
+    callback: callbacks.Propose, owners: Mapping[Part, Organisation], *, today: date
 ) -> Screen:
-    anchor = rules.anchor_of(press.anchor)
+    anchor = rules.anchor_of(callback.anchor)
     days = [rules.due_date(each, anchor) for each in rules.TEMPLATE]
     behind = sum(rules.is_behind(each, anchor, today) for each in rules.TEMPLATE)
     text = Text.of(
@@ -63,7 +63,7 @@ def proposal(
         lines=tuple(_share(part, owner) for part, owner in owners.items()),
     )
     past = [Text.of("roadmap-proposal-behind", count=behind)] if behind else []
-    make = callbacks.Make(press.anchor, press.host, press.centre, press.authority)
+    make = callbacks.Make(callback.anchor, callback.host, callback.centre, callback.authority)
     again = Button(Text("roadmap-template-again"), callbacks.TakeTemplate())
     return screen(
         text, *past, buttons=[[Button(Text("roadmap-make"), make), again], [roadmap_button()]]

@@ -29,23 +29,23 @@ from bot.roadmap.reminders.services import (
 )
 from bot.ui.feature import Feature
 from bot.ui.pending_responses import Awaited, Awaits, Entered, Matter, Owed, Reminders
-from bot.ui.permissions import Action
-from bot.ui.request import Occasion, Request
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
 from bot.ui.screen import Text
 
 
-def _waiting(occasion: Occasion, milestone_id: int) -> list[Milestone]:
+def _waiting(context: Context, milestone_id: int) -> list[Milestone]:
     """Return one milestone if its responsible has the next word; for 0 all that are overdue."""
     if milestone_id:
-        milestone = occasion.store.roadmap.get(milestone_id)
+        milestone = context.store.roadmap.get(milestone_id)
         return [milestone] if milestone.status in OPEN else []
-    late = overdue(occasion.store.roadmap.list_all(many=MOST), occasion.today)
+    late = overdue(context.store.roadmap.list_all(many=MOST), context.today)
     return [milestone for milestone in late if milestone.status in OPEN]
 
 
-def _look(occasion: Occasion, milestone_id: int) -> Awaited:
+def _look(context: Context, milestone_id: int) -> Awaited:
     """Return what is awaited, each since the day after it was due."""
-    found = _waiting(occasion, milestone_id)
+    found = _waiting(context, milestone_id)
     return Awaited(
         Text("milestones-silent"),
         open_button(found[0]) if milestone_id and found else roadmap_button(),
@@ -53,7 +53,7 @@ def _look(occasion: Occasion, milestone_id: int) -> Awaited:
             Owed(
                 milestone.id,
                 milestone.organisation_id,
-                _since(occasion, milestone),
+                _since(context, milestone),
                 about=Text.of("milestone-named", number=milestone.id, title=titled(milestone)),
             )
             for milestone in found
@@ -65,27 +65,27 @@ def _look(occasion: Occasion, milestone_id: int) -> Awaited:
     )
 
 
-def _since(occasion: Occasion, milestone: Milestone) -> datetime | None:
+def _since(context: Context, milestone: Milestone) -> datetime | None:
     after = milestone.due + timedelta(days=1)
-    is_late = occasion.today >= after
-    return datetime.combine(after, time(), occasion.house.zone) if is_late else None
+    is_late = context.today >= after
+    return datetime.combine(after, time(), context.app.zone) if is_late else None
 
 
-def _remind(occasion: Occasion, milestone_id: int) -> Reminders:
+def _remind(context: Context, milestone_id: int) -> Reminders:
     """Return one message for each person, whatever number of milestones it is about."""
     people, theirs = {}, defaultdict(list)
-    for milestone in _waiting(occasion, milestone_id):
-        acting = occasion.store.organisations.list_representatives(milestone.organisation_id)
+    for milestone in _waiting(context, milestone_id):
+        acting = context.store.organisations.list_representatives(milestone.organisation_id)
         for person in acting:
             people[person.person_id] = person
             theirs[person.person_id].append(milestone)
-    reached = occasion.store.silent.reached(people.values())
-    return [(p, views.summary(theirs[p.person_id], today=occasion.today)) for p in reached]
+    reached = context.store.silent.reached(people.values())
+    return [(p, views.summary(theirs[p.person_id], today=context.today)) for p in reached]
 
 
-def _is_silent(occasion: Occasion, milestone_id: int, person_id: int) -> bool:
-    mine = {organisation.id for organisation in occasion.store.organisations.list_of(person_id)}
-    return any(m.organisation_id in mine for m in _waiting(occasion, milestone_id))
+def _is_silent(context: Context, milestone_id: int, person_id: int) -> bool:
+    mine = {organisation.id for organisation in context.store.organisations.list_of(person_id)}
+    return any(m.organisation_id in mine for m in _waiting(context, milestone_id))
 
 
 def _enter(request: Request, _subject: int, milestone_id: int, answer: str, source: str) -> Entered:
@@ -107,7 +107,7 @@ def _enter(request: Request, _subject: int, milestone_id: int, answer: str, sour
 
 
 AWAITS = Awaits(
-    may_see=lambda request, _milestone_id: request.may(Action.ENTER_ANSWERS),
+    may_see=lambda request, _milestone_id: request.may(Permission.ENTER_ANSWERS),
     look=_look,
     remind=_remind,
     holds=_is_silent,

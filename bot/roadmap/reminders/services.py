@@ -15,35 +15,35 @@ from bot.roadmap.reminders.rules import (
     is_said_on_monday,
     next_reminder,
 )
-from bot.ui.feature import DeskRow, subject_of
-from bot.ui.permissions import Action
-from bot.ui.request import Addressee, Due, Occasion, Request
+from bot.ui.feature import Task, id_from_key
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, JobContext, Recipient, Request
 from bot.ui.screen import Screen
 
 MOST_ON_DESK = 20
 
 
-def remind(due: Due) -> None:
+def remind(job: JobContext) -> None:
     """Remind of every milestone whose time has come, and set its next reminder."""
-    for milestone in due.store.roadmap.list_to_remind(due.now):
-        about = f"{milestone.id}:{milestone.due}:{due.today}"
-        for person, said in _reminders(due, milestone):
-            due.tell(person, said, kind=REMINDER, about=about)
-        following = next_reminder(milestone, after=due.local_now)
-        due.store.roadmap.remind(milestone.id, following)
+    for milestone in job.store.roadmap.list_to_remind(job.now):
+        about = f"{milestone.id}:{milestone.due}:{job.today}"
+        for person, said in _reminders(job, milestone):
+            job.notify(person, said, kind=REMINDER, key=about)
+        following = next_reminder(milestone, after=job.local_now)
+        job.store.roadmap.remind(milestone.id, following)
 
 
-def _reminders(occasion: Occasion, milestone: Milestone) -> list[tuple[Addressee, Screen]]:
+def _reminders(context: Context, milestone: Milestone) -> list[tuple[Recipient, Screen]]:
     """Return what each person reads about a milestone today.
 
     Organisers are reminded of what is overdue, and where nobody acts for the responsible.
     """
-    store, today = occasion.store, occasion.today
+    store, today = context.store, context.today
     organisation = store.organisations.get(milestone.organisation_id)
     name = organisation.particulars.short_name
     acting = store.organisations.list_representatives(organisation.id)
     acting = acting if organisation.is_confirmed else []
-    is_told = is_said_on_monday(milestone, occasion.today)
+    is_told = is_said_on_monday(milestone, context.today)
     responsible = acting if milestone.status in OPEN and not is_told else []
     mine = views.reminder(milestone, name, today=today, may_report=True)
     theirs = views.reminder(milestone, name, today=today, may_report=False)
@@ -53,28 +53,28 @@ def _reminders(occasion: Occasion, milestone: Milestone) -> list[tuple[Addressee
     return [*((person, mine) for person in responsible), *others]
 
 
-def remind_still(occasion: Occasion, person_id: int, about: str) -> Screen | bool:
+def remind_still(context: Context, person_id: int, key: str) -> Screen | bool:
     """Say a reminder in the words of today; not to those whom it does not concern any more."""
-    number, due, day = about.split(":")
-    milestone = occasion.store.roadmap.get(int(number))
-    if str(milestone.due) != due or not is_last_reminder(milestone, day, today=occasion.today):
+    number, due, day = key.split(":")
+    milestone = context.store.roadmap.get(int(number))
+    if str(milestone.due) != due or not is_last_reminder(milestone, day, today=context.today):
         return False
-    said = {person.person_id: said for person, said in _reminders(occasion, milestone)}
-    return person_id in said and (day == str(occasion.today) or said[person_id])
+    said = {person.person_id: said for person, said in _reminders(context, milestone)}
+    return person_id in said and (day == str(context.today) or said[person_id])
 
 
-def remind_together(occasion: Occasion, _person_id: int, abouts: Sequence[str]) -> Screen:
-    numbers = [subject_of(about) for about in abouts]
-    return views.summary(occasion.store.roadmap.list_of(numbers), today=occasion.today)
+def remind_together(context: Context, _person_id: int, abouts: Sequence[str]) -> Screen:
+    numbers = [id_from_key(about) for about in abouts]
+    return views.summary(context.store.roadmap.list_of(numbers), today=context.today)
 
 
-def list_waiting(request: Request) -> list[DeskRow]:
+def list_waiting(request: Request) -> list[Task]:
     """Return what the person's organisations should do, and what waits for organisers."""
-    zone = request.house.zone
+    zone = request.app.zone
     until = request.today + timedelta(DESK_DAYS)
     mine = request.store.roadmap.list_due_for(request.actor.id, until=until)
     rows = [views.due_row(milestone, zone=zone) for milestone in mine]
-    if not request.may(Action.KEEP_ROADMAP):
+    if not request.may(Permission.KEEP_ROADMAP):
         return rows
     waiting = request.store.roadmap.list_waiting(many=MOST_ON_DESK)
     about = request.store.roadmap.list_of(report.milestone_id for report in waiting)
@@ -86,7 +86,7 @@ def list_waiting(request: Request) -> list[DeskRow]:
     return [*rows, *reports, *views.overdue_row(others, zone=zone)]
 
 
-def list_ahead(occasion: Occasion, organisation_id: int) -> list[DeskRow]:
+def list_ahead(context: Context, organisation_id: int) -> list[Task]:
     """Return what an organisation is responsible for and has not reported."""
-    found = occasion.store.roadmap.list_open_of(organisation_id)
-    return [views.due_row(milestone, zone=occasion.house.zone) for milestone in found]
+    found = context.store.roadmap.list_open_of(organisation_id)
+    return [views.due_row(milestone, zone=context.app.zone) for milestone in found]

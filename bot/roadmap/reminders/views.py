@@ -14,7 +14,7 @@ from bot.roadmap.milestones.views import (
     roadmap_button,
     titled,
 )
-from bot.ui.feature import DeskRow
+from bot.ui.feature import Task
 from bot.ui.screen import Button, Screen, Text, dated, in_rows, screen
 
 MOST_IN_SUMMARY = 16
@@ -52,22 +52,20 @@ def _when(milestone: Milestone, today: date) -> str:
     return "soon" if days > 0 else "overdue"
 
 
-def due_row(milestone: Milestone, *, zone: tzinfo) -> DeskRow:
+def due_row(milestone: Milestone, *, zone: tzinfo) -> Task:
     """Return the row of the desk for the responsible, due at the end of the day."""
     until = datetime.combine(milestone.due, END_OF_DAY, zone)
     text = Text.of("desk-milestone", number=milestone.id, title=titled(milestone))
-    return DeskRow(until, text, open_button(milestone))
+    return Task(until, text, open_button(milestone))
 
 
-def report_row(milestone: Milestone, kind: Kind, *, zone: tzinfo) -> DeskRow:
+def report_row(milestone: Milestone, kind: Kind, *, zone: tzinfo) -> Task:
     """Return the row of the desk for an organiser whose answer is awaited."""
     until = datetime.combine(milestone.due, END_OF_DAY, zone)
-    return DeskRow(
-        until, Text.of(f"desk-report-{kind}", number=milestone.id), open_button(milestone)
-    )
+    return Task(until, Text.of(f"desk-report-{kind}", number=milestone.id), open_button(milestone))
 
 
-def overdue_row(milestones: Sequence[Milestone], *, zone: tzinfo) -> list[DeskRow]:
+def overdue_row(milestones: Sequence[Milestone], *, zone: tzinfo) -> list[Task]:
     """Return the row of what others are late with: one milestone itself, or the list of them."""
     if not milestones:
         return []
@@ -76,4 +74,4 @@ def overdue_row(milestones: Sequence[Milestone], *, zone: tzinfo) -> list[DeskRo
     text = Text.of("desk-overdue", count=len(milestones), number=first.id, title=titled(first))
     every = Text.of("roadmap-tab-overdue", count=len(milestones))
     show = Button(every, callbacks.OpenRoadmap(callbacks.View.OVERDUE, 0))
-    return [DeskRow(until, text, show if len(milestones) > 1 else open_button(first))]
+    return [Task(until, text, show if len(milestones) > 1 else open_button(first))]

@@ -155,7 +155,7 @@ async def play(stage: Stage, clock: SandboxClock) -> None:
 async def _assemble(stage: Stage, confirmed: list[Participant], clock: SandboxClock) -> None:
     """Call the assembly, make the road map and hold ballots, when the cluster is there."""
     first, second = ORGANISERS
-    today = clock.now().astimezone(stage.app.house.zone)
+    today = clock.now().astimezone(stage.app.context.zone)
     people = [participant.person for participant in confirmed]
     voters = [participant.person for participant in confirmed if participant.voting]
     await make_road_map(stage, first, today=today)

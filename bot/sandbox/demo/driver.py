@@ -135,7 +135,7 @@ class Stage:
         """Tell whether there is work for the clockwork or the postman: most acts leave none."""
         now = self.telegram.now()
         return bool(
-            store.due_work.list_due(now, many=1)
+            store.jobs.list_due(now, many=1)
             or store.deliveries.is_any_due(now)
             or store.attempts.list_stranded(EVER)
         )

@@ -8,7 +8,7 @@ from datetime import date, datetime
 from enum import StrEnum
 
 from bot.refusal import Refusal
-from bot.ui.parsing.rich_text import Written
+from bot.ui.parsing.rich_text import RichText
 from bot.ui.screen import Text
 
 REVIEW = "review"
@@ -90,7 +90,7 @@ class Question:
     optional: bool = False
     takes: Takes = Takes.TEXT
     kinds: tuple[str, ...] = ()
-    joins: Callable[[Sequence[Written]], Written] | None = None
+    joins: Callable[[Sequence[RichText]], RichText] | None = None
     needs_words: bool = True
     waits: bool = False
     reads: Callable[[str, Asked], Mapping[str, str | None]] | None = None

@@ -43,7 +43,7 @@ from bot.ui.forms.views import (
     sure_to_delete,
     sure_to_start_over,
 )
-from bot.ui.permissions import Action
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
@@ -59,67 +59,67 @@ def _pressed(request: Request, version: int) -> Draft:
     return draft
 
 
-def choose_answer(request: Request, press: Answer) -> Screen:
+def choose_answer(request: Request, callback: Answer) -> Screen:
     """Take a chosen answer, or a suggested correction."""
-    draft = _pressed(request, press.version)
-    question = engine.question_at(request.house.forms[draft.form].form, draft)
+    draft = _pressed(request, callback.version)
+    question = engine.question_at(request.app.forms[draft.form].form, draft)
     if question is None or question.takes in _NOT_CHOSEN:
         raise Refusal("form-out-of-date")
-    return take_answer(request, draft, press.value)
+    return take_answer(request, draft, callback.value)
 
 
-def complete(request: Request, press: Complete) -> Screen:
+def complete(request: Request, callback: Complete) -> Screen:
     """Take the gathered messages as the answer."""
-    return take_gathered(request, _pressed(request, press.version))
+    return take_gathered(request, _pressed(request, callback.version))
 
 
-def gather_again(request: Request, press: GatherAgain) -> Screen:
+def gather_again(request: Request, callback: GatherAgain) -> Screen:
     """Drop the gathered messages and ask again."""
-    return ask(request, without_parts(_pressed(request, press.version)))
+    return ask(request, without_parts(_pressed(request, callback.version)))
 
 
-def step_back(request: Request, press: Back) -> Screen:
-    return move(request, _pressed(request, press.version), engine.stepped_back)
+def step_back(request: Request, callback: Back) -> Screen:
+    return move(request, _pressed(request, callback.version), engine.stepped_back)
 
 
-def skip_question(request: Request, press: Skip) -> Screen:
-    return move(request, _pressed(request, press.version), engine.skipped)
+def skip_question(request: Request, callback: Skip) -> Screen:
+    return move(request, _pressed(request, callback.version), engine.skipped)
 
 
-def keep_answer(request: Request, press: Keep) -> Screen:
+def keep_answer(request: Request, callback: Keep) -> Screen:
     """Go on with the earlier answer."""
-    return move(request, _pressed(request, press.version), engine.kept)
+    return move(request, _pressed(request, callback.version), engine.kept)
 
 
-def leave_form(request: Request, press: Leave) -> Screen:
-    return left(request, _pressed(request, press.version))
+def leave_form(request: Request, callback: Leave) -> Screen:
+    return left(request, _pressed(request, callback.version))
 
 
-def show_lines(request: Request, press: ShowLines) -> Screen:
+def show_lines(request: Request, callback: ShowLines) -> Screen:
     """Ask which answer is to be changed."""
-    draft = _pressed(request, press.version)
-    return lines_to_change(request.house.forms[draft.form].form, draft)
+    draft = _pressed(request, callback.version)
+    return lines_to_change(request.app.forms[draft.form].form, draft)
 
 
-def lines_as_they_stand(request: Request, press: ShowLines) -> Screen:
+def lines_as_they_stand(request: Request, callback: ShowLines) -> Screen:
     """Show the same again, or where the form is that has gone on since."""
-    found = request.store.drafts.find_by_version(request.actor.id, press.version)
-    return show_lines(request, press) if found else show_open_form(request, press)
+    found = request.store.drafts.find_by_version(request.actor.id, callback.version)
+    return show_lines(request, callback) if found else show_open_form(request, callback)
 
 
-def change_answer(request: Request, press: ChangeAnswer) -> Screen:
-    draft = _pressed(request, press.version)
-    form = request.house.forms[draft.form].form
-    return go_to(request, engine.jumped(form, draft, press.question))
+def change_answer(request: Request, callback: ChangeAnswer) -> Screen:
+    draft = _pressed(request, callback.version)
+    form = request.app.forms[draft.form].form
+    return go_to(request, engine.jumped(form, draft, callback.question))
 
 
-def send_form(request: Request, press: Send) -> Screen:
+def send_form(request: Request, callback: Send) -> Screen:
     """Send the reviewed form.
 
     An answer that no longer fits, as a time that has passed, is asked for again with the reason.
     """
-    draft = _pressed(request, press.version)
-    route = request.house.forms[draft.form]
+    draft = _pressed(request, callback.version)
+    route = request.app.forms[draft.form]
     checked = engine.rechecked(route.form, draft, now=request.local_now)
     if checked.step != engine.REVIEW:
         why = engine.outdated(route.form, draft, now=request.local_now)
@@ -127,63 +127,63 @@ def send_form(request: Request, press: Send) -> Screen:
     return submitted(request, route, checked)
 
 
-def resume_form(request: Request, press: Resume) -> Screen:
-    return resumed(request, _draft_of(request, press.form, press.subject))
+def resume_form(request: Request, callback: Resume) -> Screen:
+    return resumed(request, _draft_of(request, callback.form, callback.subject))
 
 
-def ask_to_start_over(request: Request, press: StartOver) -> Screen:
-    return sure_to_start_over(_draft_of(request, press.form, press.subject))
+def ask_to_start_over(request: Request, callback: StartOver) -> Screen:
+    return sure_to_start_over(_draft_of(request, callback.form, callback.subject))
 
 
-def start_over(request: Request, press: ThrowAway) -> Screen:
+def start_over(request: Request, callback: ThrowAway) -> Screen:
     """Drop the draft and begin again."""
-    draft = _draft_of(request, press.form, press.subject)
+    draft = _draft_of(request, callback.form, callback.subject)
     request.store.drafts.drop(request.actor.id, draft)
-    return open_form(request, request.house.forms[draft.form].form, subject=draft.subject)
+    return open_form(request, request.app.forms[draft.form].form, subject=draft.subject)
 
 
-def ask_to_delete(request: Request, press: AskToDelete) -> Screen:
-    return sure_to_delete(_draft_of(request, press.form, press.subject))
+def ask_to_delete(request: Request, callback: AskToDelete) -> Screen:
+    return sure_to_delete(_draft_of(request, callback.form, callback.subject))
 
 
-def delete_draft(request: Request, press: Delete) -> Screen:
-    draft = _draft_of(request, press.form, press.subject)
+def delete_draft(request: Request, callback: Delete) -> Screen:
+    draft = _draft_of(request, callback.form, callback.subject)
     request.store.drafts.drop(request.actor.id, draft)
-    home = request.house.home(request, None)
+    home = request.app.home(request, None)
     return replace(home, paragraphs=(Text("form-deleted"), *home.paragraphs))
 
 
-def show_sent_form(request: Request, press: Send) -> Screen:
+def show_sent_form(request: Request, callback: Send) -> Screen:
     """Show the form as it stands, or what became of it once it was sent."""
-    route = request.house.forms.get(press.form)
-    if route is None or not request.may(route.action):
-        return show_open_form(request, press)
-    draft = request.store.drafts.find(request.actor.id, press.form, press.subject)
-    return show_step(request, draft) if draft else route.fresh(request, press.subject)
+    route = request.app.forms.get(callback.form)
+    if route is None or not request.may(route.permission):
+        return show_open_form(request, callback)
+    draft = request.store.drafts.find(request.actor.id, callback.form, callback.subject)
+    return show_step(request, draft) if draft else route.refresh(request, callback.subject)
 
 
 def _draft_of(request: Request, form: str, subject: int) -> Draft:
-    route = request.house.forms.get(form)
+    route = request.app.forms.get(form)
     draft = request.store.drafts.find(request.actor.id, form, subject)
-    if draft is None or route is None or not request.may(route.action):
+    if draft is None or route is None or not request.may(route.permission):
         raise Refusal("form-out-of-date")
     return draft
 
 
 ROUTES = (
-    Route(Answer, choose_answer, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(Complete, complete, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(GatherAgain, gather_again, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(Back, step_back, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(Keep, keep_answer, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(Skip, skip_question, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(Leave, leave_form, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(ShowLines, show_lines, Action.USE_OWN_DATA, fresh=lines_as_they_stand),
-    Route(ChangeAnswer, change_answer, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(Send, send_form, Action.USE_OWN_DATA, fresh=show_sent_form),
-    Route(Resume, resume_form, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(StartOver, ask_to_start_over, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(ThrowAway, start_over, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(AskToDelete, ask_to_delete, Action.USE_OWN_DATA, fresh=show_open_form),
-    Route(Delete, delete_draft, Action.USE_OWN_DATA, fresh=show_open_form),
+    Route(Answer, choose_answer, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(Complete, complete, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(GatherAgain, gather_again, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(Back, step_back, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(Keep, keep_answer, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(Skip, skip_question, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(Leave, leave_form, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(ShowLines, show_lines, Permission.USE_OWN_DATA, refresh=lines_as_they_stand),
+    Route(ChangeAnswer, change_answer, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(Send, send_form, Permission.USE_OWN_DATA, refresh=show_sent_form),
+    Route(Resume, resume_form, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(StartOver, ask_to_start_over, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(ThrowAway, start_over, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(AskToDelete, ask_to_delete, Permission.USE_OWN_DATA, refresh=show_open_form),
+    Route(Delete, delete_draft, Permission.USE_OWN_DATA, refresh=show_open_form),
 )

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Draft, Form, Question, Takes
-from bot.ui.parsing.rich_text import Written
+from bot.ui.parsing.rich_text import RichText
 
 PARTS = "parts"
 
@@ -21,10 +21,10 @@ def takes_messages(form: Form) -> bool:
     return any(question.takes is Takes.MESSAGE for question in form.questions)
 
 
-def gathered(draft: Draft) -> list[Written]:
+def gathered(draft: Draft) -> list[RichText]:
     """Return the parts so far, in the order in which they were sent."""
     kept: dict[str, str] = json.loads(draft.answers.get(PARTS, "{}"))
-    return [Written.from_kept(kept[number]) for number in sorted(kept, key=int)]
+    return [RichText.from_kept(kept[number]) for number in sorted(kept, key=int)]
 
 
 def parts_kept(draft: Draft) -> dict[str, str]:
@@ -47,7 +47,7 @@ def holding(draft: Draft, messages: Mapping[str, str]) -> Draft:
     return replace(draft, answers=answers, messages=known, version=draft.version + 1)
 
 
-def with_part(question: Question, draft: Draft, part: Written, *, message_id: int) -> Draft:
+def with_part(question: Question, draft: Draft, part: RichText, *, message_id: int) -> Draft:
     """Add a message; raises Refusal when it does not fit the others."""
     if question.joins is None:
         raise Refusal("form-album")
@@ -57,7 +57,7 @@ def with_part(question: Question, draft: Draft, part: Written, *, message_id: in
     return after
 
 
-def joined(question: Question, draft: Draft) -> Written:
+def joined(question: Question, draft: Draft) -> RichText:
     """Return the parts as one answer."""
     parts = gathered(draft)
     if question.joins is None or not parts:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.feature import FormRoute
 from bot.ui.forms import engine
 from bot.ui.forms.engine import Draft, Form, place_in
@@ -14,7 +14,7 @@ from bot.ui.forms.multi_message import holding, joined, parts_kept, takes_messag
 from bot.ui.forms.typed_choices import answer_meant, button_meant
 from bot.ui.forms.views import Resume, confirmation, question_screen, review_screen, waiting_screen
 from bot.ui.i18n import refused
-from bot.ui.parsing.rich_text import Written
+from bot.ui.parsing.rich_text import RichText
 from bot.ui.request import Request
 from bot.ui.screen import Button, Screen, Text
 
@@ -38,7 +38,7 @@ def open_form(
     if given and form.is_single and begun.step == engine.REVIEW:
         begun = engine.jumped(form, begun, form.questions[0].key)
     opened = _opened(request, form, begun)
-    return replace(opened, kept=True) if subject else opened
+    return replace(opened, send_as_new=True) if subject else opened
 
 
 def _opened(request: Request, form: Form, begun: Draft) -> Screen:
@@ -59,17 +59,17 @@ def ask(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Sc
     """
     interrupts = request.store.drafts.keep(request.actor.id, draft, request.now)
     shown = show_step(request, draft, refusal=refusal)
-    return replace(shown, kept=True) if interrupts else shown
+    return replace(shown, send_as_new=True) if interrupts else shown
 
 
 def show_step(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Screen:
     """Show where a draft stands: its question, or the review."""
-    route = request.house.forms[draft.form]
+    route = request.app.forms[draft.form]
     question = engine.question_at(route.form, draft)
     if question is not None:
         ask_ = confirmation if question.confirms else question_screen
         return ask_(route.form, draft, question, refusal=refusal)
-    warning = route.warns(request, draft) if route.warns else None
+    warning = route.warning(request, draft) if route.warning else None
     return review_screen(route.form, draft, warning, refusal=refusal)
 
 
@@ -89,7 +89,7 @@ def _first_version(request: Request) -> int:
 
 def take_answer(request: Request, draft: Draft, text: str) -> Screen:
     """Take an answer, or show the same question again with what is wrong."""
-    route = request.house.forms[draft.form]
+    route = request.app.forms[draft.form]
     if refusal := _gone(request, draft):
         return _given_up(request, draft, refusal)
     question = engine.question_at(route.form, draft)
@@ -108,11 +108,11 @@ def _changed(route: FormRoute, before: Draft, after: Draft) -> list[str]:
     return [key for key in route.checks if key in new | {before.step}]
 
 
-def take_part(request: Request, draft: Draft, part: Written, *, message_id: int) -> Screen:
+def take_part(request: Request, draft: Draft, part: RichText, *, message_id: int) -> Screen:
     """Keep one of several messages that make up an answer."""
     if refusal := _gone(request, draft):
         return _given_up(request, draft, refusal)
-    form = request.house.forms[draft.form].form
+    form = request.app.forms[draft.form].form
     question = engine.question_at(form, draft)
     if question is None:
         raise Refusal("form-review-takes-buttons")
@@ -132,7 +132,7 @@ def gather_more(
 
 def take_gathered(request: Request, draft: Draft) -> Screen:
     """Take the messages that have gathered as the answer."""
-    question = engine.question_at(request.house.forms[draft.form].form, draft)
+    question = engine.question_at(request.app.forms[draft.form].form, draft)
     if question is None:
         raise Refusal("form-out-of-date")
     return take_answer(request, draft, joined(question, draft).kept())
@@ -140,7 +140,7 @@ def take_gathered(request: Request, draft: Draft) -> Screen:
 
 def take_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
     """Understand the words of the buttons, such as Back and Cancel, where they are typed."""
-    form = request.house.forms[draft.form].form
+    form = request.app.forms[draft.form].form
     word = button_meant(request, form, text)
     if word is None:
         return None
@@ -162,13 +162,13 @@ def _checked(request: Request, route: FormRoute, after: Draft, key: str) -> Scre
 
 def move(request: Request, draft: Draft, step: Callable[[Form, Draft], Draft]) -> Screen:
     """Take a step of the engine, such as going back or skipping a question."""
-    form = request.house.forms[draft.form].form
+    form = request.app.forms[draft.form].form
     return go_to(request, step(form, draft))
 
 
 def go_to(request: Request, draft: Draft) -> Screen:
     """Keep the draft and show its question; a complete form without a review is sent."""
-    route = request.house.forms[draft.form]
+    route = request.app.forms[draft.form]
     if draft.step == engine.REVIEW and not route.form.reviewed:
         return _said_at_once(request, route, draft)
     return ask(request, draft)
@@ -226,7 +226,7 @@ def _said_at_once(request: Request, route: FormRoute, draft: Draft) -> Screen:
 def _given_up(request: Request, draft: Draft, why: Refusal) -> Screen:
     """Drop a draft that can come to nothing any more; say why, above what it was about."""
     request.store.drafts.drop(request.actor.id, draft)
-    shown = request.house.forms[draft.form].fresh(request, draft.subject)
+    shown = request.app.forms[draft.form].refresh(request, draft.subject)
     fresh = _with_interrupted(request, shown)
     return replace(fresh, paragraphs=(refused(why), *fresh.paragraphs), refused=True)
 
@@ -240,7 +240,7 @@ def resumed(request: Request, draft: Draft) -> Screen:
 
 def _gone(request: Request, draft: Draft) -> Refusal | None:
     """Return why what a form is about does not take it any more, or None."""
-    allows = request.house.forms[draft.form].allows
+    allows = request.app.forms[draft.form].precondition
     try:
         if allows and draft.subject:
             allows(request, draft.subject)
@@ -264,8 +264,8 @@ def open_draft(request: Request) -> Draft | None:
 
 def if_allowed(request: Request, draft: Draft | None) -> Draft | None:
     """Return a draft whose form its person may still fill in."""
-    route = request.house.forms.get(draft.form) if draft else None
-    return draft if route and request.may(route.action) else None
+    route = request.app.forms.get(draft.form) if draft else None
+    return draft if route and request.may(route.permission) else None
 
 
 def find_unfinished(request: Request) -> Draft | None:
@@ -273,19 +273,19 @@ def find_unfinished(request: Request) -> Draft | None:
     return next((draft for draft in list_begun(request) if draft.is_begun), None)
 
 
-def show_open_form(request: Request, _press: Press) -> Screen:
+def show_open_form(request: Request, _callback: Callback) -> Screen:
     """Show the step of the open form, or the menu: what old buttons of a form lead to."""
     draft = open_draft(request)
     if draft is None:
-        return request.house.home(request, None)
+        return request.app.home(request, None)
     return show_step(request, draft)
 
 
 def left(request: Request, draft: Draft) -> Screen:
-    route = request.house.forms[draft.form]
+    route = request.app.forms[draft.form]
     if route.form.is_single:
         request.store.drafts.drop(request.actor.id, draft)
-        return _with_interrupted(request, route.fresh(request, draft.subject))
+        return _with_interrupted(request, route.refresh(request, draft.subject))
     if draft.is_begun:
         request.store.drafts.leave(request.actor.id, draft)
         step, total = place_in(route.form, draft)
@@ -293,5 +293,5 @@ def left(request: Request, draft: Draft) -> Screen:
     else:
         request.store.drafts.drop(request.actor.id, draft)
         said = Text("form-left-empty")
-    home = request.house.home(request, None)
+    home = request.app.home(request, None)
     return replace(home, paragraphs=(said, *home.paragraphs))

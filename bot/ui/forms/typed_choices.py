@@ -29,4 +29,4 @@ def answer_meant(request: Request, question: Question, draft: Draft, text: str) 
 
 
 def _said(request: Request, label: Text) -> str:
-    return request.house.voice.texts.plain(label, request.language)
+    return request.app.renderer.texts.plain(label, request.language)

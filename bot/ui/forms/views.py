@@ -6,108 +6,108 @@ from collections.abc import Mapping, Sequence
 from typing import Annotated
 
 from bot.refusal import Refusal
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.forms import engine
 from bot.ui.forms.engine import Draft, Form, Question, place_in
 from bot.ui.forms.multi_message import gathered
 from bot.ui.i18n import refused
-from bot.ui.parsing.rich_text import Written, words
+from bot.ui.parsing.rich_text import RichText, words
 from bot.ui.screen import Button, Key, Screen, Tappable, Text, in_rows, screen
 
 LONGEST_ANSWER = 46
 EXCERPT = 80
 
 
-class Answer(Press, tag="fa"):
+class Answer(Callback, tag="fa"):
     """A chosen answer, or a suggested correction."""
 
     version: int
     value: Annotated[str, LONGEST_ANSWER]
 
 
-class Back(Press, tag="fb"):
+class Back(Callback, tag="fb"):
     """To the question before."""
 
     version: int
 
 
-class Skip(Press, tag="fs"):
+class Skip(Callback, tag="fs"):
     """Skip an optional question."""
 
     version: int
 
 
-class Keep(Press, tag="fk"):
+class Keep(Callback, tag="fk"):
     """Keep the earlier answer."""
 
     version: int
 
 
-class Leave(Press, tag="fl"):
+class Leave(Callback, tag="fl"):
     """Leave the form; its draft is kept."""
 
     version: int
 
 
-class ChangeAnswer(Press, tag="fc"):
+class ChangeAnswer(Callback, tag="fc"):
     """Change one answer, from the review."""
 
     version: int
     question: Annotated[str, 24]
 
 
-class ShowLines(Press, tag="fi"):
+class ShowLines(Callback, tag="fi"):
     """Choose which answer to change, where a form has too many for buttons of their own."""
 
     version: int
 
 
-class Send(Press, tag="fd"):
+class Send(Callback, tag="fd"):
     version: int
     subject: int
     form: Annotated[str, 20]
 
 
-class Resume(Press, tag="fr"):
+class Resume(Callback, tag="fr"):
     subject: int
     form: Annotated[str, 20]
 
 
-class StartOver(Press, tag="fo"):
+class StartOver(Callback, tag="fo"):
     """Ask whether a draft may be dropped."""
 
     subject: int
     form: Annotated[str, 20]
 
 
-class ThrowAway(Press, tag="fx"):
+class ThrowAway(Callback, tag="fx"):
     """Drop a draft and begin again."""
 
     subject: int
     form: Annotated[str, 20]
 
 
-class AskToDelete(Press, tag="fe"):
+class AskToDelete(Callback, tag="fe"):
     """Ask whether a draft may be deleted."""
 
     subject: int
     form: Annotated[str, 20]
 
 
-class Delete(Press, tag="fz"):
+class Delete(Callback, tag="fz"):
     """Delete a draft for good."""
 
     subject: int
     form: Annotated[str, 20]
 
 
-class Complete(Press, tag="fg"):
+class Complete(Callback, tag="fg"):
     """All messages of the answer have been sent."""
 
     version: int
 
 
-class GatherAgain(Press, tag="fn"):
+class GatherAgain(Callback, tag="fn"):
     """Drop the gathered messages."""
 
     version: int
@@ -137,7 +137,7 @@ def question_screen(
 
 
 def _gathering_screen(
-    draft: Draft, parts: Sequence[Written], refusal: Refusal | None, *, needs_words: bool
+    draft: Draft, parts: Sequence[RichText], refusal: Refusal | None, *, needs_words: bool
 ) -> Screen:
     """Say what has been sent so far, and ask whether that is all."""
     said = [refused(refusal)] if refusal else []
@@ -174,7 +174,7 @@ def waiting_screen(form: Form, draft: Draft) -> Screen:
     return screen(text, *_content(gathered(draft)), since, buttons=buttons)
 
 
-def _content(parts: Sequence[Written]) -> list[Text]:
+def _content(parts: Sequence[RichText]) -> list[Text]:
     """Name an answer of several messages by its files and its first words."""
     if not parts:
         return []

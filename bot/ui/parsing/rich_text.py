@@ -21,7 +21,7 @@ _SCHEMES = ("http://", "https://", "tg://user?id=", "mailto:", "tel:")
 
 
 @dataclass(frozen=True)
-class Written:
+class RichText:
     """A message as HTML; `file` is "document:<file id>", "photo:<file id>" or empty.
 
     Of several messages that were joined it is all of them, with spaces between.
@@ -40,7 +40,7 @@ class Written:
         return json.dumps(asdict(self), ensure_ascii=False)
 
     @classmethod
-    def from_kept(cls, text: str) -> Written:
+    def from_kept(cls, text: str) -> RichText:
         """Read what `kept` wrote; raises ValueError for anything else."""
         fields = json.loads(text)
         if not isinstance(fields, dict) or not all(isinstance(v, str) for v in fields.values()):

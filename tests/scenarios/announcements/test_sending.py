@@ -82,7 +82,7 @@ async def test_what_changed_since_it_was_looked_at_is_not_sent(cluster: World) -
 async def test_it_goes_out_at_its_time_also_after_a_restart(cluster: World) -> None:
     await address(cluster)
     at = cluster.clock.now() + timedelta(days=1)
-    local = at.astimezone(cluster.app.house.zone)
+    local = at.astimezone(cluster.app.context.zone)
     await cluster.presses(BOSS, "Назначить время")
     planned = await cluster.says(BOSS, f"{local:%d.%m.%Y %H:%M}")
     assert "будет отправлено: 3 марта 2026 г., вторник, 10:00 (НСК)" in planned

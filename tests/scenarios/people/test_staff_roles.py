@@ -6,7 +6,7 @@ import pytest
 
 from bot.registry import FEATURES
 from bot.sandbox.demo.cluster import enter
-from bot.ui.permissions import AT_MEETING, RIGHTS, Action, Role
+from bot.ui.permissions import AT_MEETING, RIGHTS, Permission, Role
 from tests.scenarios.security.test_forged_callbacks import OLD, forged
 from tests.support import users
 from tests.support.snapshots import played_once
@@ -126,7 +126,7 @@ async def test_the_officers_of_a_meeting_do_their_part_and_stand_in_the_minutes(
 async def test_another_name_looks_again_and_appoints_nobody_by_itself(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.people.staff.handlers.PAGE", 2)
+    monkeypatch.setattr("bot.people.staff.handlers.PAGE_SIZE", 2)
     await call(cluster)
     await run(cluster)
     asked = await cluster.presses(BOSS, "Кто ведёт собрание", "Назвать председателя")
@@ -174,7 +174,9 @@ async def test_whoever_has_a_role_may_press_what_the_table_says_and_nothing_else
     held = {Role.PERSON, role}
     held |= {Role.APPLICANT} if role in {Role.REPRESENTATIVE, Role.OBSERVER} else set()
     routes = [route for feature in FEATURES for route in feature.routes]
-    refused = [r for r in routes if not isinstance(r.trigger, str) and not held & RIGHTS[r.action]]
+    refused = [
+        r for r in routes if not isinstance(r.trigger, str) and not held & RIGHTS[r.permission]
+    ]
     assert len(refused) > 50
     presses = [forged(route.trigger, 1) for route in refused]  # type: ignore[arg-type]
     alerts = [alert for alert, _ in await answers_to(cluster, HELD[role], presses)]
@@ -184,14 +186,14 @@ async def test_whoever_has_a_role_may_press_what_the_table_says_and_nothing_else
 def test_what_changes_who_takes_part_and_who_decides_is_for_organisers_alone():
     alone = {action for action, roles in RIGHTS.items() if roles == {Role.ORGANISER}}
     assert {
-        Action.DECIDE_APPLICATIONS,
-        Action.EXCLUDE,
-        Action.CALL_BALLOTS,
-        Action.MANAGE_ORGANISERS,
-        Action.GIVE_ROLES,
+        Permission.DECIDE_APPLICATIONS,
+        Permission.EXCLUDE,
+        Permission.CALL_BALLOTS,
+        Permission.MANAGE_ORGANISERS,
+        Permission.GIVE_ROLES,
     } <= alone
     assert not {action for action, roles in RIGHTS.items() if Role.SECRETARY in roles} & alone
-    votes = {Action.REPLY_TO_MEETINGS, Action.HAND_OVER}
+    votes = {Permission.REPLY_TO_MEETINGS, Permission.HAND_OVER}
     assert all(not RIGHTS[action] & (AT_MEETING | {Role.GUEST, Role.SECRETARY}) for action in votes)
 
 

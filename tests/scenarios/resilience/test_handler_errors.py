@@ -20,7 +20,7 @@ from bot.config.settings import Settings
 from bot.people.callbacks import AcceptDeciding, Apply
 from bot.people.privacy.rules import Standing
 from bot.sandbox.demo.cluster import enter
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 from storage.people.people import People
@@ -45,9 +45,9 @@ def log(monkeypatch: pytest.MonkeyPatch) -> Iterator[io.StringIO]:
     structlog.reset_defaults()
 
 
-def spoil(world: World, trigger: str | type[Press]) -> None:
+def spoil(world: World, trigger: str | type[Callback]) -> None:
     """Let a route do its work and then fail as a bug does."""
-    routes = world.app.house.routes
+    routes = world.app.context.routes
     route = routes[trigger]
 
     def broken(request: Request, fact: object) -> Screen:

@@ -11,7 +11,7 @@ import pytest
 from telegram.ext import ExtBot
 
 from bot.address import telegram_account
-from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.rate_limit import RateLimiter
 from bot.sandbox.demo.cluster import enter
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendering import Rendered
@@ -66,7 +66,7 @@ async def hall(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Hall:
     clock = Clock()
     hours = Hours(clock.seconds, lambda seconds: clock.tick(seconds=seconds))
     monkeypatch.setattr(Database, "transaction", hours.standing_still(Database.transaction))
-    pacing = Pacing(28, clock=clock.seconds, sleep=hours.sleep)
+    pacing = RateLimiter(28, clock=clock.seconds, sleep=hours.sleep)
     world = await World.open(settings_for(tmp_path), clock=clock, pacing=pacing)
     world.telegram.pacing.on = True
     return Hall(world, hours)
@@ -139,7 +139,7 @@ def campaign(store: Store, now: datetime) -> None:
             person.id,
             kind="news",
             about="1",
-            body=Rendered("важно").kept(),
+            body=Rendered("важно").to_json(),
             now=now,
             lane=Lane.CAMPAIGN,
         )

@@ -8,7 +8,7 @@ from typing import get_type_hints
 from bot.home.callbacks import SwitchLanguage
 from bot.people.callbacks import Agree, Forget, LeaveCluster
 from bot.sandbox.demo.cluster import enter
-from bot.ui.callbacks import Press
+from bot.ui.callbacks import Callback
 from tests.support import users
 from tests.support.steps.application_form import walk_to
 from tests.support.steps.callbacks import answers_to
@@ -72,7 +72,7 @@ async def state(world: World) -> dict[str, list[tuple[object, ...]]]:
     return {table: await world.rows(f"SELECT * FROM {table}") for table in STATE}
 
 
-def forged(kind: type[Press], number: int) -> str:
+def forged(kind: type[Callback], number: int) -> str:
     """Write button data of a type with this number in every place for one."""
     hints = get_type_hints(kind)
     values = [_written(hints[field.name], number) for field in fields(kind)]
@@ -93,7 +93,7 @@ async def every_press(world: World) -> list[str]:
     tables = " UNION ".join(f"SELECT max(rowid) AS id FROM {table}" for table in STATE)
     [(largest,)] = await world.rows(f"SELECT max(id) FROM ({tables})")
     presses = []
-    for kind in world.app.house.voice.codec._types.values():
+    for kind in world.app.context.renderer.codec._types.values():
         if kind not in OWN_ACTS:
             has_number = any(hint is int for hint in get_type_hints(kind).values())
             presses += [forged(kind, n) for n in range(1, largest + 2 if has_number else 2)]

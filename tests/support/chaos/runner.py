@@ -154,7 +154,7 @@ def _announce(store: Store, by: int, now: datetime) -> None:
 
 
 def _plan(store: Store, person: int, about: str, now: datetime, **more: Any) -> None:
-    body = Rendered(f"Сообщение {about} для {person};").kept()
+    body = Rendered(f"Сообщение {about} для {person};").to_json()
     known = {"kind": "announcement" if about[0] == "a" else "notice"}
     store.deliveries.plan(person, about=about, body=body, now=now, **(known | more))
 

@@ -14,7 +14,7 @@ from bot.admin.checks import examine_database, list_organisers
 from bot.admin.commands import change
 from bot.admin.restore import restore
 from bot.config import data_dir
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import open_database
 from storage.migrations.migrate import migrate
@@ -51,7 +51,7 @@ async def test_a_copy_made_beside_the_bot_has_what_was_committed_last(
     await database.close()
 
     assert archive.path.parent == tmp_path
-    with pytest.raises(Halt, match="already"):
+    with pytest.raises(FatalError, match="already"):
         make_copy(settings, archive.path)
     with ZipFile(archive.path) as packed:
         assert set(packed.namelist()) == {"veche.db", "manifest.json"}
@@ -59,7 +59,7 @@ async def test_a_copy_made_beside_the_bot_has_what_was_committed_last(
 
 
 def test_there_is_nothing_to_copy_before_the_first_start(settings: Settings) -> None:
-    with pytest.raises(Halt, match="nothing to copy"):
+    with pytest.raises(FatalError, match="nothing to copy"):
         make_copy(settings, None)
 
 
@@ -119,7 +119,7 @@ def test_a_copy_that_is_not_what_was_made_changes_nothing(
     ).path
     appoint(settings, 8)
     happened(copy)
-    with pytest.raises(Halt, match="take another copy"):
+    with pytest.raises(FatalError, match="take another copy"):
         restore(settings, copy)
     assert appointed(settings) == [7, 8]
     assert {path.name for path in settings.data_dir.iterdir()} <= {"veche.db", "lock", "erased"}
@@ -130,6 +130,9 @@ def test_beside_a_working_bot_nothing_is_replaced_and_the_next_command_is_said(
 ) -> None:
     appoint(settings, 7)
     copy = make_copy(settings, tmp_path).path
-    with data_dir.opened(settings.data_dir), pytest.raises(Halt, match="systemctl stop") as told:
+    with (
+        data_dir.opened(settings.data_dir),
+        pytest.raises(FatalError, match="systemctl stop") as told,
+    ):
         restore(settings, copy)
     assert f"python -m bot restore {copy}" in str(told.value)

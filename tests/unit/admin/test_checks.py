@@ -11,7 +11,7 @@ import pytest
 
 from bot.address import telegram_account
 from bot.admin.checks import examine_database, list_organisers, verify_journal
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import open_database
 from storage.migrations.migrate import BASELINE_VERSION, files, migrate
@@ -85,7 +85,7 @@ def assert_reported_and_unchanged(settings: Settings, way_out: str) -> None:
         [found] = examined(settings)
         assert not found.is_well
         assert way_out in found.words
-    with pytest.raises(Halt, match=way_out):
+    with pytest.raises(FatalError, match=way_out):
         list_organisers(settings)
     assert everything_in(settings.data_dir) == before
 
@@ -103,7 +103,7 @@ def test_a_whole_database_is_looked_at_without_leaving_a_trace(settings: Setting
 def test_before_the_first_start_there_is_nothing_and_nothing_is_made(tmp_path: Path) -> None:
     settings = settings_for(tmp_path / "new")
     assert [finding.is_well for finding in examine_database(settings)] == [True]
-    with pytest.raises(Halt, match="first start makes it"):
+    with pytest.raises(FatalError, match="first start makes it"):
         list_organisers(settings)
     assert not settings.data_dir.exists()
 

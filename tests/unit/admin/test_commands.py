@@ -13,7 +13,7 @@ from bot.admin import commands
 from bot.admin.checks import list_organisers
 from bot.admin.control_socket import SOCKET, hand_over
 from bot.config import data_dir
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.sandbox.demo.cluster import enter
 from tests.support import users
@@ -31,7 +31,7 @@ async def test_the_running_bot_appoints_an_organiser_and_tells_them(world: World
     await enter(world, ANNA)
     async with commands.served(world.app, world.clock.now):
         await typed(world.settings, "organisers add", ANNA)
-        with pytest.raises(Halt, match="already"):
+        with pytest.raises(FatalError, match="already"):
             await typed(world.settings, "organisers add", ANNA)
     await world.settle()
     assert "Вы — организатор" in world.screen(ANNA)
@@ -68,6 +68,6 @@ def test_without_a_running_bot_the_console_does_it_itself(tmp_path: Path) -> Non
 
 def test_while_the_bot_starts_the_console_says_to_wait(tmp_path: Path) -> None:
     settings = settings_for(tmp_path)
-    with data_dir.opened(tmp_path), pytest.raises(Halt, match="in a moment"):
+    with data_dir.opened(tmp_path), pytest.raises(FatalError, match="in a moment"):
         commands.change(settings, "organisers add", telegram_account(4242))
     assert not settings.database_path.exists()

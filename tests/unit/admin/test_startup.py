@@ -9,7 +9,7 @@ import pytest
 
 from bot.admin import startup
 from bot.config import data_dir
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from storage.database import Busy, open_database
 from tests.support.world import settings_for
 
@@ -27,7 +27,7 @@ async def test_on_a_full_disk_nobody_is_told_to_move_the_database_away(
         raise trouble(sqlite3.SQLITE_FULL, "database or disk is full")
 
     monkeypatch.setattr(startup, "open_database", full)
-    with pytest.raises(Halt, match=r"disk is full.*make room") as told:
+    with pytest.raises(FatalError, match=r"disk is full.*make room") as told:
         await startup.opened(settings_for(tmp_path))
     assert "restore" not in str(told.value)
 
@@ -35,7 +35,7 @@ async def test_on_a_full_disk_nobody_is_told_to_move_the_database_away(
 async def test_a_file_that_is_no_database_is_to_be_moved_away(tmp_path: Path) -> None:
     settings = settings_for(tmp_path)
     settings.database_path.write_bytes(b"nothing that SQLite knows" * 100)
-    with pytest.raises(Halt, match=r"not a database.*restore FILE"):
+    with pytest.raises(FatalError, match=r"not a database.*restore FILE"):
         await startup.opened(settings)
 
 
@@ -49,7 +49,7 @@ async def test_a_database_that_cannot_be_written_at_the_start_is_said_in_a_sente
         raise Busy("database is locked")
 
     monkeypatch.setattr(database, "transaction", locked)
-    with pytest.raises(Halt, match="cannot be written"):
+    with pytest.raises(FatalError, match="cannot be written"):
         await startup.seated(database, settings, None)
     await database.close()
 
@@ -63,7 +63,7 @@ def test_a_disk_that_is_read_only_is_said_in_a_sentence(
     monkeypatch.setattr(Path, "chmod", read_only)
     monkeypatch.setattr(data_dir.os, "open", read_only)
     with (
-        pytest.raises(Halt, match=r"cannot be written in \(Read-only.*DATA_DIR="),
+        pytest.raises(FatalError, match=r"cannot be written in \(Read-only.*DATA_DIR="),
         data_dir.opened(tmp_path),
     ):
         pytest.fail("it was opened")

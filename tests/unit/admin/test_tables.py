@@ -9,7 +9,7 @@ import pytest
 
 from bot.admin import commands, import_export
 from bot.cli import TABLES, main
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.people.spreadsheets.rules import Listing
 from bot.registry import ALL_FEATURES
@@ -92,7 +92,7 @@ def test_cards_that_differ_change_only_when_told_so(tmp_path: Path) -> None:
 
 def test_a_list_with_mistakes_is_refused_with_every_row(tmp_path: Path) -> None:
     wrong = [row(users.participant(2), inn="12"), row(users.participant(3), phone="1")]
-    with pytest.raises(Halt, match="2 rows have mistakes") as halt:
+    with pytest.raises(FatalError, match="2 rows have mistakes") as halt:
         listing(settings_for(tmp_path), tmp_path, book(HEAD, *wrong))
     assert str(halt.value).count("\n— row") == 2
 

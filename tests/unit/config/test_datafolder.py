@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bot.config import data_dir
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 
 
 def test_the_folder_is_made_for_us_alone(tmp_path):
@@ -31,7 +31,7 @@ def test_the_folder_is_free_again_afterwards(tmp_path):
 
 def test_a_file_in_the_place_of_the_folder_is_refused_in_words(tmp_path):
     (tmp_path / "data").touch()
-    with pytest.raises(Halt, match="DATA_DIR="), data_dir.opened(tmp_path / "data"):
+    with pytest.raises(FatalError, match="DATA_DIR="), data_dir.opened(tmp_path / "data"):
         pytest.fail("a file served as a folder")
 
 
@@ -41,7 +41,7 @@ def test_a_network_disk_is_refused(tmp_path, monkeypatch):
     assert data_dir.disk_kind(tmp_path / "data", mounts=mounts) == "nfs4"
     assert data_dir.disk_kind(Path("/"), mounts=mounts) == "ext4"
     monkeypatch.setattr(data_dir, "disk_kind", lambda _: "nfs4")
-    with pytest.raises(Halt, match="network disk"), data_dir.opened(tmp_path / "data"):
+    with pytest.raises(FatalError, match="network disk"), data_dir.opened(tmp_path / "data"):
         pytest.fail("the database would lie on a network disk")
 
 

@@ -10,8 +10,8 @@ import pytest
 
 from bot.address import telegram_account
 from bot.core.failpoints import FailPoints
-from bot.core.workers.scheduler import Clockwork
-from bot.ui.request import Due
+from bot.core.workers.scheduler import Scheduler
+from bot.ui.request import JobContext
 from storage.after_restore import Held
 from storage.database import open_database
 from tests.support.outbox import HOUSE, Post
@@ -27,7 +27,7 @@ async def post(tmp_path: Path) -> AsyncIterator[Post]:
     post = Post(database, tmp_path / "veche.db")
     await post.plan(await post.know(ANN), "Утреннее объявление", about="1")
     now = post.clock.now()
-    await database.transaction(lambda store: store.due_work.schedule("news", "2", now))
+    await database.transaction(lambda store: store.jobs.schedule("news", "2", now))
     post.clock.seconds += 3600
     await database.transaction(lambda store: store.restoration.begin(now, post.clock.now()))
     yield post
@@ -37,13 +37,13 @@ async def post(tmp_path: Path) -> AsyncIterator[Post]:
 async def serve(post: Post) -> None:
     """Do what is due, then send."""
 
-    def tell(due: Due) -> None:
+    def tell(due: JobContext) -> None:
         person = due.store.people.find_by_address(telegram_account(ANN))
         body = '{"html": "Итоги", "buttons": [], "keys": []}'
         kind = {"kind": "news", "body": body}
-        due.store.deliveries.plan(person.id, about=due.about, **kind, now=due.now)
+        due.store.deliveries.plan(person.id, about=due.key, **kind, now=due.now)
 
-    clockwork = Clockwork(
+    clockwork = Scheduler(
         post.database,
         HOUSE,
         {"news": tell},

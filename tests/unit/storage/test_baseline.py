@@ -12,7 +12,7 @@ import pytest
 
 from bot.admin.backups import make_archive
 from bot.admin.restore import restore
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from storage.migrations.migrate import BASELINE_VERSION, UnsupportedSchemaError, files, migrate
 from tests.support.legacy_data import UPGRADED_AT, unpack_data_folder
 
@@ -94,6 +94,6 @@ def test_an_older_backup_is_refused_and_replaces_nothing(tmp_path: Path, backup:
     make_archive(old, tmp_path / "files", tmp_path / "old.zip", UPGRADED_AT)
     before = file_contents(tmp_path)
 
-    with pytest.raises(Halt, match="commit 1d91b8a0"):
+    with pytest.raises(FatalError, match="commit 1d91b8a0"):
         restore(settings, tmp_path / backup)
     assert file_contents(tmp_path) == before

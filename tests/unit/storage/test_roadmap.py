@@ -103,7 +103,7 @@ async def test_the_alarm_stands_at_the_nearest_reminder_of_all(cabinet: Cabinet,
     await remind(1, NOW + 5 * MINUTE)
     await remind(2, NOW + 3 * MINUTE)
     await remind(1, NOW + 9 * MINUTE)
-    due = await cabinet.do(lambda s: s.due_work.list_due(NOW + 3 * MINUTE, many=9))
+    due = await cabinet.do(lambda s: s.jobs.list_due(NOW + 3 * MINUTE, many=9))
     assert [(work.kind, work.due_at) for work in due] == [("milestone reminders", NOW + 3 * MINUTE)]
     found = await cabinet.do(lambda s: s.roadmap.list_to_remind(NOW + 3 * MINUTE))
     assert [milestone.id for milestone in found] == [2]

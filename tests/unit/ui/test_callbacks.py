@@ -9,8 +9,8 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from bot.registry import build_house
-from bot.ui.callbacks import TELEGRAM_LIMIT, Codec, Press, UnknownPress, largest
+from bot.registry import build_app_context
+from bot.ui.callbacks import TELEGRAM_LIMIT, Callback, CallbackCodec, UnknownCallbackError, largest
 from tests.support.paths import FIXTURES
 from tests.support.world import settings_for
 
@@ -22,26 +22,26 @@ class Answer(StrEnum):
     AGAINST = "against"
 
 
-class Menu(Press, tag="m"):
+class Menu(Callback, tag="m"):
     pass
 
 
-class Cast(Press, tag="cast"):
+class Cast(Callback, tag="cast"):
     ballot_id: int
     answer: Answer
 
 
-class Change(Press, tag="f"):
+class Change(Callback, tag="f"):
     version: int
     key: Annotated[str, 16]
 
 
-class Mistaken(Press, tag="f"):
+class Mistaken(Callback, tag="f"):
     pass
 
 
 OF_0_3_0 = FIXTURES / "buttons_of_0_3_0.txt"  # one of each kind
-CODEC = Codec([Menu, Cast, Change])
+CODEC = CallbackCodec([Menu, Cast, Change])
 
 numbers = st.integers(0, LARGEST_INT)
 words = st.text(max_size=16).filter(lambda word: len(word.encode("utf-8", "replace")) <= 16)
@@ -57,9 +57,9 @@ near_presses = st.from_regex(r"(m|cast|f)(:[0-9a-zA-Z_+\- ]{0,14}){0,3}", fullma
 @example(Change(0, ""))
 @example(Change(LARGEST_INT, "a:b::"))
 @example(Change(1, "доля:1/2"))
-def test_a_press_that_was_written_is_read_back(press: Press):
-    data = CODEC.write(press)
-    assert CODEC.read(data) == press
+def test_a_press_that_was_written_is_read_back(press: Callback):
+    data = CODEC.encode(press)
+    assert CODEC.decode(data) == press
     assert len(data.encode()) <= TELEGRAM_LIMIT
 
 
@@ -78,10 +78,10 @@ def test_a_press_that_was_written_is_read_back(press: Press):
 @example("f:1:\ud800")
 def test_any_text_is_unknown_or_what_the_codec_would_have_written(data: str):
     try:
-        press = CODEC.read(data)
-    except UnknownPress:
+        press = CODEC.decode(data)
+    except UnknownCallbackError:
         return
-    assert CODEC.write(press) == data
+    assert CODEC.encode(press) == data
 
 
 @pytest.mark.parametrize(
@@ -89,64 +89,64 @@ def test_any_text_is_unknown_or_what_the_codec_would_have_written(data: str):
     ["", "m:", "m:1", "cast", "cast:1", "cast:1:for:again", "cast:x y:for", "f:1", "gone:1:2"],
 )
 def test_data_that_no_button_of_ours_carries_is_unknown(data: str):
-    with pytest.raises(UnknownPress):
-        CODEC.read(data)
+    with pytest.raises(UnknownCallbackError):
+        CODEC.decode(data)
 
 
 def test_a_word_longer_than_its_field_is_not_read():
-    assert CODEC.read("f:1:" + "a" * 16) == Change(1, "a" * 16)
-    with pytest.raises(UnknownPress):
-        CODEC.read("f:1:" + "a" * 17)
+    assert CODEC.decode("f:1:" + "a" * 16) == Change(1, "a" * 16)
+    with pytest.raises(UnknownCallbackError):
+        CODEC.decode("f:1:" + "a" * 17)
 
 
 @pytest.mark.parametrize(
     "press", [Change(-1, ""), Change(LARGEST_INT + 1, ""), Change(1, "a" * 17), Mistaken()]
 )
-def test_a_press_that_would_not_be_read_back_is_not_written(press: Press):
+def test_a_press_that_would_not_be_read_back_is_not_written(press: Callback):
     with pytest.raises(ValueError):  # noqa: PT011 - each case has a message of its own
-        CODEC.write(press)
+        CODEC.encode(press)
 
 
 def test_the_largest_press_is_known_before_it_is_written():
-    assert largest(Menu) == len(CODEC.write(Menu()))
-    assert largest(Cast) == len(CODEC.write(Cast(LARGEST_INT, Answer.AGAINST)))
-    assert largest(Change) == len(CODEC.write(Change(LARGEST_INT, "a" * 16)))
+    assert largest(Menu) == len(CODEC.encode(Menu()))
+    assert largest(Cast) == len(CODEC.encode(Cast(LARGEST_INT, Answer.AGAINST)))
+    assert largest(Change) == len(CODEC.encode(Change(LARGEST_INT, "a" * 16)))
 
 
 def test_two_presses_with_one_tag_are_a_mistake_of_ours():
     with pytest.raises(ValueError, match="Mistaken is empty or already taken"):
-        Codec([Change, Mistaken])
-    assert Codec([Change, Change]).read("f:1:inn") == Change(1, "inn")
+        CallbackCodec([Change, Mistaken])
+    assert CallbackCodec([Change, Change]).decode("f:1:inn") == Change(1, "inn")
 
 
 def test_a_press_without_a_tag_is_a_mistake_of_ours():
     with pytest.raises(ValueError, match="is empty or already taken"):
-        Codec([Press])
+        CallbackCodec([Callback])
 
 
 def test_a_press_that_may_outgrow_telegram_is_a_mistake_of_ours():
-    class Wordy(Press, tag="wordy"):
+    class Wordy(Callback, tag="wordy"):
         key: Annotated[str, 59]
 
     with pytest.raises(ValueError, match="Wordy may take 65 bytes"):
-        Codec([Wordy])
+        CallbackCodec([Wordy])
 
 
 def test_a_press_holds_numbers_and_choices_and_last_a_word():
-    class WordFirst(Press, tag="w"):
+    class WordFirst(Callback, tag="w"):
         key: Annotated[str, 5]
         number: int
 
-    class Weighted(Press, tag="x"):
+    class Weighted(Callback, tag="x"):
         share: float
 
     with pytest.raises(ValueError, match="only the last field of WordFirst"):
-        Codec([WordFirst])
+        CallbackCodec([WordFirst])
     with pytest.raises(ValueError, match="a press cannot hold"):
-        Codec([Weighted])
+        CallbackCodec([Weighted])
 
 
 def test_a_button_that_0_3_0_wrote_still_works(tmp_path):
-    codec = build_house(settings_for(tmp_path)).voice.codec
+    codec = build_app_context(settings_for(tmp_path)).renderer.codec
     buttons = OF_0_3_0.read_text(encoding="utf-8").split()
-    assert [codec.write(codec.read(button)) for button in buttons] == buttons
+    assert [codec.encode(codec.decode(button)) for button in buttons] == buttons

@@ -7,18 +7,18 @@ from dataclasses import fields
 import pytest
 
 from bot.registry import ALL_FEATURES
-from bot.ui.feature import Feature, always, merge_features
+from bot.ui.feature import Feature, always_send, merge_features
 
 
 def test_merging_keeps_the_order_of_features():
     a, b, c = ALL_FEATURES.tasks[:3]
-    first = Feature(tasks=(c, a), before_send={"reminder": always})
-    second = Feature(tasks=(b,), before_send={"news": always})
+    first = Feature(tasks=(c, a), before_send={"reminder": always_send})
+    second = Feature(tasks=(b,), before_send={"news": always_send})
 
     merged = merge_features([first, Feature(), second])
 
     assert merged.tasks == (c, a, b)
-    assert list(merged.before_send.items()) == [("reminder", always), ("news", always)]
+    assert list(merged.before_send.items()) == [("reminder", always_send), ("news", always_send)]
 
 
 @pytest.mark.parametrize("hook", ["routes", "forms", "audiences", "jobs", "before_send"])

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from bot.channels.email.imap import FAILURES, Mailbox
-from bot.channels.email.smtp import PostOffice
+from bot.channels.email.smtp import SmtpClient
 from bot.core.delivery.channel import NotDelivered
 from tests.support.world import Clock
 
@@ -79,7 +79,7 @@ async def test_the_password_is_sent_only_to_a_verified_server(
         host = "127.0.0.1" if case == "wrong name" else "localhost"
         url = f"{scheme}://user:password@{host}:{server.sockets[0].getsockname()[1]}"
         client = (
-            Mailbox(url) if recorder.is_imap else PostOffice(url, "a@example.org", now=Clock().now)
+            Mailbox(url) if recorder.is_imap else SmtpClient(url, "a@example.org", now=Clock().now)
         )
         with pytest.raises((*FAILURES, NotDelivered)):
             await client.try_out()

@@ -9,7 +9,7 @@ import pytest
 
 from bot.address import EMAIL, Address
 from bot.channels.email.rendering import Letter
-from bot.channels.email.smtp import PostOffice
+from bot.channels.email.smtp import SmtpClient
 from bot.core.delivery.channel import NotDelivered, Outcome
 from tests.support.smtp_server import MailServer, mail_server, post_office
 
@@ -24,12 +24,12 @@ async def mail() -> AsyncIterator[MailServer]:
 
 
 @pytest.fixture
-async def office(mail: MailServer) -> AsyncIterator[PostOffice]:
+async def office(mail: MailServer) -> AsyncIterator[SmtpClient]:
     async with post_office(mail, lambda: datetime(2026, 3, 2, tzinfo=UTC)) as opened:
         yield opened
 
 
-async def outcome(office: PostOffice) -> Outcome:
+async def outcome(office: SmtpClient) -> Outcome:
     try:
         await office.send(ANN, LETTER)
     except NotDelivered as refused:
@@ -38,7 +38,7 @@ async def outcome(office: PostOffice) -> Outcome:
 
 
 async def test_letters_that_follow_one_another_share_a_connection(
-    mail: MailServer, office: PostOffice
+    mail: MailServer, office: SmtpClient
 ) -> None:
     for _ in range(3):
         await office.send(ANN, LETTER)
@@ -58,7 +58,7 @@ async def test_letters_that_follow_one_another_share_a_connection(
     ],
 )
 async def test_an_address_is_gone_only_when_the_server_says_so(
-    mail: MailServer, office: PostOffice, said: str, became: Outcome
+    mail: MailServer, office: SmtpClient, said: str, became: Outcome
 ) -> None:
     mail.refuses[ANN.value] = said
     assert await outcome(office) is became
@@ -74,7 +74,7 @@ async def test_an_address_is_gone_only_when_the_server_says_so(
     ],
 )
 async def test_nobody_knows_what_became_of_a_letter_when_the_server_hangs_up(
-    mail: MailServer, office: PostOffice, said: str, became: Outcome
+    mail: MailServer, office: SmtpClient, said: str, became: Outcome
 ) -> None:
     mail.says = [said]
     assert await outcome(office) is became
@@ -83,7 +83,7 @@ async def test_nobody_knows_what_became_of_a_letter_when_the_server_hangs_up(
 
 
 async def test_a_connection_that_the_server_has_given_up_costs_nothing(
-    mail: MailServer, office: PostOffice
+    mail: MailServer, office: SmtpClient
 ) -> None:
     await office.send(ANN, LETTER)
     [(_, server)] = office._open
@@ -92,5 +92,5 @@ async def test_a_connection_that_the_server_has_given_up_costs_nothing(
 
 
 async def test_no_server_is_no_letter() -> None:
-    nowhere = PostOffice("smtp://127.0.0.1:9", "a@example.org", now=lambda: datetime.now(UTC))
+    nowhere = SmtpClient("smtp://127.0.0.1:9", "a@example.org", now=lambda: datetime.now(UTC))
     assert await outcome(nowhere) is Outcome.SURELY_NOT_SENT

@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator
 import pytest
 
 from bot.channels.telegram.client import connect
-from bot.channels.telegram.sender import Speaker
+from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import NotDelivered, Outcome
 from bot.ui.rendering import Rendered
 from tests.support.stub_http_server import HELLO, OK, TOKEN, Server, failure_of, serving
@@ -22,14 +22,14 @@ async def server() -> AsyncIterator[Server]:
 
 
 @pytest.fixture
-async def speaker(server: Server) -> AsyncIterator[Speaker]:
-    made = Speaker(connect(TOKEN, api_url=server.url))
+async def speaker(server: Server) -> AsyncIterator[TelegramSender]:
+    made = TelegramSender(connect(TOKEN, api_url=server.url))
     yield made
     await made.close()
 
 
 async def test_a_screen_arrives_as_html_without_a_preview_and_with_its_buttons(
-    server: Server, speaker: Speaker
+    server: Server, speaker: TelegramSender
 ) -> None:
     server.will_take(41)
     rendered = Rendered("<b>Да</b>?", buttons=((("За", "v:1", ""), ("Сайт", "", "https://a.ru")),))
@@ -42,20 +42,24 @@ async def test_a_screen_arrives_as_html_without_a_preview_and_with_its_buttons(
     assert row == [{"text": "За", "callback_data": "v:1"}, {"text": "Сайт", "url": "https://a.ru"}]
 
 
-async def test_an_edit_that_changes_nothing_is_done(server: Server, speaker: Speaker) -> None:
+async def test_an_edit_that_changes_nothing_is_done(
+    server: Server, speaker: TelegramSender
+) -> None:
     server.will_refuse(400, "Bad Request: message is not modified: specified new message content")
     await speaker.edit(7, 1, HELLO)
     assert server.calls[0][1]["message_id"] == "1"
 
 
-async def test_an_edit_of_a_vanished_message_is_told(server: Server, speaker: Speaker) -> None:
+async def test_an_edit_of_a_vanished_message_is_told(
+    server: Server, speaker: TelegramSender
+) -> None:
     server.will_refuse(400, "Bad Request: message to edit not found")
     with pytest.raises(NotDelivered) as caught:
         await speaker.edit(7, 1, HELLO)
     assert caught.value.failure.outcome is Outcome.PAYLOAD_BAD
 
 
-async def test_an_answer_to_an_old_press_is_done(server: Server, speaker: Speaker) -> None:
+async def test_an_answer_to_an_old_press_is_done(server: Server, speaker: TelegramSender) -> None:
     server.will_refuse(400, "Bad Request: query is too old and response timeout expired")
     await speaker.answer("q1", "Принято", alert=True)
     assert server.calls[0][1] == {
@@ -65,7 +69,7 @@ async def test_an_answer_to_an_old_press_is_done(server: Server, speaker: Speake
     }
 
 
-async def test_stripping_takes_the_buttons_away(server: Server, speaker: Speaker) -> None:
+async def test_stripping_takes_the_buttons_away(server: Server, speaker: TelegramSender) -> None:
     server.will_take(3)
     await speaker.strip(7, 3)
     path, fields = server.calls[0]
@@ -74,7 +78,7 @@ async def test_stripping_takes_the_buttons_away(server: Server, speaker: Speaker
 
 
 async def test_markup_that_telegram_cannot_read_goes_once_more_as_plain_text(
-    server: Server, speaker: Speaker
+    server: Server, speaker: TelegramSender
 ) -> None:
     server.will_refuse(400, "Bad Request: can't parse entities: unsupported start tag")
     server.will_take(2)
@@ -85,7 +89,7 @@ async def test_markup_that_telegram_cannot_read_goes_once_more_as_plain_text(
     assert json.loads(plain["reply_markup"])["inline_keyboard"][0][0]["text"] == "Да"
 
 
-async def test_a_payload_refused_twice_is_given_up(server: Server, speaker: Speaker) -> None:
+async def test_a_payload_refused_twice_is_given_up(server: Server, speaker: TelegramSender) -> None:
     server.will_refuse(400, "Bad Request: BUTTON_DATA_INVALID")
     server.will_refuse(400, "Bad Request: BUTTON_DATA_INVALID")
     assert (await failure_of(speaker)).outcome is Outcome.PAYLOAD_BAD
@@ -93,7 +97,7 @@ async def test_a_payload_refused_twice_is_given_up(server: Server, speaker: Spea
 
 
 async def test_an_unreadable_edit_goes_once_more_as_plain_text(
-    server: Server, speaker: Speaker
+    server: Server, speaker: TelegramSender
 ) -> None:
     server.will_refuse(400, "Bad Request: can't parse entities: unsupported start tag")
     server.will_take()
@@ -101,7 +105,9 @@ async def test_an_unreadable_edit_goes_once_more_as_plain_text(
     assert server.calls[1][1]["text"] == "да"
 
 
-async def test_a_keyboard_is_taken_away_before_the_screen(server: Server, speaker: Speaker) -> None:
+async def test_a_keyboard_is_taken_away_before_the_screen(
+    server: Server, speaker: TelegramSender
+) -> None:
     server.will_take(1)
     server.will_take(2)
     assert await speaker.send(7, Rendered("Проверьте", closing="Спасибо.")) == 2
@@ -109,7 +115,7 @@ async def test_a_keyboard_is_taken_away_before_the_screen(server: Server, speake
     assert [fields["text"] for _, fields in server.calls] == ["Спасибо.", "Проверьте"]
 
 
-async def test_a_key_may_ask_for_the_contact(server: Server, speaker: Speaker) -> None:
+async def test_a_key_may_ask_for_the_contact(server: Server, speaker: TelegramSender) -> None:
     server.will_take()
     await speaker.send(
         7, Rendered("Телефон?", keys=((("Отправить свой", True), ("Назад", False)),))
@@ -121,7 +127,7 @@ async def test_a_key_may_ask_for_the_contact(server: Server, speaker: Speaker) -
 
 
 async def test_a_failure_after_the_first_part_is_maybe_sent(
-    server: Server, speaker: Speaker
+    server: Server, speaker: TelegramSender
 ) -> None:
     server.will_take(1)
     server.will_refuse(429, "Too Many Requests: retry after 4", retry_after=4)
@@ -131,7 +137,7 @@ async def test_a_failure_after_the_first_part_is_maybe_sent(
 
 
 async def test_an_album_goes_first_and_the_ids_of_all_come_back(
-    server: Server, speaker: Speaker
+    server: Server, speaker: TelegramSender
 ) -> None:
     server.will_say(200, {"ok": True, "result": [{"message_id": n, **OK} for n in (4, 5)]})
     server.will_take(6)
@@ -145,7 +151,7 @@ async def test_an_album_goes_first_and_the_ids_of_all_come_back(
     assert text["text"] == "Вот"
 
 
-async def test_a_paper_is_sent_under_its_name(server: Server, speaker: Speaker) -> None:
+async def test_a_paper_is_sent_under_its_name(server: Server, speaker: TelegramSender) -> None:
     server.will_take(8)
     sent = await speaker.send_paper(7, Rendered("Ваши данные"), name="данные.txt", content=b"xyz")
     path, fields = server.calls[0]
@@ -155,7 +161,7 @@ async def test_a_paper_is_sent_under_its_name(server: Server, speaker: Speaker) 
 
 
 async def test_the_token_is_in_no_error_that_leaves() -> None:
-    speaker = Speaker(connect(TOKEN, api_url="http://127.0.0.1:1"))
+    speaker = TelegramSender(connect(TOKEN, api_url="http://127.0.0.1:1"))
     for call in (speaker.send(7, HELLO), speaker.ask(lambda client: client.initialize())):
         with pytest.raises(NotDelivered) as caught:
             await call
@@ -164,7 +170,9 @@ async def test_the_token_is_in_no_error_that_leaves() -> None:
     await speaker.close()
 
 
-async def test_a_wrong_token_is_not_repeated_in_the_error(server: Server, speaker: Speaker) -> None:
+async def test_a_wrong_token_is_not_repeated_in_the_error(
+    server: Server, speaker: TelegramSender
+) -> None:
     server.will_refuse(401, "Unauthorized")
     with pytest.raises(NotDelivered) as caught:
         await speaker.ask(lambda client: client.initialize())
@@ -174,7 +182,7 @@ async def test_a_wrong_token_is_not_repeated_in_the_error(server: Server, speake
 
 async def test_an_http_proxy_carries_every_call(server: Server) -> None:
     proxy = server.url.replace("//", "//user:pass@")
-    speaker = Speaker(connect(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy))
+    speaker = TelegramSender(connect(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy))
     server.will_take(5)
     assert await speaker.send(7, HELLO) == 5
     assert server.calls[0][0] == f"http://telegram.invalid/bot{TOKEN}/sendMessage"
@@ -187,7 +195,9 @@ async def test_a_socks_proxy_carries_every_call_and_resolves_the_name(
     scheme: str, server: Server
 ) -> None:
     proxy = server.url.replace("http", scheme)
-    speaker = Speaker(connect(TOKEN, api_url="http://telegram.invalid:8081", proxy_url=proxy))
+    speaker = TelegramSender(
+        connect(TOKEN, api_url="http://telegram.invalid:8081", proxy_url=proxy)
+    )
     server.will_take(6)
     assert await speaker.send(7, HELLO) == 6
     assert server.socks_targets == [("telegram.invalid", 8081)]
@@ -196,6 +206,6 @@ async def test_a_socks_proxy_carries_every_call_and_resolves_the_name(
 
 @pytest.mark.parametrize("proxy", ["http://127.0.0.1:1", "socks5://127.0.0.1:1"])
 async def test_a_proxy_that_is_down_sends_nothing(proxy: str) -> None:
-    speaker = Speaker(connect(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy))
+    speaker = TelegramSender(connect(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy))
     assert (await failure_of(speaker)).outcome is Outcome.SURELY_NOT_SENT
     await speaker.close()

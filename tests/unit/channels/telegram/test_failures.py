@@ -13,7 +13,7 @@ from telegram.error import Conflict, NetworkError, RetryAfter, TelegramError, Ti
 import bot.channels.telegram.transport as network_module
 from bot.channels.telegram.client import connect
 from bot.channels.telegram.failures import outcome_of
-from bot.channels.telegram.sender import Speaker
+from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import Outcome
 from bot.ui.rendering import Rendered
 from tests.support.bot_process import until
@@ -27,8 +27,8 @@ async def server() -> AsyncIterator[Server]:
 
 
 @pytest.fixture
-async def speaker(server: Server) -> AsyncIterator[Speaker]:
-    made = Speaker(connect(TOKEN, api_url=server.url))
+async def speaker(server: Server) -> AsyncIterator[TelegramSender]:
+    made = TelegramSender(connect(TOKEN, api_url=server.url))
     yield made
     await made.close()
 
@@ -51,7 +51,7 @@ ODD = [
 
 @pytest.mark.parametrize(("status", "body"), ODD)
 async def test_an_odd_answer_is_maybe_sent(
-    status: int, body: object, server: Server, speaker: Speaker
+    status: int, body: object, server: Server, speaker: TelegramSender
 ) -> None:
     server.will_say(status, body)
     assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
@@ -62,7 +62,7 @@ async def test_an_odd_answer_is_maybe_sent(
     [(3, 3), (0, 1), ("5", 5), ("soon", 1), (None, 1), (10**15, 900), (-4, 1), (2.5, 2.5)],
 )
 async def test_a_429_is_surely_not_sent_and_its_pause_is_believed_within_reason(
-    said: object, pause: float, server: Server, speaker: Speaker
+    said: object, pause: float, server: Server, speaker: TelegramSender
 ) -> None:
     server.will_refuse(429, "Too Many Requests: retry later", retry_after=said)
     failure = await failure_of(speaker)
@@ -71,7 +71,7 @@ async def test_a_429_is_surely_not_sent_and_its_pause_is_believed_within_reason(
 
 @pytest.mark.parametrize("body", ["<html>slow down</html>", "", {"ok": False}, []])
 async def test_a_429_without_a_pause_waits_a_second(
-    body: object, server: Server, speaker: Speaker
+    body: object, server: Server, speaker: TelegramSender
 ) -> None:
     server.will_say(429, body)
     failure = await failure_of(speaker)
@@ -93,7 +93,7 @@ REFUSALS = [
 
 @pytest.mark.parametrize(("status", "words", "outcome"), REFUSALS)
 async def test_a_refusal_has_its_class(
-    status: int, words: str, outcome: Outcome, server: Server, speaker: Speaker
+    status: int, words: str, outcome: Outcome, server: Server, speaker: TelegramSender
 ) -> None:
     server.will_refuse(status, words)
     failure = await failure_of(speaker)
@@ -102,27 +102,29 @@ async def test_a_refusal_has_its_class(
     assert len(server.calls) == 1
 
 
-async def test_a_group_that_moved_tells_where(server: Server, speaker: Speaker) -> None:
+async def test_a_group_that_moved_tells_where(server: Server, speaker: TelegramSender) -> None:
     server.will_refuse(400, "Bad Request: group chat was upgraded", migrate_to_chat_id=-1009)
     failure = await failure_of(speaker)
     assert (failure.outcome, failure.moved_to) == (Outcome.SURELY_NOT_SENT, -1009)
 
 
 async def test_a_connection_that_ends_under_the_request_is_maybe_sent(
-    server: Server, speaker: Speaker
+    server: Server, speaker: TelegramSender
 ) -> None:
     server.answers.append(None)
     assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
 
 
-async def test_an_answer_cut_in_the_middle_is_maybe_sent(server: Server, speaker: Speaker) -> None:
+async def test_an_answer_cut_in_the_middle_is_maybe_sent(
+    server: Server, speaker: TelegramSender
+) -> None:
     server.answers.append(b'HTTP/1.1 200 OK\r\nContent-Length: 900\r\n\r\n{"ok"')
     server.hangs_up = True
     assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
 
 
 async def test_an_answer_that_does_not_come_in_time_is_maybe_sent(
-    server: Server, speaker: Speaker, monkeypatch: pytest.MonkeyPatch
+    server: Server, speaker: TelegramSender, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server.will_take()
     await speaker.send(7, HELLO)  # leaves a connection open, so that none has to be made in time
@@ -137,7 +139,7 @@ async def test_an_answer_that_does_not_come_in_time_is_maybe_sent(
 @pytest.mark.parametrize("where", ["http://127.0.0.1:1", "http://nowhere.invalid", "tls"])
 async def test_without_a_connection_nothing_was_sent(where: str, server: Server) -> None:
     api_url = server.url.replace("http", "https") if where == "tls" else where
-    speaker = Speaker(connect(TOKEN, api_url=api_url))
+    speaker = TelegramSender(connect(TOKEN, api_url=api_url))
     assert (await failure_of(speaker)).outcome is Outcome.SURELY_NOT_SENT
     await speaker.close()
 
@@ -147,7 +149,9 @@ async def test_a_proxy_that_hangs_up_before_the_call_sends_nothing(
     answer: Answer, server: Server
 ) -> None:
     server.answers.append(answer)
-    speaker = Speaker(connect(TOKEN, api_url="https://nowhere.invalid", proxy_url=server.url))
+    speaker = TelegramSender(
+        connect(TOKEN, api_url="https://nowhere.invalid", proxy_url=server.url)
+    )
     assert (await failure_of(speaker)).outcome is Outcome.SURELY_NOT_SENT
     assert [path for path, _ in server.calls] == ["nowhere.invalid:443"]
     await speaker.close()
@@ -160,7 +164,7 @@ async def test_a_socks_proxy_that_is_cut_off_while_it_greets_sends_nothing() -> 
 
     listening = await asyncio.start_server(cut_off, "127.0.0.1", 0)
     proxy = f"socks5://127.0.0.1:{listening.sockets[0].getsockname()[1]}"
-    speaker = Speaker(connect(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy))
+    speaker = TelegramSender(connect(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy))
     assert (await failure_of(speaker)).outcome is Outcome.SURELY_NOT_SENT
     await speaker.close()
     listening.close()
@@ -172,7 +176,7 @@ async def test_by_a_proxy_too_a_connection_that_ends_under_the_call_is_maybe_sen
 ) -> None:
     proxy = server.url.replace("http", scheme)
     server.answers.append(None)
-    speaker = Speaker(connect(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy))
+    speaker = TelegramSender(connect(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy))
     assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
     assert len(server.calls) == 1
     await speaker.close()
@@ -180,7 +184,7 @@ async def test_by_a_proxy_too_a_connection_that_ends_under_the_call_is_maybe_sen
 
 @pytest.mark.parametrize("status", [401, 404, 409])
 async def test_what_fails_after_its_first_part_has_gone_maybe_arrived(
-    status: int, server: Server, speaker: Speaker
+    status: int, server: Server, speaker: TelegramSender
 ) -> None:
     server.will_take(41)
     server.will_refuse(status, "No")

@@ -7,14 +7,14 @@ import asyncio
 import pytest
 from telegram import BotCommandScopeAllPrivateChats
 
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.sandbox.telegram.faults import Fault
 from tests.support.world import World
 
 
 async def test_a_token_that_telegram_refuses_ends_the_start_with_a_sentence(world: World) -> None:
     world.telegram.token = "1:another"
-    with pytest.raises(Halt, match="BOT_TOKEN: Telegram refuses it"):
+    with pytest.raises(FatalError, match="BOT_TOKEN: Telegram refuses it"):
         await world.app.introduction.keep_trying(asyncio.Event())
 
 
@@ -25,7 +25,7 @@ async def test_a_refused_menu_neither_ends_the_start_nor_hides_that_the_bot_answ
     world.telegram.faults.add(no_such_method)
     stop = asyncio.Event()
     await world.app.introduction.keep_trying(stop)
-    assert world.app.house.identity.username
+    assert world.app.context.identity.username
     adorning = asyncio.create_task(world.app.introduction.keep_describing(stop))
     while no_such_method.times:
         await asyncio.sleep(0)

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from bot.channels.telegram.client import connect
-from bot.channels.telegram.sender import Speaker
+from bot.channels.telegram.sender import TelegramSender
 from bot.sandbox.demo.cluster import enter
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
@@ -37,7 +37,7 @@ async def polled(world: World, server: Server, *batch: Json) -> str:
     world.telegram.start(users.STRANGER)  # else the bot may not write to them
     server.will_say(200, {"ok": True, "result": batch})
     server.answers.append(b"")  # the next poll waits for news
-    speaker, stop = Speaker(connect(TOKEN, api_url=server.url)), asyncio.Event()
+    speaker, stop = TelegramSender(connect(TOKEN, api_url=server.url)), asyncio.Event()
     polling = asyncio.create_task(world.app.intake.poll(speaker, stop))
     while len(server.calls) < 2:
         await asyncio.sleep(0)
@@ -93,7 +93,7 @@ async def test_a_rival_is_left_ever_longer_pauses_and_said_once_a_minute(
     monkeypatch.setattr("bot.channels.telegram.updates.pause", pause)
     for _ in range(7):
         server.will_refuse(409, "Conflict: terminated by other getUpdates request")
-    speaker = Speaker(connect(TOKEN, api_url=server.url))
+    speaker = TelegramSender(connect(TOKEN, api_url=server.url))
     await world.app.intake.poll(speaker, stop)
     await speaker.close()
     assert pauses == [3, 6, 12, 24, 48, 60, 60]
@@ -112,7 +112,7 @@ async def test_a_webhook_that_stands_in_the_way_is_called_so(
 
     monkeypatch.setattr("bot.channels.telegram.updates.pause", pause)
     server.will_refuse(409, "Conflict: can't use getUpdates method while webhook is active")
-    speaker = Speaker(connect(TOKEN, api_url=server.url))
+    speaker = TelegramSender(connect(TOKEN, api_url=server.url))
     await world.app.intake.poll(speaker, stop)
     await speaker.close()
     assert "a webhook is set for this token" in str(world.app.intake.reasons())

@@ -15,7 +15,7 @@ from starlette.responses import StreamingResponse
 from starlette.routing import Route
 
 from bot.channels.telegram.webhook import LARGEST_BODY, webhook_route
-from bot.config.errors import Halt
+from bot.config.errors import FatalError
 from bot.core.http_server import health_routes, listen, serve
 from storage.database import Busy
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -220,12 +220,12 @@ async def test_nothing_of_a_call_is_logged(door, caplog):
 
 
 async def test_a_taken_port_is_said_with_the_next_command(door):
-    with pytest.raises(Halt, match=f"port {door.port} is taken.*make run HTTP_PORT="):
+    with pytest.raises(FatalError, match=f"port {door.port} is taken.*make run HTTP_PORT="):
         await serve(door.app, "127.0.0.1", door.port)
 
 
 async def test_a_strange_address_is_said_in_words():
-    with pytest.raises(Halt, match="HTTP_HOST"):
+    with pytest.raises(FatalError, match="HTTP_HOST"):
         listen("203.0.113.7", 0)
 
 

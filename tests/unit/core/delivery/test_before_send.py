@@ -9,11 +9,11 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.delivery.outbox import Postman
+from bot.core.delivery.outbox import OutboxWorker
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.feature import Feature
 from bot.ui.rendering import Rendered
-from bot.ui.request import Occasion
+from bot.ui.request import Context
 from bot.ui.screen import Screen, Text, screen
 from storage.database import open_database
 from tests.support.outbox import BEGINNING, HOUSE, Post
@@ -29,7 +29,7 @@ async def post(tmp_path: Path) -> AsyncIterator[Post]:
 
 
 async def test_what_has_become_needless_is_dropped_and_the_next_one_goes(post: Post) -> None:
-    def is_wanted(_occasion: Occasion, _person_id: int, about: str) -> bool:
+    def is_wanted(_context: Context, _person_id: int, about: str) -> bool:
         return about != "Проголосуйте"
 
     ann = await post.know(ANN)
@@ -44,8 +44,8 @@ async def test_what_has_become_needless_is_dropped_and_the_next_one_goes(post: P
 
 
 async def test_it_is_asked_with_the_store_open_for_each_person(post: Post) -> None:
-    def is_russian(occasion: Occasion, person_id: int, _about: str) -> bool:
-        return occasion.store.people.get(person_id).language == "ru"
+    def is_russian(context: Context, person_id: int, _about: str) -> bool:
+        return context.store.people.get(person_id).language == "ru"
 
     ann, boris = await post.know(ANN), await post.know(BORIS, language="en")
     postman = post.hire(house=replace(HOUSE, features=Feature(before_send={"news": is_russian})))
@@ -56,7 +56,7 @@ async def test_it_is_asked_with_the_store_open_for_each_person(post: Post) -> No
 
 
 async def test_a_question_that_fails_keeps_nothing_back(post: Post) -> None:
-    def fails(_occasion: Occasion, _person_id: int, _about: str) -> bool:
+    def fails(_context: Context, _person_id: int, _about: str) -> bool:
         raise ZeroDivisionError
 
     ann = await post.know(ANN)
@@ -67,8 +67,8 @@ async def test_a_question_that_fails_keeps_nothing_back(post: Post) -> None:
 
 
 async def test_words_that_are_not_true_any_more_are_said_anew_and_kept(post: Post) -> None:
-    def say(occasion: Occasion, _person_id: int, _about: str) -> Screen | bool:
-        is_late = occasion.now >= BEGINNING + timedelta(days=1)
+    def say(context: Context, _person_id: int, _about: str) -> Screen | bool:
+        is_late = context.now >= BEGINNING + timedelta(days=1)
         return screen(Text("menu-desk")) if is_late else True
 
     ann = await post.know(ANN)
@@ -82,17 +82,17 @@ async def test_words_that_are_not_true_any_more_are_said_anew_and_kept(post: Pos
     assert Rendered.from_kept(kept).html == read
 
 
-def hire_gatherer(post: Post) -> Postman:
-    def list_all(_occasion: Occasion, _person_id: int, abouts: Sequence[str]) -> Screen:
+def hire_gatherer(post: Post) -> OutboxWorker:
+    def list_all(_context: Context, _person_id: int, abouts: Sequence[str]) -> Screen:
         return screen(Text.of("fault-notice", code=", ".join(abouts), kind=""))
 
-    def is_open(_occasion: Occasion, _person_id: int, about: str) -> bool:
+    def is_open(_context: Context, _person_id: int, about: str) -> bool:
         return about != "закрыто"
 
-    house = replace(
+    app_context = replace(
         HOUSE, features=Feature(before_send={"reminder": is_open}, digests={"reminder": list_all})
     )
-    return post.hire(house=house)
+    return post.hire(house=app_context)
 
 
 async def test_several_reminders_for_one_person_come_as_one_message(post: Post) -> None:

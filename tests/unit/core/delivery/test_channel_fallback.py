@@ -9,8 +9,8 @@ import pytest
 
 from bot.address import EMAIL, TELEGRAM, Address
 from bot.core.delivery.channel import Failure, NotDelivered, Outcome
-from bot.core.delivery.outbox import Postman
-from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.outbox import OutboxWorker
+from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.delivery.retry import Outages
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from bot.ui.rendering import Rendered
 
 ANN, LETTERS = 101, Address(EMAIL, "ann@example.org")
-BOTH = replace(HOUSE, doors=(TELEGRAM, EMAIL))
+BOTH = replace(HOUSE, channels=(TELEGRAM, EMAIL))
 
 
 class Mail:
@@ -69,8 +69,8 @@ async def post(tmp_path: Path) -> AsyncIterator[Post]:
 async def deliver(post: Post, mail: Mail, *, rounds: int = 2) -> None:
     """Let both postmen do their rounds, as they do all day."""
     about = {"house": BOTH, "now": post.clock.now, "outages": mail.outages}
-    pacing = Pacing(5, clock=post.clock.monotonic, sleep=post.clock.sleep)
-    letters = Postman(post.database, mail, pacing, failpoints=FailPoints(), **about)
+    pacing = RateLimiter(5, clock=post.clock.monotonic, sleep=post.clock.sleep)
+    letters = OutboxWorker(post.database, mail, pacing, failpoints=FailPoints(), **about)
     chats = post.hire(house=BOTH, outages=mail.outages)
     for _ in range(rounds):
         await chats.deliver_due()

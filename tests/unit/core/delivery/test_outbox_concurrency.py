@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.rate_limit import RateLimiter
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import WithoutSockets
 from storage.database import Database
@@ -67,7 +67,7 @@ async def test_a_slow_network_costs_no_pace(post: Post) -> None:
     for person in people:
         await post.plan(person, "важно", lane=Lane.CAMPAIGN)
     wire = Slow(post, until=MANY)
-    post.hire(wire=wire, pacing=Pacing(1000))
+    post.hire(wire=wire, pacing=RateLimiter(1000))
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
         await serve_all(post)
     assert set(await post.states()) == {"sent"}
@@ -106,7 +106,7 @@ async def test_what_goes_together_and_comes_back_together_costs_two_transactions
     for person in people:
         await post.plan(person, "важно", lane=Lane.CAMPAIGN)
     wire, database = Slow(post, until=MANY), Counting(post.database)
-    pacing = Pacing(1000, clock=post.clock.monotonic, sleep=post.clock.sleep)
+    pacing = RateLimiter(1000, clock=post.clock.monotonic, sleep=post.clock.sleep)
     post.hire(wire=wire, database=database, pacing=pacing)
     post.clock.seconds += 1
     await post.postman.deliver_due()

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.rate_limit import RateLimiter
 
 ANN, BORIS, VERA = 1, 2, 3
 
@@ -30,11 +30,11 @@ def clock() -> Clock:
 
 
 @pytest.fixture
-def pacing(clock: Clock) -> Pacing:
-    return Pacing(10, clock=clock, sleep=clock.sleep)
+def pacing(clock: Clock) -> RateLimiter:
+    return RateLimiter(10, clock=clock, sleep=clock.sleep)
 
 
-async def sent_in(seconds: float, pacing: Pacing, clock: Clock) -> int:
+async def sent_in(seconds: float, pacing: RateLimiter, clock: Clock) -> int:
     """Send to ever new chats as fast as the outbox may and count."""
     end, count = clock.time + seconds, 0
     while clock.time < end:
@@ -46,7 +46,7 @@ async def sent_in(seconds: float, pacing: Pacing, clock: Clock) -> int:
     return count
 
 
-async def test_the_outbox_keeps_its_pace(pacing: Pacing, clock: Clock) -> None:
+async def test_the_outbox_keeps_its_pace(pacing: RateLimiter, clock: Clock) -> None:
     assert 9 <= await sent_in(1, pacing, clock) <= 12
     assert 99 <= await sent_in(10, pacing, clock) <= 101
 
@@ -54,7 +54,7 @@ async def test_the_outbox_keeps_its_pace(pacing: Pacing, clock: Clock) -> None:
 async def test_no_second_holds_more_than_the_pace_though_delays_are_made_up_for(
     clock: Clock,
 ) -> None:
-    pacing, random, sent = Pacing(28, clock=clock, sleep=clock.sleep), Random(7), []
+    pacing, random, sent = RateLimiter(28, clock=clock, sleep=clock.sleep), Random(7), []
     while clock.time < 1100:
         for _ in range(pacing.places()):
             sent.append(clock.time)
@@ -64,7 +64,7 @@ async def test_no_second_holds_more_than_the_pace_though_delays_are_made_up_for(
 
 
 async def test_a_short_delay_costs_no_pace(clock: Clock) -> None:
-    pacing, count = Pacing(1000, clock=clock, sleep=clock.sleep), 0
+    pacing, count = RateLimiter(1000, clock=clock, sleep=clock.sleep), 0
     while clock.time < 1010:
         for _ in range(pacing.places()):
             count += 1
@@ -73,7 +73,7 @@ async def test_a_short_delay_costs_no_pace(clock: Clock) -> None:
     assert 9_950 <= count <= 10_010
 
 
-def test_answers_take_their_places_in_the_second(pacing: Pacing, clock: Clock) -> None:
+def test_answers_take_their_places_in_the_second(pacing: RateLimiter, clock: Clock) -> None:
     for _ in range(10):
         pacing.spoke(ANN)
         clock.time += 0.05
@@ -81,7 +81,7 @@ def test_answers_take_their_places_in_the_second(pacing: Pacing, clock: Clock) -
     assert pacing.outbox_wait() == pytest.approx(0.5)
 
 
-def test_the_outbox_may_send_as_many_as_there_are_places(pacing: Pacing, clock: Clock) -> None:
+def test_the_outbox_may_send_as_many_as_there_are_places(pacing: RateLimiter, clock: Clock) -> None:
     assert pacing.places() == 1
     clock.time += 0.1
     assert pacing.places() == 2
@@ -91,7 +91,7 @@ def test_the_outbox_may_send_as_many_as_there_are_places(pacing: Pacing, clock: 
 
 
 async def test_no_place_is_lost_while_places_gather(clock: Clock) -> None:
-    pacing, count, turns = Pacing(28, clock=clock, sleep=clock.sleep), 0, 0
+    pacing, count, turns = RateLimiter(28, clock=clock, sleep=clock.sleep), 0, 0
     while clock.time < 1010:
         for _ in range(pacing.places()):
             count += 1
@@ -103,7 +103,7 @@ async def test_no_place_is_lost_while_places_gather(clock: Clock) -> None:
 
 
 def test_a_message_counts_for_the_second_in_which_it_really_goes(
-    pacing: Pacing, clock: Clock
+    pacing: RateLimiter, clock: Clock
 ) -> None:
     places = [pacing.spoke(chat) for chat in range(10)]
     clock.time += 0.4
@@ -115,7 +115,7 @@ def test_a_message_counts_for_the_second_in_which_it_really_goes(
     assert pacing.places() > 0
 
 
-def test_a_chat_rests_for_a_second_after_a_message(pacing: Pacing, clock: Clock) -> None:
+def test_a_chat_rests_for_a_second_after_a_message(pacing: RateLimiter, clock: Clock) -> None:
     pacing.spoke(ANN)
     assert pacing.resting() == {ANN: pytest.approx(1, abs=0.1)}
     clock.time += 0.4
@@ -124,20 +124,20 @@ def test_a_chat_rests_for_a_second_after_a_message(pacing: Pacing, clock: Clock)
     assert pacing.resting() == {}
 
 
-def test_answers_push_the_outbox_back_by_a_second_at_most(pacing: Pacing) -> None:
+def test_answers_push_the_outbox_back_by_a_second_at_most(pacing: RateLimiter) -> None:
     for _ in range(500):
         pacing.spoke(ANN)
     assert pacing.outbox_wait() == pytest.approx(1)
 
 
-async def test_a_shut_outbox_leaves_answers_alone(pacing: Pacing, clock: Clock) -> None:
+async def test_a_shut_outbox_leaves_answers_alone(pacing: RateLimiter, clock: Clock) -> None:
     pacing.shut_outbox(60)
     assert pacing.outbox_wait() == pytest.approx(60)
     await pacing.turn(ANN)
     assert clock.time == 1000
 
 
-async def test_each_message_of_an_album_counts(pacing: Pacing, clock: Clock) -> None:
+async def test_each_message_of_an_album_counts(pacing: RateLimiter, clock: Clock) -> None:
     pacing.spoke(ANN, messages=5)
     assert pacing.outbox_wait() == pytest.approx(0.5)
     assert pacing.resting() == {ANN: pytest.approx(5, abs=0.2)}

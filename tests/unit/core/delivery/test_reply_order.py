@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from bot.core.delivery.rate_limit import Pacing
+from bot.core.delivery.rate_limit import RateLimiter
 from tests.support.virtual_time import Hours
 
 ANN, BORIS, VERA, GLEB = 1, 2, 3, 4
@@ -19,7 +19,7 @@ class Answers:
     def __init__(self) -> None:
         self.seconds = 1000.0
         self.hours = Hours(lambda: self.seconds, self.tick)
-        self.pacing = Pacing(PACE, clock=lambda: self.seconds, sleep=self.hours.sleep)
+        self.pacing = RateLimiter(PACE, clock=lambda: self.seconds, sleep=self.hours.sleep)
         self.went: list[tuple[int, float]] = []
 
     def tick(self, seconds: float) -> None:

@@ -6,8 +6,8 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 
 from bot.core.failpoints import FailPoints
-from bot.core.workers.scheduler import Clockwork
-from bot.ui.request import Due
+from bot.core.workers.scheduler import Scheduler
+from bot.ui.request import JobContext
 from storage.store import Store
 from tests.support.world import World
 
@@ -15,14 +15,14 @@ HOUR = timedelta(hours=1)
 
 
 async def _schedule(world: World, kind: str, about: str, at: datetime) -> None:
-    await world.app.database.transaction(lambda s: s.due_work.schedule(kind, about, at))
+    await world.app.database.transaction(lambda s: s.jobs.schedule(kind, about, at))
 
 
-def _clockwork(world: World, **serves: Callable[[Due], None]) -> Clockwork:
+def _clockwork(world: World, **serves: Callable[[JobContext], None]) -> Scheduler:
     app = world.app
-    return Clockwork(
+    return Scheduler(
         app.database,
-        app.house,
+        app.context,
         serves,
         now=world.clock.now,
         failpoints=FailPoints(),
@@ -37,9 +37,9 @@ class Heard:
         self.about: list[str] = []
         self.late: list[timedelta] = []
 
-    def __call__(self, due: Due) -> None:
-        self.about.append(due.about)
-        self.late.append(due.now - due.due_at)
+    def __call__(self, job: JobContext) -> None:
+        self.about.append(job.key)
+        self.late.append(job.now - job.due_at)
 
 
 async def test_a_thing_happens_at_its_second_and_once(world: World) -> None:
@@ -75,7 +75,7 @@ async def test_what_was_moved_or_dropped_does_not_happen_then(world: World) -> N
     await _schedule(world, "bell", "moved", start + 3 * HOUR)
 
     def drop(store: Store) -> bool:
-        return store.due_work.drop("bell", "dropped", world.clock.now())
+        return store.jobs.drop("bell", "dropped", world.clock.now())
 
     assert await world.app.database.transaction(drop)
     world.clock.tick(hours=2)
@@ -103,11 +103,11 @@ async def test_a_failing_row_is_rolled_back_tried_three_times_and_holds_nobody_u
     heard = Heard()
     tries = 0
 
-    def fail(due: Due) -> None:
+    def fail(due: JobContext) -> None:
         nonlocal tries
         tries += 1
-        due.store.due_work.schedule("bell", f"from a failure {tries}", due.now)
-        raise KeyError(due.about)
+        due.store.jobs.schedule("bell", f"from a failure {tries}", due.now)
+        raise KeyError(due.key)
 
     clockwork = _clockwork(world, bell=heard, broken=fail)
     await _schedule(world, "broken", "1", world.clock.now())

@@ -9,15 +9,15 @@ import pytest
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Draft, Question, Takes
 from bot.ui.forms.multi_message import gathered, joined, with_part, without_parts
-from bot.ui.parsing.rich_text import Written
+from bot.ui.parsing.rich_text import RichText
 
 MANY = 3
 
 
-def all_of(parts: Sequence[Written]) -> Written:
+def all_of(parts: Sequence[RichText]) -> RichText:
     if len(parts) > MANY:
         raise Refusal("too-many")
-    return Written("".join(p.html for p in parts), " ".join(p.file for p in parts))
+    return RichText("".join(p.html for p in parts), " ".join(p.file for p in parts))
 
 
 ONE = Question("text", lambda text, _asked: text, takes=Takes.MESSAGE)
@@ -28,7 +28,7 @@ EMPTY = Draft("form", step="text", version=5)
 def holding(*numbers: int) -> Draft:
     draft = EMPTY
     for number in numbers:
-        draft = with_part(SEVERAL, draft, Written(f"{number};"), message_id=number)
+        draft = with_part(SEVERAL, draft, RichText(f"{number};"), message_id=number)
     return draft
 
 
@@ -40,7 +40,7 @@ def test_parts_stand_in_the_order_in_which_they_were_sent_and_each_once() -> Non
 def test_one_part_too_many_leaves_the_others() -> None:
     full = holding(1, 2, 3)
     with pytest.raises(Refusal, match="too-many"):
-        with_part(SEVERAL, full, Written("4;"), message_id=4)
+        with_part(SEVERAL, full, RichText("4;"), message_id=4)
     assert len(gathered(full)) == MANY
 
 
@@ -53,4 +53,4 @@ def test_what_was_forgotten_is_no_answer() -> None:
 
 def test_a_question_for_one_message_takes_no_album() -> None:
     with pytest.raises(Refusal, match="form-album"):
-        with_part(ONE, EMPTY, Written("", "photo:a"), message_id=1)
+        with_part(ONE, EMPTY, RichText("", "photo:a"), message_id=1)

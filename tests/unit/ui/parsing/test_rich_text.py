@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ui.parsing.rich_text import Written, for_a_letter, safe, words
+from bot.ui.parsing.rich_text import RichText, for_a_letter, safe, words
 from tests.support.telegram_oracles import parsed_by_telegram
 
 PIECES = st.sampled_from(
@@ -65,14 +65,14 @@ def test_cleaned_once_is_cleaned_for_good_and_telegram_reads_it(pieces: list[str
 
 
 def test_a_message_is_kept_with_its_file():
-    written = Written("<b>Ю</b>", "photo:AgAC")
-    assert Written.from_kept(written.kept()) == written
+    written = RichText("<b>Ю</b>", "photo:AgAC")
+    assert RichText.from_kept(written.kept()) == written
 
 
 @pytest.mark.parametrize("text", ["", "слово", "[]", "3", '{"html": 3}'])
 def test_a_typed_text_is_no_kept_message(text: str):
     with pytest.raises(ValueError, match=r"."):
-        Written.from_kept(text)
+        RichText.from_kept(text)
 
 
 @pytest.mark.parametrize(
