@@ -8,8 +8,10 @@ import sys
 import tomllib
 from collections.abc import Iterator
 from functools import cache
+from graphlib import TopologicalSorter
 from pathlib import Path
 
+import grimp
 import pytest
 from fluent.syntax import FluentParser, visitor
 from fluent.syntax import ast as ftl
@@ -89,7 +91,10 @@ def test_a_sentence_asks_for_the_same_variables_in_both_languages():
 
 
 def test_both_languages_have_the_same_files():
-    russian, english = ({path.name for path in (LOCALES / one).iterdir()} for one in ("ru", "en"))
+    russian, english = (
+        {path.relative_to(LOCALES / one) for path in (LOCALES / one).rglob("*.ftl")}
+        for one in ("ru", "en")
+    )
     assert russian == english
 
 
@@ -163,7 +168,9 @@ def test_rules_stand_on_the_standard_library_alone():
     for path in [*(ROOT / "bot").glob("*/*/rules.py"), *pure]:
         for node in ast.walk(parsed(path)):
             for name in imported(node):
-                ours = re.fullmatch(r"bot\.(address|refusal|quiet_hours|\w+\.\w+\.rules)", name)
+                ours = re.fullmatch(
+                    r"bot\.(address|refusal|quiet_hours|\w+\.\w+\.(rules|cluster_roles))", name
+                )
                 assert ours or name.split(".")[0] in sys.stdlib_module_names, (path, name)
 
 
@@ -175,6 +182,12 @@ def imported(node: ast.AST) -> list[str]:
     if (ROOT / node.module.replace(".", "/")).is_dir():  # from a package come modules
         return [f"{node.module}.{alias.name}" for alias in node.names]
     return [node.module]
+
+
+def test_there_is_no_import_cycle():
+    graph = grimp.build_graph("bot", "storage", exclude_type_checking_imports=True, cache_dir=None)
+    imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
+    TopologicalSorter(imports).prepare()  # raises CycleError, which lists the modules
 
 
 def test_tasks_start_in_the_runtime_only():
@@ -194,7 +207,7 @@ def test_nobody_writes_to_telegram_past_the_pace():
         for path in sources("bot/channels")
         if writes.search(path.read_text(encoding="utf-8"))
     }
-    assert writing == {"speaker.py"}
+    assert writing == {"sender.py"}
 
 
 # Papers around the code

@@ -8,7 +8,7 @@ from importlib import import_module
 
 from bot.registry import FEATURES
 from bot.ui.callbacks import Callback
-from tests.lint.test_codebase import WINGS, called, name_of, parsed, sources
+from tests.lint.test_codebase import WINGS, name_of, parsed, sources
 from tests.support.paths import ROOT
 
 CANNOT_BE_UNDONE = {
@@ -47,6 +47,13 @@ FORMS_THAT_WEIGH = {
 """Forms of one answer that must not act on that answer alone, by their names."""
 
 
+def resolve(node: ast.expr, module: object) -> object:
+    """Return the object that a dotted name refers to in a module, or None."""
+    if isinstance(node, ast.Attribute):
+        return getattr(resolve(node.value, module), node.attr, None)
+    return getattr(module, node.id, None) if isinstance(node, ast.Name) else None
+
+
 def makers_of_buttons() -> Iterator[tuple[str, str]]:
     """Every function of a view with the tag of each press that it puts on a button."""
     for path in sources("bot"):
@@ -55,7 +62,7 @@ def makers_of_buttons() -> Iterator[tuple[str, str]]:
         module = import_module(".".join(path.relative_to(ROOT).with_suffix("").parts))
         for maker in parsed(path).body:
             for node in ast.walk(maker) if isinstance(maker, ast.FunctionDef) else ():
-                press = vars(module).get(called(node)) if isinstance(node, ast.Call) else None
+                press = resolve(node.func, module) if isinstance(node, ast.Call) else None
                 if isinstance(press, type) and issubclass(press, Callback):
                     yield press.TAG, maker.name
 
@@ -78,4 +85,4 @@ def test_one_careless_answer_does_nothing_that_weighs():
 
 def test_where_an_answer_comes_is_no_matter_of_a_feature():
     said = [path for wing in WINGS for path in sources(f"bot/{wing}")]
-    assert [name_of(path) for path in said if "kept=True" in path.read_text("utf-8")] == []
+    assert [name_of(path) for path in said if "send_as_new=True" in path.read_text("utf-8")] == []

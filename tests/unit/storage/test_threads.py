@@ -38,7 +38,7 @@ async def test_stop_iteration_fails_a_call_in_either_thread_pool() -> None:
     with pytest.raises(RuntimeError, match="StopIteration"):
         await run_in_thread(exhaust_iterator)
     with pytest.raises(RuntimeError, match="StopIteration"):
-        await drawn(SimpleNamespace(draw=exhaust_iterator))
+        await drawn(SimpleNamespace(render=exhaust_iterator))
 
 
 async def test_aiosqlite_private_api_runs_a_function_on_the_connection_thread(

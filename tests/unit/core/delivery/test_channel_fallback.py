@@ -68,7 +68,7 @@ async def post(tmp_path: Path) -> AsyncIterator[Post]:
 
 async def deliver(post: Post, mail: Mail, *, rounds: int = 2) -> None:
     """Let both postmen do their rounds, as they do all day."""
-    about = {"house": BOTH, "now": post.clock.now, "outages": mail.outages}
+    about = {"app_context": BOTH, "now": post.clock.now, "outages": mail.outages}
     pacing = RateLimiter(5, clock=post.clock.monotonic, sleep=post.clock.sleep)
     letters = OutboxWorker(post.database, mail, pacing, failpoints=FailPoints(), **about)
     chats = post.hire(house=BOTH, outages=mail.outages)
