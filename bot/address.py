@@ -1,4 +1,4 @@
-"""Where somebody comes from and can be written to, by whatever door."""
+"""Channel-independent addresses of people and chats."""
 
 from __future__ import annotations
 
@@ -7,21 +7,23 @@ from typing import NamedTuple
 TELEGRAM, EMAIL = "telegram", "email"
 
 MINI_APP = "/app/login"
-"""Where the members' pages open inside Telegram, with no login."""
+"""URL path at which the web interface opens as a Telegram Mini App."""
 
 
 class Address(NamedTuple):
-    """A door, and the name behind it: the number of an account, an e-mail address."""
+    """Identifies a sender or recipient. Signed cookies and links depend on the field order."""
 
     channel: str
+    """TELEGRAM or EMAIL."""
     value: str
+    """A Telegram user or chat id in decimal, or a lower-case email address."""
 
 
 def by_mail(email: str) -> Address:
-    """Return an address of e-mail; it is the same in capitals."""
+    """Return the Address for an email, stripped and lower-cased but not validated."""
     return Address(EMAIL, email.strip().lower())
 
 
 def telegram_account(number: int) -> Address:
-    """Return the address of an account or a chat of Telegram."""
+    """Return the Address for a Telegram user id or chat id."""
     return Address(TELEGRAM, str(number))

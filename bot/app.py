@@ -1,4 +1,4 @@
-"""The composition root: everything that runs, put together."""
+"""Composition root: builds the channels and background workers and connects them."""
 
 from __future__ import annotations
 
@@ -54,12 +54,12 @@ if TYPE_CHECKING:
 
 
 LETTERS = 5
-"""Letters a second: more would look like spam to most servers."""
+"""Most mail servers would treat a higher rate as spam."""
 
 
 @dataclass(frozen=True)
 class App:
-    """Everything that runs, put together."""
+    """The long-lived components of one running bot; see `build_app`."""
 
     database: Database
     context: AppContext
@@ -79,13 +79,15 @@ class App:
     fetching: Fetching
     printing: Printing
     letters: OutboxWorker | None
+    """None if email is not configured, as is `mailer`."""
     office: Office | None
     alarms: list[str] = field(default_factory=list)
+    """Problems found at start-up; they make the readiness check fail."""
 
     def reasons(self) -> list[str]:
-        """Return why the bot cannot serve now, for the readiness check.
+        """Return the problems for /readyz to report; an empty list means ready.
 
-        Letters that do not go out are one when there is no other door.
+        Email failures count only when email is the only channel.
         """
         room = [] if data_dir.has_room(self.settings.data_dir) else ["the disk is nearly full"]
         chats = (self.intake, self.postman) if TELEGRAM in self.context.channels else ()
@@ -96,7 +98,10 @@ class App:
     async def serve(
         self, stop: asyncio.Event, *, polls: bool, beside: Iterable[Worker] = ()
     ) -> None:
-        """Run until `stop`, then finish what is under way; `beside` are more loops to run."""
+        """Run all workers until `stop` is set, then let them finish their current work.
+
+        `use_polling` is False when Telegram updates arrive by webhook or Telegram is not used.
+        """
         chats = (self.postman, self.renewal) if TELEGRAM in self.context.channels else ()
         letters = (self.letters,) if self.letters else ()
         loops = (
@@ -118,7 +123,7 @@ class App:
         waking.cancel()
 
     def wake(self) -> None:
-        """Let every door look for new messages."""
+        """Make the outbox workers check for queued messages now."""
         _wake([self.postman, self.letters] if self.letters else [self.postman])
 
     async def close(self) -> None:
@@ -144,9 +149,13 @@ def build(
     metrics: CollectorRegistry | None = None,
     office: Office | None = None,
 ) -> App:
-    """Put the parts together, running nothing; `flood_clock` counts seconds and never goes back.
+    """Create and connect all components without starting them.
 
-    `office` takes letters in the place of the mail server of the settings.
+    `throttle_clock` returns monotonic seconds. `mailer` replaces the configured SMTP client and
+    enables both channels; the sandbox and tests use it.
+
+    Raises:
+        SettingsError: If FAIL_POINT is not a known name.
     """
     built = build_app_context(settings)
     app_context = replace(built, channels=(TELEGRAM, EMAIL)) if office else built
@@ -212,7 +221,6 @@ def _of_files(
     now: Callable[[], datetime],
     wake: Callable[[], None],
 ) -> tuple[FileStore, Fetching, Printing]:
-    """Return the shelf, with what brings files to it from outside and from our own records."""
     fetching = Fetching(
         file_store, database, now=now, has_messenger=TELEGRAM in app_context.channels
     )
@@ -244,7 +252,6 @@ def _counter(metrics: CollectorRegistry) -> Counter:
 
 
 def _fail_points(name: str) -> FailPoints:
-    """Return the fail points with one armed; raises SettingsError for an unknown name."""
     try:
         return FailPoints(name)
     except ValueError as error:
@@ -260,13 +267,12 @@ def letter_box(
     *,
     is_answered: bool,
 ) -> channel.EmailChannel:
-    """Return the door by which letters go out; `is_answered` where a mailbox is read."""
     enclosures = Enclosures(database, file_store, app_context.renderer.codec, dispatch.look)
     return channel.EmailChannel(office, database, app_context, enclosures, is_answered=is_answered)
 
 
 def intake(app: App, office: Office, now: Callable[[], datetime]) -> inbound.Intake:
-    """Return what takes in the letters that people write."""
+    """Build the handler of incoming emails, which sends its replies through `mailer`."""
     dispatch = Dispatch(
         app.database, app.context, app.open_forms, now=now, flood=app.flood, bot_id=BY_LETTER
     )
@@ -283,7 +289,7 @@ def intake(app: App, office: Office, now: Callable[[], datetime]) -> inbound.Int
 
 
 def correspondence(app: App, now: Callable[[], datetime]) -> Correspondence | None:
-    """Return what reads the mailbox of the settings, if there is one."""
+    """Build the IMAP polling worker; None unless both mailbox and mailer are configured."""
     url = app.settings.mailbox_url.get_secret_value()
     if not url or app.office is None:
         return None

@@ -1,4 +1,4 @@
-"""The command line: each command is a short call to the module that does the work."""
+"""Command-line interface. Each command delegates to the module that does the work."""
 
 from __future__ import annotations
 
@@ -35,9 +35,9 @@ person = click.argument("who", type=read_person, metavar="TELEGRAM_ID|EMAIL")
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Exit codes: 0 done, 1 refused or found something wrong, 2 wrong usage or settings."""
+    """Run a command and return its exit code: 0 success, 1 failure, 2 bad usage or settings."""
     signal.signal(signal.SIGTERM, _leave)
-    os.umask(0o077)  # whatever we write is ours alone
+    os.umask(0o077)  # files we create are accessible only to their owner
     try:
         return veche.main(arguments, standalone_mode=False) or 0
     except click.ClickException as mistake:
@@ -56,16 +56,16 @@ def main(arguments: Sequence[str] | None = None) -> int:
 )
 @click.pass_context
 def veche(context: click.Context) -> int:
-    """Coordinates the participant organisations of a cluster.
+    """Coordinate the participant organisations of a cluster.
 
-    Without a command: run. Settings come from the environment and from .env (see .env.example).
+    The default command is `run`. Settings come from the environment and .env (see .env.example).
     """
     return 0 if context.invoked_subcommand else int(context.invoke(run))
 
 
 @veche.command()
 def run() -> int:
-    """Start: with BOT_TOKEN or MAIL_URL the real cluster, else the sandbox."""
+    """Start the bot, or the sandbox if neither BOT_TOKEN nor MAIL_URL is set."""
     settings = read_settings()
     if settings.is_real or settings.has_letters:
         from bot import serve
@@ -81,7 +81,7 @@ def run() -> int:
 @click.option("--fresh", is_flag=True, help="Forget what was played before.")
 @click.option("--keep", is_flag=True, hidden=True, help="What is always done without --fresh.")
 def sandbox(*, port: int | None, empty: bool, fresh: bool, keep: bool) -> int:
-    """Play in the browser, never with real data."""
+    """Try the bot in a browser with a fake Telegram; real data is never used."""
     if fresh and keep:
         raise click.UsageError("--fresh and --keep contradict each other")
     return _play(read_settings(), port=port, empty=empty, fresh=fresh)
@@ -91,7 +91,7 @@ def sandbox(*, port: int | None, empty: bool, fresh: bool, keep: bool) -> int:
 @click.option("--fail-points", is_flag=True, help="List the names that FAIL_POINT takes.")
 @as_json
 def check(*, fail_points: bool, as_json: bool) -> int:
-    """Examine everything that may be wrong."""
+    """Check the environment, database, Telegram and email; exit with 1 on any problem."""
     if fail_points:
         from bot.core.failpoints import FAIL_POINTS
 
@@ -113,9 +113,9 @@ def check(*, fail_points: bool, as_json: bool) -> int:
 @click.argument("file", required=False, type=click.Path(path_type=Path))
 @as_json
 def backup(*, file: Path | None, as_json: bool) -> int:
-    """Copy everything into one archive, also while the bot works.
+    """Back up all data into one archive. Safe while the bot is running.
 
-    Without FILE it goes to the copies that the bot makes each day.
+    Without FILE, the archive is saved next to the daily backups.
     """
     from bot.admin.backups import make_copy
 
@@ -128,9 +128,9 @@ def backup(*, file: Path | None, as_json: bool) -> int:
 @click.argument("file", type=click.Path(path_type=Path, exists=True, dir_okay=False))
 @as_json
 def restore(*, file: Path, as_json: bool) -> int:
-    """Put the database of an archive in place of ours; the bot must be stopped.
+    """Replace the database with the one in a backup archive. Stop the bot first.
 
-    What was due waits until an organiser says in the chat whether it is sent.
+    Messages that were due are held until an organiser decides in the chat whether to send them.
     """
     from bot.admin.restore import restore as bring_back
 
@@ -141,13 +141,13 @@ def restore(*, file: Path, as_json: bool) -> int:
 
 @veche.group()
 def organisers() -> None:
-    """Say who runs the cluster's work in the bot."""
+    """Manage the organisers of the cluster."""
 
 
 @organisers.command("add")
 @person
 def add_organiser(who: Address) -> int:
-    """Make somebody an organiser, by their Telegram user id or e-mail address."""
+    """Appoint an organiser by Telegram user id or email address."""
     from bot.admin.commands import change
 
     done = change(_in_use(read_settings()), "organisers add", who)
@@ -159,7 +159,7 @@ def add_organiser(who: Address) -> int:
 @organisers.command("remove")
 @person
 def remove_organiser(who: Address) -> int:
-    """Take the role away; the last organiser stays."""
+    """Revoke the organiser role. The last organiser cannot be removed."""
     from bot.admin.commands import change
 
     change(_in_use(read_settings()), "organisers remove", who)
@@ -181,7 +181,7 @@ def show_organisers(*, as_json: bool) -> int:
 @organisers.command("code")
 @as_json
 def new_organiser_code(*, as_json: bool) -> int:
-    """Make a one-time code for the first organiser."""
+    """Print a one-time code with which the first organiser signs up."""
     from bot.admin.commands import change
 
     code = change(_in_use(read_settings()), "organisers code")
@@ -191,7 +191,7 @@ def new_organiser_code(*, as_json: bool) -> int:
 
 @veche.group("import")
 def import_() -> None:
-    """Load what is kept in spreadsheets."""
+    """Import data from spreadsheets."""
 
 
 @import_.command("participants")
@@ -200,7 +200,7 @@ def import_() -> None:
 @click.option("--update", is_flag=True, help="Also change the cards that differ from the file.")
 @as_json
 def import_participants(*, file: Path, dry_run: bool, update: bool, as_json: bool) -> int:
-    """Load a list of participants, XLSX or CSV; all of it, or nothing when a row is wrong."""
+    """Import participants from XLSX or CSV. If any row is invalid, nothing is imported."""
     from bot.admin import commands, import_export
     from bot.admin.progress_bar import shown
 
@@ -217,7 +217,7 @@ def import_participants(*, file: Path, dry_run: bool, update: bool, as_json: boo
 @click.argument("table", type=click.Choice(TABLES))
 @click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
 def export(*, table: str, file: Path) -> int:
-    """Write a table of the register: CSV when FILE ends in .csv, else XLSX."""
+    """Export a table to FILE: CSV if its name ends in .csv, otherwise XLSX."""
     from bot.admin.import_export import write_table
 
     rows = write_table(_in_use(read_settings()), table, file)
@@ -227,20 +227,20 @@ def export(*, table: str, file: Path) -> int:
 
 @veche.group()
 def journal() -> None:
-    """Look after the record of formal acts."""
+    """Inspect the audit journal."""
 
 
 @journal.command()
 @as_json
 def verify(*, as_json: bool) -> int:
-    """Walk the chain of the journal and find what was changed after the fact."""
+    """Verify the journal's hash chain to detect tampering."""
     from bot.admin.checks import verify_journal
 
     return _report(verify_journal(_in_use(read_settings())), as_json=as_json)
 
 
 def _started(settings: Settings, work: Callable[[Settings], int]) -> int:
-    """Hold the data folder and open the log while `work` runs."""
+    """Lock the data folder, set up logging and run `work`."""
     from bot.config import data_dir
     from bot.config.logs import open_log
 
@@ -275,7 +275,7 @@ def _with_webhook_secret(settings: Settings) -> Settings:
 
 
 def _in_use(settings: Settings) -> Settings:
-    """Choose as `run` does: without any door and real data, the sandbox is in use."""
+    """Switch to the sandbox settings if there is no configured channel and no real database."""
     real = settings.is_real or settings.has_letters or settings.database_path.exists()
     return settings if real else sandboxed(settings)
 
@@ -295,5 +295,5 @@ def _print(rows: Sequence[Mapping[str, object]], *, as_json: bool, line: str) ->
 
 
 def _leave(_number: int, _frame: object) -> NoReturn:
-    """End quietly: until the bot handles the signal itself, there is nothing to save."""
+    """Exit at once: until the bot installs its own signal handler, there is nothing to save."""
     sys.exit(0)

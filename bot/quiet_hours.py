@@ -1,4 +1,7 @@
-"""When people are not disturbed: evenings, nights and weekends, in the zone of the cluster."""
+"""Quiet hours: 20:00 to 09:00 and weekends, in the cluster's time zone.
+
+The rest is called sending hours. Public holidays are not taken into account.
+"""
 
 from __future__ import annotations
 
@@ -9,28 +12,29 @@ if TYPE_CHECKING:
     from zoneinfo import ZoneInfo
 
 OPENS, CLOSES = time(9), time(20)
-"""The hours between which reminders go, Monday to Friday, in the cluster's zone."""
+"""Local times between which reminders are sent, Monday to Friday."""
 
 HOURS = {"closes": f"{CLOSES:%H:%M}", "opens": f"{OPENS:%H:%M}"}
-"""The same hours for the sentences that name them."""
+"""Fluent variables for messages that mention the quiet hours."""
 
 LATEST = timedelta(hours=1)
-"""A reminder that would come later than this before its event goes before the quiet time."""
+"""A postponed reminder must still come at least this long before its event."""
 
 _MINUTE = timedelta(minutes=1)
 _SATURDAY = 5
 
 
 def is_open(moment: datetime, zone: tzinfo) -> bool:
-    """Tell whether a moment lies outside the quiet hours and the weekend."""
+    """Return whether `at` is on Monday to Friday, from 09:00 until before 20:00 in `zone`."""
     local = moment.astimezone(zone)
     return is_working(local.date()) and OPENS <= local.time() < CLOSES
 
 
 def open_moment(moment: datetime, event: datetime, zone: ZoneInfo) -> datetime:
-    """Return the moment itself, or the end of the quiet time in which it lies.
+    """Return the UTC time at which to send a reminder planned for `at`.
 
-    Where that would be later than an hour before the event: the last minute before the quiet time.
+    A time within quiet hours moves to their end or, if that leaves less than an hour before
+    `event_at`, back to the last minute before they began. Other times are unchanged.
     """
     if is_open(moment, zone):
         return moment.astimezone(UTC)
@@ -39,7 +43,10 @@ def open_moment(moment: datetime, event: datetime, zone: ZoneInfo) -> datetime:
 
 
 def halfway(now: datetime, event: datetime, zone: ZoneInfo) -> datetime:
-    """Return a time between now and an event that somebody would name: a full hour of the day."""
+    """Return a whole hour about halfway from `now` to `event_at`, outside quiet hours.
+
+    Falls back to the exact midpoint, to the minute, if rounding would leave that interval.
+    """
     middle = now + (event - now) / 2
     by_day = (
         (middle,)
@@ -52,12 +59,12 @@ def halfway(now: datetime, event: datetime, zone: ZoneInfo) -> datetime:
 
 
 def next_opening(moment: datetime, zone: tzinfo) -> datetime:
-    """Return when the quiet time ends in which a moment lies."""
+    """Return, in UTC, the first 09:00 in `zone` on a Monday to Friday after `at`."""
     return next_at(OPENS, moment, zone)
 
 
 def next_at(hour: time, moment: datetime, zone: tzinfo) -> datetime:
-    """Return when a clock shows this hour next, from Monday to Friday, later than the moment."""
+    """Return, in UTC, the first `local_time` on a Monday to Friday later than `after`."""
     local = moment.astimezone(zone)
     day = local.date() + timedelta(days=int(local.time() >= hour))
     while not is_working(day):

@@ -1,4 +1,4 @@
-"""Everything that people can do with the bot: one visible tuple of features."""
+"""The ordered list of all features, and the AppContext built from them."""
 
 from __future__ import annotations
 
@@ -126,7 +126,7 @@ ALL_FEATURES = merge_features((_BUILT_IN, *FEATURES))
 
 
 def build_app_context(settings: Settings) -> AppContext:
-    """Build what does not change while the process lives."""
+    """Build the process-wide context for handlers: settings, renderer and merged features."""
     return AppContext(
         cluster_name=settings.cluster_name,
         operator_name=settings.operator_name,
@@ -145,23 +145,22 @@ def build_app_context(settings: Settings) -> AppContext:
 
 
 def _key_of(settings: Settings) -> str:
-    """Return a secret that is not in the database."""
+    """Return a secret held outside the database, so that a leak does not reveal addresses."""
     return settings.bot_token.get_secret_value() or settings.mail_url.get_secret_value()
 
 
 def _keyed_hash(key: str, address: str) -> str:
-    """Return what nobody can turn back without the key, which is not in the database."""
     return hmac.new(key.encode(), address.encode(), "sha256").hexdigest()
 
 
-@cache  # the sandbox builds its product twice
+@cache  # the sandbox builds the app twice
 def _codec() -> CallbackCodec:
     routes = ALL_FEATURES.routes
     return CallbackCodec(route.trigger for route in routes if not isinstance(route.trigger, str))
 
 
 def show_home(request: Request, _trigger: object) -> Screen:
-    """Greet a stranger; show everybody else their menu."""
+    """Show the main menu, or the welcome screen if the user is not registered."""
     if request.actor.person_id is None:
         return come_in(request, Command("start"))
     return show_menu(request, None)
@@ -170,6 +169,6 @@ def show_home(request: Request, _trigger: object) -> Screen:
 def list_commands(
     app_context: AppContext, roles: frozenset[Role], language: Language
 ) -> list[tuple[str, str]]:
-    """Return the commands of a person's roles, each with what it does."""
+    """Return (name, localised description) of each bot command available to these roles."""
     say = app_context.renderer.texts.plain
     return [(name, say(Text(f"command-{name}"), language)) for name in commands_for(roles)]

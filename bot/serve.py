@@ -1,4 +1,4 @@
-"""The process that serves a real cluster, from the first line on the console to its end."""
+"""Start-up and shutdown of the production process: HTTP server, workers and signals."""
 
 from __future__ import annotations
 
@@ -39,11 +39,11 @@ if TYPE_CHECKING:
 
 
 NO_BOT = "0:none"
-"""Stands for a token in a cluster without Telegram; nothing is ever called with it."""
+"""Used to build the client when Telegram is not configured; never sent anywhere."""
 
 
 def run(settings: Settings) -> int:
-    """Serve the cluster until SIGTERM or SIGINT."""
+    """Run the bot and its HTTP server until SIGTERM or SIGINT, then return exit code 0."""
     return uvloop.run(_run(settings))
 
 
@@ -83,7 +83,7 @@ async def _opened(settings: Settings, metrics: CollectorRegistry) -> App:
 
 
 def stop_signal() -> asyncio.Event:
-    """Return an event that SIGTERM and SIGINT set."""
+    """Install handlers for SIGTERM and SIGINT and return the event that they set."""
     stop = asyncio.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         asyncio.get_running_loop().add_signal_handler(number, stop.set)
@@ -106,7 +106,6 @@ def _site(app: App, metrics: CollectorRegistry, stop: asyncio.Event) -> Starlett
 
 
 def _pages(app: App) -> Sequence[BaseRoute]:
-    """Return the members' pages; without a mail server only Telegram leads there."""
     settings = app.settings
     path = settings.data_dir / "page_secret"
     secret = kept_secret(path, make=lambda: secrets.token_urlsafe(32))
@@ -118,7 +117,7 @@ def _pages(app: App) -> Sequence[BaseRoute]:
 
 
 async def _accept(app: App, update: Update, stop: asyncio.Event) -> None:
-    """Take in what the webhook brought; once we stop, Telegram is asked to bring it again."""
+    """Process an update; during shutdown, reject it so that Telegram sends it again."""
     if stop.is_set():
         raise Busy
     await app.intake.accept_json(update)
@@ -132,7 +131,7 @@ async def _introduced_and_served(app: App, stop: asyncio.Event, *beside: Worker)
     try:
         await app.serve(stop, polls=not app.settings.webhook_url, beside=beside)
     finally:
-        introducing.cancel()  # a call that hangs must not hold up the end
+        introducing.cancel()  # a hanging call must not delay shutdown
     with suppress(asyncio.CancelledError):
         await introducing
 
@@ -146,7 +145,6 @@ async def _introduced_or_ended(app: App, stop: asyncio.Event) -> None:
 
 
 async def _introduced(app: App, stop: asyncio.Event) -> None:
-    """Make the bot known, and print its link."""
     await app.introduction.keep_trying(stop)
     if stop.is_set():
         return
@@ -155,7 +153,7 @@ async def _introduced(app: App, stop: asyncio.Event) -> None:
 
 
 async def _announce(app: App, now: datetime) -> None:
-    """Print what an operator must know at the start: what is missing, and the first code."""
+    """Print URLs, warnings and, if there is no organiser yet, a sign-up code."""
     settings = app.settings
     ready = f"http://{settings.http_host}:{settings.http_port}/readyz"
     _say(f"Veche serves {settings.cluster_name}; {ready} tells whether it is ready.")

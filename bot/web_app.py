@@ -1,4 +1,4 @@
-"""Puts the members' pages together: the same house, entered by a browser."""
+"""Assembles the web interface from the components in `bot.channels.web`."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 TELEGRAM_ON_THE_WEB = "https://web.telegram.org"
 MAX_FORM_BYTES = 256 * 1024
 BY_BROWSER = 0
-"""Stands for the bot in the list of facts that were taken in: no bot has this number."""
+"""Pseudo bot id under which web requests are recorded for deduplication."""
 
 
 def page_routes(
@@ -42,9 +42,11 @@ def page_routes(
     framed_by: str = TELEGRAM_ON_THE_WEB,
     clock: Callable[[], float] = time.monotonic,
 ) -> Sequence[BaseRoute]:
-    """Return the pages for a web server; `address` is where they are seen from outside.
+    """Return the Starlette routes of the web interface.
 
-    With the `token` of a bot they also open inside Telegram, which may show them in a frame.
+    `secret` signs cookies and links. Sign-in by email is disabled if `send_email` is None. With a
+    `bot_token`, the pages are also served under /app as a Telegram Mini App, which the origins in
+    `frame_ancestors` may embed.
     """
     is_secure = address.startswith("https:")
     dispatch = Dispatch(

@@ -1,4 +1,4 @@
-"""Official days off of Russia that fall on Monday to Friday, with those moved from other days."""
+"""The Russian working calendar: public holidays and transferred days off."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ _SATURDAY = 5
 
 @cache
 def is_day_off(day: date) -> bool:
-    """Tell whether nobody works though it is no weekend."""
+    """Return whether `day` is a Monday to Friday that is an official day off in Russia."""
     return day.weekday() < _SATURDAY and day in _calendar()
 
 
 def working_days_after(day: date, count: int) -> date:
-    """Return the working day that is so many of them after a day."""
+    """Return the date `count` working days after `day`, skipping weekends and holidays."""
     for _ in range(count):
         day += timedelta(days=1)
         while day.weekday() >= _SATURDAY or is_day_off(day):
@@ -26,7 +26,7 @@ def working_days_after(day: date, count: int) -> date:
 
 
 def days_off(first: date, last: date) -> tuple[date, ...]:
-    """Return the days off of a time, both ends included."""
+    """Return Russian official days off on Monday to Friday, `first` to `last` inclusive."""
     days = (first + timedelta(n) for n in range((last - first).days + 1))
     return tuple(day for day in days if is_day_off(day))
 

@@ -1,6 +1,7 @@
-"""After a backup was restored: what was due before waits until an organiser says what to do.
+"""Holding back outgoing messages after a backup is restored.
 
-The copy does not know what was sent after it was made.
+Messages that are due in the backup may have been sent after it was made, so an organiser decides
+whether to send them.
 """
 
 from __future__ import annotations
@@ -19,55 +20,56 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Held:
-    """Messages that wait: of one kind, about one thing, to so many people."""
+    """Held messages with the same kind and key."""
 
     kind: str
     about: str
+    """The message key."""
     people: int
 
 
 class Restoration(Repository):
-    """Messages of the outbox that wait for an organiser's word."""
+    """The times of the last restore, and the outbox messages held because of it."""
 
     def begin(self, copied_at: datetime, now: datetime) -> None:
-        """Hold what is due; called once in a database that was just restored."""
+        """Hold all due messages and record the restore. Call once, right after restoring."""
         self._sql.change("hold_everything_due", now=now)
         self._sql.change("note_restoration", name="restored at", moment=now)
         self._sql.change("note_restoration", name="restored from", moment=copied_at)
         self._sql.change("note_restoration", name="restored until", moment=now)
 
     def find_moment(self) -> datetime | None:
-        """Return when a backup was restored, while an organiser has not decided."""
+        """Return when the backup was restored, or None if no decision is pending."""
         return maybe_instant(self._sql.value("when_restored"))
 
     def find_copied(self) -> datetime:
-        """Return of when the last backup was that was restored."""
+        """Return when the most recently restored backup was made."""
         return instant(self._sql.value("when_copied"))
 
     def has_lost(self, moment: datetime) -> bool:
-        """Tell whether what was shown at a moment is unknown: it came after the backup was made.
+        """Return whether a time lies between the last restored backup and its restore.
 
-        Its numbers have been given again to other things.
+        Buttons shown in that period may carry ids that have since been reused.
         """
         return bool(self._sql.value("is_lost", moment=moment))
 
     @contextmanager
     def holding(self) -> Iterator[None]:
-        """Hold every message that the block plans."""
+        """Hold every message that is queued inside the `with` block."""
         last = self._sql.value("last_delivery") or 0
         yield
         self._sql.change("hold_newer", id=last)
 
     def list_held(self) -> list[Held]:
-        """Return what waits, the largest first."""
+        """Return the held messages grouped by kind and key, largest group first."""
         return self._sql.list_of("list_held", partial(record, Held))
 
     def let_go(self) -> int:
-        """Send what waits and still holds, marked as a repetition; return how many messages."""
+        """End the hold, queue its messages as possible duplicates and return their count."""
         self._sql.change("end_restoration")
         return self._sql.change("let_go")
 
     def drop(self, now: datetime) -> int:
-        """Send nothing of what waits; return how many messages there were."""
+        """End the hold, cancel its messages and return their count."""
         self._sql.change("end_restoration")
         return self._sql.change("drop_held", now=now)

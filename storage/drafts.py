@@ -1,4 +1,4 @@
-"""Unfinished forms: one takes the answers, others wait for its end or for their person."""
+"""Storage of form drafts, and of the message ids that went into submitted forms."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from bot.ui.forms.engine import Draft
 from storage.sql import Repository, record
 
 MAY_BE_CHANGED = timedelta(hours=49)
-"""Telegram lets people change a message for 48 hours."""
+"""Telegram lets users edit a message for 48 hours."""
 
 
 @dataclass(frozen=True)
 class Sent:
-    """A form that was sent, and when."""
+    """The name, subject id and time of a submitted form. The fields match table columns."""
 
     form: str
     subject: int
@@ -25,27 +25,31 @@ class Sent:
 
 
 class Drafts(Repository):
-    """Drafts of forms, by person, form and subject."""
+    """Form drafts, one per person, form and subject.
+
+    A person has at most one open draft, which receives their messages. Opening another interrupts
+    it until that one ends. A draft that was left stays closed until the person resumes it.
+    """
 
     def find_open(self, person_id: int) -> Draft | None:
-        """Return the form that the person is filling now."""
+        """Return the draft that currently receives the person's messages, or None."""
         return self._sql.find("find_open_draft", _draft, person_id=person_id)
 
     def find(self, person_id: int, form: str, subject: int) -> Draft | None:
-        """Return a draft, even one that was left."""
+        """Return the draft whether it is open, interrupted or left; None if there is none."""
         values = {"person_id": person_id, "form": form, "subject": subject}
         return self._sql.find("find_draft", _draft, **values)
 
     def list_of(self, person_id: int) -> list[Draft]:
-        """Return all drafts, the open one first, then the one that was changed last."""
+        """Return the person's drafts: the open one, then the most recently changed first."""
         return self._sql.list_of("list_drafts_of", _draft, person_id=person_id)
 
     def find_by_version(self, person_id: int, version: int) -> Draft | None:
-        """Return the draft to which a button belongs, unless it has changed since."""
+        """Return the draft with the version that a button carries; None if it has changed since."""
         return self._sql.find("find_draft_by_version", _draft, person_id=person_id, version=version)
 
     def keep(self, person_id: int, draft: Draft, now: datetime) -> bool:
-        """Keep a draft as the open one; True when that interrupts another."""
+        """Save a draft and make it the open one; return True if that interrupted another."""
         interrupts = self._sql.change("interrupt_draft", person_id=person_id, **_key(draft)) > 0
         self._sql.change(
             "keep_draft",
@@ -61,28 +65,31 @@ class Drafts(Repository):
         return interrupts
 
     def leave(self, person_id: int, draft: Draft) -> None:
-        """Leave a form with its answers kept, and return to the one that it interrupted."""
+        """Close a draft, keeping its answers; if none is open, reopen the last interrupted one."""
         self._sql.change("leave_draft", person_id=person_id, **_key(draft))
         self._sql.change("return_to_interrupted", person_id=person_id)
 
     def leave_all(self, person_id: int) -> None:
-        """Leave every form whose question is on the screen; answers are kept."""
+        """Close all of the person's drafts, and delete those in which they changed no answer."""
         self._sql.change("leave_drafts", person_id=person_id)
         self._sql.change("drop_empty_drafts", person_id=person_id)
 
     def drop(self, person_id: int, draft: Draft) -> None:
-        """Forget a draft that was sent or thrown away, and return to the one it interrupted."""
+        """Delete a draft; if none is open afterwards, reopen the last interrupted one."""
         self._sql.change("drop_draft", person_id=person_id, **_key(draft))
         self._sql.change("return_to_interrupted", person_id=person_id)
 
     def note_sent(self, person_id: int, draft: Draft, now: datetime) -> None:
-        """Note of which messages a form was made that was sent."""
+        """Record which chat messages went into a submitted form, to recognise later edits."""
         about = {"person_id": person_id, **_key(draft), "at": now}
         for number in draft.messages:
             self._sql.change("note_sent_message", **about, message_id=int(number))
 
     def take_sent(self, person_id: int, message_id: int) -> Sent | None:
-        """Return with which form a message was sent, once for each sending."""
+        """Return the submission that a message went into, or None.
+
+        Deletes the records of all its messages, so each submission is returned only once.
+        """
         values = {"person_id": person_id, "message_id": message_id}
         sent = self._sql.find("find_sent_message", partial(record, Sent), **values)
         if sent is not None:
@@ -90,7 +97,7 @@ class Drafts(Repository):
         return sent
 
     def forget_sent(self, now: datetime) -> None:
-        """Forget the messages that Telegram lets nobody change any more."""
+        """Delete the records of submitted messages that can no longer be edited in Telegram."""
         self._sql.change("forget_sent_messages", before=now - MAY_BE_CHANGED)
 
 
@@ -98,6 +105,6 @@ def _key(draft: Draft) -> dict[str, str | int]:
     return {"form": draft.form, "subject": draft.subject}
 
 
-def _draft(row: Any) -> Draft:  # noqa: ANN401 - a row of the driver
+def _draft(row: Any) -> Draft:  # noqa: ANN401 - a database row
     told = {name: json.loads(row[name]) for name in ("answers", "messages", "given")}
     return record(Draft, row, **told)

@@ -1,4 +1,4 @@
-"""Messages of the outbox as letters: by what name each is known, and which it follows."""
+"""Outbox messages as emails: their Message-IDs, threading and bounces."""
 
 from __future__ import annotations
 
@@ -20,19 +20,22 @@ _SUBJECT = re.compile(r"(\d{1,15})(:.*)?", re.ASCII)
 
 @dataclass(frozen=True)
 class Posted:
-    """A message as a letter; `ref` is the random name of its reader."""
+    """An outbox message with the details of its recipient that an email needs."""
 
     id: int
     person_id: int
     kind: str
     about: str
+    """The deduplication key of the message."""
     body: str
+    """The rendered screen as JSON."""
     ref: str
+    """The recipient's random pseudonymous ref."""
     language: str
 
     @property
     def name(self) -> str:
-        """What the letter is called, always the same; only its reader can know it."""
+        """The local part of the Message-ID: the same for every attempt, and unguessable."""
         secret = sha256(f"{self.ref}:{self.id}".encode()).hexdigest()
         return f"{self.id}.{secret[:20]}"
 
@@ -41,21 +44,24 @@ _posted = partial(record, Posted)
 
 
 class Letters(Repository):
-    """What of the outbox went out by letter."""
+    """Email-specific operations on the outbox."""
 
     def find(self, notice: int) -> Posted | None:
+        """Return an outbox message, whatever its state or channel, or None if it is unknown."""
         return self._sql.find("get_posted", _posted, id=notice)
 
     def find_by_name(self, name: str) -> Posted | None:
-        """Return the letter of ours that is called so; None for a forged name."""
+        """Return our email with this Message-ID local part; None if unknown or forged."""
         looks = _NAME.fullmatch(name)
         known = self.find(int(looks[1])) if looks else None
         return known if known and known.name == name else None
 
     def find_before(self, posted: Posted) -> tuple[str, str]:
-        """Return what a letter follows, and the subject that it answers.
+        """Return (message id, subject) of the email that this one replies to, or ("", "").
 
-        That is the first letter about the same thing, or the one by which somebody asked.
+        An answer to an emailed inquiry replies to that inquiry. Any other email replies to our
+        first one to the same person about the same meeting, ballot or the like, with "" as the
+        subject.
         """
         subject = _SUBJECT.fullmatch(posted.about)
         if subject is None:
@@ -71,11 +77,15 @@ class Letters(Repository):
         return (first.name if first else ""), ""
 
     def prefer(self, person_id: int, kind: str, about: str) -> None:
-        """Let a message go by letter first, whatever its reader prefers."""
+        """Route a queued message by email if possible, whatever the recipient's preference."""
         self._sql.change("send_by_letter", person_id=person_id, kind=kind, about=about)
 
     def take_back(self, posted: Posted, now: datetime, *, other: str, is_gone: bool) -> bool:
-        """Note that a letter came back, to go by the `other` door; False when that was known."""
+        """Requeue a bounced email for `fallback_channel`, or fail it if that is "".
+
+        `is_address_gone` selects the stored reason. Returns False if the message is not recorded as
+        sent by email, as after an earlier bounce.
+        """
         state = State.READY if other else State.FAILED
         why = "unreachable" if is_gone else "came back"
         known = {"id": posted.id, "state": state, "why": why, "door": other, "now": now}

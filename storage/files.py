@@ -1,4 +1,4 @@
-"""Files that the bot keeps itself; their bytes lie in the data folder under their SHA-256."""
+"""File metadata. The contents are on disk, managed by `bot.core.file_store`."""
 
 from __future__ import annotations
 
@@ -14,88 +14,97 @@ PAUSE = timedelta(minutes=5)
 
 @dataclass(frozen=True)
 class Sent:
-    """A file as it came; with `owner_id` it is somebody's own, and goes with them."""
+    """The metadata of a file to register; see `FileRecord` for the common fields."""
 
     reference: str
     name: str
     size: int
     at: datetime
     owner_id: int | None = None
+    """The person with whose data the file is erased; None for a shared file."""
 
 
 @dataclass(frozen=True)
 class File:
-    """`reference` is the name under which everything knows it: "document:<id>" or "photo:<id>".
-
-    `ref` is how a door knows it that has taken it before.
-    """
+    """A registered file."""
 
     id: int
     reference: str
+    """Identifies the file throughout the application: "document:<id>" or "photo:<id>"."""
     name: str
     size: int
+    """In bytes."""
     sha256: str
+    """The name of the content on disk; empty if there is no local copy."""
     at: datetime
+    """When the file was received."""
     ref: str = ""
+    """The channel's own id for the file after an earlier upload there; otherwise ""."""
 
 
 class Files(Repository):
-    """What was sent, what of it is kept, and how each door knows it."""
+    """Registered files, their download state and their ids on each channel."""
 
     def expect(self, sent: Sent) -> None:
-        """Note a file that is to be fetched; one that is known may only become shared."""
+        """Register a file to be downloaded from Telegram in the background.
+
+        A known file stays as it is, except that it becomes shared if `new_file` has no owner.
+        """
         self._sql.change("expect_file", **asdict(sent))
 
     def note(self, reference: str, name: str, now: datetime) -> int:
-        """Note a file that nobody was asked for, and return its id."""
+        """Register a file without an owner, queue its download if new, and return its id."""
         self.expect(Sent(reference, name, 0, now))
         return int(self._sql.value("find_file_id", reference=reference))
 
     def get_name(self, reference: str) -> str:
-        """Return the name with which a file came, "" for a photo."""
+        """Return the original file name; "" for a photo or an unknown reference."""
         return self._sql.value("find_file_name", reference=reference) or ""
 
     def get_shared(self, file_id: int) -> str:
-        """Return how everything knows a file that is nobody's own."""
+        """Return a file's reference. Raises Refusal if the file is unknown or has an owner."""
         known = "papers-none-such"
         return self._sql.get(
             "get_shared_file", lambda row: str(row["reference"]), known, id=file_id
         )
 
     def share(self, reference: str) -> None:
-        """Let a file stay when its sender goes: it belongs to a paper of the cluster."""
+        """Clear a file's owner, so that it survives the erasure of the person who sent it."""
         self._sql.change("share_file", reference=reference)
 
     def keep(self, sent: Sent, sha256: str) -> None:
-        """Note that the bytes of a file are there."""
+        """Record that the content is on disk under `sha256`, registering the file if new."""
         self._sql.change("keep_file", **asdict(sent), sha256=sha256)
 
     def list_awaited(self, now: datetime, *, many: int) -> list[File]:
+        """Return the files that are due for a download attempt, earliest first."""
         return self._sql.list_of("list_awaited_files", _file, now=now, many=many)
 
     def try_later(self, file: File, now: datetime) -> None:
-        """Put a file off; after a day it is given up."""
+        """Schedule a retry, or mark a file older than DOWNLOAD_RETRY_PERIOD as lost."""
         if now - file.at > TRIED_FOR:
             self.lose(file)
         else:
             self._sql.change("put_file_off", id=file.id, until=now + PAUSE)
 
     def lose(self, file: File) -> None:
+        """Stop trying to download a file. It stays usable for as long as Telegram has it."""
         self._sql.change("lose_file", id=file.id)
 
     def find(self, reference: str, *, by: str) -> File | None:
-        """Return a file, with how this door knows it."""
+        """Return a file with `ref` set to its id on `channel`, or None if it is unknown."""
         return self._sql.find("find_file", _file, reference=reference, channel=by)
 
     def know(self, file: File, ref: str, *, by: str) -> None:
-        """Note how a door knows a file from now on."""
+        """Save the id that a channel gave an uploaded file, to avoid uploading it again."""
         self._sql.change("keep_file_ref", file_id=file.id, channel=by, ref=ref)
 
     def count_bytes_of(self, person_id: int, since: datetime) -> int:
-        """Return how much somebody has brought of their own since a moment."""
+        """Return the total size of the person's own files that were received after `since`."""
         return int(self._sql.value("count_bytes_of", person_id=person_id, since=since))
 
     def is_needed(self, sha256: str) -> bool:
+        """Return whether any file record still refers to the content with this hash."""
         return bool(self._sql.value("is_file_needed", sha256=sha256))
 
 

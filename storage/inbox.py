@@ -1,4 +1,4 @@
-"""Ids of updates that were decided, kept for seven days: no update changes anything twice."""
+"""Ids of handled updates, saved so that a redelivered update takes effect only once."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ KEPT = timedelta(days=7)
 
 
 class Inbox(Repository):
-    """Pairs of a bot and an update; the ids may come out of order and may start again."""
+    """Stores every (bot id, update id), since ids can arrive out of order or restart."""
 
     def take(self, bot_id: int, update_id: int, now: datetime, *, fault: str = "") -> bool:
-        """Note an update as decided; False when it was before.
+        """Record an update as handled; return False if it already was.
 
-        `fault` is the code of the bug that it ran into.
+        `error_code` identifies the logged error if handling failed.
         """
         values = {"bot_id": bot_id, "update_id": update_id, "seen_at": now, "fault": fault}
         return self._sql.change("take_update", **values) > 0
 
     def has(self, bot_id: int, update_id: int) -> bool:
-        """Tell whether an update was decided before."""
+        """Return whether the update was recorded by `mark_handled` and not yet purged."""
         return bool(self._sql.value("has_update", bot_id=bot_id, update_id=update_id))
 
     def forget_old(self, now: datetime) -> int:
-        """Forget updates older than seven days and return how many."""
+        """Delete the records older than UPDATE_RETENTION and return how many there were."""
         return self._sql.change("forget_updates", before=now - KEPT)

@@ -1,4 +1,4 @@
-"""What must happen at a time: one row for each thing, served once."""
+"""Scheduled jobs, stored in the table `due_work`."""
 
 from __future__ import annotations
 
@@ -14,55 +14,55 @@ if TYPE_CHECKING:
 
 
 FARTHEST = timedelta(days=8)
-"""How far ahead the next time of something can lie that goes on by itself."""
+"""A recurring job scheduled further ahead than this means that the clock went back."""
 
 
 @dataclass(frozen=True)
 class Work:
-    """Something to do: `kind` names the function that does it, `about` what it is done to.
-
-    `tries` counts failures.
-    """
+    """A scheduled job."""
 
     id: int
     kind: str
+    """Selects the handler in `Feature.jobs`."""
     about: str
+    """The key given to `schedule`, usually the id of what the job works on."""
     due_at: datetime
     tries: int
+    """The number of failed runs."""
 
 
 class DueWork(Repository):
-    """The rows that the clockwork serves."""
+    """The scheduler's queue, with one job per kind and key."""
 
     def schedule(self, kind: str, about: str, due_at: datetime) -> None:
-        """Let something happen at a moment; scheduling it again moves it, even when it was done."""
+        """Schedule a job. One with the same kind and key is rescheduled, even if it has run."""
         self._sql.change("schedule_work", kind=kind, about=about, due_at=due_at)
 
     def begin(self, kind: str, now: datetime) -> None:
-        """Let something begin that then sets its own next time, within a week or so.
+        """Schedule a self-rescheduling job for now, with an empty key, unless it is waiting.
 
-        Once it has, this changes nothing, unless it was given up or the clock has gone back since.
+        A job waiting more than MAX_RECURRENCE_INTERVAL ahead is reset too: the clock has gone back.
         """
         self._sql.change("schedule_work_once", kind=kind, due_at=now, latest=now + FARTHEST)
 
     def drop(self, kind: str, about: str, now: datetime) -> bool:
-        """Let something not happen; False when it was done, dropped or never scheduled."""
+        """Cancel a waiting job; return False if none with this kind and key is waiting."""
         return self._sql.change("drop_work", kind=kind, about=about, at=now) > 0
 
     def list_due(self, now: datetime, *, many: int) -> list[Work]:
-        """Return what is due now, the longest due first."""
+        """Return the waiting jobs whose time has come, earliest first."""
         return self._sql.list_of("list_due_work", partial(record, Work), now=now, many=many)
 
     def take(self, work: Work, now: datetime) -> bool:
-        """Claim a row by settling it; False when somebody got there first."""
+        """Mark a job as done, in the transaction that runs it; False if it is not waiting."""
         return self._settle(work, "done", now)
 
     def give_up(self, work: Work, now: datetime) -> bool:
-        """Settle a row that failed too often."""
+        """Give up a job for good; return False if it is not waiting."""
         return self._settle(work, "failed", now)
 
     def put_off(self, work: Work, until: datetime) -> None:
-        """Try a row again later."""
+        """Count a failed run and postpone the job, leaving its `due_at` unchanged."""
         self._sql.change("put_work_off", id=work.id, not_before=until)
 
     def _settle(self, work: Work, state: str, now: datetime) -> bool:

@@ -1,4 +1,4 @@
-"""The journal of formal acts: append-only, chained by hashes, with refs in place of names."""
+"""The append-only audit journal, chained by hashes. It holds people's refs, not names."""
 
 from __future__ import annotations
 
@@ -19,20 +19,22 @@ _PAGE = 1000
 
 @dataclass(frozen=True)
 class Check:
-    """How many entries of the chain hold, the hash of the last one, and the first broken entry."""
+    """The result of verifying the hash chain."""
 
     entries: int
     head: str
+    """The hash of the last valid entry."""
     broken: int | None
+    """The number of the first invalid entry, from 1; None if the chain is intact."""
 
 
 class Journal(Repository):
-    """The chain: hash = sha256(previous hash || canonical entry)."""
+    """Journal entries, each with hash = SHA-256(previous hash + canonical JSON)."""
 
     def append(self, act: str, *, by: str, about: Mapping[str, str | int], now: datetime) -> str:
-        """Add one formal act and return its hash.
+        """Append an entry and return its hash in hex.
 
-        `by` is a person's ref, "settings" or "console".
+        `actor_ref` is a person's pseudonymous ref, or "clock", "settings" or "console".
         """
         last = self._sql.one("find_last_entry")
         number, previous = (last["id"] + 1, last["hash"]) if last else (1, BEGINNING)
@@ -44,6 +46,7 @@ class Journal(Repository):
         return link
 
     def verify(self) -> Check:
+        """Check the numbering and hashes of all entries, stopping at the first invalid one."""
         number, previous = 0, BEGINNING
         while rows := self._sql.all("list_entries", after=number, many=_PAGE):
             for row in rows:
@@ -56,12 +59,12 @@ class Journal(Repository):
 
 
 def canonical(entry: dict[str, object]) -> str:
-    """Return the entry as JSON: the same bytes for the same facts."""
+    """Serialise an entry compactly with sorted keys, so equal entries hash equally."""
     return json.dumps(entry, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
 
 
 def chained(previous: str, entry: str) -> str:
-    """Return the hash that follows `previous` for an entry."""
+    """Return the hex SHA-256 of the previous hash followed by the entry's JSON."""
     return sha256(previous.encode() + entry.encode()).hexdigest()
 
 

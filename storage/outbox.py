@@ -1,4 +1,4 @@
-"""Messages that must go out, and every attempt to send them."""
+"""The transactional outbox: queued messages and the attempts to send them."""
 
 from __future__ import annotations
 
@@ -19,23 +19,22 @@ DEATHS_OF_A_SUSPECT = 2
 
 
 class State(StrEnum):
-    """Where a message is on its way; all but the first two are final.
-
-    Unknown is what older versions did not repeat when nobody knew whether it had arrived.
-    """
+    """The state of an outbox message. The outbox works only on READY and SENDING."""
 
     READY = "ready"
     SENDING = "sending"
     SENT = "sent"
     UNKNOWN = "unknown"
+    """Written by older versions, which did not resend a message that might have arrived."""
     FAILED = "failed"
     QUARANTINED = "quarantined"
+    """Given up because the process repeatedly crashed while sending it."""
     CANCELLED = "cancelled"
     EXPIRED = "expired"
 
 
 class Lane(IntEnum):
-    """Which messages go first: the lower lanes. Held messages do not go at all."""
+    """The priority of a message: lower lanes are sent first, and HELD is not sent at all."""
 
     WAITED_FOR = 0
     CAMPAIGN = 1
@@ -44,98 +43,104 @@ class Lane(IntEnum):
 
 @dataclass(frozen=True)
 class Waiting:
-    """A message that is due, in the words in which it was planned."""
+    """A due message as it was queued, before any `before_send` hook has run."""
 
     id: int
     person_id: int
     language: str
     kind: str
     about: str
+    """The deduplication key given to `enqueue`."""
     body: str
+    """The rendered screen as JSON."""
 
 
 @dataclass(frozen=True)
 class Said:
-    """What is sent: words that are true now, and the other messages that they make needless."""
+    """The up-to-date body to send for a queued message."""
 
     body: str
     settles: tuple[int, ...] = ()
+    """Other queued messages that this one covers as a digest."""
 
 
 Words = Callable[[Waiting], Said | None]
-"""Says what is sent for a message that is due; None when nobody needs it any more."""
+"""Returns what to send for a due message, or None to drop it."""
 
 
 @dataclass(frozen=True)
 class Delivery:
-    """A message that is taken for sending, with the attempt that is recorded for it.
-
-    `maybe` counts the attempts that may have arrived, `tries` those that make the next pause
-    longer. `edits` is an earlier message that this one replaces, or `removes` where the messenger
-    allows that. More than one process has died while it sent a suspect: that goes alone, so that no
-    other message shares its fate. `has_moved` tells that it has already followed a group to a new
-    number. What is `settled` by it shares its fate. `is_reworded` tells that `body` is not what was
-    planned.
-    """
+    """A message claimed for sending, with the id of its current attempt."""
 
     id: int
     person_id: int
     address: Address
     language: str
     body: str
+    """The rendered screen as JSON."""
     maybe: int
+    """The number of earlier attempts that may have arrived."""
     tries: int
+    """The number of failed attempts that count towards the back-off."""
     attempt_id: int
     edits: int | None = None
+    """The id of a Telegram message to change instead of sending a new one."""
     is_suspect: bool = False
+    """Sending it crashed more than once, so it is sent alone to protect other messages."""
     removes: bool = False
+    """Delete the message `edits`, if Telegram allows that."""
     has_moved: bool = False
+    """It has already followed a migrated group to a new chat id."""
     settles: tuple[int, ...] = ()
+    """Other queued messages that this digest covers; they get the same final state."""
     is_reworded: bool = False
+    """Whether `body` differs from the one that was queued."""
 
     @property
     def chat(self) -> int:
-        """The number by which the pace knows whom this goes to: a chat of Telegram has one."""
+        """The key for rate limiting: the Telegram chat id, or else the person's id."""
         return int(self.address.value) if self.address.channel == TELEGRAM else self.person_id
 
 
 @dataclass(frozen=True)
 class Way:
-    """By which of the cluster's doors messages are taken now.
-
-    Whoever can be reached by none is given up by the first. Doors that are `down` serve only people
-    who have no other.
-    """
+    """Determines which messages the worker of one channel may claim."""
 
     by: str = TELEGRAM
+    """The channel of the claiming worker."""
     doors: Sequence[str] = (TELEGRAM,)
+    """The worker of the first one also fails messages to people who have no address."""
     down: Sequence[str] = ()
+    """Channels with an outage, used only for people who have no other."""
 
 
 @dataclass(frozen=True)
 class Verdict:
-    """What becomes of a message after an attempt; `maybe` and `tries` are added to its counts.
-
-    `why` is a word for the report, `detail` the messenger's sentence. `moved_to` is the new number
-    of a group. `before` are the ids of messages that arrived before the last one: its files.
-    """
+    """The outcome of a send attempt and the resulting changes to its delivery."""
 
     state: State
     outcome: str
     detail: str = ""
+    """The channel's own error text."""
     why: str = ""
+    """A short stored code for delivery reports, such as "payload"."""
     not_before: datetime | None = None
+    """When to retry."""
     maybe: int = 0
+    """Added to `Delivery.maybe`."""
     tries: int = 0
+    """Added to `Delivery.tries`."""
     message_id: int | None = None
     moved_to: int | None = None
+    """The new id of a Telegram group that has migrated."""
     before: tuple[int, ...] = ()
+    """The ids of chat messages that arrived ahead of the main one, such as its files."""
 
 
 class Deliveries(Repository):
-    """The outbox: one row for each message to one person."""
+    """The outbox queue, with one row per message and recipient."""
 
-    def plan(  # noqa: PLR0913 - a row has that many columns
+    def plan(  # noqa: PLR0913 - one parameter per column
         self,
         person_id: int,
         *,
@@ -148,9 +153,11 @@ class Deliveries(Repository):
         of: int | None = None,
         lane: Lane = Lane.WAITED_FOR,
     ) -> int | None:
-        """Plan a message and return its id.
+        """Queue a message and return its id, or None if it is a duplicate.
 
-        None when the person was already sent a message of this kind about the same thing.
+        A person gets one message per `kind` and `key`. `body` is a rendered screen as JSON. The
+        message is due now or at `not_before`, and is dropped if still unsent at `expires_at`. It is
+        erased together with the person `mentions_id`, whom it names.
         """
         return self._sql.insert(
             "plan_delivery",
@@ -166,7 +173,10 @@ class Deliveries(Repository):
         )
 
     def give_up_for_excluded(self, organisation_id: int, now: datetime) -> int:
-        """Cancel announcements that wait for people who act for no participant any more."""
+        """Drop queued announcements to an excluded organisation's people; return how many.
+
+        People who still represent another participant keep theirs.
+        """
         return self._sql.change("give_up_for_excluded", organisation_id=organisation_id, now=now)
 
     def claim(
@@ -180,12 +190,20 @@ class Deliveries(Repository):
         way: Way = Way(),
         words: Words = lambda waiting: Said(waiting.body),
     ) -> list[Delivery]:
-        """Take the next messages that are due by a door and record an attempt for each.
+        """Mark the next due messages as being sent, record an attempt each, and return them.
 
-        Answers go before campaigns. A person gets one message at a time, and within a lane in the
-        order of their ids. `resting` are chats to leave alone. A suspect waits until nothing else
-        is on its way (`is_alone`), and the messages behind it wait too. Given up here are expired
-        messages, those for which there are no `words`, and those to people who cannot be reached.
+        Direct messages go before broadcasts. A person gets one message at a time, in queue order
+        within a lane. Expired messages and those to unreachable people are given up on the way.
+
+        Args:
+            now: The current time.
+            lease: How long until an unfinished attempt counts as interrupted.
+            skip_chats: Ids of chats that are rate-limited now.
+            limit: The most messages to claim.
+            is_idle: Whether nothing else is being sent. A message suspected of causing crashes
+                waits for that, and so do those behind it.
+            routing: The channel to claim for.
+            prepare: Returns the current body of a message, or None to drop it.
         """
         self._sql.change("expire_deliveries", now=now)
         taken: list[Delivery] = []
@@ -210,7 +228,7 @@ class Deliveries(Repository):
         many: int,
         way: Way,
     ) -> list[tuple[Any, Said]]:
-        """Return rows with what to send for them; what needs no sending is given up."""
+        """Return (row, what to send), querying again whenever a message was given up."""
         values = {
             "lane": lane,
             "now": now,
@@ -227,7 +245,7 @@ class Deliveries(Repository):
                 return found
         return []
 
-    def _said(self, row: Any, words: Words, now: datetime) -> Said | None:  # noqa: ANN401 - a row of SQLite
+    def _said(self, row: Any, words: Words, now: datetime) -> Said | None:  # noqa: ANN401 - a database row
         if row["address"] is None or row["unreachable_since"] is not None:
             self.fail_waiting(row["person_id"], now)
             return None
@@ -242,7 +260,7 @@ class Deliveries(Repository):
         read = partial(record, Waiting, language=waiting.language)
         return self._sql.list_of("list_beside", read, **alike, now=now)
 
-    def _lease(self, row: Any, said: Said, now: datetime, *, until: datetime, by: str) -> Delivery:  # noqa: ANN401 - a row of SQLite
+    def _lease(self, row: Any, said: Said, now: datetime, *, until: datetime, by: str) -> Delivery:  # noqa: ANN401 - a database row
         self._sql.change("lease_delivery", id=row["id"], leased_until=until, channel=by)
         attempt = self._sql.value("record_attempt", delivery_id=row["id"], now=now)
         return as_delivery(
@@ -256,17 +274,17 @@ class Deliveries(Repository):
         )
 
     def fail_waiting(self, person_id: int, now: datetime) -> int:
-        """Give up all messages that wait for a person who cannot be reached."""
+        """Mark all queued messages to an unreachable person as failed; return how many."""
         return self._sql.change("fail_waiting", person_id=person_id, now=now)
 
     def cancel_receipts(self, ids: Collection[int], now: datetime) -> int:
-        """Cancel messages that have not been sent and return how many."""
+        """Cancel those of the messages that are still queued, and return how many."""
         return self._sql.change("cancel_deliveries", ids=json.dumps(list(ids)), now=now)
 
     def list_texts_to(self, person_id: int) -> list[tuple[datetime, str]]:
-        """Return what a person was sent, as HTML, with the moment; nothing that only waits.
+        """Return (time sent, HTML) for the messages that a person received, oldest first.
 
-        A message that was corrected or taken back later reads as it does in the chat now.
+        A message that was later corrected or withdrawn has the text that the chat shows now.
         """
         rows = self._sql.all("list_messages_to", person_id=person_id)
         now_reads = {row["edits"]: row["body"] for row in rows if row["edits"] is not None}
@@ -280,32 +298,33 @@ class Deliveries(Repository):
         ]
 
     def waiting(self, person_id: int) -> int:
-        """Return how many messages a person has not got yet."""
+        """Return how many messages to a person are queued or being sent."""
         return int(self._sql.value("count_waiting_deliveries", person_id=person_id))
 
     def is_any_due(self, now: datetime) -> bool:
-        """Tell whether any message is due, even one whose chat is resting."""
+        """Return whether any message that is not held is due, ignoring rate limits."""
         return self._sql.value("is_delivery_due", now=now) is not None
 
     def purge(self, now: datetime) -> None:
-        """Erase the texts of messages settled 180 days ago, and attempts that are 90 days old."""
+        """Erase message bodies after BODY_RETENTION and attempts after ATTEMPT_RETENTION."""
         self._sql.change("purge_texts", before=now - TEXTS_ARE_KEPT)
         self._sql.change("purge_attempts", before=now - ATTEMPTS_ARE_KEPT)
 
 
-def as_delivery(row: Any, channel: str, **given: object) -> Delivery:  # noqa: ANN401 - a row of SQLite
+def as_delivery(row: Any, channel: str, **given: object) -> Delivery:  # noqa: ANN401 - a database row
     address, has_moved = Address(channel, row["address"] or "0"), row["why"] == "moved"
     return record(Delivery, row, address=address, has_moved=has_moved, **given)
 
 
 class Attempts(Repository):
-    """Attempts to send; one is recorded before each call of the messenger."""
+    """Send attempts. Each is recorded before the channel is called."""
 
     def conclude(self, delivery: Delivery, verdict: Verdict, now: datetime) -> bool:
-        """Record what became of the attempt; False when somebody has done so before.
+        """Save an attempt's result and update its delivery; False if that was already done.
 
-        A message that would be tried again is cancelled when it was withdrawn meanwhile, and has
-        arrived when it was acknowledged meanwhile.
+        A retry also postpones the recipient's later messages in the same lane. A message due for a
+        retry is instead cancelled if its announcement was withdrawn or stopped meanwhile, or
+        counted as sent if the recipient has acknowledged it.
         """
         first = self._sql.change(
             "finish_attempt",
@@ -338,7 +357,7 @@ class Attempts(Repository):
             self._sql.change("settle_together", ids=json.dumps(delivery.settles), **fate)
 
     def _follow(self, chat_id: int, telegram_id: int) -> None:
-        """Keep the new number of a group; earlier posts there can no longer be changed."""
+        """Save a group's new Telegram id. Earlier posts there can no longer be edited."""
         if self._sql.change("move_chat", person_id=chat_id, address=str(telegram_id)):
             self._sql.change("forget_copies_in_chat", person_id=chat_id)
 
@@ -356,43 +375,56 @@ class Attempts(Repository):
         )
 
     def campaign_refused(self, delivery: Delivery, *, times: int) -> int | None:
-        """Return the campaign when its text was refused for another `times` people, else None."""
+        """Return the id of the delivery's announcement if its text keeps being rejected.
+
+        That is whenever the number of rejections of the same body is a multiple of `threshold`.
+        Otherwise returns None.
+        """
         row = self._sql.one("count_refused_alike", id=delivery.id)
         return int(row["campaign_id"]) if row and row["refused"] % times == 0 else None
 
     def list_stranded(self, now: datetime, *, by: str = TELEGRAM) -> list[Delivery]:
-        """Return messages that were being sent by a door when their lease ended."""
+        """Return the channel's deliveries that are still SENDING with an expired lease."""
         read = partial(as_delivery, channel=by)
         return self._sql.list_of("stranded_deliveries", read, now=now, channel=by)
 
     def deaths(self, delivery: Delivery) -> int:
-        """Return how many processes have ended while they sent this message."""
+        """Return how many attempts to send this message were cut off by a crash."""
         return int(self._sql.value("count_deaths", delivery_id=delivery.id))
 
 
 @dataclass(frozen=True)
 class Notice:
-    """A message as its reader finds it on a page; `body` is what the outbox keeps."""
+    """An outbox message as it is listed on the recipient's web page."""
 
     id: int
     at: datetime
+    """When the message became due."""
     body: str
+    """The rendered screen as JSON."""
     kind: str = ""
     about: str = ""
+    """The deduplication key given to `enqueue`."""
 
 
 class Notices(Repository):
-    """The outbox as its readers see it."""
+    """The outbox as recipients see it on the web page."""
 
     def list_to(
         self, person_id: int, now: datetime, *, many: int, skipped: int = 0
     ) -> list[Notice]:
-        """Return a page of the messages to a person, the newest first, as they read now."""
+        """Return a page of a person's messages, newest first, with corrections applied.
+
+        Unsent and failed messages are included; held, cancelled, expired and future ones are not.
+        """
         asked = {"person_id": person_id, "now": now, "many": many, "skipped": skipped}
         return self._sql.list_of("list_notices", partial(record, Notice), **asked)
 
     def relabel(self, notice_id: int, person_id: int, buttons: object) -> None:
-        """Put other buttons under a message to a person."""
+        """Replace the buttons in a stored message, unless it is erased or not this person's.
+
+        `buttons` are the button rows of a rendered screen.
+        """
         whose = {"id": notice_id, "person_id": person_id}
         row = self._sql.one("get_notice", **whose)
         if row and row["body"]:

@@ -1,4 +1,4 @@
-"""Looks at a database file: nothing is made, filled, migrated or left behind."""
+"""Reads, backs up and checks a database file without creating, migrating or changing it."""
 
 from __future__ import annotations
 
@@ -23,10 +23,10 @@ _PAGES_AT_ONCE = 1000
 
 @contextmanager
 def looking(path: Path) -> Iterator[sqlite3.Connection]:
-    """Connect for reading alone, also beside a bot that writes.
+    """Yield a read-only connection, which is safe to use while the bot is running.
 
-    To read a file that has no log, SQLite would make one and leave it there. Without a log nobody
-    writes, so the file can be taken as it stands.
+    A database without a write-ahead log has no writer and is opened as immutable. Otherwise SQLite
+    would create a log and leave it behind.
     """
     stands = "" if path.with_name(f"{path.name}-wal").exists() else "&immutable=1"
     address = f"{path.absolute().as_uri()}?mode=ro{stands}"
@@ -36,9 +36,10 @@ def looking(path: Path) -> Iterator[sqlite3.Connection]:
 
 
 def look(path: Path, unit: Callable[[Store], T]) -> T:
-    """Run a unit of work that only reads.
+    """Open a database file read-only, run `unit` on it and return the result.
 
-    Raises OlderSchema, NewerSchema or UnsupportedSchemaError for the database of another version.
+    Raises OlderSchemaError, NewerSchemaError or UnsupportedSchemaError unless the schema is
+    current.
     """
     with looking(path) as connection:
         check_schema(connection)
@@ -46,16 +47,16 @@ def look(path: Path, unit: Callable[[Store], T]) -> T:
 
 
 def list_erased(path: Path) -> list[str]:
-    """Return the random names of everybody who was erased, from the database of any version."""
+    """Return the pseudonymous refs of all erased people, whatever the schema version."""
     with looking(path) as connection:
         return People(Sql(connection, load_queries())).list_erased(EPOCH)
 
 
 def copy_database(path: Path, copy: Path, tell: Callable[[int, int], None]) -> None:
-    """Copy what is committed, also beside a bot that writes; the copy is one file on its own.
+    """Write a consistent snapshot to one self-contained file, even while the bot runs.
 
-    It is what the database was at the beginning: what is written meanwhile does not begin it anew.
-    `tell` hears how many pages are copied, and how many there are.
+    Concurrent writes are not included and do not restart the copy. Calls `on_progress(pages copied,
+    total pages)`.
     """
     with looking(path) as source, closing(sqlite3.connect(copy)) as target:
         source.execute("BEGIN")
@@ -69,7 +70,7 @@ def copy_database(path: Path, copy: Path, tell: Callable[[int, int], None]) -> N
 
 
 def find_damage(path: Path) -> str:
-    """Say in a few words what is broken in the file; nothing when it is whole."""
+    """Check integrity and foreign keys; describe the first problem, or return "" if none."""
     try:
         with looking(path) as connection:
             verdict = connection.execute("PRAGMA integrity_check").fetchone()[0]

@@ -1,4 +1,4 @@
-"""Who is logged in to the pages, and which links of letters were used: hashes of both."""
+"""Web sessions and used sign-in links. Only the SHA-256 of each token is stored."""
 
 from __future__ import annotations
 
@@ -18,43 +18,51 @@ _NOTED = timedelta(hours=1)
 
 
 class Sessions(Repository):
-    """Sessions can be ended one by one or all together, by their person."""
+    """Server-side sessions, which a person can end singly or all at once."""
 
     def open(self, address: Address, token: str, now: datetime) -> bool:
-        """Log in whoever comes by an address; False when nobody does, before the consent."""
+        """Start a session for the owner of an address, valid for SESSION_TTL.
+
+        Returns False if the session exists or the address is not registered, as before consent.
+        """
         row = {"token_sha256": _hashed(token), "now": now, "expires_at": now + LASTS}
         return self._sql.change("open_session", **row, **address._asdict()) > 0
 
     def is_open(self, address: Address, token: str, now: datetime) -> bool:
+        """Return whether the token belongs to an unexpired session of this address."""
         asked = {"token_sha256": _hashed(token), "now": now, **address._asdict()}
         return bool(self._sql.value("has_session", **asked))
 
     def note(self, token: str, now: datetime) -> None:
-        """Note that a session is used, at most once an hour."""
+        """Update the session's last-seen time, at most hourly. Its expiry is not extended."""
         self._sql.change("note_session", token_sha256=_hashed(token), now=now, before=now - _NOTED)
 
     def end(self, token: str, now: datetime) -> None:
-        """Log out one browser, also one whose person has not agreed to anything yet."""
+        """Sign out one browser: delete its session and mark the token as used.
+
+        The mark also covers a visitor who has not consented yet and so has no stored session.
+        """
         self.spend(token, now + LASTS)
         self._sql.change("end_session", token_sha256=_hashed(token))
 
     def end_all(self, person_id: int) -> int:
-        """Log a person out everywhere and return from how many places."""
+        """Delete all sessions of a person and return how many there were."""
         return self._sql.change("end_sessions_of", person_id=person_id)
 
     def is_anywhere(self, person_id: int, now: datetime) -> bool:
-        """Tell whether a person is logged in to the pages."""
+        """Return whether the person has any unexpired web session."""
         return bool(self._sql.value("is_logged_in", person_id=person_id, now=now))
 
     def spend(self, link: str, until: datetime) -> bool:
-        """Use a link up; False when it was used before."""
+        """Record a single-use token as used until `expires_at`; False if it already was."""
         return self._sql.change("spend_link", token_sha256=_hashed(link), expires_at=until) > 0
 
     def is_spent(self, token: str) -> bool:
-        """Tell whether a link was used, or a browser logged out."""
+        """Return whether the token is from a used sign-in link or a signed-out browser."""
         return bool(self._sql.value("is_spent", token_sha256=_hashed(token)))
 
     def forget_old(self, now: datetime) -> None:
+        """Delete expired sessions and the records of used tokens that have expired."""
         self._sql.change("forget_sessions", now=now)
         self._sql.change("forget_links", now=now)
 

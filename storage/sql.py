@@ -1,4 +1,4 @@
-"""The named queries on one connection, and how values go in and come out of the tables."""
+"""Runs named SQL queries and converts values between rows and Python objects."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _MICROSECOND = timedelta(microseconds=1)
 
 
 class Sql:
-    """Runs queries of `queries/*.sql` by name, on the thread of its connection."""
+    """Runs the queries of `queries/*.sql` by name. Use it only on its connection's thread."""
 
     def __init__(
         self,
@@ -31,7 +31,7 @@ class Sql:
         *,
         only_reads: bool = False,
     ) -> None:
-        """Bind loaded queries to a connection, perhaps to one that takes no changes."""
+        """`queries` maps names to SQL. `read_only` informs repositories; it is not enforced."""
         self._connection = connection
         self._queries = queries
         self.only_reads = only_reads
@@ -39,47 +39,51 @@ class Sql:
     def _run(self, name: str, values: dict[str, object]) -> sqlite3.Cursor:
         return self._connection.execute(self._queries[name], values)
 
-    def one(self, name: str, /, **values: object) -> Any:  # noqa: ANN401 - a row's columns are known to its query alone
-        """Return the first row, or None."""
+    def one(self, name: str, /, **values: object) -> Any:  # noqa: ANN401 - the columns depend on the query
+        """Run the named query and return its first row, or None."""
         return self._run(name, values).fetchone()
 
     def find(self, name: str, made: Callable[[Any], T], /, **values: object) -> T | None:
-        """Return what is made of the first row, or None."""
+        """Run the named query and return `convert(first row)`, or None if there is no row."""
         row = self.one(name, **values)
         return None if row is None else made(row)
 
     def get(self, name: str, made: Callable[[Any], T], refusal: str, /, **values: object) -> T:
-        """Return what is made of the first row; without one refuse with this sentence."""
+        """Run the named query and return `convert(first row)`.
+
+        Raises:
+            Refusal: With the locale key `refusal_key`, if there is no row.
+        """
         row = self.one(name, **values)
         if row is None:
             raise Refusal(refusal)
         return made(row)
 
     def all(self, name: str, /, **values: object) -> list[Any]:
-        """Return every row."""
+        """Run the named query and return all its rows."""
         return self._run(name, values).fetchall()
 
     def list_of(self, name: str, made: Callable[[Any], T], /, **values: object) -> list[T]:
-        """Return what is made of every row."""
+        """Run the named query and return `convert(row)` for each row."""
         return [made(row) for row in self._run(name, values)]
 
-    def value(self, name: str, /, **values: object) -> Any:  # noqa: ANN401 - see one
-        """Return the first column of the first row, or None."""
+    def value(self, name: str, /, **values: object) -> Any:  # noqa: ANN401 - the type depends on the query
+        """Run the named query and return the first column of its first row, or None."""
         row = self._run(name, values).fetchone()
         return row[0] if row else None
 
     def insert(self, name: str, /, **values: object) -> int | None:
-        """Add a row and return its id; None when another row stands in its way."""
+        """Run a named `INSERT … RETURNING id`; return the id, or None if nothing was added."""
         id_: int | None = self.value(name, **values)
         return id_
 
     def change(self, name: str, /, **values: object) -> int:
-        """Run a change and return how many rows it touched: none means somebody got there first."""
+        """Run a named INSERT, UPDATE or DELETE and return the number of affected rows."""
         return self._run(name, values).rowcount
 
     @contextmanager
     def undoable(self) -> Iterator[None]:
-        """Undo what the block changed when it raises; the transaction around it goes on."""
+        """Roll back the block's changes if it raises, leaving the outer transaction open."""
         self._connection.execute("SAVEPOINT undoable")
         try:
             yield
@@ -92,25 +96,24 @@ class Sql:
 
 
 class Repository:
-    """One kind of records in the store, reached by named queries."""
+    """The base class for access to one kind of record through named queries."""
 
     def __init__(self, sql: Sql) -> None:
-        """Bind to a connection."""
         self._sql = sql
 
 
 def micros(instant: datetime) -> int:
-    """Return an aware instant as microseconds since 1970 UTC, as the tables keep it."""
+    """Convert an aware datetime to its stored form, microseconds since the Unix epoch."""
     return (instant - EPOCH) // _MICROSECOND
 
 
 def instant(micros_: int) -> datetime:
-    """Return microseconds since 1970 UTC as an aware instant."""
+    """Convert microseconds since the Unix epoch to an aware UTC datetime."""
     return EPOCH + micros_ * _MICROSECOND
 
 
 def maybe_instant(micros_: int | None) -> datetime | None:
-    """Return an instant for a column that may be empty."""
+    """Convert microseconds since the Unix epoch to a UTC datetime; None stays None."""
     return None if micros_ is None else instant(micros_)
 
 
@@ -118,8 +121,13 @@ sqlite3.register_adapter(datetime, micros)
 sqlite3.register_adapter(date, date.isoformat)
 
 
-def record(kind: Callable[..., T], row: Any, **given: object) -> T:  # noqa: ANN401 - a row of the driver
-    """Make a dataclass of the columns that its fields are named after; `given` are the others."""
+def record(kind: Callable[..., T], row: Any, **given: object) -> T:  # noqa: ANN401 - a database row
+    """Build a dataclass from the columns that have the same names as its fields.
+
+    Columns are converted by the field's annotation: int, str, bool, datetime, date, or a type such
+    as an enum that the dataclass's module imports at run time. `field_values` supplies other fields
+    and overrides columns. A field with neither silently takes its default.
+    """
     for name, read in _readers(kind, tuple(row.keys())):
         if name not in given:
             value = row[name]
@@ -129,10 +137,7 @@ def record(kind: Callable[..., T], row: Any, **given: object) -> T:  # noqa: ANN
 
 @cache
 def _readers(kind: Any, columns: tuple[str, ...]) -> list[tuple[str, Callable[[Any], object]]]:  # noqa: ANN401 - any dataclass
-    """Return what reads each column, by the annotation of its field: enumerations read themselves.
-
-    A field of another type has to be given.
-    """
+    """Return (column, converter) for each column that matches a field of the dataclass."""
     ours = {"int": int, "str": str, "bool": bool, "datetime": instant, "date": date.fromisoformat}
     known = vars(sys.modules[kind.__module__]) | ours
     written = {field.name: field.type.removesuffix(" | None") for field in fields(kind)}
@@ -140,13 +145,12 @@ def _readers(kind: Any, columns: tuple[str, ...]) -> list[tuple[str, Callable[[A
 
 
 def _refuse(value: object) -> object:
-    """Stand in for a reader that nobody knows: such a field must be given."""
     raise TypeError(f"a column cannot be read by its type: {type(value).__name__}")
 
 
-def dated(row: Any) -> dict[str, object]:  # noqa: ANN401 - a row of the driver
-    """Return a row as it is, its instants readable: they stand in `at` and in columns `…_at`."""
+def dated(row: Any) -> dict[str, object]:  # noqa: ANN401 - a database row
+    """Return a row as a dict, with the columns `at` and `*_at` converted to datetimes."""
     return {
         name: instant(row[name]) if name == "at" or name.endswith("_at") else row[name]
-        for name in row.keys()  # noqa: SIM118 - a row yields its values, not its names
+        for name in row.keys()  # noqa: SIM118 - iterating over a row yields values
     }

@@ -1,4 +1,4 @@
-"""Everything that the product keeps, by kind: what a unit of work is given."""
+"""The Store, through which a unit of work reaches every repository."""
 
 from __future__ import annotations
 
@@ -53,12 +53,12 @@ R = TypeVar("R")
 
 
 def _of(kind: Callable[[Sql], R]) -> cached_property[R]:
-    """Bind a kind of records to the connection of its store, when it is first asked for."""
+    """Return a property that creates the repository on first use."""
     return cached_property(lambda store: kind(store.sql))
 
 
 class Store:
-    """All records, reached by one connection."""
+    """All repositories, bound to one database connection."""
 
     acknowledgements = _of(Acknowledgements)
     acquaintances = _of(Acquaintances)
@@ -117,6 +117,5 @@ class Store:
     uploads = _of(Uploads)
 
     def __init__(self, sql: Sql) -> None:
-        """Reach them by a connection."""
         self.sql = sql
         self.undoable = sql.undoable

@@ -1,4 +1,4 @@
-"""Looks after the data folder while the bot works: a copy a day, and who was erased."""
+"""The background worker for daily backups and the erasure log."""
 
 from __future__ import annotations
 
@@ -22,14 +22,13 @@ log = structlog.get_logger("veche.keeper")
 
 
 class Keeper(Worker):
-    """Sees that each day has its copy, and that an erasure reaches beyond the database at once."""
+    """Makes one backup a day, deletes old ones, and logs erasures as they happen."""
 
     name = "keeper"
 
     def __init__(
         self, settings: Settings, database: Database, *, now: Callable[[], datetime]
     ) -> None:
-        """Begin with everything to be looked at."""
         super().__init__()
         self._settings = settings
         self._database = database
@@ -44,7 +43,7 @@ class Keeper(Worker):
             await run_in_thread(self._copy_daily)
 
     async def _follow_erasures(self) -> None:
-        """Note who was erased, and take what they left out of the log of changes."""
+        """Log newly erased people, and truncate the WAL, which may still hold their data."""
         since, self._erased_until = self._erased_until, self._now() - BETWEEN_LOOKS
         refs = await self._database.read(lambda store: store.people.list_erased(since))
         if remember_erased(self._settings.data_dir, refs):
@@ -61,7 +60,7 @@ class Keeper(Worker):
             database, files = self._settings.database_path, self._settings.data_dir / FILES
             copy = make_archive(database, files, new_copy(self._settings, now), now)
         except FatalError as halt:
-            log.error("there is no copy of today yet", why=str(halt))  # noqa: TRY400 - it is said in words
+            log.error("there is no copy of today yet", why=str(halt))  # noqa: TRY400 - the message needs no traceback
             return
         delete_old(self._settings, now)
         log.info("a copy was made", path=str(copy.path), sha256=copy.sha256)

@@ -1,6 +1,7 @@
-"""Archives of everything that the product keeps: made beside the working bot, proved, read back.
+"""Creating, verifying, unpacking and expiring backups.
 
-An archive is a zip file with the database and a manifest that has its SHA-256.
+A backup is a ZIP archive with the database, a manifest holding its SHA-256, and the stored files.
+It can be made while the bot is running.
 """
 
 from __future__ import annotations
@@ -36,14 +37,14 @@ FOLDER = "backups"
 DAILY = 7
 WEEKLY = 3
 LONGEST = timedelta(days=30)
-"""The consent promises that whoever was erased is in no copy after that."""
+"""The consent text promises that erased data is gone from all backups after this time."""
 
 _NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}\.zip")
 
 
 @dataclass(frozen=True)
 class Archive:
-    """A finished archive, and its SHA-256 as 64 hexadecimal digits."""
+    """A finished backup and its hexadecimal SHA-256. Field names appear in `--json` output."""
 
     path: Path
     sha256: str
@@ -51,7 +52,7 @@ class Archive:
 
 @dataclass(frozen=True)
 class Copied:
-    """A database that was taken out of an archive, and when it was put in."""
+    """The path of an extracted database, and when its backup was made."""
 
     path: Path
     made_at: datetime
@@ -60,10 +61,12 @@ class Copied:
 def make_archive(
     database: Path, files: Path, target: Path, now: datetime, progress: Progress = UNSEEN
 ) -> Archive:
-    """Copy the database, and the folder of files, into a new archive.
+    """Write the database and stored files to a new ZIP archive.
 
-    Raises Halt when the copy is not whole. The archive gets its name when it has been read back.
-    `progress` hears of three parts.
+    It appears at `target` only after being read back and verified. Uses three progress stages.
+
+    Raises:
+        FatalError: If `target` exists, the database is corrupt, or writing fails.
     """
     if target.exists():
         raise FatalError(f"{target} is there already: name another file")
@@ -81,9 +84,12 @@ def make_archive(
 
 
 def unpack(file: Path, folder: Path, progress: Progress = UNSEEN) -> Copied:
-    """Take the database out of an archive, or copy one that is a database itself.
+    """Extract and verify a backup (a ZIP archive or a bare SQLite file) into `folder`.
 
-    Raises Halt when it is not what was put in. `progress` hears of one part.
+    Uses one progress stage.
+
+    Raises:
+        FatalError: If the file is unreadable, a checksum is wrong or the database is corrupt.
     """
     copy = folder / DATABASE
     try:
@@ -117,7 +123,7 @@ def _pack(copy: Path, files: Path, unfinished: Path, now: datetime, progress: Pr
 
 
 def _unpacked(file: Path, copy: Path, tell: Told) -> datetime:
-    """Write the database to `copy` and return when it was copied."""
+    """Write the database to `snapshot` and the files beside it; return the backup's time."""
     if not is_zipfile(file):
         return _copied(file, copy, tell)
     with ZipFile(file) as archive:
@@ -133,7 +139,7 @@ def _unpacked(file: Path, copy: Path, tell: Told) -> datetime:
 
 
 def _unpack_file(archive: ZipFile, name: str, folder: Path) -> None:
-    """Write a file that proves itself: its name is its SHA-256."""
+    """Extract a file and verify it against its name, which is its SHA-256."""
     folder.mkdir(mode=0o700, exist_ok=True)
     place = folder / Path(name).name
     with archive.open(name) as packed, place.open("wb") as unpacked:
@@ -143,7 +149,7 @@ def _unpack_file(archive: ZipFile, name: str, folder: Path) -> None:
 
 
 def _copied(file: Path, copy: Path, tell: Told) -> datetime:
-    """Copy a plain database, such as a migration leaves beside the one that it changes."""
+    """Copy an SQLite file, such as a pre-migration backup; return its modification time."""
     with file.open("rb") as opened:
         if opened.read(len(OF_SQLITE)) != OF_SQLITE:
             raise ValueError("it is neither an archive nor a database")
@@ -152,7 +158,6 @@ def _copied(file: Path, copy: Path, tell: Told) -> datetime:
 
 
 def _pour(source: IO[bytes], target: IO[bytes], size: int, tell: Told) -> None:
-    """Copy a file piece by piece."""
     done = 0
     while piece := source.read(_PIECE):
         target.write(piece)
@@ -166,21 +171,25 @@ def _sha256(path: Path) -> str:
 
 
 def copies_of(settings: Settings) -> dict[Path, date]:
-    """Return our copies with the day of each, the newest first."""
+    """Return the archives in the backups folder with their local dates, newest first."""
     found = (settings.data_dir / FOLDER).glob("veche-*.zip")
     days = {path: _NAME.fullmatch(path.name) for path in sorted(found, reverse=True)}
     return {path: date.fromisoformat(name[1]) for path, name in days.items() if name}
 
 
 def new_copy(settings: Settings, now: datetime) -> Path:
-    """Return where the copy of this moment goes; the folder is made."""
+    """Return a timestamped path in the backups folder, creating the folder if needed."""
     folder = settings.data_dir / FOLDER
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     return folder / f"veche-{now.astimezone(settings.time_zone):%Y-%m-%d-%H%M%S}.zip"
 
 
 def make_copy(settings: Settings, file: Path | None) -> Archive:
-    """Make an archive of the database, in a file or folder that is named, else among our copies."""
+    """Back up the database and stored files, showing a progress bar on a terminal.
+
+    `destination` is a new file, an existing folder, or None for the backups folder. Raises
+    FatalError if there is no database or the backup fails.
+    """
     database, now = settings.database_path, clock(settings.test_clock_file)()
     if not database.exists():
         raise FatalError(f"there is nothing to copy: no {database} yet")
@@ -192,7 +201,10 @@ def make_copy(settings: Settings, file: Path | None) -> Archive:
 
 
 def delete_old(settings: Settings, now: datetime) -> None:
-    """Delete the copies that need not stay, and what migrations and restorations left behind."""
+    """Delete all backups except the newest of each day that `days_to_retain` selects.
+
+    Also deletes databases left by migrations and restores once they exceed MAX_BACKUP_AGE.
+    """
     copies = copies_of(settings)
     stay = days_that_stay(copies.values(), now.astimezone(settings.time_zone).date())
     seen: set[date] = set()
@@ -207,7 +219,10 @@ def delete_old(settings: Settings, now: datetime) -> None:
 
 
 def days_that_stay(days: Collection[date], today: date) -> set[date]:
-    """Choose the newest seven, and of earlier weeks the first of each, three at most."""
+    """Select the seven latest backup days and, of the rest, the first of up to three weeks.
+
+    Days older than MAX_BACKUP_AGE are never selected.
+    """
     fresh = sorted({day for day in days if today - day <= LONGEST}, reverse=True)
     first_of_week = {day.isocalendar()[:2]: day for day in fresh[DAILY:]}
     return {*fresh[:DAILY], *list(first_of_week.values())[:WEEKLY]}

@@ -1,4 +1,7 @@
-"""What the console finds out about a database without changing it, also beside the bot."""
+"""Read-only diagnostics of the database, journal, Telegram and mail servers.
+
+They are safe to run while the bot is running.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,11 @@ T = TypeVar("T")
 
 
 def looked(settings: Settings, unit: Callable[[Store], T]) -> T:
-    """Return what a unit of work reads; raises Halt with the way out when it cannot be read."""
+    """Run `query` on a read-only connection and return its result.
+
+    Raises:
+        FatalError: If the database is missing, corrupt or has another schema version.
+    """
     if not settings.database_path.exists():
         raise FatalError(f"there is no {settings.database_path} yet: the first start makes it")
     check_is_whole(settings)
@@ -38,7 +45,7 @@ def looked(settings: Settings, unit: Callable[[Store], T]) -> T:
 
 
 def examine_database(settings: Settings) -> list[Finding]:
-    """Examine the file, the journal in it, and whether anybody is an organiser."""
+    """Report on the file's integrity, the journal's hash chain and whether organisers exist."""
     if not settings.database_path.exists():
         return [Finding("database", "none yet; the first start makes it")]
     try:
@@ -49,7 +56,7 @@ def examine_database(settings: Settings) -> list[Finding]:
 
 
 def verify_journal(settings: Settings) -> list[Finding]:
-    """Walk the chain of the journal."""
+    """Return one finding: whether the journal's hash chain is intact, or the database error."""
     try:
         return [looked(settings, _journal)]
     except FatalError as halt:
@@ -57,7 +64,10 @@ def verify_journal(settings: Settings) -> list[Finding]:
 
 
 def list_organisers(settings: Settings) -> list[dict[str, object]]:
-    """Return the organisers, and those who are appointed and have not come yet."""
+    """Return the organisers, then those appointed who have not signed in yet.
+
+    Each row has the keys who (their addresses), telegram_id, email, name and since.
+    """
     return looked(settings, _organisers)
 
 
@@ -74,7 +84,7 @@ def _organisers(store: Store) -> list[dict[str, object]]:
 
 
 def _row(identities: Sequence[Identity], name: str, since: str) -> dict[str, object]:
-    """Return a line of the list; `who` is what `organisers remove` takes."""
+    """Return one row; `who` holds the addresses that `organisers remove` accepts."""
     known = {each.channel: each.address for each in identities}
     account = int(known[TELEGRAM]) if TELEGRAM in known else None
     who = ", ".join(known.values())
@@ -103,7 +113,7 @@ def _seats(store: Store) -> Finding:
 
 
 async def ask_telegram(settings: Settings) -> list[Finding]:
-    """Ask whether Telegram knows the token; nothing when there is none."""
+    """Report whether Telegram accepts the bot token; no findings if there is no token."""
     token = settings.bot_token.get_secret_value()
     if not token:
         return []
@@ -122,7 +132,7 @@ async def ask_telegram(settings: Settings) -> list[Finding]:
 
 
 async def try_mail(settings: Settings) -> list[Finding]:
-    """Log in to the mail server and to the mailbox, and change nothing there."""
+    """Try to sign in to the SMTP and IMAP servers; return a finding for each configured one."""
     found = [await _server(settings)] if settings.has_letters else []
     return [*found, await _mailbox(settings)] if settings.has_mailbox else found
 

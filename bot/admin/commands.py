@@ -1,7 +1,7 @@
-"""What the console changes: the running bot does it, or we do where none runs.
+"""Runs console commands that write: in the running bot, or locally if none is running.
 
-Two programs that write to one database at the same moment can damage it (a fault of SQLite before
-3.51.3), so only the holder of the folder writes.
+Concurrent writers can corrupt the database (an SQLite bug fixed in 3.51.3), so only the process
+that holds the data folder's lock writes.
 """
 
 from __future__ import annotations
@@ -41,15 +41,19 @@ log = structlog.get_logger("veche.console")
 
 
 def change(settings: Settings, act: str, who: Sequence[str] = ()) -> Json:
-    """Do one of the ACTS and return what it says; raises Halt with the sentence of a refusal.
+    """Run one of ORGANISER_COMMANDS, in the running bot if there is one; return its result.
 
-    `who` is the address of the person concerned.
+    `address` is the person's (channel, address), if the command needs one. Raises FatalError if the
+    command is refused.
     """
     return _done(settings, {"act": act, "who": who})
 
 
 def load_list(settings: Settings, listing: Listing, *, renews: bool) -> Json:
-    """Load a list of participants; raises Halt when that is refused."""
+    """Import participants, in the running bot if there is one, and return the row counts.
+
+    Raises FatalError if the import is refused.
+    """
     return _done(settings, {"act": LOAD, "listing": listing.kept(), "renews": renews})
 
 
@@ -65,7 +69,7 @@ def _done(settings: Settings, asked: Json) -> Json:
 
 
 def served(app: App, now: Callable[[], datetime]) -> AbstractAsyncContextManager[None]:
-    """Do what the console hands over, while inside."""
+    """Return a context manager that executes commands arriving on the control socket."""
 
     async def answer(asked: Json) -> Json:
         done = await perform(app.database, app.context, asked, now=now)
@@ -79,7 +83,7 @@ def _changed_here(settings: Settings, asked: Json) -> Json:
     try:
         with data_dir.opened(settings.data_dir):
             if settings.database_path.exists():
-                looked(settings, lambda _: None)  # only a start brings a database up to date
+                looked(settings, lambda _: None)  # rejects an old schema: only start-up migrates
             return asyncio.run(_changed(settings, asked))
     except data_dir.Taken as taken:
         raise FatalError(
@@ -105,7 +109,10 @@ async def _open(settings: Settings) -> AsyncIterator[Database]:
 async def perform(
     database: Database, app_context: AppContext, asked: Json, *, now: Callable[[], datetime]
 ) -> Json:
-    """Do it in one transaction; the answer has `refused` where it was not done."""
+    """Execute the command named by `command["act"]` in one transaction; return its result.
+
+    Any failure is returned as `{"refused": <English message>}` instead of being raised.
+    """
 
     def unit(store: Store) -> Json:
         context = Context(now(), store, app_context)

@@ -1,6 +1,7 @@
-"""The socket in the data folder by which the console reaches the running bot.
+"""The Unix socket through which console commands reach the running bot.
 
-One line of JSON in and one out for each connection. Whoever may open the folder may ask.
+Each connection carries one line of JSON in each direction. File permissions are the only access
+control.
 """
 
 from __future__ import annotations
@@ -20,20 +21,24 @@ from bot.config.errors import FatalError
 SOCKET = "control"
 SECONDS_TO_ASK = 5.0
 SECONDS_TO_ANSWER = 30.0
-"""Longer than a transaction waits for the database."""
+"""Longer than a transaction waits for the database lock."""
 
 LONGEST_LINE = 64 * 1024 * 1024
-"""A list of many thousand participants is one line."""
+"""An import of thousands of participants arrives as a single line."""
 
 LONGEST_PATH = 100
-"""A socket's address holds 104 to 108 bytes."""
+"""A Unix socket address is limited to 104-108 bytes, depending on the system."""
 
 Json = dict[str, Any]
 Answer = Callable[[Json], Awaitable[Json]]
 
 
 def hand_over(folder: Path, asked: Json) -> Json | None:
-    """Return what the running bot answers; None when no bot listens in the folder."""
+    """Send a command to the bot using this data folder, and return its response.
+
+    Returns None if no bot is listening. Raises FatalError if access is denied or no response
+    arrives; in the latter case the command may have been executed.
+    """
     with _address(folder) as address, socket.socket(socket.AF_UNIX) as line:
         line.settimeout(SECONDS_TO_ANSWER)
         try:
@@ -54,7 +59,10 @@ def hand_over(folder: Path, asked: Json) -> Json | None:
 
 @asynccontextmanager
 async def listening(folder: Path, answer: Answer) -> AsyncIterator[None]:
-    """Answer the console while inside; the lock of the folder must be ours."""
+    """Pass incoming commands to `handler` for the duration of the block.
+
+    The caller must hold the data folder's lock. The socket file is removed on exit.
+    """
     with closing(_bound(folder)) as door:
         server = await asyncio.start_unix_server(
             partial(_serve, answer), sock=door, limit=LONGEST_LINE
@@ -69,7 +77,7 @@ async def listening(folder: Path, answer: Answer) -> AsyncIterator[None]:
 async def _serve(
     answer: Answer, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
 ) -> None:
-    with suppress(TimeoutError, ValueError, OSError):  # whoever asks no question gets no answer
+    with suppress(TimeoutError, ValueError, OSError):  # drop malformed or slow requests
         async with asyncio.timeout(SECONDS_TO_ASK):
             asked = dict(json.loads(await reader.readline()))
         writer.write(_line(await answer(asked)))
@@ -82,7 +90,7 @@ def _line(said: Json) -> bytes:
 
 
 def _bound(folder: Path) -> socket.socket:
-    (folder / SOCKET).unlink(missing_ok=True)  # left by a process that was killed
+    (folder / SOCKET).unlink(missing_ok=True)  # may be left over from a killed process
     door = socket.socket(socket.AF_UNIX)
     with _address(folder) as address:
         door.bind(address)
@@ -92,7 +100,7 @@ def _bound(folder: Path) -> socket.socket:
 
 @contextmanager
 def _address(folder: Path) -> Iterator[str]:
-    """Yield the address of the socket; a path that is too long leads through the open folder."""
+    """Yield the socket's path, shortened through /proc/self/fd if it is too long."""
     path = str(folder / SOCKET)
     if len(os.fsencode(path)) <= LONGEST_PATH:
         yield path

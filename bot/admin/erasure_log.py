@@ -1,6 +1,6 @@
-"""Who was erased, kept beside the database: a copy that is brought back does not know it.
+"""A file that lists erased people, so that they can be erased again after a restore.
 
-The file has one random name a line, which nothing but older copies can tell whose it was.
+Each line is a random `Person.ref`, which only an older backup can link to a person.
 """
 
 from __future__ import annotations
@@ -14,14 +14,14 @@ FILE = "erased"
 
 
 def erased_in(folder: Path) -> frozenset[str]:
-    """Return the random names of everybody who was erased."""
+    """Return the pseudonyms in the data folder's erasure log; empty if there is no log."""
     with suppress(FileNotFoundError):
         return frozenset((folder / FILE).read_text(encoding="ascii").split())
     return frozenset()
 
 
 def remember_erased(folder: Path, refs: Iterable[str]) -> bool:
-    """Add those that are not there yet; False when there were none."""
+    """Durably add pseudonyms to the erasure log; return False if none were new."""
     found = set(refs)
     new = sorted(found - erased_in(folder)) if found else []
     if not new:

@@ -1,4 +1,4 @@
-"""Why a database cannot be used, each with the way out."""
+"""Messages that tell the operator why the database is unusable and what to do."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from storage.readonly import find_damage
 
 
 def in_words(error: Exception, settings: Settings) -> str:
-    """Say what stands in the way and what to do."""
+    """Return an English explanation of a schema, write or corruption error, with the remedy."""
     path = settings.database_path
     if isinstance(error, NewerSchema):
         return f"{path} was written by a newer version: install that version or newer"
@@ -36,9 +36,9 @@ def no_place(path: Path, error: Exception) -> str:
 
 
 def check_is_whole(settings: Settings) -> None:
-    """Raise Halt when there is a database and it is damaged.
+    """Raise FatalError if the database file is corrupt or empty. A missing file passes.
 
-    Or when it has not a single byte: a start would fill it as if all were well.
+    An empty file would otherwise be initialised as a new database, hiding the loss of data.
     """
     path = settings.database_path
     if not path.exists():

@@ -1,4 +1,4 @@
-"""The register as files of the console: a list that is loaded, and tables that are taken away."""
+"""Console commands that import participants from a spreadsheet and export tables."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ Told = Callable[[int, int], None]
 
 
 class AtConsole(Context):
-    """Something that whoever runs the bot does."""
+    """A context whose journal entries are attributed to the console."""
 
     @property
     def actor_ref(self) -> str:
@@ -41,7 +41,11 @@ class AtConsole(Context):
 
 
 def read_list(settings: Settings, file: Path, told: Told | None = None) -> Listing:
-    """Return what a file says; raises Halt that names every row with a mistake."""
+    """Parse a spreadsheet of participants, calling `on_progress(rows done, total)`.
+
+    Raises:
+        FatalError: If the file exceeds 20 MB, is unreadable or has invalid rows, which it lists.
+    """
     if file.stat().st_size > LARGEST:
         raise FatalError(f"{file} is larger than 20 MB: copy the rows into a new workbook")
     listing = asyncio.run(read_apart(file.read_bytes(), told))
@@ -56,7 +60,10 @@ def read_list(settings: Settings, file: Path, told: Told | None = None) -> Listi
 
 
 def compare(settings: Settings, listing: Listing) -> Json:
-    """Return what a list would change, and change nothing."""
+    """Count what an import would do, without changing anything.
+
+    The keys are new, renewed (differing), same, out (former participants) and left (always 0).
+    """
     if not settings.database_path.exists():
         return _counted(planned(listing.entries, {}))
     app_context = build_app_context(settings)
@@ -68,7 +75,12 @@ def compare(settings: Settings, listing: Listing) -> Json:
 
 
 def load(context: Context, asked: Json) -> Json:
-    """Load a list for whoever runs the bot; organisers are told, and see to the votes."""
+    """Import a parsed spreadsheet and notify the organisers, who decide on voting rights.
+
+    `command` has "listing" (the spreadsheet as JSON) and "renews" (whether to update existing
+    organisations). Returns the counts of `preview_import`, with differing rows split into "renewed"
+    (updated) and "left".
+    """
     listing, renews = Listing.from_kept(asked["listing"]), bool(asked["renews"])
     by_console = AtConsole(context.now, context.store, context.app)
     found = services.plan(by_console, listing)
@@ -94,7 +106,11 @@ def _counted(found: Plan) -> Json:
 
 
 def write_table(settings: Settings, name: str, file: Path) -> int:
-    """Write a table of the register and return how many rows it has."""
+    """Write the export `name` to a file and return its number of rows.
+
+    The format is CSV for a .csv file, otherwise XLSX. Raises FatalError if the database cannot be
+    read or the file cannot be written.
+    """
     app_context = build_app_context(settings)
 
     def unit(store: Store) -> Table:

@@ -1,4 +1,4 @@
-"""Organisers as the console appoints and removes them."""
+"""Console commands that list, add and remove organisers."""
 
 from __future__ import annotations
 
@@ -18,11 +18,14 @@ from storage.store import Store
 
 CONSOLE = "console"
 Act = Callable[[Context, Sequence[str]], dict[str, str]]
-"""What the console asks for; the words are the address of a person, where one is concerned."""
+"""Takes the person's (channel, address), if any, and returns the values to print."""
 
 
 def appoint(store: Store, address: Address, *, by: str, now: datetime) -> bool:
-    """Make somebody an organiser: now if they have agreed, else as soon as they do."""
+    """Make the owner of an address an organiser: now, or when they first sign in and consent.
+
+    Returns False if they already are an organiser or are already appointed.
+    """
     person = _find(store, address)
     if person is None:
         return store.organisers.appoint(address, now)
@@ -33,7 +36,11 @@ def appoint(store: Store, address: Address, *, by: str, now: datetime) -> bool:
 
 
 def add(context: Context, who: Sequence[str]) -> dict[str, str]:
-    """Return the name of whoever it is, if they are known; refuse an organiser."""
+    """Appoint the person at (channel, address), and notify them if they are registered.
+
+    Returns `{"name": ...}`, with "" for somebody not yet registered. Raises Refusal if they are
+    already appointed.
+    """
     address = Address(*who)
     if not appoint(context.store, address, by=CONSOLE, now=context.now):
         raise Refusal("organisers-already")
@@ -44,7 +51,10 @@ def add(context: Context, who: Sequence[str]) -> dict[str, str]:
 
 
 def remove(context: Context, who: Sequence[str]) -> dict[str, str]:
-    """End the role; refuse for the last organiser, and for others."""
+    """Remove and notify the organiser at (channel, address), or cancel their appointment.
+
+    Returns an empty dict. Raises Refusal if they are not an organiser or are the last one.
+    """
     store, now, address = context.store, context.now, Address(*who)
     if store.organisers.withdraw_appointment(address):
         return {}
@@ -59,7 +69,11 @@ def remove(context: Context, who: Sequence[str]) -> dict[str, str]:
 
 
 def make_code(context: Context, _who: Sequence[str]) -> dict[str, str]:
-    """Make a new code for the first organiser; refuse once one exists."""
+    """Save a new one-time code whose user becomes the first organiser.
+
+    Returns the keys code, link (how to use it) and valid_until. Raises Refusal if an organiser
+    exists.
+    """
     if context.store.organisers.has_any():
         raise Refusal("organisers-exist")
     code = new_code()
@@ -70,18 +84,17 @@ def make_code(context: Context, _who: Sequence[str]) -> dict[str, str]:
 
 
 def way_of(app_context: AppContext, code: str) -> str:
-    """Say where the first organiser goes with their code, by each door that there is."""
+    """Return an English phrase on how to use the first organiser's code in each channel."""
     ways = {TELEGRAM: "send it to the bot", EMAIL: f"open {app_context.page_with(code)}"}
     return " or ".join(ways[door] for door in app_context.channels)
 
 
 def _find(store: Store, address: Address) -> Person | None:
-    """Return who has come by an address; one that somebody merely named as theirs is nobody's."""
+    """Return who has signed in with the address; an unverified claim does not count."""
     return store.people.find_by_address(address) if store.doors.is_open(address) else None
 
 
 def _tell(context: Context, person: Person, said: Screen) -> None:
-    """Plan a message; the running bot sends it."""
     about = f"{person.ref}:{context.now.isoformat()}"
     context.notify(person, said, kind="organiser", key=about)
 

@@ -1,4 +1,4 @@
-"""How far long work has come: a bar on a terminal, and nothing anywhere else."""
+"""A progress bar for long console commands."""
 
 from __future__ import annotations
 
@@ -10,19 +10,19 @@ from dataclasses import dataclass
 import click
 
 Told = Callable[[int, int], None]
-"""Is told how much of one part is done, and how much it is."""
+"""Called with (done, total) for one stage, in any unit."""
 
 _OF_PART = 100
 
 
 @dataclass(frozen=True)
 class Progress:
-    """Work in parts of the same length on the bar; `advance` moves it."""
+    """A bar divided into stages of equal length; `advance` moves it by a number of steps."""
 
     advance: Callable[[int], object]
 
     def part(self) -> Told:
-        """Begin the next part."""
+        """Return a (done, total) callback that moves the bar through one more stage."""
         shown = 0
 
         def tell(done: int, whole: int) -> None:
@@ -39,7 +39,7 @@ UNSEEN = Progress(lambda _steps: None)
 
 @contextmanager
 def shown(label: str, *, parts: int) -> Iterator[Progress]:
-    """Show a bar while the block works."""
+    """Show a bar on stderr during the block; show nothing if stderr is not a terminal."""
     if not sys.stderr.isatty():
         yield UNSEEN
         return

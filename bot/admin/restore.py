@@ -1,4 +1,4 @@
-"""Brings a copy of the database back, so that nobody is told twice and nobody returns who left."""
+"""Restores a backup without resending messages or bringing back erased people."""
 
 from __future__ import annotations
 
@@ -31,21 +31,27 @@ from storage.readonly import list_erased
 from storage.store import Store
 
 BESIDE = ("", "-wal", "-shm")
-"""What a database consists of, after its name."""
+"""The name suffixes of the files that make up an SQLite database."""
 
 
 @dataclass(frozen=True)
 class Restored:
-    """Of when the copy is that is in place now, and where the database lies that was before."""
+    """The outcome of a restore. Field names appear in `--json` output."""
 
     made_at: datetime
+    """When the backup was made, in the cluster's time zone."""
     kept: Path | None
+    """Where the replaced database was saved; None if there was none."""
 
 
 def restore(settings: Settings, file: Path) -> Restored:
-    """Put the database of an archive in place of ours, which is kept beside it.
+    """Replace the database with a backup, saving the current one under another name.
 
-    Raises Halt beside a working bot, and when the archive is not whole.
+    Also restores stored files, repeats later erasures, and holds overdue messages until an
+    organiser decides whether to send them.
+
+    Raises:
+        FatalError: If the bot is running, or the backup is corrupt or of an unsupported version.
     """
     try:
         with data_dir.opened(settings.data_dir):
@@ -71,20 +77,20 @@ def _restored(settings: Settings, file: Path, now: datetime) -> Restored:
 
 
 def _put_back(files: Path, place: Path) -> None:
-    """Add the files of the archive to ours; the same one has the same name."""
+    """Move the files in. They are named by content hash, so overwriting is harmless."""
     for file in files.glob("*"):
         place.mkdir(mode=0o700, exist_ok=True)
         shutil.move(file, place / file.name)
 
 
 def _remember_those_of(database: Path, folder: Path) -> None:
-    """Note who was erased in the database that goes, if it can still be read."""
+    """Log the erasures of the database that is being replaced, if it is still readable."""
     with suppress(sqlite3.Error):
         remember_erased(folder, list_erased(database))
 
 
 async def _prepared(copied: Copied, settings: Settings, now: datetime) -> None:
-    """Repeat the erasures, hold what was due, and let the organisers be asked about it."""
+    """Migrate, repeat erasures, hold overdue work and schedule the question to organisers."""
     app_context, gone = build_app_context(settings), erased_in(settings.data_dir)
 
     def unit(store: Store) -> None:
@@ -112,10 +118,10 @@ async def _prepared(copied: Copied, settings: Settings, now: datetime) -> None:
 
 
 def _put_aside(database: Path, name: str) -> Path | None:
-    """Keep the database that is replaced under another name.
+    """Save the current database as `name` and return its path; None if there is none.
 
-    Its log goes first: left there, it would be taken for that of the copy. The file itself stays
-    until the copy takes its place, so at no moment a start would find nothing and begin anew.
+    The WAL is moved first, or SQLite would apply it to the restored file. The main file stays until
+    it is replaced, so that a start after a crash never creates an empty database.
     """
     if not database.exists():
         return None
@@ -125,7 +131,7 @@ def _put_aside(database: Path, name: str) -> Path | None:
             database.with_name(f"{database.name}{end}").rename(kept.with_name(f"{name}{end}"))
     try:
         os.link(database, kept)
-    except OSError:  # a disk without links
+    except OSError:  # the file system has no hard links
         shutil.copy2(database, kept)
     kept.touch()
     return kept

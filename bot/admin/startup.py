@@ -1,4 +1,4 @@
-"""What a start does with the database before anybody is served."""
+"""Start-up steps: open the database, verify the journal, appoint the first organisers."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ from storage.store import Store
 
 
 async def opened(settings: Settings) -> Database:
-    """Open the database of the settings; raises Halt with a sentence when it cannot be used."""
+    """Open and migrate the database, making its file private; raise FatalError if unusable."""
     path = settings.database_path
-    with suppress(OSError):  # it was made by an earlier version, or by hand, for everybody to read
+    with suppress(OSError):  # an old or hand-copied file may be world-readable
         path.chmod(0o600)
     try:
         return await open_database(path)
@@ -31,7 +31,7 @@ async def opened(settings: Settings) -> Database:
 
 
 async def alarms(database: Database) -> list[str]:
-    """Return what is wrong with the journal, for the console and the readiness check."""
+    """Return an English warning if the journal's hash chain is broken, else an empty list."""
     verdict = await database.read(lambda store: store.journal.verify())
     if verdict.broken is None:
         return []
@@ -39,9 +39,10 @@ async def alarms(database: Database) -> list[str]:
 
 
 def seat_first_organisers(store: Store, people: Sequence[Address], now: datetime) -> str:
-    """Appoint the people of the settings, or return a new one-time code.
+    """Appoint `addresses` if there is no organiser yet; always ensure the weekly job exists.
 
-    Appoints nobody once an organiser exists.
+    Returns a new one-time code for the first organiser if there are neither organisers nor
+    addresses, otherwise "".
     """
     store.jobs.begin(WEEK, now)
     if store.organisers.has_any():
@@ -56,9 +57,15 @@ def seat_first_organisers(store: Store, people: Sequence[Address], now: datetime
 
 
 async def seated(database: Database, settings: Settings, now: datetime) -> str:
-    """Seat the first organisers at a start; raises Halt when the database cannot be written to.
+    """Appoint the organisers from the settings, unless the cluster already has one.
 
-    Whoever is named by a door that this cluster does not have could never come.
+    Addresses in a disabled channel are ignored, since their owners could never sign in.
+
+    Returns:
+        A one-time code for the first organiser if one is needed, otherwise "".
+
+    Raises:
+        FatalError: If the database cannot be written.
     """
     people = [each for each in settings.organisers if each.channel in settings.doors]
     try:

@@ -1,4 +1,7 @@
-"""Button callbacks of the announcements domain."""
+"""Button callbacks of the announcements domain.
+
+Toggles carry the desired state, so a repeated press changes nothing.
+"""
 
 from __future__ import annotations
 
@@ -11,96 +14,97 @@ from bot.ui.callbacks import Callback
 
 
 class OfAnnouncement(Callback):
-    """A press that concerns one announcement."""
+    """Base of the callbacks that refer to one announcement."""
 
     announcement_id: int
 
 
 class OpenList(Callback, tag="nl"):
-    """The announcements, from a page on."""
+    """Show a page of the list of announcements."""
 
     page: int
 
 
 class OpenCard(OfAnnouncement, tag="no"):
-    """Where an announcement stands; its progress is refreshed by the same press."""
+    """Show or refresh the staff's card of an announcement."""
 
 
 class Compose(Callback, tag="nw"):
-    """Write a new one."""
+    """Open the form for a new announcement."""
 
 
 class Preview(OfAnnouncement, tag="np"):
-    """Exactly as people will see it."""
+    """Show the announcement as its recipients see it."""
 
 
 class Rewrite(OfAnnouncement, tag="ne"):
-    """Replace a text that nobody has got yet."""
+    """Open the form that replaces the text of an unsent announcement."""
 
 
 class Attach(OfAnnouncement, tag="wf"):
-    """Add files, and words, to a text that nobody has got yet."""
+    """Start adding files or more text to an unsent announcement."""
 
 
 class Drop(OfAnnouncement, tag="nd"):
-    """Ask before an unsent text is thrown away."""
+    """Ask for confirmation before discarding a draft announcement."""
 
 
 class DropForGood(OfAnnouncement, tag="nb"):
-    """Throw it away."""
+    """Discard a draft announcement after confirmation."""
 
 
 class GoOn(OfAnnouncement, tag="nk"):
-    """From the preview to the audience, which comes as a message of its own."""
+    """Show the audience menu in a new message below the preview."""
 
 
 class TryOut(OfAnnouncement, tag="tt"):
-    """Send it to the organiser alone, as people would get it."""
+    """Send the announcement to the current user only."""
 
 
 class TakeLast(Callback, tag="nn"):
-    """Let the text that came last take the place of the earlier one."""
+    """Replace the announcement's text with the author's latest message."""
 
     version: int
+    """Version of the form draft when the button was shown."""
 
 
 class Acknowledge(OfAnnouncement, tag="wk"):
-    """Say "I have read it"."""
+    """Confirm having read the announcement, from the message itself or a reminder."""
 
 
 class Wanted(StrEnum):
-    """What a tick is to become: pressed twice, a button still means the same."""
+    """The state that a checkbox button sets."""
 
     IN = "i"
     OUT = "o"
 
 
 class AskAudience(OfAnnouncement, tag="na"):
-    """Ask whom it is for."""
+    """Show the ways to choose the recipients."""
 
 
 class TakeEverybody(OfAnnouncement, tag="ny"):
-    """Address all participants."""
+    """Address the announcement to all participants."""
 
 
 class AskRole(OfAnnouncement, tag="nr"):
-    """Ask which cluster role it is for."""
+    """List the cluster roles that can be the audience."""
 
 
 class TakeRole(OfAnnouncement, tag="ns"):
-    """Address the participants of one cluster role."""
+    """Address the announcement to the participants with one cluster role."""
 
     role: Annotated[str, 20]
 
 
 class OpenChoice(OfAnnouncement, tag="nc"):
-    """The list to choose organisations from, from a page on."""
+    """Show a page of organisations to select as recipients."""
 
     page: int
 
 
 class Choose(OfAnnouncement, tag="nt"):
-    """Tick an organisation, or take the tick away."""
+    """Select or deselect an organisation as a recipient."""
 
     organisation_id: int
     page: int
@@ -108,221 +112,221 @@ class Choose(OfAnnouncement, tag="nt"):
 
 
 class TakeChosen(OfAnnouncement, tag="nf"):
-    """Address the ticked organisations."""
+    """Address the announcement to the selected organisations."""
 
 
 class AskCompetence(OfAnnouncement, tag="ni"):
-    """Ask what the organisations should be able to do."""
+    """Open the form that selects organisations by competence."""
 
 
 class AskOption(OfAnnouncement, tag="nh"):
-    """Ask which announcement or meeting is meant: a feature names organisations by it."""
+    """List the meetings or announcements on which the `Audience` with `key` can be based."""
 
     key: Annotated[str, 20]
 
 
 class TakeOption(OfAnnouncement, tag="nj"):
-    """Tick the organisations that a feature names by this announcement or meeting."""
+    """Select the organisations that the `Audience` with `key` returns for `option`."""
 
     option: int
     key: Annotated[str, 20]
 
 
 class Narrow(OfAnnouncement, tag="nv"):
-    """Address main representatives alone, or everybody who acts for an organisation."""
+    """Limit the recipients to voting representatives, or lift the limit."""
 
     wanted: Wanted
 
 
 class Rank(OfAnnouncement, tag="iu"):
-    """Make an announcement urgent or normal: pressed twice it means the same."""
+    """Make the announcement urgent or normal."""
 
     importance: Importance
 
 
 class AskTopic(OfAnnouncement, tag="ik"):
-    """Ask what it is about."""
+    """List the topics that the announcement can have."""
 
 
 class FileUnder(OfAnnouncement, tag="it"):
-    """Choose its topic."""
+    """Set the topic of the announcement."""
 
     topic: Topic
 
 
 class SendUrgent(OfAnnouncement, tag="is"):
-    """Send an urgent one that was looked at in this version, after the warning."""
+    """Send an urgent announcement after the warning, if it is still at `version`."""
 
     version: int
 
 
 class SendNow(OfAnnouncement, tag="ng"):
-    """Send what was looked at in this version."""
+    """Send the announcement, if it is still at `version`."""
 
     version: int
 
 
 class AskTime(OfAnnouncement, tag="nm"):
-    """Let it be sent at a time."""
+    """Open the form that asks when to send the announcement."""
 
 
 class Unplan(OfAnnouncement, tag="nz"):
-    """Do not send it at that time."""
+    """Turn a scheduled announcement back into a draft."""
 
 
 class AskToStop(OfAnnouncement, tag="wq"):
-    """Ask before what waits is given up."""
+    """Ask for confirmation before cancelling the queued messages."""
 
 
 class Stop(OfAnnouncement, tag="wx"):
-    """Give up what waits; what was sent stays."""
+    """Cancel the queued messages; delivered ones stay."""
 
 
 class OpenReport(OfAnnouncement, tag="nu"):
-    """What became of it, by organisation."""
+    """Show a page of delivery counts by organisation."""
 
     page: int
 
 
 class OpenUnreached(OfAnnouncement, tag="wu"):
-    """Whom to phone, in messages of earlier versions."""
+    """Found only in old messages; now shows the non-responders."""
 
     page: int
 
 
 class OpenHolders(OfAnnouncement, tag="wh"):
-    """Who keeps a text that was taken back or corrected."""
+    """List the recipients whose copy could not be corrected or withdrawn."""
 
     page: int
 
 
 class OpenTelling(OfAnnouncement, tag="wt"):
-    """One organisation that is to be told, in messages of earlier versions."""
+    """Found only in old messages; now shows the non-responders."""
 
     organisation_id: int
 
 
 class NoteTold(OfAnnouncement, tag="wn"):
-    """It has been told, in messages of earlier versions."""
+    """Found only in old messages; now shows the non-responders."""
 
     organisation_id: int
     how: How
 
 
 class TakeTable(OfAnnouncement, tag="wb"):
-    """All copies as a table."""
+    """Download the delivery status of every recipient as a spreadsheet."""
 
 
 class TakeLetter(OfAnnouncement, tag="wl"):
-    """The words, to be sent by mail."""
+    """Get the announcement as plain text to email by hand."""
 
 
 class OpenCopy(OfAnnouncement, tag="wo"):
-    """Show it again to somebody whom it was for."""
+    """Send the announcement again to the recipient who pressed the button."""
 
 
 class AcknowledgeHere(OfAnnouncement, tag="wc"):
-    """Say "I have read it" on the desk."""
+    """Confirm having read the announcement, from the task list."""
 
 
 class ShowAgain(OfAnnouncement, tag="wd"):
-    """Send it again from the desk."""
+    """Request the announcement again, from the task list."""
 
 
 class AskToAcknowledge(OfAnnouncement, tag="wa"):
-    """Put the button under it, or take it away; `wanted` is 1 or 0."""
+    """Add the "I have read it" button to a draft (1) or remove it (0)."""
 
     wanted: int
 
 
 class OpenSilent(OfAnnouncement, tag="ws"):
-    """Who has not acknowledged, in messages of earlier versions."""
+    """Found only in old messages; now shows the non-responders."""
 
     page: int
 
 
 class Remind(OfAnnouncement, tag="wr"):
-    """Remind them, in messages of earlier versions."""
+    """Found only in old messages; now shows the non-responders."""
 
 
 class Link(Callback, tag="cl"):
-    """Let announcements go to a chat."""
+    """Allow announcements to be posted in a group or channel."""
 
     chat_id: int
 
 
 class Decline(Callback, tag="cd"):
-    """Let no announcements go there, or no more of them."""
+    """Reject an offered chat or unlink a linked one."""
 
     chat_id: int
 
 
 class OpenChat(Callback, tag="co"):
-    """How a chat stands."""
+    """Show the status of a group or channel."""
 
     chat_id: int
 
 
 class OpenChats(Callback, tag="cs"):
-    """The chats that take announcements."""
+    """List the linked chats and those awaiting a decision."""
 
 
 class OpenPosts(OfAnnouncement, tag="cp"):
-    """In which of them an announcement is posted."""
+    """Show the chats in which the announcement is or will be posted."""
 
 
 class ChooseChats(OfAnnouncement, tag="cc"):
-    """Post it there as well."""
+    """Add a chat to those in which the announcement will be posted."""
 
     chat_id: int
 
 
 class LeaveOut(OfAnnouncement, tag="cx"):
-    """Do not post it there."""
+    """Remove a chat from those in which the announcement will be posted."""
 
     chat_id: int
 
 
 class AskText(OfAnnouncement, tag="ct"):
-    """Ask for the new text of an announcement that is out."""
+    """Open the form for the corrected text of a sent announcement."""
 
 
 class AskToMake(Callback, tag="cq"):
-    """Ask before the new text takes the place of the old one."""
+    """Ask for confirmation before applying a correction."""
 
     correction_id: int
 
 
 class Make(Callback, tag="cm"):
-    """Let the new text take the place of the old one."""
+    """Replace the announcement's text for all recipients."""
 
     correction_id: int
 
 
 class AskToWithdraw(OfAnnouncement, tag="nq"):
-    """Ask before it is taken back."""
+    """Ask for confirmation before withdrawing a sent announcement."""
 
 
 class Withdraw(OfAnnouncement, tag="nx"):
-    """Take it back."""
+    """Withdraw a sent announcement after confirmation."""
 
 
 class OpenNotifications(Callback, tag="io"):
-    """When announcements come, and about what."""
+    """Show the user's quiet hours setting and muted topics."""
 
 
 class OpenBelow(Callback, tag="ib"):
-    """The same, from under an announcement, which stays as it is."""
+    """Show the preferences in a new message, leaving the announcement intact."""
 
 
 class KeepQuiet(Callback, tag="iq"):
-    """Let normal announcements wait for the end of quiet hours, or not; `wanted` is 1 or 0."""
+    """Hold normal announcements during quiet hours (1) or deliver them any time (0)."""
 
     wanted: int
 
 
 class Mute(Callback, tag="im"):
-    """Mute a topic or let it come again; `wanted` is 1 or 0."""
+    """Mute (1) or unmute (0) a topic."""
 
     topic: Topic
     wanted: int

@@ -14,127 +14,128 @@ class OpenBallots(Callback, tag="bl"):
 
 
 class OfBallot(Callback):
-    """Whatever is pressed about one ballot."""
+    """Base class of the callbacks that refer to one ballot."""
 
     ballot_id: int
 
 
 class BackToBallots(OfBallot, tag="bb"):
-    """The page of the list on which a ballot stands."""
+    """Show the page of the ballot list that contains this ballot."""
 
 
 class Prepare(Callback, tag="kn"):
-    """An organiser begins a new ballot."""
+    """Open the form for a new ballot."""
 
 
 class OpenPrepared(OfBallot, tag="kp"):
-    """A ballot that is being prepared, for organisers."""
+    """Show a ballot to an organiser, even if it is not published yet."""
 
 
 class AskToCloseBallot(OfBallot, tag="kc"):
-    """Ask before an organiser closes it by hand."""
+    """Ask for confirmation before closing a ballot manually."""
 
 
 class AskToTakeBack(OfBallot, tag="ky"):
-    """Ask before an opened ballot in which nobody has voted is prepared again."""
+    """Ask for confirmation before withdrawing an open ballot that has no votes."""
 
 
 class OpenHands(OfBallot, tag="kh"):
-    """Enter the hands that were raised in the hall."""
+    """Show the screen for entering votes that were cast outside the bot."""
 
 
 class AskToExtend(OfBallot, tag="ks"):
-    """Ask until when a ballot that lacks a quorum is extended."""
+    """Offer later closing dates for a ballot that lacks a quorum."""
 
 
 class CallOff(OfBallot, tag="ku"):
-    """An organiser cancels the opening."""
+    """Unpublish a ballot that has not opened yet."""
 
 
 class OpenBallot(OfBallot, tag="bo"):
-    """Its card, or its result."""
+    """Show the ballot's card, or its result once it is counted."""
 
 
 class OpenRules(OfBallot, tag="bd"):
-    """What counts as adopted, and who may vote."""
+    """Show the quorum, the required majority and who may vote."""
 
 
 class CheckRoll(OfBallot, tag="bc"):
-    """Whether question, rules and roll are still those of the opening."""
+    """Check that the question, terms and roll have not changed since the opening."""
 
 
 class OpenSeat(OfBallot, tag="bs"):
-    """Its card, to vote for this organisation."""
+    """Show the ballot's card with the voting buttons for one organisation."""
 
     organisation_id: int
 
 
 class Choose(OfBallot, tag="bq"):
-    """Ask to confirm a choice."""
+    """Ask the voter to confirm a choice."""
 
     organisation_id: int
     choice: Annotated[str, 16]
 
 
 class Cast(OfBallot, tag="bv"):
-    """Vote; `seen` is the organisation's vote that stood when the choice was shown, 0 for none."""
+    """Cast or change an organisation's vote."""
 
     organisation_id: int
     seen: int
+    """The organisation's current vote when the button was shown; 0 if it had none."""
     choice: Annotated[str, 16]
 
 
 class TakeLetter(OfBallot, tag="zb"):
-    """Its notice as plain text, or its result."""
+    """Download the ballot's notice or result as plain text."""
 
 
 class CallBallot(OfBallot, tag="ko"):
-    """Let it open, now or at its time."""
+    """Publish a ballot held without a meeting; it opens now or at its opening time."""
 
 
 class PutToVote(OfBallot, tag="kv"):
-    """Put it to the vote at this meeting; one that waits elsewhere by now does not open."""
+    """Open a ballot at this meeting; refused if it no longer belongs to the meeting."""
 
     meeting_id: int
 
 
 class PutWithoutQuorum(OfBallot, tag="ka"):
-    """Put it to the vote at this meeting though too few have registered."""
+    """Open a ballot at this meeting although too few organisations have checked in."""
 
     meeting_id: int
 
 
 class ChangePrepared(OfBallot, tag="ke"):
-    """Answer the questions about it again."""
+    """Reopen the form of an unpublished ballot."""
 
 
 class AskToDiscard(OfBallot, tag="kq"):
-    """Ask before a prepared ballot is thrown away."""
+    """Ask for confirmation before discarding an unpublished ballot."""
 
 
 class Discard(OfBallot, tag="kd"):
-    """Throw a prepared ballot away."""
+    """Discard an unpublished ballot."""
 
 
 class Move(OfMeeting, tag="kf"):
-    """Put a question for which no ballot was prepared."""
+    """Choose the agenda item for a motion raised during the meeting."""
 
 
 class MoveAt(OfMeeting, tag="kg"):
-    """Put it at this item."""
+    """Ask for the text of a motion under the agenda item with this number."""
 
     item: int
 
 
 class PickHands(OfBallot, tag="kj"):
-    """The organisations, to press those that raised their hand for this choice."""
+    """List the organisations present, to mark those that raised a hand for this choice."""
 
     page: int
     choice: Annotated[str, 16]
 
 
 class EnterHand(OfBallot, tag="kl"):
-    """Enter the raised hand of one organisation."""
+    """Enter one organisation's vote from a show of hands."""
 
     page: int
     organisation_id: int
@@ -149,21 +150,21 @@ class EnterRest(OfBallot, tag="kka"):
 
 
 class PickVoter(OfBallot, tag="ki"):
-    """The organisations, to choose the one that voted on paper or by telephone."""
+    """Choose the organisation that voted on paper or by telephone."""
 
     page: int
     ground: Ground
 
 
 class PickVote(OfBallot, tag="km"):
-    """What this organisation has voted."""
+    """Ask how the organisation voted on paper or by telephone."""
 
     organisation_id: int
     ground: Ground
 
 
 class EnterVote(OfBallot, tag="kr"):
-    """Enter its vote."""
+    """Enter a vote received on paper or by telephone."""
 
     organisation_id: int
     ground: Ground
@@ -171,31 +172,31 @@ class EnterVote(OfBallot, tag="kr"):
 
 
 class Extend(OfBallot, tag="kt"):
-    """Let it close so many working days later."""
+    """Postpone the closing by `days` working days."""
 
     days: int
 
 
 class Repeat(OfBallot, tag="kw"):
-    """Prepare a ballot that decided nothing once more, with everything kept."""
+    """Create an unpublished copy of a ballot that ended without a decision."""
 
 
 class CloseBallot(OfBallot, tag="kx"):
-    """Close an open ballot by hand."""
+    """Close an open ballot manually."""
 
 
 class TakeBack(OfBallot, tag="kz"):
-    """Let an open ballot in which nobody has voted be prepared again."""
+    """Unpublish an open ballot that has no votes."""
 
 
 class Object(OfBallot, tag="bh"):
-    """Have the opinion of an organisation recorded that voted against."""
+    """Ask for the dissenting opinion of an organisation that voted against."""
 
     organisation_id: int
 
 
 class ChooseObjector(OfBallot, tag="xf"):
-    """An organiser writes down the opinion of an organisation: of which?"""
+    """Choose the organisation whose dissenting opinion an organiser is entering."""
 
     page: int
 
@@ -209,35 +210,35 @@ class OpenVotes(OfBallot, tag="bn"):
 
 
 class OpenDecision(OfBallot, tag="ma"):
-    """What organisers can do about a decision of the register."""
+    """Show the ballot's decision with the organiser's actions."""
 
 
 class Entrust(OfBallot, tag="mc"):
-    """Say who does what by a decision."""
+    """Assign action items that follow from the ballot's decision."""
 
 
 class Word(OfBallot, tag="mb"):
-    """Write down a decision in other words."""
+    """Ask for a new wording of the ballot's decision."""
 
 
 class OpenGuide(Callback, tag="lg"):
-    """The guide."""
+    """Show the guide to legal forms."""
 
 
 class OpenForm(Callback, tag="lf"):
-    """One page; `place` counts the forms from 0."""
+    """Show the legal form at this index of `Guide.forms`."""
 
     place: int
 
 
 class OpenGuideFor(Callback, tag="lb"):
-    """The guide, on the way to a vote: every page leads back to the ballot."""
+    """Show the guide to legal forms with a button back to the ballot."""
 
     ballot_id: int
 
 
 class OpenFormFor(Callback, tag="lp"):
-    """One page, on the way to a vote."""
+    """Show one legal form with a button back to the ballot."""
 
     ballot_id: int
     place: int

@@ -1,4 +1,4 @@
-"""The one folder that holds everything: closed to others, on a local disk with enough room."""
+"""The data folder: its lock, permissions, disk checks and generated secrets."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ MOUNTS = Path("/proc/mounts")
 
 
 class Taken(FatalError):
-    """Another process works in the folder: `holder` is its number."""
+    """Another process holds the data folder's lock; `pid` is its id or "unknown"."""
 
     def __init__(self, folder: Path, holder: str) -> None:
         super().__init__(
@@ -29,11 +29,12 @@ class Taken(FatalError):
 
 @contextmanager
 def opened(folder: Path) -> Iterator[None]:
-    """Hold the folder for this process alone, making it where it is missing.
+    """Lock the data folder for the duration of the block, creating it if needed.
 
-    Raises Taken when another process holds it. Raises Halt when we may not write there, or when it
-    lies on a network disk: the locks of SQLite do not work there, and two writers would destroy the
-    data.
+    Raises:
+        DataDirLockedError: If another process holds the lock.
+        FatalError: If the folder is not writable, or is on a network file system, where SQLite's
+            locking is unreliable.
     """
     make_private(folder)
     if disk_kind(folder) in NETWORK_DISKS:
@@ -49,21 +50,22 @@ def opened(folder: Path) -> Iterator[None]:
 
 
 def make_private(folder: Path) -> None:
-    """Make the folder if it is missing, and close it to others."""
+    """Create the folder if needed and try to set mode 700; raise FatalError if not created."""
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as error:
         raise FatalError(f"{folder} cannot be made ({error.strerror}): {elsewhere()}") from None
-    with suppress(OSError):  # not ours, or a disk without modes: writing decides
+    with suppress(OSError):  # another owner, or no permission bits: it may still be writable
         folder.chmod(0o700)
 
 
 def elsewhere() -> str:
+    """Return the advice to set another DATA_DIR, for the end of an error message."""
     return "name another folder, for example DATA_DIR=~/veche-data make run"
 
 
 def disk_kind(folder: Path, *, mounts: Path = MOUNTS) -> str:
-    """Name the file system as Linux lists it; nothing when the list cannot be read."""
+    """Return the type of the folder's file system, such as "ext4", or "" if unknown."""
     try:
         lines = mounts.read_text(encoding="utf-8", errors="replace").splitlines()
     except OSError:
@@ -75,12 +77,12 @@ def disk_kind(folder: Path, *, mounts: Path = MOUNTS) -> str:
 
 
 def has_room(folder: Path) -> bool:
-    """Tell whether at least 200 MB are free."""
+    """Return whether at least 200 MB are free on the folder's disk."""
     return shutil.disk_usage(folder).free >= ROOM_NEEDED
 
 
 def kept_secret(path: Path, *, make: Callable[[], str]) -> str:
-    """Read a secret from a file that only we can read; the first time `make` it."""
+    """Return the secret in the file; if it is missing, generate it and save it with mode 600."""
     with suppress(FileNotFoundError):
         return path.read_text(encoding="ascii").strip()
     secret = make()
@@ -92,7 +94,7 @@ def kept_secret(path: Path, *, make: Callable[[], str]) -> str:
 
 
 def clear(folder: Path) -> None:
-    """Remove everything but the lock that we hold."""
+    """Delete everything in the folder except the lock file."""
     for path in folder.iterdir():
         if path.is_dir() and not path.is_symlink():
             shutil.rmtree(path)

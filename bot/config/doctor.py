@@ -1,4 +1,4 @@
-"""The doctor: examines settings, folder and disk, and says what is wrong."""
+"""Diagnostics of the settings, SQLite version, data folder and disk."""
 
 from __future__ import annotations
 
@@ -12,15 +12,17 @@ from bot.config.settings import Settings
 
 @dataclass(frozen=True)
 class Finding:
-    """One thing that was looked at."""
+    """The result of one diagnostic check. Field names appear in `--json` output."""
 
     name: str
     words: str
+    """The English message for the operator."""
     is_well: bool = True
+    """False if the check failed."""
 
 
 def examine_place(settings: Settings) -> list[Finding]:
-    """Examine without changing anything, so that it may run beside the bot."""
+    """Check the settings, SQLite version, data folder and disk, without changing anything."""
     findings = [Finding("settings", _mode(settings)), _sqlite(), _folder(settings)]
     if settings.data_dir.exists():
         findings += [_disk(settings), _room(settings)]
@@ -36,7 +38,6 @@ def _mode(settings: Settings) -> str:
 
 
 def _sqlite() -> Finding:
-    """Name the version, and a rare fault that most versions in use have."""
     if is_mended(sqlite3.sqlite_version_info[:3]):
         return Finding("sqlite", sqlite3.sqlite_version)
     return Finding(
@@ -47,7 +48,7 @@ def _sqlite() -> Finding:
 
 
 def is_mended(version: tuple[int, int, int]) -> bool:
-    """Tell whether a version of SQLite resets its log safely."""
+    """Return whether this SQLite version fixes the corruption by concurrent WAL writers."""
     first_mended = {(3, 44): 6, (3, 50): 7}.get((version[0], version[1]))
     return version >= (3, 51, 3) or (first_mended is not None and version[2] >= first_mended)
 

@@ -1,4 +1,4 @@
-"""The `.env` file: its names and permissions, and secrets that stand in files of their own."""
+"""Validation of the `.env` file, and loading of secrets from `<NAME>_FILE` paths."""
 
 from __future__ import annotations
 
@@ -13,16 +13,18 @@ from bot.config.errors import SettingsError
 
 READABLE_BY_OTHERS = 0o077
 READABLE_BY_EVERYBODY = 0o007
-"""For a file that holds one secret: systemd and others let the bot in by a group."""
+"""A secret file may be group-readable: systemd and others grant access that way."""
 
 SENTENCES = frozenset({"CLUSTER_NAME", "OPERATOR_NAME", "OPERATOR_ADDRESS"})
-"""What people read, so that a # may be meant."""
+"""Settings in which a # may be part of the value."""
 
 
 def check_env_file(path: Path, *, names: Collection[str]) -> None:
-    """Raise SettingsError for an unknown name, a line that is no setting, or an exposed token.
+    """Validate the names, syntax and permissions of a `.env` file, if it exists.
 
-    `names` are the allowed ones, as they are written in the file.
+    Raises:
+        SettingsError: For an unknown name, a malformed line, free text cut off by an unquoted #, or
+            a bot token in a file that other users can access.
     """
     if not path.is_file():
         return
@@ -47,7 +49,7 @@ def _parse(path: Path) -> list[Binding]:
 
 
 def _check_name(binding: Binding, *, path: Path, names: Collection[str]) -> None:
-    """Repeat a name only when it can be one: a token may stand alone on a line."""
+    """Quote the name only if it resembles a setting: the line might be a bare token."""
     name = binding.key or ""
     where = f"{path.name}, line {_line_of(binding)}"
     if binding.error or binding.value is None or not re.fullmatch(r"[A-Za-z_][A-Za-z0-9_]*", name):
@@ -61,7 +63,7 @@ def _check_name(binding: Binding, *, path: Path, names: Collection[str]) -> None
 
 
 def _check_is_whole(binding: Binding, *, path: Path) -> None:
-    """Refuse a sentence that would end at its #: nobody would notice half an address."""
+    """Reject unquoted free text that a # would silently cut off."""
     written = binding.original.string.partition("=")[2].strip()
     if binding.key in SENTENCES and written[:1] not in {'"', "'"} and re.search(r"\S\s+#", written):
         raise SettingsError(
@@ -71,7 +73,7 @@ def _check_is_whole(binding: Binding, *, path: Path) -> None:
 
 
 def _line_of(binding: Binding) -> int:
-    """Return the line number; to the parser, empty lines belong to the setting that follows."""
+    """Return the setting's own line; the parser includes the blank lines before it."""
     text = binding.original.string
     before = text[: len(text) - len(text.lstrip())]
     return binding.original.line + before.count("\n")
@@ -82,9 +84,13 @@ def with_secret_files(
     *,
     secrets: Collection[str],
 ) -> dict[str, str | None]:
-    """Add the secrets from the files that `<name>_file` names; names are in lower case here.
+    """Return a copy of `variables` with each secret read from its `<name>_file`, if set.
 
-    Raises SettingsError without the path: people write the secret itself there.
+    Names are in lower case.
+
+    Raises:
+        SettingsError: If a file is unreadable, empty or world-accessible, or the secret is also set
+            directly. The message omits the path, which may be the secret pasted by mistake.
     """
     values = dict(given)
     for name in secrets:

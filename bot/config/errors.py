@@ -1,15 +1,15 @@
-"""The errors that end the program with a sentence for the person at the console."""
+"""Errors that end the program with a message for the operator."""
 
 from __future__ import annotations
 
 
 class FatalError(Exception):
-    """What stops us, in one sentence, with the next command to type where there is one."""
+    """Ends the program. The message states the problem and, if possible, the remedy."""
 
     exit_code = 1
 
 
 class SettingsError(FatalError):
-    """A setting is wrong: its name, what is wrong, what is allowed; never the value."""
+    """An invalid setting. The message says what is allowed and never includes the value."""
 
     exit_code = 2

@@ -1,4 +1,4 @@
-"""The log: every secret is taken out of a line before it is written."""
+"""Logging set-up, with secrets redacted from every line."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ from bot.config.settings import Settings
 
 HIDDEN = "«hidden»"
 TOKEN_SHAPED = re.compile(r"(?<!\d)\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
-SHORTEST_SECRET = 6  # a shorter one would take ordinary words out of the log with it
+SHORTEST_SECRET = 6  # shorter secrets would match ordinary words
 TALKATIVE = frozenset(
     {"aiohttp", "aiosqlite", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"},
 )
 SILENT = "telegram.request"
-"""It prints the body of each unexpected answer; failures.py says in a line what it means."""
+"""It logs the body of every unexpected response; the bot logs a summary instead."""
 
 
 class Redaction:
-    """Takes tokens and known secrets out of a text."""
+    """Replaces known secrets, and anything that looks like a bot token, in a text."""
 
     def __init__(self, secrets: Iterable[str] = ()) -> None:
         self._secrets: list[str] = []
@@ -35,7 +35,7 @@ class Redaction:
             self.hide(secret)
 
     def hide(self, secret: str) -> None:
-        """Learn one more secret, such as one that was made after the log was opened."""
+        """Redact this secret and its URL-encoded form from now on, unless it is very short."""
         if len(secret) >= SHORTEST_SECRET:
             self._secrets += dict.fromkeys([secret, quote(secret, safe="")])
 
@@ -46,7 +46,7 @@ class Redaction:
 
 
 class Quiet(logging.Filter):
-    """Lets libraries that print addresses, and so tokens, write only warnings, at any LOG_LEVEL."""
+    """Drops records below WARNING from libraries that log URLs, which may contain tokens."""
 
     def filter(self, record: logging.LogRecord) -> bool:
         if record.name.startswith(SILENT):
@@ -55,7 +55,7 @@ class Quiet(logging.Filter):
 
 
 class Redacting(structlog.stdlib.ProcessorFormatter):
-    """Takes secrets out of the finished line."""
+    """Redacts secrets from the fully formatted line."""
 
     def __init__(self, redaction: Redaction, processors: list[Processor]) -> None:
         super().__init__(processors=processors, foreign_pre_chain=_facts())
@@ -66,9 +66,9 @@ class Redacting(structlog.stdlib.ProcessorFormatter):
 
 
 def open_log(settings: Settings, *, stream: TextIO = sys.stderr) -> Redaction:
-    """Send log, warnings and uncaught exceptions to one stream without secrets.
+    """Send logs, warnings and uncaught exceptions to `stream`, with secrets redacted.
 
-    Returns the redaction, which can learn secrets that are made later.
+    Returns the redactor, to which secrets generated later can be added.
     """
     redaction = Redaction(secrets_of(settings))
     writer = logging.StreamHandler(stream)
@@ -93,7 +93,7 @@ def open_log(settings: Settings, *, stream: TextIO = sys.stderr) -> Redaction:
 
 
 def secrets_of(settings: Settings) -> list[str]:
-    """Return what no line may show; a password in a URL is known as it is written and as it is."""
+    """Return the token, webhook secret and URL passwords (raw and decoded); "" where unset."""
     urls = (settings.proxy_url, settings.mail_url, settings.mailbox_url)
     written = [urlsplit(url.get_secret_value()).password or "" for url in urls]
     token = settings.bot_token.get_secret_value()
@@ -106,7 +106,7 @@ def log_uncaught(
     error: BaseException,
     trace: TracebackType | None,
 ) -> None:
-    """Log an uncaught exception; Python would print it with its secrets."""
+    """Log an uncaught exception, except Ctrl-C. The default hook would not redact secrets."""
     if issubclass(kind, KeyboardInterrupt):
         return
     logging.getLogger("veche").critical("ended by an error", exc_info=(kind, error, trace))
@@ -134,7 +134,7 @@ def _facts() -> list[Processor]:
 
 
 def _form(settings: Settings, *, colours: bool) -> list[Processor]:
-    """Tracebacks are plain: a pretty one prints variables and breaks a secret over two lines."""
+    """Use plain tracebacks: rich ones print locals and may wrap a secret across lines."""
     first = structlog.stdlib.ProcessorFormatter.remove_processors_meta
     if settings.log_format == "json":
         last = structlog.processors.JSONRenderer(ensure_ascii=False, default=str)

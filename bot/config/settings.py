@@ -1,4 +1,4 @@
-"""Everything that an operator may set, read and checked once at the start."""
+"""The operator's settings, read and validated once at start-up."""
 
 from __future__ import annotations
 
@@ -40,10 +40,10 @@ TOGETHER = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or none of the
 
 
 class Settings(BaseSettings):
-    """`BOT_TOKEN` is `bot_token` here, and so on; a description says what is allowed.
+    """One field per environment variable; descriptions are quoted in error messages.
 
-    An empty value means the default, and the environment goes before `.env`: `BOT_TOKEN= make run`
-    starts without Telegram whatever `.env` holds.
+    An empty value means the default, and the environment overrides `.env`, so `BOT_TOKEN= make run`
+    starts without Telegram whatever `.env` contains.
     """
 
     model_config = SettingsConfigDict(
@@ -137,7 +137,7 @@ class Settings(BaseSettings):
 
     @model_validator(mode="after")
     def _letters_are_whole(self) -> Self:
-        """Letters need all three: the server, a sender, and the pages that they lead to."""
+        """Email needs a server, a sender address and the web pages that its links lead to."""
         given = {
             "MAIL_URL": bool(self.mail_url.get_secret_value()),
             "MAIL_FROM": bool(self.mail_from),
@@ -157,7 +157,7 @@ class Settings(BaseSettings):
         *more: PydanticBaseSettingsSource,
         **sources: PydanticBaseSettingsSource,
     ) -> tuple[PydanticBaseSettingsSource, ...]:
-        """Let a secret come from `<NAME>_FILE`, named in the environment or in `.env`."""
+        """Extend the environment and `.env` sources to read secrets from `<NAME>_FILE`."""
         written = super().settings_customise_sources(settings_cls, *more, **sources)
         for source in written:
             if isinstance(source, EnvSettingsSource):
@@ -166,6 +166,7 @@ class Settings(BaseSettings):
 
     @property
     def database_path(self) -> Path:
+        """The file named by DATABASE_URL, or `veche.db` in the data folder."""
         written = self.database_url.removeprefix("sqlite:///")
         return Path(written) if written else self.data_dir / "veche.db"
 
@@ -175,28 +176,27 @@ class Settings(BaseSettings):
 
     @property
     def is_real(self) -> bool:
-        """Tell whether there is a token, so that we speak to the real Telegram."""
         return bool(self.bot_token.get_secret_value())
 
     @property
     def has_letters(self) -> bool:
-        """Tell whether people may come by pages and letters."""
+        """Whether outgoing email, and with it sign-in by email, is configured."""
         return bool(self.mail_url.get_secret_value())
 
     @property
     def has_mailbox(self) -> bool:
-        """Tell whether what people answer to letters is read."""
+        """Whether an IMAP mailbox is configured for reading replies."""
         return bool(self.mailbox_url.get_secret_value())
 
     @property
     def doors(self) -> tuple[str, ...]:
-        """Return the channels by which people can be written to."""
+        """The enabled channels. Telegram is left out only if there is email and no bot token."""
         letters = (EMAIL,) if self.has_letters else ()
         return letters if letters and not self.is_real else (TELEGRAM, *letters)
 
 
 def read_settings(env_file: Path = Path(".env")) -> Settings:
-    """Read the environment and `.env`. Raises SettingsError, one line for each wrong value."""
+    """Read the environment and `.env`; raise SettingsError with a line per invalid value."""
     check_env_file(env_file, names=known_names())
     try:
         return Settings(_env_file=env_file)
@@ -205,7 +205,10 @@ def read_settings(env_file: Path = Path(".env")) -> Settings:
 
 
 def check_may_play(settings: Settings) -> None:
-    """Refuse to play where a cluster was meant: one without a door, or with a lost token."""
+    """Raise SettingsError if PUBLIC_URL or an existing database suggests a real deployment.
+
+    Called when no channel is configured, so that a lost token does not silently start the demo.
+    """
     if settings.public_url:
         raise SettingsError(
             "MAIL_URL: it is empty, and so is BOT_TOKEN: nobody could log in to the pages; "
@@ -219,9 +222,10 @@ def check_may_play(settings: Settings) -> None:
 
 
 def sandboxed(settings: Settings, *, port: int | None = None) -> Settings:
-    """Return settings that cannot touch real data: another folder, no token, webhook or proxy.
+    """Return a copy isolated from real data: its own folder, no Telegram, proxy or email.
 
-    Raises SettingsError when HTTP_HOST would show the page, which has no login, to others.
+    Raises:
+        SettingsError: If HTTP_HOST is not a loopback address, since the sandbox has no sign-in.
     """
     if not validators.is_loopback(settings.http_host):
         raise SettingsError(
@@ -241,12 +245,12 @@ def sandboxed(settings: Settings, *, port: int | None = None) -> Settings:
 
 
 def secret_names() -> list[str]:
-    """Return the fields that are secrets: each may come from a file of its own."""
+    """Return the lower-case names of the settings that hold secrets."""
     return [name for name, field in Settings.model_fields.items() if field.annotation is SecretStr]
 
 
 def known_names() -> list[str]:
-    """Return every name that `.env` may hold, as it is written there."""
+    """Return the upper-case names allowed in `.env`, including `<SECRET>_FILE` variants."""
     names = [*Settings.model_fields, *(f"{name}_file" for name in secret_names())]
     return [name.upper() for name in names]
 

@@ -1,6 +1,6 @@
-"""Types of settings: each cleans a value as an operator wrote it, or refuses it.
+"""Pydantic types that validate and normalise settings.
 
-A refusal says what is wrong and never repeats the value, which may be a secret.
+Error messages never include the value, which may be a secret.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ TELEGRAM_CALLS_PORTS = frozenset({None, 443, 80, 88, 8443})
 
 
 def _secret_like(pattern: str, wrong: str) -> AfterValidator:
-    """Refuse a secret of another shape; an empty one stands for none."""
+    """Accept a secret that matches the pattern or is empty."""
 
     def check(value: SecretStr) -> SecretStr:
         if not re.fullmatch(f"({pattern})?", value.get_secret_value()):
@@ -35,7 +35,7 @@ def _secret_like(pattern: str, wrong: str) -> AfterValidator:
 
 
 def read_person(written: str) -> Address:
-    """Return by which address a person comes: the number of a Telegram account, or their e-mail."""
+    """Parse a Telegram user id or an email address (lower-cased); else raise ValueError."""
     if re.fullmatch(r"[1-9][0-9]{0,15}", written):
         return Address(TELEGRAM, written)
     try:
@@ -46,7 +46,7 @@ def read_person(written: str) -> Address:
 
 
 def _people(value: str | tuple[Address, ...]) -> tuple[Address, ...]:
-    """Split `1, a@example.org` into addresses; one that is written twice counts once."""
+    """Parse a list such as `1, a@example.org`, dropping duplicates."""
     if not isinstance(value, str):
         return value
     written = [part for part in re.split(r"[,;\s]+", value) if part]
@@ -56,12 +56,12 @@ def _people(value: str | tuple[Address, ...]) -> tuple[Address, ...]:
 def _time_zone(value: str | ZoneInfo) -> ZoneInfo:
     try:
         return ZoneInfo(str(value))
-    except (ZoneInfoNotFoundError, ValueError, OSError):  # a folder of zones is an OSError
+    except (ZoneInfoNotFoundError, ValueError, OSError):  # OSError: a directory name
         raise ValueError("there is no such time zone") from None
 
 
 def _api_address(value: str) -> str:
-    """Cut the slash at the end: methods are appended as `/bot<token>/…`."""
+    """Also strip the trailing slash, because `/bot<token>/…` is appended."""
     parts = _address(value)
     if parts.scheme not in {"http", "https"} or not parts.hostname or parts.query:
         raise ValueError("this is not the address of a Bot API server")
@@ -85,7 +85,7 @@ def _database_address(value: str) -> str:
 
 
 def _webhook_address(value: str) -> str:
-    """Accept an address that Telegram can call, or http on this computer for a local server."""
+    """Accept a URL that Telegram can call, or loopback HTTP for a local Bot API server."""
     if not value:
         return value
     parts = _address(value)
@@ -99,7 +99,7 @@ def _webhook_address(value: str) -> str:
 
 
 def _public_address(value: str) -> str:
-    """Accept https, or http on this computer; the pages stand at the root of their host."""
+    """Accept HTTPS or loopback HTTP, without a path."""
     if not value:
         return value
     parts = _address(value)
@@ -148,10 +148,10 @@ def is_loopback(host: str) -> bool:
 
 
 def _address(value: str) -> SplitResult:
-    """Split an address; the library's own refusal would repeat the value."""
+    """Split a URL, replacing urllib's error, which would include the value."""
     try:
         parts = urlsplit(value)
-        parts.port  # noqa: B018 - reading the port is what checks it
+        parts.port  # noqa: B018 - reading the port validates it
     except ValueError:
         raise ValueError("this is not an address") from None
     return parts

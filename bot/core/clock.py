@@ -1,4 +1,4 @@
-"""The one clock: real time, or a file that a test writes."""
+"""The source of the current time: the system clock, or a file controlled by a test."""
 
 from __future__ import annotations
 
@@ -14,19 +14,22 @@ if TYPE_CHECKING:
 
 
 def clock(test_file: Path | None) -> Callable[[], datetime]:
-    """Return a function that tells the time in UTC; a test file is read at each call."""
+    """Return a function that gives the current time as an aware UTC datetime.
+
+    With `test_file`, each call reads an ISO 8601 time from that file instead of the system clock,
+    and raises SettingsError if no valid time has been read from it yet.
+    """
     return (lambda: datetime.now(UTC)) if test_file is None else _Written(test_file).now
 
 
 class _Written:
-    """The time in a file; while the file is being written, its last time counts."""
+    """Reads the time from a file, and uses the last valid value while it is rewritten."""
 
     def __init__(self, file: Path) -> None:
         self._file = file
         self._last: datetime | None = None
 
     def now(self) -> datetime:
-        """Raise SettingsError as long as the file has never held a time."""
         with suppress(OSError, ValueError):
             self._last = _instant(self._file.read_text(encoding="utf-8").strip())
         if self._last is None:

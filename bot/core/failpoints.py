@@ -1,4 +1,4 @@
-"""Named points where a test may end the process at once, to prove that nothing is lost there."""
+"""Named points at which crash-recovery tests can kill the process."""
 
 from __future__ import annotations
 
@@ -12,20 +12,21 @@ FAIL_POINTS = {
     "attempt-recorded": "the outbox has recorded an attempt and has not yet sent the message",
     "sent-not-recorded": "a message is sent and the outbox has not yet recorded it",
 }
+"""The valid names, each with a description of the state at that point."""
 KILLED = 137
 
 
 class FailPoints:
-    """Ends the process where it was told to; without a name it does nothing."""
+    """Kills the process when execution reaches the armed fail point."""
 
     def __init__(self, named: str = "") -> None:
-        """Arm one point; raise ValueError for an unknown name."""
+        """Arm one fail point, or none for "". Raises ValueError for an unknown name."""
         if named and named not in FAIL_POINTS:
             message = f"no such fail point, choose one of: {', '.join(FAIL_POINTS)}"
             raise ValueError(message)
         self._named = named
 
     def reach(self, name: str) -> None:
-        """End the process here, as kill -9 does, when this point is armed."""
+        """Exit without any cleanup, as after `kill -9`, if this fail point is armed."""
         if name == self._named:
             os._exit(KILLED)

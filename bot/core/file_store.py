@@ -1,4 +1,4 @@
-"""The bot's own copies of files: whatever door brought them, each can show them."""
+"""Local storage of file contents, their download from Telegram, and file type checks."""
 
 from __future__ import annotations
 
@@ -33,15 +33,15 @@ if TYPE_CHECKING:
 FOLDER = "files"
 AT_ONCE = 4
 LARGEST = 20 * 1024 * 1024
-"""What Telegram gives back, and what a page takes."""
+"""Telegram's download limit for bots, also applied to web uploads and email attachments."""
 
 OURS = "kept-"
-"""How a reference goes on that no messenger gave."""
+"""Starts the id in a file reference ("document:<id>") that Telegram did not issue."""
 
 log = structlog.get_logger("veche.files")
 
 BEGINNING = 1024
-"""How much of a file tells what it is."""
+"""How many leading bytes `content_matches_extension` needs."""
 
 _ZIP, _OLE = (b"PK\x03\x04", b"PK\x05\x06"), (b"\xd0\xcf\x11\xe0", b"{\\rtf")
 _PROGRAMS = (b"MZ", b"\x7fELF", b"#!", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe")
@@ -55,7 +55,10 @@ class Content:
 
 
 class FileStore:
-    """Bytes in a folder, each file under its SHA-256, so that the same one stands there once."""
+    """Stores file contents in a folder under their SHA-256, so duplicates share one file.
+
+    Callers identify a file by its reference, "document:<id>" or "photo:<id>", on every channel.
+    """
 
     def __init__(
         self,
@@ -65,9 +68,9 @@ class FileStore:
         *,
         now: Callable[[], datetime],
     ) -> None:
-        """Keep files in a folder, which is made with the first.
+        """Use `folder`, which is created on the first write.
 
-        `fetch` returns the bytes of what a messenger holds, or raises NotDelivered.
+        `download` takes a reference and returns the bytes from Telegram, or raises DeliveryError.
         """
         self._fetch = fetch
         self._folder = folder
@@ -77,19 +80,29 @@ class FileStore:
     async def put(
         self, name: str, content: bytes, kind: str = "document", *, owner: int | None = None
     ) -> str:
-        """Keep a file that came by a page and return its reference."""
+        """Save a file that did not come from Telegram and return its new reference.
+
+        Args:
+            name: The file name shown to users.
+            content: The bytes of the file.
+            kind: "document" or "photo".
+            owner_id: The person with whose data the file is erased; None for a shared file.
+        """
         reference = f"{kind}:{OURS}{secrets.token_hex(16)}"
         await self.keep(Sent(reference, name, len(content), self._now(), owner), content)
         return reference
 
     async def keep(self, sent: Sent, content: bytes) -> None:
-        """Write the bytes first: what the database names is there."""
+        """Write the content to disk and then record the file as stored.
+
+        This order ensures that a crash leaves no record without content.
+        """
         number = sha256(content).hexdigest()
         await run_in_thread(self._write, number, content)
         await self._database.transaction(lambda store: store.files.keep(sent, number))
 
     async def read(self, reference: str) -> Content | None:
-        """Return a file, or None when it is not kept, or its bytes are not what they were."""
+        """Return the local copy of a file, or None if it is missing or fails its checksum."""
         file = await self._database.read(lambda store: store.files.find(reference, by=""))
         if file is None or not file.sha256:
             return None
@@ -97,7 +110,11 @@ class FileStore:
         return Content(file.name, content) if content is not None else None
 
     async def bring(self, reference: str) -> bytes:
-        """Return the bytes of a file, kept or not; raises NotDelivered when nobody has them."""
+        """Return the bytes of the local copy, or download them without saving them.
+
+        Raises:
+            DeliveryError: If there is no local copy and Telegram cannot supply the file.
+        """
         kept = await self.read(reference)
         if kept is None and OURS in reference:
             raise NotDelivered(Failure(Outcome.PAYLOAD_BAD, detail="the file is not there"))
@@ -123,11 +140,12 @@ class FileStore:
         return None
 
     def list_kept(self) -> list[Path]:
+        """Return the paths of all stored contents, without unfinished writes. Blocks."""
         return [path for path in self._folder.glob("*") if not path.name.startswith(".")]
 
 
 class Fetching(Worker):
-    """Fetches what people sent by a messenger, and deletes bytes that nothing stands on."""
+    """Downloads files that users sent through Telegram and deletes unreferenced contents."""
 
     name = "fetching"
 
@@ -139,7 +157,6 @@ class Fetching(Worker):
         now: Callable[[], datetime],
         has_messenger: bool = True,
     ) -> None:
-        """Put everything on a shelf; without a messenger there is nothing to fetch."""
         super().__init__()
         self._shelf = file_store
         self._database = database
@@ -148,7 +165,11 @@ class Fetching(Worker):
         self._turns = 0
 
     async def fetch_due(self) -> None:
-        """Fetch what is awaited, a few at once."""
+        """Download and save up to MAX_CONCURRENT_DOWNLOADS pending files concurrently.
+
+        A failed download is retried later. A file that Telegram refuses, for example as too large,
+        is marked as lost and remains available only in Telegram.
+        """
         now = self._now()
         awaited = await self._database.read(lambda s: s.files.list_awaited(now, many=AT_ONCE))
         await asyncio.gather(*map(self._fetched, awaited))
@@ -161,7 +182,6 @@ class Fetching(Worker):
             await self.sweep()
 
     async def _fetched(self, file: File) -> None:
-        """Fetch one; what is too large stays with its messenger alone."""
         try:
             content = await self._shelf.bring(file.reference)
         except NotDelivered as refused:
@@ -178,7 +198,7 @@ class Fetching(Worker):
             store.files.try_later(file, self._now())
 
     async def sweep(self) -> None:
-        """Delete bytes that belong to no file any more."""
+        """Delete the contents on disk that no file record refers to."""
         for path in await run_in_thread(self._shelf.list_kept):
             if not await self._database.read(partial(_is_needed, path.name)):
                 await run_in_thread(path.unlink)
@@ -197,9 +217,13 @@ _BEGINS = {
 
 
 def is_as_named(name: str, begins: bytes) -> bool:
-    """Tell whether the first bytes of a file fit its name; a program fits none."""
+    """Return whether the first bytes of a file are plausible for its extension.
+
+    PDF, office, ZIP, JPEG and PNG files must have their format's signature. Any other file passes
+    unless it is an executable, or is HTML or SVG under another extension.
+    """
     ending = PurePath(name).suffix.lower()
-    if ending == ".pdf":  # some programs write a few bytes before it
+    if ending == ".pdf":  # some generators put a few bytes before the signature
         return b"%PDF" in begins
     if ending in _BEGINS:
         return begins.startswith(_BEGINS[ending])

@@ -1,4 +1,4 @@
-"""The web server, with the pages that tell whether the bot lives, is ready, and what it does."""
+"""The HTTP server and its liveness, readiness and metrics endpoints."""
 
 from __future__ import annotations
 
@@ -25,9 +25,16 @@ SECONDS_FOR_HEADERS = 10.0
 MOST_SILENT = 100
 LAST_PORT = 65535
 Reasons = Callable[[], list[str]]
+"""Returns the reasons why the bot is not ready; an empty list means ready."""
 
 
 def health_routes(*, reasons: Reasons, metrics: CollectorRegistry) -> list[Route]:
+    """Return the routes `/healthz`, `/readyz` and `/metrics` (Prometheus format).
+
+    `/healthz` always answers 200. `/readyz` answers with the JSON list of problems from
+    `readiness_check`: status 200 if it is empty, otherwise 503.
+    """
+
     async def healthz(_: Request) -> Response:
         return PlainTextResponse("ok\n")
 
@@ -42,9 +49,9 @@ def health_routes(*, reasons: Reasons, metrics: CollectorRegistry) -> list[Route
 
 
 class Connection(H11Protocol):
-    """Closes what says nothing, so that silent connections cannot take the place of those that ask.
+    """Drops connections that send no request headers, so they cannot crowd out others.
 
-    Uvicorn waits for the headers of a request without end.
+    Uvicorn itself waits for headers indefinitely.
     """
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
@@ -61,7 +68,7 @@ class Connection(H11Protocol):
         self._looking.cancel()
 
     def is_silent(self) -> bool:
-        """Tell whether the headers of a request are awaited; between requests uvicorn counts."""
+        """Return whether headers are outstanding and Uvicorn's keep-alive timer is off."""
         return self.conn.their_state is h11.IDLE and self.timeout_keep_alive_task is None
 
     def _look_later(self) -> None:
@@ -75,7 +82,7 @@ class Connection(H11Protocol):
 
 
 class Server(uvicorn.Server):
-    """A web server that leaves signals to the process around it."""
+    """A Uvicorn server that runs as a task and leaves signal handling to the application."""
 
     def __init__(self, config: uvicorn.Config) -> None:
         super().__init__(config)
@@ -94,6 +101,7 @@ class Server(uvicorn.Server):
         return int(self.servers[0].sockets[0].getsockname()[1])
 
     async def start(self, listener: socket.socket) -> None:
+        """Serve in a background task and return once ready. Raises FatalError on failure."""
         self._serving = asyncio.create_task(self.serve(sockets=[listener]))
         waiting = asyncio.create_task(self._ready.wait())
         await asyncio.wait([self._serving, waiting], return_when=asyncio.FIRST_COMPLETED)
@@ -102,13 +110,17 @@ class Server(uvicorn.Server):
             raise FatalError("the web server could not start: the log says why")
 
     async def stop(self) -> None:
-        """Take no more calls, and give the open ones a second to end."""
+        """Stop accepting requests and give running ones SHUTDOWN_TIMEOUT_SECONDS to finish."""
         self.should_exit = True
         await self._serving
 
 
 async def serve(app: ASGIApp, host: str, port: int) -> Server:
-    """Return when the first call can be made; raises Halt when the port is taken."""
+    """Serve `app` in the background and return once the server accepts requests.
+
+    Raises:
+        FatalError: If the port cannot be bound or the server fails to start.
+    """
     listener = listen(host, port)
     config = uvicorn.Config(
         app,
@@ -126,7 +138,7 @@ async def serve(app: ASGIApp, host: str, port: int) -> Server:
 
 
 def listen(host: str, port: int) -> socket.socket:
-    """Take the port before anything else starts; raises Halt with the next command to type."""
+    """Return a listening TCP socket, or raise FatalError with advice for the operator."""
     family = socket.AF_INET6 if ":" in host else socket.AF_INET
     listener = socket.socket(family, socket.SOCK_STREAM)
     try:

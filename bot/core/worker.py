@@ -1,4 +1,4 @@
-"""What runs in the background: a turn of work, a rest, and again until the bot stops."""
+"""The base class of background workers."""
 
 from __future__ import annotations
 
@@ -15,21 +15,24 @@ log = structlog.get_logger("veche.loop")
 
 
 class Worker:
-    """Takes turns until it is stopped; a busy database or a bug costs one turn, not the loop."""
+    """A background loop that calls `_run_once` until it is stopped.
+
+    An exception is logged and sets `is_failing` until an iteration succeeds; the loop continues.
+    """
 
     name: str
+    """Identifies the worker in the log."""
 
     def __init__(self) -> None:
-        """Begin with nothing wrong."""
         self._awake = asyncio.Event()
         self.is_stuck = False
 
     def wake(self) -> None:
-        """Take the next turn now: there is something to do, or it is time to stop."""
+        """End the current wait, so that the worker notices new work or a stop request."""
         self._awake.set()
 
     async def run(self, stop: asyncio.Event) -> None:
-        """Take turns until `stop`, at least one in a second of real time."""
+        """Work until `stop` is set, by default once a second and whenever woken."""
         try:
             while not stop.is_set():
                 self._awake.clear()
@@ -51,19 +54,18 @@ class Worker:
             self.is_stuck = False
 
     async def _turn(self) -> None:
-        """Do what there is to do now."""
+        """Do the work that is pending now."""
         raise NotImplementedError
 
     async def _rest(self) -> None:
-        """Wait until there may be more to do."""
         await pause(self._awake, LOOKS_EVERY)
 
     async def _finish(self) -> None:
-        """See to what is under way at the end."""
+        """Finish work in progress after the loop ends. Does nothing by default."""
 
 
 async def pause(until: asyncio.Event, seconds: float) -> None:
-    """Wait for an event, but no longer than so many seconds of real time."""
+    """Return when the event is set or the timeout passes; a timeout does not raise."""
     with suppress(TimeoutError):
         async with asyncio.timeout(seconds):
             await until.wait()

@@ -1,4 +1,4 @@
-"""Button callbacks of the home domain."""
+"""Button callbacks of the menu, inquiries and messages held after a restore."""
 
 from __future__ import annotations
 
@@ -8,118 +8,111 @@ from bot.ui.i18n import Language
 
 
 class OpenMenu(Callback, tag="mm"):
-    """The menu."""
+    """Show the main menu."""
 
 
 class OpenHelp(Callback, tag="mh"):
-    """What the bot does and how to talk to it."""
+    """Show the help and the user's commands."""
 
 
 class OpenLanguages(Callback, tag="ml"):
-    """The choice of language."""
+    """Show the choice of interface language."""
 
 
 class SwitchLanguage(Callback, tag="ms"):
-    """Another language from now on."""
-
     language: Language
 
 
 class OpenDesk(Callback, tag="dd"):
-    """My desk."""
+    """Show "My tasks"."""
 
 
 class OpenRestoration(Callback, tag="yo"):
-    """What waits since a copy was brought back."""
+    """Show the outgoing messages held since a backup was restored."""
 
 
 class SendHeld(Callback, tag="ys"):
-    """Let it go out; `at` is the second at which the copy was brought back."""
-
     at: int
+    """Unix time of the restore, so that an old button cannot act on a later one."""
 
 
 class DropHeld(Callback, tag="yd"):
-    """Let nobody get it."""
-
     at: int
 
 
 class Ask(Callback, tag="qn"):
-    """Write to the organisers about something, or about nothing in particular."""
+    """Open the form for writing to the organisers, optionally about a topic."""
 
     kind: Kind
     subject_id: int
 
 
 class AskAboutAnnouncement(Callback, tag="qa"):
-    """The same, from under announcements that version 0.3.0 has sent."""
+    """The form of `StartInquiry` found under announcements sent by version 0.3.0."""
 
     announcement_id: int
 
 
 class AskFor(Callback, tag="qf"):
-    """A message is for this one of several organisations."""
+    """Choose for which of the user's organisations an inquiry was sent."""
 
     inquiry_id: int
     organisation_id: int
 
 
 class OpenWritten(Callback, tag="ql"):
-    """What I wrote to the organisers, from a page on."""
+    """Show a page of the inquiries that the user has sent."""
 
     page: int
 
 
 class OpenOwn(Callback, tag="qi"):
-    """One message of mine with its answers."""
+    """Show an inquiry and its answers to its author."""
 
     inquiry_id: int
 
 
 class OpenInquiry(Callback, tag="qo"):
-    """A message as it stands, to organisers."""
+    """Show an inquiry to staff."""
 
     inquiry_id: int
 
 
 class AnswerInquiry(Callback, tag="qr"):
-    """Answer it first."""
+    """Open the form for the first answer."""
 
     inquiry_id: int
 
 
 class TakeFiles(Callback, tag="qt"):
-    """The files that came with it."""
-
     inquiry_id: int
 
 
 class Supplement(Callback, tag="qs"):
-    """Add to an answer."""
+    """Open the form for a further answer to an inquiry."""
 
     inquiry_id: int
 
 
 class NoteRead(Callback, tag="qd"):
-    """It needs no answer."""
+    """Close an inquiry without an answer."""
 
     inquiry_id: int
 
 
 class PassOn(Callback, tag="qp"):
-    """What was written to nobody is for the organisers."""
+    """Send a saved free message to the organisers."""
 
     unaddressed_id: int
 
 
 class PassOnLast(Callback, tag="qb"):
-    """Only the last message is for the organisers; what joined up with it is not."""
+    """Send only the last of several merged free messages to the organisers."""
 
     unaddressed_id: int
 
 
 class Announce(Callback, tag="qm"):
-    """What an organiser wrote to nobody is an announcement."""
+    """Turn a saved free message into an announcement."""
 
     unaddressed_id: int

@@ -1,4 +1,8 @@
-"""Button callbacks of the meetings domain."""
+"""Button callbacks of the meetings domain.
+
+Pages are numbered from 0. A field named `item` is the number of an item on the agenda, whereas
+`item_id` is its database id.
+"""
 
 from __future__ import annotations
 
@@ -16,25 +20,25 @@ class OpenMeetings(Callback, tag="tl"):
 
 
 class CallMeeting(Callback, tag="tn"):
-    """An organiser calls a meeting."""
+    """Open the form for a new meeting."""
 
 
 class OfMeeting(Callback):
-    """Whatever is pressed about one meeting."""
+    """Base of callbacks about one meeting. Permissions take roles at it into account."""
 
     meeting_id: int
 
 
 class BackToMeetings(OfMeeting, tag="tb"):
-    """The page of the list on which a meeting stands."""
+    """Show the page of the meeting list that contains this meeting."""
 
 
 class OpenMeeting(OfMeeting, tag="tm"):
-    """Its card, with all the organisations that the person acts for."""
+    """Show the meeting card for all organisations that the user represents."""
 
 
 class OpenFor(OfMeeting, tag="to"):
-    """Its card, with one of several organisations that the person acts for."""
+    """Show the meeting card for one of the user's organisations."""
 
     organisation_id: int
 
@@ -45,160 +49,160 @@ class Reply(OfMeeting, tag="tr"):
 
 
 class OpenAgenda(OfMeeting, tag="ta"):
-    """Its items with their speakers."""
+    """Show the agenda with its speakers and materials."""
 
 
 class AddItems(OfMeeting, tag="sb"):
-    """Add items to the agenda, also while the meeting goes on."""
+    """Open the form for new agenda items, before or during the meeting."""
 
 
 class TakeMaterials(OfMeeting, tag="sm"):
-    """The files for it."""
+    """Send the first page of the meeting's files."""
 
 
 class CallAgain(OfMeeting, tag="sy"):
-    """Call another meeting like this one."""
+    """Open the form for a new meeting, prefilled from this one."""
 
 
 class OpenReplies(OfMeeting, tag="tw"):
-    """Who comes; to organisers, who answered what."""
+    """Show who is coming; those who run the meeting see all RSVPs."""
 
 
 class TakeCalendar(OfMeeting, tag="tc"):
-    """The file for a calendar."""
+    """Send the meeting as an iCalendar file."""
 
 
 class Manage(OfMeeting, tag="tg"):
-    """What an organiser may do about it."""
+    """Show the management screen of the meeting."""
 
 
 class CheckIn(OfMeeting, tag="ui"):
-    """The organisation registers on the day."""
+    """Check in the user's own organisation."""
 
     organisation_id: int
     mode: Mode
 
 
 class OpenMinutes(OfMeeting, tag="up"):
-    """The minutes, once it is closed."""
+    """Show the approved minutes, or a summary of the draft."""
 
 
 class OpenSilent(OfMeeting, tag="ts"):
-    """Those who have not replied, in messages of earlier versions."""
+    """List non-responders. Only messages sent by earlier releases have this button."""
 
     page: int
 
 
 class OpenAnswers(OfMeeting, tag="tq"):
-    """A page of who answered what, or of who comes."""
+    """Show another page of `ShowRsvps`."""
 
     page: int
 
 
 class EditAgenda(OfMeeting, tag="se"):
-    """The agenda, to be changed by an organiser."""
+    """Show the agenda with the buttons for changing it."""
 
 
 class OfItem(OfMeeting):
-    """Whatever is pressed about one item."""
+    """Base of callbacks about one agenda item."""
 
     item_id: int
 
 
 class OpenItem(OfItem, tag="si"):
-    """One item, with what can be done with it."""
+    """Show an agenda item with its editing buttons."""
 
 
 class RewriteItem(OfItem, tag="sw"):
-    """Write it anew."""
+    """Open the form for the item's title, speaker and duration."""
 
 
 class CallCorrection(OfItem, tag="sz"):
-    """Its title has only lost a typing error since the notice."""
+    """Declare that the changed title only fixes a typo in the meeting notice."""
 
 
 class RaiseItem(OfItem, tag="su"):
-    """One place up."""
+    """Swap the item with the previous one."""
 
 
 class LowerItem(OfItem, tag="sd"):
-    """One place down."""
+    """Swap the item with the next one."""
 
 
 class TakeItemOut(OfItem, tag="st"):
-    """It is not discussed."""
+    """Remove the item from the agenda."""
 
 
 class AddItemFiles(OfItem, tag="sf"):
-    """Files for this item."""
+    """Open the form for uploading files for the item."""
 
 
 class TakeMore(OfMeeting, tag="sn"):
-    """The next files."""
+    """Send another page of the meeting's files."""
 
     page: int
 
 
 class KeepMaterials(OfMeeting, tag="sk"):
-    """The files as organisers see them."""
+    """Show staff the list of files and who has downloaded them."""
 
 
 class AddFiles(OfMeeting, tag="sg"):
-    """More files for the whole meeting."""
+    """Open the form for uploading files for the meeting as a whole."""
 
 
 class OfFile(OfMeeting):
-    """Whatever is pressed about one file."""
+    """Base of callbacks about one meeting material."""
 
     file_id: int
 
 
 class OpenFile(OfFile, tag="sv"):
-    """One file, with what can be done with it."""
+    """Show a material with its editing buttons."""
 
 
 class SendAgain(OfFile, tag="ss"):
-    """A new edition of it."""
+    """Open the form for uploading a new version of the material."""
 
 
 class RemoveFile(OfFile, tag="sx"):
-    """Take it away."""
+    """Remove the material from the meeting."""
 
 
 class KeepPage(OfMeeting, tag="sq"):
-    """A page of the files as organisers see them."""
+    """Show another page of `ShowMaterialsEditor`."""
 
     page: int
 
 
 class Nudge(OfMeeting, tag="te"):
-    """Who has not replied, in messages of earlier versions."""
+    """Former reminder button in messages of earlier releases; now lists non-responders."""
 
 
 class ExtendReplies(OfMeeting, tag="sl"):
-    """Give the silent another day, and remind them."""
+    """Extend an expired RSVP deadline and remind non-responders."""
 
 
 class OpenReminders(OfMeeting, tag="sh"):
-    """When those who come are reminded."""
+    """Show when attendees are reminded."""
 
 
 class ChooseReminder(OfMeeting, tag="sj"):
-    """Turn a reminder on or off."""
+    """Turn an attendee reminder on or off."""
 
     which: Reminder
 
 
 class OpenRegistration(OfMeeting, tag="uo"):
-    """An organiser opens the registration."""
+    """Open check-in, asking for confirmation if it is unusually early."""
 
 
 class OpenEarly(OfMeeting, tag="ue"):
-    """The organiser opens it long before the meeting, and was asked."""
+    """Confirm opening check-in long before the meeting starts."""
 
 
 class TakeOpeningBack(OfMeeting, tag="ub"):
-    """Nobody has registered yet: the meeting becomes what it was."""
+    """Return the meeting to the announced state while check-in is still unused."""
 
 
 class OpenRoll(OfMeeting, tag="ul"):
@@ -206,14 +210,14 @@ class OpenRoll(OfMeeting, tag="ul"):
 
 
 class Tick(OfMeeting, tag="ut"):
-    """An organiser registers an organisation."""
+    """Check an organisation in from the roll, on its behalf."""
 
     page: int
     organisation_id: int
 
 
 class TickByName(OfMeeting, tag="uf"):
-    """An organiser registers an organisation by the one of its people who came."""
+    """Check an organisation in from the roll, naming the representative who came."""
 
     page: int
     organisation_id: int
@@ -221,95 +225,96 @@ class TickByName(OfMeeting, tag="uf"):
 
 
 class Untick(OfMeeting, tag="uu"):
-    """An organiser takes a registration back."""
+    """Withdraw an organisation's check-in from the roll."""
 
     page: int
     organisation_id: int
 
 
 class AskToTickExpected(OfMeeting, tag="uv"):
-    """Show who promised to come, to register them together."""
+    """Preview the check-in of all organisations that promised to come."""
 
 
 class TickExpected(OfMeeting, tag="uw"):
-    """Register them."""
+    """Check in all organisations that promised to come."""
 
 
 class ShowCode(OfMeeting, tag="ud"):
-    """Show the code, large."""
+    """Send an image of the check-in code for a projector."""
 
 
 class PrintCode(OfMeeting, tag="uh"):
-    """A sheet for the door."""
+    """Send a printable poster with the check-in code."""
 
 
 class AskToCloseMeeting(OfMeeting, tag="uq"):
-    """Ask before a meeting is closed."""
+    """Ask for confirmation before closing the meeting."""
 
 
 class CloseMeeting(OfMeeting, tag="uc"):
-    """Close it: this cannot be undone."""
+    """Close the meeting. This cannot be undone."""
 
 
 class ReadDraft(OfMeeting, tag="xe"):
-    """The text of a draft."""
+    """Show the full text of the minutes, even if they are a draft."""
 
 
 class TakeLetter(OfMeeting, tag="zp"):
-    """Approved minutes as the text of a letter."""
+    """Send the approved minutes as plain text to paste into an email."""
 
 
 class OpenPresence(OfMeeting, tag="yh"):
-    """Who was there, by the draft."""
+    """Show the attendance in the draft minutes, for correction."""
 
     page: int
 
 
 class CorrectPresence(OfMeeting, tag="yi"):
-    """An organisation was there, or was not; `person_id` is who came, 0 where nobody was named."""
+    """Mark an organisation as present or absent in the draft minutes."""
 
     organisation_id: int
     person_id: int
+    """The representative who attended; 0 if not chosen."""
     was: Was
 
 
 class CorrectSurely(CorrectPresence, tag="yj"):
-    """The organiser has read how it voted, and what becomes of the quorum."""
+    """Confirm a correction after the warning about votes and the quorum."""
 
 
 class OpenItems(OfMeeting, tag="md"):
-    """The items of the minutes, to correct one."""
+    """List the agenda items, to choose one whose notes to edit."""
 
 
 class OpenItemCourse(OfMeeting, tag="mf"):
-    """What the minutes say of one item."""
+    """Show what the minutes say about one item."""
 
     item: int
 
 
 class WritePart(OfMeeting, tag="mg"):
-    """Write a part of an item anew."""
+    """Open the form for one section of an item's notes."""
 
     item: int
     part: Part
 
 
 class EndItem(OfMeeting, tag="yk"):
-    """Say in one press what came of an item."""
+    """Record a standard outcome for an item that had no vote."""
 
     item: int
     how: Ending
 
 
 class ChooseItem(Callback, tag="mo"):
-    """A text is for the minutes: of which item?"""
+    """Ask which agenda item a free message is a note for."""
 
     unaddressed_id: int
     meeting_id: int
 
 
 class NoteAt(Callback, tag="mp"):
-    """Write a text down at an item: what was said, or what was resolved."""
+    """Append a free message to the discussion notes of an item."""
 
     unaddressed_id: int
     meeting_id: int
@@ -317,74 +322,72 @@ class NoteAt(Callback, tag="mp"):
 
 
 class MakeOpinion(Callback, tag="xg"):
-    """What was noted last at the item of a ballot is a dissenting opinion.
-
-    `organisation_id` is whose, 0 as long as nobody has said it.
-    """
+    """Turn the last discussion note of a ballot's item into a dissent."""
 
     ballot_id: int
     written: int
+    """The revision of the notes that the button was shown for."""
     organisation_id: int
+    """The dissenting organisation; 0 if not chosen yet."""
 
 
 class MakeResolution(OfMeeting, tag="mq"):
-    """What was noted last at an item was a decision; `written` is the row of those words.
-
-    They begin `after` so many signs, which name the speaker of what was forwarded.
-    """
+    """Turn the last discussion note of an item into a resolution."""
 
     item: int
     written: int
+    """The revision of the notes that the button was shown for."""
     after: int
+    """Leading characters to drop: the "Speaker: " prefix of a forwarded message."""
 
 
 class NameHeads(OfMeeting, tag="me"):
-    """Say who chaired, who took the minutes, who counted."""
+    """Open the form for the chair, secretary and tellers named in the minutes."""
 
 
 class AskToApprove(OfMeeting, tag="mi"):
-    """Ask before minutes get their number and everybody reads them."""
+    """Ask for confirmation before the minutes are numbered and published."""
 
 
 class TurnBody(OfMeeting, tag="lo"):
-    """They are the minutes of another body, which counts its own."""
+    """Assign the draft minutes to another body, which has its own numbering."""
 
     body: Body
 
 
 class Approve(OfMeeting, tag="mj"):
-    """Number the minutes and tell everybody: this cannot be undone."""
+    """Approve the minutes under the number shown. This cannot be undone."""
 
     number: int
 
 
 class SendCorrected(OfMeeting, tag="lq"):
-    """The minutes were corrected in Word: take that file."""
+    """Open the form for uploading draft minutes edited in a word processor."""
 
 
 class SendSigned(OfMeeting, tag="lr"):
-    """The minutes are signed: take the scan."""
+    """Open the form for uploading a scan of the signed minutes."""
 
 
 class DropFile(OfMeeting, tag="ym"):
-    """The corrected file was the wrong one: the minutes that the bot draws count again."""
+    """Discard an edited file that was uploaded by mistake."""
 
     file_id: int
 
 
 class Correct(OfMeeting, tag="ls"):
-    """Something is wrong in approved minutes."""
+    """Open the form for publishing a correction to approved minutes."""
 
 
 class FileIsMinutes(OfMeeting, tag="lt"):
-    """A file that was sent unasked is that of the minutes."""
+    """Confirm that a file sent outside a form is the edited or signed minutes."""
 
     file_id: int
     kind: FileKind
 
 
 class PaperKind(StrEnum):
-    """What is drawn of the records of a meeting."""
+    """A DOCX report generated from the records of a meeting."""
 
     MINUTES = "minutes"
     ATTENDANCE = "attendance"
@@ -392,27 +395,27 @@ class PaperKind(StrEnum):
 
 
 class OpenFiles(OfMeeting, tag="mk"):
-    """Which files there are."""
+    """List the stored files of the minutes and the available reports."""
 
 
 class TakePaper(OfMeeting, tag="my"):
-    """Have a file drawn."""
+    """Send a generated report."""
 
     kind: PaperKind
 
 
 class TakeKept(OfMeeting, tag="mz"):
-    """Have a file that was sent, as it came."""
+    """Send a stored file of the minutes."""
 
     file_id: int
 
 
 class TakeSheet(OfMeeting, tag="lh"):
-    """Have the list on which people sign in the hall, before anybody has come."""
+    """Send the printable list that attendees sign at the venue."""
 
 
 class ChooseExtract(OfMeeting, tag="lm"):
-    """Of which item is an extract wanted?"""
+    """Ask which item an extract from the minutes should cover."""
 
 
 class TakeExtract(OfMeeting, tag="ln"):
@@ -420,51 +423,51 @@ class TakeExtract(OfMeeting, tag="ln"):
 
 
 class OpenDuties(OfMeeting, tag="mn"):
-    """What was given to whom at a meeting."""
+    """List the action items of the meeting."""
 
 
 class EntrustItem(OfMeeting, tag="mr"):
-    """Say who does what by an item of the agenda."""
+    """Open the form for action items under an agenda item (0: the whole meeting)."""
 
     item: int
 
 
 class OfDuty(Callback):
-    """Whatever is pressed about one assignment."""
+    """Base of callbacks about one action item."""
 
     duty_id: int
 
 
 class OpenDuty(OfDuty, tag="mt"):
-    """Its card."""
+    """Show the card of the action item."""
 
 
 class ReportDone(OfDuty, tag="mu"):
-    """The responsible organisation has done it."""
+    """Mark the action item as done."""
 
 
 class Reopen(OfDuty, tag="mv"):
-    """An organiser finds that it is not done."""
+    """Reopen an action item that was marked as done."""
 
 
 class Drop(OfDuty, tag="mw"):
-    """An organiser takes it back."""
+    """Cancel an open action item."""
 
 
 class MakeMilestone(OfDuty, tag="mx"):
-    """Let it be a milestone of the road map."""
+    """Create a roadmap milestone from the action item."""
 
 
 class Change(OfMeeting, tag="th"):
-    """Change time, place or the deadline for replies."""
+    """Open the form for changing the time, place, link or RSVP deadline."""
 
 
 class Cancel(OfMeeting, tag="tx"):
-    """Call it off."""
+    """Open the form that asks why the meeting is cancelled."""
 
 
 class Office(StrEnum):
-    """The roles at one meeting."""
+    """A role that a person holds at one meeting."""
 
     CHAIR = "chair"
     MINUTE_TAKER = "minute_taker"
@@ -473,21 +476,21 @@ class Office(StrEnum):
 
 
 class OpenOffices(OfMeeting, tag="tf"):
-    """Who is what at it."""
+    """Show who holds which role at the meeting."""
 
 
 class NameOfficer(OfMeeting, tag="tv"):
-    """Give somebody a role at it; it asks to whom."""
+    """Open the form that asks who gets the role."""
 
     office: Office
 
 
 class TakeOffice(OfMeeting, tag="ty"):
-    """Take a role at it back."""
+    """Remove a person's role at the meeting."""
 
     person_id: int
     office: Office
 
 
 class TakeLetterLetters(OfMeeting, tag="zm"):
-    """The notice of a meeting, as it stands now."""
+    """Send the current meeting notice as plain text to paste into an email."""

@@ -1,4 +1,4 @@
-"""Button callbacks of the people domain."""
+"""Button callbacks of the people domain. Tags and field order are stored in sent buttons."""
 
 from __future__ import annotations
 
@@ -14,10 +14,11 @@ CODE_LENGTH = 22
 
 
 class ChooseLanguage(Callback, tag="el"):
-    """A stranger's language; nothing is stored yet, so a code they came with travels along."""
+    """Show the greeting and the consent request in a language."""
 
     language: Language
     code: Annotated[str, CODE_LENGTH]
+    """The /start code, or "". The button carries it because nothing is stored before consent."""
 
 
 class Agree(Callback, tag="ea"):
@@ -28,38 +29,33 @@ class Agree(Callback, tag="ea"):
 
 
 class NotMe(Callback, tag="ew"):
-    """I am not the person who is said to come by this address."""
+    """Deny being the person with whom the sender's address is associated."""
 
     language: Language
 
 
 class Decline(Callback, tag="ed"):
-    """No consent: nothing is stored."""
-
     language: Language
     code: Annotated[str, CODE_LENGTH]
 
 
 class OpenInvitations(Callback, tag="jl"):
-    """The links of an organisation, from a page on."""
-
     organisation_id: int
     page: int
 
 
 class Invite(Callback, tag="jn"):
-    """Make a link for a contact of an organisation, or with 0 for any of its people."""
-
     organisation_id: int
     contact_id: int
+    """Representative id of the contact to invite; 0 for anyone from the organisation."""
 
 
 class InviteAll(Callback, tag="ja"):
-    """Make a link for every participant for whom nobody acts."""
+    """Create an invitation link for every participant that has no representative."""
 
 
 class InviteOrganiser(Callback, tag="jg"):
-    """Make a link for one more organiser."""
+    """Create an invitation link for a new organiser."""
 
 
 class OpenInvitation(Callback, tag="jo"):
@@ -67,50 +63,50 @@ class OpenInvitation(Callback, tag="jo"):
 
 
 class Revoke(Callback, tag="jr"):
-    """Let nobody come by a link any more."""
-
     invitation_id: int
 
 
 class ConfirmOrganiser(Callback, tag="jy"):
-    """Say that the one who came by a link is the one who was invited."""
+    """Confirm that an organiser invitation was accepted by the intended person."""
 
     invitation_id: int
 
 
 class DeclineOrganiser(Callback, tag="jz"):
-    """Say that somebody else has come by the link."""
+    """Report that an organiser invitation was accepted by the wrong person."""
 
     invitation_id: int
 
 
 class Accept(Callback, tag="jc"):
-    """Accept an invitation; for a contact that says: it is me."""
+    """Accept an invitation, as the contact that it names if it names one."""
 
     code: Annotated[str, CODE_LENGTH]
 
 
 class AcceptAsAnother(Callback, tag="jb"):
-    """Accept an invitation that was made for a colleague."""
+    """Accept an invitation that was addressed to a colleague."""
 
     code: Annotated[str, CODE_LENGTH]
 
 
 class AskToErase(Callback, tag="jq"):
-    """Ask to erase what a card says of the contact for whom a link is."""
-
     code: Annotated[str, CODE_LENGTH]
 
 
 class Erase(Callback, tag="je"):
+    """Erase the personal data of the contact that an invitation names."""
+
     code: Annotated[str, CODE_LENGTH]
 
 
 class OpenMine(Callback, tag="go"):
-    """My organisation, or my application for one."""
+    """Show the user's organisation, or their application if they have none."""
 
 
 class OpenCard(Callback, tag="gc"):
+    """Show an organisation's card to one of its own people."""
+
     organisation_id: int
 
 
@@ -119,7 +115,7 @@ class OpenRepresentatives(Callback, tag="gr"):
 
 
 class OpenMandate(Callback, tag="gm"):
-    """One representative, and what can be done about the mandate."""
+    """Show one representative and the actions available for their mandate."""
 
     organisation_id: int
     representative_id: int
@@ -140,26 +136,22 @@ class HandOver(Callback, tag="gv"):
 
 
 class TellNeeds(Callback, tag="gn"):
-    """Say what the organisation needs from others."""
+    """Edit what an organisation needs from other participants."""
 
     organisation_id: int
 
 
 class CorrectCard(Callback, tag="za"):
-    """Choose which line of an organisation's card is wrong."""
-
     organisation_id: int
 
 
 class CorrectLine(Callback, tag="zl"):
-    """Say what it shall read."""
-
     organisation_id: int
     field: Field
 
 
 class SetLine(Callback, tag="zs"):
-    """Give it one of the values that stand on buttons."""
+    """Set a field that has a fixed list of values."""
 
     organisation_id: int
     field: Field
@@ -167,14 +159,10 @@ class SetLine(Callback, tag="zs"):
 
 
 class PutBack(Callback, tag="zr"):
-    """Let a line say again what it said before a correction."""
-
     amendment_id: int
 
 
 class OpenAmendment(Callback, tag="zo"):
-    """A correction that waits for an organiser, or what became of it."""
-
     amendment_id: int
 
 
@@ -183,13 +171,11 @@ class AcceptAmendments(Callback, tag="zy"):
 
 
 class Refuse(Callback, tag="zn"):
-    """Ask why."""
-
     amendment_id: int
 
 
 class OpenList(Callback, tag="pl"):
-    """The participants, from a page on."""
+    """Show a page of the directory of participants."""
 
     page: int
 
@@ -199,51 +185,51 @@ class OpenParticipant(Callback, tag="pc"):
 
 
 class OpenSearch(Callback, tag="ps"):
-    """What a search has found, from a page on."""
+    """Show a page of a saved directory search; `search_id` 0 lists all participants."""
 
     search_id: int
     page: int
 
 
 class ChooseRole(Callback, tag="pr"):
-    """The cluster roles, to look among one of them."""
+    """Show the cluster roles by which a search can be narrowed."""
 
     search_id: int
 
 
 class OfRole(Callback, tag="po"):
-    """The same search among one cluster role; "" is all of them."""
+    """Repeat a search within one cluster role; an empty role removes the filter."""
 
     search_id: int
     cluster_role: Annotated[str, 17]
 
 
 class WhoNeeds(Callback, tag="pw"):
-    """Who needs what an organisation of one's own offers."""
+    """Find participants that need what the user's organisation offers."""
 
     organisation_id: int
 
 
 class WhoOffers(Callback, tag="pt"):
-    """Who offers what it needs."""
+    """Find participants that offer what the user's organisation needs."""
 
     organisation_id: int
 
 
 class AskForContact(Callback, tag="ya"):
-    """Ask the people of a participant to get in touch."""
+    """Open the form that asks a participant for contact details."""
 
     organisation_id: int
 
 
 class OpenRequest(Callback, tag="yr"):
-    """A request to one's own organisation, as it stands."""
+    """Show a contact request sent to the user's organisation."""
 
     acquaintance_id: int
 
 
 class GiveContact(Callback, tag="yg"):
-    """Let whoever asked have one's own name, telephone and e-mail address."""
+    """Share the user's name, position, phone and email with the requester."""
 
     acquaintance_id: int
 
@@ -253,11 +239,11 @@ class NotNow(Callback, tag="yn"):
 
 
 class SendList(Callback, tag="va"):
-    """Ask for a list of participants."""
+    """Open the form for uploading a spreadsheet of participants."""
 
 
 class TakeTemplate(Callback, tag="vb"):
-    """The empty list, with an example."""
+    """Download a blank participants spreadsheet with one example row."""
 
 
 class OfUpload(Callback):
@@ -265,38 +251,40 @@ class OfUpload(Callback):
 
 
 class OpenUpload(OfUpload, tag="vc"):
-    """What a list would change now."""
+    """Show the errors, import preview or outcome of an uploaded spreadsheet."""
 
 
 class TakeCheck(OfUpload, tag="vd"):
-    """Everything that was found in a list, as a file."""
+    """Download all errors and planned changes of an upload as a spreadsheet."""
 
 
 class KeepList(OfUpload, tag="ve"):
-    """Let the new organisations in, and with `renews` change the cards of the others."""
+    """Import an uploaded spreadsheet as previewed."""
 
     renews: int
+    """1 to update existing organisations as well, 0 to only add new ones."""
     mark: Annotated[str, 12]
+    """`ImportPlan.fingerprint` of the preview that the user saw."""
 
 
 class DropList(OfUpload, tag="vf"):
-    """Load nothing."""
+    """Discard an uploaded spreadsheet without importing it."""
 
 
 class OpenRest(OfUpload, tag="vk"):
-    """What a list would change without the rows in which there are mistakes."""
+    """Preview an import that skips the rows with errors."""
 
 
 class ProposeVotes(OfUpload, tag="vg"):
-    """Propose that the organisations of a list get a vote."""
+    """Propose voting rights for organisations imported from the command line."""
 
 
 class LeaveObservers(OfUpload, tag="vh"):
-    """Let the organisations of a list take part without a vote."""
+    """Leave organisations imported from the command line without voting rights."""
 
 
 class OpenTables(Callback, tag="vi"):
-    """What there is as a spreadsheet."""
+    """List the available spreadsheet exports."""
 
 
 class TakeTable(Callback, tag="vj"):
@@ -304,13 +292,13 @@ class TakeTable(Callback, tag="vj"):
 
 
 class StatePower(Callback, tag="ha"):
-    """Say by what right one acts for an organisation: head, or a new power of attorney."""
+    """Open the form for declaring oneself the head or submitting a power of attorney."""
 
     organisation_id: int
 
 
 class OpenPower(Callback, tag="ho"):
-    """What somebody stated, to whoever checks it."""
+    """Show an authority claim to a reviewer."""
 
     power_id: int
 
@@ -324,17 +312,17 @@ class AcceptPower(Callback, tag="hy"):
 
 
 class RefusePower(Callback, tag="hn"):
-    """Ask why."""
+    """Ask for the reason for rejecting an authority claim."""
 
     power_id: int
 
 
 class OpenEnding(Callback, tag="he"):
-    """Whose power of attorney has run out or will soon."""
+    """List powers of attorney that have expired or expire soon."""
 
 
 class CorrectDetails(Callback, tag="zd"):
-    """Choose what is wrong about a person on a card."""
+    """Ask which of a representative's personal details to edit."""
 
     representative_id: int
 
@@ -345,14 +333,14 @@ class CorrectDetail(Callback, tag="zt"):
 
 
 class EndMandate(Callback, tag="ge"):
-    """Ask why somebody is not to act for an organisation any more."""
+    """Ask for the reason for ending a representative's mandate."""
 
     organisation_id: int
     representative_id: int
 
 
 class GiveBack(Callback, tag="gb"):
-    """Let an ended mandate hold again."""
+    """Undo the ending of a mandate."""
 
     ended_id: int
 
@@ -374,8 +362,6 @@ class TakeOfferBack(Callback, tag="gk"):
 
 
 class Confirm(Callback, tag="py"):
-    """A second organiser agrees."""
-
     organisation_id: int
     proposal_id: int
 
@@ -386,66 +372,61 @@ class Drop(Callback, tag="pn"):
 
 
 class OpenVotes(Callback, tag="pv"):
-    """The new organisations whose vote waits for a second organiser."""
+    """List the voting rights that await the user's second approval."""
 
 
 class ConfirmVotes(Callback, tag="pa"):
-    """Confirm all that were listed, up to the proposal with this id."""
+    """Confirm the listed proposals, but none that was made after the list was shown."""
 
     last: int
 
 
 class ProposeVote(Callback, tag="pg"):
-    """Propose that an observer gets a vote."""
-
     organisation_id: int
 
 
 class OnMatter(Callback):
-    """Whatever is pressed about answers to one thing."""
+    """Base of the callbacks about responses still expected from organisations."""
 
     matter: Matter
     subject: int
+    """Id of the meeting, ballot or other subject of that kind."""
 
 
 class OpenSilent(OnMatter, tag="so"):
-    """Who has not answered."""
+    """List the organisations that have not responded."""
 
     page: int
 
 
 class RemindSilent(OnMatter, tag="sr"):
-    """Remind them, at once."""
+    """Send a reminder to those who have not responded."""
 
 
 class ChooseOwed(OnMatter, tag="sc"):
-    """Ask whose answer is to be entered."""
+    """Ask on whose behalf a response is to be recorded."""
 
     page: int
 
 
 class ChooseAnswer(OnMatter, tag="sp"):
-    """Ask what somebody answered."""
+    """Ask which response an organisation gave outside the bot."""
 
     owed_id: int
 
 
 class EnterAnswer(OnMatter, tag="sa"):
-    """Ask how the answer came, and keep it."""
+    """Ask how a response was received; submitting that form records it."""
 
     owed_id: int
     answer: Annotated[str, 11]
 
 
 class Exclude(Callback, tag="px"):
-    """Propose to exclude an organisation: ask why."""
-
     organisation_id: int
 
 
 class Suspend(Callback, tag="xs"):
-    """Ask why the part of an organisation rests."""
-
     organisation_id: int
 
 
@@ -462,75 +443,71 @@ class LeaveCluster(Callback, tag="xl"):
 
 
 class ProposeReturn(Callback, tag="xb"):
-    """Propose that an organisation that is out takes part again."""
-
     organisation_id: int
 
 
 class OpenAbsent(Callback, tag="xa"):
-    """The organisations that do not take part now."""
-
     page: int
 
 
 class OpenDoors(Callback, tag="wdd"):
-    """By which doors I come."""
+    """Show the user's sign-in methods and where notifications go."""
 
 
 class AllowMail(Callback, tag="wda"):
-    """Let whoever reads my e-mail in as me."""
+    """Allow signing in with the email address from the user's representative details."""
 
 
 class NotMine(Callback, tag="wdn"):
-    """Somebody else asked to come in as me."""
+    """Report that an email sign-in request came from someone else."""
 
 
 class AskInChat(Callback, tag="wdc"):
-    """I came by e-mail and have taken part by Telegram before."""
+    """Ask for an email sign-in to be approved from the existing Telegram account."""
 
 
 class ComeBack(Callback, tag="wdk"):
-    """I have answered in the chat that it is me."""
+    """Continue an email sign-in after approving it in Telegram."""
 
 
 class SayName(Callback, tag="wds"):
-    """I am called otherwise."""
+    """Open the form for the user's display name."""
 
 
 class Prefer(Callback, tag="wdp"):
-    """Send me messages by this door."""
-
     channel: Annotated[str, 10]
 
 
 class MakeCode(Callback, tag="wdm"):
-    """Connect Telegram."""
+    """Create a single-use link that connects a Telegram account."""
 
 
 class Join(Callback, tag="wdj"):
-    """It was me who came by e-mail, too: let us be one."""
+    """Merge the user's account with the one that created the link code."""
 
     code: Annotated[str, CODE_LENGTH]
 
 
 class LogOut(Callback, tag="wdl"):
-    """Log me out of the pages everywhere."""
+    """End all of the user's web sessions."""
 
 
 class Apply(Callback, tag="aa"):
-    """Register an organisation; where that form is open already, it goes on."""
+    """Open or resume the form that registers an organisation."""
 
 
 class ApplyForAnother(Callback, tag="an"):
-    """Register one more organisation, by somebody who acts for one already."""
+    """Open that form even if the user already has an organisation or an application."""
 
 
 class AskToJoin(Callback, tag="aj"):
+    """Apply to become another representative of a registered organisation."""
+
     organisation_id: int
 
 
 class Claim(Callback, tag="ax"):
-    """Apply for an organisation that somebody else represents: organisers decide whose it is."""
+    """Apply to replace the representatives of a registered organisation."""
 
     organisation_id: int
 
@@ -540,8 +517,6 @@ class OpenApplication(Callback, tag="ao"):
 
 
 class Correct(Callback, tag="ac"):
-    """Correct a returned or withdrawn application and send it again."""
-
     application_id: int
 
 
@@ -554,20 +529,14 @@ class Withdraw(Callback, tag="aw"):
 
 
 class WithdrawToCorrect(Callback, tag="ay"):
-    """Take an application back and open its form with everything that was answered."""
-
     application_id: int
 
 
 class GiveReply(Callback, tag="ar"):
-    """Answer the question of whoever decides, or add to the answer."""
-
     application_id: int
 
 
 class OpenQueue(Callback, tag="dq"):
-    """The applications that wait, from a page on."""
-
     page: int
 
 
@@ -580,7 +549,7 @@ class AcceptDeciding(Callback, tag="da"):
 
 
 class AcceptObserving(Callback, tag="dv"):
-    """Accept an organisation as an observer, without a vote."""
+    """Accept a new organisation without proposing a voting right."""
 
     application_id: int
 
@@ -602,51 +571,49 @@ class OpenScan(Callback, tag="ds"):
 
 
 class ListOrganisers(Callback, tag="ol"):
-    """The list of organisers."""
+    """List the organisers."""
 
 
 class AskToStepDown(Callback, tag="oq"):
-    """Ask to be an organiser no more."""
+    """Ask for confirmation before giving up the organiser role."""
 
 
 class StepDown(Callback, tag="od"):
-    """Be an organiser no more."""
+    """Give up the organiser role."""
 
 
 class Given(StrEnum):
-    """The roles that organisers give."""
+    """A cluster-wide role that organisers can grant and revoke."""
 
     SECRETARY = "secretary"
     GUEST = "guest"
 
 
 class ListRoles(Callback, tag="oo"):
-    """Who is a secretary, and who a guest."""
+    """List the secretaries and guests."""
 
 
 class GiveRole(Callback, tag="oa"):
-    """Give somebody a role; it asks to whom."""
+    """Ask who is to get a role."""
 
     role: Given
 
 
 class OpenHolder(Callback, tag="oh"):
-    """Somebody with a role, who may lose it."""
+    """Show a secretary or guest, with a button that revokes the role."""
 
     person_id: int
     role: Given
 
 
 class TakeRole(Callback, tag="ot"):
-    """Take a role back."""
-
     person_id: int
     role: Given
 
 
 class AskToForget(Callback, tag="pf"):
-    """Ask for erasure."""
+    """Ask for confirmation before erasing the user's personal data."""
 
 
 class Forget(Callback, tag="pe"):
-    """Erase now."""
+    """Withdraw consent and erase the user's personal data."""

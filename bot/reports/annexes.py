@@ -1,4 +1,4 @@
-"""The annexes of the minutes: they end the file of the minutes, and two are files of their own."""
+"""Annexes of the minutes: action items, the attendance sheet and roll-call votes."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bot.reports.models import Annex, Item, Minutes, NamedVote, Present, Resolut
 
 
 def annexes(told: Minutes, say: Say) -> Iterator[Part]:
-    """Write what the minutes name as annexes, each on a page of its own."""
+    """Yield the heading and content of each annex, each starting on a new page."""
     whose = say("paper-annex-of", number=told.number or 0, day=told.held_on)
     for number, annex in enumerate(told.annexes, 1):
         yield paragraph(f"{say('paper-annex', number=number)}\n{whose}", style=Style.ANNEX)
@@ -19,17 +19,16 @@ def annexes(told: Minutes, say: Say) -> Iterator[Part]:
 
 
 def attendance_sheet(told: Minutes, say: Say) -> bytes:
-    """Draw the list on which those who came sign."""
+    """Return a DOCX file listing the attendees, with a column for their signatures."""
     return file(told, say("paper-attendance"), (_when(told, say), *_attendance(told, say)), say)
 
 
 def votes_by_name(told: Minutes, say: Say) -> bytes:
-    """Draw the votes of each ballot that was not secret, signed by those who counted."""
+    """Return a DOCX file showing how each organisation voted in every non-secret ballot."""
     return file(told, say("paper-by-name"), (_when(told, say), *_votes(told, say)), say)
 
 
 def _when(told: Minutes, say: Say) -> Paragraph:
-    """Say when it was and, on a line of its own, where."""
     return paragraph("\n".join(filter(None, (held(told, say), told.place))), style=Style.SUBTITLE)
 
 
@@ -83,7 +82,6 @@ def _voted(item: Item, say: Say) -> Iterator[Part]:
 
 
 def _choices(one: Resolution, say: Say) -> Table:
-    """Gather the organisations by what they chose, in the order of the ballot."""
     columns = (
         Column(say("paper-column-choice"), 24),
         Column(say("paper-column-count"), 10),

@@ -1,4 +1,4 @@
-"""How the cluster stands, on one page for those who lead it, as a Word file."""
+"""The one-page DOCX briefing on the state of the cluster, for its leadership."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from bot.reports.layout import assignments, due
 from bot.reports.models import Assignment, Phase, Say, Summary
 
 DECISIONS, TASKS, PHASES = 3, 3, 6
-"""How many fit on the page; the others are counted."""
+"""How many entries of each section fit on the page."""
 
 TEXT, TASK, NAME = 140, 60, 34
-"""How many characters are shown of a sentence, of a task in a table, and of a name there."""
+"""Longer texts are truncated."""
 
 
 def summary(told: Summary, say: Say) -> bytes:
-    """Draw the page."""
+    """Return the briefing as a DOCX file, with lists and texts truncated to fit one page."""
     title = say("paper-summary", day=told.made_on)
     parts = (
         paragraph(_cut(told.cluster), style=Style.SUBTITLE),
@@ -81,7 +81,7 @@ def _short(one: Assignment) -> Assignment:
 
 
 def _cut(text: str, longest: int = TEXT) -> str:
-    """Shorten a text, between two words if it has any."""
+    """Shorten a text with an ellipsis, at a word boundary if possible."""
     if len(text) <= longest:
         return text
     whole = text[:longest].rpartition(" ")[0].rstrip(" ,;:—")

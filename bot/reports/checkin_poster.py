@@ -1,4 +1,4 @@
-"""What hangs in the hall: a code of digits and a QR code, as a picture and as a sheet to print."""
+"""The check-in poster of a meeting: a numeric code and a QR code, as PNG or HTML."""
 
 from __future__ import annotations
 
@@ -21,7 +21,6 @@ _DIGITS = (
     "01110 10001 10001 01111 00001 00010 01100",
 )
 _DIGIT, _MODULE, _MARGIN = 30, 18, 72
-"""Pixels: of a dot of a digit, of a module of the QR code, and around both."""
 
 _LOOK = """
 @page { size: A4; margin: 12mm }
@@ -36,35 +35,35 @@ small { overflow-wrap: anywhere }
 
 @dataclass(frozen=True)
 class Entrance:
-    """What people who are in the hall type, or read with the camera of their telephone."""
+    """The digits that attendees type, and the link that they scan, to check in."""
 
     code: str
     link: str
 
 
 def picture(entrance: Entrance) -> bytes:
-    """Draw the digits above the QR code, to be shown on a screen or a projector."""
-    import segno  # noqa: PLC0415 - where it draws, so that nothing waits at start
+    """Return a PNG of the digits above the QR code, for a screen or projector."""
+    import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
     modules = segno.make(entrance.link, error="m").matrix
     return _png([*_scaled(_written(entrance.code), _DIGIT), *_scaled(modules, _MODULE)])
 
 
 def _written(code: str) -> list[list[int]]:
-    """Return the dots of the digits, row by row, with a gap between two and a row below."""
+    """Return rows of dots (1 is black), with a gap between digits and a blank row below."""
     drawn = [_DIGITS[int(digit)].split() for digit in code]
     rows = ["0".join(digit[row] for digit in drawn) for row in range(len(drawn[0]))]
     return [[int(dot) for dot in row] for row in [*rows, "0" * len(rows[0])]]
 
 
 def _scaled(rows: Sequence[Sequence[int]], size: int) -> list[bytes]:
-    """Return lines of pixels, 0 for black, as wide as the dots make them."""
+    """Return greyscale pixel rows in which each dot is a square of `size` pixels."""
     lines = [b"".join((b"\0" if dot else b"\xff") * size for dot in row) for row in rows]
     return [line for line in lines for _ in range(size)]
 
 
 def _png(lines: Sequence[bytes]) -> bytes:
-    """Write grey pixels as PNG, each line in the middle and a margin around."""
+    """Encode greyscale rows as a PNG, centring each row and adding a margin."""
     width = max(map(len, lines)) + 2 * _MARGIN
     blank = [b"\xff" * width] * _MARGIN
     rows = [*blank, *(line.center(width, b"\xff") for line in lines), *blank]
@@ -80,8 +79,11 @@ def _chunk(kind: bytes, content: bytes) -> bytes:
 
 
 def sheet(entrance: Entrance, title: str, steps: Sequence[str], *, language: str) -> bytes:
-    """Draw a page that any browser prints on one sheet of A4."""
-    import segno  # noqa: PLC0415 - where it draws, so that nothing waits at start
+    """Return a UTF-8 HTML page that prints on one A4 sheet.
+
+    `instructions` has two texts: one goes above the QR code and one above the digits.
+    """
+    import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
     code = segno.make(entrance.link, error="m").svg_inline(border=4, omitsize=True)
     named, (scan, type_) = html.escape(title), map(html.escape, steps)

@@ -1,4 +1,4 @@
-"""What a Word file says: paragraphs and tables, each in a style of the blank file."""
+"""The content of a Word document as plain data: styled paragraphs and tables."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from enum import StrEnum
 
 
 class Style(StrEnum):
-    """The styles of `blank.docx`, by the names that Word gives them in any language."""
+    """Style ids in `blank.docx`, which are the same in every language version of Word."""
 
     TITLE = "Title"
     SUBTITLE = "Subtitle"
@@ -27,7 +27,7 @@ class Style(StrEnum):
 
 @dataclass(frozen=True)
 class Strong:
-    """Words that stand out."""
+    """Bold text."""
 
     text: str
 
@@ -37,35 +37,31 @@ Words = str | Strong
 
 @dataclass(frozen=True)
 class Paragraph:
-    """One that `is_bound` stays on the page of the next one.
-
-    A list and the items of an agenda count by themselves, unless one is not numbered.
-    """
-
     words: tuple[Words, ...]
     style: Style = Style.TEXT
     is_numbered: bool = True
+    """False turns off the automatic numbering of a list or agenda item style."""
     is_bound: bool = False
+    """Whether it stays on the same page as the next block."""
 
 
 @dataclass(frozen=True)
 class Column:
-    """A column of a table and its share of the width."""
-
     head: str
     share: int
     is_filled_by_hand: bool = False
+    """Whether to show the column even if empty, and leave room for handwriting."""
 
 
 @dataclass(frozen=True)
 class Table:
-    """Its head is repeated on each page; a column without words is left out."""
+    """A table whose header row repeats on every page."""
 
     columns: tuple[Column, ...]
     rows: tuple[tuple[str, ...], ...]
 
     def shown(self) -> list[int]:
-        """Return which columns are shown."""
+        """Return the columns that have any content or are to be filled in by hand."""
         return [
             at
             for at, column in enumerate(self.columns)
@@ -78,12 +74,11 @@ Part = Paragraph | Table
 
 @dataclass(frozen=True)
 class Document:
-    """A whole file; `language` is a tag such as «ru-RU», by which Word checks the spelling."""
-
     parts: tuple[Part, ...]
     title: str
     author: str
     language: str
+    """A tag such as "ru-RU", which Word uses for spell checking."""
     day: date
 
 

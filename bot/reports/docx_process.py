@@ -1,6 +1,6 @@
-"""Has Word files written in a process apart, so that nobody who presses a button waits for them.
+"""Renders Word files in a child process, so that the bot stays responsive.
 
-python-docx takes a tenth of a second for minutes, and only one thread of a process runs Python.
+python-docx needs about 0.1 s for a set of minutes, and would hold the GIL if run in a thread.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from bot.reports.docx_model import Document
 from bot.reports.process_limits import surroundings
 
 PATIENCE = 10
-"""Seconds that a file may take: a busy machine needs one, and somebody waits for it."""
+"""The limit per attempt. A busy machine needs about one second, and a user is waiting."""
 
 TRIES = 2
 
@@ -26,12 +26,12 @@ log = structlog.get_logger("veche.papers")
 
 
 class DocxError(Exception):
-    """A file could not be written, although it was begun again."""
+    """Every attempt to render a document crashed or timed out."""
 
 
 @dataclass(frozen=True)
 class Writer:
-    """A process that writes one file after another, and ends when nobody wants one for a while."""
+    """A running `docx_writer` process, which exits by itself when idle."""
 
     process: subprocess.Popen[bytes]
     line: Connection
@@ -41,19 +41,22 @@ class Writer:
         ours, theirs = Pipe()
         with theirs:
             number = theirs.fileno()
-            process = subprocess.Popen(  # noqa: S603 - our own program
+            process = subprocess.Popen(  # noqa: S603 - the command has no user input
                 [sys.executable, "-m", "bot.reports.docx_writer", str(number)],
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.DEVNULL,
                 env=surroundings(),
                 pass_fds=[number],
-                start_new_session=True,  # Ctrl-C is for the bot
+                start_new_session=True,  # Ctrl-C must reach only the bot
             )
-        Thread(target=process.wait, daemon=True).start()  # else it would stay as a zombie
+        Thread(target=process.wait, daemon=True).start()  # reap the child when it exits
         return cls(process, ours)
 
     def write(self, told: Document) -> bytes:
-        """Return the file; raises OSError or EOFError when the process has ended."""
+        """Return the DOCX bytes, killing the process after DOCX_TIMEOUT_SECONDS.
+
+        Raises OSError or EOFError if the process dies or is killed.
+        """
         late = Timer(PATIENCE, self.process.kill)
         late.start()
         try:
@@ -68,22 +71,25 @@ class Writer:
 
 
 class DocxProcess:
-    """Writes one file at a time; a writer that dies or hangs costs a second try."""
+    """Renders one document at a time in a worker process that it starts on demand."""
 
     def __init__(self) -> None:
-        """Begin without a process: the first file brings it."""
         self._turn = Lock()
         self._writer: Writer | None = None
 
     def write(self, told: Document) -> bytes:
-        """Return the file; raises NotWritten."""
+        """Render a DOCX file in the worker process. Blocks: call it from a thread.
+
+        Raises:
+            DocxError: After two attempts that crash or exceed DOCX_TIMEOUT_SECONDS.
+        """
         with self._turn:
             for _ in range(TRIES):
                 writer = self._at_work()
                 try:
                     return writer.write(told)
                 except (OSError, EOFError):
-                    log.warning("a Word file was not finished")  # what Python says stands above
+                    log.warning("a Word file was not finished")  # the child prints its traceback
                     writer.end()
                     self._writer = None
         raise DocxError(told.title)

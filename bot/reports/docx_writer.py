@@ -1,6 +1,6 @@
-"""Writes Word files that people go on editing: a process of its own, begun by `scribe.py`.
+"""Converts a `Document` to an editable Word file. Runs as a child of `docx_process`.
 
-`blank.docx` has the look, with styles, lists and page numbers: it is changed in Word, not here.
+Styles, list formats and page numbers come from `blank.docx`: change them in Word, not here.
 """
 
 from __future__ import annotations
@@ -31,27 +31,25 @@ from bot.reports.process_limits import keep_within_limits
 BLANK = Path(__file__).parent / "blank.docx"
 
 WIDTH = Mm(165)
-"""Of the text between the margins."""
+"""The page width between the margins."""
 
 LONGEST_WHOLE = 1_000
-"""How many characters a row has at most that is kept on one page."""
+"""A longer table row may break across pages."""
 
 LONGEST_PROPERTY = 255
-"""How many characters Word keeps of a title and an author."""
+"""Word's limit for the title and author properties."""
 
 IDLE = 60
-"""Seconds after which the process ends when nobody wants a file."""
 
 ROOM_TO_SIGN = Mm(9)
-"""How high a row is at least in which somebody writes by hand."""
 
 _NOT_IN_XML = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 _NO_BREAK = re.compile(r"(?<=№) (?=\d)| (?=[—–] )|(?<=\d) (?=\w+ \d{4}\b)|(?<=\d) (?=г\.|%)")
-"""A day stays beside its month, a number beside its sign; a line does not begin with a dash."""
+"""Spaces inside a date, between a number and its sign, and before a dash."""
 
 
 def write(told: Document) -> bytes:
-    """Return the file; the same words make the same bytes, on whatever day they are written."""
+    """Return the DOCX file, built in this process. Equal documents give identical bytes."""
     file, content = docx.Document(str(BLANK)), BytesIO()
     _describe(file, told)
     styles = {style.style_id: style for style in file.styles if isinstance(style, ParagraphStyle)}
@@ -63,7 +61,7 @@ def write(told: Document) -> bytes:
         else:
             _add_table(file, part, styles[Style.CELL], is_signed=is_signed)
             gap = paragraph(style=Style.GAP, is_bound=is_signed)
-            _add_paragraph(file, gap, styles[gap.style])  # else two tables would become one
+            _add_paragraph(file, gap, styles[gap.style])  # Word merges adjacent tables
     file.save(content)
     return _undated(content)
 
@@ -96,7 +94,7 @@ def _add_run(written: Written, words: Words) -> None:
 
 
 def _add_table(file: File, told: Table, cell_style: ParagraphStyle, *, is_signed: bool) -> None:
-    """Add a table; nobody signs on a page without the end of what is signed."""
+    """Add a table, keeping its last row on the same page as a signature that follows."""
     shown = told.shown()
     shares = sum(told.columns[at].share for at in shown)
     table = file.add_table(1, 0, "Table Grid")
@@ -145,13 +143,13 @@ def _unnumber_last_paragraph(file: File) -> None:
 
 
 def clean(text: str) -> str:
-    """Return what people typed as XML takes it; it has no place for control characters."""
+    """Unify line ends, drop characters that XML forbids and insert non-breaking spaces."""
     lines = text.replace("\r\n", "\n").replace("\r", "\n")
     return _NO_BREAK.sub("\xa0", _NOT_IN_XML.sub("", lines))
 
 
 def _undated(file: BytesIO) -> bytes:
-    """Return a package whose parts are all of 1 January 1980."""
+    """Date every entry 1 January 1980, to make the file reproducible."""
     content = BytesIO()
     with ZipFile(file) as dated, ZipFile(content, "w") as package:
         for part in dated.infolist():
@@ -160,7 +158,7 @@ def _undated(file: BytesIO) -> bytes:
 
 
 def main() -> None:
-    """Write what is asked for over a line, until it is closed or silent for a while."""
+    """Render documents from the pipe (descriptor in argv[1]) until it closes or goes idle."""
     with Connection(int(sys.argv[1])) as line, suppress(EOFError, ConnectionError):
         while line.poll(IDLE):
             keep_within_limits()

@@ -1,4 +1,4 @@
-"""A page of text that any browser opens, also on a telephone and without a network."""
+"""A self-contained HTML text page that can be read offline and on a phone."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ p { white-space: pre-line; overflow-wrap: anywhere; margin: 0 0 1rem }
 
 @dataclass(frozen=True)
 class Chapter:
-    """A heading as plain text, and paragraphs as HTML that is known to be safe."""
+    """A plain-text heading and paragraphs of trusted HTML, which are not escaped."""
 
     heading: str
     paragraphs: tuple[str, ...]
 
 
 def page(title: str, chapters: Sequence[Chapter], *, language: str) -> str:
-    """Return the whole page; a chapter without paragraphs is left out."""
+    """Return a complete HTML document, omitting sections without paragraphs."""
     told = [chapter for chapter in chapters if chapter.paragraphs]
     return "\n".join(
         [

@@ -1,4 +1,4 @@
-"""An event as an iCalendar file (RFC 5545, 5546); a later edition replaces the earlier one."""
+"""iCalendar files for meetings (RFC 5545, RFC 5546)."""
 
 from __future__ import annotations
 
@@ -8,13 +8,11 @@ from datetime import UTC, datetime
 
 @dataclass(frozen=True)
 class Event:
-    """What a calendar keeps; a higher `edition` replaces the event with the same `uid`.
-
-    Moments are aware. `organiser` is a name, `organiser_address` a URI.
-    """
+    """A calendar entry. All datetimes are timezone-aware."""
 
     uid: str
     edition: int
+    """A higher version replaces the entry with the same `uid` in the user's calendar."""
     starts: datetime
     ends: datetime
     written_at: datetime
@@ -28,7 +26,7 @@ class Event:
 
 
 def calendar(event: Event) -> str:
-    """Return the file: CRLF line ends, no line over 75 octets, all times in UTC."""
+    """Return the text of an .ics file: CRLF line ends, lines up to 75 octets, times in UTC."""
     import icalendar  # noqa: PLC0415 - slow to import and rarely needed
 
     entry = icalendar.Event()

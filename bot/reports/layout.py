@@ -1,4 +1,4 @@
-"""What the papers of a meeting have in common: head, day, signatures, and two of their tables."""
+"""Layout shared by the Word reports: title block, dates, signatures and tables."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bot.reports.models import Assignment, Minutes, Person, Present, Say
 
 
 def file(told: Minutes, title: str, parts: Iterable[Part], say: Say) -> bytes:
-    """Draw a paper of a meeting below the names of the cluster and of the body that met."""
+    """Return a DOCX file: the names of the cluster and meeting body, the title, the blocks."""
     names = [paragraph(name, style=Style.SUBTITLE) for name in (told.cluster, told.body) if name]
     said = (*names, paragraph(title, style=Style.TITLE), *parts)
     return docx_process.write(
@@ -19,19 +19,19 @@ def file(told: Minutes, title: str, parts: Iterable[Part], say: Say) -> bytes:
 
 
 def held(told: Minutes, say: Say) -> str:
-    """Return the day, with the hours if they are known."""
+    """Return the date of the meeting, with its hours if they are known."""
     if told.hours:
         return say("paper-when-held", day=told.held_on, hours=told.hours)
     return say("paper-day", day=told.held_on)
 
 
 def signature(part: str, person: Person | None) -> Paragraph:
-    """Write a line to sign on, with the name behind it."""
+    """Return the role, a space to sign in, and the person's name if there is one."""
     return paragraph(f"{part}\t\t\t{person.name if person else ''}", style=Style.SIGNATURE)
 
 
 def present_row(place: int, one: Present, say: Say) -> tuple[str, str, str, str]:
-    """Say who came for an organisation, how if not in person, and by what authority."""
+    """Return the cells (number, organisation and remarks, person and position, authority)."""
     how = (say("paper-online") if one.is_online else "", one.remark)
     organisation = "\n".join(filter(None, (one.organisation, *how)))
     person = "\n".join(filter(None, (one.person, one.position)))
@@ -39,7 +39,7 @@ def present_row(place: int, one: Present, say: Say) -> tuple[str, str, str, str]
 
 
 def assignments(found: Sequence[Assignment], say: Say) -> Table:
-    """Write who does what, and by when."""
+    """Return a numbered table of tasks with their assignees and due dates."""
     columns = (
         Column(say("paper-column-number"), 6),
         Column(say("paper-column-task"), 43),
@@ -50,4 +50,5 @@ def assignments(found: Sequence[Assignment], say: Say) -> Table:
 
 
 def due(one: Assignment, say: Say) -> str:
+    """Return the formatted due date, or "" if there is none."""
     return say("paper-day", day=one.due) if one.due else ""

@@ -1,4 +1,4 @@
-"""The minutes of a meeting, and the extract of one of its items, as Word files."""
+"""Layout of the DOCX minutes of a meeting, and of an extract for one agenda item."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from bot.reports.layout import assignments, file, held, present_row, signature
 from bot.reports.models import Annex, Item, Minutes, Person, Present, Quorum, Resolution, Say
 
 LONGEST_LIST = 15
-"""How many of those present the text of the minutes names."""
+"""By custom, a longer list appears only in the attendance annex."""
 
 
 def minutes(told: Minutes, say: Say) -> bytes:
-    """Draw the minutes with their annexes, ready to be signed: a draft looks the same."""
+    """Return the minutes and their annexes as a DOCX file to sign. A draft looks the same."""
     parts = chain(
         _facts(told, say),
         _attendance(told, say),
@@ -32,7 +32,7 @@ def minutes(told: Minutes, say: Say) -> bytes:
 
 
 def extract(told: Minutes, number: int, say: Say) -> bytes:
-    """Draw one item of the minutes with what was resolved, certified by the secretary."""
+    """Return a DOCX extract with one agenda item, for the secretary to certify."""
     key = "paper-extract-draft" if told.is_draft else "paper-extract"
     title = say(key, number=told.number or 0, day=told.held_on)
     parts = chain(
@@ -96,7 +96,6 @@ def _quorum(quorum: Quorum, present: Sequence[Present], say: Say) -> str:
 
 
 def _present(found: Sequence[Present], told: Minutes, say: Say) -> Part:
-    """List some of those who came; a long list stands in the annex alone, as is the custom."""
     if len(found) > LONGEST_LIST and Annex.ATTENDANCE in told.annexes:
         number = told.annexes.index(Annex.ATTENDANCE) + 1
         return paragraph(say("paper-present-in-annex", count=len(found), number=number))
@@ -120,14 +119,13 @@ def _agenda(items: Sequence[Item], say: Say) -> Iterator[Part]:
 
 
 def _counted(item: Item, place: int, text: str, style: Style) -> Paragraph:
-    """Let the list count an item, unless it has another number there than in the records."""
+    """Use automatic numbering, unless the item's number differs from its position."""
     if item.number == place:
         return paragraph(text, style=style)
     return paragraph(f"{item.number}. {text}", style=style, is_numbered=False)
 
 
 def _item(item: Item, place: int, say: Say) -> Iterator[Part]:
-    """Write the course of an item: heard, spoke, resolved."""
     yield _counted(item, place, say("paper-heard", title=item.title), Style.ITEM)
     if item.speaker:
         is_bound = bool(item.heard or item.spoke or item.resolved or item.undecided)
@@ -169,7 +167,7 @@ def _assignments(told: Minutes, say: Say) -> Iterator[Part]:
 
 def _remarks(found: Sequence[str]) -> Iterator[Part]:
     if found:
-        yield paragraph(style=Style.GAP)  # they are about the whole meeting, not the last item
+        yield paragraph(style=Style.GAP)  # separates the remarks from the last agenda item
     yield from (paragraph(remark, is_bound=True) for remark in found)
 
 

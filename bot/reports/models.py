@@ -1,7 +1,7 @@
-"""What the papers of an assembly are drawn from: its words are already in the paper's language.
+"""Input data for the minutes and the briefing.
 
-Names, texts and labels are shown as they are. Whatever is empty leaves nothing behind in a paper,
-not even a heading.
+All strings are already in the report's language and are printed as they are. An empty value is
+omitted together with its heading.
 """
 
 from __future__ import annotations
@@ -13,15 +13,15 @@ from typing import Protocol
 
 
 class Say(Protocol):
-    """Returns a sentence of `locales/` without markup, in the language of the paper."""
+    """Formats locale messages as plain text in the report's language."""
 
     def __call__(self, key: str, /, **values: object) -> str:
-        """Fill the sentence with `values`."""
+        """Return the message `key` with `values` filled in."""
 
 
 @dataclass(frozen=True)
 class Person:
-    """Somebody who has a part in the meeting, and signs for it."""
+    """A chair, secretary or vote counter who signs the minutes."""
 
     name: str
     position: str = ""
@@ -29,23 +29,22 @@ class Person:
 
 @dataclass(frozen=True)
 class Present:
-    """An organisation that came: who acts for it, and by what authority («устав»).
-
-    `remark` says what else is to be known, such as an entry made after the meeting.
-    """
+    """An organisation that attended, and its representative."""
 
     organisation: str
     person: str = ""
     position: str = ""
     authority: str = ""
+    """The basis on which the person acts, such as the charter or a power of attorney."""
     votes: bool = True
     is_online: bool = False
     remark: str = ""
+    """An extra note, for example that the entry was made after the meeting."""
 
 
 @dataclass(frozen=True)
 class Quorum:
-    """How many organisations with a vote registered, of how many; `is_there` if that suffices."""
+    """How many voting organisations checked in, out of how many."""
 
     registered: int
     eligible: int
@@ -54,73 +53,70 @@ class Quorum:
 
 @dataclass(frozen=True)
 class NamedVote:
-    """How an organisation voted, "" if it did not, perhaps because it was not there.
-
-    `ground` says why somebody else entered the vote: «поднятая рука», the number of a letter.
-    """
+    """One organisation's vote in a non-secret ballot."""
 
     organisation: str
     choice: str
+    """Empty if it did not vote."""
     ground: str = ""
+    """The basis on which staff entered the vote, such as a show of hands; otherwise empty."""
     was_there: bool = True
 
 
 @dataclass(frozen=True)
 class Resolution:
-    """What was resolved, or only proposed, and the votes for each choice («за», 14).
-
-    `outcome` is a whole sentence: «Решение принято.» `against` names those who voted against and
-    asked to be recorded. `by_name` stays empty for a secret ballot, `tallies` where nobody voted.
-    """
+    """A motion, adopted or not, and the vote on it."""
 
     text: str
     is_adopted: bool = True
     tallies: tuple[tuple[str, int], ...] = ()
+    """Pairs of (choice label, number of votes); empty if there was no vote."""
     outcome: str = ""
+    """A complete sentence such as «Решение принято.»"""
     against: tuple[str, ...] = ()
+    """Names of those who voted against and asked for that to be recorded."""
     by_name: tuple[NamedVote, ...] = ()
+    """Empty for a secret ballot."""
 
     @property
     def entered(self) -> str:
-        """Return the votes that somebody else entered, each with its ground."""
+        """The votes that staff entered, as "organisation — «choice» (basis); …"."""
         entered = (v for v in self.by_name if v.ground)
         return "; ".join(f"{v.organisation} — «{v.choice}» ({v.ground})" for v in entered)
 
 
 @dataclass(frozen=True)
 class Opinion:
-    """A special opinion that somebody asked to have in the minutes."""
-
     whose: str
     text: str
 
 
 @dataclass(frozen=True)
 class Item:
-    """An item of the agenda and its course: heard, spoke, resolved.
-
-    `heard` is "" where the title and the speaker say it all. `added` is the reason for which an
-    item was taken up that the notice did not have; `is_added` marks it also without one. `noticed`
-    is what the notice called it, where that was something else.
-    `undecided` is a sentence that stands where nothing was resolved.
-    """
+    """An agenda item with its discussion and resolutions."""
 
     number: int
     title: str
     speaker: str = ""
     is_added: bool = False
+    """Whether it was added or reworded after the meeting notice went out."""
     added: str = ""
+    """Why it was added or reworded; may be empty."""
     noticed: str = ""
+    """Its title in the meeting notice, if that was different."""
     heard: str = ""
+    """Summary of the speaker's report («Слушали»); may be empty."""
     spoke: tuple[str, ...] = ()
+    """Contributions to the discussion («Выступили»), one paragraph each."""
     resolved: tuple[Resolution, ...] = ()
     opinions: tuple[Opinion, ...] = ()
     undecided: str = ""
+    """The sentence printed if nothing was resolved."""
 
 
 @dataclass(frozen=True)
 class Assignment:
-    """Who does what, and by when."""
+    """An action item or a milestone, as printed in a report."""
 
     text: str
     who: str
@@ -128,7 +124,7 @@ class Assignment:
 
 
 class Annex(StrEnum):
-    """What the minutes can have behind them."""
+    """The kinds of annex that can follow the minutes."""
 
     DUTIES = "duties"
     ATTENDANCE = "attendance"
@@ -137,44 +133,44 @@ class Annex(StrEnum):
 
 @dataclass(frozen=True)
 class Minutes:
-    """A meeting as its minutes tell it; a draft has the number that it will get.
-
-    `hours` are on the clock of the cluster: «10:00–12:30 (НСК)». `apologies` is a sentence on those
-    who had said that they would not come. `remarks` stand below the items, such as the legal force
-    of the decisions.
-    """
+    """Everything that is printed in the minutes of a meeting."""
 
     cluster: str
     body: str
+    """The name of the body that met."""
     number: int | None
+    """For a draft, the number that it will get."""
     held_on: date
     is_draft: bool = False
     hours: str = ""
+    """In the cluster's time zone, such as «10:00–12:30 (НСК)»."""
     place: str = ""
     form: str = ""
+    """How the meeting was held, for example in person."""
     chair: Person | None = None
     secretary: Person | None = None
     counting: tuple[Person, ...] = ()
     present: tuple[Present, ...] = ()
     apologies: str = ""
+    """A sentence about those who said that they would not attend."""
     quorum: Quorum | None = None
     items: tuple[Item, ...] = ()
     assignments: tuple[Assignment, ...] = ()
     annexes: tuple[Annex, ...] = ()
     remarks: tuple[str, ...] = ()
+    """Paragraphs after the agenda items, for example on the legal force of the decisions."""
 
 
 @dataclass(frozen=True)
 class Decided:
-    """What was decided; `source` says where it is written: «№ 4 от 30 декабря 2026 г.»."""
-
     source: str
+    """Where it is recorded, such as «№ 4 от 30 декабря 2026 г.»."""
     text: str
 
 
 @dataclass(frozen=True)
 class Phase:
-    """A phase of the road map: how many of its milestones are done, and what comes next in it."""
+    """A roadmap phase with the numbers of its completed and planned milestones."""
 
     name: str
     done: int
@@ -184,18 +180,15 @@ class Phase:
 
 @dataclass(frozen=True)
 class Summary:
-    """How the cluster stands on one day, on one page for those who lead it.
-
-    `meeting` is the next one in a sentence of its own: what, when and where. `participants` are
-    numbers below what they count: («с правом голоса», 20). `overdue` are milestones, `assignments`
-    what meetings gave to somebody who has still to do it.
-    """
+    """The state of the cluster on one day, for its leadership."""
 
     cluster: str
     made_on: date
     participants: tuple[tuple[str, int], ...] = ()
+    """Pairs of (label, number), such as («с правом голоса», 20)."""
     decisions: tuple[Decided, ...] = ()
     meeting: str = ""
+    """Its title, time and place in one sentence."""
     phases: tuple[Phase, ...] = ()
     overdue: tuple[Assignment, ...] = ()
     assignments: tuple[Assignment, ...] = ()

@@ -1,4 +1,4 @@
-"""Links as QR codes: a picture of one, or sheets of many to print and cut."""
+"""Links as QR codes: a single PNG, or a printable sheet of cards to cut out."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ li small { font-size: 7pt }
 """
 _MODULE, _MARGIN = 10, 4
 _MASK = 2
-"""A camera reads every mask; to look for the best one of each code takes five times as long."""
+"""Fixed, because cameras read any mask and finding the best takes five times as long."""
 
 
 @dataclass(frozen=True)
 class Ticket:
-    """One code of a sheet, with what tells people whose it is."""
+    """One card of a sheet: a link, and the text that says whom it is for."""
 
     link: str
     heading: str
@@ -36,8 +36,7 @@ class Ticket:
 
 
 def picture(link: str) -> bytes:
-    """Draw a code that a telephone reads from another one's screen."""
-    import segno  # noqa: PLC0415 - where it draws, so that nothing waits at start
+    import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
     drawn = BytesIO()
     segno.make(link, error="m").save(drawn, kind="png", scale=_MODULE, border=_MARGIN)
@@ -45,7 +44,7 @@ def picture(link: str) -> bytes:
 
 
 def sheet(title: str, tickets: Sequence[Ticket], *, language: str) -> bytes:
-    """Draw a page that any browser prints on A4, eight codes on each sheet."""
+    """Return a UTF-8 HTML page that prints eight cards per A4 sheet."""
     head = f'<!doctype html>\n<html lang="{language}">\n<meta charset="utf-8">'
     said = html.escape(title)
     lines = [
@@ -59,7 +58,7 @@ def sheet(title: str, tickets: Sequence[Ticket], *, language: str) -> bytes:
 
 
 def _drawn(ticket: Ticket) -> str:
-    import segno  # noqa: PLC0415 - where it draws, so that nothing waits at start
+    import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
     made = segno.make(ticket.link, error="m", mask=_MASK)
     code = made.svg_inline(border=_MARGIN, omitsize=True)

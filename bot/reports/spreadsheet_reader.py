@@ -1,6 +1,6 @@
-"""Spreadsheets that people send, as rows of text: XLSX, XLS, ODS and CSV as offices write it.
+"""Reads uploaded XLSX, XLS, ODS and CSV files as rows of text.
 
-A file may be made to use up all memory or time: read it in a process of its own, with limits.
+A crafted file can exhaust memory or CPU time, so use this only in a child process with limits.
 """
 
 from __future__ import annotations
@@ -14,44 +14,46 @@ from datetime import date, datetime
 from enum import StrEnum
 
 LARGEST = 256 * 1024 * 1024
-"""How many bytes the parts of a workbook may take once they are unpacked."""
 
 _ZIP, _OLD_OFFICE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 _ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
 _MARKS = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 _SEPARATORS = ";\t,"
 _QUOTED = re.compile("^'(?=[=+@-])")
-"""The sign by which a text with separators says that no formula begins."""
+"""The apostrophe that stops a CSV cell from being treated as a formula."""
 
 _EXACT = 10**15
-"""Excel keeps whole numbers below this digit by digit."""
+"""Excel stores integers below this without losing digits."""
 
 _LONGEST_CELL = 32_767
-"""Excel takes no longer one."""
+"""Excel's limit."""
 
 Row = tuple[int, tuple[str, ...]]
-"""The number of a row as Excel shows it, and its cells."""
+"""The 1-based row number and the row's cells."""
 
 
 class Fault(StrEnum):
-    """Why a file cannot be read."""
-
     BROKEN = "broken"
     PROTECTED = "protected"
     TOO_LARGE = "too_large"
 
 
 class Unreadable(Exception):  # noqa: N818 - an answer with a reason, not a bug
-    """The file is no spreadsheet that can be read."""
+    """The file is corrupt, password-protected or too large."""
 
     def __init__(self, fault: Fault) -> None:
-        """Keep the reason."""
         super().__init__(fault)
         self.fault = fault
 
 
 def read_sheets(content: bytes) -> Iterator[list[Row]]:
-    """Yield the rows of each visible sheet, without empty ones; raises Unreadable."""
+    """Yield the non-empty rows of each visible sheet, as (row number, cell texts).
+
+    The format is detected from the content; a CSV file has one sheet.
+
+    Raises:
+        UnreadableSpreadsheetError: If the file is corrupt, password-protected or too large.
+    """
     if content.startswith((_ZIP, _OLD_OFFICE)):
         yield from _workbook(content)
     else:
@@ -59,7 +61,7 @@ def read_sheets(content: bytes) -> Iterator[list[Row]]:
 
 
 def _workbook(content: bytes) -> Iterator[list[Row]]:
-    from python_calamine import (  # noqa: PLC0415 - nothing waits for it at start
+    from python_calamine import (  # noqa: PLC0415 - imported lazily to keep start-up fast
         CalamineError,
         CalamineWorkbook,
         PasswordError,
@@ -80,7 +82,6 @@ def _workbook(content: bytes) -> Iterator[list[Row]]:
 
 
 def _check_size(content: bytes) -> None:
-    """Refuse a workbook whose parts are too large, before anything is unpacked."""
     if not content.startswith(_ZIP):
         return
     try:
@@ -100,7 +101,7 @@ def _filled(rows: Iterable[Iterable[object]]) -> Iterator[Row]:
 
 
 def _text(cell: object) -> str:
-    """Write a cell as people see it: calamine gives every number as a fraction."""
+    """Format a cell as Excel displays it; calamine returns every number as a float."""
     if isinstance(cell, float) and cell.is_integer() and abs(cell) < _EXACT:
         return str(int(cell))
     if isinstance(cell, date):
@@ -110,14 +111,14 @@ def _text(cell: object) -> str:
 
 
 def _separated(content: bytes) -> Iterator[list[str]]:
-    """Read text with separators: Excel writes «;» and cp1251 where Russian is spoken."""
+    """Detect the encoding and separator: Russian Excel writes cp1251 and semicolons."""
     text = _decoded(content)
     if "\0" in text:
         raise Unreadable(Fault.BROKEN)
     first, _, rest = text.partition("\n")
     if first.strip().strip('"').lower().startswith("sep="):
         separator = first.strip().strip('"')[4:5] or ";"
-        yield []  # so that the numbers of the rows stay those of the file
+        yield []  # keeps the row numbers aligned with the file
         text = rest
     else:
         separator = max(_SEPARATORS, key=_beginning(text).count)
@@ -138,5 +139,4 @@ def _decoded(content: bytes) -> str:
 
 
 def _beginning(text: str) -> str:
-    """Return the first lines, in which the headings stand."""
     return "\n".join(text[:5000].splitlines()[:10])

@@ -1,4 +1,4 @@
-"""A table as an Excel workbook, with a header that stays in sight, or as text with separators."""
+"""Writes a table as an XLSX workbook or a CSV file."""
 
 from __future__ import annotations
 
@@ -14,41 +14,39 @@ Cell = str | date | datetime | None
 NARROWEST, WIDEST = 10, 60
 MOMENT, DAY = "dd.mm.yyyy hh:mm", "dd.mm.yyyy"
 LONGEST_TITLE = 31
-"""Excel takes no longer name of a sheet."""
+"""Excel's limit."""
 
 LINE, HIGHEST = 15, 409
-"""How high a line of text is, and the highest row that Excel takes, in points."""
 
 EMPTY_ROWS = 1_000
-"""Below the last row, where people write on: numbers keep their zeros there, too."""
+"""Drop-down lists extend this far below the data, for rows that people add."""
 
 _FORMULA_BEGINS = ("=", "+", "-", "@")
 _EXACT_DIGITS = 11
-"""Excel shows longer numbers as 1,17E+12 when it opens text."""
+"""Excel shows longer numbers from a CSV file in scientific notation."""
 
 
 @dataclass(frozen=True)
 class Table:
-    """Rows below a header; moments are in the zone in which people read them.
-
-    `choices` are the values that a column takes, by its place; they stand on a sheet of their own,
-    which is called `choices_title`. `opens` are the buttons that lead to what each row is about,
-    where a table is shown on a page; `late` are the first cells of rows that need attention there.
-    """
+    """Data for a spreadsheet or a web table. Datetimes must be in the reader's time zone."""
 
     title: str
     head: tuple[str, ...]
     rows: tuple[tuple[Cell, ...], ...]
     made_at: datetime
     choices: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
+    """The values of drop-down lists, by column index."""
     choices_title: str = ""
+    """The name of the extra sheet that holds `choices`."""
     opens: tuple[object, ...] = ()
+    """On the web page, the callback that opens each row."""
     late: frozenset[str] = frozenset()
+    """On the web page, rows whose first cell is in this set are marked as needing attention."""
 
 
 def workbook(table: Table) -> bytes:
-    """Draw the file; text stays text, even if it begins like a formula."""
-    from xlsxwriter import Workbook  # noqa: PLC0415 - where it draws, so that nothing waits at start
+    """Return an XLSX file with a frozen, filterable header. Text never becomes a formula."""
+    from xlsxwriter import Workbook  # noqa: PLC0415 - imported lazily to keep start-up fast
 
     drawn = BytesIO()
     with Workbook(drawn, {"in_memory": True}) as book:
@@ -72,7 +70,7 @@ def _write_head(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - 
         sheet.set_column(column, column, _width(table, column), text)
 
 
-def _write_rows(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - see above
+def _write_rows(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
     moment, day = (
         book.add_format({"num_format": f, "align": "left", "valign": "top"}) for f in (MOMENT, DAY)
     )
@@ -91,8 +89,8 @@ def _write_rows(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - 
                 sheet.write_string(number, column, cell, text)
 
 
-def _set_pages(sheet: Any) -> None:  # noqa: ANN401 - see above
-    """Print on A4 across, all columns on a page, with the head and the number on each."""
+def _set_pages(sheet: Any) -> None:  # noqa: ANN401 - xlsxwriter has no types
+    """Fit all columns on landscape A4, with the header and a number on each page."""
     sheet.set_paper(9)
     sheet.set_landscape()
     sheet.fit_to_pages(1, 0)
@@ -100,8 +98,7 @@ def _set_pages(sheet: Any) -> None:  # noqa: ANN401 - see above
     sheet.set_footer("&C&P / &N")
 
 
-def _write_choices(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - see above
-    """List what a column takes, so that Excel offers it in the cells."""
+def _write_choices(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
     values = book.add_worksheet(table.choices_title)
     head = book.add_format({"bold": True, "bottom": 1})
     for place, (column, choices) in enumerate(table.choices.items()):
@@ -115,7 +112,7 @@ def _write_choices(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401
 
 
 def separated(table: Table) -> bytes:
-    """Write text that Excel opens by a double click: with a mark of UTF-8, and «;» between."""
+    """Return a CSV file that Russian Excel opens directly: UTF-8 with a BOM, semicolons."""
     written = StringIO()
     lines = csv.writer(written, delimiter=";", lineterminator="\r\n")
     lines.writerow(table.head)
@@ -124,7 +121,7 @@ def separated(table: Table) -> bytes:
 
 
 def _as_text(cell: Cell) -> str:
-    """Write a cell so that Excel changes nothing: no formula begins, no zero is dropped."""
+    """Escape a cell so that Excel neither runs it as a formula nor reformats its digits."""
     if isinstance(cell, datetime):
         return f"{cell:%d.%m.%Y %H:%M}"
     if isinstance(cell, date):
@@ -137,7 +134,7 @@ def _as_text(cell: Cell) -> str:
 
 
 def _naive(moment: datetime) -> datetime:
-    """Return the time on the wall: Excel knows no zones."""
+    """Drop the time zone, which Excel does not support."""
     return moment.replace(tzinfo=None)
 
 
@@ -148,7 +145,7 @@ def _width(table: Table, column: int) -> int:
 
 
 def _lines(cell: Cell, width: int) -> int:
-    """Return how many lines a cell takes: only Excel itself finds the height of a row."""
+    """Estimate the wrapped lines of a cell: only Excel itself fits row heights on opening."""
     if isinstance(cell, date):
         return 1
     return sum(max(1, ceil(len(line) / width)) for line in (cell or "").split("\n"))

@@ -9,7 +9,7 @@ from bot.ui.callbacks import Callback
 
 
 class OpenPhases(Callback, tag="rp"):
-    """The phases with what is done in each."""
+    """Show the progress of each phase."""
 
 
 class OpenPhase(Callback, tag="rf"):
@@ -18,36 +18,37 @@ class OpenPhase(Callback, tag="rf"):
 
 
 class TakeBriefing(Callback, tag="lu"):
-    """Draw the page as things stand now."""
+    """Generate the one-page briefing on the cluster's current state."""
 
 
 class NewMilestone(Callback, tag="rn"):
-    """A new milestone: ask for the responsible organisation, from a page on."""
+    """Choose the organisation responsible for a new milestone."""
 
     page: int
 
 
 class NewFor(Callback, tag="ro"):
-    """A new milestone of this organisation: ask for the rest."""
+    """Open the form for a new milestone of this organisation."""
 
     organisation_id: int
 
 
 class TakeTemplate(Callback, tag="ra"):
-    """The template: ask for the day of the assembly."""
+    """Ask for the assembly date from which the template's due dates are calculated."""
 
 
 class Pick(Callback, tag="rk"):
-    """Ask for the next responsible organisation of the template; 0 is not chosen yet."""
+    """Choose the organisation for the next template role; an id of 0 is not chosen yet."""
 
     anchor: int
+    """The date of the general assembly, as `date.toordinal()`."""
     host: int
     centre: int
     page: int
 
 
 class Propose(Callback, tag="rt"):
-    """All three are chosen: show what the template would make."""
+    """Preview the roadmap that the template would create."""
 
     anchor: int
     host: int
@@ -56,7 +57,7 @@ class Propose(Callback, tag="rt"):
 
 
 class Make(Callback, tag="ry"):
-    """Make the road map from the template."""
+    """Create the template's milestones."""
 
     anchor: int
     host: int
@@ -65,7 +66,7 @@ class Make(Callback, tag="ry"):
 
 
 class View(StrEnum):
-    """What part of the road map is shown."""
+    """Which milestones the roadmap screen lists."""
 
     NEXT = "next"
     OVERDUE = "overdue"
@@ -73,87 +74,85 @@ class View(StrEnum):
 
 
 class OpenRoadmap(Callback, tag="rl"):
-    """The road map, or a part of it, from a page on."""
-
     view: View
     page: int
 
 
 class OnMilestone(Callback):
-    """Base of all buttons about one milestone."""
+    """Base class of the callbacks that refer to one milestone."""
 
     milestone_id: int
 
 
 class OpenMilestone(OnMilestone, tag="rc"):
-    """Its card."""
+    """Show the milestone's card."""
 
 
 class OpenHistory(OnMilestone, tag="rh"):
-    """What was said and done about it."""
+    """Show the milestone's latest reports and events."""
 
 
 class OpenFile(OnMilestone, tag="re"):
-    """The file that came with the report of done."""
+    """Download the file attached to the completion report."""
 
 
 class Start(OnMilestone, tag="rw"):
-    """Work on it has begun."""
+    """Report that work on the milestone is in progress."""
 
 
 class ReportDone(OnMilestone, tag="rd"):
-    """It is done: ask for a note."""
+    """Open the completion report form."""
 
 
 class ReportProblem(OnMilestone, tag="rb"):
-    """Something is in the way: ask what."""
+    """Open the problem report form."""
 
 
 class SolveProblem(OnMilestone, tag="rs"):
-    """Nothing is in the way any more."""
+    """Mark the reported problem as resolved."""
 
 
 class AskToMove(OnMilestone, tag="rm"):
-    """Another due date: ask which and why."""
+    """Ask for a new due date and the reason."""
 
 
 class OnReport(OnMilestone):
-    """Base of the buttons that answer a report."""
+    """Base class of the callbacks that accept or reject a report."""
 
     report_id: int
 
 
 class ConfirmDone(OnReport, tag="rv"):
-    """It is done."""
+    """Accept a completion report."""
 
 
 class ReturnDone(OnReport, tag="rx"):
-    """It is not done: ask what is missing."""
+    """Ask why a completion report is rejected."""
 
 
 class ApproveMove(OnReport, tag="ru"):
-    """Approve another due date."""
+    """Accept the requested due date."""
 
 
 class RefuseMove(OnReport, tag="rj"):
-    """The due date stays: ask for the reason."""
+    """Ask why the requested due date is rejected."""
 
 
 class ChooseResponsible(OnMilestone, tag="rg"):
-    """Ask which organisation is responsible from now on."""
+    """Choose another responsible organisation."""
 
     page: int
 
 
 class Assign(OnMilestone, tag="ri"):
-    """Make an organisation responsible."""
+    """Make this organisation responsible for the milestone."""
 
     organisation_id: int
 
 
 class Reopen(OnMilestone, tag="rr"):
-    """Take up again what was done."""
+    """Put a completed milestone back in progress."""
 
 
 class Cancel(OnMilestone, tag="rz"):
-    """Cancel it: ask for the reason."""
+    """Ask for the reason for cancelling the milestone."""

@@ -1,4 +1,4 @@
-"""What every request can use and what stays the same while the process lives."""
+"""Settings and registered features shared by all requests for the life of the process."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from bot.ui.screen import Text
 
 @dataclass
 class BotIdentity:
-    """The bot's name in its channel: learnt when it first answers, needed only for links."""
+    """The bot's Telegram username and link; empty until Telegram has reported them."""
 
     username: str = ""
     link: str = ""
@@ -25,15 +25,11 @@ class BotIdentity:
 
 @dataclass(frozen=True)
 class AppContext:
-    """The cluster, its operator, the words, and what the features offer together.
-
-    `disguise` turns an address into a hash that only this installation can make.
-    `doors` are the channels by which people can be written to,
-    `pages` the address of the members' pages.
-    """
+    """Process-wide configuration and services, available to handlers as `request.app`."""
 
     cluster_name: str
     operator_name: str
+    """The operator of personal data, as named in the consent text."""
     operator_address: str
     zone: ZoneInfo
     default_language: Language
@@ -41,11 +37,16 @@ class AppContext:
     features: Feature
     """All features, merged into one."""
     home: Handler
+    """The handler that shows the user's home screen."""
     new_ref: Callable[[], str]
+    """Generates a random opaque reference, such as a person's in the journal."""
     hash_address: Callable[[str], str]
+    """Hashes an address with a secret of this installation."""
     identity: BotIdentity
     channels: tuple[str, ...] = (TELEGRAM,)
+    """The configured channels through which people can be notified."""
     public_url: str = ""
+    """The base URL of the web interface; "" if there is none."""
 
     @cached_property
     def routes(self) -> Mapping[str | type[Callback], Route]:
@@ -59,38 +60,43 @@ class AppContext:
 
     @property
     def address(self) -> str:
-        """Where the cluster is found: its bot, or the members' pages where it has none."""
+        """The link to the Telegram bot, or to the web interface if there is no bot."""
         return self.identity.link or self.public_url
 
     def link_with(self, code: str) -> str:
-        """Return the address by which somebody comes and brings a code."""
+        """Return a link that runs `/start <code>` in the bot, or on the web if there is no bot."""
         return f"{self.identity.link}?start={code}" if self.identity.link else self.page_with(code)
 
     def page_with(self, code: str) -> str:
+        """Return a link that runs `/start <code>` in the web interface."""
         return f"{self.public_url}/c/start/{code}"
 
     @property
     def mini_app(self) -> str:
-        """The address at which the members' pages open inside Telegram, or nothing."""
+        """The URL of the Telegram Mini App; "" unless both Telegram and the web are configured."""
         return (
             f"{self.public_url}{MINI_APP}" if self.public_url and TELEGRAM in self.channels else ""
         )
 
     @property
     def entries(self) -> list[MenuEntry]:
-        """The entries of the menu for which there is a door."""
+        """All menu entries except those that need a channel which is not configured."""
         return [
             entry for entry in self.features.menu if not entry.door or entry.door in self.channels
         ]
 
     def find_entry(self, words: str, language: Language) -> MenuEntry | None:
-        """Return the entry that somebody writes instead of pressing it: «собрание?»."""
+        """Return the menu entry whose label the user typed, or None.
+
+        Case, final punctuation and the word ending are ignored: «собрание?» finds «Собрания».
+        Permissions are not checked.
+        """
         said, say = _without_ending(words), self.renderer.texts.plain
         labels = ((entry, say(Text(entry.label), language)) for entry in self.entries)
         return next((entry for entry, label in labels if _without_ending(label) == said), None)
 
     def plain(self, text: Text) -> str:
-        """Say what is kept as a title or a question for everybody: in the cluster's language."""
+        """Translate to plain text in the cluster's language, for titles stored for everybody."""
         return self.renderer.texts.plain(text, self.default_language)
 
 

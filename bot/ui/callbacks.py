@@ -1,6 +1,6 @@
-"""What buttons ask for, and how it fits into the 64 bytes that a button carries.
+"""The base class of button callbacks and their encoding into Telegram's 64 bytes of data.
 
-A press says what was asked, never what is allowed.
+Callback data is untrusted: it says what the user asks for, never what they are allowed to do.
 """
 
 from __future__ import annotations
@@ -27,10 +27,10 @@ _LARGEST_INT = 2**63 - 1
 @dataclass_transform(frozen_default=True)
 @dataclass(frozen=True)
 class Callback:
-    """What a button asks for: `class Vote(Press, tag="zv")` and its fields make a frozen dataclass.
+    """The payload of a button. `class Vote(Callback, tag="zv")` declares a frozen dataclass.
 
-    A field is an int, a StrEnum or, as the last one only, a str: `Annotated[str, <most bytes>]`.
-    The tag stays as long as people have such a button in their chats.
+    A field is a non-negative int, a StrEnum or, in last position only, `Annotated[str, <max
+    bytes>]`. Buttons stay in users' chats, so never change a tag or the order of the fields.
     """
 
     TAG: ClassVar[str] = ""
@@ -41,14 +41,19 @@ class Callback:
 
 
 class UnknownCallbackError(Exception):
-    """Button data that no route of this version reads."""
+    """The callback data is malformed or matches no route of this version."""
 
 
 class CallbackCodec:
-    """Turns presses into button data and back, for the press types of the routes."""
+    """Converts callbacks to and from "tag:field:field" strings, with integers in base 36."""
 
     def __init__(self, types: Iterable[type[Callback]]) -> None:
-        """Read the types; raise ValueError for a repeated tag, a wrong field, a long press."""
+        """Register the callback types.
+
+        Raises:
+            ValueError: If a tag is empty or taken, a field type is unsupported, or the encoded data
+                could exceed Telegram's limit.
+        """
         self._types: dict[str, type[Callback]] = {}
         self._hints: dict[type[Callback], dict[str, Any]] = {}
         for kind in types:
@@ -61,7 +66,7 @@ class CallbackCodec:
             self._hints[kind] = _hints(kind)
 
     def encode(self, callback: Callback) -> str:
-        """Return the button data; raise ValueError for what is not routed or would not be read."""
+        """Return the button data; raise ValueError for an unregistered type or invalid value."""
         if self._types.get(callback.TAG) is not type(callback):
             message = f"{type(callback).__name__} is not routed"
             raise ValueError(message)
@@ -70,7 +75,7 @@ class CallbackCodec:
         return ":".join([callback.TAG, *parts])
 
     def decode(self, data: str) -> Callback:
-        """Return the press; raise UnknownPress for what this codec would not have written."""
+        """Parse button data, ignoring the permanent mark; raise UnknownCallbackError if invalid."""
         data = data.removeprefix(_LASTING)
         tag, *_ = data.split(":", 1)
         kind = self._types.get(tag)
@@ -88,16 +93,21 @@ class CallbackCodec:
 
 
 def lasting(data: str) -> str:
-    """Mark button data as standing under a document, which no press edits away."""
+    """Prefix callback data so that pressing the button does not replace its message. Idempotent."""
     return data if is_lasting(data) else _LASTING + data
 
 
 def is_lasting(data: str) -> bool:
+    """Return whether the callback data belongs to a message that must not be replaced."""
     return data.startswith(_LASTING)
 
 
 def largest(kind: type[Callback]) -> int:
-    """Return how many bytes the longest press of this type takes."""
+    """Return the greatest possible size of this type's callback data.
+
+    Raises:
+        ValueError: If a field type is unsupported or a str field is not the last.
+    """
     hints = list(_hints(kind).values())
     if any(_bound(hint) is not None for hint in hints[:-1]):
         message = f"only the last field of {kind.__name__} may be a str"
@@ -110,11 +120,11 @@ def _hints(kind: type[Callback]) -> dict[str, Any]:
     return {f.name: hints[f.name] for f in fields(kind)}
 
 
-def _bound(hint: Any) -> int | None:  # noqa: ANN401 - an annotation may be any object
+def _bound(hint: Any) -> int | None:  # noqa: ANN401 - a type hint can be any object
     return int(get_args(hint)[1]) if get_origin(hint) is Annotated else None
 
 
-def _room(hint: Any) -> int:  # noqa: ANN401 - an annotation may be any object
+def _room(hint: Any) -> int:  # noqa: ANN401 - a type hint can be any object
     bound = _bound(hint)
     if bound is not None:
         return bound
@@ -126,7 +136,7 @@ def _room(hint: Any) -> int:  # noqa: ANN401 - an annotation may be any object
     raise ValueError(message)
 
 
-def _written(value: Any, hint: Any) -> str:  # noqa: ANN401 - a field is of one of three kinds
+def _written(value: Any, hint: Any) -> str:  # noqa: ANN401 - int, StrEnum or str
     if hint is int and not 0 <= value <= _LARGEST_INT:
         raise ValueError(value)
     part = _in_base36(value) if hint is int else str(value)
@@ -134,7 +144,7 @@ def _written(value: Any, hint: Any) -> str:  # noqa: ANN401 - a field is of one 
     return part
 
 
-def _read(part: str, hint: Any) -> object:  # noqa: ANN401 - an annotation may be any object
+def _read(part: str, hint: Any) -> object:  # noqa: ANN401 - a type hint can be any object
     bound = _bound(hint)
     if bound is not None:
         if len(part.encode()) > bound:

@@ -1,4 +1,4 @@
-"""What each story offers to the house: routes, forms, entries of the menu and the desk."""
+"""What a feature registers with the application: routes, forms, menu entries and hooks."""
 
 from __future__ import annotations
 
@@ -19,36 +19,36 @@ from bot.ui.request import Context, ForwardedFrom, JobContext, Request
 from bot.ui.screen import Button, Screen, Text
 
 if TYPE_CHECKING:
-    from bot.reports.spreadsheet_writer import Table  # papers stand beside the words
+    from bot.reports.spreadsheet_writer import Table  # bot.reports is not imported at run time
 
 Handler = Callable[[Request, Any], Screen]
+"""Answers a `Command` or a `Callback`; raises Refusal to reject it."""
 JobHandler = Callable[[JobContext], None]
 Submit = Callable[[Request, Draft], Screen]
 Fresh = Callable[[Request, int], Screen]
+"""Shows the object that a form is about, given its id, without changing anything."""
 Check = Callable[[Request, Draft, str], Screen | None]
+"""Checks one answer; returns None to accept it, or the screen to show instead."""
 BeforeSend = Callable[[Context, int, str], bool | Screen]
-"""Whether a message to a person (their row) about something still holds.
-
-A Screen says it in other words, where those that were planned are not true any more.
-"""
+"""(context, recipient id, message key) -> whether to send, or a screen to send instead."""
 
 DigestBuilder = Callable[[Context, int, Sequence[str]], Screen]
-"""Says in one message to a person what several would have said, each about something."""
+"""(context, recipient id, message keys) -> one screen that replaces those messages."""
 
 
 def always_send(_context: Context, _person_id: int, _key: str) -> bool:
-    """Say of a kind of messages that it holds whenever it arrives: it tells what has happened."""
+    """Return True: the `before_send` check for messages that never go out of date."""
     return True
 
 
 def id_from_key(about: str) -> int:
-    """Return the id with which the subject of a message begins: of "5:2" that is 5."""
+    """Return the id at the start of a message or job key: 5 for "5:2"."""
     return int(about.partition(":")[0])
 
 
 @dataclass(frozen=True)
 class Command:
-    """A command of the chat and what followed it ("/start CODE")."""
+    """A chat command: "/start CODE" has the name "start" and the payload "CODE"."""
 
     name: str
     payload: str = ""
@@ -56,11 +56,12 @@ class Command:
 
 @dataclass(frozen=True)
 class ChatMembership:
-    """The bot's rights in a group or a channel have changed; `kind` is "group" or "channel"."""
+    """The bot's new rights in a Telegram group or channel."""
 
     chat_id: int
     title: str
     kind: str
+    """Either "group" or "channel"."""
     can_post: bool
 
 
@@ -69,21 +70,20 @@ ChatMembershipHandler = Callable[[Request, ChatMembership], None]
 
 @dataclass(frozen=True)
 class FreeMessage:
-    """A message that answers no open question: a new one, or an earlier one that was changed.
-
-    `album` names the album of which it is a part, `file_name` its file. What came by letter has
-    that letter's name and subject; what was forwarded has its `speaker`. What `is_sought` stood in
-    a field for a search.
-    """
+    """A new or edited message from a user that is not an answer to an open form."""
 
     message_id: int
+    """The id of the message in the chat; 0 for an email."""
     written: RichText
     album: str = ""
+    """The Telegram media group that the message belongs to, or ""."""
     file_name: str = ""
     is_edited: bool = False
     letter: tuple[str, str] = ("", "")
+    """(Message-ID, subject) of an email; empty strings for other channels."""
     speaker: ForwardedFrom | None = None
     is_sought: bool = False
+    """Whether the text was typed into a search field on the web."""
 
     @property
     def is_letter(self) -> bool:
@@ -92,129 +92,133 @@ class FreeMessage:
 
 MessageHandler = Callable[[Request, FreeMessage], Screen | None]
 MessageSuggester = Callable[[Request, int], Screen | None]
-"""Returns what a text can become that answered no question, by the id under which it is kept."""
+"""Suggests a use for an unrecognised text, given the id under which it was saved."""
 DeepLinkHandler = Callable[[Request, str], Screen | None]
-"""Answers a link of the bot by what follows `?start=`; None for one of another feature."""
+"""Handles the payload of a `?start=` link; returns None if it belongs to another feature."""
 
 
 @dataclass(frozen=True)
 class Quoted:
-    """A message of ours to which a person replies, with what its buttons ask for."""
+    """The bot's message that a user replies to."""
 
     message_id: int
     text: str
     presses: tuple[Callback, ...]
+    """The callbacks of its buttons, which identify what the message was about."""
 
 
 ReplyHandler = Callable[[Request, FreeMessage, Quoted], Screen | None]
 ReplyHinter = Callable[[Request, str, Quoted], Screen | None]
-"""Says of words that read like a formal act that they are none, with the buttons that are."""
+"""Given the text of a reply that reads like a formal action, offers the buttons to perform it."""
 
 
 @dataclass(frozen=True)
 class Subject:
-    """Something about which people write to the organisers.
-
-    `named` says what it is, and refuses those who may not see it; `opens` is the press that shows
-    it to organisers.
-    """
+    """A kind of object, such as a meeting, that people can ask the organisers about."""
 
     named: Callable[[Request, int], Text]
+    """Returns the title of the object with this id; raises Refusal if the user may not see it."""
     opens: Callable[[int], Callback]
+    """Returns the callback that shows the object with this id to an organiser."""
 
 
 @dataclass(frozen=True)
 class Route:
-    """A command or a press type, who may use it, and the function that answers.
-
-    `fresh` shows the state as it is now and changes nothing: it answers a press that was refused,
-    came from an old screen or was delivered twice. Without it, the handler itself changes nothing.
-    `renews` tells that the button stands on the very card that the answer shows: it is put in its
-    place even where that card is a document, as one that came by itself is. `moves_on` tells that
-    the pressed message has done its part: its words stay, its buttons go. The buttons of a `door`
-    are there where the cluster has that door. One that `begins` opens a form or sends something on
-    its way: a page has a button for it, and not a link.
-    """
+    """Binds a command or a button type to its handler and the required permission."""
 
     trigger: str | type[Callback]
+    """A command name without the slash, or a callback class."""
     handler: Handler
     permission: Permission
     refresh: Handler | None = None
+    """A read-only handler that shows the current state; required if `handler` changes data.
+
+    It answers a callback that was refused, came from an outdated screen or was delivered twice.
+    """
     edit_in_place: bool = False
+    """Replace the pressed message even if it is permanent: the response is the same card."""
     remove_buttons: bool = False
+    """Remove the buttons from the pressed message and keep its text."""
     door: str = ""
+    """Hide the route's buttons unless this channel is configured; "" always shows them."""
     has_side_effects: bool = False
+    """The handler opens a form or sends something, so the web shows a button instead of a link."""
 
     @property
     def shows(self) -> Handler:
-        """The handler that changes nothing."""
+        """The handler that is safe to repeat: `refresh` if set, otherwise `handler`."""
         return self.refresh or self.handler
 
     @property
     def only_shows(self) -> bool:
-        """Whether nothing changes, however often it is pressed."""
         return self.refresh is None and not self.has_side_effects
 
 
 @dataclass(frozen=True)
 class FormRoute:
-    """A form, who may fill it in, and what becomes of it.
-
-    `checks` look at one fresh answer with the store open, and again before sending: a Screen takes
-    the place of the next question and leaves the answer unkept. `fresh` shows what the form is
-    about, by the draft's subject: after a second sending, or when a form of one question is given
-    up. `warns` says in the review what will happen to whom. `allows` raises Refusal when that
-    subject does not take the form any more, as a cancelled meeting takes no change: its drafts go
-    with it. `is_aside` says that people fill it in amid another form: that one is offered
-    afterwards, even when it was left by a command.
-    """
+    """Binds a form to its submit handler, checks and the required permission."""
 
     form: Form
     permission: Permission
     submit: Submit
+    """Acts on the completed draft, which is deleted afterwards."""
     refresh: Fresh
+    """Shows the form's subject after a repeated submission or when the draft is discarded."""
     checks: Mapping[str, Check] = field(default_factory=dict)
+    """Checks that need the database, by question key.
+
+    Each runs when its question is answered and again on submission. If it returns a screen, that
+    screen is shown and the answer is not saved.
+    """
     warning: Callable[[Request, Draft], Text] | None = None
+    """Returns the heading of the review screen: what submitting will do, and to whom."""
     precondition: Callable[[Request, int], object] | None = None
+    """Given the subject id, raises Refusal if the form no longer applies to that subject.
+
+    For example, a cancelled meeting cannot be edited. The draft is then hidden, and deleted when
+    the user next touches it. Not called for subject 0.
+    """
     is_aside: bool = False
+    """After submission, offer to resume an unfinished draft even if the user had left it.
+
+    For forms that people fill in while in the middle of another one.
+    """
 
 
 @dataclass(frozen=True)
 class MenuEntry:
-    """A button of /menu, shown to those who may press it; lower `place` stands higher.
-
-    `needless_for` are roles whose people find the way elsewhere. An entry of a `door` is there
-    where the cluster has that door.
-    """
+    """A button of the main menu, shown to users who have its permission."""
 
     label: str
+    """The locale key of the label."""
     callback: Callback
     permission: Permission
     place: int
+    """Sort order; lower values come first."""
     needless_for: frozenset[Role] = frozenset()
+    """Roles that do not see the entry because they reach the screen another way."""
     door: str = ""
+    """Hide the entry unless this channel is configured; "" always shows it."""
 
     def is_for(self, actor: Actor) -> bool:
         return is_allowed(actor, self.permission) and not self.needless_for & actor.roles
 
 
 TODAY, IN_DANGER, USUAL_PLACE = 0, 1, 2
-"""What leads the desk: what happens today, then what fails unless somebody acts."""
+"""Task priorities: what happens today, what fails unless somebody acts, everything else."""
 
 
 @dataclass(frozen=True)
 class Task:
-    """Something that waits for a person: until when, what, and the button that settles it.
-
-    `instead` is the way to be rid of it, or another one. Rows of a lower `place` come first, and of
-    one place the nearest deadline.
-    """
+    """An item of a user's "My tasks" list, with the button that deals with it."""
 
     until: datetime | None
     text: Text
     button: Button
     instead: Button | None = None
+    """Dismisses the task or offers an alternative action."""
     place: int = USUAL_PLACE
+    """Lower values come first; tasks of equal priority are sorted by deadline."""
 
     @property
     def buttons(self) -> tuple[Button, ...]:
@@ -223,37 +227,38 @@ class Task:
 
 TaskProvider = Callable[[Request], list[Task]]
 TasksByIdProvider = Callable[[Context, int], list[Task]]
-"""Returns what awaits an organisation, or a person, by their id."""
+"""Lists the open tasks of the organisation or person with the given id."""
 
 
 @dataclass(frozen=True)
 class PersonalData:
-    """What a feature keeps about whoever asks: `key` is the heading, with a paragraph for each."""
+    """One section of `/mydata`: what a feature stores about the current user."""
 
     key: str
+    """The locale key of the section's heading."""
     paragraphs: Sequence[Text]
+    """One paragraph per stored record."""
 
 
 PersonalDataProvider = Callable[[Request], PersonalData]
 HistoryProvider = Callable[[Request, int], list[tuple[datetime, Text]]]
-"""What an organisation has done, each with its time: a part of its history."""
+"""Lists (time, description) events of the organisation with the given id."""
 
 
 @dataclass(frozen=True)
 class Audience:
-    """Organisations that can be chosen as readers of an announcement; `key` names the sentences.
-
-    `options` are what there is to choose from, each with its label; `organisations` returns the ids
-    of those that one option means, as things stand now.
-    """
+    """A way to select the organisations that receive an announcement."""
 
     key: str
+    """The unique name of the audience; also part of its locale keys."""
     options: Callable[[Request], list[tuple[int, Text]]]
+    """Returns the (option id, label) pairs that the author can choose from."""
     organisations: Callable[[Context, int], list[int]]
+    """Returns the organisations that currently match the given option id."""
 
 
 ExportBuilder = Callable[[Context, Language], "Table"]
-"""Makes what organisers take away as a spreadsheet, with headings in a language."""
+"""Builds a table for a spreadsheet export, with headings in the given language."""
 
 
 @dataclass(frozen=True)

@@ -1,4 +1,4 @@
-"""The sentences of `locales/` in each language; what people typed is escaped only here."""
+"""Translation of Fluent messages, date formatting, and escaping of user input in messages."""
 
 from __future__ import annotations
 
@@ -20,56 +20,59 @@ from bot.refusal import Refusal
 from bot.ui.screen import Markup, Tappable, Text
 
 _LONGEST_VALUE = 1000
-"""Fluent refuses values over 2500 characters, so longer ones than this are put in after it."""
+"""Longer values are substituted after formatting: Fluent rejects those over 2500 characters."""
 
 _BEGINNING = re.compile("^(?=[A-Za-z])", re.MULTILINE)
-_PARSER = FluentParser(with_spans=False)  # where each word stood takes a third of the memory
+_PARSER = FluentParser(with_spans=False)  # spans would take a third of the memory
 _JOINER = "\u2060"
 _TAPPED = re.compile(
     r"(?<=[@#$])(?=\w)"
     r"|(?<=(?<![\w<])/)(?=[\w/])"
     r"|(?<=\.)(?=[^\W\d_]{2}|\d+\.\d+\.\d)",
 )
-"""Where a sign that nobody sees keeps Telegram from finding a name, a command or an address."""
+"""Where an invisible word joiner stops Telegram from linking a mention, command or URL."""
 
 _EMAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
-"""An address of mail is there to be copied, so it is left as it is."""
+"""Email addresses get no word joiners, so that they can be copied."""
 
 _TAGS = re.compile(r"</?[a-z][^<>]*>")
 _ENDS = "\ue001"
 _SECOND_STOP = re.compile(rf"{_ENDS}+((?:</[a-z]+>)*)\.")
-"""A full stop behind a value that brought its own: «2027 г.» at the end of a sentence."""
+"""A full stop after a value that already ends in punctuation, such as «2027 г.»."""
 
 
 class Language(StrEnum):
-    """The languages of the product; the first is the default of a cluster."""
+    """The interface languages."""
 
     RU = "ru"
     EN = "en"
 
 
 class MissingText(KeyError):  # noqa: N818 - the name says it
-    """No locale file defines the key, or a variable of its sentence was not filled."""
+    """A locale key is not defined, or a variable of its message was not supplied."""
 
 
 class Texts:
-    """All sentences of the product in both languages, for one cluster's time zone."""
+    """Formats `Text` objects in any supported language, with times in the cluster's zone."""
 
     def __init__(self, zone: ZoneInfo, folder: Path | None = None) -> None:
-        """Read every .ftl file once."""
         self._zone = zone
         self._sentences = {one: _sentences(folder or _locales(), one) for one in Language}
 
     def say(self, text: Text, language: Language) -> str:
-        """Return the sentence as Telegram HTML."""
+        """Translate a text into Telegram HTML, escaping user input.
+
+        Raises:
+            MissingTextError: If the key or one of its variables is missing.
+        """
         return self._written(text, language)
 
     def plain(self, text: Text, language: Language) -> str:
-        """Return the sentence without any markup: for buttons and alerts."""
+        """Translate a text without any markup, for buttons, alerts and files."""
         return html.unescape(_TAGS.sub("", with_links(self._written(text, language))))
 
     def wording(self, language: Language) -> Callable[..., str]:
-        """Return what gives plain sentences by their keys, to pages and papers of a language."""
+        """Return a function `(key, **variables) -> plain text` for web pages and reports."""
 
         def say(key: str, **values: object) -> str:
             return self.plain(Text.of(key, **values), language)
@@ -118,7 +121,7 @@ class Texts:
         return f"{day}, {weekday}, {local:%H:%M} ({self._zone_label(local, language)})"
 
     def hours(self, starts: datetime, ends: datetime | None, language: Language) -> str:
-        """Return «10:00–12:30 (НСК)»; of what ended on another day only when it began."""
+        """Return «10:00–12:30 (НСК)», or only the start unless the end is later on the same day."""
         first = starts.astimezone(self._zone)
         last = ends.astimezone(self._zone) if ends else first
         until = f"–{last:%H:%M}" if first < last and first.date() == last.date() else ""
@@ -132,22 +135,23 @@ class Texts:
 
 
 def with_links(said: str) -> str:
-    """Return a sentence for a letter, where nothing is found in it that could be tapped."""
+    """Remove the invisible characters that stop Telegram from linking URLs in user input."""
     return said.replace(_JOINER, "")
 
 
 def _ended(value: object) -> object:
-    """Mark a value that ends as a sentence does, so that no second full stop follows it."""
+    """Mark a value that ends in punctuation, so that a full stop after it can be dropped."""
     is_ended = isinstance(value, str) and value.endswith((".", "!", "?", "…"))
     return f"{value}{_ENDS}" if is_ended else value
 
 
 def _mark(name: str) -> str:
-    """Return what stands for a long value; nobody can type it: tidy() drops private characters."""
+    """Return a placeholder that users cannot type: `normalise_text` drops private characters."""
     return f"\ue000{name}\ue000"
 
 
 def refused(refusal: Refusal) -> Text:
+    """Return the message that explains a refusal to the user."""
     return Text(refusal.key, refusal.details)
 
 
@@ -163,38 +167,40 @@ def _locales() -> Path:
 
 
 class _Sentences:
-    """The sentences of one language, each parsed when it is first needed.
+    """The messages of one language, each parsed on first use.
 
-    Parsing all of them takes a fifth of a second of a start, and ten megabytes.
+    Parsing all of them would add 0.2 s to start-up and take 10 MB.
     """
 
     def __init__(self, texts: Iterable[str], language: Language) -> None:
-        """Cut the texts of .ftl files into sentences."""
         self.bundle = FluentBundle([language], use_isolating=False)
         begun = (_BEGINNING.split(text) for text in texts)
         self._unparsed = {one.partition(" =")[0]: one for parts in begun for one in parts}
 
     def find(self, key: str) -> Pattern | None:
-        """Return a parsed sentence, or None; two threads may parse the same one."""
+        """Return a message's pattern, or None. Two threads may harmlessly parse the same one."""
         if not self.bundle.has_message(key) and key in self._unparsed:
             self.bundle.add_resource(_PARSER.parse(self._unparsed[key]))
         return self.bundle.get_message(key).value if self.bundle.has_message(key) else None
 
 
-@cache  # the sandbox builds its product twice
+@cache  # the sandbox builds the application twice
 def _sentences(folder: Path, language: Language) -> _Sentences:
     paths = sorted((folder / language).rglob("*.ftl"))
     return _Sentences((path.read_text(encoding="utf-8") for path in paths), language)
 
 
 def guessed(language_code: str | None, default: Language) -> Language:
-    """Guess a language from Telegram's code ("ru-RU", "en", None)."""
+    """Return the language for a code such as "ru-RU"; `default` if missing or unsupported."""
     code = (language_code or "")[:2].lower()
     return Language(code) if code in Language.__members__.values() else default
 
 
 def matches(typed: str, labels: Mapping[str, str]) -> str | None:
-    """Return the id whose label or id a person typed by hand, or None."""
+    """Return the key in `labels` ({id: label}) whose label or id equals the text, or None.
+
+    Case, extra whitespace and the difference between е and ё are ignored.
+    """
     wanted = _folded(typed)
     return next(
         (id_ for id_, label in labels.items() if wanted in {_folded(label), _folded(id_)}), None

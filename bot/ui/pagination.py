@@ -1,4 +1,4 @@
-"""Long lists on a telephone: a page of them, as text with numbers, and a button for each number."""
+"""Paginated and numbered lists, and shortening of titles for buttons."""
 
 from __future__ import annotations
 
@@ -13,39 +13,41 @@ LONGEST_LABEL = 40
 
 @dataclass(frozen=True)
 class Page:
-    """The ids that stand on one page of an ordered list; pages are counted from 0."""
+    """One page of an ordered list of ids."""
 
     number: int
+    """Counted from 0."""
     ids: tuple[int, ...]
     is_more: bool
 
     @property
     def first(self) -> int:
-        """The number of its first line."""
+        """The position of the page's first item in the whole list, counted from 1."""
         return self.number * PAGE_SIZE + 1
 
 
 def page_at(order: Sequence[int], number: int) -> Page:
+    """Return page `number` (from 0) of the ids; a page past the end is empty."""
     start, end = number * PAGE_SIZE, (number + 1) * PAGE_SIZE
     return Page(number, tuple(order[start:end]), is_more=len(order) > end)
 
 
 def page_with(order: Sequence[int], id_: int) -> Page:
-    """Return the page on which something stands: where people come back to from its card."""
+    """Return the page that contains an id, or the first page if it is not in the list."""
     return page_at(order, order.index(id_) // PAGE_SIZE if id_ in order else 0)
 
 
 def numbered(
     lines: Sequence[Text], callbacks: Sequence[Callback], *, first: int
 ) -> tuple[Text, list[Sequence[Button]]]:
-    """Return the lines with their numbers, and rows of buttons that are labelled by them."""
+    """Return (the lines numbered from `start`, rows with one number button per line)."""
     return with_numbers(lines, callbacks, range(first, first + len(lines)))
 
 
 def with_numbers(
     lines: Sequence[Text], callbacks: Sequence[Callback], numbers: Sequence[int]
 ) -> tuple[Text, list[Sequence[Button]]]:
-    """Do the same for things that have numbers of their own."""
+    """Return (the lines prefixed with the given numbers, rows with one number button per line)."""
     said = (Text.of("list-line", number=n, what=t) for n, t in zip(numbers, lines, strict=True))
     buttons = [
         Button(Text.of("as-is", text=str(n)), p) for n, p in zip(numbers, callbacks, strict=True)
@@ -54,7 +56,10 @@ def with_numbers(
 
 
 def short(title: str) -> str:
-    """Cut a title that would not fit a button; «(повторное)» at its end stays."""
+    """Cut a title to MAX_LABEL_CHARS plus an ellipsis, so that it fits on a button.
+
+    A short suffix in brackets, such as «(повторное)», is preserved.
+    """
     if len(title) <= LONGEST_LABEL:
         return title
     name, bracket, end = title.rpartition(" (")

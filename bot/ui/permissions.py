@@ -1,4 +1,4 @@
-"""Who may do what: the roles of a person, and the one table of rights."""
+"""Roles, permissions and the table of which role has which permission."""
 
 from __future__ import annotations
 
@@ -11,20 +11,24 @@ from bot.address import Address
 
 if TYPE_CHECKING:
     from bot.people.privacy.rules import Standing
-    from storage.store import Store  # it arrives open
+    from storage.store import Store
 
 
 class Role(StrEnum):
-    """What a person is to the cluster; one person may be several.
+    """A person's relation to the cluster; one person can have several.
 
-    The last four somebody is at one meeting, and has their rights about that meeting alone.
+    The roles in MEETING_ROLES apply to a single meeting.
     """
 
     STRANGER = "stranger"
+    """Has not consented to the processing of personal data."""
     PERSON = "person"
+    """Anybody who has consented."""
     APPLICANT = "applicant"
     REPRESENTATIVE = "representative"
+    """Represents at least one confirmed organisation that has a vote."""
     OBSERVER = "observer"
+    """Represents only confirmed organisations that have no vote."""
     ORGANISER = "organiser"
     SECRETARY = "secretary"
     GUEST = "guest"
@@ -35,7 +39,7 @@ class Role(StrEnum):
 
 
 class Permission(StrEnum):
-    """What people may or may not do; `RIGHTS` says which roles may."""
+    """What a route requires of the user; see ROLES_BY_PERMISSION."""
 
     ENTER = "enter"
     USE_OWN_DATA = "use_own_data"
@@ -80,10 +84,10 @@ _CONSENTED = _EVERYBODY - {Role.STRANGER}
 MEMBERS = frozenset({Role.REPRESENTATIVE, Role.OBSERVER})
 _ORGANISERS = frozenset({Role.ORGANISER})
 _OFFICE = _ORGANISERS | {Role.SECRETARY}
-"""Who does the paperwork; what changes who takes part and who decides is for organisers alone."""
+"""Staff do the paperwork; only organisers change who takes part and who decides."""
 
 GUESTS = frozenset({Role.PERSON, Role.APPLICANT, Role.GUEST})
-"""Whoever is nothing else sees the meetings to which they are invited, and no others."""
+"""A person with no other role sees only the meetings that they are invited to."""
 
 AT_MEETING = frozenset({Role.CHAIR, Role.MINUTE_TAKER, Role.TELLER, Role.INVITED})
 
@@ -105,9 +109,9 @@ RIGHTS: dict[Permission, frozenset[Role]] = {
     Permission.KEEP_ROADMAP: _ORGANISERS,
     Permission.MANAGE_ORGANISERS: _ORGANISERS,
     Permission.ANNOUNCE: _OFFICE,
-    Permission.ACKNOWLEDGE: _CONSENTED,  # whoever got it, whatever they are by now
+    Permission.ACKNOWLEDGE: _CONSENTED,  # any recipient, whatever their role is now
     Permission.SEE_BALLOTS: MEMBERS | _OFFICE,
-    Permission.VOTE: _CONSENTED,  # the rules say in words who may not, and why
+    Permission.VOTE: _CONSENTED,  # the voting rules refuse with a specific reason
     Permission.CALL_BALLOTS: _ORGANISERS,
     Permission.READ_GUIDE: _CONSENTED,
     Permission.LIST_MEETINGS: MEMBERS | _OFFICE | {Role.GUEST},
@@ -115,7 +119,7 @@ RIGHTS: dict[Permission, frozenset[Role]] = {
     Permission.REPLY_TO_MEETINGS: MEMBERS,
     Permission.CALL_MEETINGS: _OFFICE,
     Permission.RUN_MEETINGS: _OFFICE | {Role.CHAIR, Role.MINUTE_TAKER},
-    Permission.SEE_SILENT: _CONSENTED,  # whoever asked for the answers says who may see who is silent
+    Permission.SEE_SILENT: _CONSENTED,  # narrowed by PendingResponseHooks.can_view
     Permission.SEE_TURNOUT: _OFFICE | {Role.CHAIR, Role.TELLER},
     Permission.ENTER_ANSWERS: _OFFICE,
     Permission.ENTER_HANDS: _OFFICE,
@@ -129,28 +133,28 @@ RIGHTS: dict[Permission, frozenset[Role]] = {
 
 @dataclass(frozen=True)
 class Actor:
-    """Who acts, with the roles of this moment; `person_id` is None before consent.
-
-    `at_meetings` are the roles that somebody has at one meeting, by its id.
-    """
+    """The user behind a request, with their current roles."""
 
     address: Address
     person_id: int | None = None
+    """None until the user has consented to the processing of personal data."""
     ref: str = ""
+    """The opaque reference that identifies the person in the journal."""
     name: str = ""
     roles: frozenset[Role] = field(default_factory=lambda: frozenset({Role.STRANGER}))
     at_meetings: Mapping[int, frozenset[Role]] = field(default_factory=dict)
+    """Roles held at individual meetings, by meeting id."""
 
     @property
     def id(self) -> int:
-        """The row of a person who has agreed; rights keep strangers away, who have none."""
+        """The person's id; raises LookupError before consent, which permissions should rule out."""
         if self.person_id is None:
             raise LookupError(self.address)
         return self.person_id
 
 
 def actor_of(store: Store, address: Address, standing: Standing) -> Actor:
-    """Return somebody who comes by an address, with all that they are now."""
+    """Build the actor for a known person, loading their meeting roles from the store."""
     person = standing.person
     held = {
         Role.PERSON: True,
@@ -168,11 +172,11 @@ def actor_of(store: Store, address: Address, standing: Standing) -> Actor:
 
 
 def has_part(actor: Actor) -> bool:
-    """Tell whether somebody has a part of what organisers may do."""
+    """Return whether the actor is a secretary or has a role at any meeting."""
     return Role.SECRETARY in actor.roles or bool(actor.at_meetings)
 
 
 def is_allowed(actor: Actor, action: Permission, *, meeting_id: int = 0) -> bool:
-    """Tell whether somebody may do it, or may do it about one meeting."""
+    """Return whether any of the actor's roles, including those at `meeting_id`, grants it."""
     held = actor.roles | actor.at_meetings.get(meeting_id, frozenset())
     return bool(held & RIGHTS[action])

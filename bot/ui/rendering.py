@@ -1,4 +1,4 @@
-"""A screen in one person's language: text and button data, to send now or keep in the outbox."""
+"""Renders a `Screen` to HTML and button data in one language, for sending or for the outbox."""
 
 from __future__ import annotations
 
@@ -13,36 +13,40 @@ from bot.ui.i18n import Language, Texts
 from bot.ui.screen import Button, Screen
 
 Row = tuple[tuple[str, str, str], ...]
+"""(label, callback data, URL) of each button; the unused one of the last two is ""."""
 
 
 @dataclass(frozen=True)
 class Rendered:
-    """What goes to the channel.
+    """A translated screen, ready for a channel.
 
-    `buttons` are rows of (label, data, url), `keys` rows of (label, contact). `live` is the data of
-    the button that shows a live card again.
+    The field names are stored as JSON keys, and their order affects `content_hash`.
     """
 
     html: str
     buttons: tuple[Row, ...] = ()
     keys: tuple[tuple[tuple[str, bool], ...], ...] = ()
+    """Rows of the reply keyboard, as (label, whether it requests the user's contact)."""
     closing: str = ""
+    """See `Screen.keyboard_removal_text`."""
     alert: str = ""
     document: str = ""
+    """See `Screen.attachments`."""
     live: str = ""
+    """The encoded `Screen.live` callback, or ""."""
 
     @property
     def files(self) -> tuple[str, ...]:
-        """The files that go along, each by its reference in Telegram."""
+        """The attachment references, each "document:<file id>" or "photo:<file id>"."""
         return tuple(self.document.split())
 
     @property
     def is_only_buttons(self) -> bool:
-        """Whether it changes the buttons of the pressed message and leaves its words."""
+        """Whether there are buttons but no text, so that the pressed message keeps its text."""
         return bool(self.buttons) and not self.html
 
     def lasting(self) -> Rendered:
-        """Return it as a document: what is pressed under it comes below, and its words stay."""
+        """Return a copy whose buttons respond with a new message instead of replacing this one."""
         rows = (
             tuple((label, lasting(data) if data else "", url) for label, data, url in row)
             for row in self.buttons
@@ -51,16 +55,16 @@ class Rendered:
         return replace(self, buttons=tuple(rows), live=live)
 
     def to_json(self) -> str:
-        """Return it as JSON for a row of the outbox."""
+        """Serialise the screen as the body of an outbox message."""
         return json.dumps(vars(self), ensure_ascii=False)
 
     def digest(self) -> str:
-        """Return a hash by which two messages with the same words and buttons are known."""
+        """Return the hex SHA-256 of everything except `alert` and `live`, to detect changes."""
         return hashlib.sha256(replace(self, alert="", live="").to_json().encode()).hexdigest()
 
     @classmethod
     def from_kept(cls, body: str) -> Rendered:
-        """Read what `kept` wrote; what comes out of the outbox is a document for its reader."""
+        """Deserialise the body of an outbox message and mark it as permanent."""
         fields = json.loads(body)
         fields["buttons"] = tuple(tuple(tuple(b) for b in row) for row in fields["buttons"])
         fields["keys"] = tuple(tuple(tuple(k) for k in row) for row in fields["keys"])
@@ -68,17 +72,17 @@ class Rendered:
 
 
 def room(many: int) -> int:
-    """Return how many characters of a label a telephone shows in a row of so many buttons."""
+    """Return how many characters of each label a phone shows in a row of this many buttons."""
     return min(30, 36 // many - 3)
 
 
 def width(label: str) -> int:
-    """Count the characters of a label; an emoji is as wide as two."""
+    """Return the width in characters, counting emoji and other wide characters as two."""
     return len(label) + sum(east_asian_width(character) in "WF" for character in label)
 
 
 def _fitting(row: Row) -> Iterator[Row]:
-    """Cut a row where a telephone would cut its labels: the language decides how long they are."""
+    """Split a row of buttons so that a phone does not truncate the translated labels."""
     many = len(row)
     while many > 1 and any(width(label) > room(many) for label, _, _ in row[:many]):
         many -= 1
@@ -89,13 +93,18 @@ def _fitting(row: Row) -> Iterator[Row]:
 
 @dataclass(frozen=True)
 class Renderer:
-    """Turns screens into words, with the sentences and buttons of this house."""
+    """Translates the texts of a screen and encodes its callbacks."""
 
     texts: Texts
     codec: CallbackCodec
 
     def render(self, screen: Screen, language: Language) -> Rendered:
-        """Return the screen in a language; raises MissingText or ValueError for a bug in a view."""
+        """Render a screen in a language, wrapping button rows that are too wide for a phone.
+
+        Raises:
+            MissingTextError: If a locale key or variable is missing.
+            ValueError: If a callback has no route or cannot be encoded.
+        """
         say, plain = self.texts.say, self.texts.plain
         return Rendered(
             html="\n\n".join(say(paragraph, language) for paragraph in screen.paragraphs),

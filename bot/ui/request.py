@@ -1,4 +1,4 @@
-"""Who acts, in which language, now, with which open store: all that a handler may know."""
+"""The context passed to handlers and jobs: time, store, current user, journal, notifications."""
 
 from __future__ import annotations
 
@@ -15,28 +15,30 @@ from bot.ui.rendering import Rendered
 from bot.ui.screen import Screen
 
 if TYPE_CHECKING:
-    from bot.ui.app_context import AppContext  # whose features answer requests
-    from storage.store import Store  # it arrives open
+    from bot.ui.app_context import AppContext  # avoids an import cycle
+    from storage.store import Store
 
 
 RECEIPT_WAITS = timedelta(seconds=20)
 CLOCK = "clock"
-"""Who did it, as the journal says, when nobody did it but its time had come."""
+"""The actor recorded in the journal for actions that no person performed."""
 
 
 class Recipient(Protocol):
+    """Any record that identifies a person to notify."""
+
     @property
     def person_id(self) -> int:
-        """The person's row."""
+        """The id in the `people` table."""
 
     @property
     def language(self) -> str:
-        """The language they chose, "ru" or "en"."""
+        """The person's interface language, "ru" or "en"."""
 
 
 @dataclass(frozen=True)
 class Sender:
-    """By which address somebody comes, and what is said of them there; it gives no rights."""
+    """The account that a request came from, as its channel reports it. Grants no permissions."""
 
     address: Address
     name: str
@@ -45,7 +47,7 @@ class Sender:
 
 @dataclass(frozen=True)
 class ForwardedFrom:
-    """Who wrote what somebody forwards, as far as the messenger tells it."""
+    """The original author of a forwarded message; `address` is None if Telegram withholds it."""
 
     name: str
     address: Address | None = None
@@ -53,42 +55,46 @@ class ForwardedFrom:
 
 @dataclass(frozen=True)
 class Context:
-    """One transaction in which something happens; `now` was read right after it began."""
+    """One database transaction, with helpers to write the journal and queue messages."""
 
     now: datetime
+    """The time, read once right after the transaction began."""
     store: Store
     app: AppContext
 
     @property
     def actor_ref(self) -> str:
-        """Who does what happens here, as the journal says."""
+        """The reference under which the journal records the actor."""
         return CLOCK
 
     @property
     def actor_id(self) -> int:
-        """The row of the person who does it; 0 for nobody."""
+        """The id of the acting person; 0 in a background job."""
         return 0
 
     def audit(self, action: str, **details: str | int) -> str:
-        """Enter a formal act into the journal and return the entry's hash."""
+        """Append an action by the current actor to the journal and return the entry's hash.
+
+        `action` and the keyword names in `details` are stored, so they must never be renamed.
+        """
         return self.store.journal.append(action, by=self.actor_ref, about=details, now=self.now)
 
     @property
     def today(self) -> date:
-        """The day in the cluster's zone."""
+        """The current date in the cluster's time zone."""
         return self.local_now.date()
 
     @property
     def local_now(self) -> datetime:
-        """The moment in the cluster's zone."""
+        """The current time in the cluster's time zone."""
         return self.now.astimezone(self.app.zone)
 
     def refresh_live_cards(self, card: Callback) -> None:
-        """Let cards that came by themselves show what is true now; the press is their `live`."""
+        """Schedule an update of the notifications that were sent with `Screen.live == callback`."""
         self.store.live_cards.wake(lasting(self.app.renderer.codec.encode(card)), self.now)
 
     def in_each_language(self, screen: Screen) -> dict[str, str]:
-        """Render once for each language what many people get, as the outbox keeps it."""
+        """Render a screen for a bulk insert into the outbox: {"russian": JSON, "english": JSON}."""
         render = self.app.renderer.render
         return {
             "russian": render(screen, Language.RU).to_json(),
@@ -106,11 +112,18 @@ class Context:
         not_before: datetime | None = None,
         expires_at: datetime | None = None,
     ) -> None:
-        """Plan a message; one person gets each `kind` about the same thing once.
+        """Queue a message in the recipient's language; it is sent after the transaction commits.
 
-        `of` is the row of another person whom the message names: when that person is forgotten, the
-        message is erased. It goes out now, or `at` a later moment. One that still waits at `until`
-        is dropped; what else makes it needless is decided by `Feature.before_send`.
+        A person gets at most one message per (`kind`, `key`); repeats are ignored.
+
+        Args:
+            recipient: Who receives the message.
+            screen: The content, rendered now.
+            kind: The message kind, which selects the `Feature.before_send` check.
+            key: What the message is about, usually ids joined by colons.
+            mentions_id: Another person named in the message. Erasing their data erases it too.
+            not_before: The earliest time to send; None means at once.
+            expires_at: The message is dropped if it is still queued at this time.
         """
         body = self.app.renderer.render(screen, Language(person.language)).to_json()
         self.store.deliveries.plan(
@@ -135,7 +148,7 @@ class Context:
         exclude_id: int = 0,
         expires_at: datetime | None = None,
     ) -> None:
-        """Tell several people except one, usually the person who did it: `but` is their row."""
+        """Call `notify` for each recipient except the person `exclude_id`, usually the actor."""
         for person in people:
             if person.person_id != exclude_id:
                 self.notify(
@@ -156,13 +169,14 @@ class Context:
         mentions_id: int | None = None,
         exclude_id: int = 0,
     ) -> None:
+        """Queue a message for every organiser except the person `exclude_id`; see `notify`."""
         organisers = self.store.organisers.list_all()
         self.notify_all(
             organisers, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=exclude_id
         )
 
     def list_staff(self) -> list[Recipient]:
-        """Return who does the paperwork: the organisers and the secretaries, each once."""
+        """Return the organisers, then the secretaries, each person once."""
         organisers: list[Recipient] = [*self.store.organisers.list_all()]
         known = {organiser.person_id for organiser in organisers}
         secretaries = self.store.roles.list_secretaries()
@@ -177,7 +191,10 @@ class Context:
         mentions_id: int | None = None,
         exclude_id: int = 0,
     ) -> None:
-        """Tell organisers and secretaries what needs no organiser's decision."""
+        """Queue a message for every organiser and secretary except the person `exclude_id`.
+
+        Use `notify_organisers` for matters that only an organiser can decide.
+        """
         self.notify_all(
             self.list_staff(),
             screen,
@@ -190,6 +207,7 @@ class Context:
     def notify_representatives(
         self, organisation_id: int, screen: Screen, *, kind: str, key: str, exclude_id: int = 0
     ) -> None:
+        """Queue a message for the organisation's representatives except the person `exclude_id`."""
         people = self.store.organisations.list_representatives(organisation_id)
         self.notify_all(people, screen, kind=kind, key=key, exclude_id=exclude_id)
 
@@ -202,7 +220,7 @@ class Context:
         key: str,
         mentions_id: int | None = None,
     ) -> None:
-        """Tell all who act for an organisation, and all organisers, what somebody did about it."""
+        """Notify the organisation's representatives and all organisers, except the actor."""
         people = self.store.organisations.list_representatives(organisation_id)
         everybody: list[Recipient] = [*people, *self.store.organisers.list_all()]
         self.notify_all(
@@ -212,25 +230,25 @@ class Context:
 
 @dataclass(frozen=True)
 class JobContext(Context):
-    """Work whose time has come; `about` names it, and `due_at` shows how late it is."""
+    """The context of a scheduled job."""
 
     key: str
+    """What the job is about, as given when it was scheduled."""
     due_at: datetime
+    """When the job should have run; it may be long before `now`."""
 
 
 @dataclass(frozen=True)
 class Request(Context):
-    """One thing that one person asks.
-
-    `pressed_at` is when the person last pressed a button or gave a command, as far as this process
-    knows.
-    """
+    """The context of one user action: a command, a button press or a message."""
 
     actor: Actor
     language: Language
     sender: Sender
     pressed_at: datetime | None = None
+    """When the user last pressed a button or sent a command; None if unknown to this process."""
     receipts: list[int] = field(default_factory=list)
+    """Outbox ids of the receipts queued by `queue_receipt` during this request."""
     _given: list[tuple[Screen, Rendered]] = field(default_factory=list)
 
     @property
@@ -242,10 +260,11 @@ class Request(Context):
         return self.actor.id
 
     def may(self, action: Permission, *, meeting_id: int = 0) -> bool:
+        """Return whether the user has a permission, counting their roles at `meeting_id`."""
         return is_allowed(self.actor, action, meeting_id=meeting_id)
 
     def rendered(self, screen: Screen, language: Language) -> Rendered:
-        """Return a rendered screen; one that was rendered as a receipt is not rendered twice."""
+        """Render a screen, reusing the result if `queue_receipt` has already rendered it."""
         if language is self.language:
             for given, rendered in self._given:
                 if given is screen:
@@ -253,7 +272,11 @@ class Request(Context):
         return self.app.renderer.render(screen, language)
 
     def give_receipt(self, screen: Screen, *, key: str) -> Screen:
-        """Return the screen, and plan it as a receipt in case the direct answer does not arrive."""
+        """Queue a fallback copy of a receipt for the user, and return the screen unchanged.
+
+        The outbox sends the copy after RECEIPT_FALLBACK_DELAY unless the direct reply was
+        delivered. Only one copy is queued per user and `key`.
+        """
         rendered = self.app.renderer.render(screen, self.language)
         self._given.append((screen, rendered))
         row = self.store.deliveries.plan(

@@ -1,4 +1,4 @@
-"""What a handler answers with: sentences by key and buttons, whatever the channel."""
+"""The channel-independent response of a handler: localisable texts, buttons and files."""
 
 from __future__ import annotations
 
@@ -9,43 +9,45 @@ from datetime import date
 from bot.ui.callbacks import Callback
 
 PAGE_SIZE = 8
-"""How many buttons a list has on one page, one below the other."""
+"""The number of list items on one page."""
 
 
 @dataclass(frozen=True)
 class Text:
-    """A sentence of `locales/` and what fills it.
-
-    A value may be str (typed by people: it is escaped, and nothing in it can be tapped), Tappable,
-    int, date, aware datetime, another Text, a tuple of Texts, which are set one under another, or
-    Markup, which stands as it is.
-    """
+    """A message from `locales/` with its variables, not yet translated."""
 
     key: str
     values: Mapping[str, object] = field(default_factory=dict)
+    """The Fluent variables.
+
+    A str is treated as user input: it is escaped, and its links, mentions and commands are
+    disabled. Other types: `Linkified`, `Markup`, int, date, aware datetime, a nested `Text`, or a
+    tuple of `Text`, which is rendered one per line.
+    """
 
     @classmethod
     def of(cls, key: str, **values: object) -> Text:
+        """Build a text from a locale key and Fluent variables given as keywords."""
         return cls(key, values)
 
 
 @dataclass(frozen=True)
 class Tappable:
-    """What people typed, its links alive: an address that we asked for, or organisers' words."""
+    """User input that is escaped but keeps clickable links: a requested URL, organisers' text."""
 
     text: str
 
 
 @dataclass(frozen=True)
 class Markup:
-    """Telegram HTML that is known to be safe: the formatting of a message, cleaned."""
+    """Sanitised Telegram HTML, inserted without escaping."""
 
     html: str
 
 
 @dataclass(frozen=True)
 class Button:
-    """One inline button: a typed press, or an address to open."""
+    """An inline button that either sends `callback` or opens `url`."""
 
     label: Text
     callback: Callback | None = None
@@ -54,52 +56,61 @@ class Button:
 
 @dataclass(frozen=True)
 class Key:
-    """One key of the reply keyboard; `contact` asks Telegram to share the person's own phone."""
+    """A button of Telegram's reply keyboard; pressing it sends its label as a message."""
 
     label: Text
     contact: bool = False
+    """Send the user's own phone number instead of the label."""
 
 
 @dataclass(frozen=True)
 class Screen:
-    """One answer: paragraphs, rows of buttons, and how it is to be shown.
+    """One message to a user: its content and how to display it.
 
-    `keys` is a reply keyboard and excludes `buttons`, as in Telegram. `closing` is a short message
-    that takes a reply keyboard away before this screen is sent. `alert` is shown on the pressed
-    button. Without paragraphs only the buttons under the pressed message change. `kept` leaves the
-    message before it as it is, with its buttons, and sends this screen as a new one. `document` is
-    "document:<file id>" or "photo:<file id>", sent with the text as its caption; several, separated
-    by spaces, are sent before the text. `paper` is a file made for the person. `refused` marks a
-    screen that only explains why an answer was not taken. `language` is set when the person has
-    just chosen another one. `live` shows this screen again, so that an organiser's card can be kept
-    up to date: all the time where it answers them, when it is renewed by `Occasion.renew` where it
-    came by itself.
-
-    A message that is a document for its reader is never edited away: what is pressed under it comes
-    below. All that arrives through the outbox is one, every receipt, and a screen that `lasts`,
-    which comes as a message of its own. Only a screen that `renews` the pressed card, in its state
-    of now, takes its place. One that `moves_on` takes the buttons away from the pressed message.
+    By default, the response to a button replaces the message with that button. A permanent message
+    is not replaced: the response appears below it. Outbox messages and receipts are permanent.
     """
 
     paragraphs: tuple[Text, ...]
+    """The text. If empty, only the buttons of the pressed message change."""
     buttons: tuple[tuple[Button, ...], ...] = ()
+    """Rows of inline buttons."""
     keys: tuple[tuple[Key, ...], ...] = ()
+    """Rows of a reply keyboard. Telegram does not allow it together with `buttons`."""
     closing: Text | None = None
+    """A short message sent before this screen to remove the reply keyboard."""
     alert: Text | None = None
+    """A pop-up shown in response to the button press."""
     send_as_new: bool = False
+    """Send a new message and leave the previous one unchanged, with its buttons."""
     document: str = ""
+    """Space-separated references to uploaded files: "document:<file id>" or "photo:<file id>".
+
+    A single file gets the text as its caption; several are sent before the text.
+    """
     file: TextFile | LazyFile | None = None
+    """A generated file to send."""
     refused: bool = False
+    """Whether the screen explains why the user's input was rejected."""
     language: str = ""
+    """The language that the user has just switched to; "" keeps that of the request."""
     live: Callback | None = None
+    """The callback that rebuilds this screen, which makes it a live card.
+
+    A card sent as a direct reply is refreshed periodically; one sent through the outbox is
+    refreshed on `Context.refresh_live_cards`.
+    """
     permanent: bool = False
+    """Send as a new, permanent message."""
     edit_in_place: bool = False
+    """Replace the pressed message even if it is permanent: this is the same card, updated."""
     remove_buttons: bool = False
+    """Remove the buttons from the pressed message and keep its text."""
 
 
 @dataclass(frozen=True)
 class TextFile:
-    """A small text file made for the person."""
+    """A small generated text file."""
 
     name: str
     content: str
@@ -107,15 +118,13 @@ class TextFile:
 
 @dataclass(frozen=True)
 class LazyFile:
-    """A file that takes a moment to make.
-
-    `draw` runs in a thread, after the transaction: it must know everything that it draws. `first`
-    is another file that comes before this one, without words of its own.
-    """
+    """A file that is slow to generate and is therefore rendered after the transaction."""
 
     name: str
     render: Callable[[], bytes]
+    """Returns the content. Runs in a thread and must not use the store."""
     first: LazyFile | None = None
+    """Another file to send before this one, without a caption."""
 
 
 def screen(
@@ -123,18 +132,21 @@ def screen(
     buttons: Sequence[Sequence[Button]] = (),
     live: Callback | None = None,
 ) -> Screen:
-    """Build the usual screen: paragraphs over rows of buttons."""
+    """Build a screen from paragraphs and rows of buttons, dropping empty rows."""
     rows = tuple(tuple(row) for row in buttons if row)
     return Screen(paragraphs, rows, live=live)
 
 
 def in_rows(buttons: Sequence[Button], *, width: int = 2) -> list[Sequence[Button]]:
-    """Lay buttons out in rows of `width`."""
+    """Split buttons into rows of `per_row`; the last row may be shorter."""
     return [buttons[start : start + width] for start in range(0, len(buttons), width)]
 
 
 def pages(page: int, *, is_more: bool, to: Callable[[int], Callback]) -> list[Button]:
-    """Return the buttons to the page before and the page after, where there is one."""
+    """Return the buttons to the previous and the next page, for those that exist.
+
+    Pages count from 0. `page_callback` builds the callback that shows a given page.
+    """
     earlier = [Button(Text("page-earlier"), to(page - 1))] if page else []
     later = [Button(Text("page-later"), to(page + 1))] if is_more else []
     return [*earlier, *later]

@@ -1,4 +1,4 @@
-"""Corrections of announcements, and the messages that carry them."""
+"""Repositories for corrections and withdrawals of sent announcements."""
 
 from __future__ import annotations
 
@@ -25,15 +25,15 @@ if TYPE_CHECKING:
 
 
 class Corrections(Repository):
-    """New texts for announcements; at most one is published for each version.
+    """Corrected texts of announcements; at most one is applied to each version.
 
-    `bodies` are the rendered messages: "russian", "english", and "posted" for groups and channels.
+    `bodies` are rendered outbox messages under "russian", "english" and, for group chats, "posted".
     """
 
     def write(
         self, announcement: Announcement, html: str, *, message_id: int, by: int, now: datetime
     ) -> int:
-        """Keep a new text that waits to be confirmed, and return its id."""
+        """Save an unapplied correction, typed in chat message `message_id`, and return its id."""
         version = {"announcement_id": announcement.id, "based_on": announcement.version}
         values = {"html": html, "message_id": message_id, "written_by": by, "written_at": now}
         return int(self._sql.value("write_correction", **version, **values))
@@ -42,14 +42,15 @@ class Corrections(Repository):
         return self._sql.get("get_correction", _correction, "press-out-of-date", id=correction_id)
 
     def find_by_message(self, person_id: int, message_id: int) -> Correction | None:
-        """Return the latest correction that came from a message of a person."""
+        """Return the latest correction made from this chat message of the person, or None."""
         values = {"person_id": person_id, "message_id": message_id}
         return self._sql.find("find_correction_by_message", _correction, **values)
 
     def make(self, correction: Correction, *, by: int, now: datetime) -> bool:
-        """Publish a new text; False when the text that it was written for has changed meanwhile.
+        """Mark the correction as applied and replace the announcement's text.
 
-        The caller must then undo what was changed.
+        Returns False if it was already applied or the announcement has changed. The caller must
+        then roll back.
         """
         values = {"id": correction.id, "at": now}
         if not self._sql.change("make_correction", **values, by=by):
@@ -57,34 +58,31 @@ class Corrections(Repository):
         return self._sql.change("correct_announcement", **values) > 0
 
     def replace_earlier(self, announcement: Announcement, bodies: Bodies, *, now: datetime) -> None:
-        """Put the new text into messages that have not gone out, and cancel earlier corrections."""
+        """Put the new text into undelivered copies, and cancel queued earlier corrections."""
         self._sql.change("cancel_corrections", id=announcement.id, now=now)
         values = {"id": announcement.id, "version": announcement.version}
         self._sql.change("correct_waiting", **values, **bodies)
 
     def change_copies(self, announcement: Announcement, bodies: Bodies, *, now: datetime) -> None:
-        """Plan an edit of every copy with an earlier text whose message is known."""
+        """Queue an edit of each delivered, outdated copy whose message id is certain."""
         said = {**_version(announcement), **bodies}
         self._sql.change("plan_corrections", **said, now=now)
 
     def send_separately(self, announcement: Announcement, bodies: Bodies, *, now: datetime) -> None:
-        """Plan a new message to everybody whose copy cannot be edited."""
+        """Queue the correction as a new message for everybody whose copy cannot be edited."""
         said = {**_version(announcement), **bodies}
         self._sql.change("plan_separate_corrections", **said, now=now)
 
     def list_to_mark(self, announcement: Announcement) -> list[Marked]:
-        """Return the corrections that wait for people who have acknowledged the announcement.
-
-        Their buttons must go on saying so.
-        """
+        """Return the queued corrections for people who have acknowledged the announcement."""
         return self._sql.list_of("list_corrections_to_mark", _marked, **_version(announcement))
 
     def mark(self, marked: Marked, body: str) -> None:
-        """Keep the message that was rendered for one such person."""
+        """Replace the rendered body of one correction message, if it is still queued."""
         self._sql.change("mark_correction", id=marked.delivery_id, body=body)
 
     def is_under_way(self, announcement: Announcement) -> bool:
-        """Tell whether a copy with an earlier text may still arrive, or an edit may still fail."""
+        """Return whether an outdated copy may still arrive or an edit may still fail."""
         return bool(self._sql.value("count_uncorrected", **_version(announcement)))
 
 
@@ -93,14 +91,14 @@ def _version(announcement: Announcement) -> dict[str, object]:
     return {"id": announcement.id, "version": announcement.version, "about": about}
 
 
-def _marked(row: Any) -> Marked:  # noqa: ANN401 - a row of the driver
+def _marked(row: Any) -> Marked:  # noqa: ANN401 - database rows are untyped
     return Marked(
         row["id"], row["language"], instant(row["at"]), is_separate=bool(row["is_separate"])
     )
 
 
 class FollowUps(Repository):
-    """Messages that delete or explain earlier copies of an announcement."""
+    """Outbox messages that remove the copies of a withdrawn announcement."""
 
     def take_back(
         self,
@@ -111,11 +109,12 @@ class FollowUps(Repository):
         wordless: str,
         now: datetime,
     ) -> None:
-        """Plan to delete the copies, and then to tell everybody who has seen one, once.
+        """Queue the removal of all delivered copies, then one notice per recipient. Idempotent.
 
-        Both are rendered messages, "russian" and "english": what stands `in_place` of a copy that
-        cannot be deleted, and the `note` that people get. A file without words is deleted or stays:
-        `wordless` says nothing in its place.
+        Args:
+            placeholder: Bodies ("russian", "english") that replace a copy which cannot be deleted.
+            notice: Bodies of the withdrawal notice, under the same keys.
+            empty_body: The body for files without a caption, which are deleted or left alone.
         """
         about = {"id": announcement_id, "now": now}
         young = {"deletable_since": now - DELETABLE_FOR}
@@ -124,5 +123,5 @@ class FollowUps(Repository):
         self._sql.change("plan_notes", **about, **note)
 
     def is_under_way(self, announcement_id: int) -> bool:
-        """Tell whether any message or correction of it is still on its way."""
+        """Return whether any copy or correction of the announcement is queued or in flight."""
         return bool(self._sql.value("count_under_way", id=announcement_id))

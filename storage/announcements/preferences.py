@@ -1,4 +1,4 @@
-"""What people have chosen about announcements: quiet hours, and topics that they mute."""
+"""Repository for notification preferences: quiet hours and muted topics."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from storage.sql import Repository
 
 
 class Preferences(Repository):
-    """Choices of people; the messages of an announcement are planned by them."""
+    """Each person's preferences, which apply when an announcement is queued."""
 
     def get(self, person_id: int) -> rules.Preferences:
         keeps = self._sql.value("keeps_quiet_hours", id=person_id)
@@ -16,7 +16,7 @@ class Preferences(Repository):
         return rules.Preferences(bool(keeps), tuple(Topic(row["topic"]) for row in rows))
 
     def keep_quiet_hours(self, person_id: int, *, keeps: bool) -> None:
-        """Let normal announcements wait until quiet hours end, or come at any time."""
+        """Set whether the person's normal announcements wait for the end of quiet hours."""
         self._sql.change("keep_quiet_hours", id=person_id, keeps=keeps)
 
     def mute(self, person_id: int, topic: Topic) -> None:

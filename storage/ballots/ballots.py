@@ -1,4 +1,4 @@
-"""Ballots, their frozen rolls, and the votes: one that counts for each organisation."""
+"""Repositories for ballots with their rolls and votes, and for anonymous head counts."""
 
 from __future__ import annotations
 
@@ -27,13 +27,8 @@ _vote = partial(record, Vote)
 
 
 class Ballots(Repository):
-    """Ballots of the cluster."""
-
     def prepare(self, ballot: Ballot, *, by: str) -> int | None:
-        """Keep a ballot that is not called yet and return its id.
-
-        None for a second run-off of the same ballot. `by` is the ref of whoever prepared it.
-        """
+        """Save an unpublished ballot and return its id; None if it duplicates a run-off."""
         return self._sql.insert(
             "prepare_ballot",
             title=ballot.title,
@@ -53,35 +48,35 @@ class Ballots(Repository):
         )
 
     def find(self, ballot_id: int) -> Ballot | None:
-        """Return a ballot, or None for one that was discarded."""
+        """Return the ballot, or None if it is unknown or discarded."""
         return self._sql.find("get_ballot", _ballot, id=ballot_id)
 
     def get(self, ballot_id: int) -> Ballot:
-        """Return a ballot; refuse one that was discarded."""
+        """Return the ballot; raise Refusal if it is unknown or discarded."""
         return self._sql.get("get_ballot", _ballot, "ballot-none-such", id=ballot_id)
 
     def find_run_off(self, ballot_id: int) -> Ballot | None:
-        """Return the second round between the two leaders of a ballot."""
+        """Return the second round of this ballot, if any."""
         return self._sql.find("find_run_off", _ballot, id=ballot_id)
 
     def find_repeat(self, ballot_id: int) -> Ballot | None:
-        """Return the ballot that puts this one again."""
+        """Return the ballot that repeats this one, if any."""
         return self._sql.find("find_repeat", _ballot, id=ballot_id)
 
     def extend(self, ballot_id: int, closes_at: datetime) -> bool:
-        """Let a ballot close later; False the second time, and once it is closed."""
+        """Move the deadline; False if it is not later, or the ballot is closed or extended."""
         return self._sql.change("extend_ballot", id=ballot_id, closes_at=closes_at) > 0
 
     def list_order(self) -> list[int]:
-        """Return the ids of all called ballots: those not over first, then the latest."""
+        """Return unclosed ballots' ids by opening time, then closed ones, newest first."""
         return [row["id"] for row in self._sql.all("order_ballots")]
 
     def list_prepared(self) -> list[Ballot]:
-        """Return the latest ballots that wait for an organiser to call or discard them."""
+        """Return the eight newest unpublished ballots."""
         return self._sql.list_of("list_prepared_ballots", _ballot)
 
     def discard(self, ballot_id: int, now: datetime) -> bool:
-        """Discard a prepared ballot; False when it was called or discarded before."""
+        """Mark an unpublished ballot as discarded; False if published or already discarded."""
         return self._sql.change("discard_ballot", id=ballot_id, at=now) > 0
 
     def call(
@@ -92,21 +87,21 @@ class Ballots(Repository):
         closes_at: datetime | None = None,
         now: datetime,
     ) -> bool:
-        """Let a ballot open at a moment; False when somebody got there first.
+        """Mark a ballot as published; False if it is already published or discarded.
 
-        Without `closes_at` it closes as it was prepared.
+        A `closes_at` of None leaves the deadline unchanged. The caller schedules the opening job.
         """
         moments = {"opens_at": opens_at, "closes_at": closes_at, "called_at": now}
         return self._sql.change("call_ballot", id=ballot_id, **moments) > 0
 
     def call_off(self, ballot_id: int) -> bool:
-        """Let a called ballot not open; False when it has opened or was not called."""
+        """Undo a publication; False if the ballot has opened or is not published."""
         return self._sql.change("call_off_ballot", id=ballot_id) > 0
 
     def take_back(self, ballot: Ballot, *, by: str, now: datetime) -> bool:
-        """Let an opened ballot be prepared again; False when it has a vote or is closed.
+        """Unpublish an opened ballot, delete its roll and retire its number.
 
-        `by` is the ref of whoever does it.
+        Returns False if it has a vote or is closed; the caller must then roll back.
         """
         which = {"id": ballot.id, "number": ballot.number}
         self._sql.change("note_taken_back", **which, by=by, at=now)
@@ -116,14 +111,14 @@ class Ballots(Repository):
         return is_back
 
     def next_number(self) -> int:
-        """Return the number of the ballot that opens next."""
+        """Return the number for the next ballot to open; withdrawn numbers are not reused."""
         return int(self._sql.value("next_ballot_number"))
 
     def list_eligible(self, meeting_id: int | None = None) -> list[int]:
-        """Return the ids of the organisations that would enter a roll now.
+        """Return the ids of the organisations that would be on a roll frozen now.
 
-        At a meeting these are the voting ones that may register there, so that the quorum and the
-        roll count the same organisations; none before its registration opens.
+        For a meeting these are the voting organisations on its own roll, so that both quorums have
+        the same base. That list is empty until check-in opens.
         """
         if meeting_id is None:
             return [row["id"] for row in self._sql.all("list_ballot_eligible")]
@@ -131,26 +126,26 @@ class Ballots(Repository):
         return [row["id"] for row in rows]
 
     def list_of_meeting(self, meeting_id: int) -> list[Ballot]:
-        """Return the ballots of a meeting in the order of its agenda."""
+        """Return the meeting's ballots, including unpublished ones, in agenda order."""
         return self._sql.list_of("list_ballots_of_meeting", _ballot, meeting_id=meeting_id)
 
     def release(self, ballot_id: int) -> bool:
-        """Let a ballot wait for its meeting no longer; False when it did not, or is called."""
+        """Detach an unpublished ballot, recording its former agenda item; False if not possible."""
         self._sql.change("note_given_back", id=ballot_id)
         return self._sql.change("release_ballot", id=ballot_id) > 0
 
     def count_eligible(self, ballot: Ballot) -> int:
-        """Return how many organisations may vote; before the opening as it would be today."""
+        """Return the size of the roll or, before the opening, the size it would have now."""
         if ballot.is_opened:
             return ballot.eligible
         return len(self.list_eligible(ballot.meeting_id) or self.list_eligible())
 
     def count_registered(self, meeting_id: int) -> int:
-        """Return how many organisations with a vote are registered at a meeting now."""
+        """Count the voting organisations currently checked in at the meeting."""
         return int(self._sql.value("count_registered", meeting_id=meeting_id))
 
     def open(self, ballot: Ballot, roll: Roll) -> bool:
-        """Fix number, roll and hash; False, and nothing is kept, when it is open or called off."""
+        """Save the number, roll and hash; False if already opened or not published."""
         values = {"number": ballot.number, "eligible": len(roll.organisations)}
         if not self._sql.change("open_ballot", id=ballot.id, roll_hash=roll.hash, **values):
             return False
@@ -159,21 +154,20 @@ class Ballots(Repository):
         return True
 
     def get_roll(self, ballot: Ballot) -> Roll:
-        """Return the organisations that may vote; none before the opening."""
+        """Return the frozen roll, which is empty before the opening."""
         rows = self._sql.all("list_ballot_roll", ballot_id=ballot.id)
         return Roll(frozenset(row["organisation_id"] for row in rows), ballot.roll_hash)
 
     def is_on_roll(self, ballot_id: int, organisation_id: int) -> bool:
-        """Tell whether an organisation may vote."""
         on = {"ballot_id": ballot_id, "organisation_id": organisation_id}
         return bool(self._sql.value("is_on_ballot_roll", **on))
 
     def count_present(self, ballot: Ballot) -> int:
-        """Return how many of the roll are registered at its meeting; 0 without a meeting."""
+        """Count the organisations on the roll that are checked in; 0 without a meeting."""
         return int(self._sql.value("count_ballot_present", ballot_id=ballot.id))
 
     def find_vote(self, ballot_id: int, organisation_id: int) -> Vote | None:
-        """Return the vote of an organisation that counts, or None."""
+        """Return the organisation's current vote, if any."""
         on = {"ballot_id": ballot_id, "organisation_id": organisation_id}
         return self._sql.find("find_vote", _vote, **on)
 
@@ -188,10 +182,15 @@ class Ballots(Repository):
         now: datetime,
         ground: str = "",
     ) -> Vote | None:
-        """Keep a vote that replaces the one its voter has seen.
+        """Save and return a vote that supersedes `seen`.
 
-        None when another vote came first, or the ballot is not open; the caller must then undo
-        what was changed. `ground` is that of a vote which an organiser enters.
+        Args:
+            seen: The vote believed to be current; None for a first vote.
+            ref: Reference of the person who casts or enters the vote.
+            ground: A `VoteSource` value if staff enter the vote.
+
+        Returns:
+            None if `seen` is outdated or the ballot is not open. The caller must then roll back.
         """
         on = {"ballot_id": ballot_id, "organisation_id": organisation_id, "at": now}
         if seen and not self._sql.change("supersede_vote", **on, seen=seen.id):
@@ -204,27 +203,30 @@ class Ballots(Repository):
         return _vote(row)
 
     def list_hands(self, ballot_id: int) -> list[Hand]:
-        """Return the organisations of the roll whose votes may be entered, with those they have."""
+        """Return the confirmed organisations on the roll with their current votes, by name.
+
+        At a meeting, only those checked in are included.
+        """
         return self._sql.list_of("list_hands", _hand, ballot_id=ballot_id)
 
     def list_votes(self, ballot_id: int) -> list[Vote]:
-        """Return the votes that count."""
+        """Return the ballot's current votes, without superseded ones."""
         return self._sql.list_of("list_votes", _vote, ballot_id=ballot_id)
 
     def list_votes_of(self, organisation_id: int, *, many: int) -> list[tuple[Ballot, Vote]]:
-        """Return the latest votes of an organisation with their ballots, replaced ones too."""
+        """Return the organisation's votes, newest first, including superseded ones."""
         rows = self._sql.all(
             "list_votes_of_organisation", organisation_id=organisation_id, many=many
         )
         return [(self.get(row["ballot_id"]), _vote(row)) for row in rows]
 
     def list_votes_by_name(self, ballot_id: int, *, many: int, skipped: int) -> list[ByName]:
-        """Return a page of the roll with what each organisation voted."""
+        """Return a page of the roll with each organisation's vote; empty for a head count."""
         page = {"ballot_id": ballot_id, "many": many, "skipped": skipped}
         return self._sql.list_of("list_votes_by_name", _by_name, **page)
 
     def get_outcome(self, ballot: Ballot) -> Outcome:
-        """Count the votes by the rules of the ballot."""
+        """Compute the outcome from the stored votes or head count, without saving it."""
         hands = Headcounts(self._sql).find(ballot.id)
         if hands is not None:
             return outcome_of_hands(ballot, hands)
@@ -232,49 +234,52 @@ class Ballots(Repository):
         return outcome(ballot, self.get_roll(ballot), self.list_votes(ballot.id), present=present)
 
     def close(self, ballot_id: int, *, at: datetime) -> bool:
-        """Take no more votes; False when it is closed already or was never open."""
+        """Stop accepting votes; False if the ballot is already closed or never opened."""
         return self._sql.change("close_ballot", id=ballot_id, closed_at=at) > 0
 
     def settle(self, ballot_id: int, verdict: str, *, took_part: int) -> bool:
-        """Keep the result and how many took part; False when it was kept before."""
+        """Save the verdict and turnout; False if the ballot is not closed or already has one."""
         drawn = {"verdict": verdict, "took_part": took_part}
         return self._sql.change("settle_ballot", id=ballot_id, **drawn) > 0
 
     def list_voters(self, ballot_id: int) -> list[Member]:
-        """Return the people who act for the organisations of the roll."""
+        """Return one item per representative and confirmed organisation on the roll."""
         return self._sql.list_of("list_voters", member, ballot_id=ballot_id)
 
     def list_silent_voters(self, ballot_id: int) -> list[Member]:
-        """Return the people who act for organisations of the roll that have not voted."""
+        """Return the representatives of organisations on the roll that have not voted.
+
+        At a meeting, only organisations that are checked in are included.
+        """
         return self._sql.list_of("list_silent_voters", member, ballot_id=ballot_id)
 
     def list_silent_of(self, ballot_id: int, person_id: int) -> list[Member]:
-        """Return the same for one person."""
+        """Return the items of `list_non_voters` for the organisations this person represents."""
         asked = {"ballot_id": ballot_id, "person_id": person_id}
         return self._sql.list_of("list_silent_of", member, **asked)
 
     def list_members(self) -> list[Reader]:
-        """Return the people who act for a participant or an observer."""
+        """Return each representative of a confirmed organisation once, observers included."""
         return self._sql.list_of("list_ballot_members", reader)
 
     def list_unvoted_of(
         self, person_id: int, now: datetime, *, today: date
     ) -> list[tuple[Ballot, str]]:
-        """Return the open ballots in which a person may still vote, each with the organisation."""
+        """Return up to 20 (ballot, organisation name) pairs awaiting the person's vote."""
         rows = self._sql.all("list_unvoted_of", person_id=person_id, now=now, today=today)
         return [(_ballot(row), row["organisation"]) for row in rows]
 
 
-def _hand(row: Any) -> Hand:  # noqa: ANN401 - a row of the driver
+def _hand(row: Any) -> Hand:  # noqa: ANN401 - untyped database row
     vote = None if row["id"] is None else _vote(row)
     return Hand(row["organisation_id"], row["short_name"], vote, is_ticked=bool(row["is_ticked"]))
 
 
-def _by_name(row: Any) -> ByName:  # noqa: ANN401 - a row of the driver
+def _by_name(row: Any) -> ByName:  # noqa: ANN401 - untyped database row
     return record(ByName, row, name=row["short_name"])
 
 
-def _ballot(row: Any) -> Ballot:  # noqa: ANN401 - a row of the driver
+def _ballot(row: Any) -> Ballot:  # noqa: ANN401 - untyped database row
     return record(
         Ballot,
         row,
@@ -287,12 +292,12 @@ def _ballot(row: Any) -> Ballot:  # noqa: ANN401 - a row of the driver
 
 
 class Headcounts(Repository):
-    """Shows of hands, by their ballots."""
+    """Anonymous vote totals, at most one set per ballot."""
 
     def record(self, ballot_id: int, hands: Headcount, *, ref: str, now: datetime) -> None:
-        """Keep them once; `ref` is the organiser who entered them."""
+        """Save a ballot's totals; `ref` identifies the person who entered them."""
         self._sql.change("record_headcount", ballot_id=ballot_id, **asdict(hands), ref=ref, at=now)
 
     def find(self, ballot_id: int) -> Headcount | None:
-        """Return the hands of a ballot; None where organisations voted one by one."""
+        """Return the ballot's totals; None if its votes are recorded by organisation."""
         return self._sql.find("find_headcount", partial(record, Headcount), ballot_id=ballot_id)

@@ -1,4 +1,4 @@
-"""Dissenting opinions that organisations asked to have recorded."""
+"""Repository for dissenting opinions."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ _dissent = partial(record, Dissent)
 
 
 class Dissents(Repository):
-    """One opinion stands for each organisation in a ballot; earlier ones are kept."""
+    """One current dissent per ballot and organisation, plus its superseded versions."""
 
     def record(self, objector: Objector, text: str, *, ref: str, now: datetime) -> Dissent:
-        """Keep an opinion in the place of an earlier one; `ref` is whoever wrote it."""
+        """Save a dissent written by the person `ref`, superseding the previous one."""
         of = {"ballot_id": objector.ballot_id, "organisation_id": objector.organisation_id}
         self._sql.change("supersede_dissent", **of, at=now)
         self._sql.change("record_dissent", **of, text=text, ref=ref, at=now)
@@ -29,13 +29,13 @@ class Dissents(Repository):
         return next(d for d in found if d.organisation_id == objector.organisation_id)
 
     def list_of_ballot(self, ballot_id: int) -> list[Dissent]:
-        """Return the opinions that stand, by organisation."""
+        """Return the ballot's current dissents, ordered by organisation name."""
         return self._sql.list_of("list_dissents", _dissent, ballot_id=ballot_id)
 
     def list_by(self, ref: str) -> list[Dissent]:
-        """Return everything that one person wrote."""
+        """Return all dissents written by the person `ref`, including superseded ones."""
         return self._sql.list_of("list_dissents_by", _dissent, ref=ref)
 
     def list_objectors(self, ballot_id: int) -> list[Member]:
-        """Return the people of the organisations that voted against a proposal."""
+        """Return the representatives of the organisations that voted against."""
         return self._sql.list_of("list_objectors", member, ballot_id=ballot_id)

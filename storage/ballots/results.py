@@ -1,4 +1,4 @@
-"""The register of decisions: numbered within each year, one for each ballot that adopted one."""
+"""Repository for the decision register."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ if TYPE_CHECKING:
 
 
 class Decisions(Repository):
-    """Decisions of the assembly."""
+    """Adopted decisions: at most one per ballot, numbered within each year."""
 
     def record(self, ballot: Ballot, winner: Option | None, *, on: date) -> Decision | None:
-        """Enter the decision of a ballot under the next number of the year; None when it is there.
+        """Register a decision under the year's next number; None if the ballot has one.
 
-        `winner` is None for a proposal, which has no options.
+        `winner` is None for a motion, which has no options.
         """
         number = self._sql.value("next_decision_number", year=on.year)
         is_new = self._sql.change(
@@ -38,34 +38,34 @@ class Decisions(Repository):
         return self.find_of(ballot.id) if is_new else None
 
     def find_of(self, ballot_id: int) -> Decision | None:
-        """Return the decision that a ballot adopted, or None."""
         return self._sql.find("find_decision_of", _decision, ballot_id=ballot_id)
 
     def get_of(self, ballot_id: int) -> Decision:
+        """Return the ballot's decision; raise Refusal if it adopted none."""
         return self._sql.get(
             "find_decision_of", _decision, "decision-none-such", ballot_id=ballot_id
         )
 
     def word(self, ballot_id: int, resolution: str) -> None:
-        """Keep how an organiser words a decision."""
+        """Save an organiser's wording of the ballot's decision."""
         self._sql.change("word_decision", ballot_id=ballot_id, resolution=resolution)
 
     def list_page(self, *, many: int, skipped: int = 0) -> list[Decision]:
-        """Return a page of the register, the latest first."""
+        """Return a page of the decisions adopted by ballot, newest first."""
         return self._sql.list_of("list_decisions", _decision, many=many, skipped=skipped)
 
     def list_in_minutes(self, zone: tzinfo, *, many: int) -> list[Decision]:
-        """Return what approved minutes have as resolved without a ballot, the latest first."""
+        """Return the resolutions in approved minutes that had no ballot, newest first."""
         made = partial(_minuted, zone=zone)
         return self._sql.list_of("list_decisions_in_minutes", made, many=many)
 
 
-def _minuted(row: Any, *, zone: tzinfo) -> Decision:  # noqa: ANN401 - a row of the driver
+def _minuted(row: Any, *, zone: tzinfo) -> Decision:  # noqa: ANN401 - untyped database row
     starts, text = instant(row["starts_at"]), " ".join(row["text"].split())
     of = {"on": starts.astimezone(zone).date(), "meeting": starts, "resolution": text}
     return record(Decision, row, number=0, ballot_id=0, option_key="", option_title="", **of)
 
 
-def _decision(row: Any) -> Decision:  # noqa: ANN401 - a row of the driver
+def _decision(row: Any) -> Decision:  # noqa: ANN401 - untyped database row
     day, item = date.fromisoformat(row["decided_on"]), row["agenda_item"] or 0
     return record(Decision, row, on=day, meeting=maybe_instant(row["starts_at"]), item=item)

@@ -1,4 +1,4 @@
-"""The organisations that may register at a meeting, and those that did."""
+"""Storage of meeting rolls, check-ins and check-in codes."""
 
 from __future__ import annotations
 
@@ -21,33 +21,32 @@ _code = partial(record, HallCode)
 
 
 class Attendance(Repository):
-    """Rolls and registrations of meetings."""
+    """Meeting rolls and check-ins."""
 
     def fix_roll(self, meeting_id: int) -> int:
-        """Fix the roll: the present participants may register. Return how many they are."""
+        """Copy the currently confirmed organisations to the roll; return their number."""
         return self._sql.change("fix_roll", meeting_id=meeting_id)
 
     def drop_roll(self, meeting_id: int) -> None:
-        """Forget the roll of a meeting at which nobody was ever registered."""
+        """Delete the roll of a meeting at which nobody has ever checked in."""
         self._sql.change("drop_roll", meeting_id=meeting_id)
 
     def has_any(self, meeting_id: int) -> bool:
-        """Tell whether anybody was ever registered, also when that was taken back."""
+        """Return whether the meeting has any check-in, including withdrawn ones."""
         return bool(self._sql.value("has_attendance", meeting_id=meeting_id))
 
     def list_roll(self, meeting_id: int) -> list[RollLine]:
-        """Return the roll by name, with the registrations."""
+        """Return the roll by name, with current check-ins; empty before check-in opens."""
         return self._sql.list_of("list_roll", _line, meeting_id=meeting_id)
 
     def is_on_roll(self, meeting_id: int, organisation_id: int) -> bool:
-        """Tell whether an organisation may register."""
         which = {"meeting_id": meeting_id, "organisation_id": organisation_id}
         return bool(self._sql.value("is_on_roll", **which))
 
     def check_in(
         self, meeting_id: int, acting: Representative, mode: Mode, *, by: int, now: datetime
     ) -> bool:
-        """Register an organisation by the person who acts for it; False when it is registered."""
+        """Check in the representative's organisation; return False if it already is."""
         registered = self._sql.change(
             "check_in",
             meeting_id=meeting_id,
@@ -61,34 +60,37 @@ class Attendance(Repository):
         return registered > 0
 
     def withdraw(self, meeting_id: int, organisation_id: int, now: datetime) -> bool:
-        """Take a registration back; it stays on record. False when there is none."""
+        """Mark an organisation's check-in as withdrawn; return False if it has none."""
         which = {"meeting_id": meeting_id, "organisation_id": organisation_id}
         return self._sql.change("withdraw_attendance", **which, at=now) > 0
 
     def restore(self, meeting_id: int, acting: Representative, *, since: datetime) -> bool:
-        """Undo what was taken back since a moment; False when that person was not registered."""
+        """Restore the representative's last check-in withdrawn at or after `since`.
+
+        Returns False if there is none, or the organisation is already checked in.
+        """
         who = {"organisation_id": acting.organisation_id, "person_id": acting.person_id}
         done = self._sql.change("restore_attendance", meeting_id=meeting_id, **who, since=since)
         return done > 0
 
     def is_present(self, meeting_id: int, organisation_id: int) -> bool:
-        """Tell whether an organisation is registered now."""
+        """Return whether an organisation is currently checked in."""
         which = {"meeting_id": meeting_id, "organisation_id": organisation_id}
         return bool(self._sql.value("is_present", **which))
 
     def list_present(self, meeting_id: int | None, at: datetime | None) -> frozenset[int]:
-        """Return the organisations that were registered at a moment; nobody at no meeting."""
+        """Return the organisations checked in at a time; empty if an argument is None."""
         if meeting_id is None or at is None:
             return frozenset()
         rows = self._sql.all("list_present_at", meeting_id=meeting_id, moment=at)
         return frozenset(row["organisation_id"] for row in rows)
 
     def list_of(self, person_id: int) -> list[dict[str, object]]:
-        """Return where a person registered, for what is kept about them."""
+        """Return `title`, `organisation`, `mode` and `at` of each check-in, for `/mydata`."""
         return self._sql.list_of("list_attendance_of", dated, person_id=person_id)
 
 
-def _line(row: Any) -> RollLine:  # noqa: ANN401 - a row of the driver
+def _line(row: Any) -> RollLine:  # noqa: ANN401 - untyped database row
     is_there = row["mode"] is not None
     if not is_there:
         return RollLine(seat(row), None)
@@ -97,19 +99,20 @@ def _line(row: Any) -> RollLine:  # noqa: ANN401 - a row of the driver
 
 
 class HallCodes(Repository):
-    """The codes of meetings whose registration is open."""
+    """Check-in codes and failed attempts to enter them."""
 
     def list_open(self) -> list[HallCode]:
+        """Return the codes of the meetings whose check-in is open."""
         return self._sql.list_of("list_hall_codes", _code)
 
     def keep(self, code: HallCode) -> None:
-        """Let people register by a code; that of an earlier opening goes, and so do wrong ones."""
+        """Replace the meeting's code and reset everyone's failed attempts."""
         self._sql.change("drop_wrong_codes")
         self._sql.change("drop_hall_code", meeting_id=code.meeting_id)
         self._sql.change("keep_hall_code", **asdict(code))
 
     def find_wrong(self, person_id: int, now: datetime) -> WrongCodes | None:
-        """Return the wrong codes that somebody typed in the last hours."""
+        """Return a person's wrong codes, unless the last is older than FAILED_ATTEMPTS_TTL."""
         since = now - FORGOTTEN_AFTER
         made = partial(record, WrongCodes)
         return self._sql.find("find_wrong_codes", made, person_id=person_id, since=since)

@@ -1,4 +1,4 @@
-"""Brings a database to the newest schema: numbered .sql files, each applied once."""
+"""Upgrades the database schema by applying each numbered .sql file once."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ BASELINE_RELEASE = "version 0.6.0 (commit 1d91b8a0)"
 """The last release with the migrations that lead up to the baseline."""
 
 
-class NewerSchema(Exception):  # noqa: N818 - a state of the file, said in words
+class NewerSchema(Exception):  # noqa: N818
     """The database was written by a newer version of the product."""
 
 
-class OlderSchema(Exception):  # noqa: N818 - a state of the file, said in words
-    """The database was written by an older version, and nobody has started this one on it yet."""
+class OlderSchema(Exception):  # noqa: N818
+    """The database has pending migrations, which starting the bot would apply."""
 
 
 class UnsupportedSchemaError(Exception):
@@ -25,17 +25,21 @@ class UnsupportedSchemaError(Exception):
 
 
 def files(folder: Path = HERE) -> list[tuple[int, Path]]:
-    """Return the migrations as (number, file), oldest first."""
+    """Return (schema version, path) for each migration file, oldest first."""
     return [(int(path.name[:4]), path) for path in sorted(folder.glob("[0-9]*.sql"))]
 
 
 def migrate(database: Path, folder: Path = HERE) -> list[int]:
-    """Apply what is missing and return the applied numbers.
+    """Create or upgrade a database and return the versions that were applied.
 
-    A database that holds data is first copied to a file beside it. All migrations are one
-    transaction: a failure leaves the database as it was and raises sqlite3.Error. A database of a
-    newer version raises NewerSchema, one older than the baseline UnsupportedSchemaError; neither is
-    modified. Two processes may start at once: the second one waits.
+    An existing database is first backed up to `<name>.before-<version>`. All migrations run in one
+    transaction, so any error leaves the database unchanged. If two processes start at once, the
+    second one waits.
+
+    Raises:
+        NewerSchemaError: If a newer release wrote the database.
+        UnsupportedSchemaError: If the database is older than the baseline.
+        sqlite3.Error: If a migration fails.
     """
     if database.exists():
         _check_upgradable(database, folder)
@@ -58,7 +62,13 @@ def migrate(database: Path, folder: Path = HERE) -> list[int]:
 
 
 def check_schema(connection: sqlite3.Connection) -> None:
-    """Raise OlderSchema, NewerSchema or UnsupportedSchemaError unless the schema is current."""
+    """Check that the database has exactly the schema version of this release.
+
+    Raises:
+        OlderSchemaError: If migrations are pending.
+        NewerSchemaError: If a newer release wrote the database.
+        UnsupportedSchemaError: If the database is older than the baseline.
+    """
     if _missing(connection, HERE):
         raise OlderSchema
 
@@ -93,7 +103,7 @@ def _apply(connection: sqlite3.Connection, missing: list[tuple[int, Path]]) -> N
 
 
 def _statements(script: str) -> list[str]:
-    """Split a script into whole statements: executescript would commit before it begins."""
+    """Split a script by hand, because `executescript` would commit the open transaction."""
     found, rest = [], ""
     for line in script.splitlines(keepends=True):
         rest += line
@@ -104,7 +114,7 @@ def _statements(script: str) -> list[str]:
 
 
 def _back_up(database: Path, *, beside: str) -> None:
-    """Copy what is committed, by a second connection: the one with the write lock may not."""
+    """Back up through a second connection: the one holding the write lock cannot do it."""
     with (
         closing(sqlite3.connect(database)) as reader,
         closing(sqlite3.connect(database.with_name(beside))) as copy,

@@ -1,4 +1,4 @@
-"""Applications: one row for each submission, decided at most once."""
+"""Applications: one row per submission, decided at most once."""
 
 from __future__ import annotations
 
@@ -23,8 +23,6 @@ if TYPE_CHECKING:
 
 
 class Applications(Repository):
-    """Applications of organisations to take part, and of people to act for one."""
-
     def send(
         self,
         kind: Kind,
@@ -35,7 +33,7 @@ class Applications(Repository):
         now: datetime,
         organisation_id: int | None = None,
     ) -> int | None:
-        """Keep an application and return its number; None when the person or the ИНН has one."""
+        """Save an application and return its id; None if the person has a pending one."""
         return self._sql.insert(
             "send_application",
             kind=kind,
@@ -53,16 +51,19 @@ class Applications(Repository):
         return self._sql.find("find_latest_application_of", _application, person_id=person_id)
 
     def list_of(self, person_id: int) -> list[Application]:
-        """Return everything a person applied for, oldest first."""
+        """Return all of a person's applications, oldest first."""
         return self._sql.list_of("list_applications_of", _application, person_id=person_id)
 
     def list_accepted(self, organisation_id: int) -> list[Application]:
-        """Return the applications by which an organisation came into the cluster."""
+        """Return an organisation's accepted membership applications, oldest first."""
         which = {"organisation_id": organisation_id}
         return self._sql.list_of("list_accepted_of", _application, **which)
 
     def get_background(self, application: Application) -> Background:
-        """Return up to five of each: earlier applications, those that wait beside it, doubles."""
+        """Return earlier and competing applications and possible duplicates, five of each.
+
+        A request to join gets only the earlier applications.
+        """
         inn, answers = application.inn, application.answers
         earlier = self._sql.list_of("list_earlier", _application, inn=inn, id=application.id)
         if application.kind is Kind.JOINING:
@@ -75,25 +76,27 @@ class Applications(Repository):
         return Background(tuple(earlier), names, tuple(rivals))
 
     def list_waiting(self, *, many: int, skipped: int = 0) -> list[Application]:
-        """Return a page of the queue, oldest first."""
+        """Return a page of undecided applications, oldest first."""
         return self._sql.list_of("list_waiting", _application, many=many, skipped=skipped)
 
     def count_waiting(self) -> int:
         return int(self._sql.value("count_waiting"))
 
     def list_joining(self, organisation_id: int) -> list[Application]:
-        """Return the applications to act for an organisation that wait for a decision."""
         which = {"organisation_id": organisation_id}
         return self._sql.list_of("list_joining_waiting", _application, **which)
 
     def count_of_day(self, person_id: int, sender: str, now: datetime) -> int:
-        """Return how many a person has sent in 24 hours; `sender` knows them after an erasure."""
+        """Count a person's applications in the last 24 hours.
+
+        `sender_hash` finds those that were sent from the same address before an erasure.
+        """
         since = now - LIMIT_COUNTS
         values = {"since": since, "sender": sender, "now": now}
         return int(self._sql.value("count_sent_since", person_id=person_id, **values))
 
     def keep_count(self, person_id: int, sender: str, now: datetime) -> None:
-        """Let the applications of a day count after the erasure of whoever sent them."""
+        """Record recent applications by address hash, so that erasure cannot reset the limit."""
         since = now - LIMIT_COUNTS
         for row in self._sql.all("list_sent_since", person_id=person_id, since=since):
             until = instant(row["sent_at"]) + LIMIT_COUNTS
@@ -109,7 +112,7 @@ class Applications(Repository):
         reason: str = "",
         organisation_id: int | None = None,
     ) -> bool:
-        """Settle a waiting application; False when somebody got there first."""
+        """Set the final status and drop related proposals; False if no longer pending."""
         changed = self._sql.change(
             "decide_application",
             id=application_id,
@@ -123,17 +126,20 @@ class Applications(Repository):
         return changed > 0
 
     def ask(self, application_id: int, question: str, now: datetime) -> bool:
-        """Put a question to the applicant; False when the application was settled meanwhile."""
+        """Save a reviewer's question and clear any earlier reply; False if no longer pending."""
         asked = {"question": question, "at": now}
         return self._sql.change("ask_applicant", id=application_id, **asked) > 0
 
     def list_awaiting(self) -> list[Unanswered]:
-        """Return what waits for its applicant, the longest first."""
+        """Return applications that await the applicant's reply or correction, oldest first."""
         rows = self._sql.all("list_awaiting_applicant")
         return [record(Unanswered, row, application=_application(row)) for row in rows]
 
     def forget_turned_down(self, now: datetime) -> int:
-        """Erase the answers of applicants who were turned down 30 days ago; return how many."""
+        """Erase the answers of applications returned, refused or withdrawn over 30 days ago.
+
+        Also deletes expired rate limit records. Returns the number of applications changed.
+        """
         self._sql.change("forget_senders", now=now)
         return self._sql.change("forget_turned_down", before=now - TURNED_DOWN_KEPT)
 
@@ -145,14 +151,14 @@ class Applications(Repository):
         *,
         answers: Mapping[str, str] | None = None,
     ) -> bool:
-        """Keep the applicant's reply in place of an earlier one; False when it is not awaited.
+        """Replace the applicant's reply; False if nothing was asked or it is decided.
 
-        `answers` are those of the application, where a file that came along changes them.
+        `answers`, if given, replaces the form answers, for example to add a scan.
         """
         values = {"id": application_id, "person_id": person_id, "reply": reply}
         kept = json.dumps(dict(answers), ensure_ascii=False) if answers else None
         return self._sql.change("reply_to_question", **values, answers=kept) > 0
 
 
-def _application(row: Any) -> Application:  # noqa: ANN401 - a row of the driver
+def _application(row: Any) -> Application:  # noqa: ANN401 - untyped database row
     return record(Application, row, answers=json.loads(row["answers"]))

@@ -1,4 +1,4 @@
-"""Participants by the words on their cards: any of them, in any case, with a typing error."""
+"""The directory's search index, saved searches and contact requests."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 _AT_ONCE = 100
 _BEYOND = "\U0010ffff"
-"""Sorts behind every letter: what begins with a stem lies before the stem with this behind it."""
+"""Sorts after every character, so `stem <= x < stem + _MAX_CHAR` is a prefix match."""
 
 _KEPT = timedelta(days=30)
 _search = partial(record, Search)
@@ -39,15 +39,16 @@ _EVERYBODY = Search(0, "", "", Part.ANY, 0, EPOCH)
 
 
 class Directory(Repository):
-    """The words of all cards.
+    """A search index of the word stems on organisations' cards.
 
-    The database notes which cards have changed, whoever changed them; a search reads those first.
+    The database records every change to a card; a search reindexes changed cards first.
     """
 
     def search(self, search: Search) -> Matches:
-        """Return who is found: by every word, with a typing error in each, or else by any of them.
+        """Find confirmed organisations by word prefix, best match first.
 
-        Whoever looks for partners gives many words, and is served by any.
+        Tries all the words, then all the words with one typo allowed in each, then any of them
+        (`is_partial`). A partner search matches any word, without typos. Updates the index first.
         """
         self.read_changes()
         typed = [[stem] for stem in (telling if search.part else stems)(search.words)]
@@ -61,9 +62,9 @@ class Directory(Repository):
         return Matches(self._list_with(meant, 1, search), is_near=True)
 
     def read_changes(self, *, many: int = _AT_ONCE) -> int:
-        """Take down the words of cards that have changed since this was done; return how many.
+        """Reindex up to `limit` changed cards and return how many were reindexed.
 
-        After an update every card is new: so many are read at a time that nobody waits long.
+        The limit keeps the transaction short when all cards need it, as after an upgrade.
         """
         changed = self._sql.list_of("list_changed_cards", organisation, many=many)
         for card in changed:
@@ -85,16 +86,16 @@ class Directory(Repository):
             self._sql.change("keep_slips", stem=stem, slips=json.dumps(sorted(slips(stem))))
 
     def _list_meant(self, stem: str) -> list[str]:
-        """Return a stem that stands on some card, or else those of which it is a misspelling."""
+        """Return the stem and, if no card has it, the indexed stems one typo away."""
         if self._count_cards_with([stem]):
             return [stem]
         rows = self._sql.all("list_meant", slips=json.dumps(sorted(slips(stem))))
         return [stem, *(row["stem"] for row in rows if row["stem"] != stem)]
 
     def _list_with(self, words: Sequence[list[str]], least: int, search: Search) -> list[Match]:
-        """Return the cards on which at least so many of the words stand, each in any spelling.
+        """Return cards that match at least `min_terms` terms, each a list of spellings.
 
-        They are looked for among those with the rarest word, or with any where one is enough.
+        Candidates are the cards with the rarest term, or with any term if one is enough.
         """
         among = [stem for word in words for stem in word]
         if least > 1:
@@ -115,9 +116,9 @@ class Directory(Repository):
 
 
 class Searches(Repository):
-    """The searches of the last weeks, each once for its person.
+    """Each person's directory searches of the last 30 days.
 
-    Whoever only looks, as on a page, leaves no trace: the list of everybody has the id 0 then.
+    Browsing on a read-only connection saves nothing; the unfiltered search then has id 0.
     """
 
     def begin(
@@ -129,13 +130,14 @@ class Searches(Repository):
         cluster_role: str = "",
         part: Part = Part.ANY,
     ) -> Search:
-        """Begin at the first page; the same search is known by the same id as before."""
+        """Save a search at its first page. Repeating a search reuses its id."""
         if self._sql.only_reads and not words and not cluster_role:
             return _EVERYBODY
         known = {"words": words, "cluster_role": cluster_role, "part": part}
         return _search(self._sql.one("begin_search", person_id=person_id, looked_at=now, **known))
 
     def get(self, search_id: int, person_id: int) -> Search:
+        """Return a person's search (id 0: all participants); raise Refusal if it is gone."""
         if not search_id:
             return _EVERYBODY
         return self._sql.get(
@@ -146,12 +148,12 @@ class Searches(Repository):
         return self._sql.find("find_latest_search", _search, person_id=person_id)
 
     def look(self, search: Search, page: int, now: datetime) -> None:
-        """Note that somebody sees a page of a search, or a card that they opened from there."""
+        """Save the page and time of the last view, unless the connection is read-only."""
         if not self._sql.only_reads:
             self._sql.change("look_at_search", id=search.id, page=page, looked_at=now)
 
     def list_of(self, person_id: int) -> list[dict[str, object]]:
-        """Return what a person looked for in words, and when."""
+        """Return a person's text searches as `{words, looked_at}`, oldest first."""
         return self._sql.list_of("list_searches_of", dated, person_id=person_id)
 
     def forget_old(self, now: datetime) -> None:
@@ -159,10 +161,10 @@ class Searches(Repository):
 
 
 class Acquaintances(Repository):
-    """Who asked whom, and whether a contact was given; the contact itself stays with its owner."""
+    """Contact requests and their outcomes. The shared details are not copied here."""
 
     def ask(self, asker_id: int, words: str, now: datetime, *, of: int, to: int) -> Acquaintance:
-        """Keep that somebody asks for the organisation `of` to hear from the organisation `to`."""
+        """Save a person's request from organisation `from_id` to organisation `to_id`."""
         pair = {"from_organisation_id": of, "organisation_id": to}
         return self.get(
             self._sql.value("ask_for_contact", asker_id=asker_id, words=words, asked_at=now, **pair)
@@ -175,30 +177,30 @@ class Acquaintances(Repository):
         )
 
     def find_latest(self, *, of: int, to: int) -> Acquaintance | None:
-        """Return the last request of one organisation to another."""
+        """Return the latest request from organisation `from_id` to organisation `to_id`."""
         pair = {"from_organisation_id": of, "organisation_id": to}
         return next(iter(self._each(self._sql.all("find_latest_acquaintance", **pair))), None)
 
     def list_waiting_for(self, person_id: int) -> list[Acquaintance]:
-        """Return the requests that a person may answer and nobody has."""
+        """Return pending requests to the organisations a person represents, oldest first."""
         found = self._each(self._sql.all("list_contacts_asked_of", person_id=person_id))
         return [each for each in found if each.waits]
 
     def list_of(self, person_id: int) -> list[Acquaintance]:
-        """Return what a person asked and answered."""
+        """Return the requests that a person sent or answered, oldest first."""
         return self._each(self._sql.all("list_acquaintances_of", person_id=person_id))
 
     def answer(self, acquaintance_id: int, *, by: int, is_made: bool, now: datetime) -> bool:
-        """Keep an answer; False when a contact has been given meanwhile."""
+        """Record a person's response; return False if the request was already accepted."""
         given = {"by": by, "at": now, "is_made": is_made}
         return self._sql.change("answer_acquaintance", id=acquaintance_id, **given) > 0
 
     def count(self) -> int:
-        """Return how many pairs of organisations have got in touch."""
+        """Count pairs of organisations with an accepted request in either direction."""
         return int(self._sql.value("count_acquaintances"))
 
     def is_within_reach(self, organisation_id: int) -> bool:
-        """Tell whether the bot can write to anybody of an organisation."""
+        """Return whether the bot can message any representative of an organisation."""
         return bool(self._sql.value("count_within_reach", organisation_id=organisation_id))
 
     def _each(self, rows: Iterable[dict[str, int]]) -> list[Acquaintance]:

@@ -1,4 +1,4 @@
-"""Invitations: each link is kept as a hash, and is one person's once they have taken it."""
+"""Invitations. Only the hash of each code is stored."""
 
 from __future__ import annotations
 
@@ -16,8 +16,6 @@ _invitation = partial(record, Invitation)
 
 
 class Invitations(Repository):
-    """Links by which people come to act for an organisation, or to be organisers."""
-
     def make(
         self,
         code: str,
@@ -27,7 +25,7 @@ class Invitations(Repository):
         organisation_id: int | None = None,
         contact_id: int | None = None,
     ) -> Invitation:
-        """Keep the hash of a new code; without an organisation it makes an organiser."""
+        """Save an invitation valid for `INVITATION_TTL`; no organisation means an organiser."""
         about = {"organisation_id": organisation_id, "contact_id": contact_id}
         times = {"made_at": now, "expires_at": now + GOOD_FOR}
         hashed = code_hash(code)
@@ -36,54 +34,55 @@ class Invitations(Repository):
         )
 
     def find(self, code: str) -> Invitation | None:
-        """Return what a link invites to, whatever has become of it."""
+        """Return the invitation with this code, even if it is used, revoked or expired."""
         return self._sql.find("find_invitation", _invitation, sha256=code_hash(code))
 
     def get(self, invitation_id: int) -> Invitation:
         return self._sql.get("get_invitation", _invitation, "invitation-none", id=invitation_id)
 
     def list_to(self, organisation_id: int, *, many: int) -> list[Invitation]:
-        """Return the latest links of an organisation, without those that were revoked."""
+        """Return an organisation's invitations, except revoked ones, newest first."""
         where = {"organisation_id": organisation_id, "many": many}
         return self._sql.list_of("list_invitations_to", _invitation, **where)
 
     def list_for_organisers(self, *, many: int) -> list[Invitation]:
-        """Return the latest links that make organisers, without those that were revoked."""
+        """Return the invitations to become an organiser, except revoked ones, newest first."""
         return self._sql.list_of("list_invited_organisers", _invitation, many=many)
 
     def list_of(self, person_id: int) -> list[Invitation]:
-        """Return what a person has made or taken."""
+        """Return the latest 100 invitations that a person created or accepted."""
         return self._sql.list_of("list_invitations_of", _invitation, person_id=person_id)
 
     def count_open(self, organisation_id: int, now: datetime) -> int:
-        """Return how many links of an organisation wait for somebody."""
+        """Count an organisation's invitations that are not accepted, revoked or expired."""
         where = {"organisation_id": organisation_id, "at": now}
         return int(self._sql.value("count_open_invitations", **where))
 
     def take(
         self, invitation_id: int, person_id: int, now: datetime, *, is_contact: bool = True
     ) -> bool:
-        """Let a link be one person's; False when somebody got there first, or it is over.
+        """Assign an invitation to a person; False if it is not open or they created it.
 
-        Whoever is not the contact for whom it was made leaves that line of the card as it is.
+        With `is_contact=False` it is detached from the contact that it named, so that the contact's
+        record is left alone.
         """
         taken = {"id": invitation_id, "person_id": person_id, "at": now, "is_contact": is_contact}
         return self._sql.change("take_invitation", **taken) > 0
 
     def revoke(self, invitation_id: int, now: datetime) -> bool:
-        """End a link; False when something has come of it."""
+        """Revoke an invitation; False if it is already completed or revoked."""
         return self._sql.change("revoke_invitation", id=invitation_id, at=now) > 0
 
     def settle(self, invitation_id: int, now: datetime, *, is_confirmed: bool) -> bool:
-        """Note what came of it in the end; False when that was noted."""
+        """Save the outcome of an accepted invitation; False if it is in any other state."""
         what = {"id": invitation_id, "is_confirmed": is_confirmed, "at": now}
         return self._sql.change("settle_invitation", **what) > 0
 
     def has_brought(self, person_id: int, organisation_id: int) -> bool:
-        """Tell whether somebody has come by an invitation to act for an organisation."""
+        """Return whether the person has completed an invitation to this organisation."""
         where = {"person_id": person_id, "organisation_id": organisation_id}
         return bool(self._sql.value("has_come_by_invitation", **where))
 
     def list_unrepresented(self, *, many: int) -> list[int]:
-        """Return the participants for whom nobody acts, by name."""
+        """Return active organisations that have no people except contacts, in name order."""
         return [int(row["id"]) for row in self._sql.all("list_unrepresented", many=many)]

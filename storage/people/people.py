@@ -1,4 +1,4 @@
-"""People, their consent and its withdrawal."""
+"""People, their identities and consents, and the erasure of personal data."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _person = partial(record, Person)
 
 @dataclass(frozen=True)
 class Reader:
-    """Somebody to write to, in the language they chose."""
+    """The minimum needed to notify a person."""
 
     person_id: int
     language: str
@@ -30,35 +30,33 @@ reader = partial(record, Reader)
 
 
 class People(Repository):
-    """Everybody who has agreed to the processing of their data."""
-
     def find_standing(self, address: Address) -> Standing | None:
-        """Return a person with their part in the cluster; None before consent to this door."""
+        """Return an address's owner and their roles; None without consent on that channel."""
         return self._sql.find("find_standing", _standing, **address._asdict())
 
     def get(self, person_id: int) -> Person:
-        """Return a person who must exist (perhaps erased)."""
+        """Return a person, even an erased one. The id must exist."""
         return _person(self._sql.one("get_person", id=person_id))
 
     def find_by_address(self, address: Address) -> Person | None:
         return self._sql.find("find_person_by_address", _person, **address._asdict())
 
     def list_identities(self, person_id: int) -> list[Identity]:
-        """Return by which addresses a person comes; none for a contact who has never come."""
+        """Return a person's sign-in methods, oldest first; [] if they never signed in."""
         return self._sql.list_of("list_identities", partial(record, Identity), person_id=person_id)
 
     def find_by_ref(self, ref: str) -> Person | None:
-        """Return a person by the random name; None for an unknown one, and for who was erased."""
+        """Return the person with this journal pseudonym; None if unknown or erased."""
         return self._sql.find("find_person_by_ref", _person, ref=ref)
 
     def list_erased(self, since: datetime) -> list[str]:
-        """Return the random names of those who were erased since a moment."""
+        """Return the journal pseudonyms of the people erased at or after `since`."""
         return [row["ref"] for row in self._sql.all("list_erased", since=since)]
 
     def enter(
         self, address: Address, *, ref: str, name: str, language: str, now: datetime
     ) -> Person | None:
-        """Keep a person who has just agreed; None when the address is already known."""
+        """Create a person with a verified address; None if the address is taken."""
         if self.find_by_address(address):
             return None
         person = self.name_contact(ref=ref, name=name, language=language, now=now)
@@ -66,17 +64,20 @@ class People(Repository):
         return person
 
     def name_contact(self, *, ref: str, name: str, language: str, now: datetime) -> Person:
-        """Keep somebody whom others named, and who has no address of their own yet."""
+        """Create a person without a sign-in method, such as a contact entered by others."""
         given = {"ref": ref, "name": name, "language": language, "created_at": now}
         return _person(self._sql.one("enter_person", **given))
 
     def open_door(self, person_id: int, address: Address) -> bool:
-        """Let a person come by an address, which counts once they have; False when it is taken."""
+        """Add a sign-in method that is verified on first use.
+
+        Returns False if the address is taken or the person already has one on that channel.
+        """
         kept = {"person_id": person_id, "verified_at": None, **address._asdict()}
         return self._sql.change("keep_address", **kept) > 0
 
     def link(self, person_id: int, address: Address, now: datetime) -> bool:
-        """Let a person come by an address; False when it is somebody's, or they have another."""
+        """Add a sign-in method; False if it is taken or the person has one on that channel."""
         kept = {"person_id": person_id, "verified_at": now, **address._asdict()}
         return self._sql.change("keep_address", **kept) > 0
 
@@ -90,7 +91,10 @@ class People(Repository):
         self._sql.change("replace_consent", **identity, at=now)
 
     def join(self, person_id: int, other: int, now: datetime) -> None:
-        """Let a person come by the addresses of another one, who was the same and is erased."""
+        """Move the duplicate's identities and consents to the person, then erase the duplicate.
+
+        A moved identity replaces the person's own on the same channel.
+        """
         for known in self.list_identities(other):
             moved = {"person_id": other, "channel": known.channel, "successor": person_id}
             self._sql.change("take_address_away", person_id=person_id, channel=known.channel)
@@ -99,42 +103,42 @@ class People(Repository):
         self.erase(other, now)
 
     def record_consent(self, person_id: int, consent: Consent) -> None:
-        """Keep which text was agreed to; it takes the place of an earlier one to this door."""
+        """Save a consent, withdrawing any earlier one for the same channel."""
         ended = {"channel": consent.channel, "at": consent.agreed_at}
         self._sql.change("replace_consent", person_id=person_id, **ended)
         self._sql.change("record_consent", person_id=person_id, **asdict(consent))
 
     def list_consents(self, person_id: int) -> list[Consent]:
-        """Return what a person has agreed to and not withdrawn, the oldest first."""
+        """Return the consents in force, oldest first."""
         return self._sql.list_of("list_consents", partial(record, Consent), person_id=person_id)
 
     def rename(self, person_id: int, name: str) -> None:
-        """Keep the name that a person gave in a form."""
         self._sql.change("rename_person", id=person_id, name=name)
 
     def choose_language(self, person_id: int, language: str) -> None:
         self._sql.change("choose_language", id=person_id, language=language)
 
     def mark_unreachable(self, person_id: int, now: datetime, *, by: str = TELEGRAM) -> None:
-        """Note that nothing reaches a person by this door."""
+        """Record that delivery on a channel fails, keeping the time of the first failure."""
         self._sql.change("mark_unreachable", person_id=person_id, channel=by, at=now)
 
     def mark_reachable(self, person_id: int, *, by: str = TELEGRAM) -> bool:
-        """Note that a person can be written to again; True when they could not before."""
+        """Clear a channel's delivery failure; return whether there was one."""
         return self._sql.change("mark_reachable", person_id=person_id, channel=by) > 0
 
     def prefer(self, person_id: int, channel: str) -> None:
-        """Keep by which door a person wishes to be written to."""
         self._sql.change("prefer_door", person_id=person_id, channel=channel)
 
     def has_door(self, person_id: int, doors: Collection[str]) -> bool:
-        """Tell whether a person can be reached by one of these doors."""
+        """Return whether messages can reach the person on any of these channels."""
         return bool(self._sql.value("has_door", person_id=person_id, doors=json.dumps([*doors])))
 
     def erase(self, person_id: int, now: datetime) -> None:
-        """Withdraw the consent and erase everything personal (152-FZ, Art. 21).
+        """Withdraw all consents, end all roles and erase the person's data from every table.
 
-        The person's roles end; formal acts stay, under the ref that names nobody any more.
+        Formal records such as votes remain, under a pseudonym that no longer identifies anyone.
+
+        Source: 152-FZ, art. 21.
         """
         at = now
         self._sql.change("withdraw_consent", person_id=person_id, at=at)
@@ -169,25 +173,29 @@ class People(Repository):
         self._sql.change("erase_person", id=person_id, at=at)
 
     def count_stranger(self) -> None:
-        """Count an account that came without agreeing: the only trace that it leaves."""
+        """Count a /start before consent. Nothing else is stored about such a visitor."""
         self._sql.change("count_strangers")
 
 
-def _standing(row: Any) -> Standing:  # noqa: ANN401 - a row of the driver
+def _standing(row: Any) -> Standing:  # noqa: ANN401 - untyped database row
     return record(Standing, row, person=_person(row))
 
 
 class OwnActs(Repository):
-    """Acts by the person who did them; elsewhere they are found by what they are about."""
+    """Votes and announcement activity looked up by person, for /mydata."""
 
     def list_votes(self, ref: str) -> list[OwnVote]:
+        """Return the votes cast under a person's journal pseudonym, oldest first."""
         return self._sql.list_of("list_votes_of", partial(record, OwnVote), ref=ref)
 
     def list_announcements(self, person_id: int) -> list[dict[str, object]]:
+        """Return the announcements that a person wrote, with the keys "id", "at" and "html"."""
         return self._sql.list_of("list_written_by", dated, person_id=person_id)
 
     def list_corrections(self, person_id: int) -> list[dict[str, object]]:
+        """Return a person's corrections, with the keys "id" (announcement), "at" and "html"."""
         return self._sql.list_of("list_corrected_by", dated, person_id=person_id)
 
     def list_acknowledgements(self, person_id: int) -> list[dict[str, object]]:
+        """Return a person's acknowledgements, with the keys "number" (announcement) and "at"."""
         return self._sql.list_of("list_acknowledged_by", dated, person_id=person_id)

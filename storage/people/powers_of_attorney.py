@@ -1,4 +1,4 @@
-"""By what right people act: what they state anew, who has checked it, and when it ends."""
+"""Authority claims, their review, and the expiry of powers of attorney."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class Powers(Repository):
-    """Statements of representatives about their authority."""
+    """Claims to act as head or under a power of attorney, and their effect on mandates."""
 
     def state(
         self,
@@ -25,7 +25,7 @@ class Powers(Repository):
         now: datetime,
         holds_from: datetime | None,
     ) -> Power:
-        """Keep what somebody states; it takes the place of what nobody has checked."""
+        """Save a claim, superseding a pending one. This does not put it into effect."""
         self._sql.change("replace_power", id=representative_id, at=now)
         when = {"at": now, "holds_from": holds_from}
         given = {**columns_of(stated), "proxy_scan": stated.scan}
@@ -35,28 +35,29 @@ class Powers(Repository):
         return self._sql.get("get_power", _power, "power-none", id=power_id)
 
     def find_open(self, representative_id: int) -> Power | None:
-        """Return what a representative stated that nobody has checked."""
+        """Return a representative's claim that awaits review, if any."""
         return self._sql.find("find_open_power", _power, id=representative_id)
 
     def list_open(self) -> list[Power]:
-        """Return what waits for a check, the oldest first."""
+        """Return up to 200 unreviewed claims at current participants, oldest first."""
         return self._sql.list_of("list_open_powers", _power)
 
     def list_of(self, person_id: int) -> list[Power]:
-        """Return everything that a person stated, the oldest first."""
+        """Return all of a person's claims, oldest first."""
         return self._sql.list_of("list_powers_of", _power, person_id=person_id)
 
     def begin(self, power: Power, now: datetime) -> None:
-        """Let somebody act by what they stated."""
+        """Copy the claimed authority to the mandate, unless already done or rejected."""
         if self._sql.change("begin_power", id=power.id, at=now):
             self._keep(power.representative_id, power.stated)
 
     def settle(
         self, power: Power, *, is_accepted: bool, by: int, now: datetime, reason: str = ""
     ) -> bool:
-        """Note what a check came to; False when somebody got there first.
+        """Accept or reject a claim; return False if it is no longer pending.
 
-        What is refused ends, and what held before holds again.
+        Accepting activates it and marks the mandate as verified. Rejecting a claim that is already
+        in effect restores the previous authority.
         """
         how = {"is_accepted": is_accepted, "by": by, "at": now, "reason": reason}
         if not self._sql.change("settle_power", id=power.id, **how):
@@ -69,15 +70,15 @@ class Powers(Repository):
         return True
 
     def note_verified(self, representative_id: int, by: int, now: datetime) -> None:
-        """Keep who has checked by what right somebody acts, and when."""
+        """Record who verified a representative's authority, and when."""
         self._sql.change("note_verified", id=representative_id, by=by, at=now)
 
     def find_verifier(self, representative_id: int) -> str:
-        """Return the name of whoever has checked it; "" where nobody did."""
+        """Return who verified a representative's authority, or "" if nobody has."""
         return self._sql.value("find_verifier", id=representative_id) or ""
 
     def list_ending(self, day: date) -> list[int]:
-        """Return the representatives whose power of attorney has run out or will by a day."""
+        """Return up to 200 whose power of attorney ends on or before `day`, earliest first."""
         return [int(row["id"]) for row in self._sql.all("list_ending_powers", day=day)]
 
     def _keep(self, representative_id: int, authority: Authority) -> None:
@@ -85,12 +86,12 @@ class Powers(Repository):
         self._sql.change("keep_authority", id=representative_id, **given)
 
 
-def _power(row: Any) -> Power:  # noqa: ANN401 - a row of the driver
+def _power(row: Any) -> Power:  # noqa: ANN401 - untyped database row
     stated = authority_of(row, scan=row["proxy_scan"])
     return record(Power, row, stated=stated, before=_before(row))
 
 
-def _before(row: Any) -> Authority:  # noqa: ANN401 - a row of the driver
+def _before(row: Any) -> Authority:  # noqa: ANN401 - untyped database row
     issued, until = (
         date.fromisoformat(text) if text else None for text in (row["was_date"], row["was_until"])
     )

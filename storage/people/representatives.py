@@ -1,4 +1,4 @@
-"""Mandates that somebody ended, and gave back."""
+"""Ending and restoring mandates, and vote handovers."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ if TYPE_CHECKING:
 
 
 class Mandates(Repository):
-    """The end of a mandate is a record, so that it can be undone."""
+    """Representatives' mandates. Each ending is recorded, so that it can be undone."""
 
     def end(self, mandate: Representative, *, by: int, reason: str, now: datetime) -> int:
-        """End a mandate and return the record's id.
+        """End a mandate and return the id of the `EndedMandate` record.
 
-        The vote of its holder is nobody's until it is passed on.
+        If the holder had the vote, nobody has it until the caller passes it on.
         """
         self._sql.change("end_mandate", id=mandate.id, at=now)
         had_vote, why = mandate.is_voting, {"reason": reason, "by": by, "at": now}
@@ -29,11 +29,11 @@ class Mandates(Repository):
         return int(ended)
 
     def get_holder(self, representative_id: int) -> Representative:
-        """Return whoever holds a mandate now."""
+        """Return a current representative; raise Refusal if the mandate has ended."""
         return self._sql.get("get_holder", representative, "mandate-over", id=representative_id)
 
     def find_holder(self, representative_id: int) -> Representative | None:
-        """Return whoever holds a mandate now; None when it has ended."""
+        """Return a current representative, or None if the mandate has ended."""
         return self._sql.find("get_holder", representative, id=representative_id)
 
     def get(self, ended_id: int) -> EndedMandate:
@@ -41,11 +41,14 @@ class Mandates(Repository):
         return self._sql.get("get_ended_mandate", ended, "mandate-not-ended", id=ended_id)
 
     def list_ended_of(self, person_id: int) -> list[dict[str, object]]:
-        """Return when and why mandates of a person were ended."""
+        """Return a person's ended mandates as `{short_name, reason, ended_at}`."""
         return self._sql.list_of("list_ended_of", dated, person_id=person_id)
 
     def give_back(self, ended: EndedMandate, *, by: int, now: datetime) -> bool:
-        """Let a mandate hold again, with its vote; False when that is done or not possible."""
+        """Restore a mandate, taking the vote back from a colleague if it had the vote.
+
+        Returns False if it is already restored, or its holder is erased or has a new mandate there.
+        """
         if not self._sql.change("record_given_back", id=ended.id, by=by, at=now):
             return False
         if ended.had_vote:
@@ -55,10 +58,13 @@ class Mandates(Repository):
 
 
 class Handovers(Repository):
-    """Offers of the vote between colleagues."""
+    """Offers of an organisation's vote from one representative to another."""
 
     def offer(self, organisation_id: int, to: int, now: datetime) -> int | None:
-        """Offer the vote to a colleague's row and return the offer's id; None when one waits."""
+        """Save an offer from the voting representative, first closing any lapsed one.
+
+        Returns its id, or None if another offer is pending or nobody has the vote.
+        """
         where = {"organisation_id": organisation_id, "at": now}
         self._sql.change("drop_lapsed_handovers", **where)
         return self._sql.insert("offer_vote", to_id=to, **where)
@@ -68,11 +74,11 @@ class Handovers(Repository):
         return self._sql.get("get_handover", handover, "handover-over", id=handover_id)
 
     def find_open(self, organisation_id: int) -> Handover | None:
-        """Return the offer that waits for an answer."""
+        """Return the unanswered offer, unless a party has left or the vote has moved."""
         found = self._sql.value("find_offered_vote", organisation_id=organisation_id)
         return self.get(found) if found else None
 
     def settle(self, handover_id: int, *, is_accepted: bool, now: datetime) -> bool:
-        """Note how an offer ended; False when it was over."""
+        """Record an offer's outcome without moving the vote; False if already closed."""
         how = {"is_accepted": is_accepted, "at": now}
         return self._sql.change("settle_handover", id=handover_id, **how) > 0

@@ -1,4 +1,4 @@
-"""What waits for a second organiser: one proposal of a kind for each organisation, settled once."""
+"""Proposals that need a second organiser's approval. Each is decided once."""
 
 from __future__ import annotations
 
@@ -15,8 +15,6 @@ _proposal = partial(record, Proposal)
 
 
 class Proposals(Repository):
-    """Acts that take two organisers."""
-
     def propose(
         self,
         act: Act,
@@ -27,7 +25,7 @@ class Proposals(Repository):
         reason: str = "",
         application_id: int | None = None,
     ) -> int | None:
-        """Keep a proposal and return its id; None when one like it is open."""
+        """Save a proposal and return its id; None if an equivalent one is open."""
         values = {"reason": reason, "proposed_by": by, "proposed_at": now}
         about = {"organisation_id": organisation_id, "application_id": application_id}
         return self._sql.insert("propose", act=act, **about, **values)
@@ -36,28 +34,29 @@ class Proposals(Repository):
         return self._sql.get("get_proposal", _proposal, "proposal-settled", id=proposal_id)
 
     def list_open(self) -> list[Proposal]:
-        """Return what waits for a second organiser, the oldest first."""
+        """Return up to 200 undecided proposals, oldest first."""
         return self._sql.list_of("list_open_proposals", _proposal)
 
     def list_about(self, organisation_id: int) -> list[Proposal]:
-        """Return what is proposed for an organisation."""
         return self._sql.list_of("list_proposals_about", _proposal, organisation_id=organisation_id)
 
     def find_of(self, application_id: int) -> Proposal | None:
-        """Return the proposal to accept an application."""
         return self._sql.find("find_proposal_of", _proposal, application_id=application_id)
 
     def announce(self, proposal: Proposal, takes_effect_at: datetime) -> None:
-        """Note that everybody was told, and when the act takes effect by itself."""
+        """Save when an announced proposal takes effect automatically."""
         self._sql.change("announce_proposal", id=proposal.id, takes_effect_at=takes_effect_at)
 
     def settle(
         self, proposal_id: int, *, is_confirmed: bool, by: int | None, now: datetime
     ) -> bool:
-        """Confirm or drop a proposal, by somebody or by the clock; False when it was settled."""
+        """Mark a proposal as confirmed or dropped; False if it was already decided.
+
+        `decided_by` is None for a scheduled job.
+        """
         values = {"settled_by": by, "settled_at": now, "is_confirmed": is_confirmed}
         return self._sql.change("settle_proposal", id=proposal_id, **values) > 0
 
     def drop_about(self, organisation_id: int, now: datetime) -> None:
-        """Drop whatever else is proposed for an organisation that has just been excluded."""
+        """Close all open proposals about an organisation as dropped."""
         self._sql.change("drop_proposals_about", organisation_id=organisation_id, at=now)

@@ -1,4 +1,4 @@
-"""Lists of participants from spreadsheets, from their arrival until they are decided."""
+"""Uploaded spreadsheets of participants."""
 
 from __future__ import annotations
 
@@ -17,50 +17,56 @@ UNDECIDED_KEPT = timedelta(days=7)
 
 
 class Uploads(Repository):
-    """What organisers sent, and what was read in it."""
+    """Uploads and their parsed content, which is erased once they are decided."""
 
     def add(self, file: str, *, by: int, now: datetime) -> int:
-        """Keep a file that waits to be read, and return its id."""
+        """Queue a file reference for parsing and return the upload's id."""
         return int(self._sql.value("add_upload", file=file, sent_by=by, sent_at=now))
 
     def get(self, upload_id: int) -> Upload:
         return self._sql.get("get_upload", _upload, "list-none-such", id=upload_id)
 
     def list_to_read(self) -> list[Upload]:
-        """Return what waits to be read, the oldest first."""
+        """Return up to 20 uploads that await parsing, oldest first."""
         return self._sql.list_of("list_uploads_to_read", _upload)
 
     def list_of(self, person_id: int) -> list[Upload]:
-        """Return what a person sent, whatever became of it."""
+        """Return a person's uploads in any state, oldest first."""
         return self._sql.list_of("list_uploads_of", _upload, person_id=person_id)
 
     def note_read(self, upload_id: int, listing: Listing) -> bool:
-        """Keep what a file says; False when nobody waits for it any more."""
+        """Save the parsed content; return False if the upload is no longer queued."""
         return self._sql.change("note_upload_read", id=upload_id, content=listing.kept()) > 0
 
     def settle(self, upload_id: int, state: UploadState, organisations: Sequence[int] = ()) -> bool:
-        """Decide on a list and erase what it says; False when somebody did so before."""
+        """Save the final state and added organisations, and erase the upload's content.
+
+        Returns False if it was already imported or discarded.
+        """
         ids = json.dumps([*organisations])
         return self._sql.change("settle_upload", id=upload_id, state=state, organisations=ids) > 0
 
     def keep_of_console(self, organisations: Sequence[int], now: datetime) -> int:
-        """Keep which organisations came by the console: organisers propose their votes."""
+        """Record a command-line import and return the upload's id.
+
+        Organisers still have to decide on the voting rights of `organisation_ids`.
+        """
         ids = json.dumps([*organisations])
         return int(self._sql.value("keep_upload_of_console", organisations=ids, now=now))
 
     def list_awaiting_votes(self) -> list[Upload]:
-        """Return the lists of the console whose votes no organiser has proposed yet."""
+        """Return command-line imports whose voting rights no organiser has decided on."""
         return self._sql.list_of("list_uploads_awaiting_votes", _upload)
 
     def note_votes_proposed(self, upload_id: int) -> bool:
-        """Note that an organiser has decided; False when a colleague was first."""
+        """Record that voting rights were decided on; return False if they already were."""
         return self._sql.change("note_votes_proposed", id=upload_id) > 0
 
     def forget_old(self, now: datetime) -> None:
-        """Drop lists that nobody has decided on."""
+        """Discard undecided uploads older than UNDECIDED_UPLOAD_TTL, erasing their content."""
         self._sql.change("drop_old_uploads", before=now - UNDECIDED_KEPT)
 
 
-def _upload(row: Any) -> Upload:  # noqa: ANN401 - a row of the driver
+def _upload(row: Any) -> Upload:  # noqa: ANN401 - untyped database row
     ids = tuple(json.loads(row["organisations"]))
     return record(Upload, row, state=UploadState(row["state"]), organisations=ids)

@@ -1,4 +1,4 @@
-"""Organisers, accounts that were appointed before they came, and the first organiser's code."""
+"""Organisers, their appointments and setup codes; secretaries and guests."""
 
 from __future__ import annotations
 
@@ -18,75 +18,75 @@ _organiser = partial(record, Organiser)
 
 
 class Organisers(Repository):
-    """The people who run the cluster's work in the bot."""
+    """Organisers, addresses appointed in advance, and the first organiser's setup code."""
 
     def list_all(self) -> list[Organiser]:
-        """Return the present organisers, the longest-serving first."""
+        """Return the current organisers, longest-serving first."""
         return self._sql.list_of("list_organisers", _organiser)
 
     def has_any(self) -> bool:
         return bool(self._sql.value("has_organiser"))
 
     def add(self, person_id: int, now: datetime) -> bool:
-        """Make a person an organiser and end every code; False when they are an organiser."""
+        """Make a person an organiser and void all setup codes; False if already one."""
         added = self._sql.change("add_organiser", person_id=person_id, since=now) > 0
         self._sql.change("kill_codes", at=now)
         return added
 
     def remove(self, person_id: int, now: datetime) -> bool:
-        """End a person's role; False when they have none."""
+        """End a person's organiser role; return False if they do not have it."""
         return self._sql.change("end_organiser", person_id=person_id, at=now) > 0
 
     def appoint(self, address: Address, now: datetime) -> bool:
-        """Appoint whoever will come by an address; its person is an organiser once they agree.
+        """Arrange for whoever signs in with an address and consents to be an organiser.
 
-        Whoever has only said that the address is theirs does not come by it any more.
+        Any unverified claim to the address is deleted. Returns False if it is already appointed.
         """
         self._sql.change("drop_unproved_address", **address._asdict())
         return self._sql.change("appoint", **address._asdict(), at=now) > 0
 
     def withdraw_appointment(self, address: Address) -> bool:
-        """Take an appointment back or use it up; True when there was one."""
+        """Delete a withdrawn or used appointment; return whether there was one."""
         return self._sql.change("withdraw_appointment", **address._asdict()) > 0
 
     def is_appointed(self, address: Address) -> bool:
         return bool(self._sql.value("is_appointed", **address._asdict()))
 
     def list_appointments(self) -> list[Address]:
-        """Return the addresses that are appointed and by which nobody has come."""
+        """Return the appointed addresses whose owners have not signed in yet."""
         return [Address(*row) for row in self._sql.all("list_appointments")]
 
     def keep_code(self, code: str, now: datetime) -> None:
-        """Keep the hash of a new code, which ends every earlier one."""
+        """Save the hash of a code valid for SETUP_CODE_TTL, and void all earlier codes."""
         self._sql.change("kill_codes", at=now)
         hashed, until = code_hash(code), now + CODE_LIVES
         self._sql.change("keep_code", sha256=hashed, made_at=now, expires_at=until)
 
     def use_code(self, code: str, now: datetime) -> bool:
-        """Use a code up; False when it is wrong, used, expired, or an organiser exists."""
+        """Mark a code as used; False if it is wrong, used, expired or an organiser exists."""
         return self._sql.change("use_code", sha256=code_hash(code), at=now) > 0
 
 
 class Roles(Repository):
-    """Secretaries and guests."""
+    """The cluster-wide secretary and guest roles."""
 
     def list_all(self) -> list[RoleHolder]:
-        """Return everybody who has such a role now, by role and name."""
+        """Return the current secretaries, then the guests, each sorted by name."""
         return self._sql.list_of("list_role_holders", partial(record, RoleHolder))
 
     def list_secretaries(self) -> list[Reader]:
         return self._sql.list_of("list_secretaries", reader)
 
     def give(self, person_id: int, role: str, *, by: int, now: datetime) -> bool:
-        """Begin a role; False when the person has it."""
+        """Grant a role; return False if the person already has it."""
         values = {"person_id": person_id, "role": role, "given_by": by, "since": now}
         return self._sql.change("give_role", **values) > 0
 
     def take(self, person_id: int, role: str, now: datetime) -> bool:
-        """End a role; False when the person has it no more."""
+        """End a role; return False if the person does not have it."""
         return self._sql.change("take_role", person_id=person_id, role=role, at=now) > 0
 
     def list_people(self) -> list[Somebody]:
-        """Return everybody who has a name, by it."""
+        """Return everybody who has a name and is not erased, sorted by name."""
         people = self._sql.list_of("list_somebody", partial(record, Somebody))
         return sorted(people, key=lambda person: person.name.casefold())

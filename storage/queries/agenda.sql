@@ -1,30 +1,30 @@
 -- name: find_meeting_of_item$
--- The meeting in whose agenda an item stands.
+-- No row for a removed item.
 SELECT meeting_id FROM agenda_items WHERE id = :id AND number IS NOT NULL;
 
 -- name: keep_agenda_as_it_was!
--- What is changed stays on record, and is told later.
+-- Save a JSON snapshot of the agenda before a change, as history and for the change notice.
 INSERT INTO agenda_changes (meeting_id, agenda, changed_at, changed_by) VALUES (:meeting_id, :agenda, :at, :by);
 
 -- name: take_numbers_away!
--- Every item is out until it has its new number.
+-- First step of renumbering. Items left without a number count as removed.
 UPDATE agenda_items SET number = NULL WHERE meeting_id = :meeting_id;
 
 -- name: arrange_item!
--- An item as it stands in the agenda now.
+-- Set an item's number and content.
 UPDATE agenda_items SET number = :number, title = :title, speaker = :speaker, minutes = :minutes, is_added = :is_added
 WHERE id = :id AND meeting_id = :meeting_id;
 
 -- name: find_told_agenda$
--- The agenda that people know: as it was before the first change of which they were not told.
+-- The snapshot taken before the first unannounced change.
 SELECT agenda FROM agenda_changes WHERE meeting_id = :meeting_id AND told_at IS NULL ORDER BY id LIMIT 1;
 
 -- name: note_agenda_told!
--- People are told of every change so far.
+-- Covers all pending changes of the meeting.
 UPDATE agenda_changes SET told_at = :at WHERE meeting_id = :meeting_id AND told_at IS NULL;
 
 -- name: move_ballots!
--- Ballots that wait for an item go with it; `moved` are the new numbers of items by the old ones.
+-- Keep unopened ballots with their items. :moved is a JSON object from old to new item numbers.
 UPDATE ballots SET agenda_item = (
     SELECT CAST(value AS BIGINT) FROM json_each(:moved) WHERE CAST(key AS BIGINT) = ballots.agenda_item
 )
@@ -32,56 +32,56 @@ WHERE meeting_id = :meeting_id AND roll_hash = ''
     AND agenda_item IN (SELECT CAST(key AS BIGINT) FROM json_each(:moved));
 
 -- name: move_minutes_texts!
--- Words for the minutes go with their item.
+-- Keep notes with their items. :moved is as in renumber_ballot_items.
 UPDATE minutes_texts SET item = (
     SELECT CAST(value AS BIGINT) FROM json_each(:moved) WHERE CAST(key AS BIGINT) = minutes_texts.item
 )
 WHERE meeting_id = :meeting_id AND item IN (SELECT CAST(key AS BIGINT) FROM json_each(:moved));
 
 -- name: move_assignments!
--- So do assignments.
+-- Keep action items with their agenda items. :moved is as in renumber_ballot_items.
 UPDATE assignments SET item = (
     SELECT CAST(value AS BIGINT) FROM json_each(:moved) WHERE CAST(key AS BIGINT) = assignments.item
 )
 WHERE meeting_id = :meeting_id AND item IN (SELECT CAST(key AS BIGINT) FROM json_each(:moved));
 
 -- name: list_given_back
--- The ballots that a meeting did not come to and that still wait for an organiser, with the title of their item.
+-- Ballots that a meeting left unopened and that are still unassigned, with the title of their item.
 SELECT g.ballot_id, i.title FROM ballots_given_back g
 JOIN ballots b ON b.id = g.ballot_id AND b.meeting_id IS NULL AND b.called_at IS NULL AND b.discarded_at IS NULL
 JOIN agenda_items i ON i.meeting_id = g.meeting_id AND i.number = g.agenda_item
 WHERE g.meeting_id = :meeting_id ORDER BY g.agenda_item, g.ballot_id;
 
 -- name: put_off_ballot!
--- Let a ballot that was given back wait for another meeting.
+-- Attach a ballot left unopened to another meeting, restoring its duration.
 UPDATE ballots SET meeting_id = :meeting_id, agenda_item = :item, minutes_open = (
     SELECT g.minutes_open FROM ballots_given_back g WHERE g.ballot_id = ballots.id
 )
 WHERE id = :id AND meeting_id IS NULL AND called_at IS NULL AND discarded_at IS NULL;
 
 -- name: record_reason!
--- Why the chair lets an item be decided that came after the notice.
+-- Save why the chair allows a decision on an item that was not in the notice.
 UPDATE agenda_items SET reason = :reason WHERE id = :id AND is_added = 1;
 
 -- name: choose_reminder!
--- An organiser turns a reminder of a meeting on or off.
+-- Turn one reminder of a meeting on or off.
 INSERT INTO reminder_choices (meeting_id, kind, is_on) VALUES (:meeting_id, :kind, :is_on)
 ON CONFLICT (meeting_id, kind) DO UPDATE SET is_on = excluded.is_on;
 
 -- name: list_reminder_choices
--- The reminders of a meeting that somebody has turned on or off.
+-- The reminders explicitly turned on or off for a meeting.
 SELECT kind, is_on FROM reminder_choices WHERE meeting_id = :meeting_id;
 
 -- name: count_attendance
--- At how many meetings each organisation has been.
+-- Number of meetings attended, per organisation.
 SELECT organisation_id, COUNT(*) AS many FROM attendance WHERE withdrawn_at IS NULL GROUP BY organisation_id;
 
 -- name: add_material$
--- A file for a meeting; :item_id is empty for the whole of it.
+-- :item_id is NULL for the meeting as a whole.
 INSERT INTO materials (meeting_id, item_id) VALUES (:meeting_id, :item_id) RETURNING id;
 
 -- name: add_edition!
--- The next edition of a file, under the name with which it came.
+-- Add the next version of a material, under the name of the uploaded file.
 INSERT INTO material_editions (material_id, edition, reference, name, note, sent_at, sent_by, told_at)
 VALUES (
     :material_id, 1 + COALESCE((SELECT MAX(e.edition) FROM material_editions e WHERE e.material_id = :material_id), 0),
@@ -89,11 +89,11 @@ VALUES (
 );
 
 -- name: share_file!
--- A file that somebody sent for everybody does not go with them.
+-- A shared file has no owner, so it survives the erasure of its uploader's data.
 UPDATE files SET owner_id = NULL WHERE reference = :reference;
 
 -- name: list_materials
--- The files of a meeting in their newest editions: those for the whole of it first, then by item.
+-- Latest versions: those for the whole meeting first, then by item. Omits materials of removed items.
 SELECT m.id, m.meeting_id, COALESCE(i.number, 0) AS item, e.edition, e.reference, e.name, e.note, e.sent_at
 FROM materials m
 JOIN material_editions e ON e.material_id = m.id
@@ -103,28 +103,28 @@ WHERE m.meeting_id = :meeting_id AND m.removed_at IS NULL AND (m.item_id IS NULL
 ORDER BY COALESCE(i.number, 0), m.id;
 
 -- name: find_meeting_of_material$
--- The meeting to which a file belongs.
+-- Also finds removed materials.
 SELECT meeting_id FROM materials WHERE id = :id;
 
 -- name: remove_material!
--- Touches no row when it was removed before.
+-- Updates no row if it is already removed.
 UPDATE materials SET removed_at = :at WHERE id = :id AND removed_at IS NULL;
 
 -- name: list_untold_materials
--- The files of a meeting of whose newest edition nobody was told.
+-- Materials of a meeting that have an unannounced version.
 SELECT m.id FROM materials m JOIN material_editions e ON e.material_id = m.id
 WHERE m.meeting_id = :meeting_id AND m.removed_at IS NULL AND e.told_at IS NULL;
 
 -- name: note_materials_told!
--- People are told of every file of a meeting.
+-- Covers all versions of all materials of the meeting.
 UPDATE material_editions SET told_at = :at
 WHERE told_at IS NULL AND material_id IN (SELECT m.id FROM materials m WHERE m.meeting_id = :meeting_id);
 
 -- name: note_request!
--- An organisation takes the files of a meeting; the last time counts.
+-- Only an organisation's latest download is stored.
 INSERT INTO material_requests (meeting_id, organisation_id, at) VALUES (:meeting_id, :organisation_id, :at)
 ON CONFLICT (meeting_id, organisation_id) DO UPDATE SET at = excluded.at;
 
 -- name: list_requests
--- Which organisations have taken the files of a meeting, and when last.
+-- When each organisation last downloaded the meeting's materials.
 SELECT organisation_id, at FROM material_requests WHERE meeting_id = :meeting_id;

@@ -1,111 +1,111 @@
 -- name: compose_announcement$
--- A new announcement that nobody gets yet.
+-- Insert a draft and return its id.
 INSERT INTO announcements (written_by, written_at, html, file, state)
 VALUES (:written_by, :written_at, :html, :file, 'composed')
 RETURNING id;
 
 -- name: get_announcement^
--- One announcement, with how many organisations were chosen for it.
+-- One announcement with its number of selected organisations.
 SELECT a.*, (SELECT count(*) FROM announcement_organisations c WHERE c.announcement_id = a.id) AS chosen
 FROM announcements a WHERE a.id = :id;
 
 -- name: list_announcements
--- A page of announcements, the newest first.
+-- A page of announcements, newest first, without discarded ones.
 SELECT a.*, 0 AS chosen FROM announcements a WHERE a.state <> 'dropped'
 ORDER BY a.id DESC LIMIT :many OFFSET :skipped;
 
 -- name: list_unsent_announcements
--- What an organiser has written and not sent, the oldest first.
+-- An author's drafts, oldest first.
 SELECT a.*, 0 AS chosen FROM announcements a
 WHERE a.state = 'composed' AND a.written_by = :written_by
 ORDER BY a.id LIMIT 20;
 
 -- name: rewrite_announcement!
--- Another text; touches no row once it is sent.
+-- Replace the text and files of a draft or scheduled announcement.
 UPDATE announcements SET html = :html, file = :file, version = version + 1
 WHERE id = :id AND state IN ('composed', 'planned');
 
 -- name: address_announcement!
--- Another audience; touches no row once it is planned or sent.
+-- Set the audience of a draft.
 UPDATE announcements SET audience = :audience, cluster_role = :cluster_role, version = version + 1
 WHERE id = :id AND state = 'composed';
 
 -- name: rank_announcement!
--- Urgent or normal; touches no row when it is so already, or once it is planned or sent.
+-- Set the importance of a draft; no row is updated if it is unchanged.
 UPDATE announcements SET importance = :importance, version = version + 1
 WHERE id = :id AND state = 'composed' AND importance <> :importance;
 
 -- name: file_announcement_under!
--- Another topic; touches no row when it has it already, or once it is planned or sent.
+-- Set the topic of a draft; no row is updated if it is unchanged.
 UPDATE announcements SET topic = :topic, version = version + 1
 WHERE id = :id AND state = 'composed' AND topic <> :topic;
 
 -- name: choose_organisation!
--- Add an organisation to those chosen; touches no row when it is there.
+-- Select an organisation as a recipient, unless it is already selected.
 INSERT INTO announcement_organisations (announcement_id, organisation_id)
 VALUES (:announcement_id, :organisation_id)
 ON CONFLICT DO NOTHING;
 
 -- name: leave_organisation_out!
--- Take an organisation off those chosen; touches no row when it is not there.
+-- Deselect one organisation.
 DELETE FROM announcement_organisations
 WHERE announcement_id = :announcement_id AND organisation_id = :organisation_id;
 
 -- name: leave_all_out!
--- Choose no organisation.
+-- Deselect all organisations.
 DELETE FROM announcement_organisations WHERE announcement_id = :announcement_id;
 
 -- name: choose_organisations!
--- Choose many at a time, participants alone.
+-- Select the confirmed organisations among the JSON array of ids.
 INSERT INTO announcement_organisations (announcement_id, organisation_id, source)
 SELECT :announcement_id, o.id, :source FROM organisations o
 WHERE o.id IN (SELECT value FROM json_each(:ids)) AND o.status = 'confirmed'
 ON CONFLICT DO NOTHING;
 
 -- name: list_sources
--- Which audiences named organisations that are chosen.
+-- The audience options through which organisations were selected.
 SELECT DISTINCT source FROM announcement_organisations WHERE announcement_id = :announcement_id AND source <> '';
 
 -- name: leave_others_out!
--- Leave out what an audience named and does not name any more.
+-- Deselect organisations that their audience option no longer returns.
 DELETE FROM announcement_organisations
 WHERE announcement_id = :announcement_id AND source = :source
   AND organisation_id NOT IN (SELECT value FROM json_each(:ids));
 
 -- name: narrow_announcement!
--- Voting representatives alone, or all; touches no row once it is planned or sent.
+-- Limit a draft to voting representatives or lift the limit; no row is updated if it is unchanged.
 UPDATE announcements SET voting_only = :voting_only, version = version + 1
 WHERE id = :id AND state = 'composed' AND voting_only <> :voting_only;
 
 -- name: list_chosen_organisations
--- Which organisations are chosen.
+-- Ids of the selected organisations.
 SELECT organisation_id FROM announcement_organisations WHERE announcement_id = :announcement_id;
 
 -- name: drop_announcement!
--- Throw an unsent text away; its number is not given again.
+-- Erase a draft's content. The row stays so that its number is not reused.
 UPDATE announcements SET state = 'dropped', html = '', file = '' WHERE id = :id AND state = 'composed';
 
 -- name: plan_announcement!
--- Let it be sent at a time, or at another one.
+-- Set or change the send time of an unsent announcement that has an audience.
 UPDATE announcements SET state = 'planned', due_at = :due_at, sent_by = :by
 WHERE id = :id AND state IN ('composed', 'planned') AND audience <> '';
 
 -- name: unplan_announcement!
--- Make a planned one a text again that nobody gets.
+-- Turn a scheduled announcement back into a draft.
 UPDATE announcements SET state = 'composed', due_at = NULL, sent_by = NULL, version = version + 1
 WHERE id = :id AND state = 'planned';
 
 -- name: start_campaign!
--- Begin to send, once; touches no row when somebody got there first or has changed it.
+-- No row is updated if the announcement was sent or changed in the meantime.
 UPDATE announcements SET state = 'sent', due_at = NULL, sent_at = :at, sent_by = :by, opens_at = :opens_at, meant_for = :meant_for
 WHERE id = :id AND version = :version AND state IN ('composed', 'planned') AND audience <> '';
 
 -- name: withdraw_announcement!
--- Take a sent one back, once.
+-- Mark a sent announcement as withdrawn.
 UPDATE announcements SET state = 'withdrawn', withdrawn_at = :at WHERE id = :id AND state = 'sent';
 
 -- name: count_reach^
--- How many people of how many organisations would get an announcement, and who cannot be reached.
+-- Count the people and organisations that would and would not receive an announcement.
 SELECT count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NOT NULL THEN o.id END) AS organisations,
        count(DISTINCT o.id) - count(DISTINCT CASE WHEN i.id IS NOT NULL THEN o.id END) AS silent,
        count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NOT NULL THEN p.id END) AS people,
@@ -132,8 +132,8 @@ LEFT JOIN muted_topics m ON m.person_id = p.id AND m.topic = a.topic
 WHERE a.id = :id;
 
 -- name: plan_campaign!
--- One message to each person who acts for an organisation of the audience now and has not muted the topic;
--- who keeps quiet hours gets it when they end.
+-- Queue one message per current representative in the audience who has not muted the topic. It is delayed for
+-- those who observe quiet hours.
 INSERT INTO deliveries (person_id, campaign_id, lane, kind, about, policy, body, state, created_at, due_at, not_before)
 SELECT DISTINCT r.person_id, a.id, 1, 'announcement', :about, 'must',
        CASE p.language WHEN 'en' THEN :english ELSE :russian END, 'ready', :now,
@@ -156,11 +156,11 @@ WHERE a.id = :id AND m.topic IS NULL
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: cancel_campaign!
--- Take back what has not been sent.
+-- Cancel an announcement's queued messages.
 UPDATE deliveries SET state = 'cancelled', settled_at = :now WHERE campaign_id = :id AND state = 'ready';
 
 -- name: count_progress^
--- What became of the messages of a campaign.
+-- Count an announcement's messages by outcome, excluding group chats.
 SELECT count(*) AS people,
        sum(CASE WHEN d.state = 'sent' THEN 1 ELSE 0 END) AS sent,
        sum(CASE WHEN d.state = 'sent' AND d.channel = 'email' THEN 1 ELSE 0 END) AS by_mail,
@@ -176,7 +176,7 @@ LEFT JOIN acknowledgements k ON k.announcement_id = d.campaign_id AND k.person_i
 WHERE d.campaign_id = :id AND NOT EXISTS (SELECT 1 FROM chats c WHERE c.person_id = d.person_id);
 
 -- name: list_progress
--- The same by organisation, by name: of those for whom a person acted when it was sent.
+-- A page of counts, grouped by the organisation that each person represented at the time of sending.
 SELECT o.short_name, count(*) AS people,
        sum(CASE WHEN d.state = 'sent' THEN 1 ELSE 0 END) AS sent,
        sum(CASE WHEN d.state = 'sent' AND d.channel = 'email' THEN 1 ELSE 0 END) AS by_mail,
@@ -201,43 +201,43 @@ ORDER BY o.folded_name, o.id
 LIMIT :many OFFSET :skipped;
 
 -- name: keep_announcement_message!
--- One of the messages of which an announcement is made.
+-- Save one source message of an announcement.
 INSERT INTO announcement_messages (person_id, message_id, announcement_id, written, at)
 VALUES (:person_id, :message_id, :announcement_id, :written, :at)
 ON CONFLICT (person_id, message_id) DO UPDATE
 SET announcement_id = excluded.announcement_id, written = excluded.written, at = excluded.at;
 
 -- name: forget_announcement_messages!
--- An announcement is made of other messages now, or thrown away.
+-- Delete the source messages of an announcement.
 DELETE FROM announcement_messages WHERE announcement_id = :announcement_id;
 
 -- name: list_announcement_messages
--- The messages of an announcement, in the order in which they were sent.
+-- An announcement's source messages in chat order.
 SELECT message_id, written FROM announcement_messages WHERE announcement_id = :announcement_id ORDER BY message_id;
 
 -- name: find_announcement_of_message$
--- Of which announcement a message is a part.
+-- The id of the announcement that a source message belongs to.
 SELECT announcement_id FROM announcement_messages WHERE person_id = :person_id AND message_id = :message_id;
 
 -- name: find_fresh_announcement$
--- The announcement that a person wrote last, if nobody has got it yet.
+-- The id of the latest draft that a person wrote since the given time.
 SELECT a.id FROM announcement_messages m JOIN announcements a ON a.id = m.announcement_id
 WHERE m.person_id = :person_id AND m.at >= :since AND a.state = 'composed'
 ORDER BY m.message_id DESC LIMIT 1;
 
 -- name: erase_announcement_messages_of!
--- Forget the messages of a person; the announcements stay as the acts that they are.
+-- Delete a person's source messages. The announcements stay as official records.
 DELETE FROM announcement_messages WHERE person_id = :person_id;
 
 -- name: stop_campaign!
--- Give up what waits, once; touches no row when nothing does.
+-- No row is updated if it is already stopped or has no pending messages.
 UPDATE announcements SET stopped_at = :at
 WHERE id = :id AND state = 'sent' AND stopped_at IS NULL AND EXISTS (
     SELECT 1 FROM deliveries d WHERE d.campaign_id = announcements.id AND d.state IN ('ready', 'sending')
 );
 
 -- name: find_refused^
--- How many messages of a campaign Telegram did not take, and what it said last.
+-- The number of messages rejected for their content, and the latest reason.
 SELECT count(DISTINCT d.id) AS times,
        (SELECT t.detail FROM attempts t
         JOIN deliveries r ON r.id = t.delivery_id

@@ -1,18 +1,18 @@
 -- name: fix_roll!
--- Who takes part in the cluster now may register, whatever comes later.
+-- Snapshot the confirmed organisations; later membership changes do not affect the roll.
 INSERT INTO meeting_roll (meeting_id, organisation_id, votes)
 SELECT :meeting_id, id, votes FROM organisations WHERE status = 'confirmed';
 
 -- name: drop_roll!
--- The opening of the registration is taken back; the next one fixes the roll again.
+-- Used when the opening of check-in is undone.
 DELETE FROM meeting_roll WHERE meeting_id = :meeting_id;
 
 -- name: has_attendance$
--- Whether anybody was ever registered, also when that was taken back.
+-- Whether the meeting has any check-in, including withdrawn ones.
 SELECT EXISTS (SELECT 1 FROM attendance WHERE meeting_id = :meeting_id);
 
 -- name: list_roll
--- The roll by name, with the registrations.
+-- The roll by name, with current check-ins.
 SELECT o.id AS organisation_id, o.short_name, o.legal_form, l.votes, a.mode, a.authority, a.proxy_number, a.proxy_date, a.proxy_until, a.at, p.name AS person
 FROM meeting_roll l
 JOIN organisations o ON o.id = l.organisation_id
@@ -22,11 +22,11 @@ WHERE l.meeting_id = :meeting_id
 ORDER BY o.folded_name;
 
 -- name: is_on_roll$
--- Whether an organisation may register.
+-- Whether an organisation is entitled to check in.
 SELECT EXISTS (SELECT 1 FROM meeting_roll WHERE meeting_id = :meeting_id AND organisation_id = :organisation_id);
 
 -- name: check_in!
--- Register an organisation; touches no row when it is registered.
+-- Inserts no row if the organisation is already checked in.
 INSERT INTO attendance (
     meeting_id, organisation_id, person_id, registered_by, mode, authority, proxy_number, proxy_date, proxy_until, at
 )
@@ -37,12 +37,12 @@ VALUES (
 ON CONFLICT DO NOTHING;
 
 -- name: withdraw_attendance!
--- Take a registration back; touches no row when there is none.
+-- Updates no row if the organisation is not checked in.
 UPDATE attendance SET withdrawn_at = :at
 WHERE meeting_id = :meeting_id AND organisation_id = :organisation_id AND withdrawn_at IS NULL;
 
 -- name: restore_attendance!
--- Undo what was taken back since a moment, if the same person was there; touches no row when there is nothing to undo.
+-- Restore the person's last check-in withdrawn at or after :since, unless the organisation is checked in.
 UPDATE attendance SET withdrawn_at = NULL
 WHERE id = (
     SELECT MAX(id) FROM attendance
@@ -54,50 +54,50 @@ AND NOT EXISTS (
 );
 
 -- name: is_present$
--- Whether an organisation is registered now.
+-- Whether an organisation is currently checked in.
 SELECT EXISTS (
     SELECT 1 FROM attendance
     WHERE meeting_id = :meeting_id AND organisation_id = :organisation_id AND withdrawn_at IS NULL
 );
 
 -- name: list_present_at
--- Who was registered at a moment, whatever came after it.
+-- Organisations that were checked in at :moment, regardless of later changes.
 SELECT organisation_id FROM attendance
 WHERE meeting_id = :meeting_id AND at <= :moment AND (withdrawn_at IS NULL OR withdrawn_at > :moment);
 
 -- name: list_attendance_of
--- Every meeting at which a person registered, or was registered, oldest first.
+-- All check-ins with the person as the representative, oldest first.
 SELECT m.title, o.short_name AS organisation, a.mode, a.at
 FROM attendance a JOIN meetings m ON m.id = a.meeting_id JOIN organisations o ON o.id = a.organisation_id
 WHERE a.person_id = :person_id ORDER BY a.id;
 
 -- name: list_hall_codes
--- By what people register at the meetings that are going on.
+-- Codes of the meetings whose check-in is open.
 SELECT d.meeting_id, d.code, d.link FROM hall_codes d
 JOIN meetings m ON m.id = d.meeting_id AND m.status = 'registration'
 ORDER BY d.meeting_id;
 
 -- name: keep_hall_code!
--- A code and a link for one meeting.
+-- :link is the deep-link payload in the QR code.
 INSERT INTO hall_codes (meeting_id, code, link) VALUES (:meeting_id, :code, :link);
 
 -- name: drop_hall_code!
--- The registration was taken back: the next one has another code.
+-- Delete the code left from an opening that was undone.
 DELETE FROM hall_codes WHERE meeting_id = :meeting_id;
 
 -- name: find_wrong_codes^
--- The wrong codes in a row of one person, unless they are long past.
+-- A person's consecutive wrong codes, if the last was after :since.
 SELECT many, at FROM wrong_codes WHERE person_id = :person_id AND at > :since;
 
 -- name: note_wrong_codes!
--- One more wrong code.
+-- :many is the new total.
 INSERT INTO wrong_codes (person_id, many, at) VALUES (:person_id, :many, :at)
 ON CONFLICT (person_id) DO UPDATE SET many = excluded.many, at = excluded.at;
 
 -- name: drop_wrong_codes!
--- There is a new code: what was typed before says nothing of it.
+-- Run when a new code is created, since earlier guesses reveal nothing about it.
 DELETE FROM wrong_codes;
 
 -- name: erase_wrong_codes_of!
--- The right code was typed, or the person is forgotten.
+-- Run after a correct code, and when a person's data is erased.
 DELETE FROM wrong_codes WHERE person_id = :person_id;

@@ -1,5 +1,5 @@
 -- name: prepare_ballot$
--- A ballot that nobody but the organisers sees yet.
+-- Add an unpublished ballot. Returns no row for a second run-off of the same ballot.
 INSERT INTO ballots (
     title, question, kind, options, quorum, threshold, whole, decision_class, may_change,
     opens_at, closes_at, run_off_of, repeats, meeting_id, agenda_item, minutes_open, prepared_by
@@ -12,65 +12,65 @@ ON CONFLICT (run_off_of) DO NOTHING
 RETURNING id;
 
 -- name: get_ballot^
--- One ballot, wherever it stands; none that was discarded.
+-- A ballot in any state except discarded.
 SELECT * FROM ballots WHERE id = :id AND discarded_at IS NULL;
 
 -- name: find_run_off^
--- The ballot in which two leaders of this one stand again.
+-- The second round of a ballot.
 SELECT * FROM ballots WHERE run_off_of = :id AND discarded_at IS NULL;
 
 -- name: find_repeat^
--- The ballot that puts this one again.
+-- The ballot that repeats the given one.
 SELECT * FROM ballots WHERE repeats = :id AND discarded_at IS NULL;
 
 -- name: extend_ballot!
--- Let a ballot close later; touches no row the second time, or once it is closed.
+-- Move the deadline later, unless the ballot is closed or already extended.
 UPDATE ballots SET first_closes_at = closes_at, closes_at = :closes_at
 WHERE id = :id AND closed_at IS NULL AND first_closes_at IS NULL AND closes_at < :closes_at;
 
 -- name: order_ballots
--- Every called ballot as people look for them: those not over, by their opening, then the latest that are over.
+-- Unclosed ballots by opening time, then closed ones, newest first.
 SELECT id FROM ballots WHERE called_at IS NOT NULL
 ORDER BY CASE WHEN closed_at IS NULL THEN 0 ELSE 1 END,
     CASE WHEN closed_at IS NULL THEN opens_at ELSE -opens_at END, id;
 
 -- name: list_prepared_ballots
--- The ballots that wait for an organiser to open or to discard them, the latest first.
+-- Newest first.
 SELECT * FROM ballots WHERE called_at IS NULL AND discarded_at IS NULL ORDER BY id DESC LIMIT 8;
 
 -- name: discard_ballot!
--- Put a ballot that is not called aside for good; its id is not given again, for old buttons have it.
+-- Soft-delete an unpublished ballot. The row stays so that its id, which old buttons carry, is not reused.
 UPDATE ballots SET discarded_at = :at WHERE id = :id AND called_at IS NULL AND discarded_at IS NULL;
 
 -- name: call_ballot!
--- Let a ballot open at a moment; touches no row when it was called before.
+-- Changes nothing if the ballot is already published or discarded.
 UPDATE ballots SET called_at = :called_at, opens_at = :opens_at, closes_at = COALESCE(:closes_at, closes_at)
 WHERE id = :id AND called_at IS NULL AND discarded_at IS NULL;
 
 -- name: call_off_ballot!
--- Let a ballot not open; touches no row once it has. At a meeting its closing is reckoned again.
+-- Only before the opening. A deadline derived from minutes_open is cleared.
 UPDATE ballots SET called_at = NULL, closes_at = CASE WHEN minutes_open > 0 THEN NULL ELSE closes_at END
 WHERE id = :id AND called_at IS NOT NULL AND roll_hash = '';
 
 -- name: note_taken_back!
--- The number and the roll that an opened ballot had.
+-- Record the number and roll hash of a ballot that is being withdrawn.
 INSERT INTO ballots_taken_back (number, ballot_id, roll_hash, opened_at, at, by_ref)
 SELECT number, id, roll_hash, opens_at, :at, :by FROM ballots WHERE id = :id AND number = :number;
 
 -- name: take_ballot_back!
--- Let an opened ballot be prepared again; touches no row once it has a vote or is closed.
+-- Reset an opened ballot to unpublished, unless it has a vote or is closed.
 UPDATE ballots
 SET called_at = NULL, opens_at = NULL, number = NULL, roll_hash = '', eligible = 0, first_closes_at = NULL,
     closes_at = CASE WHEN minutes_open > 0 THEN NULL ELSE closes_at END
 WHERE id = :id AND number = :number AND closed_at IS NULL AND took_part = 0;
 
 -- name: forget_ballot_roll!
--- The roll of a ballot that was taken back: it gets another one when it opens again.
+-- A withdrawn ballot gets a new roll when it opens again.
 DELETE FROM ballot_rolls WHERE ballot_id = :id;
 
 -- name: list_hands
--- Whose vote may be entered, by name, with the votes that count: the roll, at a meeting those of it who are there.
--- Whoever replied to the invitation in the bot has a telephone, also if an organiser registered them.
+-- The roll with current votes, by name; at a meeting, only those checked in. An attendee needs manual entry if
+-- someone else checked them in and they sent no RSVP through the bot.
 SELECT o.short_name, r.organisation_id, v.id, v.choice, v.ref, v.at, v.version, v.ground,
     COALESCE(a.registered_by <> a.person_id, 0) AND NOT EXISTS (
         SELECT 1 FROM meeting_replies p
@@ -87,7 +87,7 @@ WHERE b.id = :ballot_id AND (b.meeting_id IS NULL OR a.id IS NOT NULL)
 ORDER BY o.folded_name;
 
 -- name: next_ballot_number$
--- The number of the ballot that opens next; one that was taken back keeps its number.
+-- Numbers of withdrawn ballots are not reused.
 SELECT 1 + COALESCE(
     (
         SELECT number FROM ballots_taken_back
@@ -98,21 +98,21 @@ SELECT 1 + COALESCE(
 );
 
 -- name: list_ballot_eligible
--- The organisations that enter the roll of a ballot opening now.
+-- The organisations that would be on the roll of a ballot opening now.
 SELECT id FROM organisations WHERE status = 'confirmed' AND votes = 1 ORDER BY id;
 
 -- name: list_eligible_at_meeting
--- The organisations that enter the roll of a ballot opening at a meeting: those that may register at it.
+-- The voting organisations on a meeting's roll.
 SELECT o.id FROM meeting_roll l JOIN organisations o ON o.id = l.organisation_id
 WHERE l.meeting_id = :meeting_id AND l.votes = 1 AND o.votes = 1 AND o.status = 'confirmed'
 ORDER BY o.id;
 
 -- name: list_ballots_of_meeting
--- The ballots of a meeting by item: those that wait, the open one, those that are over.
+-- In agenda order, including unpublished ballots.
 SELECT * FROM ballots WHERE meeting_id = :meeting_id AND discarded_at IS NULL ORDER BY agenda_item, id;
 
 -- name: note_given_back!
--- For which meeting a ballot waits that is given back.
+-- Record the meeting and agenda item of a ballot that is being detached.
 INSERT INTO ballots_given_back (ballot_id, meeting_id, agenda_item, minutes_open)
 SELECT id, meeting_id, agenda_item, minutes_open FROM ballots
 WHERE id = :id AND meeting_id IS NOT NULL AND called_at IS NULL AND discarded_at IS NULL
@@ -120,47 +120,48 @@ ON CONFLICT (ballot_id) DO UPDATE
 SET meeting_id = excluded.meeting_id, agenda_item = excluded.agenda_item, minutes_open = excluded.minutes_open;
 
 -- name: release_ballot!
--- Let a ballot that waits for its meeting be an ordinary prepared one; touches no row once it is called.
+-- Applies only to an unpublished ballot.
 UPDATE ballots SET meeting_id = NULL, agenda_item = NULL, minutes_open = 0
 WHERE id = :id AND meeting_id IS NOT NULL AND called_at IS NULL AND discarded_at IS NULL;
 
 -- name: count_registered$
--- How many organisations that would enter the roll of a ballot at a meeting are registered there.
+-- The voting organisations currently checked in at a meeting.
 SELECT COUNT(*) FROM meeting_roll l
 JOIN organisations o ON o.id = l.organisation_id AND o.votes = 1 AND o.status = 'confirmed'
 JOIN attendance a ON a.meeting_id = l.meeting_id AND a.organisation_id = l.organisation_id AND a.withdrawn_at IS NULL
 WHERE l.meeting_id = :meeting_id AND l.votes = 1;
 
 -- name: freeze_ballot_roll!
--- Who may vote, from now on unchanged.
+-- Takes a JSON array of organisation ids.
 INSERT INTO ballot_rolls (ballot_id, organisation_id)
 SELECT :ballot_id, value FROM json_each(:organisations);
 
 -- name: open_ballot!
--- Number and hash; touches no row when it is open already or was called off.
+-- Changes nothing if the ballot has already opened or is not published.
 UPDATE ballots SET number = :number, roll_hash = :roll_hash, eligible = :eligible
 WHERE id = :id AND roll_hash = '' AND called_at IS NOT NULL;
 
 -- name: list_ballot_roll
--- Who may vote.
+-- The ids of the organisations entitled to vote.
 SELECT organisation_id FROM ballot_rolls WHERE ballot_id = :ballot_id ORDER BY organisation_id;
 
 -- name: is_on_ballot_roll$
--- Whether an organisation may vote.
+-- Whether an organisation is entitled to vote.
 SELECT EXISTS (SELECT 1 FROM ballot_rolls WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id);
 
 -- name: find_vote^
--- The vote of an organisation that counts.
+-- An organisation's current vote.
 SELECT id, organisation_id, choice, ref, at, version, ground FROM votes
 WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id AND superseded_at IS NULL;
 
 -- name: supersede_vote!
--- Make room for a new vote; touches no row when another one came first.
+-- Changes nothing if the given vote is no longer the current one.
 UPDATE votes SET superseded_at = :at
 WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id AND id = :seen AND superseded_at IS NULL;
 
 -- name: record_vote^
--- A vote in an open ballot; nothing when the organisation has one already or the ballot is closed.
+-- Returns no row if the organisation has a current vote or the ballot is not open. 1000000 microseconds is
+-- CLOSING_GRACE.
 INSERT INTO votes (ballot_id, organisation_id, version, choice, ref, at, ground)
 SELECT
     b.id, :organisation_id,
@@ -176,11 +177,11 @@ ON CONFLICT DO NOTHING
 RETURNING id, organisation_id, choice, ref, at, version, ground;
 
 -- name: count_in!
--- One more organisation has taken part.
+-- Run after an organisation's first vote.
 UPDATE ballots SET took_part = took_part + 1 WHERE id = :ballot_id;
 
 -- name: count_ballot_present$
--- How many organisations of the roll are registered at the ballot's meeting now.
+-- The organisations on the roll that are currently checked in at the ballot's meeting.
 SELECT COUNT(*)
 FROM ballots b
 JOIN attendance a ON a.meeting_id = b.meeting_id AND a.withdrawn_at IS NULL
@@ -188,18 +189,18 @@ JOIN ballot_rolls r ON r.ballot_id = b.id AND r.organisation_id = a.organisation
 WHERE b.id = :ballot_id;
 
 -- name: list_votes
--- The votes that count.
+-- A ballot's current votes.
 SELECT id, organisation_id, choice, ref, at, version, ground FROM votes
 WHERE ballot_id = :ballot_id AND superseded_at IS NULL;
 
 -- name: list_votes_of_organisation
--- The latest votes of an organisation, replaced ones too, the latest first.
+-- Newest first, including superseded votes.
 SELECT ballot_id, id, organisation_id, choice, ref, at, version FROM votes
 WHERE organisation_id = :organisation_id ORDER BY id DESC LIMIT :many;
 
 -- name: list_votes_by_name
--- A page of the roll by organisation: the choice that counts or none, and who was at the meeting. Hands have no names.
--- Whoever took part online has raised no hand in the hall.
+-- A page of the roll with votes and attendance at the closing; empty for an anonymous head count. A show-of-
+-- hands vote of an online attendee is reported as 'online'.
 SELECT o.short_name, COALESCE(v.choice, '') AS choice,
     CASE WHEN v.ground = 'hand' AND a.mode = 'online' THEN 'online' ELSE COALESCE(v.ground, '') END AS ground,
     a.id IS NOT NULL AS was_there
@@ -217,15 +218,15 @@ WHERE r.ballot_id = :ballot_id AND NOT EXISTS (SELECT 1 FROM headcounts h WHERE 
 ORDER BY r.organisation_id LIMIT :many OFFSET :skipped;
 
 -- name: close_ballot!
--- From now on no vote counts; touches no row when it is closed already.
+-- Changes nothing if the ballot is already closed or never opened.
 UPDATE ballots SET closed_at = :closed_at WHERE id = :id AND closed_at IS NULL AND roll_hash <> '';
 
 -- name: settle_ballot!
--- Keep the verdict and how many took part; touches no row when it was drawn before.
+-- Applies only to a closed ballot without a verdict.
 UPDATE ballots SET verdict = :verdict, took_part = :took_part WHERE id = :id AND closed_at IS NOT NULL AND verdict = '';
 
 -- name: list_voters
--- Who acts for the organisations of a roll, and for which.
+-- One row per representative and confirmed organisation on the roll.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM ballot_rolls b
 JOIN organisations o ON o.id = b.organisation_id
@@ -235,7 +236,7 @@ WHERE b.ballot_id = :ballot_id AND o.status = 'confirmed'
 ORDER BY p.id, r.id;
 
 -- name: list_silent_voters
--- Who acts for the organisations of a roll that have not voted, and for which; at a meeting, of those that are there.
+-- Representatives of organisations on the roll that have not voted; at a meeting, only those checked in.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM ballot_rolls b
 JOIN organisations o ON o.id = b.organisation_id
@@ -249,7 +250,7 @@ WHERE b.ballot_id = :ballot_id AND o.status = 'confirmed'
 ORDER BY p.id, r.id;
 
 -- name: list_silent_of
--- For which organisations of a roll a person acts that have not voted; at a meeting, of those that are there.
+-- The rows of list_ballot_non_voters for one person.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM people p
 JOIN representatives r ON r.person_id = p.id AND r.ended_at IS NULL
@@ -263,7 +264,7 @@ WHERE p.id = :person_id
 ORDER BY r.id;
 
 -- name: list_ballot_members
--- Who acts for a participant or an observer.
+-- Representatives of all confirmed organisations, including observers.
 SELECT DISTINCT p.id AS person_id, p.language
 FROM organisations o
 JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
@@ -271,7 +272,7 @@ JOIN people p ON p.id = r.person_id
 WHERE o.status = 'confirmed';
 
 -- name: list_unvoted_of
--- What waits for a person: open ballots, each with an organisation of theirs that has not voted.
+-- Open ballots, once for each organisation that has no vote and that the person can vote for now.
 SELECT b.*, o.short_name AS organisation
 FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
@@ -288,10 +289,10 @@ WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY b.id LIMIT 20;
 
 -- name: record_headcount!
--- The hands that were counted in the hall.
+-- Save a ballot's anonymous totals.
 INSERT INTO headcounts (ballot_id, votes_for, against, abstained, present, ref, at)
 VALUES (:ballot_id, :votes_for, :against, :abstained, :present, :ref, :at);
 
 -- name: find_headcount^
--- The hands that were counted in the hall; nothing where organisations voted one by one.
+-- Returns no row if the votes are recorded by organisation.
 SELECT votes_for, against, abstained, present FROM headcounts WHERE ballot_id = :ballot_id;

@@ -1,26 +1,26 @@
 -- name: write_correction$
--- A text that is to replace the one of a version, not confirmed yet.
+-- Save an unapplied correction for one version of an announcement.
 INSERT INTO corrections (announcement_id, based_on, html, message_id, written_by, written_at)
 VALUES (:announcement_id, :based_on, :html, :message_id, :written_by, :written_at)
 RETURNING id;
 
 -- name: get_correction^
--- One correction.
+-- One correction by id.
 SELECT * FROM corrections WHERE id = :id;
 
 -- name: find_correction_by_message^
--- The latest correction that came from a message.
+-- The latest correction made from a chat message.
 SELECT * FROM corrections WHERE written_by = :person_id AND message_id = :message_id ORDER BY id DESC LIMIT 1;
 
 -- name: make_correction!
--- Confirm it, once, and keep what it replaces.
+-- Mark a correction as applied, once, and save the text that it replaces.
 UPDATE corrections
 SET made_by = :by, made_at = :at,
     replaced = (SELECT a.html FROM announcements a WHERE a.id = corrections.announcement_id)
 WHERE id = :id AND made_at IS NULL;
 
 -- name: correct_announcement!
--- The new text takes the place of the one it was written for; touches no row when that is another now.
+-- Copy a correction's text into its announcement, if that is still at the version it was written for.
 UPDATE announcements
 SET html = (SELECT c.html FROM corrections c WHERE c.id = :id), version = version + 1, corrected_at = :at
 WHERE id = (SELECT c.announcement_id FROM corrections c WHERE c.id = :id)
@@ -28,7 +28,7 @@ WHERE id = (SELECT c.announcement_id FROM corrections c WHERE c.id = :id)
   AND state = 'sent';
 
 -- name: correct_waiting!
--- The new text into what has not gone out, and into what may have to go again.
+-- Put the new text into queued messages, and into those in flight in case they are retried.
 UPDATE deliveries
 SET body = CASE
         WHEN EXISTS (SELECT 1 FROM chats c WHERE c.person_id = deliveries.person_id) THEN :posted
@@ -39,7 +39,7 @@ SET body = CASE
 WHERE campaign_id = :id AND state IN ('ready', 'sending');
 
 -- name: plan_corrections!
--- An edit of every copy with an earlier text, where nobody doubts which copy there is.
+-- Queue an edit of each outdated copy that was delivered exactly once and has a message id.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits)
 SELECT d.person_id, :id, 1, 'announcement corrected', :about, 'must',
        CASE
@@ -53,7 +53,7 @@ WHERE d.campaign_id = :id AND d.state = 'sent' AND d.carries < :version AND d.ma
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: plan_separate_corrections!
--- A message of its own where the copy is not known for sure, or Telegram does not let it be changed.
+-- Queue a new message where the copy is uncertain, has no message id, or Telegram rejected the edit.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before)
 SELECT d.person_id, :id, 1, 'announcement correction', :about, 'must',
        CASE
@@ -75,7 +75,7 @@ WHERE d.campaign_id = :id AND d.carries < :version AND (
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: list_corrections_to_mark
--- What waits for people who have acknowledged it, with when they did.
+-- Queued corrections for people who acknowledged the announcement, with the time they did.
 SELECT d.id, k.at, p.language, d.kind = 'announcement correction' AS is_separate
 FROM acknowledgements k
 JOIN people p ON p.id = k.person_id
@@ -84,11 +84,11 @@ JOIN deliveries d ON d.person_id = k.person_id
 WHERE k.announcement_id = :id AND d.state = 'ready';
 
 -- name: mark_correction!
--- Its own words for somebody who has acknowledged it.
+-- Replace the body of one queued correction.
 UPDATE deliveries SET body = :body WHERE id = :id AND state = 'ready';
 
 -- name: count_uncorrected$
--- How many copies may still arrive with an earlier text, and how many edits may still be refused.
+-- Outdated copies that may still arrive, plus edits that may still be rejected.
 SELECT (SELECT count(*) FROM deliveries d
         WHERE d.campaign_id = :id AND d.state IN ('ready', 'sending') AND d.carries < :version)
      + (SELECT count(*) FROM deliveries d
@@ -96,7 +96,7 @@ SELECT (SELECT count(*) FROM deliveries d
           AND d.state IN ('ready', 'sending'));
 
 -- name: count_corrected^
--- What became of the copies of an announcement since it was corrected last.
+-- Count the messages of the latest correction by outcome.
 SELECT sum(CASE WHEN d.kind = 'announcement corrected' AND d.state = 'sent' THEN 1 ELSE 0 END) AS edited,
        sum(CASE WHEN d.kind = 'announcement correction' AND d.state = 'sent' THEN 1 ELSE 0 END) AS separate,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
@@ -109,11 +109,12 @@ WHERE d.follows = :id AND d.kind IN ('announcement corrected', 'announcement cor
   AND d.about = :id || ':' || a.version;
 
 -- name: list_corrected_by
--- Every correction that one person wrote.
+-- All corrections that a person wrote.
 SELECT announcement_id AS id, written_at AS at, html FROM corrections WHERE written_by = :person_id ORDER BY id;
 
 -- name: plan_takings_back!
--- Every copy that is known is taken away, those of corrections too; young ones can be deleted.
+-- Queue the removal of each delivered copy, separate corrections and resent copies included. Recent ones are
+-- deleted; older ones are edited to a placeholder.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits, removes)
 SELECT d.person_id, :id, 1, 'announcement taken back', :id || ':' || d.message_id, 'must',
        CASE p.language WHEN 'en' THEN :english ELSE :russian END, 'ready', :now, :now, :now,
@@ -131,7 +132,8 @@ WHERE d.state = 'sent' AND d.message_id > 0 AND d.edits IS NULL AND d.id IN (
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: plan_takings_files_back!
--- Files that went before the words go while they may be deleted; later they stay, with no words to replace.
+-- Queue the deletion of files sent ahead of the text. Those too old to delete stay: they have no text to
+-- replace.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits, removes)
 SELECT d.person_id, :id, 1, 'announcement file taken back', :id || ':' || m.message_id, 'must', :body, 'ready', :now, :now, :now,
        m.message_id, 1
@@ -149,7 +151,7 @@ ORDER BY d.id, m.message_id
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: plan_notes!
--- A message of its own to everybody who has got, or may have got, what was withdrawn.
+-- Queue a notice for everybody who received, or may have received, the announcement.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before)
 SELECT d.person_id, :id, 1, 'announcement withdrawn', d.about, 'must',
        CASE p.language WHEN 'en' THEN :english ELSE :russian END, 'ready', :now, :now, :now
@@ -159,7 +161,7 @@ WHERE d.campaign_id = :id AND (d.state = 'sent' OR (d.maybe > 0 AND d.state NOT 
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: count_under_way$
--- How many messages and corrections of an announcement are still to be settled.
+-- Count the copies and corrections that are queued or in flight.
 SELECT (SELECT count(*) FROM deliveries d WHERE d.campaign_id = :id AND d.state IN ('ready', 'sending'))
      + (SELECT count(*) FROM deliveries d
         WHERE d.follows = :id AND d.kind IN ('announcement corrected', 'announcement correction')
@@ -169,7 +171,7 @@ SELECT (SELECT count(*) FROM deliveries d WHERE d.campaign_id = :id AND d.state 
           AND d.state IN ('ready', 'sending'));
 
 -- name: count_taken_back^
--- What became of the copies of a withdrawn announcement; nought is the id of what was deleted.
+-- Count removals by outcome. A message id of 0 means that the copy was deleted.
 SELECT sum(CASE WHEN d.state = 'sent' AND d.message_id = 0 THEN 1 ELSE 0 END) AS deleted,
        sum(CASE WHEN d.state = 'sent' AND d.message_id > 0 THEN 1 ELSE 0 END) AS replaced,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
@@ -178,6 +180,6 @@ FROM deliveries d
 WHERE d.follows = :id AND d.kind = 'announcement taken back';
 
 -- name: cancel_corrections!
--- Take back corrections that have not been made yet.
+-- Cancel an announcement's queued corrections.
 UPDATE deliveries SET state = 'cancelled', settled_at = :now
 WHERE follows = :id AND kind IN ('announcement corrected', 'announcement correction') AND state = 'ready';

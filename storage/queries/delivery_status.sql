@@ -1,5 +1,5 @@
 -- name: list_copies
--- Every copy of an announcement, by organisation and person; who acted for two organisations stands twice.
+-- Each recipient's delivery, by organisation and name. A person who represented two organisations appears twice.
 SELECT o.short_name, o.folded_name, o.id AS organisation_id, p.name, d.state, d.why, d.maybe, d.settled_at,
        CASE WHEN d.state = 'sent' THEN d.channel ELSE '' END AS door,
        k.at AS acknowledged_at, t.source, t.at AS told_at
@@ -15,7 +15,7 @@ WHERE d.campaign_id = :id
 ORDER BY o.folded_name, o.id, p.name, p.id;
 
 -- name: list_unreached
--- A page of the organisations of an audience none of whose people got it or still will.
+-- A page of the addressed organisations with no delivered or pending copy.
 SELECT o.id, o.short_name, o.folded_name, t.source, t.at AS told_at,
        o.id IN (
            SELECT r.organisation_id FROM deliveries d
@@ -49,13 +49,13 @@ ORDER BY o.folded_name, o.id
 LIMIT :many OFFSET :skipped;
 
 -- name: note_told!
--- An organisation was told outside the bot; touches no row the second time.
+-- Record, once, that an organisation was notified outside the bot.
 INSERT INTO told_otherwise (announcement_id, organisation_id, source, at, by_person_id)
 VALUES (:announcement_id, :organisation_id, :source, :at, :by_person_id)
 ON CONFLICT DO NOTHING;
 
 -- name: list_holders
--- A page of those who keep a text that was taken back or corrected; whoever was not told comes first.
+-- A page of recipients whose copy could not be corrected or withdrawn; those without a withdrawal notice first.
 SELECT p.name, EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id) AS is_chat,
        COALESCE((SELECT o.short_name FROM representatives r JOIN organisations o ON o.id = r.organisation_id
                  WHERE r.person_id = p.id ORDER BY r.ended_at IS NOT NULL, r.id LIMIT 1), '') AS organisation,
@@ -76,23 +76,23 @@ ORDER BY is_told, organisation, p.name, p.id
 LIMIT :many OFFSET :skipped;
 
 -- name: ask_to_acknowledge!
--- Put the button under an announcement, or take it away; touches no row once it is planned or sent.
+-- Set whether a draft asks for acknowledgement; no row is updated if it is unchanged.
 UPDATE announcements SET asks_acknowledgement = :asks, version = version + 1
 WHERE id = :id AND state = 'composed' AND asks_acknowledgement <> :asks;
 
 -- name: acknowledge!
--- One person has read it; touches no row the second time.
+-- Record, once, that a person has read an announcement.
 INSERT INTO acknowledgements (announcement_id, person_id, at) VALUES (:announcement_id, :person_id, :at)
 ON CONFLICT DO NOTHING;
 
 -- name: arrived_after_all!
--- What somebody has acknowledged has reached them, and need not be sent again.
+-- An acknowledgement proves that an uncertain delivery arrived, so it is not repeated.
 UPDATE deliveries SET state = 'sent', why = '', settled_at = coalesce(settled_at, :now)
 WHERE campaign_id = :announcement_id AND person_id = :person_id
   AND (state IN ('unknown', 'quarantined') OR (state = 'ready' AND maybe > 0));
 
 -- name: arrived_meanwhile!
--- What somebody acknowledged while it went again need not go once more.
+-- Skip the retry of a message that was acknowledged during the last attempt.
 UPDATE deliveries SET state = 'sent', why = '', settled_at = :now
 WHERE id = :id AND state = 'ready' AND maybe > 0 AND EXISTS (
     SELECT 1 FROM acknowledgements k
@@ -100,17 +100,18 @@ WHERE id = :id AND state = 'ready' AND maybe > 0 AND EXISTS (
 );
 
 -- name: when_acknowledged$
--- When a person acknowledged it.
+-- When a person acknowledged an announcement.
 SELECT at FROM acknowledgements WHERE announcement_id = :announcement_id AND person_id = :person_id;
 
 -- name: was_addressed$
--- Whether an announcement was for a person. A cancelled delivery counts only if it may have arrived:
+-- Whether an announcement was addressed to a person. A cancelled delivery counts only if it may have arrived:
 -- after an attempt with an unknown outcome, or before a backup was restored.
 SELECT 1 FROM deliveries WHERE kind = 'announcement' AND about = :about AND person_id = :person_id
   AND (state <> 'cancelled' OR maybe > 0 OR why = 'restored');
 
 -- name: count_informed^
--- How many organisations a campaign went to, how many know of it, and of how many organisers noted that; nothing where it does not ask.
+-- Count recipient organisations: all, informed, and notified outside the bot. All are 0 unless acknowledgement
+-- is asked.
 SELECT count(DISTINCT r.organisation_id) AS organisations,
        count(DISTINCT CASE WHEN k.at IS NOT NULL OR t.at IS NOT NULL THEN r.organisation_id END) AS informed,
        count(DISTINCT CASE WHEN t.at IS NOT NULL THEN r.organisation_id END) AS noted
@@ -123,7 +124,7 @@ LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = r
 WHERE a.id = :id AND a.asks_acknowledgement = 1;
 
 -- name: list_uninformed
--- A page of the organisations none of whose people has acknowledged, by name.
+-- A page of the recipient organisations in which nobody has acknowledged, by name.
 SELECT o.id, o.short_name, COALESCE(max(t.source), '') AS source
 FROM announcements a
 JOIN deliveries d ON d.campaign_id = a.id
@@ -139,7 +140,8 @@ ORDER BY o.folded_name, o.id
 LIMIT :many OFFSET :skipped;
 
 -- name: list_to_acknowledge
--- Who got it and acts for an organisation that has not acknowledged, nor told an organiser that it knows; or one of them.
+-- Reachable recipients whose organisation has neither acknowledged nor been notified outside the bot. A person
+-- id of 0 means everybody.
 SELECT DISTINCT d.person_id, p.language
 FROM deliveries d
 JOIN announcements a ON a.id = d.campaign_id AND a.asks_acknowledgement = 1 AND a.state = 'sent'
@@ -158,7 +160,7 @@ AND r.organisation_id NOT IN (
 ORDER BY d.person_id;
 
 -- name: list_unacknowledged_by
--- Every announcement that one person got and was asked to acknowledge, and has not.
+-- Announcements that a person received and has yet to acknowledge.
 SELECT DISTINCT a.id
 FROM deliveries d
 JOIN announcements a ON a.id = d.campaign_id AND a.asks_acknowledgement = 1 AND a.state = 'sent'
@@ -168,10 +170,10 @@ WHERE d.person_id = :person_id AND (d.state = 'sent' OR d.maybe > 0) AND NOT EXI
 ORDER BY a.id;
 
 -- name: cancel_shown!
--- Take back the copies that somebody asked to be shown and that have not been sent.
+-- Cancel queued copies that recipients requested again.
 UPDATE deliveries SET state = 'cancelled', settled_at = :now
 WHERE kind = 'announcement shown' AND about >= :first AND about < :last AND state = 'ready';
 
 -- name: list_acknowledged_by
--- Every announcement that one person acknowledged.
+-- All announcements that a person acknowledged.
 SELECT CAST(announcement_id AS TEXT) AS number, at FROM acknowledgements WHERE person_id = :person_id ORDER BY announcement_id;

@@ -1,9 +1,9 @@
 -- name: list_changed_cards
--- Organisations whose words have to be taken down anew.
+-- Organisations that need reindexing.
 SELECT o.* FROM changed_cards c JOIN organisations o ON o.id = c.organisation_id LIMIT :many;
 
 -- name: forget_slips_of_card!
--- The misspellings of words that stand on no other card.
+-- Only for stems that no other card has.
 DELETE FROM slips WHERE stem IN (
     SELECT w.stem FROM card_words w WHERE w.organisation_id = :organisation_id AND NOT EXISTS (
         SELECT 1 FROM card_words x WHERE x.stem = w.stem AND x.organisation_id <> :organisation_id
@@ -11,31 +11,31 @@ DELETE FROM slips WHERE stem IN (
 );
 
 -- name: forget_card!
--- The words of a card as it was.
+-- Remove an organisation from the search index.
 DELETE FROM card_words WHERE organisation_id = :organisation_id;
 
 -- name: keep_card_words!
--- The words that stand in one part of a card.
+-- Index one field of a card; :stems is a JSON array.
 INSERT INTO card_words (stem, part, organisation_id) SELECT value, :part, :organisation_id FROM json_each(:stems);
 
 -- name: list_new_stems
--- The words of a card that stand on no other: their misspellings are not known yet.
+-- Filters the JSON array :stems.
 SELECT value AS stem FROM json_each(:stems) WHERE value NOT IN (SELECT s.stem FROM slips s WHERE s.stem = value);
 
 -- name: keep_slips!
--- The misspellings of a word.
+-- :slips is a JSON array of the stem and its one-character deletions.
 INSERT INTO slips (slip, stem) SELECT value, :stem FROM json_each(:slips);
 
 -- name: note_card_as_read!
--- Its words are as they are on the card.
+-- Remove an organisation from the reindexing queue.
 DELETE FROM changed_cards WHERE organisation_id = :organisation_id;
 
 -- name: list_meant
--- The words that become the same as a typed one by a typing error in either.
+-- Indexed stems that have any of the typo variants in :slips.
 SELECT DISTINCT stem FROM slips WHERE slip IN (SELECT value FROM json_each(:slips)) ORDER BY stem;
 
 -- name: count_cards_with
--- On how many cards a word stands in any of its spellings; what is common is not counted to the end.
+-- Index entries that start with any of :stems, counted up to 1000.
 SELECT COUNT(*) FROM (
     SELECT w.organisation_id FROM json_each(:stems) AS sought
     CROSS JOIN card_words AS w
@@ -44,9 +44,9 @@ SELECT COUNT(*) FROM (
 ) AS counted;
 
 -- name: list_cards_with
--- Present participants on whose cards at least so many of the words stand, the best first.
--- Partners come by how many of the words fit.
--- Of a word that more than a hundred cards have, the hundred that have it in the best place are enough.
+-- Confirmed organisations that match at least :least terms, best first. :words maps each spelling to the number
+-- of its term. Only 100 candidates that have a stem of :among are ranked. A partner search (:part <> 0) ranks by
+-- the number of matching terms first.
 SELECT o.id AS organisation_id, MAX(w.part) AS part
 FROM (
     SELECT DISTINCT c.organisation_id
@@ -69,45 +69,45 @@ ORDER BY CASE WHEN :part = 0 THEN 0 ELSE COUNT(DISTINCT asked.value) END DESC,
     SUM(w.part * CASE WHEN w.stem = asked.key THEN 2 ELSE 1 END) DESC, o.folded_name;
 
 -- name: begin_search^
--- What somebody looks for, from its first page; the same search again is the same row.
+-- Repeating a search reuses its row and resets the page.
 INSERT INTO searches (person_id, words, cluster_role, part, looked_at)
 VALUES (:person_id, :words, :cluster_role, :part, :looked_at)
 ON CONFLICT (person_id, words, cluster_role, part) DO UPDATE SET page = 0, looked_at = excluded.looked_at
 RETURNING id, words, cluster_role, part, page, looked_at;
 
 -- name: get_search^
--- One search of a person.
+-- Returns no row for another person's search.
 SELECT id, words, cluster_role, part, page, looked_at FROM searches WHERE id = :id AND person_id = :person_id;
 
 -- name: find_latest_search^
--- What a person looked at last.
+-- The search that a person viewed most recently.
 SELECT id, words, cluster_role, part, page, looked_at FROM searches
 WHERE person_id = :person_id ORDER BY looked_at DESC, id DESC LIMIT 1;
 
 -- name: list_searches_of
--- Everything that a person looked for by words, oldest first.
+-- Searches with a text query, oldest first.
 SELECT words, looked_at FROM searches WHERE person_id = :person_id AND words <> '' ORDER BY looked_at;
 
 -- name: look_at_search!
--- The page that a person sees now.
+-- Save the page and time of the last view.
 UPDATE searches SET page = :page, looked_at = :looked_at WHERE id = :id;
 
 -- name: forget_old_searches!
--- Nobody comes back to a list after so long.
+-- Searches last viewed before :before.
 DELETE FROM searches WHERE looked_at < :before;
 
 -- name: erase_searches_of!
--- What a person looked for.
+-- Part of erasing a person's data.
 DELETE FROM searches WHERE person_id = :person_id;
 
 -- name: ask_for_contact$
--- One organisation asks another to get in touch.
+-- :organisation_id receives the request.
 INSERT INTO acquaintances (asker_id, from_organisation_id, organisation_id, words, asked_at)
 VALUES (:asker_id, :from_organisation_id, :organisation_id, :words, :asked_at)
 RETURNING id;
 
 -- name: get_acquaintance^
--- A request with both organisations and whoever asked.
+-- Includes the requester and the names of both organisations.
 SELECT a.id, a.asker_id, p.name, p.language, COALESCE(r.position, '') AS position,
     a.from_organisation_id, f.short_name AS asking, a.organisation_id, o.short_name AS asked,
     a.words, a.asked_at, a.answered_by, a.answered_at, a.is_made,
@@ -121,31 +121,31 @@ LEFT JOIN representatives r
 WHERE a.id = :id;
 
 -- name: find_latest_acquaintance
--- The last time that one organisation asked another.
+-- Looks in one direction only.
 SELECT id FROM acquaintances
 WHERE from_organisation_id = :from_organisation_id AND organisation_id = :organisation_id
 ORDER BY id DESC LIMIT 1;
 
 -- name: list_contacts_asked_of
--- What waits for an answer of the organisations for which a person acts, oldest first.
+-- Requests to the organisations that a person represents, oldest first.
 SELECT a.id FROM representatives r
 JOIN acquaintances a ON a.organisation_id = r.organisation_id AND a.answered_at IS NULL
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY a.id;
 
 -- name: list_acquaintances_of
--- What a person asked, and to whom they gave their contact, oldest first.
+-- Requests that a person sent or answered, oldest first.
 SELECT id FROM acquaintances WHERE asker_id = :person_id
 UNION
 SELECT id FROM acquaintances WHERE answered_by = :person_id
 ORDER BY id;
 
 -- name: answer_acquaintance!
--- Touches no row when somebody has given a contact already.
+-- Changes no row if the request was already accepted.
 UPDATE acquaintances SET answered_by = :by, answered_at = :at, is_made = :is_made WHERE id = :id AND is_made = 0;
 
 -- name: count_acquaintances
--- Pairs of organisations that have got in touch; two that asked each other are one pair.
+-- Pairs of organisations with an accepted request, regardless of direction.
 SELECT COUNT(*) FROM (
     SELECT DISTINCT
         CASE WHEN organisation_id < from_organisation_id THEN organisation_id ELSE from_organisation_id END,
@@ -154,11 +154,11 @@ SELECT COUNT(*) FROM (
 ) AS pairs;
 
 -- name: count_within_reach
--- How many people of an organisation the bot can write to.
+-- Current representatives of an organisation who have a working channel.
 SELECT COUNT(*) FROM representatives r
 WHERE r.organisation_id = :organisation_id AND r.ended_at IS NULL
     AND EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = r.person_id);
 
 -- name: erase_acquaintances_of!
--- What a person wrote of themselves when they asked.
+-- Clear the messages of a person's requests; the requests remain.
 UPDATE acquaintances SET words = '' WHERE asker_id = :person_id;

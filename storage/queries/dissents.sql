@@ -1,27 +1,27 @@
 -- name: supersede_dissent!
--- Make room for another opinion of the same organisation.
+-- Run before inserting the organisation's new dissent.
 UPDATE dissents SET superseded_at = :at
 WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id AND superseded_at IS NULL;
 
 -- name: record_dissent!
--- What an organisation asked to have recorded.
+-- Add an organisation's current dissent.
 INSERT INTO dissents (ballot_id, organisation_id, text, ref, at)
 VALUES (:ballot_id, :organisation_id, :text, :ref, :at);
 
 -- name: list_dissents
--- The opinions that stand, by organisation.
+-- A ballot's current dissents, by organisation name.
 SELECT d.ballot_id, d.organisation_id, o.short_name AS name, d.text, d.at
 FROM dissents d JOIN organisations o ON o.id = d.organisation_id
 WHERE d.ballot_id = :ballot_id AND d.superseded_at IS NULL ORDER BY o.folded_name;
 
 -- name: list_dissents_by
--- Every opinion that one person wrote, by the person's ref, replaced ones too.
+-- Includes superseded dissents.
 SELECT d.ballot_id, d.organisation_id, o.short_name AS name, d.text, d.at
 FROM dissents d JOIN organisations o ON o.id = d.organisation_id
 WHERE d.ref = :ref ORDER BY d.id;
 
 -- name: list_objectors
--- Who acts for the organisations that voted against a proposal, and for which.
+-- One row per representative and organisation that voted against.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM votes v
 JOIN organisations o ON o.id = v.organisation_id AND o.status = 'confirmed'

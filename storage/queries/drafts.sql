@@ -1,19 +1,19 @@
 -- name: find_open_draft^
--- The form that a person is filling now.
+-- The draft that currently receives the person's messages.
 SELECT form, subject, step, answers, version, messages, given, changed_at FROM drafts WHERE person_id = :person_id AND is_open = 1;
 
 -- name: find_draft^
--- One draft, open or left.
+-- A draft in any state: open, interrupted or left.
 SELECT form, subject, step, answers, version, messages, given, changed_at FROM drafts
 WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
 -- name: find_draft_by_version^
--- The draft to which a button belongs, as long as nothing has changed since.
+-- The draft with the version that a button carries; no row if it has changed since.
 SELECT form, subject, step, answers, version, messages, given, changed_at FROM drafts
 WHERE person_id = :person_id AND version = :version;
 
 -- name: keep_draft!
--- Keep a draft as the open one; any other must have been interrupted before.
+-- Run interrupt_open_draft first: a person can have only one open draft.
 INSERT INTO drafts (person_id, form, subject, step, answers, version, messages, given, is_open, changed_at)
 VALUES (:person_id, :form, :subject, :step, :answers, :version, :messages, :given, 1, :changed_at)
 ON CONFLICT (person_id, form, subject) DO UPDATE
@@ -21,13 +21,13 @@ SET step = excluded.step, answers = excluded.answers, version = excluded.version
     given = excluded.given, is_open = 1, interrupted = 0, changed_at = excluded.changed_at;
 
 -- name: interrupt_draft!
--- Let another form take the answers for a while.
+-- Push the open draft onto the stack of interrupted ones, unless it is the given draft.
 UPDATE drafts
 SET is_open = 0, interrupted = (SELECT max(d.interrupted) + 1 FROM drafts AS d WHERE d.person_id = :person_id)
 WHERE person_id = :person_id AND is_open = 1 AND NOT (form = :form AND subject = :subject);
 
 -- name: return_to_interrupted!
--- Go on with the form that was interrupted last, unless one is open.
+-- Reopen the most recently interrupted draft, unless one is open.
 UPDATE drafts SET is_open = 1, interrupted = 0
 WHERE person_id = :person_id
   AND interrupted > 0
@@ -35,47 +35,47 @@ WHERE person_id = :person_id
   AND NOT EXISTS (SELECT 1 FROM drafts AS d WHERE d.person_id = :person_id AND d.is_open = 1);
 
 -- name: leave_draft!
--- Take no more answers to a form; those it has stay.
+-- Close a draft and keep its answers.
 UPDATE drafts SET is_open = 0, interrupted = 0
 WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
 -- name: leave_drafts!
--- Take no more answers to any form; those given stay.
+-- Close the person's open and interrupted drafts and keep their answers.
 UPDATE drafts SET is_open = 0, interrupted = 0 WHERE person_id = :person_id AND (is_open = 1 OR interrupted > 0);
 
 -- name: drop_empty_drafts!
--- Forget forms that were left with the answers with which they were opened.
+-- Delete closed drafts that still have only their initial answers.
 DELETE FROM drafts WHERE person_id = :person_id AND is_open = 0 AND interrupted = 0 AND answers = given;
 
 -- name: drop_draft!
--- Forget a draft.
+-- Delete a draft in any state.
 DELETE FROM drafts WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
 -- name: list_drafts_of
--- Every draft of a person: the open one, then the one touched last.
+-- The open draft, then the most recently changed first.
 SELECT form, subject, step, answers, version, messages, given, changed_at FROM drafts WHERE person_id = :person_id
 ORDER BY is_open DESC, changed_at DESC, form, subject;
 
 -- name: note_sent_message!
--- Of which form a message was a part that was sent.
+-- Record that a user's message went into a submitted form.
 INSERT INTO sent_messages (person_id, message_id, form, subject, sent_at)
 VALUES (:person_id, :message_id, :form, :subject, :at)
 ON CONFLICT (person_id, message_id) DO UPDATE
 SET form = excluded.form, subject = excluded.subject, sent_at = excluded.sent_at;
 
 -- name: find_sent_message^
--- With which form a message was sent.
+-- The form submission that a message went into.
 SELECT form, subject, sent_at FROM sent_messages WHERE person_id = :person_id AND message_id = :message_id;
 
 -- name: forget_sending!
--- Forget all messages of one sending.
+-- Delete the message records of one form submission.
 DELETE FROM sent_messages
 WHERE person_id = :person_id AND form = :form AND subject = :subject AND sent_at = :sent_at;
 
 -- name: forget_sent_messages!
--- Telegram lets nobody change these any more.
+-- Delete the records of messages that can no longer be edited in Telegram.
 DELETE FROM sent_messages WHERE sent_at <= :before;
 
 -- name: erase_sent_messages_of!
--- Forget the messages of a person.
+-- Part of erasing a person's data.
 DELETE FROM sent_messages WHERE person_id = :person_id;

@@ -1,58 +1,58 @@
 -- name: expect_file!
--- A file that somebody sent is to be fetched. One that is known stays as it is, but that one for all is nobody's own.
+-- Queue a download; a known file is unchanged, except that it becomes shared if no owner is given.
 INSERT INTO files (reference, state, name, size, owner_id, at, not_before)
 VALUES (:reference, 'awaited', :name, :size, :owner_id, :at, :at)
 ON CONFLICT (reference) DO UPDATE SET owner_id = NULL WHERE excluded.owner_id IS NULL;
 
 -- name: keep_file!
--- The bytes of a file are in the folder now.
+-- Record that the content of a file is on disk.
 INSERT INTO files (reference, state, name, size, sha256, owner_id, at, not_before)
 VALUES (:reference, 'kept', :name, :size, :sha256, :owner_id, :at, :at)
 ON CONFLICT (reference) DO UPDATE SET state = 'kept', sha256 = excluded.sha256, size = excluded.size;
 
 -- name: list_awaited_files
--- What is to be fetched now, the oldest first.
+-- Files due for a download attempt, earliest first.
 SELECT * FROM files WHERE state = 'awaited' AND not_before <= :now ORDER BY not_before, id LIMIT :many;
 
 -- name: put_file_off!
--- Try again later.
+-- Set the time of the next download attempt.
 UPDATE files SET not_before = :until WHERE id = :id AND state = 'awaited';
 
 -- name: lose_file!
--- It cannot be fetched: it is there as long as its messenger holds it.
+-- Give up the download; the file stays usable for as long as Telegram has it.
 UPDATE files SET state = 'lost' WHERE id = :id AND state = 'awaited';
 
 -- name: find_file^
--- A file by the name under which everything knows it, and how a door knows it.
+-- A file by its reference, with its id on the given channel or ''.
 SELECT f.*, COALESCE(r.ref, '') AS ref FROM files f
 LEFT JOIN file_refs r ON r.file_id = f.id AND r.channel = :channel
 WHERE f.reference = :reference;
 
 -- name: keep_file_ref!
--- How a door knows a file that it has just taken.
+-- Save the id that a channel gave an uploaded file.
 INSERT INTO file_refs (file_id, channel, ref) VALUES (:file_id, :channel, :ref)
 ON CONFLICT (file_id, channel) DO UPDATE SET ref = excluded.ref;
 
 -- name: count_bytes_of$
--- How much somebody has brought of their own since a moment.
+-- Total bytes of a person's own files received after a given time.
 SELECT COALESCE(SUM(size), 0) FROM files WHERE owner_id = :person_id AND at > :since;
 
 -- name: erase_files_of!
--- What a person sent for themselves goes with them; the bytes follow.
+-- Delete the records of a person's own files; a worker removes the contents later.
 DELETE FROM files WHERE owner_id = :person_id;
 
 -- name: is_file_needed$
--- Whether anything still stands on these bytes.
+-- Whether any file has the content with this hash.
 SELECT EXISTS (SELECT 1 FROM files WHERE sha256 = :sha256);
 
 -- name: find_file_name$
--- The name with which a file came.
+-- The original name of a file.
 SELECT name FROM files WHERE reference = :reference;
 
 -- name: find_file_id$
--- The row of a file.
+-- The id of the file with this reference.
 SELECT id FROM files WHERE reference = :reference;
 
 -- name: get_shared_file^
--- A file that is nobody's own.
+-- The reference of a file, if it has no owner.
 SELECT reference FROM files WHERE id = :id AND owner_id IS NULL;

@@ -1,39 +1,39 @@
 -- name: call_meeting$
--- A meeting that is announced.
+-- Insert an announced meeting and return its id.
 INSERT INTO meetings (ref, title, starts_at, place, link, reply_by, status, called_by, called_at)
 VALUES (:ref, :title, :starts_at, :place, :link, :reply_by, 'announced', :called_by, :called_at)
 RETURNING id;
 
 -- name: add_agenda_item$
--- One item of the agenda; :is_added says that it comes after the notice.
+-- :is_added marks an item added after the meeting notice.
 INSERT INTO agenda_items (meeting_id, number, title, speaker, minutes, is_added)
 VALUES (:meeting_id, :number, :title, :speaker, :minutes, :is_added) RETURNING id;
 
 -- name: get_meeting^
--- One meeting, with the number of its minutes once they are approved.
+-- One meeting, with the number of its minutes if they are approved.
 SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason,
     (SELECT number FROM minutes WHERE meeting_id = meetings.id) AS minutes_number
 FROM meetings WHERE id = :id;
 
 -- name: order_meetings
--- Every meeting as people look for them: the nearest first, then those that are over, the latest first.
+-- Active meetings, earliest first, then closed and cancelled ones, latest first.
 SELECT id FROM meetings
 ORDER BY CASE WHEN status IN ('closed', 'cancelled') THEN 1 ELSE 0 END,
     CASE WHEN status IN ('closed', 'cancelled') THEN -starts_at ELSE starts_at END, id;
 
 -- name: list_meetings_ahead
--- The meetings that are to come or under way, the nearest first.
+-- The earliest meetings that are announced or in progress.
 SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason, minutes_number
 FROM meetings WHERE status IN ('announced', 'registration') ORDER BY starts_at, id LIMIT 8;
 
 -- name: list_meetings_to_run
--- The meetings whose day has come and that nobody has closed, the oldest first.
+-- The earliest active meetings that start in [:since, :until).
 SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason, minutes_number
 FROM meetings WHERE status IN ('announced', 'registration') AND starts_at < :until AND starts_at >= :since
 ORDER BY starts_at, id LIMIT 8;
 
 -- name: list_meetings_awaiting
--- Meetings to which an organisation of this person has not replied, the nearest deadline first.
+-- Meetings open for RSVPs that one of the person's organisations has not answered.
 SELECT m.id, m.ref, m.title, m.starts_at, m.place, m.link, m.reply_by, m.status, m.edition, m.called_at, m.opened_at, m.reason, m.minutes_number
 FROM meetings m
 WHERE m.status = 'announced' AND m.reply_by >= :now AND EXISTS (
@@ -47,7 +47,7 @@ WHERE m.status = 'announced' AND m.reply_by >= :now AND EXISTS (
 ORDER BY m.reply_by;
 
 -- name: list_agenda
--- The agenda of a meeting in order; `noticed` is the first title of an item that the notice called something else.
+-- The current agenda. For a retitled item, `noticed` is its title in the first snapshot (the meeting notice).
 SELECT id, number, title, speaker, minutes, is_added, reason, CASE WHEN is_added = 0 THEN '' ELSE COALESCE((
     SELECT value ->> 'title' FROM json_each((
         SELECT agenda FROM agenda_changes WHERE meeting_id = :meeting_id ORDER BY id LIMIT 1
@@ -56,11 +56,11 @@ SELECT id, number, title, speaker, minutes, is_added, reason, CASE WHEN is_added
 FROM agenda_items WHERE meeting_id = :meeting_id AND number IS NOT NULL ORDER BY number;
 
 -- name: list_seats
--- The organisations that take part in the cluster now, by name.
+-- Confirmed organisations, by name.
 SELECT id AS organisation_id, short_name, votes FROM organisations WHERE status = 'confirmed' ORDER BY folded_name;
 
 -- name: list_members
--- Everybody who acts for an organisation that takes part in the cluster now.
+-- One row per current representative and confirmed organisation.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM organisations o
 JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
@@ -69,33 +69,33 @@ WHERE o.status = 'confirmed'
 ORDER BY p.id, r.id;
 
 -- name: keep_plan_as_it_was!
--- What is changed stays on record.
+-- Save the current plan as history before it is updated.
 INSERT INTO meeting_changes (meeting_id, edition, starts_at, place, link, reply_by, changed_at, changed_by)
 SELECT id, edition, starts_at, place, link, reply_by, :changed_at, :changed_by
 FROM meetings WHERE id = :id AND edition = :edition AND status = 'announced';
 
 -- name: change_plan!
--- Touches no row when somebody changed, opened or cancelled the meeting first.
+-- Updates no row if the meeting was changed, opened or cancelled in the meantime.
 UPDATE meetings
 SET starts_at = :starts_at, place = :place, link = :link, reply_by = :reply_by, edition = edition + 1
 WHERE id = :id AND edition = :edition AND status = 'announced';
 
 -- name: cancel_meeting!
--- Touches no row when the meeting is not simply announced any more.
+-- Updates no row unless the meeting is announced.
 UPDATE meetings
 SET status = 'cancelled', reason = :reason, settled_at = :at, settled_by = :by, edition = edition + 1
 WHERE id = :id AND status = 'announced';
 
 -- name: open_meeting!
--- Begin the registration; touches no row when it has begun, or the meeting is over.
+-- Updates no row unless the meeting is announced.
 UPDATE meetings SET status = 'registration', opened_at = :at WHERE id = :id AND status = 'announced';
 
 -- name: take_opening_back!
--- The registration was opened by mistake; touches no row when none is open.
+-- Updates no row unless check-in is open.
 UPDATE meetings SET status = 'announced', opened_at = NULL WHERE id = :id AND status = 'registration';
 
 -- name: close_meeting!
--- Close a meeting; closings are counted within a year, minutes are numbered when they are approved.
+-- `minutes_number` is only the order of closing within the year; the minutes are numbered on approval.
 UPDATE meetings
 SET status = 'closed', settled_at = :at, settled_by = :by, minutes_year = :year, minutes_number = 1 + COALESCE(
     (SELECT MAX(m.minutes_number) FROM meetings m WHERE m.minutes_year = :year AND m.minutes_number IS NOT NULL), 0
@@ -103,31 +103,31 @@ SET status = 'closed', settled_at = :at, settled_by = :by, minutes_year = :year,
 WHERE id = :id AND status = 'registration';
 
 -- name: list_officers
--- Who has which role at a meeting, in the order in which they were named.
+-- Current role holders in order of assignment.
 SELECT m.person_id, p.language, p.name, m.role
 FROM meeting_roles m JOIN people p ON p.id = m.person_id
 WHERE m.meeting_id = :meeting_id AND m.ended_at IS NULL ORDER BY m.id;
 
 -- name: list_offices_of
--- What a person is at which meeting.
+-- A person's current roles, newest meeting first.
 SELECT meeting_id, role FROM meeting_roles WHERE person_id = :person_id AND ended_at IS NULL ORDER BY meeting_id DESC;
 
 -- name: make_room_in_office!
--- There is one chair and one who takes the minutes: the next takes the place of the last.
+-- A meeting has one chair and one minute taker, so end the previous holder's role.
 UPDATE meeting_roles SET ended_at = :at
 WHERE meeting_id = :meeting_id AND role = :role AND role IN ('chair', 'minute_taker') AND person_id <> :person_id AND ended_at IS NULL;
 
 -- name: give_office!
--- Begin a role at a meeting; touches no row when the person has it.
+-- Inserts no row if the person already holds the role.
 INSERT INTO meeting_roles (meeting_id, person_id, role, given_by, since)
 VALUES (:meeting_id, :person_id, :role, :given_by, :since)
 ON CONFLICT DO NOTHING;
 
 -- name: take_office!
--- End a role at a meeting; touches no row when the person has it no more.
+-- Updates no row if the person does not hold the role.
 UPDATE meeting_roles SET ended_at = :at
 WHERE meeting_id = :meeting_id AND person_id = :person_id AND role = :role AND ended_at IS NULL;
 
 -- name: end_offices_of!
--- End every role at meetings of a person who is forgotten.
+-- Used when a person's data is erased.
 UPDATE meeting_roles SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;

@@ -1,5 +1,5 @@
 -- name: list_contacts
--- The participants by name, with whom to phone, and whether the bot can write to none of their people.
+-- One contact per confirmed organisation: the voting representative, else another one, else a contact person.
 SELECT o.id AS organisation_id, o.short_name AS name, COALESCE(p.name, '') AS person, COALESCE(r.phone, '') AS phone,
     NOT EXISTS (
         SELECT 1 FROM representatives q
@@ -17,7 +17,7 @@ WHERE o.status = 'confirmed'
 ORDER BY o.folded_name;
 
 -- name: list_organisers_to_phone
--- The organisers who gave a telephone when they came to act for an organisation.
+-- An organiser's phone number is known only if they also represent a participant.
 SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone, 0 AS is_lost
 FROM organisers g
 JOIN people p ON p.id = g.person_id
@@ -26,15 +26,15 @@ JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
 WHERE g.ended_at IS NULL
 ORDER BY g.id, r.id LIMIT 3;
 -- name: when_reminded_by_hand$
--- When organisers last reminded of something.
+-- When staff last sent a reminder about a subject.
 SELECT at FROM hand_reminders WHERE matter = :matter AND subject = :subject;
 
 -- name: remind_by_hand!
--- When organisers remind of something.
+-- Only the latest time is stored for each subject.
 INSERT INTO hand_reminders (matter, subject, at) VALUES (:matter, :subject, :at)
 ON CONFLICT (matter, subject) DO UPDATE SET at = excluded.at;
 
 -- name: list_reached
--- Those of some people who can be written to by some door.
+-- People in the JSON array :ids who have a working channel.
 SELECT value AS person_id FROM json_each(:ids)
 WHERE EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = value);

@@ -1,64 +1,64 @@
 -- name: make_invitation$
--- A new link, as a hash.
+-- Only the hash of the code is stored.
 INSERT INTO invitations (sha256, organisation_id, contact_id, made_by, made_at, expires_at)
 VALUES (:sha256, :organisation_id, :contact_id, :made_by, :made_at, :expires_at)
 RETURNING id;
 
 -- name: find_invitation^
--- The invitation of a link.
+-- In any state.
 SELECT * FROM invitations WHERE sha256 = :sha256;
 
 -- name: get_invitation^
--- One invitation.
+-- By id, in any state.
 SELECT * FROM invitations WHERE id = :id;
 
 -- name: list_invitations_to
--- The links of an organisation that nobody revoked, the newest first.
+-- Except revoked ones, newest first.
 SELECT * FROM invitations
 WHERE organisation_id = :organisation_id AND revoked_at IS NULL
 ORDER BY id DESC LIMIT :many;
 
 -- name: list_invited_organisers
--- The links for organisers that nobody revoked, the newest first.
+-- Except revoked ones, newest first.
 SELECT * FROM invitations
 WHERE organisation_id IS NULL AND revoked_at IS NULL
 ORDER BY id DESC LIMIT :many;
 
 -- name: list_invitations_of
--- What a person has made or taken, the newest first.
+-- Those that the person created or accepted, newest first.
 SELECT * FROM invitations
 WHERE made_by = :person_id OR taken_by = :person_id
 ORDER BY id DESC LIMIT 100;
 
 -- name: count_open_invitations$
--- How many links of an organisation wait for somebody.
+-- An organisation's invitations that can still be accepted.
 SELECT COUNT(*) FROM invitations
 WHERE organisation_id = :organisation_id AND taken_by IS NULL AND revoked_at IS NULL AND expires_at > :at;
 
 -- name: take_invitation!
--- It is one person's from now on; touches no row when somebody got there first, or it is over.
+-- Changes nothing if the invitation is no longer open or the person created it.
 UPDATE invitations
 SET taken_by = :person_id, taken_at = :at, contact_id = CASE WHEN :is_contact = 1 THEN contact_id END
 WHERE id = :id AND taken_by IS NULL AND revoked_at IS NULL AND expires_at > :at AND made_by <> :person_id;
 
 -- name: revoke_invitation!
--- It leads nowhere any more; touches no row when something has come of it, or it was revoked.
+-- Changes nothing if the invitation is already completed or revoked.
 UPDATE invitations SET revoked_at = :at WHERE id = :id AND settled_at IS NULL AND revoked_at IS NULL;
 
 -- name: settle_invitation!
--- What came of it in the end; touches no row when that was said.
+-- Changes nothing unless the invitation is accepted and still in progress.
 UPDATE invitations SET settled_at = :at, is_confirmed = :is_confirmed
 WHERE id = :id AND taken_by IS NOT NULL AND settled_at IS NULL AND revoked_at IS NULL;
 
 -- name: has_come_by_invitation$
--- Whether somebody has come by an invitation to act for an organisation.
+-- Whether the person has completed an invitation to this organisation.
 SELECT EXISTS (
     SELECT 1 FROM invitations
     WHERE taken_by = :person_id AND organisation_id = :organisation_id AND is_confirmed = 1
 );
 
 -- name: list_unrepresented
--- Participants for whom nobody acts, by name.
+-- Active organisations that have no people except contacts, by name.
 SELECT o.id FROM organisations o
 WHERE o.status = 'confirmed' AND NOT EXISTS (
     SELECT 1 FROM representatives r
@@ -67,12 +67,12 @@ WHERE o.status = 'confirmed' AND NOT EXISTS (
 ORDER BY o.folded_name LIMIT :many;
 
 -- name: revoke_invitations_of!
--- A person is erased: nobody comes by the links that they made or that were made for them.
+-- On erasure: revoke unused invitations created by or addressed to the person.
 UPDATE invitations SET revoked_at = :at
 WHERE taken_by IS NULL AND revoked_at IS NULL AND (
     made_by = :person_id OR contact_id IN (SELECT id FROM representatives WHERE person_id = :person_id)
 );
 
 -- name: drop_invitations_taken_by!
--- A person is erased: what they had begun comes to nothing.
+-- On erasure: close the invitations that the person accepted but did not complete.
 UPDATE invitations SET settled_at = :at, is_confirmed = 0 WHERE taken_by = :person_id AND settled_at IS NULL;

@@ -1,5 +1,5 @@
 -- name: enter_organisation$
--- A new participant; nothing when its ИНН is already known.
+-- Returns no row if the INN is already registered.
 INSERT INTO organisations (
     inn, ogrn, kpp, full_name, short_name, folded_name, legal_form, cluster_role,
     specialisation, offers, needs, address, votes, status
@@ -12,48 +12,48 @@ ON CONFLICT (inn) DO NOTHING
 RETURNING id;
 
 -- name: get_organisation^
--- One organisation.
+-- By id, in any status.
 SELECT * FROM organisations WHERE id = :id;
 
 -- name: find_organisation_by_inn^
--- The organisation with this ИНН.
+-- In any status.
 SELECT * FROM organisations WHERE inn = :inn;
 
 -- name: list_doubles
--- Organisations that may be the same one under another ИНН.
+-- Organisations with another INN but the same OGRN or normalised name.
 SELECT * FROM organisations WHERE ogrn = :ogrn AND inn <> :inn
 UNION
 SELECT * FROM organisations WHERE folded_name = :folded_name AND inn <> :inn
 LIMIT 5;
 
 -- name: list_confirmed
--- A page of the participants of now, by name; without a cluster role, of all of them.
+-- A page of active organisations by name. An empty cluster role matches all.
 SELECT * FROM organisations
 WHERE status = 'confirmed' AND (:cluster_role = '' OR cluster_role = :cluster_role)
 ORDER BY folded_name LIMIT :many OFFSET :skipped;
 
 -- name: count_roles
--- How many participants there are of each cluster role.
+-- Active organisations only, most frequent role first.
 SELECT cluster_role, COUNT(*) AS many FROM organisations WHERE status = 'confirmed'
 GROUP BY cluster_role ORDER BY many DESC, cluster_role;
 
 -- name: list_absent
--- A page of the organisations that do not take part now, by name.
+-- A page of suspended, excluded and withdrawn organisations, by name.
 SELECT * FROM organisations WHERE status <> 'confirmed' ORDER BY folded_name LIMIT :many OFFSET :skipped;
 
 -- name: list_organisations_of
--- The organisations for which a person acts, oldest mandate first.
+-- Where the person is a representative or contact, oldest mandate first.
 SELECT o.* FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY r.id;
 
 -- name: give_organisation_vote!
--- An observer votes from now on.
+-- Turn an observer into a voting member.
 UPDATE organisations SET votes = 1 WHERE id = :id;
 
 -- name: correct_organisation!
--- What an organisation says of itself anew.
+-- Overwrite all requisites and profile fields.
 UPDATE organisations
 SET inn = :inn, ogrn = :ogrn, kpp = :kpp, full_name = :full_name, short_name = :short_name, folded_name = :folded_name,
     legal_form = :legal_form, cluster_role = :cluster_role, specialisation = :specialisation,
@@ -61,22 +61,22 @@ SET inn = :inn, ogrn = :ogrn, kpp = :kpp, full_name = :full_name, short_name = :
 WHERE id = :id;
 
 -- name: change_status!
--- Set the status; touches no row when it is so already.
+-- Changes nothing if the status is the same.
 UPDATE organisations SET status = :status WHERE id = :id AND status <> :status;
 
 -- name: record_change!
--- A line of an organisation's history.
+-- A status change or the grant of a voting right.
 INSERT INTO organisation_history (organisation_id, at, status, reason, by_ref)
 VALUES (:organisation_id, :at, :status, :reason, :by_ref);
 
 -- name: list_changes
--- The history of an organisation, oldest first.
+-- Oldest first.
 SELECT h.at, h.status, h.reason, COALESCE(p.name, '') AS doer
 FROM organisation_history h LEFT JOIN people p ON p.ref = h.by_ref
 WHERE h.organisation_id = :organisation_id ORDER BY h.at, h.id;
 
 -- name: add_representative$
--- The first representative votes, a contact never; nothing when the person is on the card already.
+-- A representative, but never a contact, takes a vacant vote. Returns no row if the person is already there.
 INSERT INTO representatives (
     organisation_id, person_id, position, phone, email, authority,
     proxy_number, proxy_date, proxy_until, proxy_scan, is_voting, since, source
@@ -94,7 +94,7 @@ ON CONFLICT DO NOTHING
 RETURNING id;
 
 -- name: list_representatives
--- Who is on the card of an organisation: the voting representative, then the others by age, then contacts.
+-- The voting representative first, then the others by seniority, then contacts.
 SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name,
     EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.settled_at IS NULL) AS is_unchecked,
     COALESCE((
@@ -108,7 +108,7 @@ WHERE r.organisation_id = :organisation_id AND r.ended_at IS NULL
 ORDER BY r.is_voting DESC, r.authority = 'contact', r.id;
 
 -- name: give_up_vote!
--- Take the vote from its holder if there is a colleague to take it.
+-- First step of a handover. Changes nothing unless the successor is eligible.
 UPDATE representatives SET is_voting = 0
 WHERE organisation_id = :organisation_id AND person_id = :person_id AND is_voting = 1 AND ended_at IS NULL
     AND EXISTS (
@@ -117,12 +117,12 @@ WHERE organisation_id = :organisation_id AND person_id = :person_id AND is_votin
     );
 
 -- name: take_vote!
--- Give the vote to a colleague.
+-- Second step of a handover.
 UPDATE representatives SET is_voting = 1
 WHERE id = :id AND organisation_id = :organisation_id AND ended_at IS NULL;
 
 -- name: pass_vote_on!
--- The vote of a person who has left goes to the longest-serving colleague.
+-- If nobody holds the vote, give it to the longest-serving representative.
 UPDATE representatives SET is_voting = 1
 WHERE id = (
     SELECT r.id FROM representatives r
@@ -134,17 +134,17 @@ WHERE id = (
 );
 
 -- name: list_led_by
--- The organisations whose voting representative a person is.
+-- Oldest mandate first.
 SELECT organisation_id FROM representatives
 WHERE person_id = :person_id AND ended_at IS NULL AND is_voting = 1
 ORDER BY id;
 
 -- name: list_organisations
--- Every organisation that is known, by name.
+-- In any status, by name.
 SELECT * FROM organisations ORDER BY folded_name, id;
 
 -- name: list_people_of_all
--- Who is on the cards of all organisations: the voting representative, then the others by age, then contacts.
+-- By organisation, then in the order of list_representatives.
 SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name
 FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id
@@ -154,60 +154,60 @@ WHERE r.ended_at IS NULL
 ORDER BY r.organisation_id, r.is_voting DESC, r.authority = 'contact', r.id;
 
 -- name: correct_contact!
--- What somebody says anew of a contact.
+-- Changes nothing for a representative with authority.
 UPDATE representatives SET position = :position, phone = :phone, email = :email, source = :source
 WHERE id = :id AND authority = 'contact';
 
 -- name: note_who_named!
--- Keep who has named a contact.
+-- Record who added a contact.
 UPDATE representatives SET named_by = :by WHERE id = :id AND authority = 'contact';
 
 -- name: end_contact!
--- Somebody else is named as the contact from now on.
+-- Remove a contact from the organisation and blank their details.
 UPDATE representatives SET ended_at = :at, position = '', phone = '', email = '', source = '', named_by = NULL
 WHERE id = :id AND authority = 'contact';
 
 -- name: propose_amendment$
--- A correction of one field; an open one of the same field has to be dropped before.
+-- Run supersede_pending_amendment first: a field can have only one pending amendment.
 INSERT INTO amendments (organisation_id, field, was, becomes, proposed_by, proposed_at)
 VALUES (:organisation_id, :field, :was, :becomes, :by, :at)
 RETURNING id;
 
 -- name: drop_amendment!
--- Another word on the same field takes the place of one that still waits.
+-- Close a field's pending amendment to make way for a newer one.
 UPDATE amendments SET settled_by = :by, settled_at = :at, is_accepted = 0
 WHERE organisation_id = :organisation_id AND field = :field AND settled_at IS NULL;
 
 -- name: settle_amendment!
--- Accept a correction or refuse it; touches no row when somebody got there first.
+-- Changes nothing if the amendment is already decided.
 UPDATE amendments SET settled_by = :by, settled_at = :at, is_accepted = :is_accepted, reason = :reason
 WHERE id = :id AND settled_at IS NULL;
 
 -- name: get_amendment^
--- One correction, with the names of those who made and settled it.
+-- With the names of its author and reviewer.
 SELECT a.*, p.name AS author, COALESCE(s.name, '') AS settler
 FROM amendments a JOIN people p ON p.id = a.proposed_by LEFT JOIN people s ON s.id = a.settled_by
 WHERE a.id = :id;
 
 -- name: list_open_amendments
--- What waits for an organiser, the oldest first.
+-- Oldest first.
 SELECT a.*, p.name AS author, '' AS settler
 FROM amendments a JOIN people p ON p.id = a.proposed_by
 WHERE a.settled_at IS NULL ORDER BY a.id LIMIT 200;
 
 -- name: list_amendments_of
--- The corrections of a card, the oldest first.
+-- In any state, oldest first.
 SELECT a.*, p.name AS author, COALESCE(s.name, '') AS settler
 FROM amendments a JOIN people p ON p.id = a.proposed_by LEFT JOIN people s ON s.id = a.settled_by
 WHERE a.organisation_id = :organisation_id ORDER BY a.id;
 
 -- name: list_amendments_by
--- The corrections that a person made, the oldest first.
+-- In any state, oldest first.
 SELECT a.*, p.name AS author, COALESCE(s.name, '') AS settler
 FROM amendments a JOIN people p ON p.id = a.proposed_by LEFT JOIN people s ON s.id = a.settled_by
 WHERE a.proposed_by = :person_id ORDER BY a.id;
 
 -- name: correct_details!
--- What is known of a representative from now on.
+-- Changes nothing if the mandate has ended.
 UPDATE representatives SET position = :position, phone = :phone, email = :email
 WHERE id = :id AND ended_at IS NULL;

@@ -1,22 +1,22 @@
 -- name: plan_delivery$
--- Plan one message to one person, once for each kind and subject; nothing comes back the second time.
+-- Queue a message; returns no row if the person already has one with this kind and key.
 INSERT INTO deliveries (person_id, of_person_id, kind, about, policy, body, state, created_at, due_at, not_before, expires_at, lane)
 VALUES (:person_id, :of_person_id, :kind, :about, 'must', :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :lane)
 ON CONFLICT (kind, about, person_id) DO NOTHING
 RETURNING id;
 
 -- name: expire_deliveries!
--- Give up what nobody needs any more.
+-- Drop queued messages that are past their expiry time.
 UPDATE deliveries SET state = 'expired', settled_at = :now WHERE state = 'ready' AND expires_at <= :now;
 
 -- name: drop_needless!
--- Give up what is not true any more, or not needed.
+-- Drop a message that its before_send hook rejected.
 UPDATE deliveries SET state = 'expired', why = 'needless', settled_at = :now WHERE id = :id AND state = 'ready';
 
 -- name: next_deliveries
--- The first messages of a lane that may go now by a door: nobody's second before their first, none to a resting chat.
--- People choose one of the open doors; the next is taken where nothing arrives, or while a whole door is down. Only a chat lets an earlier message
--- be changed. Whoever has no address at all is given up by the first door.
+-- The messages of a lane that a channel may send now: each person's earliest, skipping the chats in :resting.
+-- The channel is the message's own (door) or the person's preferred one, or another if that is unreachable or
+-- down. Edits need Telegram. Messages to people without an address go to the first channel, which fails them.
 SELECT d.*, i.address, p.language, i.unreachable_since,
        CASE WHEN d.maybe < :maybe THEN 0
             ELSE (SELECT count(*) FROM attempts AS a WHERE a.delivery_id = d.id AND a.outcome = 'died')
@@ -53,21 +53,21 @@ ORDER BY d.not_before, d.id
 LIMIT :many;
 
 -- name: lease_delivery!
--- Take a waiting message for sending by a door.
+-- Claim a queued message for sending through a channel.
 UPDATE deliveries SET state = 'sending', leased_until = :leased_until, channel = :channel WHERE id = :id AND state = 'ready';
 
 -- name: record_attempt$
--- Write down that a message is about to be sent.
+-- Record that a message is about to be sent.
 INSERT INTO attempts (delivery_id, started_at) VALUES (:delivery_id, :now) RETURNING id;
 
 -- name: finish_attempt!
--- Write down what became of an attempt, once.
+-- Save the outcome of an attempt; affects no row the second time.
 UPDATE attempts
 SET ended_at = :now, outcome = :outcome, detail = :detail
 WHERE id = :attempt_id AND ended_at IS NULL;
 
 -- name: conclude_delivery!
--- Set the state that follows from an attempt.
+-- Apply the result of an attempt and release the lease.
 UPDATE deliveries
 SET state = :state,
     not_before = coalesce(:not_before, not_before),
@@ -80,28 +80,28 @@ SET state = :state,
 WHERE id = :id AND state = 'sending';
 
 -- name: list_beside
--- What is due for the same person after a message of the same kind.
+-- Later due messages of the same kind to the same person, except held ones.
 SELECT id, person_id, kind, about, body FROM deliveries
 WHERE person_id = :person_id AND id > :id AND state IN ('ready', 'sending') AND state = 'ready'
   AND kind = :kind AND not_before <= :now AND lane <> 2
 ORDER BY id;
 
 -- name: keep_words!
--- What a person really read, unless it has been erased meanwhile.
+-- Save the body that was actually sent, unless the message was erased meanwhile.
 UPDATE deliveries SET body = :body WHERE id = :id AND body <> '';
 
 -- name: settle_together!
--- What was said in one message with another shares its fate.
+-- Give the messages covered by a digest the final state of the digest.
 UPDATE deliveries SET state = :state, why = :why, settled_at = :now
 WHERE id IN (SELECT value FROM json_each(:ids)) AND state = 'ready';
 
 -- name: keep_delivery_message!
--- A message that went before the last one of a delivery: a file of several.
+-- Record a chat message sent ahead of a delivery's main one, such as one of several files.
 INSERT INTO delivery_messages (delivery_id, message_id, sent_at) VALUES (:delivery_id, :message_id, :now)
 ON CONFLICT DO NOTHING;
 
 -- name: give_up_for_excluded!
--- An announcement that waits does not go to people who act for no participant any more.
+-- Drop queued announcements to an organisation's representatives who no longer represent any participant.
 UPDATE deliveries SET state = 'expired', why = 'excluded', settled_at = :now
 WHERE state IN ('ready', 'sending') AND state = 'ready' AND campaign_id IS NOT NULL
   AND person_id IN (SELECT r.person_id FROM representatives r WHERE r.organisation_id = :organisation_id AND r.ended_at IS NULL)
@@ -112,13 +112,13 @@ WHERE state IN ('ready', 'sending') AND state = 'ready' AND campaign_id IS NOT N
   );
 
 -- name: put_later_ones_off!
--- What waits for its person behind a message that is tried again need not be looked at before.
+-- Postpone the person's messages behind a retried one, so that claims need not scan them until then.
 UPDATE deliveries SET not_before = :not_before
 WHERE person_id = :person_id AND id > :id AND state IN ('ready', 'sending') AND state = 'ready'
   AND lane = (SELECT first.lane FROM deliveries AS first WHERE first.id = :id) AND not_before < :not_before;
 
 -- name: cancel_if_withdrawn!
--- Do not try again what was withdrawn or stopped while it was on its way, nor a correction or a reminder of what was withdrawn.
+-- Cancel the retry of a withdrawn or stopped announcement, or of a correction or reminder of a withdrawn one.
 UPDATE deliveries SET state = 'cancelled', settled_at = :now
 WHERE id = :id AND state = 'ready' AND EXISTS (
     SELECT 1 FROM announcements a
@@ -130,7 +130,7 @@ WHERE id = :id AND state = 'ready' AND EXISTS (
 );
 
 -- name: stranded_deliveries
--- Messages whose sender has not been heard of since its lease ended.
+-- A channel's messages that are still being sent although their lease has expired.
 SELECT d.*, i.address, p.language,
        (SELECT max(a.id) FROM attempts AS a WHERE a.delivery_id = d.id) AS attempt_id
 FROM deliveries AS d
@@ -140,7 +140,7 @@ WHERE d.state = 'sending' AND d.leased_until <= :now AND d.channel = :channel
 ORDER BY d.leased_until;
 
 -- name: count_refused_alike^
--- The campaign of a message and how many of its messages with the same words Telegram would not take.
+-- The announcement of a message, and how many of its messages with the same body were rejected.
 SELECT d.campaign_id, count(*) AS refused
 FROM deliveries AS d
 JOIN deliveries AS alike ON alike.campaign_id = d.campaign_id AND alike.state = 'failed'
@@ -148,11 +148,11 @@ WHERE d.id = :id AND alike.why = 'payload' AND alike.body = d.body
 GROUP BY d.campaign_id;
 
 -- name: count_deaths$
--- How many times a process ended in the middle of sending this message.
+-- How many attempts to send this message were cut off by a crash.
 SELECT count(*) FROM attempts WHERE delivery_id = :delivery_id AND outcome = 'died';
 
 -- name: fail_waiting!
--- Give up everything that waits for a person who cannot be reached, or has never been here (the longer list names the index).
+-- Fail the messages to a person who is unreachable or has no address; the redundant IN selects the index.
 UPDATE deliveries
 SET state = 'failed', settled_at = :now, why = CASE
     WHEN EXISTS (SELECT 1 FROM identities i WHERE i.person_id = :person_id) THEN 'unreachable' ELSE 'never started'
@@ -160,36 +160,36 @@ END
 WHERE person_id = :person_id AND state IN ('ready', 'sending') AND state = 'ready';
 
 -- name: cancel_deliveries!
--- Take back messages that have not been sent.
+-- Cancel the given messages if they are still queued.
 UPDATE deliveries
 SET state = 'cancelled', settled_at = :now
 WHERE id IN (SELECT value FROM json_each(:ids)) AND state = 'ready';
 
 -- name: count_waiting_deliveries$
--- How many messages a person has not got yet.
+-- How many messages to a person are queued or being sent.
 SELECT count(*) FROM deliveries WHERE person_id = :person_id AND state IN ('ready', 'sending');
 
 -- name: is_delivery_due$
--- Whether any message is due that is not held.
+-- Returns a row if any message is due and not held.
 SELECT 1 FROM deliveries WHERE state = 'ready' AND lane IN (0, 1) AND not_before <= :now LIMIT 1;
 
 -- name: purge_texts!
--- Forget the words of old messages; that there was a message stays known.
+-- Erase the bodies of old messages, keeping their rows.
 UPDATE deliveries SET body = '' WHERE settled_at <= :before AND body <> '';
 
 -- name: purge_attempts!
--- Forget old attempts.
+-- Delete attempts that are past their retention period.
 DELETE FROM attempts WHERE ended_at <= :before;
 
 -- name: list_messages_to
--- What a person was sent, and how it was changed later. A receipt was needless once the answer itself had arrived.
+-- Messages and edits sent to a person; a cancelled receipt counts, since it arrived as a direct reply.
 SELECT message_id, edits, body, settled_at FROM deliveries
 WHERE person_id = :person_id AND body <> '' AND (state = 'sent' OR (state = 'cancelled' AND kind = 'receipt'))
 ORDER BY id;
 
 -- name: list_notices
--- The latest messages to a person as they read now, those that wait for a sending too.
--- What a chat changes in place and a letter says once more is one text on a page, whether it arrived or not.
+-- A page of the messages to a person for the web page, newest first, including those that are not yet sent.
+-- Corrections and withdrawals replace the text, whether they are chat edits or new emails, delivered or not.
 SELECT d.id, d.due_at AS at, d.kind, d.about, COALESCE((
     SELECT e.body FROM deliveries e
     WHERE e.person_id = d.person_id AND e.state <> 'cancelled' AND e.body <> '' AND (
@@ -206,9 +206,9 @@ WHERE d.person_id = :person_id AND d.body <> '' AND d.edits IS NULL AND d.due_at
 ORDER BY d.id DESC LIMIT :many OFFSET :skipped;
 
 -- name: get_notice^
--- One message to a person.
+-- One message, if it is addressed to this person.
 SELECT id, due_at AS at, body FROM deliveries WHERE id = :id AND person_id = :person_id;
 
 -- name: reword_notice!
--- What stands under a message now.
+-- Replace the body of a message to this person, unless it was erased.
 UPDATE deliveries SET body = :body WHERE id = :id AND person_id = :person_id AND body <> '';

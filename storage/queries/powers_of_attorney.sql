@@ -1,5 +1,5 @@
 -- name: state_power$
--- What a representative states of their authority, beside what holds until now; nothing when one waits already.
+-- Copies the current authority into the was_* columns. Returns no row if the mandate has ended.
 INSERT INTO powers (
     representative_id, authority, proxy_number, proxy_date, proxy_until, proxy_scan,
     was_authority, was_number, was_date, was_until, was_scan, stated_at, holds_from
@@ -10,21 +10,21 @@ FROM representatives WHERE id = :id AND ended_at IS NULL
 RETURNING id;
 
 -- name: replace_power!
--- A newer statement takes the place of one that nobody has checked.
+-- Close a representative's pending claim before a new one is saved.
 UPDATE powers SET settled_at = :at, is_accepted = 0 WHERE representative_id = :id AND settled_at IS NULL;
 
 -- name: get_power^
--- One statement, with the name of whoever checked it.
+-- Includes the reviewer's name.
 SELECT w.*, COALESCE(p.name, '') AS settler
 FROM powers w LEFT JOIN people p ON p.id = w.settled_by
 WHERE w.id = :id;
 
 -- name: find_open_power^
--- What a representative stated that nobody has checked.
+-- :id is a representative id.
 SELECT w.*, '' AS settler FROM powers w WHERE w.representative_id = :id AND w.settled_at IS NULL;
 
 -- name: list_open_powers
--- What waits for a check, the oldest first; of those who still act for a participant.
+-- Only for current mandates at confirmed organisations, oldest first.
 SELECT w.*, '' AS settler
 FROM powers w
 JOIN representatives r ON r.id = w.representative_id AND r.ended_at IS NULL
@@ -32,16 +32,16 @@ JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
 WHERE w.settled_at IS NULL ORDER BY w.id LIMIT 200;
 
 -- name: begin_power!
--- The statement holds from now on; touches no row when it does already.
+-- Changes no row if the claim is already in effect or was rejected.
 UPDATE powers SET began_at = :at WHERE id = :id AND began_at IS NULL AND (is_accepted IS NULL OR is_accepted = 1);
 
 -- name: settle_power!
--- Accept what was stated or refuse it; touches no row when somebody got there first.
+-- Accept or reject a claim. Changes no row if it is no longer pending.
 UPDATE powers SET settled_by = :by, settled_at = :at, is_accepted = :is_accepted, reason = :reason
 WHERE id = :id AND settled_at IS NULL;
 
 -- name: keep_authority!
--- By what right somebody acts from now on. A contact votes for nobody.
+-- Also clears the verification. Someone who becomes a contact person loses the vote.
 UPDATE representatives
 SET authority = :authority, proxy_number = :proxy_number, proxy_date = :proxy_date, proxy_until = :proxy_until,
     proxy_scan = :proxy_scan, verified_by = NULL, verified_at = NULL,
@@ -49,27 +49,27 @@ SET authority = :authority, proxy_number = :proxy_number, proxy_date = :proxy_da
 WHERE id = :id AND ended_at IS NULL;
 
 -- name: note_verified!
--- Who has checked by what right somebody acts, and when.
+-- :id is a representative id.
 UPDATE representatives SET verified_by = :by, verified_at = :at WHERE id = :id;
 
 -- name: find_verifier^
--- Who has checked it.
+-- :id is a representative id.
 SELECT p.name FROM representatives r JOIN people p ON p.id = r.verified_by WHERE r.id = :id;
 
 -- name: list_ending_powers
--- Those whose power of attorney has run out or will by a day, the earliest first; of participants only.
+-- Representatives of confirmed organisations whose power of attorney ends by :day, earliest first.
 SELECT r.id FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
 WHERE r.ended_at IS NULL AND r.authority = 'proxy' AND r.proxy_until <= :day
 ORDER BY r.proxy_until, r.id LIMIT 200;
 
 -- name: erase_powers_of!
--- What a person stated of their authority.
+-- Clear document numbers, scans and rejection reasons; the claims remain.
 UPDATE powers SET proxy_number = '', proxy_scan = '', was_number = '', was_scan = '', reason = ''
 WHERE representative_id IN (SELECT id FROM representatives WHERE person_id = :person_id);
 
 -- name: list_powers_of
--- Everything that a person stated of their authority, the oldest first.
+-- Oldest first.
 SELECT w.*, COALESCE(p.name, '') AS settler
 FROM powers w
 JOIN representatives r ON r.id = w.representative_id

@@ -1,23 +1,23 @@
 -- name: keeps_quiet_hours$
--- Whether normal announcements to a person wait for the end of quiet hours.
+-- Whether a person's normal announcements wait for the end of quiet hours.
 SELECT keeps_quiet_hours FROM people WHERE id = :id;
 
 -- name: keep_quiet_hours!
--- Let them wait, or not.
+-- Turn quiet hours on or off for a person.
 UPDATE people SET keeps_quiet_hours = :keeps WHERE id = :id;
 
 -- name: list_muted_topics
--- The topics of which a person wants no announcements.
+-- The topics that a person has muted.
 SELECT topic FROM muted_topics WHERE person_id = :person_id ORDER BY topic;
 
 -- name: mute_topic!
--- No announcements of this topic; touches no row when it is so already.
+-- Mute a topic for a person, unless it is already muted.
 INSERT INTO muted_topics (person_id, topic) VALUES (:person_id, :topic) ON CONFLICT DO NOTHING;
 
 -- name: unmute_topic!
--- Announcements of this topic again; touches no row when they come already.
+-- Unmute a topic for a person.
 DELETE FROM muted_topics WHERE person_id = :person_id AND topic = :topic;
 
 -- name: erase_muted_topics_of!
--- Forget what a person did not want.
+-- Delete all of a person's muted topics.
 DELETE FROM muted_topics WHERE person_id = :person_id;

@@ -1,5 +1,5 @@
 -- name: get_holder^
--- Whoever holds a mandate now.
+-- Returns no row if the mandate has ended.
 SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name,
     EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.settled_at IS NULL) AS is_unchecked,
     COALESCE((
@@ -12,17 +12,17 @@ LEFT JOIN people n ON n.id = r.named_by
 WHERE r.id = :id AND r.ended_at IS NULL;
 
 -- name: end_mandate!
--- Somebody does not act for an organisation any more; touches no row when that is over already.
+-- Changes no row if the mandate has already ended.
 UPDATE representatives SET ended_at = :at, is_voting = 0 WHERE id = :id AND ended_at IS NULL;
 
 -- name: record_ended_mandate$
--- Who ended a mandate and why, so that it can be given back.
+-- Record who ended a mandate and why, so that it can be restored.
 INSERT INTO ended_mandates (representative_id, had_vote, reason, ended_by, ended_at)
 VALUES (:id, :had_vote, :reason, :by, :at)
 RETURNING id;
 
 -- name: get_ended_mandate^
--- A mandate that was ended, with its holder.
+-- Includes the former holder.
 SELECT e.id, e.representative_id, r.organisation_id, r.person_id, p.name, p.language, e.had_vote, e.reason, e.given_back_at
 FROM ended_mandates e
 JOIN representatives r ON r.id = e.representative_id
@@ -30,7 +30,7 @@ JOIN people p ON p.id = r.person_id
 WHERE e.id = :id;
 
 -- name: list_ended_of
--- Every mandate of a person that somebody ended, oldest first.
+-- Oldest first.
 SELECT o.short_name, e.reason, e.ended_at
 FROM representatives r
 JOIN ended_mandates e ON e.representative_id = r.id
@@ -39,7 +39,7 @@ WHERE r.person_id = :person_id
 ORDER BY e.id;
 
 -- name: record_given_back!
--- Touches no row when the mandate was given back, or its holder acts again or is gone.
+-- Changes no row if it is already restored, or the holder is erased or has a new mandate there.
 UPDATE ended_mandates SET given_back_by = :by, given_back_at = :at
 WHERE id = :id AND given_back_at IS NULL AND EXISTS (
     SELECT 1 FROM representatives r
@@ -51,20 +51,20 @@ WHERE id = :id AND given_back_at IS NULL AND EXISTS (
 );
 
 -- name: clear_vote!
--- Whoever votes for an organisation does so no more: the vote goes back.
+-- Take the vote from the current voting representative.
 UPDATE representatives SET is_voting = 0 WHERE organisation_id = :organisation_id AND is_voting = 1 AND ended_at IS NULL;
 
 -- name: revive_mandate!
--- A mandate holds again as it was.
+-- Make a mandate current again, with the vote if it had it.
 UPDATE representatives SET ended_at = NULL, is_voting = :had_vote WHERE id = :id;
 
 -- name: erase_ended_mandates_of!
--- What was written of a person when their mandate ended.
+-- Part of erasing a person's data.
 UPDATE ended_mandates SET reason = ''
 WHERE representative_id IN (SELECT id FROM representatives WHERE person_id = :person_id);
 
 -- name: offer_vote$
--- Offer the vote of an organisation to a colleague; nothing when it is offered already.
+-- Returns no row if another offer is pending or nobody has the vote.
 INSERT INTO handovers (organisation_id, from_id, to_id, offered_at)
 SELECT :organisation_id, r.id, :to_id, :at FROM representatives r
 WHERE r.organisation_id = :organisation_id AND r.is_voting = 1 AND r.ended_at IS NULL
@@ -72,7 +72,7 @@ ON CONFLICT DO NOTHING
 RETURNING id;
 
 -- name: get_handover^
--- One offer, with both people.
+-- Includes the person ids and names of both parties.
 SELECT h.*, f.person_id AS from_person, g.name AS giver, t.person_id AS to_person, k.name AS taker
 FROM handovers h
 JOIN representatives f ON f.id = h.from_id JOIN people g ON g.id = f.person_id
@@ -80,14 +80,14 @@ JOIN representatives t ON t.id = h.to_id JOIN people k ON k.id = t.person_id
 WHERE h.id = :id;
 
 -- name: find_offered_vote$
--- The offer that waits for an answer; none whose giver or taker has left, or that does not vote any more.
+-- Ignores an offer if either party has left or its sender no longer has the vote.
 SELECT h.id FROM handovers h
 JOIN representatives f ON f.id = h.from_id AND f.ended_at IS NULL AND f.is_voting = 1
 JOIN representatives t ON t.id = h.to_id AND t.ended_at IS NULL
 WHERE h.organisation_id = :organisation_id AND h.settled_at IS NULL;
 
 -- name: drop_lapsed_handovers!
--- An offer whose giver or taker has left means nothing any more.
+-- Offers where either party has left or the sender no longer has the vote.
 UPDATE handovers SET settled_at = :at, is_accepted = 0
 WHERE organisation_id = :organisation_id AND settled_at IS NULL AND NOT EXISTS (
     SELECT 1 FROM representatives f, representatives t
@@ -96,5 +96,5 @@ WHERE organisation_id = :organisation_id AND settled_at IS NULL AND NOT EXISTS (
 );
 
 -- name: settle_handover!
--- Taken, declined or taken back; touches no row when somebody got there first.
+-- Record that an offer was accepted, declined or withdrawn. Changes no row if already closed.
 UPDATE handovers SET settled_at = :at, is_accepted = :is_accepted WHERE id = :id AND settled_at IS NULL;

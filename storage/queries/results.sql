@@ -1,15 +1,15 @@
 -- name: next_decision_number$
--- The number of a year's next decision.
+-- Numbering restarts every year.
 SELECT COALESCE(MAX(number), 0) + 1 FROM decisions WHERE year = :year;
 
 -- name: record_decision!
--- A decision by its number; touches no row when the ballot's is in the register already.
+-- Changes nothing if the ballot already has a decision.
 INSERT INTO decisions (year, number, ballot_id, decided_on, title, text, option_key, option_title)
 VALUES (:year, :number, :ballot_id, :decided_on, :title, :text, :option_key, :option_title)
 ON CONFLICT (ballot_id) DO NOTHING;
 
 -- name: find_decision_of^
--- What came of a ballot, and at which item of which meeting.
+-- A ballot's decision with its meeting, agenda item and minutes number.
 SELECT d.*, b.agenda_item, b.meeting_id, m.starts_at, p.number AS minutes, COALESCE(i.title, '') AS item_title FROM decisions d
 JOIN ballots b ON b.id = d.ballot_id
 LEFT JOIN meetings m ON m.id = b.meeting_id
@@ -18,7 +18,7 @@ LEFT JOIN agenda_items i ON i.meeting_id = b.meeting_id AND i.number = b.agenda_
 WHERE d.ballot_id = :ballot_id;
 
 -- name: list_decisions
--- A page of the register, the latest first, with item and meeting.
+-- A page of the register, newest first, with meeting and agenda item.
 SELECT d.*, b.agenda_item, b.meeting_id, m.starts_at, p.number AS minutes, COALESCE(i.title, '') AS item_title FROM decisions d
 JOIN ballots b ON b.id = d.ballot_id
 LEFT JOIN meetings m ON m.id = b.meeting_id
@@ -27,7 +27,7 @@ LEFT JOIN agenda_items i ON i.meeting_id = b.meeting_id AND i.number = b.agenda_
 ORDER BY d.year DESC, d.number DESC LIMIT :many OFFSET :skipped;
 
 -- name: list_decisions_in_minutes
--- What approved minutes say was resolved without a ballot, the latest first.
+-- The latest version of each resolution written directly into approved minutes, newest first.
 SELECT p.year, p.number AS minutes, p.meeting_id, m.starts_at, t.item, i.title, t.text
 FROM minutes p
 JOIN meetings m ON m.id = p.meeting_id
@@ -39,5 +39,5 @@ WHERE p.approved_at IS NOT NULL AND t.text <> '' AND t.id = (
 ORDER BY m.starts_at DESC, t.item DESC LIMIT :many;
 
 -- name: word_decision!
--- An organiser words what was decided; the votes stay as they are.
+-- Save an organiser's wording of a decision.
 UPDATE decisions SET resolution = :resolution WHERE ballot_id = :ballot_id;

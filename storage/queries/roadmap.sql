@@ -1,66 +1,67 @@
 -- name: add_milestone$
--- One milestone; nothing when it is one of the template and stands on the map already.
+-- Returns no row if the template code is already in use.
 INSERT INTO milestones (code, title, yields, phase, due, organisation_id, offsets, status, done_on)
 VALUES (:code, :title, :yields, :phase, :due, :organisation_id, :offsets, :status, :done_on)
 ON CONFLICT DO NOTHING
 RETURNING id;
 
 -- name: add_need!
--- What comes before a milestone.
+-- Duplicates are ignored.
 INSERT INTO milestone_needs (milestone_id, needs_id) VALUES (:milestone_id, :needs_id)
 ON CONFLICT DO NOTHING;
 
 -- name: get_milestone^
--- One milestone.
+-- A milestone in any status.
 SELECT * FROM milestones WHERE id = :id;
 
 -- name: list_milestones
--- The road map in order of due dates.
+-- All but cancelled milestones, by due date.
 SELECT * FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :many;
 
 -- name: list_milestones_of
--- Some milestones by their ids.
+-- Takes a JSON array of ids.
 SELECT * FROM milestones WHERE id IN (SELECT value FROM json_each(:ids)) ORDER BY id;
 
 -- name: list_needs_of
--- What comes before each of some milestones.
+-- Takes a JSON array of milestone ids.
 SELECT milestone_id, needs_id FROM milestone_needs
 WHERE milestone_id IN (SELECT value FROM json_each(:ids))
 ORDER BY milestone_id, needs_id;
 
 -- name: count_milestones$
--- How many milestones the road map has, as far as the limit.
+-- Count all but cancelled milestones, up to the limit.
 SELECT COUNT(*) FROM (SELECT 1 FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :many);
 
 -- name: change_milestone_status!
--- Move a milestone on; touches no row when it stands elsewhere by now.
+-- Also clears the reminder. Changes nothing unless the current status is in the given JSON array.
 UPDATE milestones SET status = :status, done_on = :done_on, remind_at = NULL
 WHERE id = :id AND status IN (SELECT value FROM json_each(:was));
 
 -- name: move_milestone!
--- A new due date; touches no row when another one was set, or the milestone is finished.
+-- Changes nothing if the due date has changed meanwhile or the milestone is not open.
 UPDATE milestones SET due = :due, status = 'postponed'
 WHERE id = :id AND due = :was_due AND status IN ('planned', 'in_progress', 'postponed');
 
 -- name: assign_milestone!
--- Another responsible organisation; touches no row when it is so already or all is finished.
+-- Changes nothing if the owner is the same or the milestone is finished.
 UPDATE milestones SET organisation_id = :organisation_id
 WHERE id = :id AND organisation_id <> :organisation_id AND status NOT IN ('done', 'cancelled');
 
 -- name: set_reminder!
--- When somebody is reminded of a milestone next.
+-- Set the next reminder time of an unfinished milestone.
 UPDATE milestones SET remind_at = :remind_at WHERE id = :id AND status NOT IN ('done', 'cancelled');
 
 -- name: find_next_reminder$
--- When the next reminder of the whole road map is due.
+-- The earliest reminder time of all milestones.
 SELECT remind_at FROM milestones WHERE remind_at IS NOT NULL ORDER BY remind_at LIMIT 1;
 
 -- name: list_to_remind
--- The milestones of which somebody is to be reminded now.
+-- Earliest reminder first.
 SELECT * FROM milestones WHERE remind_at <= :now ORDER BY remind_at, id;
 
 -- name: record_report$
--- What was said or done about a milestone; nothing when the same waits for an answer.
+-- Returns no row if a report of the same kind is pending. The organisation is set only if the author represents
+-- the milestone's owner.
 INSERT INTO milestone_reports (
     milestone_id, kind, by_person_id, at, note, file, was_due, new_due, settled_at, settled_by, is_accepted, source, organisation_id
 )
@@ -76,7 +77,7 @@ ON CONFLICT DO NOTHING
 RETURNING id;
 
 -- name: list_reports
--- Everything that was said or done about a milestone, oldest first: by whom, and for which organisation.
+-- A milestone's history, oldest first, with the names of each author and their organisation.
 SELECT r.*, p.name AS who, COALESCE(o.short_name, '') AS organisation
 FROM milestone_reports r
 JOIN people p ON p.id = r.by_person_id
@@ -85,23 +86,23 @@ WHERE r.milestone_id = :milestone_id
 ORDER BY r.id;
 
 -- name: settle_report!
--- Answer a report; touches no row when somebody got there first.
+-- Accept or reject a report, unless it has already been answered.
 UPDATE milestone_reports
 SET settled_at = :at, settled_by = :by, is_accepted = :is_accepted, answer = :answer
 WHERE id = :id AND settled_at IS NULL;
 
 -- name: settle_reports_of!
--- Nothing that was said of a milestone waits for an answer any more.
+-- Run when a milestone is completed or cancelled.
 UPDATE milestone_reports SET settled_at = :at, settled_by = :by, is_accepted = 0
 WHERE milestone_id = :milestone_id AND settled_at IS NULL;
 
 -- name: list_waiting_reports
--- What waits for an organiser, oldest first.
+-- Completion reports and postponement requests that await an organiser, oldest first.
 SELECT * FROM milestone_reports
 WHERE settled_at IS NULL AND kind IN ('done', 'postponement') ORDER BY id LIMIT :many;
 
 -- name: list_milestones_due_for
--- What a person's organisations should do by a day, the nearest first.
+-- Open milestones of a person's confirmed organisations that are due by a date, earliest first.
 SELECT m.* FROM milestones m
 WHERE m.status IN ('planned', 'in_progress', 'postponed')
     AND m.organisation_id IN (
@@ -114,13 +115,13 @@ WHERE m.status IN ('planned', 'in_progress', 'postponed')
 ORDER BY m.due, m.id LIMIT 20;
 
 -- name: list_open_milestones_of
--- What an organisation should do and has not reported, the nearest first.
+-- Earliest due date first.
 SELECT * FROM milestones
 WHERE organisation_id = :organisation_id AND status IN ('planned', 'in_progress', 'postponed')
 ORDER BY due, id;
 
 -- name: list_everybody
--- A page of all who act for a participant or run the cluster, by id.
+-- A page, by id, of the organisers and representatives of confirmed organisations who have a sign-in method.
 SELECT p.id AS person_id, p.language FROM people p
 WHERE p.id > :after AND EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p.id)
     AND (
@@ -134,5 +135,5 @@ WHERE p.id > :after AND EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p
 ORDER BY p.id LIMIT :many;
 
 -- name: list_reports_by
--- Everything that one person said or did about milestones.
+-- Oldest first.
 SELECT * FROM milestone_reports WHERE by_person_id = :person_id ORDER BY id;

@@ -1,4 +1,8 @@
-"""What an announcement says: one message, its formatting kept, perhaps with files."""
+"""Forms for an announcement's content and for choosing its audience by competence.
+
+An announcement is assembled from source messages: the chat messages that its author sent. They are
+passed around as a mapping of message id (a string) to `RichText` JSON.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ LONGEST = 60
 
 
 def read_message(text: str) -> RichText:
-    """Return the message that an answer holds; refuse an answer that is none."""
+    """Decode a form answer that holds `RichText` JSON; raise Refusal for anything else."""
     try:
         return RichText.from_kept(text)
     except ValueError:
@@ -24,18 +28,22 @@ def read_message(text: str) -> RichText:
 
 
 def as_typed(kept: str) -> str:
-    """Return the words of an answer for somebody who is to change a few of them."""
+    """Convert a `RichText` JSON answer to plain text that the user can copy and edit."""
     return for_a_letter(read_message(kept).html)
 
 
 def put_together(messages: Mapping[str, str]) -> RichText:
-    """Return what an announcement of these messages says; refuse what would not fit."""
+    """Join messages (id to `RichText` JSON) in id order into one sanitised announcement.
+
+    Raises:
+        Refusal: If the text is empty or too long, or there are too many files.
+    """
     parts = [RichText.from_kept(messages[number]) for number in sorted(messages, key=int)]
     return _checked(_joined(parts))
 
 
 def without_earlier_words(messages: Mapping[str, str]) -> dict[str, str]:
-    """Keep the words of the last message alone, and every file."""
+    """Return the messages (id to `RichText` JSON) with all files but only the last text."""
     *earlier, last = sorted(messages, key=int)
     files = {number: RichText("", RichText.from_kept(messages[number]).file) for number in earlier}
     return {n: part.kept() for n, part in files.items() if part.file} | {last: messages[last]}
@@ -46,7 +54,6 @@ def _written(text: str, _asked: Asked) -> str:
 
 
 def _checked(written: RichText) -> RichText:
-    """Check the length and clean the markup."""
     characters = length(written.html)
     if written.file and not characters:
         raise Refusal("writing-files-need-words")
@@ -55,13 +62,12 @@ def _checked(written: RichText) -> RichText:
 
 
 def cleaned(messages: Mapping[str, str]) -> dict[str, str]:
-    """Return messages as they are kept with an announcement."""
+    """Return the messages (id to `RichText` JSON) with unsafe markup removed."""
     written = {number: RichText.from_kept(kept) for number, kept in messages.items()}
     return {n: replace(each, html=safe(each.html)).kept() for n, each in written.items()}
 
 
 def _joined(parts: Sequence[RichText]) -> RichText:
-    """Make one of several messages: texts and captions stand one below the other."""
     files = [part.file for part in parts if part.file]
     check_files(len(files))
     html = "\n\n".join(part.html for part in parts if part.html)

@@ -1,4 +1,4 @@
-"""Writing an announcement, seeing it as people will, and throwing it away."""
+"""Handlers that prepare an announcement: text, files, audience, importance and topic."""
 
 from __future__ import annotations
 
@@ -55,18 +55,22 @@ from bot.ui.screen import Screen, Text
 
 
 def compose(request: Request, _trigger: Callback | Command) -> Screen:
+    """Open the form for the text of a new announcement."""
     return open_form(request, ANNOUNCEMENT)
 
 
 def rewrite(request: Request, callback: callbacks.Rewrite) -> Screen:
-    """Ask for another text, which begins as the present one."""
+    """Open the text form of an unsent announcement, prefilled with its current text."""
     announcement = get_unsent(request, callback.announcement_id)
     given = {"text": RichText(announcement.html).kept()}
     return open_form(request, ANNOUNCEMENT, subject=announcement.id, given=given)
 
 
 def submit_text(request: Request, draft: Draft) -> Screen:
-    """Keep the text and show it as people will see it; files stay until others come."""
+    """Create a draft announcement, or update `draft.subject`, and show the preview.
+
+    An update without files keeps the existing attachments.
+    """
     written, messages = RichText.from_kept(draft.answers["text"]), messages_of(draft, "text")
     if draft.subject:
         before = get_unsent(request, draft.subject)
@@ -86,7 +90,13 @@ def _composed(request: Request, written: RichText, messages: Mapping[str, str]) 
 
 
 def announce_unasked(request: Request, callback: Announce) -> Screen:
-    """Make an announcement of a text that an organiser wrote before saying what it is."""
+    """Turn a message typed outside any form into a draft announcement and preview it.
+
+    A repeated press shows the card of the announcement already created.
+
+    Raises:
+        Refusal: If the message was already used for something else.
+    """
     store = request.store.unaddressed
     found = store.get(callback.unaddressed_id, request.actor.id)
     if found.announcement_id is not None:
@@ -109,20 +119,24 @@ def _rewritten(
 
 
 def attach(request: Request, callback: callbacks.Attach) -> Screen:
-    """Wait for files, and for words if there are any, until their writer says that it is all."""
+    """Reopen an unsent announcement's form to collect more files and text."""
     announcement = get_unsent(request, callback.announcement_id)
     gather_more(request, ANNOUNCEMENT, _messages_of(request, announcement), subject=announcement.id)
     return show_open_form(request, callback)
 
 
 def _messages_of(request: Request, announcement: Announcement) -> dict[str, str]:
-    """Return the messages of an announcement; it is one itself where none were kept."""
+    """Return the saved source messages, or the announcement itself if there are none."""
     whole = RichText(announcement.html, announcement.file).kept()
     return request.store.manuscripts.get(announcement.id) or {"1": whole}
 
 
 def claim(request: Request, said: FreeMessage) -> Screen | None:
-    """Let a message that was changed, or that comes soon after the text, find its announcement."""
+    """Apply an edited source message, or a follow-up message, to an unsent announcement.
+
+    A new message is a follow-up if its sender wrote a draft within FOLLOW_UP_WINDOW. Returns None
+    if the message concerns no such announcement.
+    """
     if not request.may(Permission.ANNOUNCE):
         return None
     return _take_change(request, said) if said.is_edited else _take_more(request, said)
@@ -141,10 +155,12 @@ def _take_change(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def find_changed(request: Request, said: FreeMessage) -> tuple[Announcement, dict[str, str]] | None:
-    """Return the announcement of a changed message, and all the messages that it is made of now.
+    """Find the announcement whose source message the user has edited. Saves nothing.
 
-    None when it is of no announcement, or says what it said: Telegram tells also of changes that
-    nobody sees.
+    Returns:
+        The announcement and its source messages (id to `RichText` JSON) including the edit. None if
+        the message is part of no announcement or its content is the same: Telegram also reports
+        invisible edits.
     """
     number = request.store.manuscripts.find(request.actor.id, said.message_id)
     announcement = request.store.announcements.find(number) if number else None
@@ -158,7 +174,7 @@ def find_changed(request: Request, said: FreeMessage) -> tuple[Announcement, dic
 def or_as_it_was(
     request: Request, announcement: Announcement, change: Callable[[], Screen]
 ) -> Screen:
-    """Change an announcement, or say why not and that it is as it was."""
+    """Return the screen from `change`; on Refusal, roll it back and show the reason."""
     try:
         with request.store.undoable():
             return change()
@@ -167,7 +183,6 @@ def or_as_it_was(
 
 
 def _take_more(request: Request, said: FreeMessage) -> Screen | None:
-    """Add a message to the announcement that was written just now."""
     number = request.store.manuscripts.find_fresh(request.actor.id, request.now - JOINS_WITHIN)
     if number is None:
         return None
@@ -176,7 +191,7 @@ def _take_more(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def _joined(request: Request, announcement: Announcement, said: FreeMessage) -> Screen:
-    """Show it with the new file; ask first what a text is to do, and wait for a whole album."""
+    """Attach a file at once, wait for the rest of an album, or ask what to do with a text."""
     messages = _messages_of(request, announcement)
     draft = gather_more(request, ANNOUNCEMENT, messages, subject=announcement.id)
     gathering = take_part(request, draft, said.written, message_id=said.message_id)
@@ -196,7 +211,7 @@ def _get_open(request: Request) -> Draft:
 
 
 def take_last(request: Request, callback: callbacks.TakeLast) -> Screen:
-    """Let the text that came last take the place of the earlier ones; files stay."""
+    """Replace the announcement's text with the author's latest message, keeping files."""
     draft = _get_open(request)
     if draft.version != callback.version:
         raise Refusal("form-out-of-date")
@@ -204,20 +219,20 @@ def take_last(request: Request, callback: callbacks.TakeLast) -> Screen:
 
 
 def show_kept(request: Request, announcement_id: int) -> Screen:
-    """Show the card, or the list for a text that was never kept."""
+    """Show the announcement's card, or the list if `announcement_id` is 0 (never saved)."""
     if announcement_id == 0:
         return list_announcements(request, callbacks.OpenList(0))
     return show_card(request, announcement_id)
 
 
 def preview(request: Request, callback: callbacks.Preview) -> Screen:
-    """Show the very message below its card."""
+    """Show the announcement as its recipients see it, in a new message."""
     announcement = request.store.announcements.get(callback.announcement_id)
     return views.preview(announcement)
 
 
 def try_out(request: Request, callback: callbacks.TryOut) -> Screen:
-    """Send the very message to the organiser alone, and a second one that says it was a test."""
+    """Queue an unsent announcement for the current user only, with a note that it is a test."""
     announcement = request.store.announcements.get(callback.announcement_id)
     check_is_unsent(announcement)
     send_copy(request, announcement, views.message(announcement), kind="announcement test")
@@ -227,7 +242,7 @@ def try_out(request: Request, callback: callbacks.TryOut) -> Screen:
 
 
 def send_copy(request: Request, announcement: Announcement, copy: Screen, *, kind: str) -> None:
-    """Send it to whoever pressed; however often they press, once a minute and version is enough."""
+    """Queue `copy` for the current user, once per kind, announcement version and minute."""
     about = f"{announcement.id}:{announcement.version}:{request.now:%Y-%m-%dT%H:%M}"
     request.notify(request.store.people.get(request.actor.id), copy, kind=kind, key=about)
 
@@ -237,17 +252,19 @@ def ask_to_drop(request: Request, callback: callbacks.Drop) -> Screen:
 
 
 def drop(request: Request, callback: callbacks.DropForGood) -> Screen:
-    """Throw an unsent text away."""
+    """Discard a draft announcement and show the list."""
     request.store.announcements.drop(get_composed(request, callback.announcement_id).id)
     return list_announcements(request, callback)
 
 
 def list_own(request: Request) -> PersonalData:
+    """Return the announcements that the user wrote, for their personal data export."""
     written = request.store.own_acts.list_announcements(request.actor.id)
     return PersonalData("kept-announcements", [views.own(each) for each in written])
 
 
 def ask_audience(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
+    """Show the ways to choose the recipients of a draft announcement."""
     announcement = get_composed(request, callback.announcement_id)
     keys = [audience.key for audience in request.app.features.audiences]
     return views.question(announcement, keys)
@@ -258,7 +275,7 @@ def show_question(request: Request, announcement_id: int) -> Screen:
 
 
 def narrow(request: Request, callback: callbacks.Narrow) -> Screen:
-    """Let it go to main representatives alone, or to all who act for an organisation."""
+    """Limit a draft to voting representatives, or lift the limit; show the audience menu."""
     announcement = get_composed(request, callback.announcement_id)
     wanted = callback.wanted is callbacks.Wanted.IN
     request.store.announcements.narrow(announcement.id, voting_only=wanted)
@@ -266,22 +283,24 @@ def narrow(request: Request, callback: callbacks.Narrow) -> Screen:
 
 
 def take_everybody(request: Request, callback: callbacks.TakeEverybody) -> Screen:
-    """Address all participants."""
+    """Set the draft's audience to all participants and show its card."""
     return _address(request, callback, Scope.EVERYBODY)
 
 
 def ask_role(request: Request, callback: callbacks.AskRole) -> Screen:
+    """List the cluster roles to which the draft can be addressed."""
     return views.roles(get_composed(request, callback.announcement_id))
 
 
 def take_role(request: Request, callback: callbacks.TakeRole) -> Screen:
-    """Address the participants of one cluster role."""
+    """Set the draft's audience to the participants with one cluster role; show its card."""
     if callback.role not in CLUSTER_ROLES:
         raise Refusal("press-out-of-date")
     return _address(request, callback, Scope.ROLE, cluster_role=callback.role)
 
 
 def take_chosen(request: Request, callback: callbacks.TakeChosen) -> Screen:
+    """Set the draft's audience to the selected organisations; raise Refusal if none are."""
     if not request.store.announcements.list_chosen(callback.announcement_id):
         raise Refusal("audiences-nothing-chosen")
     return _address(request, callback, Scope.CHOSEN)
@@ -296,7 +315,7 @@ def _address(
 
 
 def list_choice(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
-    """List the organisations to tick."""
+    """Show a page of confirmed organisations to select as the draft's recipients."""
     announcement = get_composed(request, callback.announcement_id)
     page = callback.page if isinstance(callback, callbacks.OpenChoice | callbacks.Choose) else 0
     many, skipped = views.PAGE + 1, page * views.PAGE
@@ -306,7 +325,7 @@ def list_choice(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
 
 
 def choose(request: Request, callback: callbacks.Choose) -> Screen:
-    """Tick an organisation, or take the tick away."""
+    """Select or deselect an organisation as a recipient, and show the picker again."""
     announcement = get_composed(request, callback.announcement_id)
     store = request.store.announcements
     if callback.wanted is callbacks.Wanted.OUT:
@@ -325,12 +344,16 @@ def _check_takes_part(request: Request, organisation_id: int) -> None:
 
 
 def ask_competence(request: Request, callback: callbacks.AskCompetence) -> Screen:
+    """Open the form that selects a draft's recipients by a competence keyword."""
     announcement = get_composed(request, callback.announcement_id)
     return open_form(request, COMPETENCE, subject=announcement.id)
 
 
 def submit_competence(request: Request, draft: Draft) -> Screen:
-    """Tick those that mention it in what they are and what they offer."""
+    """Replace the selected recipients with organisations whose profile has the keyword.
+
+    Shows the picker for review. Raises Refusal if none match.
+    """
     word = draft.answers["text"]
     everybody = request.store.organisations.list_confirmed(many=MOST_ORGANISATIONS)
     able = [o.id for o in everybody if is_able(o.particulars, word)]
@@ -338,14 +361,18 @@ def submit_competence(request: Request, draft: Draft) -> Screen:
 
 
 def ask_option(request: Request, callback: callbacks.AskOption) -> Screen:
-    """Ask which announcement or meeting is meant."""
+    """List the meetings or announcements on which the chosen `Audience` can be based."""
     announcement = get_composed(request, callback.announcement_id)
     found = _audience(request, callback.key).options(request)
     return views.options(announcement, callback.key, found)
 
 
 def take_option(request: Request, callback: callbacks.TakeOption) -> Screen:
-    """Tick the organisations that a feature names."""
+    """Replace the selected recipients with those that an `Audience` option returns.
+
+    An example is "has not acknowledged announcement 5". Shows the picker for review. Raises Refusal
+    if the option is out of date or matches nobody.
+    """
     audience = _audience(request, callback.key)
     if callback.option not in {option for option, _ in audience.options(request)}:
         raise Refusal("press-out-of-date")
@@ -365,7 +392,6 @@ def _audience(request: Request, key: str) -> Audience:
 def _tick(
     request: Request, announcement_id: int, organisations: list[int], *, source: str = ""
 ) -> Screen:
-    """Tick these and no others, and show the list for a last look."""
     announcement = get_composed(request, announcement_id)
     if not organisations:
         raise Refusal("audiences-nobody-found")
@@ -376,6 +402,7 @@ def _tick(
 
 
 def rank(request: Request, callback: callbacks.Rank) -> Screen:
+    """Make a draft announcement urgent or normal, and show its card."""
     get_composed(request, callback.announcement_id)
     request.store.announcements.rank(callback.announcement_id, callback.importance)
     return open_card(request, callback)
@@ -386,6 +413,7 @@ def ask_topic(request: Request, callback: callbacks.AskTopic) -> Screen:
 
 
 def file_under(request: Request, callback: callbacks.FileUnder) -> Screen:
+    """Save the topic of a draft announcement and show its card."""
     get_composed(request, callback.announcement_id)
     request.store.announcements.file_under(callback.announcement_id, callback.topic)
     return open_card(request, callback)

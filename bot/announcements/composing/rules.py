@@ -1,4 +1,4 @@
-"""How long the text of an announcement may be, and how many files may go with it."""
+"""Size limits, audience, importance and topics of an announcement."""
 
 from __future__ import annotations
 
@@ -10,23 +10,24 @@ from bot.quiet_hours import is_open, next_opening
 from bot.refusal import Refusal
 
 LONGEST_TEXT = 3900
+"""Telegram's 4096 UTF-16 units, less room for the heading and the duplicate marker."""
 LONGEST_CAPTION = 900
-"""In Telegram's units: 4096 and 1024, less the heading and the mark of a repeat."""
+"""Telegram's 1024 UTF-16 units, less room for the heading and the duplicate marker."""
 
 WHOLE_MESSAGE = 4096
-"""One message of Telegram holds no more: a longer text comes in parts, and we get the first."""
+"""Telegram splits longer input, so a text of this length is probably truncated."""
 
 MOST_FILES = 10
 
 JOINS_WITHIN = timedelta(hours=1)
-"""A message that comes so soon after an announcement that nobody has got yet belongs to it."""
+"""An author's message this soon after writing a draft is treated as an addition to it."""
 
 MOST_ORGANISATIONS = 10_000
-"""All organisations of a cluster: an audience is never cut short at a page."""
+"""A query limit high enough to return every organisation of a cluster."""
 
 
 def check_length(characters: int, *, is_caption: bool = False) -> None:
-    """Refuse a text that is empty or would not fit into one message; in UTF-16 units."""
+    """Raise Refusal if a length in UTF-16 units is 0 or too long for a message or caption."""
     limit = LONGEST_CAPTION if is_caption else LONGEST_TEXT
     if characters == 0:
         raise Refusal("answers-empty")
@@ -37,13 +38,13 @@ def check_length(characters: int, *, is_caption: bool = False) -> None:
 
 
 def check_files(many: int) -> None:
-    """Refuse more files than one album of Telegram holds."""
+    """Raise Refusal if there are more files than fit in one Telegram album."""
     if many > MOST_FILES:
         raise Refusal("writing-too-many-files", most=MOST_FILES)
 
 
 class Scope(StrEnum):
-    """Whom it is for: always the people who act for confirmed organisations."""
+    """Which confirmed organisations an announcement is addressed to."""
 
     EVERYBODY = "everybody"
     ROLE = "role"
@@ -52,30 +53,31 @@ class Scope(StrEnum):
 
 @dataclass(frozen=True)
 class Reach:
-    """How many people of how many organisations would get it.
-
-    These are not among `people`: the `unreachable`, who have blocked the bot, the `absent`, whom a
-    card names and who have never opened it, and those who have `muted` its topic. `silent` counts
-    organisations for which nobody is in the bot.
-    """
+    """How many recipients an announcement would have if it were sent now."""
 
     people: int
+    """People who would receive it; excludes the unreachable, absent and muted."""
     organisations: int
+    """Organisations with at least one such person."""
     unreachable: int = 0
+    """People with no working channel, for example because they blocked the bot."""
     absent: int = 0
+    """Representatives who have never signed in."""
     silent: int = 0
+    """Organisations without a reachable representative."""
     muted: int = 0
+    """People who have muted the topic."""
 
 
 class Importance(StrEnum):
-    """Whether it waits for the end of quiet hours: an urgent one does not."""
+    """A normal announcement waits for the end of quiet hours; an urgent one does not."""
 
     NORMAL = "normal"
     URGENT = "urgent"
 
 
 class Topic(StrEnum):
-    """What it is about; people may mute a topic. Notices of meetings and ballots have none."""
+    """A category that recipients can mute. Meeting and ballot notices have none."""
 
     GENERAL = "general"
     EVENTS = "events"
@@ -83,7 +85,10 @@ class Topic(StrEnum):
 
 
 def opening(importance: Importance, moment: datetime, zone: tzinfo) -> datetime | None:
-    """Return when the quiet hours end that it has to wait for, or None when it goes at once."""
+    """Return the end of the quiet hours that delay sending, or None if there is no delay.
+
+    Urgent announcements are never delayed.
+    """
     if importance is Importance.URGENT or is_open(moment, zone):
         return None
     return next_opening(moment, zone)

@@ -1,4 +1,4 @@
-"""When an announcement goes out: organisations that a feature named are asked about once more."""
+"""Shared operations on an announcement's audience, source messages and extra copies."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from bot.ui.request import Context
 
 
 def ask_again(context: Context, announcement_id: int) -> None:
-    """Leave out organisations that their audience does not name any more.
+    """Deselect organisations that no longer match the `Audience` that selected them.
 
-    Those who «have not acknowledged № 1» may have done so since they were ticked. Organisations
-    that somebody ticked one at a time stay.
+    Called before sending: those who "have not acknowledged announcement 1" may have done so since.
+    Organisations selected by hand stay, and none are added.
     """
     store = context.store.announcements
     for source in store.list_sources(announcement_id):

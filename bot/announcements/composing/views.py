@@ -1,4 +1,4 @@
-"""An announcement as people read it, and the buttons under it."""
+"""The announcement as recipients see it, and the screens for preparing it."""
 
 from __future__ import annotations
 
@@ -36,17 +36,18 @@ PAGE = 8
 
 
 def card_button(announcement: Announcement) -> Button:
+    """Return the button that opens the staff's card of the announcement."""
     return Button(Text("announcements-open"), callbacks.OpenCard(announcement.id))
 
 
 def desk_row(announcement: Announcement, text: Text) -> Task:
-    """Return the row of the desk for an announcement that waits for its organiser."""
+    """Return a task without a deadline whose button opens the announcement's card."""
     label = Text.of("announcements-waits-open", number=announcement.number)
     return Task(None, text, Button(label, callbacks.OpenCard(announcement.id)))
 
 
 def named(announcement: Announcement) -> Text:
-    """Name it by its number, its state and its first words."""
+    """Return the announcement's number, state and first words."""
     state, start = Text(f"announcements-state-{announcement.state}"), _start(announcement)
     return Text.of("announcements-row", number=announcement.number, state=state, start=start)
 
@@ -57,12 +58,12 @@ def _start(announcement: Announcement) -> str:
 
 
 def subject(announcement: Announcement) -> Text:
-    """Name it to whoever reads what was written about it."""
+    """Return the announcement's number and first words, for referring to it elsewhere."""
     return Text.of("announcements-subject", number=announcement.number, start=_start(announcement))
 
 
 def wording(announcement: Announcement) -> Text:
-    """Return how it reads, in a private chat or a group."""
+    """Return the full text under its heading, which notes late sending or a correction."""
     late, corrected = announcement.meant_for, announcement.corrected_at
     heading = (
         Text.of("writing-heading", number=announcement.number),
@@ -73,19 +74,22 @@ def wording(announcement: Announcement) -> Text:
 
 
 def message(announcement: Announcement, acknowledged_at: datetime | None = None) -> Screen:
-    """Return what people get; whoever has acknowledged it sees when, in local time."""
+    """Return the message that a recipient gets, with its files and buttons.
+
+    `acknowledged_at`, in local time, is shown on the acknowledgement button.
+    """
     buttons = copy_buttons(announcement, acknowledged_at)
     return Screen((wording(announcement),), buttons, document=announcement.file)
 
 
 def own(written: Mapping[str, object]) -> Text:
-    """Show what a person wrote, for the file of what is kept about them."""
+    """Format an announcement or correction (keys id, at, html) for a personal data export."""
     number, html = str(written["id"]), str(written["html"])
     return Text.of("kept-announcement", number=number, at=written["at"], text=Markup(html))
 
 
 def is_under_file(announcement: Announcement) -> bool:
-    """Tell whether people get its text as the caption of its file."""
+    """Return whether there is exactly one file and the text fits in its caption."""
     has_one_file = len(announcement.file.split()) == 1
     return has_one_file and length(announcement.html) <= LONGEST_CAPTION
 
@@ -93,6 +97,10 @@ def is_under_file(announcement: Announcement) -> bool:
 def copy_buttons(
     announcement: Announcement, acknowledged_at: datetime | None = None
 ) -> tuple[tuple[Button, ...], ...]:
+    """Return the button rows: acknowledge (if required), ask a question, preferences.
+
+    `acknowledged_at`, in local time, replaces the label of the acknowledgement button.
+    """
     ask = (inquiries_views.ask_button(Kind.ANNOUNCEMENT, announcement.id), below_button())
     if not announcement.asks_acknowledgement:
         return (ask,)
@@ -104,7 +112,7 @@ def copy_buttons(
 
 
 def tried_out(announcement: Announcement) -> Screen:
-    """Say under a test, in a message of its own, that it was one."""
+    """Return the note that follows a test copy and says that it was a test."""
     text = Text.of("writing-was-test", number=announcement.number)
     return screen(text, buttons=[[card_button(announcement)]])
 
@@ -116,7 +124,7 @@ def sure_to_drop(announcement: Announcement) -> Screen:
 
 
 def preview(announcement: Announcement) -> Screen:
-    """Show an organiser the very message; the buttons say what can be done with it."""
+    """Return the recipients' message with staff buttons; a draft gets editing buttons."""
     buttons: tuple[tuple[Button, ...], ...] = ((card_button(announcement),),)
     if announcement.state is State.COMPOSED:
         rewrite = Button(Text("writing-rewrite"), callbacks.Rewrite(announcement.id))
@@ -129,13 +137,13 @@ def preview(announcement: Announcement) -> Screen:
 
 
 def as_it_was(announcement: Announcement, refusal: Refusal) -> Screen:
-    """Say why a change was not taken, and that the announcement has not changed."""
+    """Return the reason for the refusal and a note that the announcement is unchanged."""
     text = Text.of("writing-as-it-was", number=announcement.number)
     return screen(refused(refusal), text, buttons=[[card_button(announcement)]])
 
 
 def what_for(announcement: Announcement, version: int) -> Screen:
-    """Ask what a text is to do that came after the announcement was written."""
+    """Ask whether the author's new text extends the announcement, replaces it, or neither."""
     add = Button(Text("writing-add"), Complete(version))
     instead = Button(Text("writing-instead"), callbacks.TakeLast(version))
     neither = Button(Text("writing-neither"), Leave(version))
@@ -149,7 +157,7 @@ def ask_button(announcement: Announcement) -> Button:
 
 
 def scope(announcement: Announcement) -> Text:
-    """Say on the card whom it is for."""
+    """Return the card line naming the audience: everybody, a role or selected organisations."""
     if announcement.audience is Scope.ROLE:
         role = Text(f"cluster-role-{announcement.cluster_role}")
         return Text.of("audiences-to-role", role=role)
@@ -158,7 +166,7 @@ def scope(announcement: Announcement) -> Text:
 
 
 def reached(announcement: Announcement, reach: Reach) -> list[Text]:
-    """Say on the card of an unsent announcement how many people would get it."""
+    """Return the card lines on how many would and would not receive the announcement."""
     counts = {"people": reach.people, "organisations": reach.organisations}
     silent = Text.of("audiences-silent", organisations=reach.silent)
     return [
@@ -169,10 +177,7 @@ def reached(announcement: Announcement, reach: Reach) -> list[Text]:
 
 
 def question(announcement: Announcement, keys: Sequence[str]) -> Screen:
-    """Ask whom it is for; after the preview as a new message, so that the preview stays.
-
-    `keys` name the audiences that other features offer.
-    """
+    """Return the ways to choose recipients, including each registered `Audience` key."""
     number = announcement.id
     narrow = callbacks.Wanted.OUT if announcement.voting_only else callbacks.Wanted.IN
     label = "audiences-voting-ticked" if announcement.voting_only else "audiences-voting-unticked"
@@ -190,7 +195,7 @@ def question(announcement: Announcement, keys: Sequence[str]) -> Screen:
 
 
 def options(announcement: Announcement, key: str, found: Sequence[tuple[int, Text]]) -> Screen:
-    """Ask which announcement or meeting is meant."""
+    """Return a button for each (id, label) of a meeting or announcement in `options`."""
     rows = [
         [Button(label, callbacks.TakeOption(announcement.id, option, key))]
         for option, label in found
@@ -200,6 +205,7 @@ def options(announcement: Announcement, key: str, found: Sequence[tuple[int, Tex
 
 
 def roles(announcement: Announcement) -> Screen:
+    """Return a button for each cluster role to which the announcement can be addressed."""
     take = [
         Button(Text(f"cluster-role-{r}"), callbacks.TakeRole(announcement.id, r))
         for r in CLUSTER_ROLES
@@ -215,7 +221,7 @@ def choice(
     *,
     page: int,
 ) -> Screen:
-    """List organisations to tick, a page at a time; one too many says that there is a next."""
+    """Return a page of recipient checkboxes; an item beyond PAGE_SIZE signals a next page."""
     rows = [[_tick(announcement, o, page, is_in=o.id in chosen)] for o in found[:PAGE]]
     is_more = len(found) > PAGE
     turn = pages(page, is_more=is_more, to=lambda at: callbacks.OpenChoice(announcement.id, at))
@@ -235,7 +241,7 @@ def _tick(
 
 
 def lines(announcement: Announcement, reach: Reach, now: datetime) -> list[Text]:
-    """Say on the card of an unsent one when it would arrive, and how many have muted its topic."""
+    """Return the card lines on importance, topic, quiet hours delay and muted recipients."""
     moment = announcement.due_at or now
     opens = opening(announcement.importance, moment, now.tzinfo or UTC)
     quiet = "importance-planned-quiet" if announcement.due_at else "importance-now-quiet"
@@ -248,7 +254,6 @@ def lines(announcement: Announcement, reach: Reach, now: datetime) -> list[Text]
 
 
 def choices(announcement: Announcement) -> list[Button]:
-    """Return the buttons that change importance and topic."""
     is_urgent = announcement.importance is Importance.URGENT
     other = Importance.NORMAL if is_urgent else Importance.URGENT
     topic = Text.of("importance-topic", topic=Text(f"topic-{announcement.topic}"))
@@ -259,19 +264,19 @@ def choices(announcement: Announcement) -> list[Button]:
 
 
 def send_label(announcement: Announcement, now: datetime) -> Text:
-    """Return the label of the button that sends it: in quiet hours it does not promise "now"."""
+    """Return "send now", or "send later" if quiet hours apply at the local time `now`."""
     waits = opening(announcement.importance, now, now.tzinfo or UTC)
     return Text("importance-send-later" if waits else "sending-now")
 
 
 def is_waiting(announcement: Announcement, progress: Progress, now: datetime) -> bool:
-    """Tell whether what is left of a campaign waits for the end of quiet hours."""
+    """Return whether a sent announcement has messages waiting for quiet hours to end."""
     is_early = announcement.opens_at is not None and now < announcement.opens_at
     return bool(is_early and announcement.state is State.SENT and progress.waiting)
 
 
 def sure(announcement: Announcement, reach: Reach) -> Screen:
-    """Warn before an urgent one goes out."""
+    """Ask for confirmation of an urgent announcement, giving the number of recipients."""
     yes = [
         Button(
             Text("importance-yes-urgent"),

@@ -1,4 +1,4 @@
-"""The new text of an announcement that is out: one message, its formatting kept."""
+"""The form for the corrected text of a sent announcement."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ from bot.ui.parsing.rich_text import RichText, length, safe
 
 
 def _text(text: str, _asked: Asked) -> str:
-    """Clean the markup; the file of an announcement stays as it is."""
     written = read_message(text)
     if written.file:
         raise Refusal("corrections-text-only")

@@ -1,4 +1,4 @@
-"""Correcting an announcement that is out."""
+"""Handlers that correct or withdraw a sent announcement."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from bot.ui.screen import Screen
 
 
 def ask_text(request: Request, callback: callbacks.AskText) -> Screen:
-    """Ask for the new text, which begins as the present one."""
+    """Open the correction form of a sent announcement, prefilled with its current text."""
     announcement = request.store.announcements.get(callback.announcement_id)
     rules.check_may_be_corrected(announcement)
     given = {"text": RichText(announcement.html).kept()}
@@ -33,7 +33,10 @@ def ask_text(request: Request, callback: callbacks.AskText) -> Screen:
 
 
 def check_fits(request: Request, draft: Draft, text: str) -> Screen | None:
-    """Refuse a text that does not fit under the file, while it can still be shortened."""
+    """Raise Refusal if the answer (`RichText` JSON) is too long; otherwise return None.
+
+    The limit is lower if the announcement was sent as the caption of a file.
+    """
     announcement = request.store.announcements.get(draft.subject)
     _check_length(announcement, RichText.from_kept(text).html)
     return None
@@ -44,7 +47,7 @@ def _check_length(announcement: Announcement, html: str) -> None:
 
 
 def submit_text(request: Request, draft: Draft) -> Screen:
-    """Keep the new text and show it as people will see it; nobody gets it yet."""
+    """Save the correction without applying it, and show a preview."""
     announcement = request.store.announcements.get(draft.subject)
     [(message, kept)] = messages_of(draft, "text").items()
     correction = _write(
@@ -63,7 +66,11 @@ def _write(
 
 
 def claim(request: Request, said: FreeMessage) -> Screen | None:
-    """Offer to correct what is out when its writer changes the message that it came from."""
+    """Offer a correction when the author edits a source message of a sent announcement.
+
+    The message of an earlier correction counts too. The new correction is saved but not applied.
+    Returns None for any other message.
+    """
     if not said.is_edited or not request.may(Permission.ANNOUNCE):
         return None
     return _offer_again(request, said) or _offer(request, said)
@@ -85,7 +92,6 @@ def _offer(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def _offer_again(request: Request, said: FreeMessage) -> Screen | None:
-    """Take the new words of a message that held a correction."""
     store, html = request.store.corrections, safe(said.written.html)
     correction = store.find_by_message(request.actor.id, said.message_id)
     if correction is None or correction.html == html:
@@ -106,7 +112,6 @@ def _offered(request: Request, announcement: Announcement, html: str, *, message
 
 
 def ask_to_make(request: Request, callback: callbacks.AskToMake) -> Screen:
-    """Ask before copies are changed."""
     correction = request.store.corrections.get(callback.correction_id)
     announcement = request.store.announcements.get(correction.announcement_id)
     rules.check_may_be_made(announcement, correction)
@@ -115,7 +120,14 @@ def ask_to_make(request: Request, callback: callbacks.AskToMake) -> Screen:
 
 
 def make(request: Request, callback: callbacks.Make) -> Screen:
-    """Let the new text take the place of the old one, once."""
+    """Replace the announcement's text, and update its queued and delivered copies.
+
+    Records this in the journal and returns the card as a receipt.
+
+    Raises:
+        Refusal: If the correction was already applied, or the announcement was corrected or
+            withdrawn in the meantime.
+    """
     store, announcements = request.store.corrections, request.store.announcements
     correction = store.get(callback.correction_id)
     rules.check_may_be_made(announcements.get(correction.announcement_id), correction)
@@ -130,24 +142,27 @@ def make(request: Request, callback: callbacks.Make) -> Screen:
 
 
 def open_card_of(request: Request, callback: callbacks.AskToMake | callbacks.Make) -> Screen:
-    """Show where the announcement of a correction stands."""
     return show_card(request, request.store.corrections.get(callback.correction_id).announcement_id)
 
 
 def list_own(request: Request) -> PersonalData:
+    """Return the corrections that the user wrote, for their personal data export."""
     written = request.store.own_acts.list_corrections(request.actor.id)
     return PersonalData("kept-corrections", [own(each) for each in written])
 
 
 def ask(request: Request, callback: callbacks.AskToWithdraw) -> Screen:
-    """Ask before it is taken back."""
     announcement, progress = get_with_progress(request, callback)
     rules.check_may_be_withdrawn(announcement)
     return views.sure_withdrawals(announcement, progress, now=request.now)
 
 
 def withdraw(request: Request, callback: callbacks.Withdraw) -> Screen:
-    """Take it back: what waits is not sent, copies go, and those who saw one are told."""
+    """Cancel queued messages, remove delivered copies and notify their recipients.
+
+    Records this in the journal and returns the card as a receipt. Raises Refusal if the
+    announcement is unsent or already withdrawn.
+    """
     store = request.store.announcements
     rules.check_may_be_withdrawn(store.get(callback.announcement_id))
     if not store.withdraw(callback.announcement_id, request.now):

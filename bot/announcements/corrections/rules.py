@@ -1,4 +1,4 @@
-"""When an announcement that is out may be corrected, and what becomes of its copies."""
+"""Rules and models for correcting and withdrawing a sent announcement."""
 
 from __future__ import annotations
 
@@ -9,47 +9,50 @@ from bot.announcements.overview.rules import Announcement, State
 from bot.refusal import Refusal
 
 LOOKS_EVERY = timedelta(seconds=5)
-"""How often copies are looked for that arrived with the earlier text."""
+"""How often to check for copies that were in flight during a correction or withdrawal."""
 
 DELETABLE_FOR = timedelta(hours=47)
-"""Telegram lets a message be deleted for 48 hours; the call may have to wait for its turn."""
+"""Telegram allows deleting a message for 48 hours; one hour is left for queueing."""
 
 
 @dataclass(frozen=True)
 class Correction:
-    """A text that is to replace the one of the version `based_on`; `made_at` says that it has."""
+    """A replacement text for a sent announcement."""
 
     id: int
     announcement_id: int
     based_on: int
+    """The version of the announcement that it was written for."""
     html: str
     made_at: datetime | None = None
+    """When it was applied; None until then."""
 
 
 @dataclass(frozen=True)
 class Corrected:
-    """What became of the copies since the text was corrected: edited, or followed by a new message.
-
-    `kept` counts people who have the earlier text and cannot be reached.
-    """
+    """Copies by outcome of the latest correction. Field names are part of locale keys."""
 
     edited: int = 0
     separate: int = 0
+    """Copies that could not be edited and were followed by a new message."""
     waiting: int = 0
     kept: int = 0
+    """Copies left with the old text because the recipient could not be reached."""
 
 
 @dataclass(frozen=True)
 class Marked:
-    """A correction on its way to somebody who has acknowledged the announcement, and when."""
+    """A queued correction for a person who has already acknowledged the announcement."""
 
     delivery_id: int
     language: str
     acknowledged_at: datetime
     is_separate: bool
+    """True for a new message, False for an edit of the original."""
 
 
 def check_may_be_corrected(announcement: Announcement) -> None:
+    """Raise Refusal if the announcement is unsent or withdrawn."""
     if announcement.state is State.WITHDRAWN:
         raise Refusal("corrections-withdrawn")
     if announcement.state is not State.SENT:
@@ -57,13 +60,13 @@ def check_may_be_corrected(announcement: Announcement) -> None:
 
 
 def check_is_another(announcement: Announcement, html: str) -> None:
-    """Refuse a text that changes nothing."""
+    """Raise Refusal if `html` equals the announcement's current text."""
     if html == announcement.html:
         raise Refusal("corrections-same")
 
 
 def check_may_be_made(announcement: Announcement, correction: Correction) -> None:
-    """Refuse a correction that was made already, or written before somebody else's."""
+    """Raise Refusal if it is applied or outdated, or the announcement cannot be corrected."""
     check_may_be_corrected(announcement)
     if correction.made_at is not None:
         raise Refusal("corrections-made-already")
@@ -73,18 +76,18 @@ def check_may_be_made(announcement: Announcement, correction: Correction) -> Non
 
 @dataclass(frozen=True)
 class TakenBack:
-    """What became of the copies: young ones are deleted, in the others a note replaces the words.
-
-    `kept` counts copies that stand as they were.
-    """
+    """Copies by outcome of a withdrawal. Field names are part of locale keys."""
 
     deleted: int = 0
     replaced: int = 0
+    """Copies that could not be deleted and now show a placeholder."""
     waiting: int = 0
     kept: int = 0
+    """Copies that could be neither deleted nor edited."""
 
 
 def check_may_be_withdrawn(announcement: Announcement) -> None:
+    """Raise Refusal if the announcement is unsent or already withdrawn."""
     if announcement.state is State.WITHDRAWN:
         raise Refusal("withdrawals-already-withdrawn")
     if announcement.state is not State.SENT:

@@ -1,4 +1,4 @@
-"""A correction on its way: copies are changed, or followed by a new message."""
+"""Propagation of corrections and withdrawals to the recipients' copies."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from bot.ui.screen import screen
 
 
 def spread(context: Context, announcement: Announcement) -> None:
-    """Change the copies with an earlier text, and look again while there may be more of them.
+    """Queue an edit of each outdated copy, or a new message where editing is impossible.
 
-    A copy may be on its way, or may turn out to be one that cannot be changed.
+    Idempotent. Schedules another pass while a copy is in flight or an edit may still fail.
     """
     store, now = context.store.corrections, context.now
     store.change_copies(announcement, copies(context, announcement), now=now)
@@ -28,7 +28,7 @@ def spread(context: Context, announcement: Announcement) -> None:
 
 
 def _keep_marks(context: Context, announcement: Announcement) -> None:
-    """Let the button of whoever has acknowledged it say so under the new text too."""
+    """Re-render queued corrections so that their buttons still show the acknowledgement."""
     app_context, store = context.app, context.store.corrections
     for marked in store.list_to_mark(announcement):
         show = views.new_message if marked.is_separate else message
@@ -37,16 +37,16 @@ def _keep_marks(context: Context, announcement: Announcement) -> None:
 
 
 def follow_up(job: JobContext) -> None:
-    """Change what arrived with the earlier text while it was being corrected."""
+    """Correct copies that arrived, or whose edit failed, since the previous pass."""
     announcement = job.store.announcements.find(int(job.key))
     if announcement is not None and announcement.state is State.SENT:
         spread(job, announcement)
 
 
 def take_back(context: Context, announcement: Announcement) -> None:
-    """Take every known copy away and tell people who saw it; look again while any is on its way.
+    """Queue the removal of every delivered copy and a notice to each recipient.
 
-    A copy goes once, and nobody is told twice.
+    Idempotent. Schedules another pass while any copy is in flight.
     """
     store, now = context.store, context.now
     store.follow_ups.take_back(
@@ -61,7 +61,7 @@ def take_back(context: Context, announcement: Announcement) -> None:
 
 
 def follow_up_withdrawals(job: JobContext) -> None:
-    """Take away what arrived while it was being withdrawn."""
+    """Remove copies of a withdrawn announcement that arrived since the previous pass."""
     announcement = job.store.announcements.find(int(job.key))
     if announcement is not None and announcement.state is State.WITHDRAWN:
         take_back(job, announcement)

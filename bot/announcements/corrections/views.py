@@ -1,4 +1,4 @@
-"""A correction as it will look, the question before it is made, and what became of it."""
+"""Screens, notices and card lines for corrections and withdrawals."""
 
 from __future__ import annotations
 
@@ -14,12 +14,13 @@ from bot.ui.screen import Button, Markup, Screen, Text, screen
 
 
 def buttons(announcement: Announcement) -> list[Button]:
+    """Return the "correct" button, or nothing if the announcement is unsent or withdrawn."""
     is_out = announcement.state is State.SENT
     return [Button(Text("corrections-fix"), callbacks.AskText(announcement.id))] if is_out else []
 
 
 def preview(announcement: Announcement, correction: Correction, *, at: datetime) -> Screen:
-    """Show an organiser the very message as it would read if it were corrected now."""
+    """Return the message as it would read once corrected, with buttons to proceed or edit."""
     seen = message(replace(announcement, html=correction.html, corrected_at=at))
     go_on = Button(Text("corrections-go-on"), callbacks.AskToMake(correction.id))
     other = Button(Text("corrections-other-text"), callbacks.AskText(announcement.id))
@@ -27,7 +28,7 @@ def preview(announcement: Announcement, correction: Correction, *, at: datetime)
 
 
 def sure(announcement: Announcement, correction: Correction, progress: Progress) -> Screen:
-    """Ask before copies are changed, and say how many and what others get."""
+    """Ask whether to apply the correction, giving the numbers of sent and queued copies."""
     counts = {"sent": progress.sent, "waiting": progress.waiting}
     text = Text.of("corrections-sure", number=announcement.number, **counts)
     file = [Text("corrections-file-stays")] if announcement.file else []
@@ -38,7 +39,7 @@ def sure(announcement: Announcement, correction: Correction, progress: Progress)
 def sure_after_change(
     announcement: Announcement, correction: Correction, progress: Progress
 ) -> Screen:
-    """Ask the same when the message that the copies came from was changed: once, with the text."""
+    """Quote the author's edited message and ask whether to apply it as a correction."""
     text = Markup(correction.html)
     changed = Text.of("corrections-offer", number=announcement.number, text=text)
     asked = sure(announcement, correction, progress)
@@ -50,18 +51,18 @@ def _leave(announcement: Announcement) -> Button:
 
 
 def new_message(announcement: Announcement, acknowledged_at: datetime | None = None) -> Screen:
-    """Return what comes as a message of its own where the copy itself cannot be changed."""
+    """Return the corrected text as a new message, for a person whose copy cannot be edited."""
     return replace(new_post(announcement), buttons=copy_buttons(announcement, acknowledged_at))
 
 
 def new_post(announcement: Announcement) -> Screen:
-    """Return the same for a group or a channel, where buttons of people have no place."""
+    """Return the corrected text as a new message without buttons, for a group or channel."""
     text = Markup(announcement.html)
     return screen(Text.of("corrections-new-message", number=announcement.number, text=text))
 
 
 def lines(announcement: Announcement, corrected: Corrected) -> list[Text]:
-    """Say on the card when it was corrected and what became of the copies."""
+    """Return the time and outcome counts of the latest correction; nothing if there is none."""
     if announcement.corrected_at is None:
         return []
     counts = asdict(corrected).items()
@@ -71,26 +72,27 @@ def lines(announcement: Announcement, corrected: Corrected) -> list[Text]:
 
 
 def buttons_withdrawals(announcement: Announcement) -> list[Button]:
+    """Return the "withdraw" button, or nothing if the announcement is unsent or withdrawn."""
     is_out = announcement.state is State.SENT
     withdraw = Button(Text("withdrawals-withdraw"), callbacks.AskToWithdraw(announcement.id))
     return [withdraw] if is_out else []
 
 
 def in_place(announcement: Announcement) -> Screen:
-    """Return what stands where a copy cannot be deleted; under a file it is the caption."""
+    """Return the text or caption that replaces a withdrawn copy which cannot be deleted."""
     text = Text.of("withdrawals-in-place", number=announcement.number)
     file = announcement.file if is_under_file(announcement) else ""
     return Screen((text,), document=file)
 
 
 def note(announcement: Announcement) -> Screen:
-    """Return what is said to people who got it."""
+    """Tell a recipient that the announcement was withdrawn, and when."""
     number, at = announcement.number, announcement.withdrawn_at
     return screen(Text.of("withdrawals-note", number=number, at=at))
 
 
 def sure_withdrawals(announcement: Announcement, progress: Progress, *, now: datetime) -> Screen:
-    """Ask before it is taken back, and say what can and what cannot be undone."""
+    """Ask whether to withdraw, warning if the copies are too old to be deleted."""
     is_old = announcement.sent_at is not None and now - announcement.sent_at > DELETABLE_FOR
     counts = {"sent": progress.sent, "waiting": progress.waiting, "old": int(is_old)}
     text = Text.of("withdrawals-sure", number=announcement.number, **counts)
@@ -100,7 +102,7 @@ def sure_withdrawals(announcement: Announcement, progress: Progress, *, now: dat
 
 
 def lines_withdrawals(announcement: Announcement, taken: TakenBack) -> list[Text]:
-    """Say on the card when it was withdrawn and what became of the copies."""
+    """Return the time and outcome counts of the withdrawal; nothing if there is none."""
     if announcement.withdrawn_at is None:
         return []
     counts = asdict(taken).items()

@@ -1,4 +1,4 @@
-"""Who got an announcement, and who has not."""
+"""Handlers for the delivery reports and read acknowledgements of announcements."""
 
 from __future__ import annotations
 
@@ -31,11 +31,11 @@ from bot.ui.screen import Screen, Text
 LATEST, OFFERED = 30, 5
 
 KNOWS = "knows"
-"""The one answer to an announcement."""
+"""The only response to an announcement that staff can record for an organisation."""
 
 
 def open_report(request: Request, callback: callbacks.OpenReport) -> Screen:
-    """Show what became of it by organisation."""
+    """Show a page of the announcement's delivery counts by organisation."""
     announcement = request.store.announcements.get(callback.announcement_id)
     many, skipped = views.LINES + 1, callback.page * views.LINES
     found = request.store.announcements.list_progress(announcement.id, many=many, skipped=skipped)
@@ -43,12 +43,12 @@ def open_report(request: Request, callback: callbacks.OpenReport) -> Screen:
 
 
 def open_silent(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
-    """Show those who have not got it, or have not acknowledged it."""
+    """Show the organisations that have not received or acknowledged the announcement."""
     return show_silent(request, Matter.ANNOUNCEMENT, callback.announcement_id)
 
 
 def list_holders(request: Request, callback: callbacks.OpenHolders) -> Screen:
-    """List those who keep a text that was taken back or corrected."""
+    """Show a page of the recipients whose copy could not be corrected or withdrawn."""
     announcement, many = _get_sent(request, callback), views.LINES + 1
     skipped = callback.page * views.LINES
     found = request.store.reports.list_holders(announcement.id, many=many, skipped=skipped)
@@ -56,7 +56,7 @@ def list_holders(request: Request, callback: callbacks.OpenHolders) -> Screen:
 
 
 def take_table(request: Request, callback: callbacks.TakeTable) -> Screen:
-    """Give all copies as a table, in the language of whoever asks."""
+    """Reply with an XLSX file of each recipient's delivery status, in the user's language."""
     announcement = _get_sent(request, callback)
     copies = request.store.reports.list_copies(announcement)
     say = partial(request.app.renderer.texts.plain, language=request.language)
@@ -64,7 +64,7 @@ def take_table(request: Request, callback: callbacks.TakeTable) -> Screen:
 
 
 def tabulate(context: Context, language: Language) -> Table:
-    """Return all copies of the latest announcements that were sent."""
+    """Return a table of each recipient's status for the five latest sent announcements."""
     store, say = context.store, partial(context.app.renderer.texts.plain, language=language)
     latest = store.announcements.list_all(many=LATEST)
     sent = [each for each in latest if each.state in {State.SENT, State.WITHDRAWN}]
@@ -73,7 +73,7 @@ def tabulate(context: Context, language: Language) -> Table:
 
 
 def take_letter(request: Request, callback: callbacks.TakeLetter) -> Screen:
-    """Give the words of an announcement, to be sent by mail."""
+    """Reply with the announcement as plain text, for staff to email by hand."""
     announcement = request.store.announcements.get(callback.announcement_id)
     return views.letter(announcement, for_a_letter(announcement.html))
 
@@ -85,7 +85,7 @@ def _get_sent(request: Request, callback: callbacks.OfAnnouncement) -> Announcem
 
 
 def list_sent(request: Request, *, asking_only: bool = False) -> list[tuple[int, Text]]:
-    """Return the latest that were sent, or only those of them that ask to be acknowledged."""
+    """Return (id, label) for up to five recently sent announcements, except withdrawn ones."""
     sent = [
         announcement
         for announcement in request.store.announcements.list_all(many=LATEST)
@@ -96,14 +96,14 @@ def list_sent(request: Request, *, asking_only: bool = False) -> list[tuple[int,
 
 
 def name_unreached(context: Context, announcement_id: int) -> list[int]:
-    """Return the organisations none of whose people has got it."""
+    """Return the addressed organisations with no delivered or queued copy."""
     announcement = context.store.announcements.get(announcement_id)
     found = context.store.reports.list_unreached(announcement, many=MOST_ORGANISATIONS)
     return [each.organisation_id for each in found]
 
 
 def acknowledge(request: Request, callback: callbacks.Acknowledge) -> Screen:
-    """Record that the person has read it, once."""
+    """Record, once, that the user has read the announcement; show the time on the button."""
     announcement, said = _acknowledged(request, callback)
     at = _acknowledged_at(request, announcement) or request.local_now
     return views.pressed(announcement, at, said=said)
@@ -121,13 +121,16 @@ def _acknowledged(
 
 
 def acknowledge_here(request: Request, callback: callbacks.AcknowledgeHere) -> Screen:
-    """Record it, and show what else waits."""
+    """Record that the user has read the announcement, and show their remaining tasks."""
     _, said = _acknowledged(request, callback)
     return replace(_desk(request, callback), alert=said)
 
 
 def show_again(request: Request, callback: callbacks.ShowAgain) -> Screen:
-    """Send it as a message of its own, and leave the desk as it is."""
+    """Queue the announcement for the user again and stay on the task list.
+
+    If it was withdrawn, shows the withdrawal notice instead.
+    """
     announcement = _get_theirs(request, callback)
     if announcement.state is State.WITHDRAWN:
         return note(announcement)
@@ -141,15 +144,16 @@ def _desk(request: Request, _callback: callbacks.OfAnnouncement) -> Screen:
 
 
 def list_owed(request: Request) -> list[Task]:
-    """Return the announcements that wait for "I have read it"."""
+    """Return a task for each announcement that the user's organisation must acknowledge."""
     owed = request.store.acknowledgements.list_owed(request.actor.id)
     return [views.owed(request.store.announcements.get(each)) for each in owed]
 
 
 def open_copy(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
-    """Send an announcement again to somebody whom it was for, as it is now.
+    """Queue the current version of the announcement for the user, who must be a recipient.
 
-    Through the outbox, which remembers it: a withdrawal takes this copy back too.
+    It goes through the outbox so that a withdrawal removes this copy too. Nothing is queued for a
+    withdrawn announcement, or for a repeated `Acknowledge`, which only refreshes the buttons.
     """
     announcement = _get_theirs(request, callback)
     if announcement.state is State.WITHDRAWN:
@@ -171,7 +175,6 @@ def _acknowledged_at(request: Request, announcement: Announcement) -> datetime |
 
 
 def _get_theirs(request: Request, callback: callbacks.OfAnnouncement) -> Announcement:
-    """Return an announcement that was sent to the person; anybody else's button is old."""
     announcement = request.store.announcements.find(callback.announcement_id)
     was_for = request.store.acknowledgements.was_for
     if announcement is None or not was_for(announcement.id, request.actor.id):
@@ -180,14 +183,14 @@ def _get_theirs(request: Request, callback: callbacks.OfAnnouncement) -> Announc
 
 
 def ask_to_acknowledge(request: Request, callback: callbacks.AskToAcknowledge) -> Screen:
-    """Put the button under an announcement that nobody has got yet, or take it away."""
+    """Add the "I have read it" button to a draft announcement, or remove it."""
     get_composed(request, callback.announcement_id)
     request.store.acknowledgements.ask(callback.announcement_id, asks=callback.wanted > 0)
     return open_card(request, callback)
 
 
 def _look(context: Context, announcement_id: int) -> Awaited:
-    """Return the organisations that it did not reach and, where it asks, those that are silent."""
+    """Return the unreached organisations and those whose acknowledgement is missing."""
     announcement = context.store.announcements.get(announcement_id)
     check_was_sent(announcement)
     sent_at, every = announcement.sent_at or context.now, {"many": MOST_ORGANISATIONS}
@@ -221,7 +224,6 @@ def _is_silent(context: Context, announcement_id: int, person_id: int) -> bool:
 def _enter(
     request: Request, announcement_id: int, organisation_id: int, _answer: str, source: str
 ) -> Entered:
-    """Note that an organisation knows of it, once."""
     announcement, store = request.store.announcements.get(announcement_id), request.store
     by, now = request.actor.id, request.now
     if not store.reports.note_told(announcement.id, organisation_id, source, by=by, now=now):
@@ -241,13 +243,14 @@ AWAITS = Awaits(
 
 
 def name_silent(context: Context, announcement_id: int) -> list[int]:
-    """Return the organisations none of whose people has acknowledged."""
+    """Return the recipient organisations in which nobody has acknowledged the announcement."""
     store = context.store.acknowledgements
     found = store.list_silent(announcement_id, many=MOST_ORGANISATIONS)
     return [each.organisation_id for each in found]
 
 
 def list_own(request: Request) -> PersonalData:
+    """Return the announcements that the user acknowledged, for their personal data export."""
     acknowledged = request.store.own_acts.list_acknowledgements(request.actor.id)
     return PersonalData(
         "kept-acknowledgements", [Text("kept-acknowledgement", a) for a in acknowledged]

@@ -1,4 +1,4 @@
-"""What became of each copy of an announcement, and who was told of it outside the bot."""
+"""Models and rules for delivery reports and read acknowledgements."""
 
 from __future__ import annotations
 
@@ -13,14 +13,11 @@ from bot.announcements.sending.rules import Progress
 from bot.refusal import Refusal
 
 LOOKS_EVERY = timedelta(seconds=15)
-"""How often a campaign is looked at, to report that nothing of it waits any more."""
+"""How often to check whether a broadcast has finished and its report is due."""
 
 
 class Fate(StrEnum):
-    """What became of a copy.
-
-    NOBODY means that none was sent: nobody acts for the organisation, or they have muted the topic.
-    """
+    """The outcome of an announcement for one recipient."""
 
     DELIVERED = "delivered"
     TWICE = "twice"
@@ -30,10 +27,11 @@ class Fate(StrEnum):
     CANCELLED = "cancelled"
     FAILED = "failed"
     NOBODY = "nobody"
+    """Nothing was sent: the organisation has no representative, or all muted the topic."""
 
 
 class How(StrEnum):
-    """How an organisation was told outside the bot, on buttons of earlier versions."""
+    """How an organisation was notified outside the bot; needed to decode old buttons."""
 
     PHONE = "phone"
     MAIL = "mail"
@@ -41,18 +39,22 @@ class How(StrEnum):
 
 @dataclass(frozen=True)
 class Told:
-    """A note that an organisation was told outside the bot."""
+    """A record that staff notified an organisation outside the bot."""
 
     source: str
+    """How it was notified, for example "phone"."""
     at: datetime
 
 
 @dataclass(frozen=True)
 class Copy:
+    """One row of the delivery spreadsheet."""
+
     organisation: str
     person: str
     fate: Fate
     door: str = ""
+    """The channel that delivered the message; "" if it was not delivered."""
     at: datetime | None = None
     acknowledged_at: datetime | None = None
     told: Told | None = None
@@ -60,34 +62,35 @@ class Copy:
 
 @dataclass(frozen=True)
 class Line:
-    """One organisation of a report; `told` says how it was told outside the bot, if it was."""
+    """The delivery counts of one organisation."""
 
     name: str
     progress: Progress
     told: str = ""
+    """How staff notified it outside the bot; "" if they did not."""
 
 
 @dataclass(frozen=True)
 class Unreached:
-    """An organisation that owes an answer; `source` says how it was told outside the bot, if so."""
+    """An organisation that has not received, or not acknowledged, an announcement."""
 
     organisation_id: int
     name: str
     source: str = ""
+    """How staff notified it outside the bot; "" if they did not."""
 
 
 @dataclass(frozen=True)
 class Holder:
-    """Somebody who keeps a text that was taken back or corrected: the bot cannot change it there.
-
-    `is_told` says that a message about it has reached them. A group or channel has no telephone.
-    """
+    """A person or group chat whose copy could not be corrected or withdrawn."""
 
     name: str
     organisation: str
     phone: str
+    """Empty if unknown, and for a group chat."""
     is_chat: bool
     is_told: bool
+    """Whether the withdrawal notice was delivered to them."""
 
 
 _BY_STATE = {
@@ -103,7 +106,10 @@ _BY_REASON = {
 
 
 def fate(state: str, why: str, *, maybe: int) -> Fate:
-    """Return what to call the state of a message, of which `maybe` attempts may have arrived."""
+    """Map the state of an outbox message to the status shown in reports.
+
+    A sent message counts as possibly duplicated if an earlier attempt had an unknown outcome.
+    """
     if state == "sent":
         return Fate.TWICE if maybe else Fate.DELIVERED
     return _BY_STATE.get(state) or _BY_REASON.get(why, Fate.FAILED)
@@ -118,11 +124,12 @@ P = TypeVar("P", bound=_Person)
 
 
 def concerned(announcement: Announcement, office: Sequence[P]) -> Sequence[P]:
-    """Return who sent it, or the whole office when that person has left it."""
+    """Return only the announcement's sender, or all of `staff` if they are not among them."""
     return [person for person in office if person.person_id == announcement.by] or office
 
 
 def check_was_sent(announcement: Announcement) -> None:
+    """Raise Refusal if sending never started. A withdrawn announcement passes."""
     if announcement.sent_at is None:
         raise Refusal("announcements-not-sent")
 

@@ -1,4 +1,4 @@
-"""The report that comes by itself when nothing waits any more, and who hears of a campaign."""
+"""The report sent at the end of a broadcast, and notices to the sender."""
 
 from __future__ import annotations
 
@@ -11,14 +11,17 @@ from bot.ui.screen import Screen
 
 
 def await_report(context: Context, announcement_id: int, since: datetime) -> None:
-    """Look soon whether nothing waits any more."""
+    """Schedule the job that reports a finished broadcast for POLL_INTERVAL after `since`."""
     context.store.jobs.schedule(
         "announcement report", str(announcement_id), since + rules.LOOKS_EVERY
     )
 
 
 def report(job: JobContext) -> None:
-    """Bring the report when the last message has been settled; look again while any waits."""
+    """Send the final delivery counts to the sender, or reschedule while messages are queued.
+
+    Does nothing for a withdrawn announcement.
+    """
     announcement = job.store.announcements.find(int(job.key))
     if announcement is None or announcement.state is not State.SENT:
         return
@@ -34,6 +37,6 @@ def report(job: JobContext) -> None:
 def tell_concerned(
     job: JobContext, announcement: Announcement, said: Screen, *, kind: str, about: str
 ) -> None:
-    """Tell whoever sent it, or the whole office when that person has left it."""
+    """Notify the announcement's sender, or all staff if the sender is no longer on it."""
     for person in rules.concerned(announcement, job.list_staff()):
         job.notify(person, said, kind=kind, key=about)

@@ -1,4 +1,4 @@
-"""The report of an announcement: by organisation, whom to phone, as a table, as a letter."""
+"""Delivery reports, their exports, and acknowledgement buttons and reminders."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def by_organisation_button(announcement: Announcement) -> Button:
 
 
 def by_organisation(announcement: Announcement, found: Sequence[Line], *, page: int) -> Screen:
-    """Show what became of it by organisation, a page at a time."""
+    """Return a page of counts by organisation; one extra row signals a next page."""
     heading = Text.of("reports-heading", number=announcement.number)
     lines = Text.of("lines", lines=tuple(map(_counts, found[:LINES])))
     is_more = len(found) > LINES
@@ -50,9 +50,9 @@ def by_organisation(announcement: Announcement, found: Sequence[Line], *, page: 
 
 
 def finished(announcement: Announcement, progress: Progress) -> Screen:
-    """Tell that nothing waits any more: only what is new, since the card may stand right above.
+    """Tell the sender that the broadcast has finished, with the final delivery counts.
 
-    A hurried organiser wants to know whether it is through, and who did not get it.
+    The other details are left out because the card is often directly above.
     """
     heading = Text.of("reports-finished", number=announcement.number)
     lines = Text.of("lines", lines=tuple(sending_views.counted(announcement, progress)))
@@ -88,7 +88,7 @@ def _letter(announcement: Announcement) -> Button:
 
 
 def holder_lines(found: Sequence[Holder]) -> list[Text]:
-    """Name on the card those who keep a text that was taken back or corrected."""
+    """Return card lines naming the first recipients left with an outdated or withdrawn text."""
     if not found:
         return []
     lines = tuple(map(_holder, found[:HOLDERS]))
@@ -96,13 +96,16 @@ def holder_lines(found: Sequence[Holder]) -> list[Text]:
 
 
 def holders_button(announcement: Announcement, found: Sequence[Holder]) -> list[Button]:
-    """Lead to all of them, where the card names only the first."""
+    """Return the button to the full list, or nothing if the card already shows everybody."""
     all_ = Button(Text("reports-all-holders"), callbacks.OpenHolders(announcement.id, 0))
     return [all_] if len(found) > HOLDERS else []
 
 
 def holders(announcement: Announcement, found: Sequence[Holder], *, page: int) -> Screen:
-    """List all who keep it, a page at a time."""
+    """Return a page of the recipients whose copy could not be corrected or withdrawn.
+
+    An item beyond REPORT_PAGE_SIZE signals a next page.
+    """
     lines = Text.of("lines", lines=tuple(map(_holder, found[:LINES])))
     is_more = len(found) > LINES
     turn = pages(page, is_more=is_more, to=lambda at: callbacks.OpenHolders(announcement.id, at))
@@ -124,7 +127,7 @@ def table(
     say: Callable[[Text], str],
     now: datetime,
 ) -> Screen:
-    """Give all copies as a table; `now` is in the zone in which its moments are to be read."""
+    """Return a message with an XLSX file, one row per recipient, in the time zone of `now`."""
     made = Table(
         title=say(Text.of("reports-sheet", number=announcement.number)),
         head=tuple(say(Text(f"reports-column-{name}")) for name in COLUMNS),
@@ -139,7 +142,7 @@ def table(
 def table_of_all(
     found: Sequence[tuple[Announcement, Sequence[Copy]]], say: Callable[[Text], str], now: datetime
 ) -> Table:
-    """Return the copies of several announcements in one table."""
+    """Return one table with a row for each recipient of each announcement."""
     head = (say(Text("table-announcement")), *(say(Text(f"reports-column-{c}")) for c in COLUMNS))
     rows = tuple(
         (say(named(announcement)), *_row(copy, say=say, now=now))
@@ -167,7 +170,7 @@ def _row(copy: Copy, *, say: Callable[[Text], str], now: datetime) -> tuple[Cell
 
 
 def letter(announcement: Announcement, written: str) -> Screen:
-    """Give its words, to be copied or taken as a file."""
+    """Return the text both inline and as a .txt file, for staff to email by hand."""
     text = Text.of("reports-letter-text", number=announcement.number, text=written)
     files = len(announcement.file.split())
     file = (Text.of("reports-letter-file", files=files),) if files else ()
@@ -176,14 +179,14 @@ def letter(announcement: Announcement, written: str) -> Screen:
 
 
 def choice(announcement: Announcement) -> list[Button]:
-    """Return the button with which an organiser asks people to acknowledge, or no longer does."""
+    """Return a row with the staff's button that turns the acknowledgement request on or off."""
     is_on = announcement.asks_acknowledgement
     label = "acknowledgements-are-asked" if is_on else "acknowledgements-are-not-asked"
     return [Button(Text(label), callbacks.AskToAcknowledge(announcement.id, 0 if is_on else 1))]
 
 
 def counted(announcement: Announcement, progress: Progress) -> list[Text]:
-    """Return the line with the live count by organisation, where acknowledgement is asked."""
+    """Return a line counting informed organisations; nothing if no acknowledgement is asked."""
     if not announcement.asks_acknowledgement:
         return []
     done = {name: getattr(progress, name) for name in ("informed", "organisations", "noted")}
@@ -191,18 +194,18 @@ def counted(announcement: Announcement, progress: Progress) -> list[Text]:
 
 
 def look(announcement: Announcement) -> list[Button]:
-    """Return the button to those who are silent or, where nothing is asked, have not got it."""
+    """Return a row with the button that lists who has not acknowledged or received it."""
     label = "acknowledgements-who-has-not" if announcement.asks_acknowledgement else "reports-whom"
     return [silent_button(Matter.ANNOUNCEMENT, announcement.id, label)]
 
 
 def pressed(announcement: Announcement, at: datetime, *, said: Text | None = None) -> Screen:
-    """Change the buttons of the copy and leave its words as they are."""
+    """Return an update of the pressed message's buttons only, showing the time it was read."""
     return Screen((), copy_buttons(announcement, at), alert=said)
 
 
 def owed(announcement: Announcement) -> Task:
-    """Return the row of the desk for an announcement that somebody is to acknowledge."""
+    """Return a recipient's task, with buttons to acknowledge or reread the announcement."""
     yes = Button(Text("acknowledgements-acknowledge"), callbacks.AcknowledgeHere(announcement.id))
     show = Button(Text("acknowledgements-show"), callbacks.ShowAgain(announcement.id))
     text = Text.of("acknowledgements-owed", subject=subject(announcement))
@@ -210,7 +213,10 @@ def owed(announcement: Announcement) -> Task:
 
 
 def reminder(announcement: Announcement) -> Screen:
-    """Ask once more; the words stay where they can be taken back."""
+    """Remind a recipient to acknowledge the announcement.
+
+    The text is not quoted, because a withdrawal could not remove it from the reminder.
+    """
     show = [Button(Text("acknowledgements-show"), callbacks.OpenCopy(announcement.id))]
     done = [Button(Text("acknowledgements-acknowledge"), callbacks.Acknowledge(announcement.id))]
     number, at = announcement.number, announcement.sent_at
@@ -219,7 +225,10 @@ def reminder(announcement: Announcement) -> Screen:
 
 
 def knows(announcement: Announcement, source: str, *, may_see: bool) -> Screen:
-    """Tell an organisation that an organiser noted that it knows of an announcement."""
+    """Tell an organisation that staff recorded it as informed via `source`, such as phone.
+
+    `may_see` adds a button that shows the announcement.
+    """
     show = (
         [Button(Text("acknowledgements-show"), callbacks.OpenCopy(announcement.id))]
         if may_see

@@ -1,4 +1,4 @@
-"""Letting announcements go to groups and channels as well."""
+"""Handlers that link Telegram groups and channels, and select them for announcements."""
 
 from __future__ import annotations
 
@@ -14,10 +14,11 @@ from bot.ui.screen import Screen
 
 
 def placed(request: Request, said: ChatMembership) -> None:
-    """Ask the organisers about a chat that one of them brought the bot into.
+    """React to a change of the bot's rights in a group or channel.
 
-    Anybody can add a bot to a group with any name: of that nobody hears, and nothing is kept. The
-    organisers are told when a chat is lost.
+    A new chat is offered to the organisers for linking, but only if the person who added the bot
+    may send announcements: anybody can add a bot to a group with any title. Organisers are notified
+    when a linked chat is lost. Otherwise only the title of a known chat is updated.
     """
     known = request.store.chats.find(said.chat_id)
     if rules.is_news(known, can_post=said.can_post):
@@ -42,7 +43,7 @@ def _offer(request: Request, said: ChatMembership, known: Chat | None) -> None:
 
 
 def _enter(request: Request, said: ChatMembership) -> int | None:
-    """Give a new chat a row as an addressee; None when there is one of another kind."""
+    """Add the `people` row that the outbox needs; return None if the address is taken."""
     language, ref = request.app.default_language, request.app.new_ref()
     addressee = request.store.people.enter(
         telegram_account(said.chat_id), ref=ref, name=said.title, language=language, now=request.now
@@ -51,7 +52,7 @@ def _enter(request: Request, said: ChatMembership) -> int | None:
 
 
 def is_offered(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether nobody has answered yet for a chat that the bot came into."""
+    """Return whether the chat whose id starts the message key still awaits a decision."""
     chat = context.store.chats.get(id_from_key(key))
     return chat.status is ChatStatus.OFFERED
 
@@ -68,12 +69,12 @@ def open_chat(request: Request, callback: callbacks.OpenChat) -> Screen:
 
 
 def link(request: Request, callback: callbacks.Link) -> Screen:
-    """Let announcements go there."""
+    """Allow announcements in the chat, record it in the journal and show the chat's card."""
     return _settled(request, callback.chat_id, ChatStatus.LINKED)
 
 
 def decline(request: Request, callback: callbacks.Decline) -> Screen:
-    """Let no announcements go there, or no more of them."""
+    """Reject or unlink the chat, record it in the journal and show the chat's card."""
     return _settled(request, callback.chat_id, ChatStatus.DECLINED)
 
 
@@ -85,20 +86,20 @@ def _settled(request: Request, chat_id: int, status: ChatStatus) -> Screen:
 
 
 def open_chats(request: Request, _callback: callbacks.OpenChats) -> Screen:
-    """List the chats that take announcements, and those that wait for a decision."""
+    """List the chats awaiting a decision, then the linked ones."""
     chats = request.store.chats
     return views.chats([*chats.list_offered(), *chats.list_linked()])
 
 
 def open_posts(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
-    """Show in which chats an announcement is posted as well."""
+    """Show the chat picker of an unsent announcement, or a sent one's status in each chat."""
     announcement = request.store.announcements.get(callback.announcement_id)
     store = request.store.chats
     return views.posts(announcement, store.list_of(announcement.id), store.list_linked())
 
 
 def choose(request: Request, callback: callbacks.ChooseChats) -> Screen:
-    """Post it there as well."""
+    """Add a linked chat to those in which an unsent announcement will be posted."""
     chat = request.store.chats.get(callback.chat_id)
     check_is_unsent(request.store.announcements.get(callback.announcement_id))
     request.store.chats.choose(callback.announcement_id, chat.id)
@@ -106,7 +107,7 @@ def choose(request: Request, callback: callbacks.ChooseChats) -> Screen:
 
 
 def leave_out(request: Request, callback: callbacks.LeaveOut) -> Screen:
-    """Do not post it there."""
+    """Remove a chat from those in which an unsent announcement will be posted."""
     check_is_unsent(request.store.announcements.get(callback.announcement_id))
     request.store.chats.leave_out(callback.announcement_id, callback.chat_id)
     return open_posts(request, callback)

@@ -1,4 +1,4 @@
-"""A group or a channel in which the bot is administrator, and whether announcements go there."""
+"""Telegram groups and channels in which the bot can post announcements."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 MOST_WAITING = 5
-"""So many chats may wait for a decision with a card for each; more are only in the list."""
+"""Beyond this many undecided chats, new ones are listed without notifying organisers."""
 
 
 class ChatKind(StrEnum):
@@ -15,41 +15,41 @@ class ChatKind(StrEnum):
 
 
 class ChatStatus(StrEnum):
-    """Whether announcements may go there: asked, allowed, refused; or the bot is out."""
-
     OFFERED = "offered"
+    """The bot was added; an organiser has yet to link or decline the chat."""
     LINKED = "linked"
     DECLINED = "declined"
     LEFT = "left"
+    """The bot was removed or may no longer post."""
 
 
 @dataclass(frozen=True)
 class Chat:
-    """A chat; `id` is its row as an addressee of the outbox.
-
-    `brought_by_name` is the organiser who made the bot administrator there.
-    """
+    """A Telegram group or channel."""
 
     id: int
+    """Id of the `people` row that represents the chat in the outbox; not its Telegram id."""
     title: str
     kind: ChatKind
     status: ChatStatus
     brought_by_name: str = ""
+    """Who made the bot an administrator. Filled only when the chat is loaded by id."""
 
 
 @dataclass(frozen=True)
 class Post:
-    """An announcement in a chat: `state` is that of its message, "" before it is sent."""
+    """An announcement's post in one chat."""
 
     chat: Chat
     state: str
+    """The outbox state of the message, or "" if none was queued."""
 
 
 def is_news(known: Chat | None, *, can_post: bool) -> bool:
-    """Tell whether organisers must decide about a chat: it is new, or the bot has come back."""
+    """Return whether the bot can now post in a chat that is new (None) or that it had left."""
     return can_post and (known is None or known.status is ChatStatus.LEFT)
 
 
 def is_loss(known: Chat | None, *, can_post: bool) -> bool:
-    """Tell whether a chat has just been lost."""
+    """Return whether the bot can no longer post in a known chat not yet marked as left."""
     return not can_post and known is not None and known.status is not ChatStatus.LEFT

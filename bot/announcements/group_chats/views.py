@@ -1,4 +1,4 @@
-"""Chats of the bot as organisers see them, and an announcement as a chat sees it."""
+"""Screens for managing group chats, and the announcement as posted in one."""
 
 from __future__ import annotations
 
@@ -13,17 +13,18 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def posts_button(announcement: Announcement) -> Button:
+    """Return the button that shows in which group chats the announcement is posted."""
     return Button(Text("chats-button"), callbacks.OpenPosts(announcement.id))
 
 
 def post(announcement: Announcement, *, username: str) -> Screen:
-    """Return what a chat gets: the announcement, and the way to the bot."""
+    """Return the announcement for a group or channel, with a link to the bot as its button."""
     bot = Button(Text("chats-open-bot"), url=f"https://t.me/{username}")
     return Screen((wording(announcement),), ((bot,),), document=announcement.file)
 
 
 def card(chat: Chat) -> Screen:
-    """Show how a chat stands, and what can be done about it."""
+    """Return the chat's status with the buttons to link, decline or unlink it."""
     link = Button(Text("chats-link"), callbacks.Link(chat.id))
     key = "chats-decline" if chat.status is ChatStatus.OFFERED else "chats-unlink"
     decline = Button(Text(key), callbacks.Decline(chat.id))
@@ -36,12 +37,12 @@ def card(chat: Chat) -> Screen:
 
 
 def lost(chat: Chat) -> Screen:
-    """Tell organisers that announcements no longer reach a chat."""
+    """Tell organisers that the bot can no longer post in a linked chat."""
     return screen(Text.of("chats-lost", title=chat.title, kind=Text(f"chat-{chat.kind}")))
 
 
 def chats(found: Sequence[Chat]) -> Screen:
-    """List chats; those that wait for a decision are marked."""
+    """Return a button for each chat, marking those that await a decision."""
     rows = [[_chat_button(chat)] for chat in found]
     text = Text("chats-list" if found else "chats-none")
     back = [Button(Text("menu-announcements"), callbacks.OpenList(0))]
@@ -54,7 +55,7 @@ def _chat_button(chat: Chat) -> Button:
 
 
 def posts(announcement: Announcement, chosen: Sequence[Post], linked: Sequence[Chat]) -> Screen:
-    """Show where an announcement goes as well; before it is sent that can be changed."""
+    """Return checkboxes for the linked chats or, after sending, the status of each post."""
     back = [card_button(announcement), Button(Text("chats-all"), callbacks.OpenChats())]
     if announcement.state not in {State.COMPOSED, State.PLANNED}:
         lines = [_line(each) for each in chosen] or [Text("chats-posted-nowhere")]

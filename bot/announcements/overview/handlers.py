@@ -1,4 +1,4 @@
-"""Finding an announcement again, and seeing where it stands."""
+"""Handlers for the list of announcements and the card of each."""
 
 from __future__ import annotations
 
@@ -17,18 +17,19 @@ from bot.ui.screen import Screen, Text
 
 
 def list_announcements(request: Request, trigger: Callback) -> Screen:
-    """List them, the newest first."""
+    """Show a page of announcements, newest first; the first page for other triggers."""
     page = trigger.page if isinstance(trigger, callbacks.OpenList) else 0
     found = request.store.announcements.list_all(many=views.PAGE + 1, skipped=page * views.PAGE)
     return views.announcements(found, page=page)
 
 
 def open_card(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
-    """Show where an announcement stands: also what any refused press about it leads to."""
+    """Show the announcement's card, with its audience or delivery progress."""
     return show_card(request, callback.announcement_id)
 
 
 def show_card(request: Request, announcement_id: int) -> Screen:
+    """Load an announcement and its statistics, and return the staff's card of it."""
     announcement = request.store.announcements.get(announcement_id)
     outlook = request.store.announcements.outlook(announcement, request.now)
     many = HOLDERS + 1
@@ -37,7 +38,7 @@ def show_card(request: Request, announcement_id: int) -> Screen:
 
 
 def give_card(request: Request, announcement_id: int, *, about: str) -> Screen:
-    """Answer a formal act with the card, which is its receipt; `about` is the journal's hash."""
+    """Return the announcement's card and queue it as the receipt for a journal entry."""
     return request.give_receipt(show_card(request, announcement_id), key=about)
 
 
@@ -49,21 +50,25 @@ def get_with_progress(
 
 
 def get_composed(request: Request, announcement_id: int) -> Announcement:
-    """Return an announcement that may be changed; refuse one that is planned or sent."""
+    """Return the announcement, or raise Refusal if it is scheduled, sent or discarded."""
     announcement = request.store.announcements.get(announcement_id)
     check_is_composed(announcement)
     return announcement
 
 
 def get_unsent(request: Request, announcement_id: int) -> Announcement:
-    """Return an announcement whose text may be changed: nobody has got it yet."""
+    """Return a draft or scheduled announcement; raise Refusal for any other."""
     announcement = request.store.announcements.get(announcement_id)
     check_is_unsent(announcement)
     return announcement
 
 
 def name_subject(request: Request, announcement_id: int) -> Text:
-    """Name an announcement to organisers and to those who have got it."""
+    """Return the announcement's number and first words, as the topic of an inquiry.
+
+    Raises:
+        Refusal: If the user has not received it and may not send announcements.
+    """
     has_got = request.store.questions.has_got(announcement_id, request.actor.id)
     if not (has_got or request.may(Permission.ANNOUNCE)):
         raise Refusal("announcements-not-got")

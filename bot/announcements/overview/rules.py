@@ -1,4 +1,4 @@
-"""An announcement: what it says, whom it is for, and where it stands."""
+"""The announcement model and checks of its state."""
 
 from __future__ import annotations
 
@@ -14,50 +14,56 @@ class State(StrEnum):
     COMPOSED = "composed"
     PLANNED = "planned"
     SENT = "sent"
+    """Sending has started; messages may still be queued."""
     WITHDRAWN = "withdrawn"
     DROPPED = "dropped"
 
 
 @dataclass(frozen=True)
 class Announcement:
-    """A text as Telegram HTML, perhaps with files, and an audience (None until it is chosen).
-
-    `version` grows with every change of text or audience. `by` is the row of the person who wrote
-    it, later of the one who sent or planned it. `chosen` counts the chosen organisations. Unsent
-    messages were cancelled at `stopped_at`. What
-    was sent in quiet hours reaches people who keep them at `opens_at`. One that went out late was
-    `meant_for` an earlier moment.
-    """
+    """A message that staff broadcast to the representatives of participants."""
 
     id: int
     html: str
+    """The text as sanitised Telegram HTML."""
     file: str
+    """Attachments in the format of `Screen.document`, separated by spaces; "" for none."""
     audience: Scope | None
+    """None until the audience is chosen."""
     cluster_role: str
+    """The addressed role if the audience is ROLE, otherwise ""."""
     chosen: int
+    """Number of selected organisations. List queries leave it at 0."""
     version: int
+    """Incremented by each change of text, audience or options."""
     state: State
     by: int
+    """The person who sent or scheduled it; until then, its author."""
     due_at: datetime | None = None
+    """The scheduled send time; None in any other state."""
     sent_at: datetime | None = None
     withdrawn_at: datetime | None = None
     voting_only: bool = False
+    """Whether only voting representatives of voting organisations receive it."""
     corrected_at: datetime | None = None
     asks_acknowledgement: bool = False
     stopped_at: datetime | None = None
+    """When sending was stopped and the queued messages were cancelled."""
     importance: Importance = Importance.NORMAL
     topic: Topic = Topic.GENERAL
     opens_at: datetime | None = None
+    """End of the quiet hours for which delivery was held; None if it was not held."""
     meant_for: datetime | None = None
+    """The originally scheduled time, set only if it was sent late."""
 
     @property
     def number(self) -> str:
-        """Its id as people read it, without spaces between the thousands."""
+        """The id as a string, so that it is displayed without thousands separators."""
         return str(self.id)
 
 
 def check_is_composed(announcement: Announcement) -> None:
-    """Refuse to change an announcement that is planned or sent."""
+    """Raise Refusal unless the announcement is a draft: neither scheduled nor sent."""
     if announcement.state is State.PLANNED:
         raise Refusal("announcements-is-planned")
     if announcement.state is not State.COMPOSED:
@@ -65,5 +71,6 @@ def check_is_composed(announcement: Announcement) -> None:
 
 
 def check_is_unsent(announcement: Announcement) -> None:
+    """Raise Refusal unless the announcement is a draft or scheduled."""
     if announcement.state not in {State.COMPOSED, State.PLANNED}:
         raise Refusal("announcements-already-sent")

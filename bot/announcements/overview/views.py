@@ -1,4 +1,4 @@
-"""The list of announcements, and the card of each: whom it is for, and what became of it."""
+"""The list of announcements and the staff's card of one announcement."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ PAGE = 8
 
 
 def announcements(found: Sequence[Announcement], *, page: int) -> Screen:
-    """List announcements, a page at a time; one too many says that there is a next."""
+    """Return one page of the list; an item beyond PAGE_SIZE signals a next page."""
     rows = [
         [Button(composing_views.named(each), callbacks.OpenCard(each.id))] for each in found[:PAGE]
     ]
@@ -39,14 +39,16 @@ def card(
     *,
     now: datetime,
 ) -> Screen:
-    """Show where an announcement stands; `now` is in the zone in which times are shown."""
+    """Return the staff's card: the audience before sending, delivery progress after.
+
+    `now` must be in the cluster's time zone.
+    """
     if isinstance(outlook, Reach):
         return _unsent(announcement, outlook, now)
     return _campaign(announcement, outlook, holders, now)
 
 
 def _unsent(announcement: Announcement, reach: Reach, now: datetime) -> Screen:
-    """Show whom it is for, how many that is, and what can still be done."""
     if announcement.audience is None:
         text = Text.of("announcements-composed", number=announcement.number)
         first = [[composing_views.ask_button(announcement)]]
@@ -62,7 +64,7 @@ def _unsent(announcement: Announcement, reach: Reach, now: datetime) -> Screen:
 
 
 def _heading(announcement: Announcement, now: datetime) -> Text:
-    """Say where it stands; what waited for the end of quiet hours was sent when they ended."""
+    """Return the state and its time; a held announcement dates from the end of quiet hours."""
     state = "draft" if announcement.state is State.COMPOSED else announcement.state
     opens_at = announcement.opens_at
     has_waited = opens_at is not None and opens_at <= now
@@ -89,10 +91,7 @@ def _changing(announcement: Announcement) -> list[list[Button]]:
 def _campaign(
     announcement: Announcement, progress: Progress, holders: Sequence[Holder], now: datetime
 ) -> Screen:
-    """Show what became of one that was sent, perhaps withdrawn.
-
-    The card is kept as the facts are until the last message is settled.
-    """
+    """Return the card, which is live while deliveries or acknowledgements are pending."""
     waits = composing_views.is_waiting(announcement, progress, now)
     heading = Text.of("importance-waits", number=announcement.number, at=announcement.opens_at)
     is_moving = progress.waiting or progress.taken.waiting or progress.corrected.waiting
@@ -125,7 +124,6 @@ def _campaign(
 
 
 def _told(announcement: Announcement, progress: Progress, now: datetime, *, waits: bool) -> Text:
-    """Count what happened, below the bar and above the expected end of what is under way."""
     counted = [
         *sending.counted(announcement, progress, waits=waits),
         *delivery_status_views.counted(announcement, progress),
@@ -136,7 +134,6 @@ def _told(announcement: Announcement, progress: Progress, now: datetime, *, wait
 
 
 def _is_awaited(announcement: Announcement, progress: Progress) -> bool:
-    """Tell whether organisations may still acknowledge."""
     return announcement.state is State.SENT and progress.informed < progress.organisations
 
 

@@ -1,4 +1,4 @@
-"""When a person gets announcements, and about what."""
+"""Handlers for a user's notification preferences: quiet hours and muted topics."""
 
 from __future__ import annotations
 
@@ -12,19 +12,19 @@ from bot.ui.screen import Screen
 
 
 def show(request: Request, trigger: Callback) -> Screen:
-    """Show what the person has chosen; from under an announcement as a message of its own."""
+    """Show the user's preferences, in a new message if opened from an announcement."""
     chosen = request.store.preferences.get(request.actor.id)
     return views.notifications(chosen, is_new=isinstance(trigger, callbacks.OpenBelow))
 
 
 def keep_quiet(request: Request, callback: callbacks.KeepQuiet) -> Screen:
-    """Let normal announcements wait for the end of quiet hours, or come at any time."""
+    """Save whether the user's normal announcements wait for the end of quiet hours."""
     request.store.preferences.keep_quiet_hours(request.actor.id, keeps=callback.wanted > 0)
     return show(request, callback)
 
 
 def mute(request: Request, callback: callbacks.Mute) -> Screen:
-    """Mute a topic, or let its announcements come again."""
+    """Mute or unmute an announcement topic for the user, and show their preferences."""
     store = request.store.preferences
     change = store.mute if callback.wanted > 0 else store.unmute
     change(request.actor.id, callback.topic)
@@ -32,6 +32,7 @@ def mute(request: Request, callback: callbacks.Mute) -> Screen:
 
 
 def list_own(request: Request) -> PersonalData:
+    """Return the user's notification preferences, for their personal data export."""
     chosen = request.store.preferences.get(request.actor.id)
     return PersonalData("menu-notifications", views.notifications(chosen).paragraphs)
 

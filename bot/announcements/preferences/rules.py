@@ -1,4 +1,4 @@
-"""What a person wants to be told, and when."""
+"""The model of a person's notification preferences."""
 
 from __future__ import annotations
 
@@ -9,10 +9,11 @@ from bot.announcements.composing.rules import Topic
 
 @dataclass(frozen=True)
 class Preferences:
-    """Whether normal announcements wait for the end of quiet hours, and the topics not wanted.
+    """When a person receives announcements, and on which topics.
 
-    Notices of meetings, ballots, cancellations and withdrawals come in any case.
+    Notices of meetings, ballots, cancellations and withdrawals are always delivered.
     """
 
     keeps_quiet_hours: bool = True
+    """Whether normal announcements wait for the end of quiet hours."""
     muted: tuple[Topic, ...] = ()

@@ -1,4 +1,4 @@
-"""The screen on which a person says when announcements come, and about what."""
+"""The notification preferences screen."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def below_button() -> Button:
-    """Return the button under every copy of an announcement."""
+    """Return the button under an announcement that opens preferences in a new message."""
     return Button(Text("menu-notifications"), callbacks.OpenBelow())
 
 
 def notifications(preferences: Preferences, *, is_new: bool = False) -> Screen:
-    """Show what a person has chosen, and what comes anyway."""
+    """Return the quiet hours setting and each topic's status, with buttons to toggle them."""
     keeps = preferences.keeps_quiet_hours
     quiet = Text("preferences-quiet" if keeps else "preferences-any-time", HOURS)
     topics = tuple(_line(topic, preferences) for topic in Topic)

@@ -1,4 +1,4 @@
-"""When an announcement is to be sent: a day and an hour."""
+"""The form that asks for the date and time at which to send an announcement."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bot.ui.parsing.datetimes import moment
 
 
 def _moment(text: str, asked: Asked) -> str:
-    zone = ZoneInfo(str(asked.now.tzinfo))  # the same zone, typed; `now` is always in one
+    zone = ZoneInfo(str(asked.now.tzinfo))  # narrows the type: `now` always has a ZoneInfo
     return moment(text, asked.now, zone).isoformat()
 
 

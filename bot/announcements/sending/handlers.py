@@ -1,4 +1,4 @@
-"""Sending an announcement now or at a time."""
+"""Handlers that send, schedule and stop announcements."""
 
 from __future__ import annotations
 
@@ -23,7 +23,13 @@ from bot.ui.screen import Screen, Text
 
 
 def send_now(request: Request, callback: callbacks.SendNow | callbacks.SendUrgent) -> Screen:
-    """Begin to send what was looked at, once; warn before an urgent announcement goes."""
+    """Start the broadcast, cancel any scheduled sending, and return the card as a receipt.
+
+    An urgent announcement asks for confirmation first.
+
+    Raises:
+        Refusal: If it was already sent, changed after the button was shown, or reaches nobody.
+    """
     announcement = request.store.announcements.get(callback.announcement_id)
     ask_again(request, announcement.id)
     reach = request.store.announcements.reach(announcement.id)
@@ -36,12 +42,13 @@ def send_now(request: Request, callback: callbacks.SendNow | callbacks.SendUrgen
 
 
 def ask_time(request: Request, callback: callbacks.AskTime) -> Screen:
+    """Open the form that asks when to send the announcement."""
     rules.check_may_be_planned(request.store.announcements.get(callback.announcement_id))
     return open_form(request, SEND_AT, subject=callback.announcement_id)
 
 
 def submit_time(request: Request, draft: Draft) -> Screen:
-    """Plan it; planning it again moves it."""
+    """Schedule or reschedule the announcement, and show its card."""
     rules.check_may_be_planned(request.store.announcements.get(draft.subject))
     at = datetime.fromisoformat(draft.answers["announcement_at"])
     request.store.announcements.plan(draft.subject, at, by=request.actor.id)
@@ -50,7 +57,7 @@ def submit_time(request: Request, draft: Draft) -> Screen:
 
 
 def unplan(request: Request, callback: callbacks.Unplan) -> Screen:
-    """Do not send it at that time; the text stays."""
+    """Turn a scheduled announcement back into a draft; raise Refusal if not scheduled."""
     announcement = request.store.announcements.get(callback.announcement_id)
     if not request.store.announcements.unplan(announcement.id):
         raise Refusal("sending-not-planned")
@@ -61,7 +68,7 @@ def unplan(request: Request, callback: callbacks.Unplan) -> Screen:
 
 
 def list_unsent(request: Request) -> list[Task]:
-    """Return what an organiser has written and not sent."""
+    """Return a task for each announcement that the user wrote but has not sent or scheduled."""
     if not request.may(Permission.ANNOUNCE):
         return []
     unsent = request.store.announcements.list_unsent(request.actor.id)
@@ -75,7 +82,10 @@ def ask_to_stop(request: Request, callback: callbacks.AskToStop) -> Screen:
 
 
 def stop(request: Request, callback: callbacks.Stop) -> Screen:
-    """Give up what waits; what was sent stays."""
+    """Cancel the announcement's queued messages and record it in the journal.
+
+    Delivered messages stay. Raises Refusal if nothing is queued or it was already stopped.
+    """
     rules.check_may_be_stopped(*get_with_progress(request, callback))
     if not request.store.pauses.stop(callback.announcement_id, request.now):
         raise Refusal("pauses-stopped-before")

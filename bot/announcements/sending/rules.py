@@ -1,4 +1,4 @@
-"""When an announcement may be sent, and how far its campaign has come."""
+"""When an announcement may be sent or stopped, and the progress of its broadcast."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from bot.announcements.overview.rules import Announcement, State, check_is_unsen
 from bot.refusal import Refusal
 
 SENT_LATE_WITHIN = timedelta(hours=12)
-"""A planned announcement is still sent when the bot was away this long; later people decide."""
+"""A scheduled announcement that is later than this goes back to its sender unsent."""
 
 HARDLY_LATE = timedelta(minutes=10)
-"""Of a shorter delay nobody is told."""
+"""A delay up to this long is not mentioned to the sender or the recipients."""
 
 LATELY = timedelta(minutes=1)
-"""The present pace of a campaign is the number of messages settled within this time."""
+"""The period over which the current sending rate is measured."""
 
 _SECOND = timedelta(seconds=1)
 _ALMOST_A_MINUTE = timedelta(minutes=1) - timedelta(microseconds=1)
@@ -27,50 +27,57 @@ REFUSALS_OF_A_POISON = 3
 
 @dataclass(frozen=True)
 class Progress:
-    """What became of the messages; `unsure` counts those that may have arrived twice.
+    """Delivery counts of an announcement, overall or for one organisation.
 
-    `by_mail` counts those of the `sent` that went as letters.
-    `lately` counts messages that were settled within the last minute, `acknowledged` counts people.
-    `informed` of the `organisations` know of it, `noted` of them on the word of an organiser: these
-    are known for a whole campaign, not for one organisation of it.
+    `informed`, `organisations` and `noted` are filled only in the overall counts of an announcement
+    that asks for acknowledgement.
     """
 
     people: int
+    """All recipients, excluding group chats."""
     sent: int = 0
     by_mail: int = 0
+    """The part of `sent` that went by email."""
     waiting: int = 0
     blocked: int = 0
     never_started: int = 0
+    """Recipients who have never started the bot."""
     cancelled: int = 0
     unsure: int = 0
+    """Messages with an attempt of unknown outcome, which may have arrived twice."""
     lately: int = 0
+    """Messages that reached a final state within RATE_WINDOW."""
     acknowledged: int = 0
+    """People who confirmed having read it."""
     informed: int = 0
+    """Organisations that acknowledged it or were notified outside the bot."""
     organisations: int = 0
     noted: int = 0
+    """The part of `informed` that staff notified outside the bot."""
     taken: TakenBack = field(default_factory=TakenBack)
     corrected: Corrected = field(default_factory=Corrected)
 
     @property
     def percent(self) -> int:
-        """How much is done, rounded down: 100 only at the very end."""
+        """Share of messages no longer queued, rounded down so that 100 means finished."""
         return 100 * (self.people - self.waiting) // self.people if self.people else 100
 
     @property
     def failed(self) -> int:
-        """Messages that did not arrive for another reason."""
+        """Number of undelivered messages that no other count explains."""
         known = self.sent + self.waiting + self.blocked + self.never_started + self.cancelled
         return self.people - known
 
 
 def check_may_be_planned(announcement: Announcement) -> None:
+    """Raise Refusal if the announcement was already sent or has no audience."""
     check_is_unsent(announcement)
     if announcement.audience is None:
         raise Refusal("sending-no-audience")
 
 
 def check_may_be_sent(announcement: Announcement, reach: Reach, *, version: int) -> None:
-    """Refuse one that was sent, has changed since it was looked at, or would reach nobody."""
+    """Raise Refusal if it was sent, is no longer at `version`, or would reach nobody."""
     check_may_be_planned(announcement)
     if announcement.version != version:
         raise Refusal("sending-changed")
@@ -79,9 +86,9 @@ def check_may_be_sent(announcement: Announcement, reach: Reach, *, version: int)
 
 
 def lateness(announcement: Announcement, now: datetime, zone: tzinfo) -> timedelta:
-    """Return how much later a planned announcement reaches people if it goes now.
+    """Return how much later than scheduled the announcement arrives if it is sent now.
 
-    Either way it may have to wait for the end of quiet hours.
+    Both times allow for quiet hours, so a delay within the same quiet period is zero.
     """
     due_at, importance = announcement.due_at or now, announcement.importance
     planned = opening(importance, due_at, zone) or due_at
@@ -89,9 +96,9 @@ def lateness(announcement: Announcement, now: datetime, zone: tzinfo) -> timedel
 
 
 def expected_end(progress: Progress, *, began: datetime, now: datetime) -> datetime | None:
-    """Return the minute by which the last message will have gone at the present pace.
+    """Return when sending will finish at the current rate, rounded up to a minute.
 
-    None while there is no pace.
+    Returns None if nothing is queued or nothing finished within RATE_WINDOW.
     """
     if not progress.lately or not progress.waiting:
         return None
@@ -102,13 +109,14 @@ def expected_end(progress: Progress, *, began: datetime, now: datetime) -> datet
 
 @dataclass(frozen=True)
 class Refused:
-    """How many messages Telegram has refused, and its reason."""
+    """The number of messages rejected for their content, and the latest reason."""
 
     times: int
     reason: str = ""
 
 
 def check_may_be_stopped(announcement: Announcement, progress: Progress) -> None:
+    """Raise Refusal unless the announcement is being sent and has queued messages."""
     if announcement.stopped_at:
         raise Refusal("pauses-stopped-before")
     if announcement.state is not State.SENT or not progress.waiting:
@@ -116,6 +124,6 @@ def check_may_be_stopped(announcement: Announcement, progress: Progress) -> None
 
 
 def is_poison(announcement: Announcement, refused: Refused) -> bool:
-    """Tell whether Telegram has rejected an announcement often enough to stop sending it."""
+    """Return whether an active broadcast has reached REJECTIONS_TO_STOP rejected messages."""
     is_going_on = announcement.state is State.SENT and not announcement.stopped_at
     return is_going_on and refused.times >= REFUSALS_OF_A_POISON

@@ -1,4 +1,4 @@
-"""How a campaign begins: at once, or by itself when the planned moment has come."""
+"""Starting a broadcast, and the jobs that send or stop announcements."""
 
 from __future__ import annotations
 
@@ -27,10 +27,19 @@ def begin(
     ref: str,
     meant_for: datetime | None = None,
 ) -> str:
-    """Start the campaign, once, and return the journal's hash.
+    """Mark the announcement as sent and queue it for its audience and selected chats.
 
-    Refuses when somebody got there first. What meets quiet hours waits for their end. Its report
-    comes when nothing waits any more. One that goes out late says for when it was `meant_for`.
+    A normal announcement is held during quiet hours. Also schedules the delivery report.
+
+    Args:
+        sender_ref: The sender's pseudonym in the journal.
+        meant_for: The originally scheduled time, shown to recipients if it is sent late.
+
+    Returns:
+        The hash of the journal entry.
+
+    Raises:
+        Refusal: If it was sent or changed in the meantime.
     """
     store, now = context.store, context.now
     opens = opening(announcement.importance, now, context.app.zone)
@@ -47,21 +56,25 @@ def begin(
 
 
 def copies(context: Context, announcement: Announcement) -> dict[str, str]:
-    """Render what people read, and what groups and channels do."""
+    """Return outbox JSON under "russian", "english" and, for group chats, "posted"."""
     posted = post(announcement, username=context.app.identity.username)
     return rendered(context, message(announcement), posted=posted)
 
 
 def rendered(context: Context, said: Screen, *, posted: Screen) -> dict[str, str]:
-    """Render a message in each language, and as it is posted in the language of the cluster."""
+    """Return outbox JSON: `notice` as "russian" and "english", `chat_post` as "posted".
+
+    The post is rendered in the cluster's default language.
+    """
     in_chats = context.app.renderer.render(posted, context.app.default_language)
     return {**context.in_each_language(said), "posted": in_chats.to_json()}
 
 
 def send_planned(job: JobContext) -> None:
-    """Send at the planned moment, or up to twelve hours late; after that ask people again.
+    """Send the announcement whose id is the job's key, if it is still due.
 
-    The writer hears of it when it goes out late.
+    If it is over MAX_SEND_DELAY late or cannot be sent, it becomes a draft again. The sender is
+    notified of that, and of any delay over NEGLIGIBLE_DELAY.
     """
     store = job.store.announcements
     announcement = store.find(int(job.key))
@@ -87,20 +100,22 @@ def send_planned(job: JobContext) -> None:
 
 
 def is_unsent(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether one that did not go out still waits for somebody to send it."""
+    """Return whether the announcement whose id starts the message key is still a draft."""
     announcement = context.store.announcements.find(id_from_key(key))
     return announcement is not None and announcement.state is State.COMPOSED
 
 
 def _give_back(job: JobContext, announcement: Announcement, said: Screen) -> None:
-    """Make it a text again that waits for somebody to send it, and say so."""
     job.store.announcements.unplan(announcement.id)
     about = f"{announcement.id}:{job.due_at.isoformat()}"
     tell_concerned(job, announcement, said, kind="announcement not sent", about=about)
 
 
 def halt(job: JobContext) -> None:
-    """Stop an announcement that Telegram rejected for three people, and tell the sender why."""
+    """Stop a broadcast once Telegram has rejected its content for three recipients.
+
+    Records this in the journal and notifies the sender of the reason.
+    """
     announcement = job.store.announcements.find(int(job.key))
     if announcement is None:
         return
@@ -114,12 +129,12 @@ def halt(job: JobContext) -> None:
 
 
 def is_stop_notice(_context: Context, _person_id: int, key: str) -> bool:
-    """Return False for a notice from 0.6.0 (about "id:time"), which offers to resume sending."""
+    """Return False for a notice queued by 0.6.0 (key "id:time"), which offers to resume."""
     return ":" not in key
 
 
 def notify_stopped_by_upgrade(job: JobContext) -> None:
-    """Record that migration 0047 stopped a paused announcement, and tell the sender."""
+    """Record that migration 0047 stopped a paused announcement, and notify the sender."""
     announcement = job.store.announcements.get(int(job.key))
     job.audit("announcement stopped", announcement=announcement.id)
     notice = views.stopped_by_upgrade(announcement)

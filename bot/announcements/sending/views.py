@@ -1,4 +1,4 @@
-"""Sending an announcement now or at a time, and how far it is: its part of the card."""
+"""Send and stop buttons, broadcast progress, and notices to the sender."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ BAR = 10
 
 
 def buttons(announcement: Announcement, now: datetime) -> list[list[Button]]:
+    """Return two rows: send now, and schedule or reschedule."""
     is_planned = announcement.state is State.PLANNED
     at = "sending-other-time" if is_planned else "sending-at-time"
     send = callbacks.SendNow(announcement.id, announcement.version)
@@ -28,7 +29,7 @@ def unplan_button(announcement: Announcement) -> Button:
 
 
 def bar(progress: Progress) -> list[Text]:
-    """Return the bar of ten characters, while anything is still to be done."""
+    """Return a one-line text progress bar, or nothing if no message is queued."""
     if not progress.waiting:
         return []
     full = progress.percent * BAR // 100
@@ -37,9 +38,9 @@ def bar(progress: Progress) -> list[Text]:
 
 
 def counted(announcement: Announcement, progress: Progress, *, waits: bool = False) -> list[Text]:
-    """Return a line for each thing that happened; the people who got it come first, even if none.
+    """Return the "sent" count and a line for each other delivery status that occurred.
 
-    `waits` says that what is left rests until quiet hours end.
+    `is_held` labels the queued messages as waiting for the end of quiet hours.
     """
     first = Text.of("sending-count-sent", sent=progress.sent, people=progress.people)
     counts = {
@@ -56,38 +57,38 @@ def counted(announcement: Announcement, progress: Progress, *, waits: bool = Fal
 
 
 def end(announcement: Announcement, progress: Progress, now: datetime) -> list[Text]:
-    """Say at what time the last message will have gone at the present pace."""
+    """Return a line with the estimated end of sending, or nothing without an estimate."""
     ends = expected_end(progress, began=announcement.sent_at or now, now=now)
     return [Text.of("sending-ends", at=f"{ends:%H:%M}")] if ends else []
 
 
 def missed(announcement: Announcement) -> Screen:
-    """Tell that it was not sent, since its moment passed while the bot was away."""
+    """Tell the sender that it was not sent because the bot was down at the scheduled time."""
     text = Text.of("sending-missed", number=announcement.number, at=announcement.due_at)
     return screen(text, buttons=[[card_button(announcement)]])
 
 
 def late(announcement: Announcement) -> Screen:
-    """Tell that it goes out only now, long after its planned moment."""
+    """Tell the sender that the announcement is going out later than scheduled."""
     text = Text.of("sending-late", number=announcement.number, at=announcement.due_at)
     return screen(text, buttons=[[card_button(announcement)]])
 
 
 def not_sent(announcement: Announcement, why: Text) -> Screen:
-    """Tell that it could not be sent when its moment came."""
+    """Tell the sender why the announcement could not be sent at the scheduled time."""
     text = Text.of("sending-failed", number=announcement.number, why=why)
     return screen(text, buttons=[[card_button(announcement)]])
 
 
 def lines(announcement: Announcement) -> list[Text]:
-    """Say that a campaign was stopped."""
+    """Return a line with the time at which sending was stopped, or nothing if it was not."""
     if announcement.stopped_at:
         return [Text.of("pauses-stopped-at", at=announcement.stopped_at)]
     return []
 
 
 def buttons_pauses(announcement: Announcement, progress: Progress) -> list[Button]:
-    """Return what can be done with what waits."""
+    """Return the stop button while messages are queued, otherwise nothing."""
     is_under_way = announcement.state is State.SENT and not announcement.stopped_at
     if not is_under_way or not progress.waiting:
         return []
@@ -95,7 +96,7 @@ def buttons_pauses(announcement: Announcement, progress: Progress) -> list[Butto
 
 
 def sure_to_stop(announcement: Announcement, progress: Progress) -> Screen:
-    """Ask before what waits is given up."""
+    """Ask whether to stop sending, giving the numbers of sent and queued messages."""
     counts = {"sent": progress.sent, "waiting": progress.waiting}
     text = Text.of("pauses-sure", number=announcement.number, **counts)
     yes = Button(Text("pauses-yes-stop"), callbacks.Stop(announcement.id))
@@ -103,11 +104,12 @@ def sure_to_stop(announcement: Announcement, progress: Progress) -> Screen:
 
 
 def halted(announcement: Announcement, reason: str) -> Screen:
-    """Tell that a campaign was stopped because Telegram refuses its words."""
+    """Tell the sender that sending was stopped because Telegram rejects the content."""
     said = Text.of("pauses-halted", number=announcement.number, reason=reason)
     return screen(said, buttons=[[card_button(announcement)]])
 
 
 def stopped_by_upgrade(announcement: Announcement) -> Screen:
+    """Tell the sender that a paused announcement was stopped when the bot was upgraded."""
     text = Text.of("pauses-stopped-by-upgrade", number=announcement.number)
     return screen(text, buttons=[[card_button(announcement)]])

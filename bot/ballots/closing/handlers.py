@@ -1,4 +1,4 @@
-"""An organiser gives a ballot without a quorum more time once, or puts one again as it was."""
+"""Handlers that close, extend, repeat or withdraw a ballot, or cancel its opening."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ _MAY = Permission.CALL_BALLOTS
 
 
 def ask_until_when(request: Request, callback: callbacks.AskToExtend) -> Screen:
+    """Offer later closing dates for an open ballot that lacks a quorum."""
     ballot = _extendable(request, callback)
     days = {longer: _later(request, ballot, longer).date() for longer in rules.LONGER}
     return views.sure_to_extend(ballot, days)
@@ -38,7 +39,6 @@ def _extendable(request: Request, callback: callbacks.OfBallot) -> Ballot:
 
 
 def _later(request: Request, ballot: Ballot, days: int) -> datetime:
-    """Return the same hour so many working days after the closing."""
     closes = (ballot.closes_at or request.now).astimezone(request.app.zone)
     return _at_hour_of(closes, working_days_after(closes.date(), days))
 
@@ -48,7 +48,11 @@ def _at_hour_of(moment: datetime, day: date) -> datetime:
 
 
 def extend(request: Request, callback: callbacks.Extend) -> Screen:
-    """Let the ballot close later, and tell its voters; those without a vote can vote there."""
+    """Postpone the closing, reschedule the reminders and notify all voters.
+
+    Raises:
+        Refusal: If the ballot is not open, has a quorum or was already extended.
+    """
     ballot = _extendable(request, callback)
     if callback.days not in rules.LONGER:
         raise Refusal("ballot-extended-before", at=ballot.closes_at)
@@ -73,7 +77,10 @@ def _tell_voters(request: Request, ballot: Ballot) -> None:
 
 
 def repeat(request: Request, callback: callbacks.Repeat) -> Screen:
-    """Prepare the ballot once more; a second press finds the one that the first prepared."""
+    """Create and show an unpublished copy of a ballot that ended without a decision.
+
+    If the ballot has already been repeated, the existing copy is shown.
+    """
     ballot = request.store.ballots.get(callback.ballot_id)
     rules.check_may_repeat(ballot)
     found = request.store.ballots.find_repeat(ballot.id)
@@ -88,7 +95,7 @@ def repeat(request: Request, callback: callbacks.Repeat) -> Screen:
 
 
 def _title_again(request: Request, ballot: Ballot) -> str:
-    """Return a title that tells the repeated ballot from all earlier ones, wherever it stands."""
+    """Return the original title with a suffix that distinguishes it from earlier repeats."""
     first, times = ballot, 1
     while first.repeats is not None:
         first, times = request.store.ballots.get(first.repeats), times + 1
@@ -96,7 +103,11 @@ def _title_again(request: Request, ballot: Ballot) -> str:
 
 
 def _placed(request: Request, ballot: Ballot) -> Ballot:
-    """Return it at its meeting as long as that goes on, else with as many days as it had."""
+    """Return a copy of the ballot with the meeting and closing time for its repeat.
+
+    It stays at its meeting while that is in progress. A ballot held without a meeting gets its
+    original duration, ending on a working day.
+    """
     meeting = request.store.meetings.find(ballot.meeting_id or 0)
     if meeting is not None and meeting.status is MeetingStatus.REGISTRATION:
         return replace(ballot, closes_at=None)
@@ -118,7 +129,7 @@ def ask_to_close(request: Request, callback: callbacks.AskToCloseBallot) -> Scre
 
 
 def close_ballot(request: Request, callback: callbacks.CloseBallot) -> Screen:
-    """Take no more votes from this moment; the votes are counted at once, and everybody is told."""
+    """Stop accepting votes now and schedule the job that counts them and sends the result."""
     ballot = _closable(request, callback)
     if not request.store.ballots.close(ballot.id, at=request.now):
         raise Refusal("ballot-closed", at=request.now)
@@ -128,7 +139,7 @@ def close_ballot(request: Request, callback: callbacks.CloseBallot) -> Screen:
 
 
 def call_off(request: Request, callback: callbacks.CallOff) -> Screen:
-    """Cancel the opening: the ballot goes back to those being prepared."""
+    """Unpublish a ballot that is scheduled to open; refuse if it has already opened."""
     ballot = request.store.ballots.find(callback.ballot_id)
     if ballot is None or not request.store.ballots.call_off(ballot.id):
         raise Refusal("ballot-not-ahead")
@@ -142,9 +153,12 @@ def ask_to_take_back(request: Request, callback: callbacks.AskToTakeBack) -> Scr
 
 
 def take_back(request: Request, callback: callbacks.TakeBack) -> Screen:
-    """Let a ballot that was opened by mistake be prepared again, and tell its voters.
+    """Unpublish a ballot that was opened by mistake and notify its voters.
 
-    Its number is not given again: people have read it.
+    Its number is not reused, because people have already seen it.
+
+    Raises:
+        Refusal: If the ballot is not open or has a vote.
     """
     ballot = _without_votes(request, callback)
     voters = request.store.ballots.list_voters(ballot.id)

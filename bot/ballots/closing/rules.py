@@ -1,4 +1,4 @@
-"""A ballot that lacks a quorum is extended once; one that ended without a decision is put again."""
+"""When a ballot can be closed manually, extended or repeated."""
 
 from __future__ import annotations
 
@@ -9,24 +9,25 @@ from bot.ballots.overview.rules import Ballot, check_is_open
 from bot.refusal import Refusal
 
 LONGER = (1, 3, 5)
-"""By how many working days a ballot can be extended."""
+"""The extensions that an organiser can choose from."""
 
 
 def missing_for_quorum(ballot: Ballot) -> int:
-    """Return how many more organisations must vote for a result."""
+    """Return how many more organisations must vote to reach the quorum; 0 if it is met."""
     return max(0, quorum_needed(ballot.terms.quorum, ballot.eligible) - ballot.took_part)
 
 
 def is_extendable(ballot: Ballot) -> bool:
-    """Tell whether a ballot lacks a quorum and was not extended before.
+    """Return whether the ballot has a deadline, lacks a quorum and was never extended.
 
-    At a meeting its organisers close it when everybody has voted.
+    Ballots at a meeting cannot be extended: organisers close them when everyone has voted.
     """
     is_timed = ballot.closes_at is not None and ballot.meeting_id is None
     return is_timed and ballot.first_closes_at is None and missing_for_quorum(ballot) > 0
 
 
 def check_may_extend(ballot: Ballot, now: datetime) -> None:
+    """Raise Refusal unless the ballot is open and `is_extendable`."""
     check_is_open(ballot, now)
     if ballot.first_closes_at is not None:
         raise Refusal("ballot-extended-before", at=ballot.closes_at)
@@ -35,10 +36,11 @@ def check_may_extend(ballot: Ballot, now: datetime) -> None:
 
 
 def is_repeatable(verdict: str) -> bool:
-    """Tell whether a ballot with this result decided nothing, and no run-off follows by itself."""
+    """Return whether the verdict produced neither a decision nor an automatic run-off."""
     return verdict in {Verdict.NO_QUORUM, Verdict.NOT_ADOPTED, Verdict.TIE}
 
 
 def check_may_repeat(ballot: Ballot) -> None:
+    """Raise Refusal unless the ballot ended with no quorum, a rejection or a tie."""
     if not is_repeatable(ballot.verdict):
         raise Refusal("ballot-not-to-repeat")

@@ -1,4 +1,4 @@
-"""What organisers may do about a ballot that lacks a quorum, and what its voters are told."""
+"""Screens and notices for closing, extending, repeating and withdrawing a ballot."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def sure_to_extend(ballot: Ballot, days: Mapping[int, date]) -> Screen:
-    """Ask until when; whoever can vote is told at once."""
+    """Offer new closing dates; `closing_dates` is keyed by the working days added."""
     rows = [
         [Button(Text.of("ballot-extend-until", day=day), callbacks.Extend(ballot.id, longer))]
         for longer, day in days.items()
@@ -42,7 +42,11 @@ def sure_to_extend(ballot: Ballot, days: Mapping[int, date]) -> Screen:
 
 
 def extended(ballot: Ballot, names: Mapping[int, str]) -> Screen:
-    """Tell a person that there is more time; `names` are their organisations without a vote."""
+    """Build the notice of a later deadline, with voting buttons if a vote is missing.
+
+    Args:
+        names: Names of the recipient's organisations that have not voted, by id.
+    """
     said = Text.of("ballot-extended", number=ballot.number, title=ballot.title, at=ballot.closes_at)
     if not names:
         return screen(said, Text("ballot-extended-voted"), buttons=[more_about(ballot)])
@@ -61,7 +65,7 @@ def extension_done(ballot: Ballot) -> Screen:
 
 
 def in_danger(ballot: Ballot, silent: Sequence[Contact]) -> Screen:
-    """Warn organisers before the end: how many votes are missing, and whom to phone."""
+    """Build the organisers' warning: how many votes the quorum lacks and whom to phone."""
     said = Text.of(
         "ballot-in-danger",
         number=ballot.number,
@@ -83,7 +87,7 @@ def in_danger(ballot: Ballot, silent: Sequence[Contact]) -> Screen:
 
 
 def with_next(shown: Screen, ballot: Ballot, verdict: str, *, is_meeting_on: bool) -> Screen:
-    """Let organisers go on with the meeting, and put a ballot again that decided nothing."""
+    """Prepend the organiser's "Run the meeting" and "Repeat" buttons where they apply."""
     run = to_running(ballot) if is_meeting_on else []
     again = [Button(Text("ballot-repeat"), callbacks.Repeat(ballot.id))]
     rows = [run, again if is_repeatable(verdict) else []]
@@ -91,9 +95,11 @@ def with_next(shown: Screen, ballot: Ballot, verdict: str, *, is_meeting_on: boo
 
 
 def sure_to_close(ballot: Ballot, present: int, *, missing: int) -> Screen:
-    """Ask before a ballot is closed.
+    """Ask whether to close the ballot, showing the turnout so far.
 
-    `missing` are the organisations that an organiser ticked and whose hands nobody has entered.
+    Args:
+        present: Organisations on the roll that are checked in at the meeting.
+        unentered: Attendees who do not use the bot and whose vote has not been entered.
     """
     said = Text.of(
         "ballot-close-sure",
@@ -125,7 +131,7 @@ def _back(ballot: Ballot) -> Button:
 
 
 def closed(ballot: Ballot) -> Screen:
-    """Say that no more votes are taken and that the result follows."""
+    """Confirm that voting has ended and that the result will follow."""
     said = Text.of("ballot-close-done", number=ballot.number, title=ballot.title)
     result = Button(Text("ballot-to-result"), callbacks.OpenBallot(ballot.id))
     return screen(said, buttons=[[result], to_running(ballot), to_list()])
@@ -143,7 +149,7 @@ def sure_to_take_back(ballot: Ballot) -> Screen:
 
 
 def taken_back(ballot: Ballot) -> Screen:
-    """Tell the voters that they need not vote."""
+    """Build the notice to voters that the ballot was withdrawn and they need not vote."""
     said = Text.of("ballot-taken-back", number=ballot.number, title=ballot.title)
     return screen(said, buttons=[to_list()])
 

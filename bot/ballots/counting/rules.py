@@ -1,4 +1,4 @@
-"""Counting: from votes to quorum, votes needed and verdict, in integers and fractions."""
+"""Vote counting: quorum, required majority and verdict, in exact arithmetic."""
 
 from __future__ import annotations
 
@@ -34,44 +34,50 @@ _PAIR = 2
 
 
 _TAKING_PART = {True: "present", False: "voters"}
+"""Fluent selector for those who take part, by whether the ballot is at a meeting."""
 
 
 class Verdict(StrEnum):
-    """What came of it; TIE needs a repeat vote between the tied, RUN_OFF opens by itself."""
+    """The result of a counted ballot."""
 
     ADOPTED = "adopted"
     NOT_ADOPTED = "not_adopted"
     NO_QUORUM = "no_quorum"
     RUN_OFF = "run_off"
+    """No option won; a second round between the two leaders opens automatically."""
     TIE = "tie"
+    """Options are tied for first or second place; an organiser has to repeat the vote."""
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """The result, with everything that must be said about it.
-
-    `quorum` is how many had to take part; `whole` is what the threshold was a share of, and
-    `needed` the smallest number of votes that decides; `votes` are those for the proposal or for
-    the strongest option. `winner` is what was adopted; `leaders` stand in the run-off (under TIE
-    only the one who is sure to); `tied` have equally many votes. `why` is the key of a sentence
-    that `numbers` fill. `is_by_hands` says that hands were counted, and nobody's vote has a name;
-    `entered` counts the votes that organisers entered.
-    """
+    """A verdict and the figures behind it. All counts are of organisations."""
 
     eligible: int
     took_part: int
     quorum: int
+    """How many had to take part."""
     tallies: Mapping[str, int]
+    """Votes by choice, including abstentions."""
     whole: int
+    """The number of which the threshold is a share."""
     needed: int
+    """The smallest number of votes that adopts a decision."""
     votes: int
+    """Votes for the motion or for the leading option."""
     verdict: Verdict
     why: str
+    """Locale key of the message that explains the verdict."""
     winner: str = ""
+    """The adopted choice; "" if there is none."""
     leaders: tuple[str, ...] = ()
+    """Keys of the options that reach the run-off; in a tie, only the one certain to."""
     tied: tuple[str, ...] = ()
+    """Keys of the tied options."""
     is_by_hands: bool = False
+    """Whether only anonymous totals were recorded."""
     entered: int = 0
+    """How many of the votes were entered by staff."""
 
     @property
     def has_quorum(self) -> bool:
@@ -79,13 +85,13 @@ class Outcome:
 
     @property
     def numbers(self) -> dict[str, int]:
-        """What fills the sentence `why`."""
+        """The variables of the message `explanation_key`."""
         names = ("eligible", "took_part", "quorum", "whole", "needed", "votes")
         return {name: getattr(self, name) for name in names}
 
 
 def quorum_needed(rule: QuorumRule, eligible: int) -> int:
-    """Return the smallest number of organisations that must take part."""
+    """Return the smallest number of the `eligible` organisations that must take part."""
     match rule:
         case QuorumRule.GTE_HALF:
             return (eligible + 1) // 2
@@ -96,9 +102,11 @@ def quorum_needed(rule: QuorumRule, eligible: int) -> int:
 
 
 def votes_needed(threshold: Threshold, whole: int, *, rival: int = 0) -> int:
-    """Return the smallest number of votes that decides: never 0, even if nobody took part.
+    """Return the smallest number of votes that adopts a decision; always at least 1.
 
-    `whole` counts organisations; `rival` the votes of the strongest rival, for PLURALITY alone.
+    Args:
+        base: The number of organisations of which the threshold is a share.
+        rival: Votes for the strongest competing choice; used only for PLURALITY.
     """
     match threshold:
         case Threshold.PLURALITY:
@@ -112,10 +120,12 @@ def votes_needed(threshold: Threshold, whole: int, *, rival: int = 0) -> int:
 def decided(
     kind: Kind, terms: Terms, tallies: Mapping[str, int], *, eligible: int, took_part: int
 ) -> Outcome:
-    """Return the outcome of counted votes.
+    """Apply the quorum and the threshold to vote totals.
 
-    `tallies` holds the number of votes for every choice, abstentions too; `took_part` also counts
-    those who were at the meeting and did not vote.
+    Args:
+        tallies: Votes for every choice, including abstentions, in `Ballot.choices` order.
+        eligible: Organisations on the roll.
+        took_part: Organisations that voted, or attended the meeting without voting.
     """
     ranked = _ranked(kind, tallies)
     quorum = quorum_needed(terms.quorum, eligible)
@@ -155,7 +165,7 @@ class _Ruling(NamedTuple):
 
 
 def _ranked(kind: Kind, tallies: Mapping[str, int]) -> list[tuple[str, int]]:
-    """Return the choices that can win, the strongest first; a proposal is always first."""
+    """Return (choice, votes) without abstentions: options by votes, or "for" first."""
     standing = [(choice, votes) for choice, votes in tallies.items() if choice != Choice.ABSTAIN]
     if kind is Kind.SINGLE_CHOICE:
         standing.sort(key=lambda one: -one[1])
@@ -163,9 +173,9 @@ def _ranked(kind: Kind, tallies: Mapping[str, int]) -> list[tuple[str, int]]:
 
 
 def _undecided(ranked: Sequence[tuple[str, int]], threshold: Threshold) -> _Ruling:
-    """Tell what follows when no option has enough votes.
+    """Choose between rejection, a tie and a run-off when no option has enough votes.
 
-    A run-off needs two options that have votes at all.
+    A run-off requires two options with at least one vote each.
     """
     chosen = [(option, votes) for option, votes in ranked if votes]
     if not chosen:
@@ -193,11 +203,12 @@ def _tied(chosen: Sequence[tuple[str, int]], *, votes: int) -> _Ruling:
 def what_decides(
     kind: Kind, terms: Terms, *, eligible: int, options: int, at_meeting: bool
 ) -> tuple[str, dict[str, str | int]]:
-    """Return the key of the sentence that says what will count as adopted, and what fills it.
+    """Return (locale key, variables) of the message that states the quorum and majority.
 
-    `eligible` counts the roll, before the opening those who would be on it now; `options` counts
-    those of a single choice. `at_meeting` says that anyone who is present takes part, even without
-    a vote.
+    Args:
+        eligible: Size of the roll; before the opening, the size it would have now.
+        options: Number of options in a single-choice ballot.
+        at_meeting: Whether everyone present counts as taking part, even without voting.
     """
     of = Whole.ELIGIBLE.value if terms.whole is Whole.ELIGIBLE else _TAKING_PART[at_meeting]
     leads_on = options > _PAIR and terms.threshold is not Threshold.PLURALITY
@@ -213,10 +224,9 @@ def what_decides(
 
 
 def counted(ballot: Ballot, votes: Iterable[Vote]) -> dict[int, Vote]:
-    """Return the vote of each organisation that counts: its last one before the closing.
+    """Return each organisation's last vote before the deadline, by organisation id.
 
-    Votes may come in any order: their numbers say which was committed last, even if the clock went
-    back in between.
+    `votes` may be in any order. They are compared by id, in case the clock was set back.
     """
     end = ballot.closes_at and ballot.closes_at + CLOSING_SECOND
     in_time = (vote for vote in votes if end is None or vote.at < end)
@@ -224,7 +234,7 @@ def counted(ballot: Ballot, votes: Iterable[Vote]) -> dict[int, Vote]:
 
 
 def tally(ballot: Ballot, votes: Iterable[Vote]) -> dict[str, int]:
-    """Return how many organisations made each choice, in the order of the choices."""
+    """Count the effective votes for each choice, in the order of `ballot.choices`."""
     made = Counter(vote.choice for vote in counted(ballot, votes).values())
     return {choice: made[choice] for choice in ballot.choices}
 
@@ -232,12 +242,13 @@ def tally(ballot: Ballot, votes: Iterable[Vote]) -> dict[str, int]:
 def outcome(
     ballot: Ballot, roll: Roll, votes: Collection[Vote], *, present: Collection[int] = ()
 ) -> Outcome:
-    """Return what the organisations of the roll decided.
+    """Count individual votes and return the ballot's outcome.
 
-    `present` are the ids of the organisations that were registered at the meeting when the ballot
-    closed, also those that came after its opening. Of the roll everybody took part who was present
-    or voted, even if they left after their vote. Observers and others who are not on the roll do
-    not count; the quorum is always a share of the whole roll.
+    An organisation on the roll takes part if it was present or voted, even if it left afterwards.
+    Observers and others off the roll are ignored. The quorum is a share of the whole roll.
+
+    Args:
+        present: Ids of the organisations checked in at the meeting when the ballot closed.
     """
     standing = counted(ballot, votes)
     taking_part = standing.keys() | (roll.organisations & frozenset(present))
@@ -252,5 +263,5 @@ def outcome(
 
 
 def needed_for_quorum(eligible: int) -> int:
-    """Return how many organisations make a quorum, as it is counted for the ballots there."""
+    """Return a meeting's quorum: half of the `eligible` organisations rounded up, at least 1."""
     return max(1, quorum_needed(QuorumRule.GTE_HALF, eligible))

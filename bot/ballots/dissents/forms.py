@@ -1,4 +1,4 @@
-"""What is asked of whoever voted against: the words that are recorded."""
+"""The form for a dissenting opinion."""
 
 from __future__ import annotations
 

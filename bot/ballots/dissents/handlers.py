@@ -1,4 +1,4 @@
-"""Whoever voted against has a dissenting opinion recorded; it goes into the minutes."""
+"""Handlers for recording and reading dissenting opinions, which go into the minutes."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from bot.ui.screen import Screen
 
 
 def ask_for_opinion(request: Request, callback: callbacks.Object) -> Screen:
+    """Open the dissent form, prefilled with the organisation's current opinion if any."""
     number = Objector(callback.ballot_id, callback.organisation_id).number
     ballot, objector = _check(request, number)
     found = request.store.dissents.list_of_ballot(ballot.id)
@@ -27,7 +28,11 @@ def ask_for_opinion(request: Request, callback: callbacks.Object) -> Screen:
 
 
 def _check(request: Request, number: int) -> tuple[Ballot, Objector]:
-    """Return what an organisation of the person may object to."""
+    """Return the ballot and the dissenter that a `Dissenter.subject` number identifies.
+
+    Raises:
+        Refusal: If the user cannot speak for the organisation, or it may not dissent now.
+    """
     objector = Objector.of_number(number)
     _check_acts(request, objector.organisation_id)
     ballot = request.store.ballots.get(objector.ballot_id)
@@ -37,7 +42,7 @@ def _check(request: Request, number: int) -> tuple[Ballot, Objector]:
 
 
 def _check_acts(request: Request, organisation_id: int) -> None:
-    """Refuse whoever may not speak for the organisation now; organisers write down what it said."""
+    """Raise Refusal unless the user is an authorised representative or an organiser."""
     if request.may(Permission.CALL_MEETINGS):
         return
     store = request.store.organisations
@@ -64,7 +69,10 @@ def _stand(request: Request, ballot: Ballot, objector: Objector) -> Stand:
 
 
 def objectors(request: Request, ballot: Ballot) -> dict[int, str]:
-    """Return the names of those who were against, or may have been where hands were counted."""
+    """Return the names of the organisations that voted against, by id.
+
+    For an anonymous head count with votes against, this is everyone on the roll who was present.
+    """
     if hands := request.store.headcounts.find(ballot.id):
         present = request.store.attendance.list_present(ballot.meeting_id, ballot.closed_at)
         roll = request.store.ballots.get_roll(ballot).organisations
@@ -77,7 +85,7 @@ def objectors(request: Request, ballot: Ballot) -> dict[int, str]:
 
 
 def choose_objector(request: Request, callback: callbacks.ChooseObjector) -> Screen:
-    """Let an organiser say whose opinion it is; nobody is asked where only one was against."""
+    """Ask an organiser whose dissent to enter; open the form if there is one candidate."""
     ballot = request.store.ballots.get(callback.ballot_id)
     if not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
@@ -92,7 +100,13 @@ def record_opinion(request: Request, draft: Draft) -> Screen:
 
 
 def record(request: Request, objector: Objector, text: str) -> Screen:
-    """Keep it in the place of an earlier one; organisers and colleagues read it."""
+    """Save a dissent in place of the organisation's previous one and return a receipt.
+
+    Notifies the organisers and the organisation's representatives.
+
+    Raises:
+        Refusal: If the user cannot speak for the organisation, or it may not dissent now.
+    """
     ballot, objector = _check(request, objector.number)
     ref, now = request.actor.ref, request.now
     dissent = request.store.dissents.record(objector, text, ref=ref, now=now)
@@ -106,7 +120,11 @@ def record(request: Request, objector: Objector, text: str) -> Screen:
 
 
 def with_dissents(request: Request, ballot: Ballot, shown: Screen) -> Screen:
-    """Add to a result the opinions on it, and the way to have one's own recorded."""
+    """Add the recorded dissents to a result screen.
+
+    If the decision was adopted, also add a button for each of the user's organisations that may
+    still dissent.
+    """
     shown = views.with_opinions(shown, request.store.dissents.list_of_ballot(ballot.id))
     if ballot.verdict != Verdict.ADOPTED:
         return shown
@@ -131,6 +149,7 @@ def show_opinions(request: Request, callback: callbacks.OfBallot) -> Screen:
 
 
 def show_after(request: Request, number: int) -> Screen:
+    """Show the dissents of the ballot that a `Dissenter.subject` number refers to."""
     return _opinions(request, Objector.of_number(number).ballot_id)
 
 
@@ -142,6 +161,7 @@ def _opinions(request: Request, ballot_id: int) -> Screen:
 
 
 def list_own(request: Request) -> PersonalData:
+    """Return the dissents that the user wrote, for `/mydata`."""
     store = request.store
     found = store.dissents.list_by(request.actor.ref)
     return PersonalData(

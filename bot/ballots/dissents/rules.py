@@ -1,4 +1,4 @@
-"""A dissenting opinion of whoever voted against, recorded until the minutes are approved."""
+"""Dissenting opinions: who may record one, and until when."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal
 
 WITHIN = timedelta(days=3)
-"""How long after its end a ballot without a meeting, and so without minutes, takes an opinion."""
+"""How long after closing a ballot without a meeting (and so without minutes) takes dissents."""
 
 _ORGANISATIONS = 1_000_000
 
@@ -24,25 +24,26 @@ _OPINION = re.compile(
 
 
 def is_opinion(text: str) -> bool:
-    """Tell whether somebody noted a dissenting opinion: «Особое мнение Заречного: …»."""
+    """Return whether the text begins with «Особое мнение» or "Dissenting opinion"."""
     return _OPINION.match(text) is not None
 
 
 def opinion_in(text: str) -> str:
-    """Return the opinion without the words that say whose it is."""
+    """Remove a leading "Dissenting opinion of X:", unless nothing would remain."""
     said = _OPINION.match(text)
     return text[said.end() :].strip() or text if said and ":" in said[0] else text
 
 
 @dataclass(frozen=True)
 class Objector:
-    """An organisation that voted against; `number` is both ids in one, which a draft can keep."""
+    """An organisation that dissents from the result of a ballot."""
 
     ballot_id: int
     organisation_id: int
 
     @property
     def number(self) -> int:
+        """Both ids packed into one integer, for use as `Draft.subject`."""
         return self.ballot_id * _ORGANISATIONS + self.organisation_id
 
     @classmethod
@@ -52,30 +53,33 @@ class Objector:
 
 @dataclass(frozen=True)
 class Dissent:
-    """What an organisation asked to have recorded; `name` is the organisation's."""
+    """An organisation's recorded dissenting opinion."""
 
     ballot_id: int
     organisation_id: int
     name: str
+    """The organisation's short name."""
     text: str
     at: datetime
 
 
 @dataclass(frozen=True)
 class Stand:
-    """How an organisation stood to a proposal.
-
-    Where hands were counted nobody has a vote by name: then `others` have already said that they
-    were against, and whoever `was_there` may say so, up to the number of hands.
-    """
+    """What is known about how an organisation voted."""
 
     vote: Vote | None
     hands: Headcount | None = None
+    """The anonymous totals, if individual votes were not recorded."""
     was_there: bool = False
     others: int = 0
+    """How many other organisations have recorded a dissent."""
 
     @property
     def is_against(self) -> bool:
+        """Whether the organisation counts as having voted against.
+
+        After a head count anyone present may claim so, up to the number of votes against.
+        """
         if self.hands is not None:
             return self.was_there and self.others < self.hands.against
         return self.vote is not None and self.vote.choice == Choice.AGAINST
@@ -84,7 +88,10 @@ class Stand:
 def check_may_dissent(
     ballot: Ballot, stand: Stand, meeting: Meeting | None, *, now: datetime
 ) -> None:
-    """Refuse an opinion before the result, of those who were not against, and one that is late."""
+    """Raise Refusal unless the ballot is counted, the vote was against and there is time.
+
+    Dissents are accepted until the minutes are approved, or for DISSENT_PERIOD without a meeting.
+    """
     if not ballot.verdict or ballot.closed_at is None:
         raise Refusal("dissent-after-the-end")
     if not stand.is_against:

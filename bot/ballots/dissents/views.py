@@ -1,4 +1,4 @@
-"""Dissenting opinions: the way to have one recorded, and how they are read."""
+"""Screens, notices and buttons for dissenting opinions."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, pages, screen
 
 
 def whose(ballot: Ballot, names: Mapping[int, str], *, page: int) -> Screen:
-    """Ask whose opinion is written down."""
+    """Ask whose dissent is being entered; `names` holds organisation names by id."""
     found = [*names.items()][page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
     rows = [
         [Button(Text.of("as-is", text=name), callbacks.Object(ballot.id, id_))]
@@ -28,7 +28,7 @@ def whose(ballot: Ballot, names: Mapping[int, str], *, page: int) -> Screen:
 
 
 def with_way(shown: Screen, ballot: Ballot, names: Mapping[int, str]) -> Screen:
-    """Add the buttons of those who may have an opinion recorded, by the ids of organisations."""
+    """Prepend a button to record a dissent for each organisation in `names` (id to name)."""
     alone = len(names) == 1
     rows = tuple(
         (
@@ -43,19 +43,18 @@ def with_way(shown: Screen, ballot: Ballot, names: Mapping[int, str]) -> Screen:
 
 
 def with_opinions(shown: Screen, found: Sequence[Dissent]) -> Screen:
-    """Add the opinions that were recorded to a result."""
+    """Append one paragraph per dissent to the screen."""
     opinions = tuple(Text.of("dissent-line", name=each.name, text=each.text) for each in found)
     return replace(shown, paragraphs=(*shown.paragraphs, *opinions))
 
 
 def opinions(ballot: Ballot, found: Sequence[Dissent]) -> Screen:
-    """Show the opinions alone."""
     head = Text.of("dissents", number=ballot.number, title=ballot.title)
     return with_opinions(screen(head, buttons=[[_card(ballot)]]), found)
 
 
 def recorded(ballot: Ballot, dissent: Dissent) -> Screen:
-    """Say what stands in the record now, and that it can be changed."""
+    """Quote the saved dissent to its author, with a button to change it."""
     change = Button(Text("dissent-change"), callbacks.Object(ballot.id, dissent.organisation_id))
     return screen(_said("dissent-recorded", ballot, dissent), buttons=[[change], [_card(ballot)]])
 
@@ -74,5 +73,5 @@ def _card(ballot: Ballot) -> Button:
 
 
 def own(ballot: Ballot, dissent: Dissent) -> Text:
-    """Return an opinion for the file of what is kept about whoever wrote it."""
+    """Describe a dissent for its author's `/mydata` file."""
     return Text.of("kept-dissent", title=ballot.title, organisation=dissent.name, text=dissent.text)

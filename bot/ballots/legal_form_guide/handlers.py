@@ -1,4 +1,4 @@
-"""The guide to legal forms, for everybody who has agreed: facts, no advice."""
+"""Handlers of the reference guide to legal forms."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from bot.ui.screen import Screen
 
 
 def open_guide(request: Request, callback: callbacks.OpenGuide | callbacks.OpenGuideFor) -> Screen:
+    """List the legal forms that the guide describes."""
     return views.forms(guide(), request.language, ballot_id=_ballot_of(callback))
 
 
@@ -28,7 +29,7 @@ def open_form_page(
 
 
 def _ballot_of(callback: Callback) -> int:
-    """Return the ballot from which the guide was opened, 0 for none."""
+    """Return the id of the ballot from which the guide was opened, or 0."""
     return (
         callback.ballot_id
         if isinstance(callback, callbacks.OpenGuideFor | callbacks.OpenFormFor)

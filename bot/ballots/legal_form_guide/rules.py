@@ -1,4 +1,4 @@
-"""Legal forms that a specialised organisation may have, as the data file beside this one says."""
+"""Legal forms for the cluster's specialised organisation, loaded from legal_forms.json."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from functools import cache
 from pathlib import Path
 
 Both = Mapping[str, str]
-"""A sentence by language, "ru" and "en"."""
+"""A text by language code, "ru" and "en"."""
 
 
 class Fit(StrEnum):
-    """How well a form suits; NONE is in the guide so that nobody asks why it is missing."""
+    """How well a form suits a cluster. Unsuitable forms are listed to explain why."""
 
     HIGH = "high"
     MEDIUM = "medium"
@@ -24,7 +24,7 @@ class Fit(StrEnum):
 
 @dataclass(frozen=True)
 class LegalForm:
-    """One form: facts, no legal advice."""
+    """Facts about one legal form. The field names are the keys in legal_forms.json."""
 
     id: str
     name: Both
@@ -43,16 +43,18 @@ class LegalForm:
 
 @dataclass(frozen=True)
 class Guide:
-    """All forms, those of the ballot first; `ballot_preset` are the keys of its options."""
+    """The contents of legal_forms.json."""
 
     disclaimer: Both
     ballot_preset: tuple[str, ...]
+    """Option keys of the predefined ballot on the legal form."""
     forms: tuple[LegalForm, ...]
+    """All forms, starting with those in the predefined ballot."""
 
 
 @cache
 def guide() -> Guide:
-    """Read the guide once; the file is part of the program."""
+    """Load the bundled guide to legal forms; the result is cached."""
     path = Path(__file__).with_name("legal_forms.json")
     found = json.loads(path.read_text(encoding="utf-8"))
     forms = tuple(

@@ -1,4 +1,4 @@
-"""The guide to legal forms: the list, and one page for each."""
+"""Screens of the guide to legal forms."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def to_ballot(ballot_id: int) -> Button:
 
 
 def forms(guide: Guide, language: Language, *, ballot_id: int = 0) -> Screen:
-    """List the forms, those of the ballot first; `ballot_id` is the one to return to."""
+    """List the legal forms; a non-zero `ballot_id` adds a button back to that ballot."""
     buttons = [
         Button(_said(form.short_name, language), _page_press(ballot_id)(place))
         for place, form in enumerate(guide.forms)
@@ -37,7 +37,7 @@ def _out(ballot_id: int) -> list[list[Button]]:
 
 
 def page(guide: Guide, form: LegalForm, language: Language, *, ballot_id: int = 0) -> Screen:
-    """Show one form: for and against, who may found it, and how well it suits."""
+    """Describe one legal form; a non-zero `ballot_id` adds a button back to that ballot."""
     head = Text.of(
         "guide-form",
         name=form.name[language],

@@ -1,4 +1,4 @@
-"""Entering votes that were not given in the bot, while the ballot is open."""
+"""Handlers with which staff enter votes cast by show of hands, on paper or by telephone."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from bot.ui.screen import Screen
 
 
 def open_hands(request: Request, callback: callbacks.OfBallot) -> Screen:
-    """Show how votes can be entered, with what was entered so far."""
+    """Show the show-of-hands screen or, without a meeting, ask how the vote was received."""
     ballot, hands = _given(request, callback)
     if ballot.meeting_id is None:
         return views.remote_entry(ballot, hands)
@@ -24,7 +24,7 @@ def open_hands(request: Request, callback: callbacks.OfBallot) -> Screen:
 
 
 def pick_hands(request: Request, callback: callbacks.PickHands | callbacks.EnterHand) -> Screen:
-    """Show the organisations, to press those that raised their hand."""
+    """List the organisations present, each as a button that enters the selected choice."""
     ballot, hands = _given(request, callback)
     if callback.choice not in ballot.choices:
         raise Refusal("ballot-no-such-choice")
@@ -32,6 +32,7 @@ def pick_hands(request: Request, callback: callbacks.PickHands | callbacks.Enter
 
 
 def enter_hand(request: Request, callback: callbacks.EnterHand) -> Screen:
+    """Save one organisation's vote from a show of hands and notify its representatives."""
     ballot, hands = _given(request, callback)
     hand = rules.check_may_enter(ballot, hands, callback.organisation_id, callback.choice)
     _enter(request, ballot, hand, callback.choice, Ground.HAND)
@@ -49,13 +50,14 @@ def enter_rest(request: Request, callback: callbacks.EnterRest) -> Screen:
 
 
 def pick_voter(request: Request, callback: callbacks.PickVoter) -> Screen:
+    """Ask which organisation voted on paper or by telephone."""
     return _voters(request, callback, callback.ground, page=callback.page)
 
 
 def _voters(
     request: Request, callback: callbacks.OfBallot, ground: Ground, *, page: int = 0
 ) -> Screen:
-    """List whose vote may be entered, those without one first."""
+    """List the organisations whose vote can be entered, those without a vote first."""
     _check_ground(ground)
     ballot, hands = _given(request, callback)
     able = {hand.organisation_id: hand for hand in hands if hand.is_enterable}
@@ -65,7 +67,7 @@ def _voters(
 
 
 def pick_vote(request: Request, callback: callbacks.PickVote | callbacks.EnterVote) -> Screen:
-    """Ask what an organisation has voted."""
+    """Ask how an organisation voted on paper or by telephone."""
     _check_ground(callback.ground)
     ballot, hands = _given(request, callback)
     hand = rules.check_may_enter(ballot, hands, callback.organisation_id, ballot.choices[0])
@@ -73,7 +75,7 @@ def pick_vote(request: Request, callback: callbacks.PickVote | callbacks.EnterVo
 
 
 def enter_vote(request: Request, callback: callbacks.EnterVote) -> Screen:
-    """Enter a vote that came on paper or by telephone."""
+    """Save a paper or telephone vote and notify the organisation's representatives."""
     _check_ground(callback.ground)
     ballot, hands = _given(request, callback)
     hand = rules.check_may_enter(ballot, hands, callback.organisation_id, callback.choice)
@@ -82,6 +84,7 @@ def enter_vote(request: Request, callback: callbacks.EnterVote) -> Screen:
 
 
 def show_voters(request: Request, callback: callbacks.EnterVote) -> Screen:
+    """Show the first page of organisations for which a remote vote can be entered."""
     return _voters(request, callback, callback.ground)
 
 
@@ -99,7 +102,7 @@ def _given(request: Request, callback: callbacks.OfBallot) -> tuple[Ballot, list
 
 
 def _enter(request: Request, ballot: Ballot, hand: Hand, choice: str, ground: Ground) -> Vote:
-    """Keep the vote and tell everybody who acts for the organisation; they may change it."""
+    """Save the vote and notify the representatives; an identical entry changes nothing."""
     if hand.vote is not None and (hand.vote.choice, hand.vote.ground) == (choice, ground):
         return hand.vote
     vote = request.store.ballots.record_vote(

@@ -1,4 +1,4 @@
-"""Votes that were not given in the bot: an organiser enters raised hands, papers and calls."""
+"""Rules for votes that staff enter on behalf of organisations."""
 
 from __future__ import annotations
 
@@ -15,40 +15,36 @@ from bot.refusal import Refusal
 
 @dataclass(frozen=True)
 class Hand:
-    """An organisation whose vote may be entered, and its vote that counts.
-
-    `is_ticked` says that an organiser registered it at the meeting, and that whoever came has not
-    replied in the bot: nobody there has a telephone.
-    """
+    """An organisation that can vote in a ballot now, with its current vote."""
 
     organisation_id: int
     name: str
     vote: Vote | None = None
     is_ticked: bool = False
+    """Whether the attendee seems not to use the bot: checked in by staff, no RSVP of their own."""
 
     @property
     def is_enterable(self) -> bool:
-        """Whether nobody who acts for the organisation has voted: their own vote stands."""
+        """Whether staff may enter the vote; they cannot override a representative's own."""
         return self.vote is None or self.vote.is_entered
 
 
 def missing(hands: Sequence[Hand]) -> list[Hand]:
-    """Return those without a telephone at the meeting whose hands nobody has entered."""
+    """Return the attendees who do not use the bot and have no vote yet."""
     return [hand for hand in hands if hand.is_ticked and hand.vote is None]
 
 
 def silent(hands: Sequence[Hand]) -> list[Hand]:
-    """Return those that have no vote yet, of whatever kind."""
     return [hand for hand in hands if hand.vote is None]
 
 
 def silent_ids(hands: Sequence[Hand]) -> set[int]:
-    """Return the organisations whose vote can still come: at a meeting they are there."""
+    """Return the ids of the organisations in `entries` that have no vote yet."""
     return {hand.organisation_id for hand in silent(hands)}
 
 
 def entered(hands: Sequence[Hand]) -> Mapping[str, int]:
-    """Count the entered votes by choice."""
+    """Count the votes entered by staff, by choice."""
     return Counter(hand.vote.choice for hand in hands if hand.vote and hand.vote.is_entered)
 
 
@@ -69,7 +65,11 @@ def check_may_enter_rest(ballot: Ballot, hands: Sequence[Hand], seen_checksum: i
 def check_may_enter(
     ballot: Ballot, hands: Sequence[Hand], organisation_id: int, choice: str
 ) -> Hand:
-    """Return the organisation whose vote is entered; refuse one that has voted by itself."""
+    """Return the organisation's entry if staff may enter this vote for it.
+
+    Raises:
+        Refusal: If the choice is unknown, or the organisation is not listed or cast its own vote.
+    """
     if choice not in ballot.choices:
         raise Refusal("ballot-no-such-choice")
     found = next((hand for hand in hands if hand.organisation_id == organisation_id), None)
@@ -82,16 +82,17 @@ def check_may_enter(
 
 @dataclass(frozen=True)
 class Headcount:
-    """How many hands were raised; `present` are the organisations with a vote that were there."""
+    """Anonymous vote totals, for a ballot whose individual votes were not recorded."""
 
     votes_for: int
     against: int
     abstained: int
     present: int = 0
+    """How many voting organisations were present."""
 
 
 def outcome_of_hands(ballot: Ballot, hands: Headcount) -> Outcome:
-    """Return what the hands decided, by the same rules as votes with names."""
+    """Return the outcome of anonymous totals, by the same rules as for individual votes."""
     tallies = {
         Choice.FOR.value: hands.votes_for,
         Choice.AGAINST.value: hands.against,

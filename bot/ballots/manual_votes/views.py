@@ -1,4 +1,4 @@
-"""What an organiser sees who enters votes, and what the organisations are told."""
+"""Screens for entering votes manually, and the notice to the organisation concerned."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ WITHOUT_A_HALL = (Ground.PHONE, Ground.PAPER)
 
 
 def remote_entry(ballot: Ballot, hands: Sequence[Hand]) -> Screen:
-    """Ask how a vote was given in a ballot that is held without a meeting."""
+    """Ask whether a vote in a ballot without a meeting came by telephone or on paper."""
     heading = Text.of(
         "hands-remote", number=ballot.number, title=ballot.title, question=ballot.question
     )
@@ -34,7 +34,7 @@ def _ways(ballot: Ballot) -> list[Button]:
 
 
 def voters(ballot: Ballot, hands: Sequence[Hand], page: Page, ground: Ground) -> Screen:
-    """Ask who has voted on paper or by telephone; `hands` are those of the page."""
+    """Ask who voted on paper or by telephone; `entries` holds only the current page."""
     lines, rows = numbered(
         [_state(ballot, hand) for hand in hands],
         [callbacks.PickVote(ballot.id, hand.organisation_id, ground) for hand in hands],
@@ -49,7 +49,7 @@ def voters(ballot: Ballot, hands: Sequence[Hand], page: Page, ground: Ground) ->
 
 
 def vote_of(ballot: Ballot, hand: Hand, ground: Ground) -> Screen:
-    """Ask what an organisation has voted."""
+    """Ask staff how the organisation voted, with one button per choice."""
     made = [
         Button(
             choice_text(ballot, choice),
@@ -63,14 +63,14 @@ def vote_of(ballot: Ballot, hand: Hand, ground: Ground) -> Screen:
 
 
 def entered_for(ballot: Ballot, hand: Hand, vote: Vote, shown: Screen) -> Screen:
-    """Say what was entered, above those that are left."""
+    """Prepend a line that confirms the vote just entered."""
     choice = choice_text(ballot, vote.choice)
     said = Text.of("hands-done", name=hand.name, choice=choice)
     return replace(shown, paragraphs=(said, *shown.paragraphs))
 
 
 def organisations(ballot: Ballot, hands: Sequence[Hand], choice: str, *, page: int) -> Screen:
-    """Show the screen on which votes at a meeting are entered.
+    """Build the screen for entering a show of hands at a meeting.
 
     The selected `choice` is entered for one organisation, or for all that have no vote yet.
     """
@@ -125,7 +125,6 @@ def _hand(ballot: Ballot, hand: Hand, choice: str, page: int) -> Button:
 
 
 def _state(ballot: Ballot, hand: Hand) -> Text:
-    """Name an organisation, with the vote that was entered for it."""
     if hand.vote is None:
         return Text.of("as-is", text=hand.name)
     made = choice_text(ballot, hand.vote.choice)
@@ -141,7 +140,7 @@ def _back(ballot: Ballot) -> list[Button]:
 
 
 def told(ballot: Ballot, hand: Hand, vote: Vote) -> Screen:
-    """Tell an organisation what was entered for it, with the way to change that."""
+    """Build the notice of a vote entered for an organisation, with a button to change it."""
     said = Text.of(
         "hands-told",
         name=hand.name,

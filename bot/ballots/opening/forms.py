@@ -1,4 +1,4 @@
-"""What an organiser is asked about a new ballot: what, by which rules, from when until when."""
+"""Forms for a new ballot, a motion, and the reason for voting on a late agenda item."""
 
 from __future__ import annotations
 
@@ -49,16 +49,16 @@ def _chosen(text: str, _asked: Asked, *, among: tuple[str, ...]) -> str:
 
 
 def _options(text: str, _asked: Asked) -> str:
-    """Take one option a line."""
+    """Validate a list of options, one per line."""
     clean = paragraph(LONGEST_OPTIONS)(text)
     check_options(options(clean.splitlines()))
     return clean
 
 
 def _opening(text: str, asked: Asked) -> str:
-    """Take a moment, "at once", or an item of a meeting.
+    """Accept a date and time, OPENS_NOW, or an agenda slot.
 
-    A meeting without an item is answered with the next question: which item.
+    An incomplete slot also passes: the form's check then asks for the meeting or the item.
     """
     if text in {NOW, AT_MEETING} or slot_of(text) or meeting_of(text):
         return text
@@ -66,7 +66,7 @@ def _opening(text: str, asked: Asked) -> str:
 
 
 def _lasting(text: str, _asked: Asked) -> str:
-    """Take a number of minutes, or that an organiser closes it."""
+    """Accept a number of minutes or CLOSES_MANUALLY."""
     if text == BY_HAND:
         return BY_HAND
     found = _MINUTES.fullmatch(clean(text, limit=20))
@@ -76,7 +76,7 @@ def _lasting(text: str, _asked: Asked) -> str:
 
 
 def _closing(text: str, asked: Asked) -> str:
-    """Take a moment after the opening, or that an organiser closes it."""
+    """Accept a date and time after the opening, or CLOSES_MANUALLY."""
     if text == BY_HAND:
         return BY_HAND
     closes = _moment(text, asked)
@@ -124,7 +124,11 @@ def _has_options(answers: Mapping[str, str]) -> bool:
 
 
 def ballot_of(answers: Mapping[str, str], said: Callable[[str], str]) -> Ballot:
-    """Return the ballot that was asked for; `said` returns the words of the preset by key."""
+    """Build an unsaved ballot from the answers to BALLOT_FORM.
+
+    Args:
+        translate: Returns the text of a locale key; used for the predefined legal-form ballot.
+    """
     is_on_form = not _has_own_words(answers)
     slot = slot_of(answers["ballot_opens"])
     title, question = answers.get("ballot_title", ""), answers.get("ballot_question", "")
@@ -157,10 +161,7 @@ def _instant(answer: str) -> datetime | None:
 
 
 def answers_of(ballot: Ballot, meeting: Meeting | None, zone: ZoneInfo) -> dict[str, str]:
-    """Return the answers that would make this ballot again.
-
-    `meeting` is the one at which it opens; moments are in the cluster's zone.
-    """
+    """Return the BALLOT_FORM answers that reproduce a ballot, with times in `zone`."""
     rule = next((name for name, terms in TERMS.items() if terms == ballot.terms), "")
     return {
         "ballot_kind": "legal_form" if ballot.is_on_legal_form else ballot.kind.value,

@@ -1,4 +1,4 @@
-"""Calling a ballot: an organiser prepares it, checks it, lets it open, and may close it by hand."""
+"""Handlers that create, edit, discard and publish ballots, including motions at a meeting."""
 
 from __future__ import annotations
 
@@ -40,14 +40,18 @@ def prepare(request: Request, _callback: callbacks.Prepare) -> Screen:
 
 
 def change_prepared(request: Request, callback: callbacks.ChangePrepared) -> Screen:
-    """Open the form with its answers; the ballot that it makes replaces this one."""
+    """Open the prefilled form of an unpublished ballot; submitting replaces the ballot."""
     ballot = _preparing(request, callback.ballot_id)
     answers = answers_of(ballot, _meeting(request, ballot), request.app.zone)
     return open_form(request, BALLOT, subject=ballot.id, given=answers)
 
 
 def choose_item(request: Request, _draft: Draft, answer: str) -> Screen | None:
-    """Ask for the meeting and its item; refuse an item that is gone by now."""
+    """Return a meeting or agenda item picker if the answer still lacks one, else None.
+
+    Raises:
+        Refusal: If no meeting is upcoming, or the chosen meeting or item is no longer valid.
+    """
     slot = rules.slot_of(answer)
     if slot is not None:
         meeting = request.store.meetings.find(slot.meeting_id)
@@ -73,7 +77,7 @@ def _offered(request: Request, meetings: list[Meeting]) -> Screen:
 
 
 def submit_ballot(request: Request, draft: Draft) -> Screen:
-    """Keep the ballot, which only organisers see so far, and show it to be checked."""
+    """Save an unpublished ballot, discarding the one being edited, and show its preview."""
     ballot = ballot_of(draft.answers, lambda key: request.app.plain(Text(key)))
     eligible = request.store.ballots.count_eligible(ballot)
     rules.check_may_open(ballot, eligible=eligible, now=request.now)
@@ -85,7 +89,7 @@ def submit_ballot(request: Request, draft: Draft) -> Screen:
 
 
 def open_prepared(request: Request, callback: callbacks.OfBallot) -> Screen:
-    """Show a ballot as it stands to organisers, whether or not it was called by now."""
+    """Show an organiser the ballot's preview, its card if published, or the list if closed."""
     ballot = request.store.ballots.find(callback.ballot_id)
     if ballot is None:
         raise Refusal("ballot-discarded")
@@ -100,14 +104,18 @@ def open_prepared(request: Request, callback: callbacks.OfBallot) -> Screen:
 
 
 def call_ballot(request: Request, callback: callbacks.CallBallot) -> Screen:
-    """Let it open at its time, or now if that has passed."""
+    """Schedule a ballot without a meeting to open at its opening time, or now if none is ahead."""
     ballot = _preparing(request, callback.ballot_id)
     rules.check_opens_at(ballot, meeting_id=None)
     return _called(request, ballot)
 
 
 def put_to_vote(request: Request, callback: callbacks.PutToVote) -> Screen:
-    """Let it open at its meeting; ask first where too few have registered for a result."""
+    """Open a ballot at its meeting.
+
+    First asks for a reason if the agenda item was added late, and for confirmation if too few
+    organisations have checked in for a quorum.
+    """
     ballot = _puttable(request, callback)
     if _wants_reason(request, ballot, callback.meeting_id):
         return open_form(request, REASON, subject=ballot.id)
@@ -119,6 +127,7 @@ def put_to_vote(request: Request, callback: callbacks.PutToVote) -> Screen:
 
 
 def put_without_quorum(request: Request, callback: callbacks.PutWithoutQuorum) -> Screen:
+    """Open a ballot at its meeting regardless of attendance; a late item still needs a reason."""
     ballot = _puttable(request, callback)
     if _wants_reason(request, ballot, callback.meeting_id):
         return open_form(request, REASON, subject=ballot.id)
@@ -126,7 +135,6 @@ def put_without_quorum(request: Request, callback: callbacks.PutWithoutQuorum) -
 
 
 def _wants_reason(request: Request, ballot: Ballot, meeting_id: int) -> bool:
-    """Tell whether the chair has still to say why a late item is decided."""
     agenda = request.store.meetings.list_agenda(meeting_id)
     return item_without_reason(ballot.item, agenda) is not None
 
@@ -134,7 +142,7 @@ def _wants_reason(request: Request, ballot: Ballot, meeting_id: int) -> bool:
 def _puttable(
     request: Request, callback: callbacks.PutToVote | callbacks.PutWithoutQuorum
 ) -> Ballot:
-    """Return a ballot that waits for this meeting, which must be going on."""
+    """Return the unpublished ballot; refuse unless it is at this meeting, now in progress."""
     ballot = _preparing(request, callback.ballot_id)
     rules.check_opens_at(ballot, meeting_id=callback.meeting_id)
     rules.check_may_put(request.store.meetings.find(ballot.meeting_id or 0))
@@ -168,7 +176,7 @@ def discard(request: Request, callback: callbacks.Discard) -> Screen:
 
 
 def show_ballots(request: Request, _subject: int) -> Screen:
-    """Show the ballots, with those being prepared: where a form leads that was sent twice."""
+    """Show the first page of the ballot list, for example after a form is submitted twice."""
     return list_ballots(request, callbacks.OpenBallots(0))
 
 
@@ -182,7 +190,6 @@ def _prepared(request: Request, ballot: Ballot) -> Screen:
 
 
 def _days_off(request: Request, ballot: Ballot) -> tuple[date, ...]:
-    """Return the official days off on which the ballot would be open."""
     if ballot.closes_at is None:
         return ()
     zone, opens = request.app.zone, ballot.opens_at or request.now
@@ -198,7 +205,7 @@ def _preparing(request: Request, ballot_id: int) -> Ballot:
 
 
 def submit_reason(request: Request, draft: Draft) -> Screen:
-    """Keep the reason for the minutes, and go on with the ballot."""
+    """Save for the minutes why a late agenda item is voted on, then put it to the vote."""
     ballot = _preparing_additions(request, draft.subject)
     if ballot.meeting_id is None:
         raise Refusal("ballot-meeting-over")
@@ -210,6 +217,7 @@ def submit_reason(request: Request, draft: Draft) -> Screen:
 
 
 def show_ballot(request: Request, ballot_id: int) -> Screen:
+    """Show the same screen as `manage_ballot`."""
     return open_prepared(request, callbacks.OpenPrepared(ballot_id))
 
 
@@ -218,7 +226,7 @@ def _preparing_additions(request: Request, ballot_id: int) -> Ballot:
 
 
 def choose_item_motions(request: Request, callback: callbacks.Move) -> Screen:
-    """Ask at which item it is decided; one item needs no question."""
+    """Ask which agenda item a motion belongs to; open the form if there is only one."""
     meeting = request.store.meetings.get(callback.meeting_id)
     check_may_put(meeting)
     items = request.store.meetings.list_agenda(meeting.id)
@@ -228,6 +236,7 @@ def choose_item_motions(request: Request, callback: callbacks.Move) -> Screen:
 
 
 def ask_for_words(request: Request, callback: callbacks.MoveAt) -> Screen:
+    """Ask for the text of a motion raised under an agenda item."""
     return _ask(request, Place(callback.meeting_id, callback.item))
 
 
@@ -237,7 +246,7 @@ def _ask(request: Request, place: Place) -> Screen:
 
 
 def _check_place(request: Request, number: int) -> Item:
-    """Return an item at which something can be decided now."""
+    """Return the agenda item; refuse if it is gone or the meeting is not in progress."""
     place = Place.of_number(number)
     check_may_put(request.store.meetings.find(place.meeting_id))
     agenda = request.store.meetings.list_agenda(place.meeting_id)
@@ -248,7 +257,7 @@ def _check_place(request: Request, number: int) -> Item:
 
 
 def submit_motion(request: Request, draft: Draft) -> Screen:
-    """Make a ballot of the words; its card opens it, or takes the hands that were counted."""
+    """Save a motion as an unpublished simple-majority ballot and show its preview."""
     item, place = _check_place(request, draft.subject), Place.of_number(draft.subject)
     taken = {ballot.title for ballot in request.store.ballots.list_of_meeting(place.meeting_id)}
     ballot = Ballot(

@@ -1,4 +1,4 @@
-"""Calling a ballot: how it may be prepared, when it may open, and what is frozen from then on."""
+"""Rules for creating and opening a ballot: preset terms, options, agenda slots and the roll."""
 
 from __future__ import annotations
 
@@ -39,21 +39,21 @@ _MEETING = re.compile(rf"{AT_MEETING}:([0-9]{{1,9}})")
 
 @dataclass(frozen=True)
 class Slot:
-    """At which item of which meeting a ballot opens, as an answer of the form keeps it.
-
-    When the meeting begins is kept with it, in whole minutes, to notice that it was moved.
-    """
+    """The meeting and agenda item chosen in the ballot form."""
 
     meeting_id: int
     item: int
     starts: datetime
+    """When the meeting was to start; used to detect that it has been rescheduled."""
 
     @property
     def answer(self) -> str:
+        """The form answer "at_meeting:<meeting id>:<item>:<start in Unix minutes>"."""
         return f"{AT_MEETING}:{self.meeting_id}:{self.item}:{(self.starts - _EPOCH) // _MINUTE}"
 
 
 def slot_of(answer: str) -> Slot | None:
+    """Parse an `AgendaSlot.answer`; return None for any other text."""
     found = _SLOT.fullmatch(answer)
     if found is None:
         return None
@@ -62,13 +62,13 @@ def slot_of(answer: str) -> Slot | None:
 
 
 def meeting_of(answer: str) -> int | None:
-    """Return the meeting of an answer that names no item yet."""
+    """Return the id in the form answer "at_meeting:<id>", or None for any other text."""
     found = _MEETING.fullmatch(answer)
     return int(found[1]) if found else None
 
 
 def check_slot(slot: Slot, meeting: Meeting | None, items: Iterable[Item]) -> None:
-    """Refuse a meeting that is over or was moved since, and an item that it does not have."""
+    """Raise Refusal if the meeting is over, was rescheduled or no longer has the item."""
     if meeting is None or meeting.status not in {
         MeetingStatus.ANNOUNCED,
         MeetingStatus.REGISTRATION,
@@ -91,14 +91,15 @@ TERMS = {
     "of_all": _terms(Threshold.MAJORITY, Whole.ELIGIBLE),
     "two_thirds_of_all": _terms(Threshold.TWO_THIRDS, Whole.ELIGIBLE),
 }
-"""The rules an organiser chooses from (the quorum is that of Civil Code Art. 181.2).
+"""The terms that an organiser can choose from, by form answer.
 
-Before the cluster is a legal person every decision of its assembly is advisory.
+All decisions are advisory until the cluster is a legal entity. The quorum is that of the Civil Code
+of the Russian Federation, art. 181.2.
 """
 
 
 def options(titles: Iterable[str]) -> tuple[Option, ...]:
-    """Return numbered options; refuse too many, and those that are too long."""
+    """Return options with the keys "1", "2", …; raise Refusal if too many or too long."""
     found = tuple(Option(str(number), title) for number, title in enumerate(titles, 1))
     if len(found) > MOST_OPTIONS:
         raise Refusal("ballot-too-many-options", most=MOST_OPTIONS)
@@ -108,7 +109,7 @@ def options(titles: Iterable[str]) -> tuple[Option, ...]:
 
 
 def check_is_prepared(ballot: Ballot | None) -> Ballot:
-    """Return a ballot that is still being prepared; refuse one that is called or gone."""
+    """Return the ballot; raise Refusal if it is published or was discarded (None)."""
     if ballot is None:
         raise Refusal("ballot-discarded")
     if ballot.called_at is not None:
@@ -117,13 +118,13 @@ def check_is_prepared(ballot: Ballot | None) -> Ballot:
 
 
 def check_opens_at(ballot: Ballot, *, meeting_id: int | None) -> None:
-    """Refuse an old button: the ballot opens at another meeting by now, or at none."""
+    """Raise Refusal if the ballot's meeting is not `meeting_id` (None for no meeting)."""
     if ballot.meeting_id != meeting_id:
         raise Refusal("ballot-waits-elsewhere")
 
 
 def check_may_put(meeting: Meeting | None) -> None:
-    """Refuse to open a ballot of a meeting before registration opens and after the meeting."""
+    """Raise Refusal unless the meeting's check-in has opened and it has not ended."""
     if meeting is not None and meeting.status is MeetingStatus.ANNOUNCED:
         raise Refusal("ballot-meeting-not-begun", at=meeting.plan.starts)
     if meeting is None or meeting.status is not MeetingStatus.REGISTRATION:
@@ -131,28 +132,29 @@ def check_may_put(meeting: Meeting | None) -> None:
 
 
 def may_close_by_hand(ballot: Ballot) -> bool:
-    """Tell whether organisers may close it: one without a closing time, and any at a meeting.
+    """Return whether the ballot has no deadline or is held at a meeting.
 
-    At a meeting they see that everybody has voted. Elsewhere an announced time is a promise.
+    At a meeting organisers can see that everyone has voted. Elsewhere voters rely on the deadline.
     """
     return ballot.closes_at is None or ballot.meeting_id is not None
 
 
 def closing_of(ballot: Ballot, opens_at: datetime) -> datetime | None:
-    """Return when a ballot that opens now closes by itself; None when organisers close it."""
+    """Return the deadline if the ballot opens at `opens_at`; None if it closes manually."""
     return opens_at + ballot.minutes * _MINUTE if ballot.minutes else ballot.closes_at
 
 
 @dataclass(frozen=True)
 class Roll:
-    """The organisations that may vote, and the hash of them together with the definition."""
+    """The organisations entitled to vote, fixed when the ballot opens."""
 
     organisations: frozenset[int]
     hash: str
+    """The ballot's `definition_hash` at the opening."""
 
 
 def check_may_open(ballot: Ballot, *, eligible: int, now: datetime) -> None:
-    """Refuse to open a ballot that could have no result, whatever its voters do."""
+    """Raise Refusal if nobody may vote, no voting time is left or the options are invalid."""
     if eligible == 0:
         raise Refusal("ballot-roll-empty")
     if ballot.closes_at is not None and ballot.closes_at <= max(now, ballot.opens_at or now):
@@ -162,7 +164,7 @@ def check_may_open(ballot: Ballot, *, eligible: int, now: datetime) -> None:
 
 
 def check_options(options: Collection[Option]) -> None:
-    """Refuse fewer than two options, and two that say the same."""
+    """Raise Refusal for fewer than two options, or duplicates ignoring case and spacing."""
     if len(options) < FEWEST_OPTIONS:
         raise Refusal("ballot-too-few-options", fewest=FEWEST_OPTIONS)
     if len({" ".join(option.title.casefold().split()) for option in options}) < len(options):
@@ -170,15 +172,16 @@ def check_options(options: Collection[Option]) -> None:
 
 
 def frozen_roll(ballot: Ballot, organisations: Iterable[int]) -> Roll:
-    """Return the roll of these organisations, by their ids; it is taken once, at the opening."""
+    """Return a roll of these organisations with the ballot's definition hash."""
     roll = frozenset(organisations)
     return Roll(roll, definition_hash(ballot, roll))
 
 
 def definition_hash(ballot: Ballot, organisations: Collection[int]) -> str:
-    """Return the SHA-256, in hex, of everything that must not change between opening and result.
+    """Return the hex SHA-256 of the question, terms, schedule and roll, to detect changes.
 
-    It is taken of JSON with sorted keys and no spaces, in UTF-8, with moments in UTC.
+    The input is compact UTF-8 JSON with sorted keys and UTC times. It uses the original deadline,
+    so an extension does not change the hash.
     """
     terms = ballot.terms
     definition = {
@@ -204,19 +207,20 @@ def _utc(at: datetime | None) -> str | None:
 
 
 def item_without_reason(number: int, agenda: Iterable[Item]) -> Item | None:
-    """Return the item of that number where the chair has still to say why it is decided."""
+    """Return agenda item `number` if it was added late and no reason to decide it is recorded."""
     return next((i for i in agenda if i.number == number and i.is_added and not i.reason), None)
 
 
 @dataclass(frozen=True)
 class Place:
-    """An item of a meeting; `number` is both in one, which a draft can keep."""
+    """A meeting and the number of one of its agenda items."""
 
     meeting_id: int
     item: int
 
     @property
     def number(self) -> int:
+        """Both fields packed into one integer, for use as `Draft.subject`."""
         return self.meeting_id * _ITEMS + self.item
 
     @classmethod
@@ -225,13 +229,13 @@ class Place:
 
 
 def title_of(item: str, taken: Collection[str]) -> str:
-    """Return a name for the ballot: that of the item, numbered where another ballot has it."""
+    """Return the item's title, shortened to fit, with " (2)", " (3)", … if already used."""
     names = (_cut(item, f" ({number})" if number > 1 else "") for number in count(1))
     return next(name for name in names if name not in taken)
 
 
 def _cut(item: str, end: str) -> str:
-    """Cut a long name between words, so that it fits with its end."""
+    """Append the suffix, cutting the title between words to fit MAX_TITLE_CHARS."""
     room = LONGEST_TITLE - len(end)
     if len(item) <= room:
         return f"{item}{end}"

@@ -1,4 +1,4 @@
-"""A called ballot opens at its time; one that its meeting did not come to is released."""
+"""Jobs that open published ballots and detach unused ones from a finished meeting."""
 
 from __future__ import annotations
 
@@ -16,9 +16,10 @@ from bot.ui.request import Context, JobContext
 
 
 def open_ballot(job: JobContext) -> None:
-    """Freeze the roll and tell its voters; a ballot that cannot open goes back to the organisers.
+    """Number the ballot whose id is `job.key`, freeze its roll and notify the voters.
 
-    One that is served late opens late, unless it should be closed by now.
+    Also schedules the closing and the reminders. A ballot that cannot open, for example because the
+    job ran after its deadline, is unpublished and the organisers are notified.
     """
     ballot = job.store.ballots.find(int(job.key))
     if ballot is None or ballot.called_at is None or ballot.is_opened:
@@ -36,7 +37,7 @@ def open_ballot(job: JobContext) -> None:
 
 
 def _follow(job: JobContext, ballot: Ballot, roll: Roll) -> None:
-    """Enter the opening into the journal, plan what comes next, and tell the voters."""
+    """Write the journal entry, schedule the closing and reminders, and notify the voters."""
     where = {"meeting": ballot.meeting_id, "item": ballot.item} if ballot.meeting_id else {}
     job.audit(
         "ballot opened",
@@ -56,12 +57,13 @@ def _follow(job: JobContext, ballot: Ballot, roll: Roll) -> None:
 
 
 def is_taking_votes(context: Context, _person_id: int, key: str) -> bool:
+    """Return whether the ballot whose id starts the message key accepts votes now."""
     ballot = context.store.ballots.find(id_from_key(key))
     return ballot is not None and is_open_at(ballot, context.now)
 
 
 def is_being_prepared(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether a ballot that did not open still waits for an organiser."""
+    """Return whether the ballot whose id starts the message key is still unpublished."""
     ballot = context.store.ballots.find(id_from_key(key))
     return ballot is not None and ballot.called_at is None
 
@@ -73,9 +75,9 @@ def _give_back(job: JobContext, ballot: Ballot, refusal: Refusal) -> None:
 
 
 def release(job: JobContext) -> None:
-    """Let the ballots that waited for a meeting that is over be prepared without one.
+    """Detach unpublished ballots from the closed or cancelled meeting whose id is `job.key`.
 
-    Nothing is lost, and nothing opens by itself: the organisers are told and decide.
+    The ballots stay unpublished, and the organisers are notified so that they can decide.
     """
     meeting = job.store.meetings.find(int(job.key))
     if meeting is None or meeting.status not in {MeetingStatus.CLOSED, MeetingStatus.CANCELLED}:

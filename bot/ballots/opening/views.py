@@ -1,4 +1,4 @@
-"""A ballot that is prepared, opened or closed: what organisers see, and what voters are told."""
+"""Screens and notices for creating, previewing and opening a ballot."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def which_meeting(draft: Draft, ahead: Sequence[Meeting]) -> Screen:
-    """Ask at which of several meetings a ballot is to open."""
+    """Ask, within the ballot form, at which meeting the ballot will be held."""
     rows = [
         [
             Button(
@@ -43,7 +43,7 @@ def which_meeting(draft: Draft, ahead: Sequence[Meeting]) -> Screen:
 
 
 def which_item(draft: Draft, meeting: Meeting, items: Sequence[Item]) -> Screen:
-    """Ask at which item of the agenda a ballot is to open."""
+    """Ask, within the ballot form, which agenda item the ballot belongs to."""
     rows = [
         [
             Button(
@@ -62,7 +62,7 @@ def _to_question(draft: Draft) -> Button:
 
 
 def prepared_at(ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence[Item]) -> Screen:
-    """Show a ballot that waits for a meeting; it can be opened while registration is open."""
+    """Preview an unpublished ballot; offer to open it if its meeting is in progress."""
     is_open = meeting.status is MeetingStatus.REGISTRATION
     call = (
         [Button(Text("ballot-call-now"), callbacks.PutToVote(ballot.id, meeting.id))]
@@ -78,7 +78,6 @@ def prepared_at(ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence
 
 
 def _where(ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence[Item]) -> list[Text]:
-    """Say at which item of a meeting to come it opens, and who could vote there."""
     place = Text.of("ballot-place", at=meeting.plan.starts, title=meeting.title)
     item = [agenda_line(item) for item in items if item.number == ballot.item]
     who = (until(ballot), would_vote(eligible))
@@ -86,14 +85,14 @@ def _where(ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence[Item
 
 
 def sure_to_put(ballot: Ballot, meeting_id: int, *, present: int, eligible: int) -> Screen:
-    """Ask before a ballot opens that could have no result, with so few at the meeting."""
+    """Ask whether to open a ballot although too few organisations are present."""
     said = Text.of("ballot-put-sure", title=ballot.title, present=present, eligible=eligible)
     yes = Button(Text("ballot-put-yes"), callbacks.PutWithoutQuorum(ballot.id, meeting_id))
     return screen(said, buttons=[[yes], [_run(meeting_id)]])
 
 
 def at_meeting(ballot: Ballot, present: int) -> Text:
-    """Say in one line how a ballot of a meeting stands."""
+    """Summarise a meeting's ballot: waiting, open with its turnout, or its verdict."""
     named = {"item": ballot.item, "number": ballot.number, "title": ballot.title}
     if not ballot.is_opened:
         return Text.of("ballot-item-waits", **named)
@@ -105,10 +104,10 @@ def at_meeting(ballot: Ballot, present: int) -> Text:
 def next_about(
     ballot: Ballot, meeting: Meeting, present: int, *, is_repeated: bool
 ) -> list[list[Button]]:
-    """Return rows of what organisers may do about a ballot of a meeting that goes on.
+    """Return the organiser's buttons for a ballot during its meeting.
 
-    While votes are missing they are entered, then the ballot is closed. One without a decision may
-    be put again, unless that was done.
+    Depending on its state: put to the vote; enter votes and close (entry first while fewer than
+    `present` have voted); or repeat, if nothing was decided and it is not yet repeated.
     """
     named = {"item": ballot.item, "title": short(ballot.title)}
     if ballot.verdict or ballot.closed_at:
@@ -126,14 +125,14 @@ def next_about(
 
 
 def look_at(ballot: Ballot) -> list[Button]:
-    """Lead to the card of a ballot, or to its result."""
+    """Return a row with one button that shows the ballot's preview, card or result."""
     opens = callbacks.OpenBallot if ballot.is_opened else callbacks.OpenPrepared
     label = Text.of("ballot-look", item=ballot.item, title=short(ballot.title))
     return [Button(label, opens(ballot.id))]
 
 
 def released(ballot: Ballot, meeting: Meeting) -> Screen:
-    """Tell the organisers that a ballot was not opened at its meeting."""
+    """Build the organisers' notice that a meeting ended or was cancelled without this ballot."""
     button = Button(Text("ballot-open-card"), callbacks.OpenPrepared(ballot.id))
     state = "cancelled" if meeting.status is MeetingStatus.CANCELLED else "closed"
     said = Text.of("ballot-released", title=ballot.title, meeting=meeting.title, state=state)
@@ -150,9 +149,11 @@ def _changes(ballot: Ballot) -> list[list[Button]]:
 
 
 def prepared(ballot: Ballot, eligible: int, *, off: Sequence[date]) -> Screen:
-    """Show a ballot with how many could vote now and what would count as adopted.
+    """Preview an unpublished ballot without a meeting; offer to publish, edit or discard it.
 
-    `off` are the official days off on which it would be open.
+    Args:
+        eligible: How many organisations could vote if it opened now.
+        holidays: Official days off within the voting period, shown as a warning.
     """
     opens = Text.of("ballot-opens-at", at=ballot.opens_at) if ballot.opens_at else None
     times = Text.of(
@@ -181,7 +182,7 @@ def discarded(ballot: Ballot) -> Screen:
 
 
 def called(ballot: Ballot, *, now: datetime) -> Screen:
-    """Say that it is open, or when it opens."""
+    """Confirm to the organiser that the ballot is open, or say when it will open."""
     show = Button(Text("ballot-open-card"), callbacks.OpenBallot(ballot.id))
     if ballot.meeting_id:
         show = Button(Text("ballot-progress"), callbacks.OpenBallot(ballot.id))
@@ -193,7 +194,11 @@ def called(ballot: Ballot, *, now: datetime) -> Screen:
 
 
 def opened(ballot: Ballot, names: Mapping[int, str]) -> Screen:
-    """Put the question to a person who votes for these organisations: one press is a choice."""
+    """Build the invitation to vote, with the question, deadline and voting buttons.
+
+    Args:
+        names: Names of the organisations that the recipient votes for, by id.
+    """
     who = Text("ballot-who-votes-there" if ballot.meeting_id else "ballot-who-votes")
     return screen(
         *question_of(ballot, "ballot-opened", voters=len(names)),
@@ -203,7 +208,7 @@ def opened(ballot: Ballot, names: Mapping[int, str]) -> Screen:
 
 
 def not_opened(ballot: Ballot, why: Text) -> Screen:
-    """Tell the organisers that a ballot could not open, and why."""
+    """Build the organisers' notice that a scheduled ballot could not open."""
     button = Button(Text("ballot-open-card"), callbacks.OpenPrepared(ballot.id))
     return screen(Text.of("ballot-not-opened", title=ballot.title, why=why), buttons=[[button]])
 
@@ -213,7 +218,7 @@ def move_button(meeting: Meeting) -> Button:
 
 
 def which_item_motions(meeting: Meeting, items: Sequence[Item]) -> Screen:
-    """Ask at which item it is decided."""
+    """Ask which agenda item a motion belongs to."""
     lines, rows = numbered(
         [Text.of("as-is", text=item.title) for item in items],
         [callbacks.MoveAt(meeting.id, item.number) for item in items],

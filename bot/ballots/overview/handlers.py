@@ -1,4 +1,4 @@
-"""The ballots of the cluster, and those in which my organisation has not voted."""
+"""The ballot list, and tasks for organisations that have not voted."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from bot.ui.screen import Screen
 
 
 def list_ballots(request: Request, trigger: Callback | Command) -> Screen:
-    """List the ballots, those not over first; to organisers also those being prepared."""
+    """Show a page of ballots, unfinished first; organisers also see unpublished ones."""
     store, order = request.store.ballots, request.store.ballots.list_order()
     if isinstance(trigger, callbacks.BackToBallots):
         page = page_with(order, trigger.ballot_id)
@@ -29,16 +29,16 @@ def list_ballots(request: Request, trigger: Callback | Command) -> Screen:
 
 
 def list_unvoted(request: Request) -> list[Task]:
-    """Return the open ballots in which an organisation of the person has no vote."""
+    """Return a task for each vote that the user can cast and their organisation has not."""
     store, today = request.store.ballots, request.today
     found = store.list_unvoted_of(request.actor.id, request.now, today=today)
     return [views.unvoted(ballot, name) for ballot, name in found]
 
 
 def list_ahead(context: Context, organisation_id: int) -> list[Task]:
-    """Return the ballots that open soon, and the open ones in which an organisation may vote.
+    """Return tasks for upcoming ballots and for the organisation's missing remote votes.
 
-    One that was just accepted is on no roll that was frozen before it came.
+    A newly admitted organisation is not on the roll of ballots that had already opened.
     """
     organisation = context.store.organisations.get(organisation_id)
     name, nearest = organisation.particulars.short_name, list_nearest(context)
@@ -47,13 +47,12 @@ def list_ahead(context: Context, organisation_id: int) -> list[Task]:
 
 
 def list_nearest(context: Context) -> list[Ballot]:
-    """Return the first page of the ballots: those that are on or come next stand there."""
+    """Return the first page of published ballots: open and upcoming, then recently closed."""
     store = context.store.ballots
     return [store.get(id_) for id_ in page_at(store.list_order(), 0).ids]
 
 
 def _awaits(context: Context, ballot: Ballot, organisation: Organisation) -> bool:
-    """Tell whether the vote of an organisation is awaited, and not at a meeting."""
     store, is_remote = context.store.ballots, ballot.meeting_id is None
     may_vote = is_remote and is_open_at(ballot, context.now)
     if not may_vote or not store.is_on_roll(ballot.id, organisation.id):
@@ -62,7 +61,7 @@ def _awaits(context: Context, ballot: Ballot, organisation: Organisation) -> boo
 
 
 def with_acts(request: Request, ballot: Ballot, shown: Screen) -> Screen:
-    """Add to a card what an organiser may do, and whom of the silent to phone."""
+    """Add the organiser's buttons and the contacts of unreachable non-voters to a card."""
     silent: set[int] = set()
     if not ballot.is_opened:
         silent.update(request.store.ballots.list_eligible())

@@ -1,4 +1,4 @@
-"""A ballot: what is asked, which rules decide it, and when it is open."""
+"""The ballot model, its voting terms, and when it accepts votes."""
 
 from __future__ import annotations
 
@@ -9,18 +9,18 @@ from enum import StrEnum
 from bot.refusal import Refusal
 
 CLOSING_SECOND = timedelta(seconds=1)
-"""The second that a ballot closes at still belongs to it."""
+"""Votes cast during the second named by `closes_at` still count."""
 
 
 class Kind(StrEnum):
-    """A proposal to adopt or not, or one option of several."""
+    """Whether voters accept or reject a motion, or pick one of several options."""
 
     FOR_AGAINST = "for_against"
     SINGLE_CHOICE = "single_choice"
 
 
 class Choice(StrEnum):
-    """The answers to a proposal; ABSTAIN also stands beside the options of a choice."""
+    """Votes on a motion. ABSTAIN is also offered in single-choice ballots."""
 
     FOR = "for"
     AGAINST = "against"
@@ -28,18 +28,17 @@ class Choice(StrEnum):
 
 
 class QuorumRule(StrEnum):
-    """How many of the roll must take part.
-
-    GTE_HALF is Civil Code Art. 181.2, GT_HALF is Law 7-FZ Art. 29.
-    """
+    """The share of the roll that must take part."""
 
     GTE_HALF = "gte_half"
+    """At least half: Civil Code of the Russian Federation, art. 181.2."""
     GT_HALF = "gt_half"
+    """More than half: Federal Law 7-FZ, art. 29."""
     NONE = "none"
 
 
 class Threshold(StrEnum):
-    """How many votes decide; PLURALITY is more than any rival has."""
+    """The majority required. PLURALITY means more votes than any other choice."""
 
     MAJORITY = "majority"
     TWO_THIRDS = "two_thirds"
@@ -49,14 +48,14 @@ class Threshold(StrEnum):
 
 
 class Whole(StrEnum):
-    """What the threshold is a share of: all who take part, abstentions included, or the roll."""
+    """What the threshold is a share of: those taking part (abstainers too), or the roll."""
 
     PARTICIPATING = "participating"
     ELIGIBLE = "eligible"
 
 
 class DecisionClass(StrEnum):
-    """What legal force a decision has."""
+    """The legal force of a decision."""
 
     ADVISORY = "advisory"
     FOUNDING_PREPARATORY = "founding_preparatory"
@@ -65,7 +64,7 @@ class DecisionClass(StrEnum):
 
 @dataclass(frozen=True)
 class Terms:
-    """By which rules votes become a decision."""
+    """The rules by which votes become a decision."""
 
     quorum: QuorumRule
     threshold: Threshold
@@ -75,77 +74,86 @@ class Terms:
 
 @dataclass(frozen=True)
 class Option:
-    """One option of a single choice; a vote for it holds its key."""
+    """An option in a single-choice ballot."""
 
     key: str
+    """The value stored in a vote: a number, or the id of a legal form in the guide."""
     title: str
 
 
 @dataclass(frozen=True)
 class Ballot:
-    """One question to the organisations of a roll.
+    """A question put to the organisations on a roll.
 
-    `options` are those of a single choice, without the abstention that every ballot offers.
-    Without `opens_at` it waits to be opened, at a meeting at its `item` of the agenda; without
-    `closes_at` somebody closes it, or at a meeting it closes `minutes` after the opening unless
-    they are 0. `may_change` says that an organisation may change its vote. `closed_at` is when it
-    was over. `run_off_of` is the ballot whose two leaders stand again. `called_at` is when an
-    organiser called it; the number, the hash and how many are `eligible` come with the opening, the
-    verdict with the result. `took_part` counts the voters until then, and from then on everybody
-    who took part. `first_closes_at` is when an extended one was to close; `repeats` is the ballot
-    without a decision that this one puts again.
+    A ballot starts unpublished, visible only to organisers. It is then published (`called_at`),
+    opened (`roll_hash`), closed (`closed_at`) and counted (`verdict`).
     """
 
     id: int
     number: int
+    """The public number, assigned at the opening; 0 before."""
     title: str
     question: str
     kind: Kind
     options: tuple[Option, ...]
+    """Options of a single-choice ballot, without the abstention; empty for a motion."""
     terms: Terms
     opens_at: datetime | None
+    """None until publication if no opening time was set."""
     closes_at: datetime | None
+    """The deadline; None if the ballot closes manually or `minutes` is yet to be applied."""
     may_change: bool
+    """Whether an organisation may change its vote."""
     closed_at: datetime | None = None
     meeting_id: int | None = None
     item: int = 0
+    """The agenda item number; 0 without a meeting."""
     minutes: int = 0
+    """How many minutes a ballot at a meeting stays open; 0 for no limit."""
     run_off_of: int | None = None
+    """Id of the first round, if this is a run-off."""
     called_at: datetime | None = None
+    """When the ballot was published; None while it is unpublished."""
     roll_hash: str = ""
+    """The `definition_hash` taken at the opening; "" before."""
     eligible: int = 0
+    """Size of the roll; 0 before the opening."""
     took_part: int = 0
+    """How many organisations have voted; once counted, also those present without voting."""
     verdict: str = ""
+    """A `Verdict` value; "" until the votes are counted."""
     first_closes_at: datetime | None = None
+    """The original deadline, if the ballot was extended."""
     repeats: int | None = None
+    """Id of the undecided ballot that this one repeats."""
 
     @property
     def is_opened(self) -> bool:
-        """Whether the roll is frozen: from then on it has a number, and nothing changes."""
+        """Whether the roll is frozen and the number assigned; stays True after closing."""
         return self.roll_hash != ""
 
     @property
     def is_under_way(self) -> bool:
-        """Whether it is called and has no result yet."""
+        """Whether the ballot is published and not yet counted."""
         return self.called_at is not None and not self.verdict
 
     @property
     def is_on_legal_form(self) -> bool:
-        """Whether its options are those of the guide: their keys are no numbers."""
+        """Whether the options are the predefined legal forms, whose keys are not numbers."""
         return any(not option.key.isdigit() for option in self.options)
 
     @property
     def choices(self) -> tuple[str, ...]:
-        """What a vote may hold, in the order of the buttons."""
+        """The valid values of a vote, including abstention, in button order."""
         if self.kind is Kind.FOR_AGAINST:
             return tuple(choice.value for choice in Choice)
         return (*(option.key for option in self.options), Choice.ABSTAIN.value)
 
 
 def is_open_at(ballot: Ballot, now: datetime) -> bool:
-    """Tell by the time alone, even if the opening or the closing is served late.
+    """Return whether `now` is within the voting period and the ballot is not closed.
 
-    A vote counts if and only if now < closes_at + 1 s.
+    The period is `opens_at <= now < closes_at + CLOSING_GRACE`, even if the jobs run late.
     """
     return not (_is_ahead(ballot, now) or _is_over(ballot, now))
 
@@ -160,7 +168,7 @@ def _is_over(ballot: Ballot, now: datetime) -> bool:
 
 
 def check_is_open(ballot: Ballot, now: datetime) -> None:
-    """Refuse a vote, or a closing by hand, before the opening and after the closing."""
+    """Raise Refusal before the ballot's opening time and after its closing."""
     if _is_over(ballot, now):
         raise Refusal("ballot-closed", at=end_of(ballot))
     if ballot.opens_at is None:
@@ -170,5 +178,5 @@ def check_is_open(ballot: Ballot, now: datetime) -> None:
 
 
 def end_of(ballot: Ballot) -> datetime | None:
-    """Return when it ended: a closing that is served late does not move the end."""
+    """Return the earlier of the deadline and the actual closing; None if it has neither."""
     return min((at for at in (ballot.closes_at, ballot.closed_at) if at), default=None)

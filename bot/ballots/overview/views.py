@@ -1,4 +1,4 @@
-"""The list of ballots, and the card of one before its end."""
+"""The ballot list, the ballot card, and texts and buttons shared by ballot screens."""
 
 from __future__ import annotations
 
@@ -31,9 +31,10 @@ _SHORT = 12
 def ballots(
     found: Sequence[Ballot], page: Page, *, prepared: Sequence[Ballot] | None = None
 ) -> Screen:
-    """List the ballots by their numbers; one has its number once it is open, before that its name.
+    """List a page of ballots: upcoming ones by title, opened ones by number.
 
-    `prepared` are those that only organisers see, who may also add one.
+    Args:
+        unpublished: Ballots that only organisers see. None also hides the "New ballot" button.
     """
     opened = [b for b in found if b.is_opened]
     said, rows = with_numbers(
@@ -71,10 +72,14 @@ def _list_line(ballot: Ballot, title: str) -> Text:
 def card(
     ballot: Ballot, seats: Sequence[Seat], *, is_over: bool, present: int, eligible: int
 ) -> Screen:
-    """Show a ballot that is to open, is open or waits to be counted; never a result before the end.
+    """Show a published, uncounted ballot with the user's votes and voting buttons.
 
-    `present` is how many of the roll are at the meeting, `eligible` how many may vote, before the
-    opening as of today. The rules of counting are a press away.
+    Only the turnout is shown, never interim results.
+
+    Args:
+        is_over: Whether voting has ended and the count is pending.
+        present: How many organisations on the roll are checked in at the meeting.
+        eligible: How many could vote if the ballot opened now.
     """
     lines = tuple(seat_line(ballot, seat) for seat in seats)
     voters = sum(seat.why_not is None for seat in seats)
@@ -93,7 +98,7 @@ def card(
 
 
 def rules(ballot: Ballot, eligible: int) -> Screen:
-    """Show what counts as adopted, what force the decision has, and who may vote."""
+    """Show the quorum, the required majority, the legal force and who may vote."""
     return screen(
         Text.of("ballot-rules-of", title=ballot.title),
         *_options(ballot),
@@ -104,14 +109,14 @@ def rules(ballot: Ballot, eligible: int) -> Screen:
 
 
 def checked(ballot: Ballot, *, is_unchanged: bool) -> Screen:
-    """Say whether the ballot is still that of its opening, with the checksum to compare."""
+    """Report whether the ballot is unchanged since its opening, with a short checksum."""
     state = "same" if is_unchanged else "changed"
     text = Text.of("ballot-checked", state=state, checksum=ballot.roll_hash[:_SHORT])
     return screen(text, buttons=[[to_ballot(ballot.id)]])
 
 
 def for_organisers(shown: Screen, ballot: Ballot, lost: Sequence[Contact]) -> Screen:
-    """Add to a card what an organiser may do, and whom of the silent the bot cannot write to."""
+    """Extend a ballot card with the organiser's buttons and the contacts to phone."""
     question, *others = shown.paragraphs
     shown = replace(shown, paragraphs=(question, *whom_to_phone(lost), *others))
     shown = with_row(shown, take(callbacks.TakeLetter(ballot.id)))
@@ -130,7 +135,7 @@ def for_organisers(shown: Screen, ballot: Ballot, lost: Sequence[Contact]) -> Sc
 
 
 def extend_row(ballot: Ballot) -> list[Button]:
-    """Return the button for a ballot that lacks a quorum."""
+    """Return a row with the "Extend" button; empty if the ballot cannot be extended."""
     return (
         [Button(Text("ballot-extend"), callbacks.AskToExtend(ballot.id))]
         if is_extendable(ballot)
@@ -139,31 +144,34 @@ def extend_row(ballot: Ballot) -> list[Button]:
 
 
 def for_office(shown: Screen, ballot: Ballot, *, may_enter: bool) -> Screen:
-    """Add to the card of an open ballot who has not voted, and where votes are entered."""
+    """Add a button that lists non-voters and, if `may_enter`, one for entering votes."""
     shown = with_row(shown, silent_button(Matter.BALLOT, ballot.id, "ballot-silent-button"))
     return with_row(shown, hands_button(ballot)) if may_enter else shown
 
 
 def hands_button(ballot: Ballot) -> Button:
+    """Return the button with which staff enter votes cast outside the bot."""
     label = "hands-button" if ballot.meeting_id else "hands-remote-button"
     return Button(Text(label), callbacks.OpenHands(ballot.id))
 
 
 def with_row(shown: Screen, button: Button) -> Screen:
-    """Set a button above the last row of a screen."""
+    """Return the screen with the button in a new row above the last one."""
     return replace(shown, buttons=(*shown.buttons[:-1], (button,), *shown.buttons[-1:]))
 
 
 def described(ballot: Ballot, eligible: int) -> tuple[Text, ...]:
-    """Return the question, its options, and what will count as adopted."""
+    """Return the question, its options, the adoption rule and the legal force."""
     return (*question_of(ballot), Text.of("lines", lines=decided_by(ballot, eligible)))
 
 
 def question_of(ballot: Ballot, head: str = "", *, voters: int = 0) -> tuple[Text, ...]:
-    """Return the question with its options, unless the buttons below say them in full.
+    """Return the heading with the question, the agenda item if any, and the options.
 
-    `head` is the sentence that names the ballot, usually by its number. `voters` are the
-    organisations for which the reader votes now: the buttons of one are the options.
+    Args:
+        heading_key: Locale key that replaces the default heading.
+        votable_count: For how many organisations the user can vote. With exactly one, the options
+            appear as buttons and are omitted here if they fit.
     """
     usual = "ballot-head" if ballot.is_opened else "ballot-head-ahead"
     named = {"number": ballot.number, "title": ballot.title, "question": Tappable(ballot.question)}
@@ -181,7 +189,7 @@ def _options(ballot: Ballot) -> tuple[Text, ...]:
 
 
 def decided_by(ballot: Ballot, eligible: int) -> tuple[Text, ...]:
-    """Return what will count as adopted, and what force the decision has."""
+    """Return one line on the quorum and majority, and one on the decision's legal force."""
     key, values = what_decides(
         ballot.kind,
         ballot.terms,
@@ -202,12 +210,12 @@ def _when(ballot: Ballot, *, is_over: bool, present: int) -> tuple[Text, ...]:
 
 
 def would_vote(eligible: int) -> Text:
-    """Say how many could vote if the ballot opened now."""
+    """State how many organisations could vote if the ballot opened now."""
     return Text.of("ballot-would-vote", count=eligible)
 
 
 def turnout(ballot: Ballot, present: int) -> Text:
-    """Say how many have voted; at a meeting also how many are present."""
+    """State how many of the roll have voted and, at a meeting, how many are present."""
     numbers = {"took_part": ballot.took_part, "eligible": ballot.eligible}
     if ballot.meeting_id is None:
         return Text.of("ballot-turnout", **numbers)
@@ -215,38 +223,38 @@ def turnout(ballot: Ballot, present: int) -> Text:
 
 
 def more_about(ballot: Ballot) -> list[Button]:
-    """Return the buttons that lead to the rules, and for legal forms to the guide."""
+    """Return a button to the voting rules, plus one to the guide in a legal-form ballot."""
     rules_button = Button(Text("ballot-more"), callbacks.OpenRules(ballot.id))
     guide = Button(Text("ballot-guide"), callbacks.OpenGuideFor(ballot.id))
     return [rules_button, guide] if ballot.is_on_legal_form else [rules_button]
 
 
 def _meeting(ballot: Ballot) -> list[list[Button]]:
-    """Lead to the meeting, where organisations register before they vote."""
+    """Return a link to the meeting, where organisations check in before voting."""
     if ballot.meeting_id is None:
         return []
     return [[Button(Text("meeting-open"), OpenMeeting(ballot.meeting_id))]]
 
 
 def to_running(ballot: Ballot) -> list[Button]:
-    """Lead an organiser back to the meeting at which a ballot is held."""
+    """Return a row with the "Run the meeting" button; empty if there is no meeting."""
     return [Button(Text("meeting-manage"), Manage(ballot.meeting_id))] if ballot.meeting_id else []
 
 
 def to_list(ballot: Ballot | None = None) -> list[Button]:
-    """Return the last row of most screens about a ballot."""
+    """Return buttons to the ballot list (at the page with `ballot`, if given) and the menu."""
     back = callbacks.BackToBallots(ballot.id) if ballot else callbacks.OpenBallots(0)
     return [Button(Text("ballots-back"), back), menu_button()]
 
 
 def unvoted(ballot: Ballot, name: str) -> Task:
-    """Return the row of the desk for a ballot in which an organisation has not voted."""
+    """Return the task to vote for an organisation, due at the ballot's deadline."""
     text = Text.of("desk-ballot", number=ballot.number, title=ballot.title, name=name)
     button = Button(Text.of("desk-vote", number=ballot.number), callbacks.OpenBallot(ballot.id))
     return Task(ballot.closes_at, text, button)
 
 
 def to_open(ballot: Ballot) -> Task:
-    """Return the row of a ballot that opens soon, for an organisation that was just accepted."""
+    """Return a task without a deadline that says when the ballot opens."""
     text = Text.of("desk-ballot-ahead", title=ballot.title, at=ballot.opens_at)
     return Task(None, text, Button(Text("ballot-open-card"), callbacks.OpenBallot(ballot.id)))

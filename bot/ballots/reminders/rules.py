@@ -1,4 +1,4 @@
-"""When those who have not voted are reminded."""
+"""The schedule of reminders to organisations that have not voted."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from bot.ballots.overview.rules import Ballot, is_open_at
 from bot.quiet_hours import open_moment
 
 REMINDERS = (timedelta(days=2), timedelta(hours=3))
-"""How long before the closing those who have not voted are reminded."""
+"""How long before the deadline each reminder is sent."""
 
 _HOUR = timedelta(hours=1)
 
 
 def reminders(ballot: Ballot, now: datetime, zone: ZoneInfo) -> dict[int, datetime]:
-    """Return the reminders that are still to come: hours before the closing, each with its moment.
+    """Return the send times of future reminders, keyed by nominal hours before the deadline.
 
-    A reminder waits for the end of quiet hours; where two fall on one moment, only the later goes.
+    Times are moved out of quiet hours. If two then coincide, only the later reminder remains.
     """
     closes = ballot.closes_at
     if closes is None:
@@ -27,7 +27,7 @@ def reminders(ballot: Ballot, now: datetime, zone: ZoneInfo) -> dict[int, dateti
 
 
 def is_reminder_due(ballot: Ballot, hours: int, now: datetime) -> bool:
-    """Tell whether the ballot is still open and the next reminder is not due yet."""
+    """Return whether the ballot is open and no later reminder has become due."""
     if ballot.closes_at is None or not is_open_at(ballot, now):
         return False
     later = (ballot.closes_at - each for each in REMINDERS if each < hours * _HOUR)

@@ -1,4 +1,4 @@
-"""Reminders of a ballot, when their time comes or by hand, and who has not voted."""
+"""Scheduled and manual reminders to vote, and quorum warnings to organisers."""
 
 from __future__ import annotations
 
@@ -22,15 +22,16 @@ from bot.ui.screen import Button, Screen, Text
 
 
 def set_reminders(context: Context, ballot: Ballot) -> None:
-    """Plan the reminders that are still to come; those of an earlier closing move."""
+    """Schedule the ballot's future reminder jobs, moving those that already exist."""
     for hours, at in reminders(ballot, context.now, context.app.zone).items():
         context.store.jobs.schedule("ballot reminder", f"{ballot.id}:{hours}", at)
 
 
 def remind_silent(job: JobContext) -> None:
-    """Remind those who have not voted, unless the next reminder is due by now.
+    """Remind non-voters, and warn the organisers if the quorum is not reached.
 
-    A late one that meets quiet hours waits for their end, if the ballot is open by then.
+    `job.key` is "<ballot id>:<hours before the deadline>". A late job does nothing if the next
+    reminder is due. In quiet hours it is postponed, provided the ballot will still be open.
     """
     ballot_id, _, hours = job.key.partition(":")
     ballot = job.store.ballots.find(int(ballot_id))
@@ -49,20 +50,22 @@ def remind_silent(job: JobContext) -> None:
 
 
 def _danger(context: Context, ballot: Ballot) -> Screen:
-    """Tell organisers whom to phone while there is still time."""
     silent = silent_ids(context.store.ballots.list_hands(ballot.id))
     return in_danger(ballot, context.store.silent.list_contacts(silent))
 
 
 def danger_still(context: Context, _person_id: int, key: str) -> Screen | bool:
-    """Say what is missing now; nothing once there is a quorum, or the ballot is over."""
+    """Rebuild a queued warning; return False if the quorum is met or voting has ended."""
     ballot = context.store.ballots.get(id_from_key(key))
     is_missing = is_open_at(ballot, context.now) and missing_for_quorum(ballot) > 0
     return _danger(context, ballot) if is_missing else False
 
 
 def remind_still(context: Context, person_id: int, key: str) -> Screen | bool:
-    """Name the organisations that are silent now; drop what a later reminder says again."""
+    """Rebuild a queued reminder for the person's organisations that still have no vote.
+
+    Returns False if there are none, voting has ended or a later reminder is due.
+    """
     ballot_id, hours, *_ = key.split(":")
     ballot = context.store.ballots.get(int(ballot_id))
     silent = context.store.ballots.list_silent_of(ballot.id, person_id)
@@ -72,12 +75,13 @@ def remind_still(context: Context, person_id: int, key: str) -> Screen | bool:
 
 
 def remind_together(context: Context, _person_id: int, abouts: Sequence[str]) -> Screen:
+    """Merge a person's queued reminders, given by their message keys, into one message."""
     numbers = [id_from_key(about) for about in abouts]
     return several([context.store.ballots.get(number) for number in numbers])
 
 
 def _look(context: Context, ballot_id: int) -> Awaited:
-    """Return who has not voted; at a meeting, of those who are there."""
+    """Describe who has not voted; at a meeting, only among those checked in."""
     ballot = context.store.ballots.get(ballot_id)
     check_is_open(ballot, context.now)
     silent = silent_ids(context.store.ballots.list_hands(ballot.id))

@@ -1,4 +1,4 @@
-"""The reminder of a ballot: who has not voted, the question, and the choices."""
+"""Reminders to vote, and the quorum warning to organisers."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def reminder(ballot: Ballot, names: Mapping[int, str]) -> Screen:
-    """Remind a person of the organisations for which nobody has voted."""
+    """Build a reminder with voting buttons for the organisations in `names` (id to name)."""
     silent = tuple(Text.of("ballot-reminder", name=name) for name in names.values())
     return screen(
         Text.of("lines", lines=silent),
@@ -23,7 +23,7 @@ def reminder(ballot: Ballot, names: Mapping[int, str]) -> Screen:
 
 
 def several(ballots: Sequence[Ballot]) -> Screen:
-    """Remind one person of several ballots at once."""
+    """Build one reminder that lists several ballots, with a button for each."""
     lines = tuple(
         Text.of("ballot-reminder-line", number=b.number, title=b.title, until=until(b))
         for b in ballots

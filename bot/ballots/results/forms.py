@@ -1,4 +1,4 @@
-"""How a decision is worded: one question, with a review where everybody is told."""
+"""Forms for rewording a decision."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from bot.ui.parsing.text import paragraph
 
 LONGEST = 1000
 RESOLUTION = one_question("resolution", paragraph(LONGEST))
-"""While the minutes are a draft."""
+"""For a decision taken at a meeting, while the minutes are still a draft."""
 
 TOLD_RESOLUTION = one_question("told_resolution", paragraph(LONGEST), is_final=True)
-"""For a decision without a meeting: its result went out with other words."""
+"""For a decision without a meeting; needs confirmation because everyone is notified."""

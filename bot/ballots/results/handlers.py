@@ -1,4 +1,4 @@
-"""The register of decisions and the votes by name, for everybody who takes part."""
+"""Handlers for the decision register, roll-call results, their exports and rewording."""
 
 from __future__ import annotations
 
@@ -33,7 +33,11 @@ def open_register(request: Request, callback: callbacks.OpenRegister) -> Screen:
 
 
 def list_votes(request: Request, callback: callbacks.OpenVotes) -> Screen:
-    """List who voted how; not before the end, so that nobody follows the crowd."""
+    """Show a page of how each organisation voted.
+
+    Raises:
+        Refusal: Before the count, so as not to influence voters, or for an anonymous head count.
+    """
     ballot = request.store.ballots.find(callback.ballot_id)
     if ballot is None or not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
@@ -46,7 +50,7 @@ def list_votes(request: Request, callback: callbacks.OpenVotes) -> Screen:
 
 
 def tabulate(context: Context, language: Language) -> Table:
-    """Return the whole register, with what was resolved without a ballot, the latest first."""
+    """Build a table of all decisions, including those without a ballot, newest first."""
     say, store = partial(context.app.renderer.texts.plain, language=language), context.store
 
     def votes(decision: Decision) -> str:
@@ -60,14 +64,14 @@ def tabulate(context: Context, language: Language) -> Table:
 
 
 def list_decided(context: Context, *, many: int) -> list[Decision]:
-    """Return the latest decisions, also those that only stand in minutes."""
+    """Return decisions newest first, including those minuted without a ballot."""
     store, zone = context.store.decisions, context.app.zone
     found = [*store.list_page(many=many), *store.list_in_minutes(zone, many=many)]
     return sorted(found, key=lambda one: (one.on, one.number), reverse=True)[:many]
 
 
 def tabulate_votes(context: Context, language: Language) -> Table:
-    """Return the votes by name of the latest ballots that have ended."""
+    """Build a table of how each organisation voted in the latest counted ballots."""
     store, say = context.store, partial(context.app.renderer.texts.plain, language=language)
     ballots = [store.ballots.get(id_) for id_ in store.ballots.list_order()]
     named = [b for b in ballots if b.verdict and not store.headcounts.find(b.id)]
@@ -87,7 +91,7 @@ def show(request: Request, ballot_id: int) -> Screen:
 
 
 def ask_for_words(request: Request, callback: callbacks.OfBallot) -> Screen:
-    """Ask how it is to be written down; everybody is told where no minutes will say it."""
+    """Open a form prefilled with the decision's wording; refuse if its minutes are approved."""
     decision = _changeable(request, callback.ballot_id)
     form = RESOLUTION if decision.meeting_id else TOLD_RESOLUTION
     words = request.app.renderer.texts.plain(views.resolution_of(decision), request.language)
@@ -95,7 +99,7 @@ def ask_for_words(request: Request, callback: callbacks.OfBallot) -> Screen:
 
 
 def _changeable(request: Request, ballot_id: int) -> Decision:
-    """Return a decision; refuse one that stands in approved minutes."""
+    """Return the ballot's decision; refuse if it is in approved minutes."""
     decision = request.store.decisions.get_of(ballot_id)
     minutes = decision.meeting_id and request.store.minutes.find(decision.meeting_id)
     if minutes and minutes.is_approved:
@@ -104,23 +108,27 @@ def _changeable(request: Request, ballot_id: int) -> Decision:
 
 
 def submit(request: Request, draft: Draft) -> Screen:
+    """Save the new wording of a meeting's decision without notifying anyone."""
     _keep(request, draft)
     return show(request, draft.subject)
 
 
 def _keep(request: Request, draft: Draft) -> str:
+    """Save the wording and return the hash of the journal entry."""
     decision = _changeable(request, draft.subject)
     request.store.decisions.word(decision.ballot_id, draft.answers["text"])
     return request.audit("decision worded", year=decision.year, number=decision.number)
 
 
 def warn(request: Request, draft: Draft) -> Text:
+    """Return the confirmation text: the new wording and how many people will be notified."""
     decision = _changeable(request, draft.subject)
     people = len(request.store.ballots.list_members())
     return views.sure_to_tell(decision, draft.answers["text"], people)
 
 
 def submit_and_tell(request: Request, draft: Draft) -> Screen:
+    """Save a decision's new wording and notify all representatives and organisers."""
     link = _keep(request, draft)
     said = views.reworded(request.store.decisions.get_of(draft.subject))
     members = request.store.ballots.list_members()

@@ -1,4 +1,4 @@
-"""Results: the decision as the register keeps it, and the run-off that may follow."""
+"""Decisions, their default wording, and the schedule of run-offs."""
 
 from __future__ import annotations
 
@@ -14,45 +14,48 @@ _OPENS = time(9)
 
 @dataclass(frozen=True)
 class Decision:
-    """A line of the register: `number` counts within the year; the option is "" for a proposal.
-
-    `resolution` is how an organiser worded it, "" where the question says it. `meeting` is when the
-    meeting began at which it was taken, None for a ballot without one; `minutes` is the number of
-    its minutes once they are approved. What was resolved there without a ballot has no number here.
-    """
+    """A decision adopted by a ballot, or recorded in minutes without one."""
 
     year: int
     number: int
+    """Register number within the year; 0, like `ballot_id`, if there was no ballot."""
     ballot_id: int
     on: date
+    """The local date of the decision."""
     title: str
     text: str
+    """The ballot's question, or the text in the minutes."""
     option_key: str
+    """Key of the winning option; "" for a motion."""
     option_title: str
     resolution: str = ""
+    """The organiser's wording; "" if it is derived from the question."""
     meeting_id: int | None = None
     meeting: datetime | None = None
+    """When the meeting started; None without a meeting."""
     item: int = 0
+    """The agenda item number; 0 without a meeting."""
     item_title: str = ""
     minutes: int | None = None
+    """The number of the minutes, once they are approved."""
 
     @property
     def matter(self) -> str:
-        """Return what it is about, as the agenda has it if there was one."""
+        """The agenda item's title, or else the ballot's title without a round suffix."""
         return self.item_title or matter_of(self.title)
 
 
 @dataclass(frozen=True)
 class ByName:
-    """An organisation of the roll and its choice, "" for none; whether it was at the meeting.
-
-    `ground` is that of a vote which an organiser entered, "" for its own.
-    """
+    """How one organisation on the roll voted."""
 
     name: str
     choice: str
+    """Empty if the organisation did not vote."""
     was_there: bool
+    """Whether it was checked in at the meeting when the ballot closed."""
     ground: str = ""
+    """For a vote entered by staff, a `VoteSource` value or "online"; otherwise empty."""
 
     @property
     def is_entered(self) -> bool:
@@ -60,9 +63,9 @@ class ByName:
 
 
 def resolution(question: str) -> str:
-    """Return what was adopted as a resolution: «Утвердить план?» becomes «Утвердить план».
+    """Turn a ballot question into a statement: «Утвердить план?» gives «Утвердить план.».
 
-    It is "" for what can only be read as a question: a resolution must then be made of other words.
+    Returns "" if the text can only be read as a question, such as "Who should chair?".
     """
     last = re.split(r"(?<=[.!?])\s+", question.strip())[-1]
     if _ASKS.match(last):
@@ -73,7 +76,7 @@ def resolution(question: str) -> str:
 
 
 def matter_of(title: str) -> str:
-    """Return what a ballot was about: its title without «(повторное)» and «(второй тур)»."""
+    """Remove trailing "(repeated)" and "(run-off)" markers, in either language, from a title."""
     return _ROUND.sub("", title)
 
 
@@ -87,24 +90,24 @@ _ASKS = re.compile(
     r"|whose|how|when|where|why)\s",
     re.IGNORECASE,
 )
-"""How a question begins, with or without its mark."""
+"""Opening words that make a sentence a question, even without a question mark."""
 
 _RESOLVES = re.compile(r"(?:не\s+)?[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b(?!\s+ли\b)|[a-z]", re.IGNORECASE)
-"""«Утвердить», «Не переносить»: in Russian a resolution begins with what is to be done."""
+"""A Russian resolution begins with an infinitive: «Утвердить», «Не переносить»."""
 
 
 def run_off_options(ballot: Ballot, leaders: Collection[str]) -> tuple[Option, ...]:
-    """Return the options that stand again, in the order they had."""
+    """Return the options whose keys are in `leaders`, in their original order."""
     return tuple(option for option in ballot.options if option.key in leaders)
 
 
 def run_off_times(
     closed: datetime, days_off: Callable[[date, date], Collection[date]]
 ) -> tuple[datetime, datetime]:
-    """Return when a run-off opens and closes: the next Monday 09:00 to its Friday 18:00.
+    """Return (opening, closing) of a run-off: next Monday 09:00 to that Friday 18:00.
 
-    A week with a day off is passed over. `closed` is in the cluster's zone, and so are the two,
-    across a change of the clocks as well.
+    Weeks with an official day off are skipped. `closed_at` must be in the cluster's time zone; the
+    results are wall-clock times in that zone.
     """
     monday = closed.date() + timedelta(days=7 - closed.weekday())
     while days_off(monday, monday + timedelta(days=4)):
@@ -114,5 +117,5 @@ def run_off_times(
 
 
 def is_put_off(closed: datetime, opens: datetime) -> bool:
-    """Tell whether a run-off opens later than on the Monday after the first round."""
+    """Return whether a run-off opens later than the Monday after the first round."""
     return opens - closed > timedelta(days=7, hours=_OPENS.hour)

@@ -1,4 +1,4 @@
-"""When a ballot is over: it is counted once, everybody is told, and a run-off is called."""
+"""The job that closes and counts a ballot, and the list of recent decisions."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from bot.working_days import days_off
 
 
 def close_ballot(job: JobContext) -> None:
-    """Close a ballot at its time and tell the result; one closed by hand is only counted.
+    """Close the ballot whose id is `job.key` if its deadline has passed, and count it.
 
-    Served late or twice this changes nothing: votes are judged by their time, and the verdict is
-    kept once.
+    Saves the verdict, registers the decision or schedules a run-off, and notifies all organisers
+    and representatives. A manually closed ballot is only counted. Safe to run late or twice.
     """
     ballot = job.store.ballots.find(int(job.key))
     if ballot is None or not ballot.is_opened or ballot.verdict:
@@ -35,7 +35,6 @@ def close_ballot(job: JobContext) -> None:
 
 
 def _count(job: JobContext, ballot: Ballot) -> None:
-    """Keep the result with what follows from it, and tell everybody."""
     came = job.store.ballots.get_outcome(ballot)
     if not job.store.ballots.settle(ballot.id, came.verdict, took_part=came.took_part):
         return
@@ -49,7 +48,7 @@ def _count(job: JobContext, ballot: Ballot) -> None:
 
 
 def _tell(job: JobContext, ballot: Ballot, people: Iterable[Recipient], said: Screen) -> None:
-    """Tell a result; whoever voted against what was adopted may have an opinion recorded."""
+    """Send the result, with a dissent button for those who opposed an adopted decision."""
     decision = job.store.decisions.find_of(ballot.id)
     objectors = by_person(job.store.dissents.list_objectors(ballot.id)) if decision else {}
     names = {person.person_id: names_of(seats) for person, seats in objectors.items()}
@@ -71,9 +70,9 @@ def _registered(job: JobContext, ballot: Ballot, came: Outcome) -> Decision | No
 
 
 def _run_off(job: JobContext, ballot: Ballot, came: Outcome) -> Ballot | None:
-    """Call the run-off between the two leaders; it opens by itself.
+    """Create and publish a run-off if the verdict requires one.
 
-    It belongs to no meeting: that of the first round will be over.
+    It has no meeting, because that of the first round will be over.
     """
     if came.verdict is not Verdict.RUN_OFF:
         return None

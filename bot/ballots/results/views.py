@@ -1,4 +1,4 @@
-"""The result of a ballot, the votes by name, the register of decisions."""
+"""Screens and tables for ballot results, roll-call votes and the decision register."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ from bot.ui.screen import Button, Screen, Text, in_rows, pages, screen
 from bot.working_days import days_off
 
 DECISIONS, NAMES = 6, 25
-"""How many there are on one page."""
 
 
 BALLOTS = 20
-"""How many of the latest ballots stand in the table of votes."""
+"""How many of the latest ballots the export of votes covers."""
 
 
 def resolved(title: str, question: str, option: Option | None, worded: str = "") -> Text:
-    """Say what was decided as a resolution, never as the question that was put.
+    """Phrase what was adopted as a statement, never as a question.
 
-    It is in the words of an organiser, or else made of the question or of the option that won.
+    Uses the first available of: `custom_wording`, the winning option, the question rephrased, and a
+    generic sentence with the title.
     """
     if worded:
         return Text.of("as-is", text=worded)
@@ -40,20 +40,20 @@ def resolved(title: str, question: str, option: Option | None, worded: str = "")
 
 
 def resolution_of(decision: Decision) -> Text:
+    """Return the decision's wording: the organiser's, or one derived from the ballot."""
     key = decision.option_key
     option = Option(key, decision.option_title) if key else None
     return resolved(decision.title, decision.text, option, decision.resolution)
 
 
 def force_of(ballot: Ballot) -> Text:
-    """Say what legal force the decision has."""
     return Text(f"decision-class-{ballot.terms.decision_class}")
 
 
 def result(
     ballot: Ballot, outcome: Outcome, decision: Decision | None, run_off: Ballot | None
 ) -> Screen:
-    """Say who could vote, who did, the quorum, the votes, and why the result is what it is."""
+    """Show the verdict, totals, turnout and explanation, then the register entry or run-off."""
     votes = (
         []
         if outcome.is_by_hands
@@ -71,7 +71,6 @@ def result(
 
 
 def _how(outcome: Outcome) -> tuple[Text, ...]:
-    """Say which votes did not come through the bot."""
     return (Text.of("result-entered", count=outcome.entered),) if outcome.entered else ()
 
 
@@ -92,7 +91,7 @@ def _tallies(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
 
 
 def _why(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
-    """Say why the result is what it is: without a quorum nothing of votes, for none decided."""
+    """Explain the verdict; without a quorum the majority is irrelevant and is omitted."""
     why = Text(outcome.why, outcome.numbers)
     if not outcome.has_quorum:
         return (why,)
@@ -109,7 +108,7 @@ def _why(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
 
 
 def took_part(ballot: Ballot, outcome: Outcome) -> Text:
-    """Say how many took part; at a meeting also how many of them did not vote."""
+    """State how many took part and, at a meeting, how many of them did not vote."""
     took = {"took_part": outcome.took_part, "eligible": outcome.eligible}
     if outcome.is_by_hands:
         return Text.of("result-by-hands", **took)
@@ -128,7 +127,7 @@ def _leaders(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
 
 
 def _what_follows(ballot: Ballot, decision: Decision | None, run_off: Ballot | None) -> Text:
-    """Say when the run-off is, or where the decision is registered and what force it has."""
+    """State the run-off dates, or else the register entry and the legal force."""
     if run_off is not None:
         when = Text.of("result-run-off", opens=run_off.opens_at, closes=run_off.closes_at)
         return Text.of("lines", lines=(when, *_put_off(ballot, run_off)))
@@ -137,7 +136,6 @@ def _what_follows(ballot: Ballot, decision: Decision | None, run_off: Ballot | N
 
 
 def _put_off(ballot: Ballot, run_off: Ballot) -> tuple[Text, ...]:
-    """Name the days off for which a run-off opens later than usual."""
     closed, opens = ballot.closed_at, run_off.opens_at
     if closed is None or opens is None or not is_put_off(closed, opens):
         return ()
@@ -146,18 +144,18 @@ def _put_off(ballot: Ballot, run_off: Ballot) -> tuple[Text, ...]:
 
 
 def span(off: Sequence[date]) -> Text:
-    """Name the official days off from the first to the last."""
+    """Format a sorted, non-empty list of days off as one date or a first-to-last range."""
     key = "days-off-one" if len(off) == 1 else "days-off-several"
     return Text.of(key, first=off[0], last=off[-1])
 
 
 def entry_line(decision: Decision) -> Text:
-    """Say where a decision stands in the register."""
+    """State the number and date under which the decision is registered."""
     return Text.of("result-decision", number=decision.number, on=decision.on)
 
 
 def votes_by_name(ballot: Ballot, found: Sequence[ByName], *, page: int) -> Screen:
-    """List the organisations of the roll with what each of them voted."""
+    """List how each organisation voted; an item beyond the page size signals a next page."""
     lines = tuple(_by_name(ballot, one) for one in found[:NAMES])
     turn = pages(page, is_more=len(found) > NAMES, to=lambda at: callbacks.OpenVotes(ballot.id, at))
     back = Button(Text("ballot-result"), callbacks.OpenBallot(ballot.id))
@@ -180,7 +178,12 @@ def _by_name(ballot: Ballot, one: ByName) -> Text:
 
 
 def register(found: Sequence[Decision], *, page: int, may_word: bool = False) -> Screen:
-    """List the decisions, the latest first; organisers come from each to what they can do."""
+    """Show a page of the decision register.
+
+    Args:
+        decisions: The page's decisions, plus one more if there is a next page.
+        may_edit: Whether buttons lead to the organiser's actions rather than the ballot result.
+    """
     if not found:
         return screen(Text("register-empty"), buttons=[[menu_button()]])
     shown = found[:DECISIONS]
@@ -195,7 +198,7 @@ def register(found: Sequence[Decision], *, page: int, may_word: bool = False) ->
 
 
 def decided(decision: Decision) -> Text:
-    """Return a decision as the register has it."""
+    """Describe a decision: number, date, title, wording, and the meeting if any."""
     head = {"number": decision.number, "on": decision.on, "title": decision.title}
     lines = [Text.of("register-line", **head, text=resolution_of(decision))]
     if decision.meeting:
@@ -206,7 +209,7 @@ def decided(decision: Decision) -> Text:
 def table(
     found: Sequence[tuple[Decision, str]], say: Callable[[Text], str], now: datetime
 ) -> Table:
-    """Return the register as organisers take it away: each decision with its votes in words."""
+    """Build the register export from (decision, formatted vote totals) pairs."""
     columns = ("number", "on", "title", "text", "option", "votes", "meeting", "minutes")
     head = tuple(say(Text(f"table-decision-{column}")) for column in columns)
     rows = tuple(_row(decision, votes, say, now) for decision, votes in found)
@@ -235,7 +238,7 @@ def _row(
 
 
 def in_words(ballot: Ballot, outcome: Outcome, say: Callable[[Text], str]) -> str:
-    """Return the votes in one line, as minutes have them."""
+    """Return the votes per choice as one comma-separated line, as in the minutes."""
 
     def named(choice: str) -> Text:
         return choice_text(ballot, choice) if ballot.options else Text(f"minutes-choice-{choice}")
@@ -247,7 +250,7 @@ def in_words(ballot: Ballot, outcome: Outcome, say: Callable[[Text], str]) -> st
 def table_of_votes(
     found: Sequence[tuple[Ballot, Sequence[ByName]]], say: Callable[[Text], str], now: datetime
 ) -> Table:
-    """Return a row for each organisation of each roll; whoever did not vote, too."""
+    """Build a table with a row per ballot and organisation, including non-voters."""
     head = tuple(
         say(Text(f"table-vote-{column}")) for column in ("ballot", "name", "choice", "how")
     )
@@ -266,7 +269,7 @@ def table_of_votes(
 
 
 def card(decision: Decision) -> Screen:
-    """Show a decision; one of a meeting leads back to its minutes."""
+    """Show a decision with the organiser's buttons to reword it and assign action items."""
     ballot, meeting = decision.ballot_id, decision.meeting_id
     minutes = [Button(Text("meeting-minutes"), OpenMinutes(meeting))] if meeting else []
     return screen(
@@ -281,10 +284,10 @@ def card(decision: Decision) -> Screen:
 
 
 def sure_to_tell(decision: Decision, text: str, people: int) -> Text:
+    """Ask to confirm a new wording that will be sent to `recipient_count` people."""
     return Text.of("decision-word-sure", number=decision.number, text=text, people=people)
 
 
 def reworded(decision: Decision) -> Screen:
-    """Tell everybody how a decision reads now."""
     look = Button(Text("ballot-result"), callbacks.OpenBallot(decision.ballot_id))
     return screen(Text("decision-reworded"), decided(decision), buttons=[[look, menu_button()]])

@@ -1,4 +1,4 @@
-"""The card of a ballot, and voting: one vote for each organisation, two presses after the card."""
+"""Handlers for viewing a ballot and casting votes, one per organisation."""
 
 from __future__ import annotations
 
@@ -33,13 +33,14 @@ from bot.ui.screen import Screen, Text, screen
 from bot.ui.sharing import letter, take
 
 REMEMBERED = 20
-"""How many votes of an organisation its history shows."""
+"""How many votes an organisation's history shows."""
 
 
 def open_ballot(request: Request, callback: callbacks.OfBallot) -> Screen:
-    """Show a ballot as it is now; anyone who may not see it learns why they may not vote.
+    """Show the ballot's card, or its result once it is counted.
 
-    To organisers the turnout is kept up to date, until the result takes its place.
+    Organisers get a live card that follows the turnout. A user who may not see ballots is refused
+    with the reason why they cannot vote.
     """
     ballot = _get_visible(request, callback)
     if ballot.verdict:
@@ -51,12 +52,13 @@ def open_ballot(request: Request, callback: callbacks.OfBallot) -> Screen:
 
 
 def open_seat(request: Request, callback: callbacks.OpenSeat) -> Screen:
-    """Show the choices for one of several organisations that the person votes for."""
+    """Show the ballot's card with voting buttons for one of the user's organisations."""
     ballot = _get_called(request, callback)
     return _card(request, ballot, [_able_seat(request, ballot, callback.organisation_id)])
 
 
 def choose(request: Request, callback: callbacks.Choose) -> Screen:
+    """Ask the voter to confirm a choice; nothing is saved yet."""
     ballot = _get_called(request, callback)
     seat = _able_seat(request, ballot, callback.organisation_id)
     check_may_choose(ballot, callback.choice, earlier=seat.vote, ref=request.actor.ref)
@@ -64,7 +66,13 @@ def choose(request: Request, callback: callbacks.Choose) -> Screen:
 
 
 def cast_vote(request: Request, callback: callbacks.Cast) -> Screen:
-    """Vote, if the vote that it replaces is still the one that the person saw."""
+    """Save the organisation's vote, notify its other representatives and return a receipt.
+
+    Repeating the organisation's own current choice only shows the receipt again.
+
+    Raises:
+        Refusal: If the user may not vote, or the vote changed after the confirmation was shown.
+    """
     ballot = _get_called(request, callback)
     seat = _able_seat(request, ballot, callback.organisation_id)
     change = check_may_choose(ballot, callback.choice, earlier=seat.vote, ref=request.actor.ref)
@@ -86,7 +94,7 @@ def cast_vote(request: Request, callback: callbacks.Cast) -> Screen:
 
 
 def _follow(request: Request, ballot: Ballot, seat: views.Seat, vote: Vote) -> Screen:
-    """Enter the vote into the journal, tell the colleagues, give the receipt."""
+    """Write the journal entry, notify the voter's colleagues and return the receipt."""
     organisation = seat.organisation.id
     link = request.audit("vote", ballot=ballot.id, organisation=organisation, version=vote.version)
     told = views.cast_by_colleague(ballot, seat, vote, by=request.actor.name)
@@ -100,7 +108,7 @@ def _follow(request: Request, ballot: Ballot, seat: views.Seat, vote: Vote) -> S
 
 
 def take_letter(request: Request, callback: callbacks.TakeLetter) -> Screen:
-    """Give the question with its rules, or the result, as the text of a letter."""
+    """Return the question and rules, or the result, as plain text to paste into an email."""
     ballot = _get_called(request, callback)
     shown = _result(request, ballot) if ballot.verdict else _described(request, ballot)
     return letter(f"ballot-{ballot.number}", request.rendered(shown, request.language).html)
@@ -112,7 +120,7 @@ def open_rules(request: Request, callback: callbacks.OpenRules) -> Screen:
 
 
 def check_roll(request: Request, callback: callbacks.CheckRoll) -> Screen:
-    """Compare question, rules and roll with those of the opening."""
+    """Show whether the question, terms and roll still match the hash taken at the opening."""
     ballot = _get_visible(request, callback)
     if not ballot.is_opened:
         raise Refusal("ballot-not-on")
@@ -158,7 +166,6 @@ def _result(request: Request, ballot: Ballot) -> Screen:
 
 
 def _get_called(request: Request, callback: callbacks.OfBallot) -> Ballot:
-    """Return a ballot that voters may know of; refuse one that is being prepared, or is again."""
     ballot = request.store.ballots.get(callback.ballot_id)
     if ballot.called_at is None:
         raise Refusal("ballot-not-on")
@@ -166,7 +173,6 @@ def _get_called(request: Request, callback: callbacks.OfBallot) -> Ballot:
 
 
 def _get_visible(request: Request, callback: callbacks.OfBallot) -> Ballot:
-    """Return a called ballot; refuse anyone who may not see ballots."""
     ballot = _get_called(request, callback)
     if not request.may(Permission.SEE_BALLOTS):
         raise _why_not(request, ballot)
@@ -174,7 +180,10 @@ def _get_visible(request: Request, callback: callbacks.OfBallot) -> Ballot:
 
 
 def seats_at(request: Request, ballot: Ballot) -> list[views.Seat]:
-    """Return the reader's organisations at a ballot; after its end those that voted."""
+    """Return the user's organisations, each with its vote and any obstacle to voting.
+
+    Empty before the opening. After the closing, only those that voted are included.
+    """
     if not ballot.is_opened:
         return []
     mine = request.store.organisations.list_of(request.actor.id)
@@ -183,7 +192,6 @@ def seats_at(request: Request, ballot: Ballot) -> list[views.Seat]:
 
 
 def _seat(request: Request, ballot: Ballot, organisation: Organisation) -> views.Seat:
-    """Return one of the reader's organisations with its vote, and why they may not vote for it."""
     vote = request.store.ballots.find_vote(ballot.id, organisation.id)
     voter = _voter(request, ballot, organisation)
     try:
@@ -206,7 +214,7 @@ def _voter(request: Request, ballot: Ballot, organisation: Organisation) -> Vote
 
 
 def _able_seat(request: Request, ballot: Ballot, organisation_id: int) -> views.Seat:
-    """Return the seat of an organisation that the person may vote for now; refuse any other."""
+    """Return the organisation's seat; refuse unless the user may vote for it now."""
     mine = request.store.organisations.list_of(request.actor.id)
     organisation = next((o for o in mine if o.id == organisation_id), None)
     if organisation is None:
@@ -223,7 +231,7 @@ def _able_seat(request: Request, ballot: Ballot, organisation_id: int) -> views.
 
 
 def _counted(request: Request, ballot: Ballot, organisation: Organisation) -> Refusal | None:
-    """Say after the end which vote has counted: it can be changed no more, and is not lost."""
+    """Return a refusal that names the vote that counted, if voting is over and there is one."""
     vote = request.store.ballots.find_vote(ballot.id, organisation.id)
     if vote is None or is_open_at(ballot, request.now):
         return None
@@ -237,20 +245,20 @@ def _why_not(request: Request, ballot: Ballot) -> Refusal:
 
 
 def remember_votes(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
-    """Return the latest votes of an organisation for its history."""
+    """Return (time, description) of the organisation's latest votes, replaced ones included."""
     votes = request.store.ballots.list_votes_of(organisation_id, many=REMEMBERED)
     return [(vote.at, views.remembered(ballot, vote)) for ballot, vote in votes]
 
 
 def list_own(request: Request) -> PersonalData:
-    """Return the votes that the person cast, for whatever organisation."""
+    """Return the votes that the user cast for any organisation, for `/mydata`."""
     store = request.store
     votes = store.own_acts.list_votes(request.actor.ref)
     return PersonalData("kept-votes", [views.own(store.ballots.get(v.ballot_id), v) for v in votes])
 
 
 def name_subject(request: Request, ballot_id: int) -> Text:
-    """Name a ballot to those who may know of it."""
+    """Name a ballot as the topic of an inquiry; refuse if the user may not see it."""
     if not request.may(Permission.SEE_BALLOTS):
         raise Refusal("ballot-none-such")
     ballot = _get_called(request, callbacks.OpenBallot(ballot_id))
@@ -258,7 +266,11 @@ def name_subject(request: Request, ballot_id: int) -> Text:
 
 
 def hear_vote(request: Request, said: FreeMessage) -> Screen | None:
-    """Open the one ballot that is on for whoever writes «за»: votes are given by buttons alone."""
+    """Answer a message such as «за» with the open ballot's buttons; no vote is saved.
+
+    Shows the ballot list if several are open. Returns None if the text is not a vote or the user
+    has nothing to vote on.
+    """
     text = "" if said.is_edited or said.written.file else words(said.written.html)
     if not says_a_vote(text) or not request.may(Permission.VOTE):
         return None
@@ -270,7 +282,11 @@ def hear_vote(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def say_it_is_no_vote(request: Request, text: str, quoted: Quoted) -> Screen | None:
-    """Say so of a reply whose first line is a vote, about the ballot to which it replies."""
+    """Explain that a reply whose first line reads like a vote is not one, and offer buttons.
+
+    Refers to the ballots in the quoted message, or else to those in which the user can vote.
+    Returns None if there are none or the reply does not read like a vote.
+    """
     if not says_a_vote(text.strip().partition("\n")[0]) or not request.may(Permission.VOTE):
         return None
     store = request.store.ballots
@@ -285,7 +301,7 @@ def say_it_is_no_vote(request: Request, text: str, quoted: Quoted) -> Screen | N
 
 
 def _voters(request: Request, ballot: Ballot) -> dict[int, str]:
-    """Return the names of the organisations for which the person may vote now, by their ids."""
+    """Return the names of the organisations that the user can vote for now, by id."""
     able = [seat for seat in seats_at(request, ballot) if seat.why_not is None]
     return {seat.organisation.id: seat.name for seat in able}
 

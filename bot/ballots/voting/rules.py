@@ -1,4 +1,4 @@
-"""Voting: who may vote for an organisation, and when a vote may still be changed."""
+"""Who may vote for an organisation, and when a vote may be changed."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from bot.people.organisations.rules import (
 from bot.refusal import Refusal
 
 MAY_CHANGE = True
-"""Whether a vote may be changed until the closing, in the ballots that are prepared from now on."""
+"""The value of `Ballot.may_change` for new ballots."""
 
 
 class Ground(StrEnum):
-    """By what an organiser knows the vote that they enter for an organisation."""
+    """How staff received a vote that they enter for an organisation."""
 
     HAND = "hand"
     PAPER = "paper"
@@ -31,29 +31,28 @@ class Ground(StrEnum):
 
 @dataclass(frozen=True)
 class Vote:
-    """One vote; votes are numbered as they were committed, and none is ever overwritten.
-
-    `ref` is whoever voted, by the name that outlives the person's own data; `version` counts the
-    votes of the organisation in this ballot. `ground` is that of a vote which an organiser entered,
-    "" for one that a representative cast.
-    """
+    """An organisation's vote. A change adds a new vote; ids follow commit order."""
 
     id: int
     organisation_id: int
     choice: str
     ref: str
+    """Who cast or entered the vote, as a reference that survives erasure of personal data."""
     at: datetime
     version: int = 1
+    """Counts the organisation's votes in this ballot, from 1."""
     ground: str = ""
+    """A `VoteSource` value if staff entered the vote; "" if a representative cast it."""
 
     @property
     def is_entered(self) -> bool:
+        """Whether staff entered the vote on the organisation's behalf."""
         return self.ground != ""
 
 
 @dataclass(frozen=True)
 class OwnVote:
-    """A vote as the person finds it who cast it."""
+    """A vote as listed in the personal data of the person who cast it."""
 
     ballot_id: int
     organisation: str
@@ -63,19 +62,17 @@ class OwnVote:
 
 @dataclass(frozen=True)
 class Voter:
-    """An organisation that somebody would vote for, and by what authority, at this moment.
-
-    `checked_in` matters only at a meeting.
-    """
+    """An organisation and the authority of the person who wants to vote for it."""
 
     organisation: Organisation
     authority: Authority
     on_roll: bool
     checked_in: bool = False
+    """Relevant only to ballots at a meeting."""
 
 
 class Change(StrEnum):
-    """What a vote is to the organisation's earlier one; REPEATED needs no new row."""
+    """How a vote relates to the organisation's previous one. REPEATED is not saved."""
 
     FIRST = "first"
     CHANGED = "changed"
@@ -91,15 +88,19 @@ _SAYS_A_VOTE = re.compile(
 
 
 def says_a_vote(text: str) -> bool:
-    """Tell whether loose words are nothing but a vote: «за», «Мы против!»."""
+    """Return whether the whole text is just a vote, such as «за» or "We vote against!"."""
     return _SAYS_A_VOTE.fullmatch(text.strip()) is not None
 
 
 def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today: date) -> None:
-    """Refuse whoever may not vote at this moment, and say why.
+    """Raise Refusal unless the ballot is open and this voter may vote in it.
 
-    `voter` is None for anyone who represents no participant; `today` is the day in the cluster's
-    zone.
+    The organisation must be confirmed, on the roll and, at a meeting, checked in. The person's
+    authority is checked before the check-in, since checking in would not fix it.
+
+    Args:
+        voter: None if the person represents no participant.
+        today: The date in the cluster's time zone.
     """
     check_is_open(ballot, now)
     if voter is None:
@@ -111,7 +112,7 @@ def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today:
 
 
 def check_may_act(voter: Voter, today: date) -> None:
-    """Refuse before the registration at a meeting, which would mend nothing here."""
+    """Raise Refusal if the person is only a contact or their authority has expired."""
     check_acts(voter.authority)
     if not is_in_force(voter.authority, today):
         name, until = voter.organisation.particulars.short_name, voter.authority.valid_until
@@ -129,9 +130,10 @@ def _check_has_vote(voter: Voter) -> None:
 
 
 def check_may_choose(ballot: Ballot, choice: str, *, earlier: Vote | None, ref: str) -> Change:
-    """Return what this vote of `ref` is to the organisation's `earlier` one.
+    """Validate a choice by the person `ref` and classify it against the previous vote.
 
-    Refuse a choice that the ballot does not offer, and a change where votes are final.
+    Raises:
+        Refusal: If the ballot does not offer the choice, or it would change a final vote.
     """
     if choice not in ballot.choices:
         raise Refusal("ballot-no-such-choice")

@@ -1,4 +1,4 @@
-"""Files that go with a letter: those of the message, and those that its buttons would give."""
+"""Collects the attachments of an outgoing email."""
 
 from __future__ import annotations
 
@@ -27,20 +27,20 @@ if TYPE_CHECKING:
     Look = Callable[[Incoming], Awaitable[Reply | None]]
 
 ALL_TOGETHER = 10 * 1024 * 1024
-"""What nearly every mailbox takes; a letter is a third longer than its files."""
+"""Nearly every mail server accepts this, even after base64 adds a third."""
 
 PHOTO = "photo.jpg"
 CALENDAR = "text/calendar; method={}; charset=utf-8"
-"""Outlook adds the event to the calendar, or takes it out, when it knows the method."""
+"""Outlook adds or removes the event only if the media type names the method."""
 
 
 class Enclosures:
-    """Collects what goes along, as much as a mailbox takes."""
+    """Collects a message's own files and those that its download buttons would return."""
 
     def __init__(
         self, database: Database, file_store: FileStore, codec: CallbackCodec, look: Look
     ) -> None:
-        """`look` shows what stands behind a button."""
+        """`preview` runs a button's handler read-only and returns its reply."""
         self._database = database
         self._shelf = file_store
         self._codec = codec
@@ -49,9 +49,10 @@ class Enclosures:
     async def of(
         self, rendered: Rendered, to: Address, *, is_first: bool
     ) -> tuple[list[Enclosure], list[str]]:
-        """Return files, and the names of those that must stay behind.
+        """Return (attachments, names of files omitted as too large or unavailable).
 
-        The files of a meeting go with the first letter about it, its event with every one.
+        Meeting materials are attached only to the first email of a thread, the calendar event to
+        every one.
         """
         given = (TakeCalendar, TakeMaterials) if is_first else (TakeCalendar,)
         enclosed: list[Enclosure] = []
@@ -66,7 +67,7 @@ class Enclosures:
     async def _behind(
         self, rendered: Rendered, to: Address, given: tuple[type, ...]
     ) -> AsyncIterator[Reply]:
-        """Yield what the buttons show that do nothing but give a file."""
+        """Yield the reply that the recipient would get from each button of the given types."""
         for _, data, _ in (button for row in rendered.buttons for button in row):
             with suppress(UnknownCallbackError):
                 if data and isinstance(self._codec.decode(data), given):
@@ -89,7 +90,7 @@ class Enclosures:
         return files, left
 
     async def _bytes(self, reference: str) -> bytes:
-        """Return a file, or nothing: a letter does not wait for what the page has as well."""
+        """Return b"" on failure rather than delay the email: the file is on the web too."""
         with suppress(NotDelivered):
             return await self._shelf.bring(reference)
         return b""

@@ -1,4 +1,4 @@
-"""E-mail as a door of the outbox: each message is a letter, and none can be changed later."""
+"""The email implementation of the outbox's Channel protocol."""
 
 from __future__ import annotations
 
@@ -25,27 +25,27 @@ if TYPE_CHECKING:
 
 
 class Office(Protocol):
-    """Takes letters: a mail server, or what stands in for one."""
+    """An SMTP client or a fake of one."""
 
     async def send(self, to: Address, letter: Letter) -> None:
-        """Take a letter; raises NotDelivered."""
+        """Send one email; raises DeliveryError on failure."""
 
 
 @dataclass(frozen=True)
 class Place:
-    """Where a letter belongs: its name, the one that it follows, the language of its reader.
-
-    `answers` is the subject to which it is an answer.
-    """
+    """The language and threading headers of an outgoing email."""
 
     language: Language
     name: str = ""
+    """Local part of the Message-ID; "" to generate one."""
     follows: str = ""
+    """Id of the email being continued; "" starts a thread."""
     answers: str = ""
+    """If not empty, the subject is this text prefixed with "Re: "."""
 
 
 class EmailChannel:
-    """Writes letters with links to the pages."""
+    """Delivers screens as emails whose buttons are web links. Emails cannot be edited."""
 
     name = EMAIL
 
@@ -58,7 +58,7 @@ class EmailChannel:
         *,
         is_answered: bool,
     ) -> None:
-        """`is_answered` tells whether somebody reads what is answered to a letter."""
+        """`accepts_replies` selects the footer that invites the reader to reply by email."""
         self._office = office
         self._database = database
         self._house = app_context
@@ -73,9 +73,10 @@ class EmailChannel:
         return ()
 
     async def write(self, to: Address, rendered: Rendered, place: Place, *, mark: str = "") -> None:
-        """Write a letter that belongs to a place; raises NotDelivered.
+        """Send a screen as an email with attachments, below an optional HTML `preface`.
 
-        A mail server may refuse files for their size or their kind: the words go without them then.
+        If the server rejects the content, retries once without attachments. Raises DeliveryError on
+        failure.
         """
         files, left = await self._enclosures.of(rendered, to, is_first=not place.follows)
         write = partial(self._letter, rendered, place, mark)
@@ -103,7 +104,7 @@ class EmailChannel:
         )
 
     async def turn_away(self, to: Address, letter: str) -> None:
-        """Answer the letter of somebody unknown; raises NotDelivered."""
+        """Send a fixed reply that explains how to sign in; raises DeliveryError on failure."""
         said = self._house.plain(Text.of("letter-from-stranger", address=self._house.public_url))
         subject = self._house.plain(Text("letter-from-stranger-subject"))
         await self._office.send(to, Letter(subject, said, follows=letter))

@@ -1,4 +1,4 @@
-"""The mailbox to which people answer, read over IMAP."""
+"""IMAP client for the mailbox that receives replies and bounces."""
 
 from __future__ import annotations
 
@@ -23,24 +23,29 @@ if TYPE_CHECKING:
 
 PATIENCE = 20.0
 AT_ONCE = 50
-"""Letters of one look; the next follows soon."""
 
 LEFT_FOR = 600.0
-"""Seconds after which a letter that could not be taken is tried again."""
+"""Delay before an email that failed to process is tried again."""
 
 FAILURES = (ImapToolsError, imaplib.IMAP4.error, OSError)
 
 
 class Mailbox:
-    """Opens a mailbox for each look: `imaps://user:password@host:993`, `imap://host:143`."""
+    """Connects to `imaps://user:password@host:993` or `imap://host:143` for each call.
+
+    `imap://` uses STARTTLS unless the host is a loopback address.
+    """
 
     def __init__(self, url: str) -> None:
-        """A password travels encrypted, but within this computer."""
         self._url = urlsplit(url)
         self._again_at: dict[str, float] = {}
 
     async def empty(self, take: Callable[[MailMessage], Awaitable[bool]]) -> None:
-        """Hand over the unread letters; one that was taken is marked as read, others wait."""
+        """Pass up to MAX_EMAILS_PER_POLL unread emails to `handle`.
+
+        If it returns True the email is marked as read; otherwise it is skipped for
+        RETRY_DELAY_SECONDS. Raises one of IMAP_ERRORS if the mailbox cannot be read.
+        """
         async with self._opened() as box:
             unread = await run_in_thread(box.uids, AND(seen=False))
             due = [uid for uid in unread if self._again_at.get(uid, 0.0) <= monotonic()]
@@ -52,7 +57,7 @@ class Mailbox:
                     self._again_at[uid] = monotonic() + LEFT_FOR
 
     async def try_out(self) -> int:
-        """Log in, and return how many letters are unread."""
+        """Log in and count the unread emails; raises one of IMAP_ERRORS on failure."""
         async with self._opened() as box:
             return len(await run_in_thread(box.uids, AND(seen=False)))
 
@@ -84,5 +89,5 @@ class Mailbox:
 
 
 def _one(box: BaseMailBox, uid: str) -> list[MailMessage]:
-    """Return a letter, or nothing when somebody has deleted it meanwhile."""
+    """Return a list with the message, or an empty one if it has been deleted meanwhile."""
     return [*box.fetch(AND(uid=uid), mark_seen=False)]

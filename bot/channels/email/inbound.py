@@ -1,4 +1,4 @@
-"""Takes in what somebody wrote to the cluster by letter, once, and answers in the same thread."""
+"""Dispatches incoming emails to handlers and replies in the same thread."""
 
 from __future__ import annotations
 
@@ -34,24 +34,24 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 MOST_FILES = 10
-"""As many as a chat shows together."""
+"""The size of a Telegram album."""
 
 MOST_STRANGERS = 50
-"""People unknown to us who are answered within a day."""
+"""How many unknown senders get an automatic reply within 24 hours."""
 
 ROOM = 500
-"""Characters that are kept for the names of files that do not fit."""
+"""Space left in the text for notes, such as the names of rejected attachments."""
 
 BY_LETTER = -1
-"""Stands for the bot in the list of facts that were taken in: no bot has this number."""
+"""Pseudo bot id under which incoming emails are recorded for deduplication."""
 
 log = structlog.get_logger("veche.mailbox")
 
 
 class Intake:
-    """Hands letters to the house, as if each had been said in a chat.
+    """Handles incoming emails like chat messages.
 
-    A letter is noted in the transaction that takes it in: one that comes again changes nothing.
+    Each is recorded in the transaction that handles it, so a duplicate changes nothing.
     """
 
     def __init__(
@@ -65,7 +65,7 @@ class Intake:
         app_context: AppContext,
         served: Callable[[tuple[int, ...]], None],
     ) -> None:
-        """`served` is told which receipts an answer has made needless."""
+        """`cancel_receipts` gets the outbox ids of receipts made redundant by a sent reply."""
         self._dispatch = dispatch
         self._database = database
         self._shelf = file_store
@@ -76,7 +76,11 @@ class Intake:
         self._turned_away: list[datetime] = []
 
     async def take(self, received: Received) -> None:
-        """Bring a letter to the organisers; a program's letter is for nobody."""
+        """Save an email's attachments, dispatch it to the handlers and email their reply.
+
+        Automatic emails and duplicates are ignored. An unknown sender only gets sign-in
+        instructions, at most once a day.
+        """
         if received.is_automatic or not received.sender.value:
             return
         number = _number(received.name)
@@ -95,7 +99,7 @@ class Intake:
                 await self._answer(received, reply)
 
     async def _said(self, received: Received, person_id: int) -> Mailed:
-        """Keep the files, a text that is too long for a message among them."""
+        """Save the attachments; an overlong text is truncated and attached in full."""
         text, files = received.text, [*received.files]
         if len(text) > LONGEST - ROOM:
             files.insert(0, Enclosure("letter.txt", text.encode()))
@@ -113,9 +117,9 @@ class Intake:
         return Mailed(said, received.name, received.subject, tuple(kept), replied_to)
 
     async def _answer(self, received: Received, reply: Reply) -> None:
-        """Answer in the same thread; a receipt that does not get through comes by the outbox.
+        """Reply in the same thread; if that fails, the outbox delivers the receipts later.
 
-        A refusal is told once a day: two programs would go on for ever.
+        A sender gets one refusal a day, which prevents loops with autoresponders.
         """
         if reply.refused and not await self._is_first_today(received):
             return
@@ -128,9 +132,9 @@ class Intake:
             self._served(reply.receipts)
 
     async def _turn_away(self, received: Received) -> None:
-        """Tell somebody unknown, once a day, how to come in; nothing of theirs is kept.
+        """Send sign-in instructions without saving the email.
 
-        Whoever forges senders reaches few people through us, and with no word of their own.
+        The fixed text and the daily limits make forged senders useless for relaying spam.
         """
         self._turned_away = [at for at in self._turned_away if self._now() - at < timedelta(days=1)]
         if len(self._turned_away) < MOST_STRANGERS and await self._is_first_today(received):
@@ -141,7 +145,7 @@ class Intake:
                 log.warning("a stranger was not answered", why=failed.failure.detail)
 
     async def _is_first_today(self, received: Received) -> bool:
-        """Note, under a name that nobody can turn back, that an address is answered today."""
+        """Record today's reply under a keyed hash of the address; False if there was one."""
         now = self._now()
         number = _number(
             self._house.hash_address(f"{received.sender.value} {now.date().isoformat()}")
@@ -159,7 +163,7 @@ def _number(name: str) -> int:
 
 
 def _replied_to(store: Store, received: Received, person_id: int) -> RepliedTo:
-    """Return the letter of ours to which somebody replies, if it went to them."""
+    """Return the email being answered; an empty RepliedTo unless we sent it to this person."""
     for posted in map(store.letters.find_by_name, received.answers):
         if posted and posted.person_id == person_id and posted.body:
             told = Rendered.from_kept(posted.body)

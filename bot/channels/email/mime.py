@@ -1,4 +1,4 @@
-"""A letter as it travels: its headers, its text in two forms, and its files."""
+"""Builds MIME messages: headers, text and HTML bodies, and attachments."""
 
 from __future__ import annotations
 
@@ -20,7 +20,10 @@ _OCTETS_OF_A_WORD = 39
 
 
 def message(letter: Letter, *, sender: str, to: str, at: datetime) -> EmailMessage:
-    """Return a letter with everything by which programs know what it is."""
+    """Build the MIME message, with threading, Auto-Submitted and unsubscribe headers.
+
+    `sender` is a bare address or `Name <address>`; its domain completes our message ids.
+    """
     written, mailbox = parseaddr(sender)
     name = str(make_header(decode_header(written)))
     domain = mailbox.partition("@")[2]
@@ -44,7 +47,10 @@ def message(letter: Letter, *, sender: str, to: str, at: datetime) -> EmailMessa
 
 
 def worded(text: str) -> str:
-    """Encode a text for a header (RFC 2047); the library loses spaces between long words."""
+    """Encode a header value as folded RFC 2047 words; simple ASCII is returned as is.
+
+    The standard library's encoder loses spaces between long words.
+    """
     if re.fullmatch(r"[\w -]*", text, re.ASCII):
         return text
     return "\r\n ".join(
@@ -53,7 +59,7 @@ def worded(text: str) -> str:
 
 
 def _pieces(text: str) -> Iterator[str]:
-    """Cut a text between characters so that each line stays within 76."""
+    """Split between characters so that each encoded line stays within 76 columns."""
     piece = ""
     for character in text:
         if len(f"{piece}{character}".encode()) > _OCTETS_OF_A_WORD:
@@ -68,7 +74,7 @@ def _named(name: str, domain: str) -> str:
 
 
 def _enclose(made: EmailMessage, file: Enclosure) -> None:
-    """Add a file; Outlook looks for its name beside its type."""
+    """Attach a file, repeating its name in Content-Type, where Outlook looks for it."""
     main, _, more = file.kind.partition("/")
     sub, *about = more.split(";")
     made.add_attachment(file.content, maintype=main, subtype=sub, filename=file.name)

@@ -1,4 +1,4 @@
-"""A letter that came: who wrote what in answer to which of ours, or what became of one of ours."""
+"""Parses incoming emails, and detects automatic replies and bounces."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 LONGEST_NAME = 300
 MAX_SUBJECT_LENGTH = 500
 SMALLEST_PICTURE = 10 * 1024
-"""What a letter shows inside and is smaller belongs to a signature."""
+"""Smaller inline images are treated as part of a signature and dropped."""
 
 _OURS = re.compile(r"<(\d{1,15}\.[0-9a-f]{20})@[^<>\s]+>", re.ASCII)
 _AUTOMATIC = ("list-id", "x-autoreply", "x-autorespond", "x-auto-reply", "x-loop")
@@ -35,33 +35,34 @@ _AWAY = re.compile(
 
 @dataclass(frozen=True)
 class Received:
-    """A letter as people mean it.
-
-    `name` is what it calls itself, `answers` are the names of ours to which it may reply, the
-    nearest first. One that `is_automatic` was written by a program; one that `is_doubtful` did not
-    come from where it claims, as the mail server says.
-    """
-
     sender: Address
     name: str
+    """With angle brackets. Derived from the content if the header is missing or invalid."""
     subject: str
+    """Without "Re:" and "Fwd:" prefixes."""
     text: str
+    """Plain text without quotations and signature."""
     answers: tuple[str, ...] = ()
+    """Local parts of the ids of our emails in the same thread, newest first."""
     files: tuple[Enclosure, ...] = ()
     is_automatic: bool = False
+    """Sent by an autoresponder, mailing list, calendar or mail server."""
     is_doubtful: bool = False
+    """The receiving server reports that the sender may be forged."""
 
 
 @dataclass(frozen=True)
 class Returned:
-    """One of our letters came back (RFC 3464); `is_gone` says that its address is no more."""
+    """A report that one of our emails could not be delivered (RFC 3464)."""
 
     name: str
+    """Local part of the id of the undelivered email."""
     is_gone: bool
+    """The mailbox does not exist, as opposed to being full or rejecting the content."""
 
 
 def read(letter: MailMessage) -> Received:
-    """Read a letter that somebody wrote, or a program of theirs."""
+    """Extract sender, thread, text and attachments, dropping quotations and the signature."""
     headers = letter.obj
     name = "".join(str(headers.get("Message-ID", "")).split())
     if not re.fullmatch(r"<[!-~]+>", name) or len(name) > LONGEST_NAME:
@@ -91,7 +92,7 @@ def _is_ornament(file: MailAttachment) -> bool:
 
 
 def _is_automatic(letter: MailMessage) -> bool:
-    """Tell whether nobody waits for an answer: a program would answer that in its turn."""
+    """Return whether a program sent the email; replying could start a loop."""
     headers = letter.obj
     by_itself = str(headers.get("Auto-Submitted", "no")).strip().lower() != "no"
     is_bulk = str(headers.get("Precedence", "")).strip().lower() in _BULK
@@ -105,7 +106,7 @@ def _is_automatic(letter: MailMessage) -> bool:
 
 
 def returned(letter: MailMessage) -> Returned | None:
-    """Return what a mail server says about a letter of ours that it could not deliver for good."""
+    """Return the bounce, or None unless this reports a final failure of one of our emails."""
     failures = [each for each in _reports(letter.obj) if _word(each, "Action") == "failed"]
     names = _OURS.findall(_original_of(letter.obj))
     if not failures or not names:
@@ -115,17 +116,16 @@ def returned(letter: MailMessage) -> Returned | None:
 
 
 def _word(report: Message, header: str) -> str:
-    """Return the first word of a field: a comment may follow."""
+    """Return a header's first word in lower case, ignoring any comment after it."""
     return next(iter(str(report.get(header, "")).lower().split()), "")
 
 
 def _reports(letter: Message) -> Iterator[Message]:
-    """Yield what is said of each address."""
     yield from (part for part in letter.walk() if "Action" in part)
 
 
 def _original_of(letter: Message) -> str:
-    """Return the name of the letter that came back: the whole of it follows, or its headers."""
+    """Return text containing the bounced Message-ID, from attached headers or messages."""
     for part in letter.walk():
         if part.get_content_type() == "text/rfc822-headers":
             return str(part.get_payload(decode=True))

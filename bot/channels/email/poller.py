@@ -1,4 +1,4 @@
-"""Reads the mailbox again and again: what people answer, and which of our letters came back."""
+"""Background worker that polls the mailbox for replies and bounces."""
 
 from __future__ import annotations
 
@@ -26,13 +26,12 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 EVERY = 30.0
-"""Seconds between two looks into the mailbox."""
 
 log = structlog.get_logger("veche.mailbox")
 
 
 class Correspondence(Worker):
-    """Takes in one letter after another; each is marked as read when that is committed."""
+    """Processes unread emails in order, marking each as read only after its commit."""
 
     name = "mailbox"
 
@@ -46,7 +45,7 @@ class Correspondence(Worker):
         now: Callable[[], datetime],
         committed: Callable[[], None],
     ) -> None:
-        """`others` are the doors by which a letter goes on that came back."""
+        """A bounced message is sent again through the first of `fallback_channels`."""
         super().__init__()
         self._mailbox = mailbox
         self._intake = intake
@@ -56,11 +55,11 @@ class Correspondence(Worker):
         self._committed = committed
 
     async def look(self) -> None:
-        """Take in everything that is unread."""
+        """Process one batch of unread emails: dispatch replies and record bounces."""
         await self._mailbox.empty(self._take)
 
     async def _take(self, letter: MailMessage) -> bool:
-        """Take a letter; one that cannot be taken must not hold up all that come after it."""
+        """Log an unexpected error and return False, so that one email cannot block the rest."""
         try:
             if (back := returned(letter)) is not None:
                 await self._database.transaction(partial(self._take_back, back))
@@ -84,7 +83,7 @@ class Correspondence(Worker):
         await pause(self._awake, EVERY)
 
     def _take_back(self, back: Returned, store: Store) -> None:
-        """Send what came back by another door; only an address that is gone stays closed."""
+        """Reroute the message if possible; mark the address unreachable only if it is gone."""
         now, posted = self._now(), store.letters.find_by_name(back.name)
         if posted is None:
             return

@@ -1,4 +1,4 @@
-"""Letters: what a screen says, as plain text and as HTML, with a link for each of its buttons."""
+"""Renders screens as emails: subject, plain text and HTML, with buttons as links."""
 
 from __future__ import annotations
 
@@ -28,8 +28,6 @@ _ASIDE = "color: #666; font-size: 14px; margin: 24px 0 0"
 
 @dataclass(frozen=True)
 class Enclosure:
-    """A file that goes with a letter; `kind` is its media type."""
-
     name: str
     content: bytes
     kind: str = "application/octet-stream"
@@ -37,18 +35,14 @@ class Enclosure:
 
 @dataclass(frozen=True)
 class Letter:
-    """What is sent; without `page` it is plain text alone.
-
-    `name` is the same however often the letter is sent, `follows` names the one before it: ours by
-    its name, that of somebody else as it calls itself, "<…>".
-    `settings` is where whoever wants no more letters says so.
-    """
-
     subject: str
     text: str
     page: str = ""
+    """Empty for a plain-text email."""
     name: str = ""
+    """Local part of the Message-ID, the same on every retry; "" to generate one."""
     follows: str = ""
+    """The local part of one of our ids, a foreign id in angle brackets, or empty."""
     files: tuple[Enclosure, ...] = ()
     settings: str = ""
 
@@ -56,9 +50,10 @@ class Letter:
 def letter_of(
     rendered: Rendered, *, pages: str, ending: str, mark: str = "", missing: Sequence[str] = ()
 ) -> Letter:
-    """Write a screen as a letter; `pages` is the address at which its buttons are found.
+    """Render a screen as subject, text and HTML; callbacks become links under `public_url`.
 
-    `missing` says of files that do not go along where they are.
+    `preface` is HTML placed above the body. `omitted_file_lines` and `footer` are plain text placed
+    below it.
     """
     rows = [
         [(label, url or f"{pages}/p/{quote(data, safe=':=')}") for label, data, url in row]
@@ -76,7 +71,10 @@ def letter_of(
 
 
 def letter_with_link(subject: str, said: str, *, link: str, label: str) -> Letter:
-    """Write a text as a letter whose link is a button too."""
+    """Build an email whose HTML version shows `link` as a button with `label`.
+
+    The plain-text `body` must contain `link` exactly once.
+    """
     before, after = (_escaped(part.strip()) for part in said.split(link))
     page = (
         f'<div style="{_LOOK}"><div style="{_SAID}">{before}</div>{_button(label, link)}'
@@ -94,7 +92,10 @@ def _escaped(line: str) -> str:
 
 
 def subject_of(markup: str) -> str:
-    """Return the first line, with the next one where it alone says too little; cut at a word."""
+    """Return the first line as plain text, joined with the second if it is short.
+
+    The result is cut at a word boundary if it exceeds MAX_SUBJECT_CHARS.
+    """
     lines = (" ".join(line.split()) for line in words(markup).splitlines())
     first, then, *_ = [*filter(None, lines), "", ""]
     line = f"{first.rstrip('.:')}: {then}" if then and len(first) < SAYS_ENOUGH else first

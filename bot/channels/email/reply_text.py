@@ -1,4 +1,4 @@
-"""What somebody wrote in answer to a letter: without what they quote, and without a signature."""
+"""Strips quotations and signatures from email replies."""
 
 from __future__ import annotations
 
@@ -7,22 +7,25 @@ import re
 from lxml import html
 
 LONGEST_LETTER = 100_000
-"""Characters in which an answer is looked for: what stands further down is quoted."""
+"""Text beyond this length is assumed to be quoted."""
 
 LONGEST_LINE = 500
-"""What is longer says nothing about who wrote when, and would be read at length."""
+"""Longer lines are not attributions and would make the regular expression slow."""
 
 _UNSEEN = ("head", "style", "script", "blockquote")
 _BLOCKS = ("p", "div", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6")
 
 _ATTRIBUTION = re.compile(
-    r"""^[ \t]*(?=On\s|В\s|\d|\w{2,12}[.,]?\s)  # a day, or what stands before one
-    (?=[^\n]*\d)[^\n]*(?:\n[^\n]*)?              # on one line, or broken into two
+    r"""^[ \t]*(?=On\s|В\s|\d|\w{2,12}[.,]?\s)  # a date, or the word before one
+    (?=[^\n]*\d)[^\n]*(?:\n[^\n]*)?              # on one line, or wrapped onto a second
     (?:<[^<>\s@]+@[^<>\s@]+>[^\n]{0,20}|wrote|writes|пишет|писал\w*(?:\(а\))?|написал\w*(?:\(а\))?)
     [ ]?:$""",
     re.MULTILINE | re.VERBOSE | re.IGNORECASE,
 )
-"""«пн, 2 мар. 2026 г. в 10:00, Кластер <a@b.ru>:», "On Mon, 2 Mar 2026, Ann wrote:"."""
+"""The line that introduces a quotation.
+
+Examples: «пн, 2 мар. 2026 г. в 10:00, Кластер <a@b.ru>:», "On Mon, 2 Mar 2026, Ann wrote:".
+"""
 
 _REST = re.compile(
     r"""^[ \t]*(?:
@@ -35,7 +38,7 @@ _REST = re.compile(
     )$""",
     re.MULTILINE | re.VERBOSE,
 )
-"""What begins a quotation without marks, or a signature: nothing below was written now."""
+"""The start of a signature or of a quotation without ">" marks."""
 
 _FAREWELL = re.compile(
     r"^[ \t]*(?:С уважением|С наилучшими пожеланиями|Best regards|Kind regards|Regards|Sincerely)"
@@ -45,7 +48,10 @@ _FAREWELL = re.compile(
 
 
 def answer_in(text: str) -> str:
-    """Return what was written now, wherever it stands among what is quoted."""
+    """Return the new text of a plain-text email, without quotations and signature.
+
+    The reply may be above, below or between lines quoted with ">".
+    """
     text = "\n".join(line.rstrip() for line in text[:LONGEST_LETTER].splitlines())
     lines = re.sub(r"\n{3,}", "\n\n", text.replace("\xa0", " ")).splitlines()
     text = "\n".join(lines)
@@ -60,7 +66,7 @@ def answer_in(text: str) -> str:
 
 
 def _attributed(lines: list[str]) -> tuple[int, int] | None:
-    """Return the first and the next line after «…, Кластер <a@b.ru>:», which may take two."""
+    """Return the slice bounds of the first attribution, which spans one or two lines."""
     for number, line in enumerate(lines):
         for end in (number + 1, number + 2):
             told = "\n".join(lines[number:end])
@@ -70,7 +76,7 @@ def _attributed(lines: list[str]) -> tuple[int, int] | None:
 
 
 def words_of_page(page: str) -> str:
-    """Return the text of a letter that came as HTML alone, without its quotations."""
+    """Convert an HTML email body to plain text, dropping blockquotes, styles and scripts."""
     said = " ".join(page[: 10 * LONGEST_LETTER].split())
     if not said:
         return ""

@@ -1,4 +1,4 @@
-"""The mail server: takes letter after letter, and says plainly what became of each."""
+"""SMTP client with connection reuse, and classification of SMTP errors."""
 
 from __future__ import annotations
 
@@ -28,13 +28,15 @@ if TYPE_CHECKING:
 
 PATIENCE = 20.0
 AT_ONCE = 4
-"""Connections at the same time; a slow one does not hold up whoever waits for a link."""
+"""More than one, so that a slow delivery does not delay sign-in links."""
 
 STAYS_OPEN = 10.0
-"""Seconds without a letter after which a connection is given up."""
 
 NO_SUCH_MAILBOX = frozenset({"0.0", "1.0", "1.1", "1.2", "1.3", "1.6", "1.10", "2.0", "2.1"})
-"""Statuses of RFC 3463 that speak of the address; 5.2.2 is a full mailbox, 5.7.1 a suspicion."""
+"""RFC 3463 statuses, without the class digit, that mean the address is unusable.
+
+A full mailbox (5.2.2) and a policy rejection (5.7.1) are deliberately absent.
+"""
 
 _SAY_NO_MORE = frozenset({550, 551, 553, 556})
 _FOR_GOOD = 500
@@ -42,10 +44,10 @@ _STATUS = re.compile(r"\b[245]\.(\d{1,3}\.\d{1,3})\b")
 
 
 class SmtpClient:
-    """Hands letters to an SMTP server: `smtps://user:password@host:465` or `smtp://host:587`."""
+    """Sends emails through `smtps://user:password@host:465` or `smtp://host:587`."""
 
     def __init__(self, url: str, sender: str, *, now: Callable[[], datetime]) -> None:
-        """Write as `sender`; letters that follow one another share a connection."""
+        """`sender` is the From header: a bare address or `Name <address>`."""
         self._url = urlsplit(url)
         self._sender = sender
         self._now = now
@@ -53,7 +55,11 @@ class SmtpClient:
         self._open: list[tuple[float, aiosmtplib.SMTP]] = []
 
     async def send(self, to: Address, letter: Letter) -> None:
-        """Send a letter; raises NotDelivered, «maybe» only once the words were on their way."""
+        """Send one email, reusing an idle connection if there is one.
+
+        Raises:
+            DeliveryError: On failure. The outcome can be MAYBE_SENT only once DATA has begun.
+        """
         mailbox = _deliverable(to.value)
         made = bytes(message(letter, sender=self._sender, to=mailbox, at=self._now()))
         async with self._room:
@@ -70,12 +76,12 @@ class SmtpClient:
             self._keep(server)
 
     async def try_out(self) -> None:
-        """Log in and send nothing; raises NotDelivered."""
+        """Connect, log in and disconnect without sending; raises DeliveryError on failure."""
         self._keep(await self._connected())
         await self.close()
 
     async def close(self) -> None:
-        """Take leave of the server."""
+        """Close all idle connections."""
         while self._open:
             _, server = self._open.pop()
             with suppress(SMTPException, OSError):
@@ -83,7 +89,7 @@ class SmtpClient:
             server.close()
 
     async def _connected(self) -> aiosmtplib.SMTP:
-        """Return a connection that is known to work: one that is open, or a new one."""
+        """Return an idle connection that still responds, or open a new one."""
         while self._open:
             _, server = self._open.pop()
             with suppress(SMTPException, OSError):
@@ -114,7 +120,7 @@ class SmtpClient:
         self._open = [(since, server) for since, server in self._open if since > old]
 
     def _server(self) -> aiosmtplib.SMTP:
-        """Return a new connection; a password travels encrypted, but within this computer."""
+        """Require TLS whenever credentials go to a host other than loopback."""
         host, is_tls = self._url.hostname or "", self._url.scheme == "smtps"
         must_encrypt = bool(self._url.username) and not (is_tls or is_loopback(host))
         return aiosmtplib.SMTP(
@@ -127,7 +133,7 @@ class SmtpClient:
 
 
 def _deliverable(email: str) -> str:
-    """Write an address as every mail server takes it, with the domain «пример.рф» in Latin."""
+    """Convert the domain to Punycode; raises DeliveryError if there is no valid ASCII form."""
     with suppress(EmailNotValidError):
         if known := validate_email(email, check_deliverability=False).ascii_email:
             return known
@@ -138,7 +144,6 @@ def _deliverable(email: str) -> str:
 
 @contextmanager
 def _told(*, is_under_way: bool) -> Iterator[None]:
-    """Say in our words what went wrong."""
     try:
         yield
     except (SMTPException, OSError) as error:
@@ -146,7 +151,10 @@ def _told(*, is_under_way: bool) -> Iterator[None]:
 
 
 def failure_of(error: Exception, *, is_under_way: bool) -> Failure:
-    """Say what follows from an error; `is_under_way` once the words had left."""
+    """Map an SMTP or network error to a SendFailure, which determines whether to retry.
+
+    If `is_sending_data`, a broken connection means that the email may have been delivered.
+    """
     code, said = getattr(error, "code", 0), str(getattr(error, "message", ""))
     detail = f"{type(error).__name__} {code or ''}".strip()
     if _is_about_us(error, said):
@@ -159,7 +167,7 @@ def failure_of(error: Exception, *, is_under_way: bool) -> Failure:
 
 
 def _is_about_us(error: Exception, said: str) -> bool:
-    """Tell whether no letter at all would go: nothing follows for this one person."""
+    """Return whether the server would reject our emails to any recipient."""
     is_refused = isinstance(error, errors.SMTPAuthenticationError | errors.SMTPSenderRefused)
     is_for_good = getattr(error, "code", 0) >= _FOR_GOOD
     return is_for_good and (is_refused or "relay" in said.lower())

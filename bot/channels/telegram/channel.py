@@ -1,4 +1,4 @@
-"""Telegram as a door of the outbox."""
+"""The Telegram implementation of the outbox's Channel protocol."""
 
 from __future__ import annotations
 
@@ -13,12 +13,11 @@ if TYPE_CHECKING:
 
 
 class TelegramChannel:
-    """Sends and changes messages in the chats of Telegram."""
+    """Adapts TelegramSender to the Channel protocol by converting addresses to chat ids."""
 
     name = TELEGRAM
 
     def __init__(self, speaker: TelegramSender) -> None:
-        """Speak through a speaker."""
         self._speaker = speaker
 
     async def send_all(
@@ -27,7 +26,7 @@ class TelegramChannel:
         rendered: Rendered,
         *,
         repeat_mark: str = "",
-        notice: int = 0,  # noqa: ARG002 - a chat needs no names for what it holds
+        notice: int = 0,  # noqa: ARG002 - only email needs it, for threading
     ) -> tuple[int, ...]:
         return await self._speaker.send_all(int(to.value), rendered, repeat_mark=repeat_mark)
 

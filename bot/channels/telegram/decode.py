@@ -1,4 +1,4 @@
-"""Turns an update of Telegram into a plain fact: who did what, and where."""
+"""Converts Telegram updates into channel-independent incoming events."""
 
 from __future__ import annotations
 
@@ -41,7 +41,11 @@ NAME_SHOWN = 64
 
 
 def decode(update: Update) -> Incoming | None:
-    """Return the fact, or None for posts in channels, anonymous administrators and other bots."""
+    """Convert an update to an IncomingUpdate, or return None if it should be ignored.
+
+    Channel posts, other bots, anonymous administrators and group messages other than commands are
+    ignored.
+    """
     match update:
         case _ if update.callback_query is not None:
             return _pressed(update)
@@ -80,7 +84,7 @@ def _member(update: Update) -> Incoming | None:
 
 
 def _placed(change: ChatMemberUpdated) -> ChatMembership:
-    """Read the bot's rights: an administrator may write in a group, but not in every channel."""
+    """Read the bot's rights: it posts only as an administrator, in channels by permission."""
     member, chat = change.new_chat_member, change.chat
     is_channel = chat.type == Chat.CHANNEL
     can_post = isinstance(member, ChatMemberAdministrator) and (
@@ -134,7 +138,7 @@ def _said(message: Message) -> Said:
 
 
 def _speaker(message: Message) -> ForwardedFrom | None:
-    """Return who wrote a message that was forwarded; people may hide all but their name."""
+    """Return the original author; the address is missing if they hide their account."""
     origin = message.forward_origin
     if isinstance(origin, MessageOriginUser):
         sender = _sender(origin.sender_user)
@@ -145,14 +149,14 @@ def _speaker(message: Message) -> ForwardedFrom | None:
 
 
 def _card(shared: Contact) -> str:
-    """Return the contact as a vCard; telephones send one along where it says more than a name."""
+    """Return the vCard sent with the contact, or build one from its name and phone."""
     name = " ".join(filter(None, (shared.first_name, shared.last_name)))
     bare = f"BEGIN:VCARD\nFN:{name}\nTEL:{shared.phone_number}\nEND:VCARD"
     return _whole(shared.vcard or bare)
 
 
 def _replied_to(message: Message) -> RepliedTo | None:
-    """Return what a person replies to, if it is ours; of a long text the part that they chose."""
+    """Return the bot message being replied to; its text is the quoted part, if any."""
     ours = message.reply_to_message
     if ours is None or ours.from_user is None or not ours.from_user.is_bot:
         return None
@@ -177,7 +181,7 @@ def _file(message: Message) -> SentFile | None:
 
 
 def _html(message: Message) -> str:
-    """Return the text or caption with its formatting, which half a character would break."""
+    """Return the text or caption as HTML, unformatted if it has a lone surrogate."""
     try:
         return _whole(message.text_html if message.text else message.caption_html)
     except UnicodeEncodeError:
@@ -185,7 +189,7 @@ def _html(message: Message) -> str:
 
 
 def _whole(text: str | None) -> str:
-    """Read half a character as a question mark."""
+    """Replace lone surrogates, which cannot be encoded, with question marks."""
     return (text or "").encode(errors="replace").decode()
 
 
@@ -195,6 +199,6 @@ def _command(text: str) -> Command:
 
 
 def _sender(user: User) -> Sender:
-    """Name the sender; a person with an invisible name is called by their number."""
+    """Use the id as the name if the name has no visible characters."""
     name = tidy(user.full_name)[:NAME_SHOWN].rstrip() or str(user.id)
     return Sender(telegram_account(user.id), name, user.language_code or "")

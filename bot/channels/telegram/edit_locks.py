@@ -1,4 +1,4 @@
-"""Keeps answers and renewals of one message apart: the answer goes first."""
+"""Prevents replies and live card refreshes from editing a message at the same time."""
 
 from __future__ import annotations
 
@@ -16,21 +16,20 @@ PATIENCE = 1.0
 
 
 class Turns:
-    """Notes which chats are being answered and which messages are being renewed.
+    """Tracks the chats being replied to and the messages being refreshed.
 
-    Two edits of one message may reach Telegram in either order. So no renewal begins while its chat
-    is answered, and an answer waits for a renewal of its message, or goes as a new message.
+    Concurrent edits can reach Telegram in either order. So no refresh starts during a reply in its
+    chat, and a reply either waits for a running refresh or is sent as a new message.
     """
 
     def __init__(self, *, patience: float = PATIENCE) -> None:
-        """`patience` is how many seconds an answer waits for a renewal."""
         self._patience = patience
         self._answering: Counter[int] = Counter()
         self._renewing: dict[tuple[int, int], asyncio.Event] = {}
 
     @contextmanager
     def answering(self, chat_id: int) -> Iterator[None]:
-        """Keep renewals away from a chat inside this block."""
+        """Mark the chat as being replied to within the block, so that no refresh starts."""
         self._answering[chat_id] += 1
         try:
             yield
@@ -44,7 +43,7 @@ class Turns:
 
     @contextmanager
     def renewing(self, chat_id: int, message_id: int) -> Iterator[None]:
-        """Keep answers away from a message inside this block."""
+        """Mark the message as being refreshed within the block, so that replies wait."""
         ended = self._renewing[chat_id, message_id] = asyncio.Event()
         try:
             yield
@@ -53,7 +52,7 @@ class Turns:
             ended.set()
 
     async def is_free(self, chat_id: int, message_id: int) -> bool:
-        """Wait a moment for a renewal; False when the answer must go as a new message."""
+        """Wait for a running refresh of the message to end; return False on time-out."""
         ended = self._renewing.get((chat_id, message_id))
         if ended is None:
             return True

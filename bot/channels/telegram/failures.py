@@ -1,4 +1,4 @@
-"""What each failure of a call means: a refusal of Telegram, or no answer at all."""
+"""Classifies Bot API and network errors into delivery outcomes."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ TROUBLES = (
     OverflowError,
     RecursionError,
 )
-"""What a call may raise: the library trips over answers of an unexpected shape."""
+"""What a call can raise. The library raises built-in errors on malformed responses."""
 
 SHORTEST_PAUSE = 1.0
 LONGEST_PAUSE = 15 * 60.0
@@ -58,7 +58,10 @@ _DETAIL_LIMIT = 200
 
 
 def outcome_of(error: BaseException) -> Failure:
-    """Return what an exception of the client means; when nobody can tell, "maybe sent"."""
+    """Map a client exception to a SendFailure, with the bot token masked in its detail.
+
+    The outcome is MAYBE_SENT if it is unknown whether Telegram processed the call.
+    """
     detail = _TOKEN.sub("<token>", str(error) or type(error).__name__)[:_DETAIL_LIMIT]
     if isinstance(error, RetryAfter) or _says_too_many(error):
         return Failure(Outcome.SURELY_NOT_SENT, retry_after=_pause_of(error), detail=detail)
@@ -69,22 +72,22 @@ def outcome_of(error: BaseException) -> Failure:
 
 
 def is_unreadable(failure: Failure) -> bool:
-    """Tell whether Telegram could not read the markup of the text."""
+    """Return whether Telegram rejected a message because it could not parse the HTML."""
     return "parse entities" in failure.detail.lower()
 
 
 def stands_elsewhere(failure: Failure) -> bool:
-    """Tell whether a text was to be edited where there is a caption, or the other way round."""
+    """Return whether a text edit failed because the message has a caption, or vice versa."""
     return re.search("no (text|caption) in the message", failure.detail.lower()) is not None
 
 
 def was_deleted_before(failure: Failure) -> bool:
-    """Tell whether a message that was to be deleted is not there any more."""
+    """Return whether a deletion failed because the message no longer exists."""
     return "message to delete not found" in failure.detail.lower()
 
 
 def clamped(seconds: object) -> float:
-    """Return a pause between 1 s and 15 min; 1 s when it is not a number."""
+    """Clamp a delay to between 1 and 900 seconds; a non-numeric value gives 1."""
     try:
         wanted = float(str(seconds))
     except ValueError:
@@ -103,7 +106,7 @@ def _class_of(error: BaseException) -> Outcome:
 
 
 def _why(outcome: Outcome, detail: str) -> str:
-    """Say why a person cannot be reached, as reports do, or what an operator must mend."""
+    """Return the reason shown in delivery reports or to the operator; "" if there is none."""
     if outcome is Outcome.TOKEN_BAD:
         return "Telegram refuses the bot token"
     if outcome is not Outcome.RECIPIENT_GONE:
@@ -115,7 +118,6 @@ def _why(outcome: Outcome, detail: str) -> str:
 
 
 def _never_reached(error: BaseException) -> bool:
-    """Tell whether the request cannot have left."""
     return any(isinstance(cause, _NOT_CONNECTED) for cause in _causes(error))
 
 

@@ -1,4 +1,4 @@
-"""Live cards of organisers: their messages are edited as long as what they show changes."""
+"""Background worker that edits live cards when their content changes."""
 
 from __future__ import annotations
 
@@ -42,10 +42,10 @@ log = structlog.get_logger("veche.live")
 class LiveCardUpdater(Worker):
     """Keeps live cards up to date.
 
-    A card is rendered by the button that shows it, with the rights of its reader, at most once in
-    `EVERY`, and edited only when it has changed. Nothing is queued: an edit that fails is made up
-    for at the next turn. After `AT_MOST` nobody is thought to look any more; a card that came by
-    itself and was woken is shown however late that is, or it would offer what is decided.
+    Each card is rendered from its callback with the reader's permissions, at most once per
+    REFRESH_INTERVAL, and edited only if it changed. A failed edit is retried on a later pass. A
+    card that the user opened expires after LIVE_CARD_TTL. A card sent by the outbox is refreshed on
+    demand regardless of that limit, so that it stops offering decisions already made.
     """
 
     name = "renewal of live cards"
@@ -60,10 +60,7 @@ class LiveCardUpdater(Worker):
         look: Callable[[LiveCard], Awaitable[Reply | None]],
         now: Callable[[], datetime],
     ) -> None:
-        """`look` renders a card, or returns None when there is nothing to see any more.
-
-        Answers and renewals take `turns`.
-        """
+        """`render_card` returns None if the card can no longer be shown."""
         super().__init__()
         self._database = database
         self._speaker = speaker
@@ -75,12 +72,15 @@ class LiveCardUpdater(Worker):
         self._flying: dict[int, asyncio.Task[None]] = {}
 
     async def renew_due(self) -> None:
-        """Renew what is due now and return when it has arrived."""
+        """Run one refresh pass and wait up to SHUTDOWN_TIMEOUT_SECONDS for its edits."""
         await self._turn()
         await self._finish()
 
     async def opened(self, telegram_id: int, message_id: int, reply: Reply) -> None:
-        """Note a card that was sent as a new message."""
+        """Save a newly sent message as a live card, so that it is refreshed from now on.
+
+        Skipped if the person is unknown or the database is busy.
+        """
 
         def unit(store: Store) -> None:
             person = store.people.find_by_address(telegram_account(telegram_id))
@@ -107,12 +107,12 @@ class LiveCardUpdater(Worker):
                 task.add_done_callback(partial(self._landed, card))
 
     def _is_due(self, card: LiveCard, now: datetime) -> bool:
-        """Tell whether it is time to look again, even when the clock has jumped."""
+        """Use the absolute difference, because the clock can jump backwards."""
         last = max(card.opened_at, self._looked.get(card.id, card.opened_at))
         return card.id not in self._flying and abs(now - last) >= EVERY
 
     async def _kept_up(self, card: LiveCard, now: datetime) -> None:
-        """Renew a card; after a bug give it up, or the bug would be logged at every turn."""
+        """Close the card after an unexpected error, which would recur on every pass."""
         try:
             await self._renew(card, now)
         except Busy:
@@ -133,7 +133,7 @@ class LiveCardUpdater(Worker):
             await self._show(card, reply)
 
     async def _show(self, card: LiveCard, reply: Reply) -> None:
-        """Edit the message, unless its person is being answered or it shows something else now."""
+        """Edit the message, unless a reply is in progress or has replaced the card."""
         if self.turns.is_answering(card.telegram_id):
             return
         with self.turns.renewing(card.telegram_id, card.message_id):
@@ -150,7 +150,6 @@ class LiveCardUpdater(Worker):
         )
 
     async def _edited(self, card: LiveCard, rendered: Rendered) -> Failure | None:
-        """Edit once and return the failure, if any."""
         said = replace(rendered, buttons=()) if card.is_bare else rendered
         try:
             await self._speaker.edit(card.telegram_id, card.message_id, said)
@@ -169,7 +168,7 @@ class LiveCardUpdater(Worker):
             log.error("a card could not be renewed", press=card.press, exc_info=error)
 
     async def _finish(self) -> None:
-        """Give edits on their way a few seconds to arrive, and cancel the rest."""
+        """Wait briefly for running edits, then cancel them."""
         if flying := list(self._flying.values()):
             await asyncio.wait(flying, timeout=PATIENCE_AT_STOP)
             for task in flying:

@@ -1,4 +1,4 @@
-"""Lays a rendered screen out as messages that Telegram takes."""
+"""Splits a rendered screen into Telegram messages and builds their keyboards."""
 
 from __future__ import annotations
 
@@ -27,21 +27,23 @@ if TYPE_CHECKING:
 Markup = InlineKeyboardMarkup | ReplyKeyboardMarkup | ReplyKeyboardRemove
 
 _TAG = re.compile(r"<[^<>]*>")
-_SAFE_CUT = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two of Telegram's units
+_SAFE_CUT = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two UTF-16 units
 
 
 @dataclass(frozen=True)
 class Part:
-    """One message, or an album of files, which has neither text nor buttons."""
+    """One Telegram message, or an album, which has neither text nor buttons."""
 
     text: str
     markup: Markup | None = None
     document: str | InputFile | None = None
+    """A file reference ("document:<id>" or "photo:<id>") or a new upload."""
     album: tuple[str, ...] = ()
+    """File references, all of the same kind."""
     parse_mode: str | None = ParseMode.HTML
 
     def plain(self) -> Part:
-        """Return the same text without markup."""
+        """Return a copy as plain text, with HTML tags removed. The buttons stay."""
         return replace(self, text=_plain(self.text), parse_mode=None)
 
 
@@ -50,7 +52,11 @@ def parts_of(
     repeat_mark: str = "",
     document: str | InputFile | None = None,
 ) -> list[Part]:
-    """Return the messages in order: the old keyboard goes, files, the text, buttons on the last."""
+    """Return the messages that deliver a screen: keyboard removal, files, then text.
+
+    Buttons go on the last one. The text becomes the caption of a single `document` if it fits.
+    `preface` is HTML placed above the text.
+    """
     text = f"{repeat_mark}\n\n{rendered.html}" if repeat_mark else rendered.html
     closing = [Part(rendered.closing, ReplyKeyboardRemove())] if rendered.closing else []
     if isinstance(document, str) and len(rendered.files) > 1:
@@ -65,12 +71,12 @@ def parts_of(
 
 
 def is_caption(rendered: Rendered) -> bool:
-    """Tell whether the words go under a file."""
+    """Return whether the screen has exactly one file and text short enough for a caption."""
     return len(rendered.files) == 1 and _length(rendered.html) <= MessageLimit.CAPTION_LENGTH
 
 
 def _albums(files: Sequence[str]) -> Iterator[Part]:
-    """Yield photos, then documents: Telegram does not mix them. A single file goes alone."""
+    """Yield photos, then documents: an album cannot mix them or hold just one file."""
     for kind in ("photo:", "document:"):
         alike = tuple(file for file in files if file.startswith(kind))
         if len(alike) == 1:
@@ -80,19 +86,20 @@ def _albums(files: Sequence[str]) -> Iterator[Part]:
 
 
 def inline(rendered: Rendered) -> InlineKeyboardMarkup | None:
-    """Return the buttons that hang under a message."""
+    """Return the screen's buttons as an inline keyboard, or None if it has none."""
     rows = [[_button(label, data, url) for label, data, url in row] for row in rendered.buttons]
     return InlineKeyboardMarkup(rows) if rows else None
 
 
 def _button(label: str, data: str, url: str) -> InlineKeyboardButton:
-    """Return a button; our own pages open inside Telegram."""
+    """Build a button; a link to our Mini App opens inside Telegram."""
     if url.endswith(MINI_APP):
         return InlineKeyboardButton(label, web_app=WebAppInfo(url))
     return InlineKeyboardButton(label, callback_data=data or None, url=url or None)
 
 
 def markup_of(rendered: Rendered) -> InlineKeyboardMarkup | ReplyKeyboardMarkup | None:
+    """Return the screen's inline keyboard, otherwise its reply keyboard, otherwise None."""
     if rendered.buttons:
         return inline(rendered)
     if rendered.keys:
@@ -107,7 +114,10 @@ def markup_of(rendered: Rendered) -> InlineKeyboardMarkup | ReplyKeyboardMarkup 
 
 
 def pieces(text: str) -> list[str]:
-    """Cut HTML that is too long for one message at its paragraphs."""
+    """Split HTML between paragraphs into chunks within Telegram's message length limit.
+
+    A paragraph that is too long by itself is cut up and loses its formatting.
+    """
     if _length(text) <= MessageLimit.MAX_TEXT_LENGTH:
         return [text]
     found: list[str] = []
@@ -121,7 +131,7 @@ def pieces(text: str) -> list[str]:
 
 
 def _paragraphs(text: str) -> Iterator[str]:
-    """Yield paragraphs that fit; those inside one tag stay together, or lose their markup."""
+    """Yield paragraphs within the limit, keeping those inside one tag together."""
     begun = ""
     for paragraph in text.split("\n\n"):
         begun = f"{begun}\n\n{paragraph}" if begun else paragraph
@@ -150,5 +160,5 @@ def _plain(text: str) -> str:
 
 
 def _length(text: str) -> int:
-    """Count as Telegram does: UTF-16 units after the markup is read."""
+    """Count as Telegram does: UTF-16 code units, excluding markup."""
     return len(_plain(text).encode("utf-16-le")) // 2

@@ -1,4 +1,4 @@
-"""Says answers to people: in at most two calls, with the old buttons taken away."""
+"""Delivers direct replies to Telegram updates by editing or sending a message."""
 
 from __future__ import annotations
 
@@ -32,8 +32,9 @@ if TYPE_CHECKING:
     from bot.ui.screen import LazyFile, TextFile
 
 TRIES = 3
+"""Limits the attempts only when another reply to the same person is waiting."""
 SOON, SHOWN_FOR = 1.0, 4.0
-"""Seconds after which a file seems late, and for which a chat shows that one is on its way."""
+"""When a slow file first triggers the "sending a file" status, and how often it repeats."""
 
 SHORTEST_PAUSE, LONGEST_PAUSE = 1.0, 60.0
 _MOST_CHATS = 10_000
@@ -47,14 +48,15 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class Shown:
-    """The message of a chat that has buttons, and the album that it is about."""
+    """The latest reply with inline buttons in a chat."""
 
     message_id: int
     album: str
+    """The media group that it replied to; "" for none."""
 
 
 class Answerer:
-    """Says what was decided; remembers only which messages still show buttons."""
+    """Delivers handlers' replies, with retries, and removes the previous screen's buttons."""
 
     def __init__(
         self,
@@ -68,10 +70,10 @@ class Answerer:
         commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]],
         opened: Callable[[int, int, Reply], Awaitable[None]],
     ) -> None:
-        """`served` is called with the receipts that an answer made needless.
+        """`cancel_receipts` gets the outbox ids of receipts made redundant by a sent reply.
 
-        `commands` gives the commands of a person's roles; `opened` is called for live cards that
-        were sent as new messages.
+        `list_commands` returns (name, description) pairs. `register_live_card` gets the chat id,
+        message id and reply when a live card is sent as a new message.
         """
         self._speaker = speaker
         self._pacing = pacing
@@ -85,11 +87,15 @@ class Answerer:
         self._menus: dict[int, tuple[frozenset[Role], Language]] = {}
 
     def begin(self, incoming: Incoming, reply: Reply) -> Saying:
-        """Return what will be said; its person waits from now on."""
+        """Wrap a reply for `deliver`, recording when the user began to wait. Sends nothing."""
         return Saying(incoming, reply, self._pacing.clock())
 
     async def end(self, saying: Saying) -> None:
-        """End the waiting of a pressed button; words that come too late for that are a message."""
+        """Stop the spinner on a pressed button and show the reply's alert, if any.
+
+        If the callback query has expired, the alert is sent as a message. Does nothing for other
+        events. Failures are logged, not raised.
+        """
         said, rendered = saying.incoming.said, saying.reply.rendered
         if not isinstance(said, Pressed):
             return
@@ -104,7 +110,11 @@ class Answerer:
                 await self._send(self.begin(saying.incoming, words))
 
     async def speak(self, saying: Saying) -> None:
-        """Show the answer to an update, until it has arrived or nobody can get it."""
+        """Show a reply by editing the pressed message or sending a new one, with retries.
+
+        On success, cancels its queued receipts and updates the chat's command menu. Delivery
+        failures are logged, not raised.
+        """
         with _logged(saying.incoming):
             with self._turns.answering(saying.incoming.chat_id):
                 await self._answer(saying)
@@ -125,7 +135,7 @@ class Answerer:
                 await self._strip(saying.incoming.chat_id, said.message_id)
 
     async def _to_part(self, saying: Saying) -> bool:
-        """Answer all files of an album in one message; False when a new message is needed."""
+        """Reuse one reply for all files of an album; False if a new message is needed."""
         album, shown = saying.incoming.album, self._shown.get(saying.incoming.chat_id)
         if not album or shown is None or shown.album != album:
             return False
@@ -133,7 +143,6 @@ class Answerer:
         return is_fitting and await self._edited(saying, shown.message_id)
 
     async def _to_press(self, saying: Saying, said: Pressed) -> bool:
-        """Edit the pressed message; False where an edit cannot show this screen."""
         chat, message_id = saying.incoming.chat_id, said.message_id
         if message_id is None or not saying.reply.fits_in(said):
             return False
@@ -142,7 +151,6 @@ class Answerer:
         )
 
     async def _relabelled(self, saying: Saying, message_id: int | None) -> None:
-        """Change nothing but the buttons of the pressed message, which may be a file."""
         if message_id is not None:
             chat, rendered = saying.incoming.chat_id, saying.reply.rendered
             await self._insist(saying, lambda: self._speaker.relabel(chat, message_id, rendered))
@@ -160,9 +168,9 @@ class Answerer:
         return True
 
     async def _send(self, saying: Saying) -> None:
-        """Send a message in its turn, and again with a mark when it may not have arrived.
+        """Send a new message, repeating it with a note if it may not have arrived.
 
-        A question that is seen twice does no harm; one that never came leaves the person waiting.
+        A duplicate is harmless, whereas a lost reply leaves the user waiting.
         """
         message_id = await self._insist(saying, lambda: self._sent(saying))
         self._note(saying, message_id)
@@ -194,12 +202,11 @@ class Answerer:
         return await self._speaker.send_paper(chat_id, reply.rendered, name=name, content=content)
 
     async def _said(self, chat_id: int, reply: Reply, key: str) -> int:
-        """Send the words alone, below a sentence on how they come."""
         mark = self._texts.say(Text(key), reply.language) if key else ""
         return await self._speaker.send(chat_id, reply.rendered, repeat_mark=mark)
 
     async def _drawn(self, chat_id: int, paper: TextFile | LazyFile) -> list[tuple[str, bytes]]:
-        """Return the files; whoever waits long for them sees that they are on their way."""
+        """Return (name, content) pairs, showing an upload status if rendering is slow."""
         drawing = asyncio.ensure_future(files_of(paper))
         await asyncio.wait([drawing], timeout=SOON)
         while not drawing.done():
@@ -209,7 +216,7 @@ class Answerer:
         return drawing.result()
 
     async def _strip_last(self, saying: Saying) -> None:
-        """Take the buttons off the screen before this one, when no more than two calls are made."""
+        """Remove the previous screen's buttons, unless that makes more than two API calls."""
         if isinstance(saying.incoming.said, Pressed) or saying.reply.is_aside:
             return
         old = self._shown.pop(saying.incoming.chat_id, None)
@@ -233,10 +240,10 @@ class Answerer:
             del self._shown[next(iter(self._shown))]
 
     async def _insist(self, saying: Saying, call: Callable[[], Awaitable[T]]) -> T:
-        """Make a call until it gets through.
+        """Repeat a call with exponential back-off until it succeeds.
 
-        Raises NotDelivered when nobody is there, when the words are refused, and when more waits to
-        be said to this person and a few tries have failed.
+        Raises DeliveryError on a permanent failure, or after MAX_ATTEMPTS_WHEN_QUEUED attempts if
+        another reply is waiting.
         """
         tries, pause = 0, SHORTEST_PAUSE
         while True:
@@ -251,7 +258,7 @@ class Answerer:
             pause = min(2 * pause, LONGEST_PAUSE)
 
     async def _renew_menu(self, incoming: Incoming, reply: Reply) -> None:
-        """Show a person the commands of their roles, when roles or language have changed."""
+        """Set the chat's commands if the user's roles or language have changed."""
         wanted = (reply.roles, reply.language)
         is_group = telegram_account(incoming.chat_id) != incoming.sender.address
         if is_group or Role.STRANGER in reply.roles or self._menus.get(incoming.chat_id) == wanted:
@@ -264,7 +271,7 @@ class Answerer:
 
 @contextmanager
 def _logged(incoming: Incoming) -> Iterator[None]:
-    """Log what does not arrive: what was decided is kept."""
+    """Log and suppress DeliveryError: the update's changes are already committed."""
     try:
         yield
     except NotDelivered as refused:

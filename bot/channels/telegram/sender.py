@@ -1,4 +1,4 @@
-"""Says rendered screens in Telegram, and never lets the token out."""
+"""Bot API calls that send, edit and delete messages and download files."""
 
 from __future__ import annotations
 
@@ -36,20 +36,24 @@ _FINAL = (Outcome.RECIPIENT_GONE, Outcome.PAYLOAD_BAD)
 
 
 class TelegramSender:
-    """Sends, edits and deletes messages; each of its errors is a NotDelivered, safe to log.
+    """Makes Bot API calls. Failures raise DeliveryError, which never contains the token.
 
-    It tells the pacing what got through and what was refused. Edits take their turns here, and so
-    do all messages of a screen but the first, whose turn the caller takes.
+    Reports successes and 429 responses to the rate limiter. It waits for the limiter before edits
+    and between the messages of a screen; the caller must wait before the first message.
     """
 
     def __init__(self, client: Client, pacing: RateLimiter | None = None) -> None:
-        """Speak through a client, at a pace that is shared with whoever else writes."""
         self._client = client
         self._pacing = pacing or RateLimiter(NO_HURRY)
         self.uploads: Uploads | None = None
 
     async def ask(self, call: Callable[[Client], Awaitable[T]]) -> T:
-        """Make a call of the client; raises NotDelivered, cut off from the error with the token."""
+        """Return the result of `call(client)`, without retries or rate limiting.
+
+        Raises:
+            DeliveryError: On failure. The original exception is not chained because it can contain
+                the token.
+        """
         try:
             return await call(self._client)
         except TROUBLES as error:
@@ -57,44 +61,44 @@ class TelegramSender:
         raise NotDelivered(failure)
 
     async def fetch(self, reference: str) -> bytes:
-        """Return a file that somebody sent: "document:<file id>"."""
+        """Download a file from Telegram by its reference, "document:<id>" or "photo:<id>"."""
         file = await self.ask(lambda client: client.get_file(reference.partition(":")[2]))
         return bytes(
             await self.ask(lambda _: file.download_as_bytearray(read_timeout=FILE_SECONDS))
         )
 
     async def close(self) -> None:
-        """Close both pools of connections."""
+        """Close the client's HTTP connections."""
         await self._client.close_connections()
 
     async def send(self, chat_id: int, rendered: Rendered, *, repeat_mark: str = "") -> int:
-        """Send a screen as new messages; return the id of the last one, which has the buttons."""
+        """Send a screen like `send_all`; return the id of the last message, with the buttons."""
         return (await self.send_all(chat_id, rendered, repeat_mark=repeat_mark))[-1]
 
     async def send_all(
         self, chat_id: int, rendered: Rendered, *, repeat_mark: str = ""
     ) -> tuple[int, ...]:
-        """Send a screen as new messages and return the ids of all.
+        """Send a screen as new messages, below an optional HTML `preface`; return their ids.
 
-        A long text goes in parts, and several files go before it. A failure after the first part is
-        "maybe sent": a second try would repeat what has arrived.
+        Long text is split, and multiple files precede it. A temporary failure after the first
+        message is reported as MAYBE_SENT, because a retry would duplicate that message.
         """
         return await self._send(chat_id, parts_of(rendered, repeat_mark, rendered.document))
 
     async def send_paper(
         self, chat_id: int, rendered: Rendered, *, name: str, content: bytes
     ) -> int:
-        """Send a new file with the screen as its caption."""
+        """Upload a file, captioned with the screen if it fits; return the last message's id."""
         file = InputFile(content, filename=name)
         return (await self._send(chat_id, parts_of(rendered, "", file)))[-1]
 
     async def show_that_a_file_comes(self, chat_id: int) -> None:
-        """Let the chat show for some seconds that the bot is sending a file."""
+        """Show the "sending a file" status in the chat for a few seconds."""
         act = ChatAction.UPLOAD_DOCUMENT
         await self.ask(lambda client: client.send_chat_action(chat_id, act))
 
     async def edit(self, chat_id: int, message_id: int, rendered: Rendered) -> None:
-        """Make an earlier message show this screen."""
+        """Replace a message's text and buttons, using plain text if the HTML is rejected."""
         part = Part(rendered.html, inline(rendered))
         try:
             await self._edit(chat_id, message_id, part)
@@ -104,9 +108,10 @@ class TelegramSender:
             await self._edit(chat_id, message_id, part.plain())
 
     async def replace(self, chat_id: int, message_id: int, rendered: Rendered) -> int:
-        """Replace the text of a message, or the caption of its file; return its id.
+        """Replace a message's text or caption, whichever it has, and return `message_id`.
 
-        What the screen says of a file is tried first: a refused call costs as much as another.
+        The likelier edit is tried first, because a rejected call also counts towards the rate
+        limit.
         """
         likely, other = self.edit, self._edit_caption
         if is_caption(rendered):
@@ -128,10 +133,10 @@ class TelegramSender:
         )
 
     async def take_back(self, chat_id: int, message_id: int, rendered: Rendered) -> int:
-        """Delete a message, or replace its text when Telegram does not allow that.
+        """Delete a message or, if Telegram forbids that, replace its text with `rendered`.
 
-        Returns the id of the message that is left, 0 for none. Without words to put in its place a
-        message that cannot be deleted stays as it is.
+        Returns 0 if the message is gone, otherwise `message_id`. Raises DeliveryError if it cannot
+        be deleted and `rendered` has no text.
         """
         try:
             await self._change(chat_id, lambda client: client.delete_message(chat_id, message_id))
@@ -144,14 +149,13 @@ class TelegramSender:
         return GONE
 
     async def strip(self, chat_id: int, message_id: int) -> None:
-        """Take the buttons off an earlier message."""
         await self._change(
             chat_id,
             lambda client: client.edit_message_reply_markup(chat_id=chat_id, message_id=message_id),
         )
 
     async def relabel(self, chat_id: int, message_id: int, rendered: Rendered) -> None:
-        """Put other buttons under an earlier message."""
+        """Give a message the inline buttons of `rendered`, leaving its text unchanged."""
         await self._change(
             chat_id,
             lambda client: client.edit_message_reply_markup(
@@ -160,13 +164,13 @@ class TelegramSender:
         )
 
     async def answer(self, query_id: str, text: str = "", *, alert: bool = False) -> bool:
-        """End the waiting of a pressed button; False when that comes too late."""
+        """Stop a button's spinner and show `text` as a toast or alert; False if too late."""
         return await self._settle(
             lambda client: client.answer_callback_query(query_id, text or None, show_alert=alert)
         )
 
     async def _settle(self, call: Callable[[Client], Awaitable[object]]) -> bool:
-        """Make a call; False when there was nothing to do."""
+        """Make a call; return False if the message was unchanged or the query had expired."""
         try:
             await self.ask(call)
         except NotDelivered as refused:
@@ -185,7 +189,6 @@ class TelegramSender:
         )
 
     async def _change(self, chat_id: int, call: Callable[[Client], Awaitable[object]]) -> None:
-        """Change an earlier message, in its turn."""
         await self._pacing.turn_to_edit(chat_id)
         with _noted(self._pacing.edits, chat_id, began=self._pacing.clock()):
             await self._settle(call)
@@ -207,7 +210,7 @@ class TelegramSender:
         return sent
 
     async def _send_part(self, chat_id: int, part: Part) -> tuple[int, ...]:
-        """Send one part; when Telegram cannot read or show it, send it as plain text."""
+        """If rejected, retry as plain text; unless the HTML was the cause, drop the file."""
         try:
             return await self._send_once(chat_id, part)
         except NotDelivered as refused:
@@ -234,7 +237,6 @@ class TelegramSender:
             return (message.message_id,)
 
     async def _held(self, reference: str) -> str | InputFile:
-        """Return what Telegram takes for a file that it has, or that we have."""
         if self.uploads is None:
             return reference.partition(":")[2]
         return await self.uploads.held(reference)
@@ -246,7 +248,7 @@ class TelegramSender:
 
 @contextmanager
 def _noted(allowance: ChatRateLimit, chat_id: int, *, began: float) -> Iterator[None]:
-    """Note whether what is called in this block got through, or was refused for a while."""
+    """Report the block's success, or the delay that Telegram requested, to the limiter."""
     try:
         yield
     except NotDelivered as refused:
@@ -273,21 +275,19 @@ async def _message(
 async def _album(
     client: Client, chat_id: int, files: Sequence[str], held: Sequence[str | InputFile]
 ) -> tuple[Message, ...]:
-    """Send files of one kind as one album."""
     kind = files[0].partition(":")[0]
     item = InputMediaPhoto if kind == "photo" else InputMediaDocument
     return await client.send_media_group(chat_id, [item(_attached(file)) for file in held])
 
 
 def _attached(file: str | InputFile) -> str | InputFile:
-    """Return a file as an album takes it: its new files have names of their own."""
+    """Give a new upload the attach:// name that sendMediaGroup requires."""
     if isinstance(file, str):
         return file
     return InputFile(file.input_file_content, file.filename, attach=True)
 
 
 async def _file(client: Client, chat_id: int, part: Part, file: str | InputFile) -> Message:
-    """Send a new file, or one that Telegram holds; a picture that we drew is seen at once."""
     is_drawn = isinstance(part.document, InputFile) and part.document.mimetype == "image/png"
     is_held = isinstance(part.document, str) and part.document.startswith("photo:")
     send = client.send_photo if is_drawn or is_held else client.send_document

@@ -1,4 +1,4 @@
-"""The calls of a start: which bot we are, how updates come to us, which commands it shows."""
+"""Bot API calls at start-up: token check, webhook, command menu and description."""
 
 from __future__ import annotations
 
@@ -29,8 +29,6 @@ log = structlog.get_logger("veche.introduction")
 
 @dataclass(frozen=True)
 class Introduction:
-    """Makes the bot known to Telegram."""
-
     speaker: TelegramSender
     intake: Intake
     house: AppContext
@@ -38,18 +36,25 @@ class Introduction:
     settings: Settings
 
     async def keep_trying(self, stop: asyncio.Event) -> None:
-        """Introduce the bot, again and again while there is no network.
+        """Fetch the bot's username and set or delete the webhook, retrying until `stop`.
 
-        Raises Halt when Telegram refuses the token.
+        Raises:
+            FatalError: If Telegram rejects the token.
         """
         await _until_done(self._enter, stop, every=SECONDS_BETWEEN_TRIES)
 
     async def keep_describing(self, stop: asyncio.Event) -> None:
-        """Show commands and description, again and again: Telegram may refuse that for hours."""
+        """Set the default commands and the description, retrying until done or `stop`.
+
+        This is separate from connecting because Telegram can rate-limit these calls for hours.
+        """
         await _until_done(self._show_commands, stop, every=SECONDS_BETWEEN_DESCRIPTIONS)
 
     async def make(self) -> None:
-        """Make all calls once; raises NotDelivered."""
+        """Check the token and set webhook, commands and description, without retries.
+
+        Raises FatalError for a rejected token and DeliveryError for other failures.
+        """
         await self._enter()
         await self._show_commands()
 
@@ -65,7 +70,7 @@ class Introduction:
         await self._say_how_updates_come()
 
     async def _show_commands(self) -> None:
-        """Show it in each of our languages, and in the default one to everybody else."""
+        """Publish in every supported language, and in the default one for all other users."""
         default = self.house.default_language
         for code, language in [("", default), *((each, each) for each in Language)]:
             commands = self.commands(frozenset({Role.PERSON}), language)
@@ -73,7 +78,7 @@ class Introduction:
             await self._describe(language, code)
 
     async def _describe(self, language: Language, code: str) -> None:
-        """Say what the bot is for to people who open its chat, before they press Start."""
+        """Set the text that users see before they press Start."""
         said = Text.of("entrance-description", cluster=self.house.cluster_name)
         words = self.house.renderer.texts.plain(said, language)
         await self.speaker.ask(
@@ -103,7 +108,7 @@ class Introduction:
 async def _until_done(
     call: Callable[[], Awaitable[None]], stop: asyncio.Event, *, every: float
 ) -> None:
-    """Repeat a call until it succeeds or `stop` comes; each new reason is logged once."""
+    """Retry until success or `stop`, logging an error only if it differs from the last."""
     said = ""
     while not stop.is_set():
         try:

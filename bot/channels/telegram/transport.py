@@ -1,4 +1,4 @@
-"""Connections to the Bot API over aiohttp, kept open, direct or through a proxy."""
+"""aiohttp transport for the Bot API, with keep-alive and HTTP or SOCKS proxies."""
 
 from __future__ import annotations
 
@@ -27,13 +27,12 @@ FORM = "application/x-www-form-urlencoded"
 
 
 class Network(BaseRequest):
-    """A pool of connections, which opens with the first call.
+    """A connection pool that opens on the first request.
 
-    The library's own goes through httpx, which takes three times as long for a call.
+    Replaces the library's httpx transport, which takes three times as long per call.
     """
 
     def __init__(self, *, calls: int, trust: ssl.SSLContext, proxy_url: str = "") -> None:
-        """Make at most `calls` at once; certificates are those that `trust` trusts."""
         self._calls = calls
         self._trust = trust
         self._proxy_url = proxy_url
@@ -41,14 +40,14 @@ class Network(BaseRequest):
 
     @property
     def read_timeout(self) -> float:
-        """Return how many seconds an answer may take."""
+        """The default time-out for a response, in seconds."""
         return READ_SECONDS
 
     async def initialize(self) -> None:
-        """Do nothing: the first call opens the pool."""
+        """Do nothing: the first request opens the pool."""
 
     async def shutdown(self) -> None:
-        """Close every connection."""
+        """Close all connections."""
         if self._session is not None:
             await self._session.close()
 
@@ -58,12 +57,12 @@ class Network(BaseRequest):
         method: str,
         request_data: RequestData | None = None,
         read_timeout: object = BaseRequest.DEFAULT_NONE,
-        *_: Any,  # noqa: ANN401 - the other patiences are ours
+        *_: Any,  # noqa: ANN401 - the library's other time-outs are ignored
         **__: Any,  # noqa: ANN401
     ) -> tuple[int, bytes]:
-        """Return the status and the body; the pause in a 429 is made a number of 1 s to 15 min.
+        """Make an HTTP request and return (status, body); raises TimedOut or NetworkError.
 
-        Raises TimedOut or NetworkError from the exception of aiohttp.
+        The body of a 429 is replaced by valid JSON with a `retry_after` of 1 to 900 seconds.
         """
         body, patience = _body(request_data)
         if isinstance(read_timeout, int | float):
@@ -98,7 +97,7 @@ class Network(BaseRequest):
         return self._session
 
     def _connector(self) -> aiohttp.BaseConnector:
-        """Return the pool; names are resolved by a SOCKS proxy, since we may not be able to."""
+        """Let a SOCKS proxy resolve host names, since local DNS may be unable to."""
         if self._proxy_url.startswith("socks"):
             url = self._proxy_url.replace("socks5h:", "socks5:", 1)
             connector: aiohttp.BaseConnector = _BySocks.from_url(
@@ -113,16 +112,17 @@ class Network(BaseRequest):
 
 
 class _Way(aiohttp.TCPConnector):
-    """Tells a proxy that fails before a call from a connection that breaks during one.
+    """Distinguishes a proxy failure while connecting from a connection lost mid-request.
 
-    Both come as the same exceptions, but after the first surely nothing was sent.
+    aiohttp raises the same exceptions for both, but only the first guarantees that nothing was
+    sent.
     """
 
     async def connect(
         self,
         req: aiohttp.ClientRequest,
         traces: list[Trace],
-        timeout: aiohttp.ClientTimeout,  # noqa: ASYNC109 - as the one it takes the place of
+        timeout: aiohttp.ClientTimeout,  # noqa: ASYNC109 - inherited signature
     ) -> Connection:
         try:
             return await super().connect(req, traces, timeout)
@@ -133,11 +133,11 @@ class _Way(aiohttp.TCPConnector):
 
 
 class _BySocks(_Way, ProxyConnector):
-    """The same by SOCKS."""
+    """A SOCKS connector with the error handling of `_Connector`."""
 
 
 def _body(request_data: RequestData | None) -> tuple[bytes | aiohttp.FormData | None, float]:
-    """Return what to post, and how many seconds the answer may take."""
+    """Return (request body, response time-out in seconds)."""
     if request_data is None:
         return None, READ_SECONDS
     if not request_data.contains_files:
@@ -151,7 +151,7 @@ def _body(request_data: RequestData | None) -> tuple[bytes | aiohttp.FormData | 
 
 
 def _legible(body: bytes) -> bytes:
-    """Make a 429 readable: its pause may be "5", 0, 10**12 or missing, its body HTML."""
+    """Rebuild a 429 body, which may be HTML or have a missing or invalid `retry_after`."""
     try:
         seconds = json.loads(body)["parameters"]["retry_after"]
     except (ValueError, LookupError, TypeError):

@@ -1,6 +1,6 @@
-"""Takes updates in, by polling or webhook, and acknowledges them after the commit.
+"""Receives Telegram updates by polling or webhook and acknowledges them after commit.
 
-The updates of one person are taken in order, those of several people side by side.
+One person's updates are handled in order; different people are handled concurrently.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ log = structlog.get_logger("veche.intake")
 
 @dataclass
 class _Lane:
-    """The last update of a person that is under way, and what is said to it."""
+    """The work in progress for one update; the same person's next update waits for it."""
 
     decided: asyncio.Task[Reply | None]
     spoken: asyncio.Task[None] = field(init=False)
@@ -54,7 +54,7 @@ class _Lane:
 
 
 class Intake:
-    """Takes updates in; one is acknowledged when what it changed is committed."""
+    """Deduplicates, orders and dispatches updates, and starts the delivery of replies."""
 
     def __init__(
         self,
@@ -65,7 +65,7 @@ class Intake:
         failpoints: FailPoints,
         committed: Callable[[], None],
     ) -> None:
-        """`committed` is called after each commit, so that the outbox looks for new messages."""
+        """`on_commit` is called after each handled update, to wake the outbox."""
         self._dispatch = dispatch
         self._answerer = answerer
         self._failpoints = failpoints
@@ -77,27 +77,30 @@ class Intake:
         self._is_alone()
 
     def reasons(self) -> list[str]:
-        """Return why updates do not come in, for the readiness check."""
+        """Return why updates are not arriving, for /readyz; empty if they are."""
         return [self._trouble] if self._trouble else []
 
     def is_open(self) -> None:
-        """Note that updates come in: the webhook is set, or a poll was answered."""
+        """Clear the readiness problem after the webhook was set or a poll succeeded."""
         self._trouble = ""
 
     async def accept_json(self, update: Json) -> None:
-        """Take one update in, as Telegram wrote it; returns after the commit.
+        """Handle a raw update and return after its commit; the reply is sent in the background.
 
-        Raises Busy when nothing could be kept. An update that cannot be read is logged and dropped:
-        it would only come again and hold up the others.
+        A malformed update is logged and dropped, since redelivery would only block later ones.
+        Raises DatabaseUnavailableError if the database could not commit.
         """
         await self._take_in(_read(update))
 
     async def accept(self, update: Update) -> None:
-        """Take one update in; returns after the commit. Raises Busy when nothing could be kept."""
+        """Handle an update and return after its commit; the reply is sent in the background.
+
+        Duplicates are ignored. Raises DatabaseUnavailableError if the database could not commit.
+        """
         await self._take_in(decode(update))
 
     async def _take_in(self, incoming: Incoming | None) -> None:
-        """Take one in; what comes again waits for the commit of the first and is not answered."""
+        """Handle an update; a duplicate waits for the original's commit and gets no reply."""
         if incoming is None:
             return
         number = incoming.update_id
@@ -109,7 +112,7 @@ class Intake:
             await asyncio.shield(decided)
 
     def _remember(self, number: int, decided: asyncio.Task[Reply | None]) -> None:
-        """Remember that an update was taken, or forget it: then it must come again."""
+        """Mark the update as seen, unless it failed and must be handled on redelivery."""
         self._known[number] = None
         if decided.cancelled() or decided.exception() is not None:
             del self._known[number]
@@ -135,7 +138,7 @@ class Intake:
         return reply
 
     async def _spoken(self, incoming: Incoming, mine: _Lane, before: _Lane | None) -> None:
-        """Say what was decided. A pressed button is answered at once, the rest in order."""
+        """Answer a callback query at once, and deliver the reply itself in order."""
         await asyncio.wait([mine.decided])
         is_sound = not mine.decided.cancelled() and mine.decided.exception() is None
         reply = mine.decided.result() if is_sound else None
@@ -147,7 +150,7 @@ class Intake:
         await asyncio.gather(self._answerer.end(saying), self._said(saying, mine, before))
 
     async def _said(self, saying: Saying, mine: _Lane, before: _Lane | None) -> None:
-        """Say something after what came before, or in its place when that still waits."""
+        """Deliver after the previous reply, or instead of it if it can still be replaced."""
         waiting = before.saying if before else None
         if waiting is not None and waiting.gives_way_to(saying):
             mine.saying = waiting
@@ -161,7 +164,10 @@ class Intake:
             del self._lanes[person]
 
     async def poll(self, speaker: TelegramSender, stop: asyncio.Event) -> None:
-        """Ask for updates until `stop`; the offset moves on when a whole batch is committed."""
+        """Long-poll and handle updates until `stop`, then let pending replies finish.
+
+        The offset advances only after a whole batch is committed.
+        """
         offset: int | None = None
         while not stop.is_set():
             batch = await self._batch(speaker, offset, stop)
@@ -172,7 +178,7 @@ class Intake:
     async def _batch(
         self, speaker: TelegramSender, offset: int | None, stop: asyncio.Event
     ) -> list[Json]:
-        seconds = 0 if self._trouble else POLL_SECONDS  # soon known whether updates come at all
+        seconds = 0 if self._trouble else POLL_SECONDS  # detect recovery quickly
         asking = asyncio.create_task(_updates(speaker, offset, seconds))
         stopping = asyncio.create_task(stop.wait())
         await asyncio.wait([asking, stopping], return_when=asyncio.FIRST_COMPLETED)
@@ -187,19 +193,19 @@ class Intake:
             await pause(stop, self._note(trouble.failure))
             return []
         self.is_open()
-        if seconds:  # a rival breaks off a poll that waits, not one that only looks
+        if seconds:  # only a long poll is interrupted by another instance
             self._is_alone()
         return batch
 
     def _is_alone(self) -> None:
-        """Note that no other program asks for our updates: the next one is logged at once."""
+        """Reset the back-off, so that the next polling conflict is logged at once."""
         self._rival_pause, self._unsaid = PAUSE_AFTER_TROUBLE / 2, LONGEST_PAUSE
 
     def _note(self, failure: Failure) -> float:
-        """Note what is wrong and return how many seconds to wait.
+        """Record the failure and return the seconds to wait.
 
-        When another program asks for the updates too, our pauses grow and it is logged once a
-        minute: each of our polls would break off one of its own.
+        If another instance polls with the same token, each poll interrupts the other's. Back off
+        then, and log about once a minute.
         """
         self._trouble = _in_words(failure)
         if failure.outcome is not Outcome.SECOND_INSTANCE:
@@ -223,7 +229,7 @@ class Intake:
         return not troubles
 
     async def _confirm(self, speaker: TelegramSender, offset: int | None) -> None:
-        """Tell Telegram at the end what was taken in, so that it does not come again."""
+        """Send the final offset at shutdown, so that handled updates are not redelivered."""
         if offset is not None:
             try:
                 await asyncio.wait_for(_updates(speaker, offset, 0), 1)
@@ -231,7 +237,7 @@ class Intake:
                 log.info("the last updates will come again and change nothing")
 
     async def stand_by(self, stop: asyncio.Event) -> None:
-        """Wait for the end: a webhook brings the updates."""
+        """Wait for `stop`, then let pending replies finish. Replaces `poll` with a webhook."""
         await stop.wait()
         await self.finish()
 
@@ -241,7 +247,7 @@ class Intake:
             await _after(lane)
 
     async def finish(self) -> None:
-        """Give answers on their way a few seconds to arrive, and cancel the rest."""
+        """Wait up to SHUTDOWN_TIMEOUT_SECONDS for pending replies, then cancel them."""
         under_way = [lane.spoken for lane in self._lanes.values()]
         if under_way:
             _, late = await asyncio.wait(under_way, timeout=SECONDS_TO_FINISH)
@@ -251,7 +257,6 @@ class Intake:
 
 
 async def _after(lane: _Lane | None) -> None:
-    """Wait until what was decided before is said."""
     if lane is not None:
         await asyncio.wait([lane.spoken])
 
@@ -271,12 +276,12 @@ def _read(update: Json) -> Incoming | None:
         return _fitting(decode(Update.de_json(update, None)))
     except TROUBLES as error:
         kind = type(error).__name__
-        log.error("an update cannot be read", update_id=update.get("update_id"), why=kind)  # noqa: TRY400 - a traceback would hold what people wrote
+        log.error("an update cannot be read", update_id=update.get("update_id"), why=kind)  # noqa: TRY400 - a traceback would contain user messages
         return None
 
 
 def _fitting(incoming: Incoming | None) -> Incoming | None:
-    """Return what fits the database; raises OverflowError for a number that is too large."""
+    """Return the event; raises OverflowError if an id does not fit a 64-bit column."""
     if incoming is not None:
         for number in (incoming.update_id, incoming.chat_id, int(incoming.sender.address.value)):
             number.to_bytes(8, signed=True)

@@ -1,4 +1,4 @@
-"""Files that Telegram does not have yet: each is uploaded once and known by its id afterwards."""
+"""Caches the Telegram file ids of locally stored files, so each is uploaded only once."""
 
 from __future__ import annotations
 
@@ -16,15 +16,16 @@ if TYPE_CHECKING:
 
 
 class Uploads:
-    """Turns references of our own files into what Telegram takes."""
-
     def __init__(self, file_store: FileStore, database: Database) -> None:
-        """Upload from a shelf, and remember in the database how Telegram calls a file."""
         self._shelf = file_store
         self._database = database
 
     async def held(self, reference: str) -> str | InputFile:
-        """Return the id by which Telegram has a file, or the file itself."""
+        """Return the Telegram file id for a "kind:id" reference, or the content to upload.
+
+        Raises:
+            DeliveryError: If the local file is missing.
+        """
         _, _, given = reference.partition(":")
         if not given.startswith(OURS):
             return given
@@ -37,7 +38,7 @@ class Uploads:
         return InputFile(content.content, filename=content.name)
 
     async def learn(self, reference: str, message: Message) -> None:
-        """Remember the id that Telegram gave to a file."""
+        """Save the file id in a sent message for reuse, if the local file has none yet."""
         sent = message.photo[-1] if message.photo else message.document
         if not reference.partition(":")[2].startswith(OURS) or sent is None:
             return

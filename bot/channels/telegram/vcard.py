@@ -1,4 +1,4 @@
-"""Visiting cards that come as files: a few lines of text, read before the message is decided."""
+"""Downloads vCard attachments before dispatch, because handlers cannot do network I/O."""
 
 from __future__ import annotations
 
@@ -12,11 +12,14 @@ if TYPE_CHECKING:
     from bot.channels.telegram.sender import TelegramSender
 
 LARGEST = 50_000
-"""Photos make cards large; one of this size has said all that it says in words."""
+"""Only an embedded photo makes a vCard larger than this."""
 
 
 async def with_card(speaker: TelegramSender, incoming: Incoming) -> Incoming:
-    """Return the fact with the text of its card; without it when the file cannot be had."""
+    """Download an attached .vcf file and return a copy of the event with its text.
+
+    Returns the event unchanged if it has no such file, the file is too large or the download fails.
+    """
     said = incoming.said
     if not isinstance(said, SentFile) or not said.name.lower().endswith(".vcf"):
         return incoming

@@ -1,4 +1,4 @@
-"""The webhook: the address to which Telegram brings updates."""
+"""HTTP endpoint that receives Telegram updates."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from starlette.routing import Route
 
 from storage.database import Busy
 
-SECRET_HEADER = "X-Telegram-Bot-Api-Secret-Token"  # noqa: S105 - the name of the header
+SECRET_HEADER = "X-Telegram-Bot-Api-Secret-Token"  # noqa: S105 - a header name, not a secret
 LARGEST_BODY = 1024 * 1024
 
 Update = dict[str, Any]
 
 
 class Refused(Exception):  # noqa: N818 - it is an answer to whoever called
-    """Why an update is not taken, with the HTTP status."""
+    """An invalid request, with the HTTP status to respond with."""
 
     def __init__(self, status: int, sentence: str) -> None:
         super().__init__(sentence)
@@ -29,7 +29,11 @@ class Refused(Exception):  # noqa: N818 - it is an answer to whoever called
 
 
 def webhook_route(path: str, *, secret: str, accept: Callable[[Update], Awaitable[None]]) -> Route:
-    """Take updates in; `accept` returns after the commit, or raises Busy when nothing was kept."""
+    """Return a POST route that checks `secret` and passes each update to `accept`.
+
+    `accept` must return only after the commit. If it raises DatabaseUnavailableError, the response
+    is 503 and Telegram retries. Invalid requests get a 4xx status.
+    """
 
     async def receive(request: Request) -> Response:
         try:
@@ -46,7 +50,7 @@ def webhook_route(path: str, *, secret: str, accept: Callable[[Update], Awaitabl
 
 
 async def _read_update(request: Request, *, secret: str) -> Update:
-    """Compare the secret first: the body of a stranger is not read."""
+    """Check the secret first, so that an unauthenticated body is never read."""
     _check_headers(request.headers, secret=secret)
     try:
         update = json.loads(await request.body())

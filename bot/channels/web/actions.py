@@ -1,4 +1,4 @@
-"""What people do on a page: press and write. The answer is kept, and the next page shows it."""
+"""POST endpoints for buttons, text and uploads: dispatch, cache the reply, redirect."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 _WHOLE = 1_000
-"""Counts the last fact of a form: that its parts are all."""
+"""Event index of the automatic "done" callback that follows a form's files."""
 
 _MAX_REFILLED_LENGTH = 4 * LONGEST_MESSAGE
 """Characters of a refused text that are put back into its field for the user to shorten."""
@@ -50,7 +50,7 @@ _COMMAND = re.compile(r"/([a-z_]+)(?: (.*))?")
 
 
 class Acts:
-    """Lets things happen, one fact for each form that was sent."""
+    """Converts submitted HTML forms into incoming events."""
 
     def __init__(
         self,
@@ -63,7 +63,6 @@ class Acts:
         *,
         committed: Callable[[], None],
     ) -> None:
-        """Keep answers on `sheets`."""
         self._dispatch = dispatch
         self._database = database
         self._pages = pages
@@ -74,26 +73,28 @@ class Acts:
         self._last = 0
 
     async def refuse(self, request: Request, visitor: Visitor) -> Response:
-        """Answer a form of another page."""
+        """Redirect with a "page is out of date" alert after a failed CSRF check."""
         return await self.again(request, visitor, "page-out-of-date")
 
     async def refuse_long_text(self, request: Request, visitor: Visitor) -> Response:
+        """Redirect to the current screen with an alert that states the length limit."""
         return await self.again(request, visitor, "text-too-long", limit=LONGEST_MESSAGE)
 
     async def find_nothing(self, request: Request, visitor: Visitor) -> Response:
-        """Answer a mistyped address."""
+        """Redirect to the current screen with a "no such page" alert."""
         return await self.again(request, visitor, "page-none-such")
 
     async def again(
         self, request: Request, visitor: Visitor, key: str, *, at: str = "/now", **params: object
     ) -> Response:
-        """Say why nothing happened, above what there is now; what was typed stays in its field."""
+        """Redirect to `path` and show the locale message `key` once, keeping any typed text."""
         member, typed = await self._pages.member(visitor, request), await field(request, "text")
         alert = self._pages.say(key, member.language, **params)
         self._sheets.say(visitor.key, alert, typed=typed[:_MAX_REFILLED_LENGTH])
         return self._pages.place.lead(at)
 
     async def press(self, request: Request, visitor: Visitor) -> Response:
+        """Run the posted callback or command and redirect to the resulting screen."""
         if command := await field(request, "command"):
             name, _, code = command.partition(" ")
             return await self._decided(request, visitor, Command(name, code))
@@ -102,6 +103,7 @@ class Acts:
         return await self._decided(request, visitor, said, at=data)
 
     async def say(self, request: Request, visitor: Visitor) -> Response:
+        """Handle posted text, a date or files like a chat message; redirect to the reply."""
         text = await field(request, "text") or _picked(await field(request, "at"))
         sent = [one for one in (await request.form()).getlist("file") if _is_chosen(one)]
         if sent:
@@ -120,7 +122,7 @@ class Acts:
     async def _send(
         self, request: Request, visitor: Visitor, text: str, sent: list[UploadFile]
     ) -> Response:
-        """Take files one after the other, as a chat does; the words go with the first."""
+        """Dispatch the files one by one, like an album, with the text as the first caption."""
         album = f"page {self._number()}" if len(sent) > 1 else ""
         for count, file in enumerate(sent):
             said = replace(await self._kept(visitor, file), album=album, message_id=self._number())
@@ -133,19 +135,19 @@ class Acts:
         return await self._as_a_whole(request, visitor, onward)
 
     async def _as_a_whole(self, request: Request, visitor: Visitor, onward: Response) -> Response:
-        """Take the parts of an answer as all of it: who sends a form has written everything."""
+        """Press the "done" button of a multi-part answer: a web form sends all parts at once."""
         data = self._sheets.find_button(visitor.key, Complete.TAG)
         if not data or self._sheets.has_fault(visitor.key):
             return onward
         return await self._decided(request, visitor, Pressed(data, ""), part=_WHOLE)
 
     def _number(self) -> int:
-        """Return a number for what was said, higher than any before: it has no other in a page."""
+        """Return an increasing synthetic id, since web input has no message ids."""
         self._last = max(self._last + 1, int(self._entry.now().timestamp() * 1_000_000))
         return self._last
 
     async def _kept(self, visitor: Visitor, sent: UploadFile) -> SentFile:
-        """Keep an uploaded file; one that is too large is refused like any other of its size."""
+        """Save an upload; an empty or oversized one is left unsaved for the form to refuse."""
         content, name = await sent.read(LARGEST + 1), (sent.filename or "")[-100:]
         person = await self._database.read(lambda s: s.people.find_by_address(visitor.address))
         is_fitting = person is not None and 0 < len(content) <= LARGEST
@@ -165,9 +167,9 @@ class Acts:
         typed: str = "",
         part: int = 0,
     ) -> Response:
-        """Let something happen, keep the answer, and lead to the page that shows it.
+        """Run the handler, cache its reply and redirect to the page that shows it.
 
-        `part` counts what came by the same form.
+        `event_index` keeps the events of one submission from being treated as duplicates.
         """
         form = await request.form()
         done = "".join(f"{name}={value};" for name, value in form.multi_items())
@@ -185,7 +187,6 @@ class Acts:
         return onward
 
     def _back(self, request: Request) -> str:
-        """Return the page on which something was pressed."""
         path = urlsplit(request.headers.get("referer", "")).path
         is_ours = path.startswith(f"{self._pages.place.path}/") and "//" not in path
         return path if is_ours else f"{self._pages.place.path}/now#main"
@@ -193,7 +194,7 @@ class Acts:
     async def _answered(
         self, request: Request, visitor: Visitor, reply: Reply, *, at: str, typed: str
     ) -> bool:
-        """Keep an answer; True for one that changes only the buttons of a notice."""
+        """Cache the reply; if it only changes a notice's buttons, save them and return True."""
         notice = request.query_params.get("notice", "")
         if not (notice.isdecimal() and reply.rendered.is_only_buttons):
             is_member = (await self._pages.member(visitor, request)).is_known
@@ -210,18 +211,18 @@ class Acts:
 
 
 def _is_chosen(sent: object) -> TypeGuard[UploadFile]:
-    """Tell whether a field for files has one; a browser sends an empty field too."""
+    """Exclude the empty entry that browsers send for an unused file input."""
     return isinstance(sent, UploadFile) and bool(sent.filename)
 
 
 async def _asked(request: Request) -> int:
-    """Return the version of the form to whose question a field belongs, 0 for none."""
+    """Return the draft version that the page was rendered for; 0 if there was no form."""
     version = await field(request, "draft")
     return int(version) if version.isdecimal() else 0
 
 
 def _picked(at: str) -> str:
-    """Return a day or a moment of a calendar as people write it."""
+    """Convert a date picker's value to the format that users type; "" if it is invalid."""
     try:
         moment = datetime.fromisoformat(at)
     except ValueError:
@@ -230,7 +231,11 @@ def _picked(at: str) -> str:
 
 
 def incoming(request: Request, visitor: Visitor, said: Said, done: str = "") -> Incoming:
-    """Say what was done on a page; the same form sent twice is one fact."""
+    """Wrap a web event for the dispatcher.
+
+    The update id is a hash of the session key and `fingerprint`, so a form submitted twice is
+    handled once.
+    """
     spoken = request.headers.get("accept-language", "")
     number = int.from_bytes(sha256(f"{visitor.key}:{done}".encode()).digest()[:7])
     sender = Sender(visitor.address, visitor.name, spoken)

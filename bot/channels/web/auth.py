@@ -1,4 +1,4 @@
-"""Who looks at a page: signed cookies, page tokens, and links that log in once."""
+"""Signing and verification of session cookies, CSRF tokens, sign-in and file links."""
 
 from __future__ import annotations
 
@@ -24,28 +24,25 @@ _BYTES = 16
 
 @dataclass(frozen=True)
 class Visitor:
-    """Whoever proved to come by an address; `key` is the secret of this browser.
-
-    `called` is their name where a messenger has told it.
-    """
+    """A browser whose user has proved ownership of an address, registered or not."""
 
     address: Address
     key: str
+    """A random secret that identifies this browser's session."""
     called: str = ""
+    """The name reported by Telegram; empty after sign-in by email."""
 
     @property
     def name(self) -> str:
+        """The display name, or else the part of the address before the @."""
         return self.called or self.address.value.partition("@")[0]
 
 
 class Authenticator:
-    """Signs and checks everything that a browser brings back."""
+    """Creates and verifies signed values. Does not use the database."""
 
     def __init__(self, secret: str, *, is_secure: bool, is_framed: bool = False) -> None:
-        """Sign with a secret that never leaves the data folder.
-
-        Pages in the frame of another site have a cookie of their own: browsers keep it apart.
-        """
+        """`is_secure` means HTTPS; `is_framed` selects a separate, partitioned cookie."""
         self._secret = secret.encode()
         self._cookies = URLSafeTimedSerializer(secret, salt="visitor")
         self._links = URLSafeTimedSerializer(secret, salt="link")
@@ -56,13 +53,13 @@ class Authenticator:
         self._kind = "Secure; SameSite=None; Partitioned" if is_framed else alone
 
     def link_for(self, email: str) -> str:
-        """Return what proves, once, that somebody reads letters to this address."""
+        """Return a signed, timestamped token with the address and a nonce for a sign-in link."""
         return str(self._links.dumps([email, secrets.token_urlsafe(_BYTES)]))
 
     def read_link(self, link: str) -> tuple[str, str] | None:
-        """Return the address of a link and what is spent with it; None for a forged or old one.
+        """Return (email, nonce), or None if the token is invalid or older than LOGIN_LINK_TTL.
 
-        The link itself can be spelt in several ways.
+        The caller must mark the nonce as used, not the token, which has several valid encodings.
         """
         try:
             email, mark = self._links.loads(link, max_age=int(LINK_LIVES.total_seconds()))
@@ -71,11 +68,11 @@ class Authenticator:
         return str(email), str(mark)
 
     def sign_file(self, visitor: Visitor, reference: str) -> str:
-        """Return a name under which a page offers a file to whoever looks, and to nobody else."""
+        """Return a URL token that lets only this visitor's address download the file."""
         return str(self._files.dumps([*visitor.address, reference]))
 
     def read_file(self, visitor: Visitor, signed: str) -> str | None:
-        """Return the reference of a file that one of our pages offered to this very visitor."""
+        """Return the file reference, or None if the token is invalid or for another address."""
         try:
             channel, value, reference = self._files.loads(signed)
         except (BadData, ValueError):
@@ -83,19 +80,18 @@ class Authenticator:
         return str(reference) if (channel, value) == visitor.address else None
 
     def welcome(self, address: Address, called: str = "") -> Visitor:
-        """Let a new browser in."""
+        """Return a Visitor with a new random session key. Nothing is saved."""
         return Visitor(address, secrets.token_urlsafe(_BYTES), called)
 
     def pass_for(self, visitor: Visitor) -> str:
-        """Return what the cookie of a browser holds."""
+        """Return the signed value of the visitor's session cookie."""
         return str(self._cookies.dumps([*visitor.address, visitor.key, visitor.called]))
 
     def admit(self, response: Response, visitor: Visitor) -> None:
-        """Leave the cookie by which this browser is known again."""
         self._leave(response, self.pass_for(visitor), int(LASTS.total_seconds()))
 
     def dismiss(self, response: Response) -> None:
-        """Take the cookie back; a browser gives it up only to the rules by which it was left."""
+        """Expire the cookie, repeating its attributes, which browsers require for deletion."""
         self._leave(response, "", 0)
 
     def _leave(self, response: Response, value: str, lasts: int) -> None:
@@ -103,7 +99,10 @@ class Authenticator:
         response.headers.append("set-cookie", kept)
 
     def recognise(self, request: Request) -> Visitor | None:
-        """Return who the cookie says it is; whether they are still logged in says the database."""
+        """Return the cookie's visitor, or None if the cookie is missing, invalid or expired.
+
+        Does not check whether the session is still open in the database.
+        """
         try:
             given = request.cookies.get(self.cookie, "")
             known = self._cookies.loads(given, max_age=int(LASTS.total_seconds()))
@@ -113,12 +112,12 @@ class Authenticator:
         return Visitor(Address(channel, value), key, *called)
 
     def page_token(self, visitor: Visitor) -> str:
-        """Return a new token for the forms of one page."""
+        """Return a new token, bound to the session, for the forms of one page."""
         number = secrets.token_hex(_BYTES // 2)
         return f"{number}.{self._sign(visitor, number)}"
 
     def is_own_page(self, visitor: Visitor, token: str) -> bool:
-        """Tell whether a form comes from a page that this browser was given."""
+        """Return whether the token was issued for this visitor's session."""
         number, _, signature = token.partition(".")
         return hmac.compare_digest(signature.encode(), self._sign(visitor, number).encode())
 

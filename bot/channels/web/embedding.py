@@ -1,4 +1,4 @@
-"""Where pages are seen: in a browser of their own, or in a frame inside Telegram."""
+"""Security headers and URL prefix, for standalone pages and for the Telegram Mini App."""
 
 from __future__ import annotations
 
@@ -19,10 +19,12 @@ _RULES = {
 
 @dataclass(frozen=True)
 class Place:
-    """The path under which pages lie, and who may show them in a frame."""
+    """Where the web interface is mounted and who may show it in a frame."""
 
     path: str = ""
+    """URL prefix without a trailing slash; empty at the root."""
     framed_by: str = "'none'"
+    """Value of the Content-Security-Policy directive of that name."""
 
     @property
     def is_framed(self) -> bool:
@@ -30,7 +32,7 @@ class Place:
 
     @property
     def headers(self) -> dict[str, str]:
-        """What every answer carries: nothing foreign runs here, and nothing is kept."""
+        """Response headers that forbid third-party content, MIME sniffing and caching."""
         rules = _RULES | {"frame-ancestors": self.framed_by}
         return {
             "Content-Security-Policy": "; ".join(
@@ -42,5 +44,5 @@ class Place:
         }
 
     def lead(self, to: str) -> Response:
-        """Lead on to another page of this place."""
+        """Return a 303 redirect to `path` under the base path."""
         return RedirectResponse(f"{self.path}{to}", 303, headers=self.headers)

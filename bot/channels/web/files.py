@@ -1,4 +1,4 @@
-"""Files leave a page to be saved, pictures to be seen; none is ever run here."""
+"""File downloads, inline images and upload checks. Uploads are never served as HTML."""
 
 from __future__ import annotations
 
@@ -25,35 +25,35 @@ if TYPE_CHECKING:
 _PICTURES = {b"\xff\xd8\xff": "image/jpeg", b"\x89PNG\r\n": "image/png", b"GIF8": "image/gif"}
 _SEEN = (".jpg", ".jpeg", ".png", ".gif")
 _LARGEST_PHOTO = 10 * 1024 * 1024
-"""Telegram takes no larger ones as photos."""
+"""Telegram's size limit for photos."""
 
 PER_DAY = 400 * 1024 * 1024
-"""What one person may leave with us in a day, in bytes."""
+"""Per person, over the last 24 hours."""
 
 
 def picture_type(content: bytes) -> str:
-    """Return what kind of picture these bytes are, whatever their name says, or nothing."""
+    """Return the media type of JPEG, PNG or GIF content by its first bytes, otherwise ""."""
     return next((kind for begins, kind in _PICTURES.items() if content.startswith(begins)), "")
 
 
 def is_picture(reference: str, name: str | None) -> bool:
-    """Tell whether a page shows a file itself instead of its name."""
+    """Return whether a file's reference or extension marks it as an image to show inline."""
     return reference.startswith("photo:") or (name or "").lower().endswith(_SEEN)
 
 
 def is_photo(content: bytes) -> bool:
-    """Tell whether a file is to be seen at once, as a photo in a chat."""
+    """Return whether the content is a JPEG within Telegram's size limit for photos."""
     return picture_type(content) == "image/jpeg" and len(content) <= _LARGEST_PHOTO
 
 
 def seen(content: bytes, headers: Mapping[str, str]) -> Response | None:
-    """Return a picture for a page, or None for what is none."""
+    """Return a response that shows an image inline; None unless it is JPEG, PNG or GIF."""
     kind = picture_type(content)
     return Response(content, media_type=kind, headers=headers) if kind else None
 
 
 def handed(files: Sequence[tuple[str, bytes]], headers: Mapping[str, str]) -> Response:
-    """Hand out a file; several go as one archive, since a browser saves one at a time."""
+    """Return (name, content) files as a download; several are packed into one ZIP archive."""
     name, content = files[0] if len(files) == 1 else ("files.zip", _packed(files))
     as_file = {"Content-Disposition": f"attachment; filename*=UTF-8''{quote(name)}"}
     return Response(content, media_type="application/octet-stream", headers={**headers, **as_file})
@@ -70,7 +70,11 @@ def _packed(files: Sequence[tuple[str, bytes]]) -> bytes:
 async def fault_of(
     sent: Sequence[UploadFile], member: Member, database: Database, now: datetime
 ) -> str:
-    """Return the sentence that refuses files, or nothing."""
+    """Return the locale key of the reason to reject uploads, or "" if they are acceptable.
+
+    Rejects them if no open question takes files, a file's content does not match its extension, or
+    the daily quota is used up.
+    """
     if member.asked is None or not member.asked.takes_files:
         return "page-file-unasked"
     for file in sent:

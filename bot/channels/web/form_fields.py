@@ -1,4 +1,4 @@
-"""The question that is open: the field of a page takes its answer, with what was said before."""
+"""Chooses the HTML input for the current step of a user's open form."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ if TYPE_CHECKING:
     from bot.ui.request import Request
 
 STEPS = frozenset(callback.TAG for callback in (Back, Skip, Keep, Leave))
-"""Buttons that move the form: they stand below the field, apart from the answers."""
+"""Buttons shown below the input, separately from the answer choices."""
 
 _FILLS = {"name": "name", "position": "organization-title", "phone": "tel", "email": "email"}
-"""What a browser may fill in by itself; these answers are one line."""
+"""HTML autocomplete tokens by question key. These questions get a one-line input."""
 
 _PICKED = {
     "meeting_starts": "datetime-local",
@@ -34,34 +34,36 @@ _PICKED = {
     "proxy_date": "date",
     "proxy_until": "date",
 }
-"""Questions for a day or a moment: a page has a calendar for them, beside words."""
+"""HTML input types by question key, or by form name for single-question forms."""
 
 _FILES = {Takes.FILE, Takes.MESSAGE, Takes.CARD}
 
 
 @dataclass(frozen=True)
 class Asked:
-    """An open form: how its step reads, and the field for an answer where it takes one.
-
-    `place` tells which step it is, `path` leads back to it, `version` is the one of its draft.
-    `value` is the present answer, and `copied` the paragraph that gives it where there is no field;
-    `fills` is what a browser knows to fill in, `picks` the kind of its calendar.
-    `about` is the card of what it is about.
-    """
+    """The current step of an open form, prepared for the page template."""
 
     words: str
+    """The step's text as it appears in a chat."""
     place: str
+    """Localised "Step N of M"; empty for a single-question form."""
     form: str
     path: str
+    """Callback data that reopens this step."""
     version: int
     is_field: bool = False
+    """False if the step is answered only with buttons."""
     takes: Takes = Takes.TEXT
     value: str = ""
+    """The earlier answer with which to prefill the input."""
     copied: str = ""
+    """The paragraph of `html` that quotes `value`; the page omits it."""
     fills: str = ""
     picks: str = ""
+    """HTML input type of a date picker; empty for none."""
     takes_several: bool = False
     about: str = ""
+    """The card of the meeting, ballot or other object that the form concerns."""
 
     @property
     def takes_files(self) -> bool:
@@ -72,12 +74,15 @@ class Asked:
         return self.takes is not Takes.FILE
 
     def is_shown_by(self, words: str) -> bool:
-        """Tell whether a screen is this very question, whatever was said above it."""
+        """Return whether the screen ends with this step's text."""
         return bool(self.words) and words.endswith(self.words)
 
 
 def told_about(request: Request) -> str:
-    """Return the card of what the open form is about: a chat shows it above the question."""
+    """Return the HTML card of the object that the user's open form concerns.
+
+    Returns "" if there is no open form, it has no subject, or showing the subject is refused.
+    """
     draft = open_draft(request)
     if draft is None or not draft.subject:
         return ""
@@ -89,7 +94,7 @@ def told_about(request: Request) -> str:
 
 
 def find_asked(request: Request) -> Asked | None:
-    """Return the question that waits for an answer, or None."""
+    """Return the current step of the user's open form, or None if no form is open."""
     draft = open_draft(request)
     if draft is None:
         return None
@@ -124,7 +129,7 @@ def find_asked(request: Request) -> Asked | None:
 
 
 def _takes_words(request: Request, question: Question, draft: Draft) -> bool:
-    """Tell whether anything but its buttons answers a question: else it says so of any word."""
+    """Probe the parser: a buttons-only question refuses any text with a specific key."""
     if not question.choices and not question.offers(draft.answers).answers:
         return True
     try:
@@ -135,7 +140,7 @@ def _takes_words(request: Request, question: Question, draft: Draft) -> bool:
 
 
 def _before(question: Question, draft: Draft) -> str:
-    """Return the answer that was given earlier, where it reads as it was written."""
+    """Return the earlier answer if it can be edited as text, otherwise ""."""
     value = draft.answers.get(question.key, "")
     if value and question.takes is Takes.MESSAGE:
         return str(question.shown(value))

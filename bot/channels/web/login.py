@@ -1,4 +1,4 @@
-"""Who may ask for a page: whoever is logged in, and sends forms of our own pages alone."""
+"""Web sessions, checks on authenticated requests, and sign-in by emailed link."""
 
 from __future__ import annotations
 
@@ -38,11 +38,11 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 EVERY = 60.0
-"""Seconds between two letters to one address."""
+"""Minimum time between sign-in emails to one address."""
 
 _MOST = 10_000
 _WITHIN = re.compile(r"/[pc]/[A-Za-z0-9_.:=/-]{1,120}")
-"""What a letter may lead to: it carries nothing that a stranger could write into it."""
+"""Allowed redirect targets. Strict, because anyone can have one put into an email."""
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -60,12 +60,11 @@ if TYPE_CHECKING:
 
 
 class Entry:
-    """Recognises a browser, and keeps its session."""
+    """Protects endpoints and keeps the sessions in the database up to date."""
 
     def __init__(
         self, database: Database, door: Authenticator, place: Place, *, now: Callable[[], datetime]
     ) -> None:
-        """Lead whoever is not known to the login of a place."""
         self._database = database
         self._door = door
         self._place = place
@@ -74,9 +73,10 @@ class Entry:
     def known(
         self, answer: Answer, *, refuse: Answer, refuse_long_text: Answer
     ) -> Callable[[Request], Awaitable[Response]]:
-        """Let only those in who have proved by which address they come.
+        """Wrap an endpoint so that it gets a signed-in Visitor; others are sent to /login.
 
-        A form that comes from another page than ours is refused, and so is text over the limit.
+        A POST that fails the CSRF check goes to `on_invalid_form` instead, and a request with an
+        overlong value goes to `on_long_text`.
         """
 
         async def answered(request: Request) -> Response:
@@ -94,14 +94,15 @@ class Entry:
             try:
                 return await answered(request)
             finally:
-                await request.close()  # uploaded files
+                await request.close()  # closes uploaded files
 
         return closed
 
     async def _is_logged_in(self, visitor: Visitor) -> bool:
-        """Tell whether a session is open.
+        """Check the session in the database.
 
-        Whoever has not agreed yet has none, nor anyone whom their chat has just let in.
+        An address that is not a sign-in method yet (before consent, or just linked from the chat)
+        has no session row; its key only has to be unrevoked.
         """
 
         def unit(store: Store) -> bool:
@@ -112,15 +113,15 @@ class Entry:
         return await self._database.read(unit)
 
     async def _is_own(self, request: Request, visitor: Visitor) -> bool:
-        """Tell whether a form was sent from a page of ours."""
         is_theirs = self._door.is_own_page(visitor, await field(request, "page"))
         return is_same_site(request) and is_theirs
 
     async def stay(self, visitor: Visitor, onward: Response) -> Visitor:
-        """Keep a session for whoever has just agreed, and note that this one is used.
+        """Mark the address as verified and open or touch its session; return the visitor.
 
-        Whoever has logged themselves out, as by erasing their data, goes on as a stranger. What was
-        decided before stands, even when nothing can be noted just now.
+        If the session was revoked, for example by erasing the account, returns a new Visitor and
+        sets its cookie on `response`. A busy database is ignored, since the user's action is
+        already committed.
         """
         if await self._database.read(lambda store: store.sessions.is_spent(visitor.key)):
             stranger = self._door.welcome(visitor.address, visitor.called)
@@ -139,7 +140,7 @@ class Entry:
 
 
 def is_same_site(request: Request) -> bool:
-    """Tell whether a page of ours sent this; older browsers name only where it comes from."""
+    """Check Sec-Fetch-Site, or Origin for older browsers; True if both are absent."""
     sent_from = request.headers.get("sec-fetch-site")
     if sent_from is None and "origin" in request.headers:
         return urlsplit(request.headers["origin"]).netloc == request.headers.get("host")
@@ -147,6 +148,7 @@ def is_same_site(request: Request) -> bool:
 
 
 async def field(request: Request, name: str) -> str:
+    """Return a posted field, stripped and with CRLF converted to LF; "" if it is missing."""
     return _normalised((await request.form()).get(name, ""))
 
 
@@ -156,7 +158,7 @@ def _normalised(value: object) -> str:
 
 
 async def _has_long_text(request: Request) -> bool:
-    """Tell whether any path parameter, query parameter or form field is over the limit."""
+    """Return whether any path parameter, query parameter or form field is over the limit."""
     values = [*request.path_params.values(), *request.query_params.values()]
     if request.method == "POST":
         values.extend((await request.form()).values())
@@ -164,7 +166,7 @@ async def _has_long_text(request: Request) -> bool:
 
 
 class Login:
-    """Sends links and lets in whoever presses the button behind them."""
+    """Routes for signing in with a one-time link sent by email."""
 
     def __init__(
         self,
@@ -178,7 +180,7 @@ class Login:
         clock: Callable[[], float],
         address: str,
     ) -> None:
-        """`address` is where the pages are seen from outside; `clock` counts seconds."""
+        """`clock` returns monotonic seconds."""
         self._database = database
         self._pages = pages
         self._door = door
@@ -196,11 +198,10 @@ class Login:
         ]
 
     async def _ask(self, request: Request) -> Response:
-        """Ask for the address; whoever has been here before reads that they are logged out."""
         return self._page(request, "", is_back="left" in request.query_params)
 
     async def _write(self, request: Request) -> Response:
-        """Send a link; known and unknown addresses are answered alike."""
+        """Send a link; the response does not reveal whether the address is registered."""
         typed, onward = await field(request, "email"), inside(await field(request, "next"))
         if not is_same_site(request):
             return self._page(request, "page-send-again", address=typed[:100])
@@ -219,12 +220,12 @@ class Login:
         return self._page(request, "page-letter-sent", address=email, is_sent=True)
 
     def _corrected(self, request: Request, refusal: Refusal, typed: str) -> Response:
-        """Say what is wrong with an address; what was meant by it stands in the field already."""
+        """Show the validation error and prefill the suggested correction, if any."""
         said = self._pages.house.renderer.texts.plain(refused(refusal), self._pages.spoken(request))
         return self._page(request, "", said=said, address=refusal.suggestion or typed)
 
     def _fault(self, request: Request, email: str) -> str:
-        """Allow one letter a minute to an address, and few from one computer."""
+        """Limit emails per address and per IP; return an error's locale key, "" if allowed."""
         now, host = self._clock(), request.client.host if request.client else ""
         if now - self._sent.get(email, now - EVERY) < EVERY:
             return "page-letter-wait"
@@ -243,10 +244,7 @@ class Login:
         return letter_with_link(say("page-letter-subject", language), said, link=link, label=label)
 
     async def _offer(self, request: Request) -> Response:
-        """Show the button, and who comes in by it.
-
-        Programs that open every link of a letter log nobody in.
-        """
+        """Ask for confirmation, so that email link scanners do not use up the link."""
         link = request.path_params["link"]
         known = self._door.read_link(link)
         if known is None:
@@ -256,7 +254,7 @@ class Login:
         return self._page(request, "", address=email, link=link, name=person.name if person else "")
 
     async def _enter(self, request: Request) -> Response:
-        """Let in whoever pressed the button; a form of another site only shows it."""
+        """Use up the link and open a session; a cross-site POST only gets the confirmation."""
         if not is_same_site(request):
             return await self._offer(request)
         known, until = self._door.read_link(request.path_params["link"]), self._entry.now()
@@ -284,11 +282,11 @@ class Login:
 
 
 def _owner(email: str, store: Store) -> Person | None:
-    """Return who comes by an address, and not who has only put it on a card."""
+    """Return who signs in with this address; having it as a contact detail is not enough."""
     address = by_mail(email)
     return store.people.find_by_address(address) if store.doors.is_open(address) else None
 
 
 def inside(path: str) -> str:
-    """Return where to go on: only within these pages."""
+    """Return `path` if it is a local callback or command URL, otherwise "/"."""
     return path if _WITHIN.fullmatch(path) else "/"

@@ -1,4 +1,4 @@
-"""Sets the words of a message as a page: headings, facts, and lists whose lines can be pressed."""
+"""Converts Telegram HTML into page markup: headings, definition lists and item links."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ _ONE_FACT = re.compile(_FACT)
 _SENTENCE = re.compile(
     r".+?(?:[?!]|(?<!\b\w)(?<!\b\w\w)(?<!\b\w\w\w)\.)(?:</\w+>)*(?= [^\W\d_a-zа-яё])"
 )
-"""Ends at a stop that is none of a short word: «г. Обь», «ул. Примерная»."""
+"""A full stop after up to three characters is an abbreviation: «г. Обь», «ул. Мира»."""
 
 _LONGEST_TITLE = 110
 
 
 @dataclass(frozen=True)
 class Item:
-    """A numbered line and the button that has only its number."""
+    """A numbered line with the callback data of the button labelled with that number."""
 
     number: int
     words: str
@@ -41,18 +41,20 @@ class Item:
 
 @dataclass(frozen=True)
 class Listed:
-    """A screen whose numbered lines are buttons themselves: what stands before them and after."""
+    """A screen's HTML split around its clickable numbered list."""
 
     before: str
+    """The whole text if there is no such list."""
     items: Sequence[Item] = ()
     after: str = ""
     rows: Sequence[Row] = ()
+    """The buttons that did not become list items."""
 
 
 def parted(said: str, longest: int = _LONGEST_TITLE) -> tuple[str, str]:
-    """Return the first sentence of the first line as a heading, and the rest.
+    """Return (first sentence of the first line as plain text, remaining HTML).
 
-    There is no heading where that is too long.
+    Returns ("", html) if that sentence is too long, contains a link or leaves a tag open.
     """
     line, _, rest = said.partition("\n")
     sentence = _SENTENCE.match(line)
@@ -64,7 +66,10 @@ def parted(said: str, longest: int = _LONGEST_TITLE) -> tuple[str, str]:
 
 
 def listed(said: str, rows: Sequence[Row]) -> Listed:
-    """Join each button that has only a number with the line of that number."""
+    """Merge the buttons labelled "1", "2", ... with the lines that have those numbers.
+
+    If they do not match one to one, the result has no items and holds the input unchanged.
+    """
     numbers = {int(label): data for row in rows for label, data, _ in row if label.isdecimal()}
     lines = [line for line in _NUMBERED.finditer(said) if int(line[1]) in numbers]
     if not numbers or len(lines) != len(numbers) or not all(_is_whole(line[2]) for line in lines):
@@ -78,17 +83,20 @@ def listed(said: str, rows: Sequence[Row]) -> Listed:
 
 
 def as_page(said: str, *, more: str, path: str = "") -> Markup:
-    """Return the words of a message as HTML; what is folded in a chat has a line to open it."""
+    """Sanitise Telegram HTML and convert it for a web page.
+
+    Expandable quotes become <details>, /commands become links and consecutive "Name: value" lines
+    become a definition list.
+    """
     folded = _FOLDED.sub(
         rf"<details><summary>{more}</summary><blockquote>\1</blockquote></details>", safe(said)
     )
     linked = _COMMAND.sub(rf'<a href="{path}/c/\1">/\1</a>', folded)
     told = _FACTS.sub(lambda found: _facts(found[0]), linked)
-    return Markup(told.replace("<tg-spoiler>", "<span>").replace("</tg-spoiler>", "</span>"))  # noqa: S704 - `safe` leaves nothing but known tags
+    return Markup(told.replace("<tg-spoiler>", "<span>").replace("</tg-spoiler>", "</span>"))  # noqa: S704 - sanitised above
 
 
 def _facts(lines: str) -> str:
-    """Set lines such as «Срок: 5 июля» as a list of names and values."""
     facts = [_ONE_FACT.fullmatch(line) for line in lines.strip("\n").split("\n")]
     if not all(fact and _is_whole(fact[2]) for fact in facts):
         return lines
@@ -97,5 +105,4 @@ def _facts(lines: str) -> str:
 
 
 def _is_whole(said: str) -> bool:
-    """Tell whether every tag that is opened is closed, too."""
     return not sum(-1 if closes else 1 for closes in _TAG.findall(said))

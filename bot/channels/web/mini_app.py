@@ -1,4 +1,4 @@
-"""The same pages opened inside Telegram: it says who has opened them, and signs what it says."""
+"""Sign-in for the Telegram Mini App, using the init data signed by Telegram."""
 
 from __future__ import annotations
 
@@ -26,7 +26,6 @@ if TYPE_CHECKING:
     from storage.database import Database
 
 GOOD_FOR = timedelta(minutes=10)
-"""How long after it was opened a page may present what Telegram has signed."""
 
 _AHEAD = timedelta(minutes=1)
 _LONGEST = 4096
@@ -34,15 +33,16 @@ _LONGEST = 4096
 
 @dataclass(frozen=True)
 class Opened:
-    """Who has opened the page, by Telegram's word; `mark` is different each time."""
+    """The verified identity of the user who opened the Mini App."""
 
     account: int
     name: str
     mark: str
+    """Differs for each launch, so it also serves as a nonce against replay."""
 
 
 def read_signed(data: str, token: str, now: datetime) -> Opened | None:
-    """Return who has opened the page; None for what Telegram has not signed, or not lately."""
+    """Verify Telegram's Mini App init data; None if forged, expired or without a user."""
     given = dict(parse_qsl(data[:_LONGEST], keep_blank_values=True))
     mark = given.pop("hash", "")
     said = "\n".join(f"{name}={value}" for name, value in sorted(given.items()))
@@ -57,13 +57,13 @@ def read_signed(data: str, token: str, now: datetime) -> Opened | None:
 
 
 def signature(said: str, token: str) -> str:
-    """Sign as Telegram does: with a key made of the bot's token."""
+    """Return the hex HMAC-SHA256 that Telegram puts in the `hash` field of init data."""
     key = hmac.digest(b"WebAppData", token.encode(), "sha256")
     return hmac.new(key, said.encode(), "sha256").hexdigest()
 
 
 class MiniApp:
-    """Lets in whoever comes by the button of the chat, with no login."""
+    """Routes that exchange Telegram's init data, once, for a session cookie."""
 
     def __init__(
         self,
@@ -75,7 +75,6 @@ class MiniApp:
         token: str,
         now: Callable[[], datetime],
     ) -> None:
-        """`token` is that of the bot which has the button."""
         self._database = database
         self._pages = pages
         self._door = door
@@ -88,7 +87,7 @@ class MiniApp:
         ]
 
     async def _ask(self, request: Request) -> Response:
-        """Let the page's own script read what stands behind the # of its address."""
+        """Serve the page whose script posts the init data from the URL fragment."""
         return self._page(request, "")
 
     async def _enter(self, request: Request) -> Response:
@@ -100,7 +99,7 @@ class MiniApp:
         if not await self._database.transaction(
             lambda store: store.sessions.spend(opened.mark, now + GOOD_FOR + _AHEAD)
         ):
-            known = self._door.recognise(request)  # who loads the page again is still logged in
+            known = self._door.recognise(request)  # a reload repeats the init data
             is_here = known is not None and known.address == address
             if is_here:
                 return self._pages.place.lead("/")
@@ -117,7 +116,7 @@ class MiniApp:
 
 
 def only_by_bot(pages: Pages) -> Callable[[Request], Awaitable[Response]]:
-    """Say where the pages open in a cluster that sends no letters."""
+    """Return the /login endpoint for a cluster without email; it refers users to the bot."""
 
     async def shown(request: Request) -> Response:
         return _opening(pages, request)

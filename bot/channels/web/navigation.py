@@ -1,4 +1,4 @@
-"""What stands around a screen: who looks, the menu, what they were sent, the open question."""
+"""Loads the data of the page layout: menu, notices, tasks and the unfinished form."""
 
 from __future__ import annotations
 
@@ -29,32 +29,32 @@ if TYPE_CHECKING:
     from storage.outbox import Notice
 
 BESIDE, ON_PAGE = 6, 20
-"""How many notices stand beside a page, and how many on one of their own."""
 
 NOTICES = "notices"
-"""Where somebody is who reads all of them."""
+"""Passed instead of callback data to highlight the notices page in the menu."""
 
 _LOOKED_THROUGH = 100
 
 FOREMOST = 10
-"""Entries of a lower place lead; all the others stand apart, below them."""
+"""Menu entries from this position on are shown in a separate group below the others."""
 
 _WING = 2
 
 
 @dataclass(frozen=True)
 class Told:
-    """A notice as it reads now; its buttons are gone where what it asked for is settled."""
+    """An outbox message as shown in the web interface."""
 
     id: int
     at: datetime
     said: Rendered
     is_settled: bool = False
+    """Its buttons were removed because no action is needed any more."""
 
 
 @dataclass(frozen=True)
 class Task:
-    """A row of the desk."""
+    """A rendered entry of the user's task list."""
 
     said: Rendered
     until: datetime | None
@@ -63,13 +63,9 @@ class Task:
 
 @dataclass(frozen=True)
 class Way:
-    """A line of the menu: a `path` of its own, or else the button that opens it.
-
-    `waiting` counts what is to be done there.
-    """
-
     label: str
     data: str
+    """Callback data, used if `path` is empty."""
     path: str = ""
     is_foremost: bool = True
     is_here: bool = False
@@ -78,19 +74,19 @@ class Way:
 
 @dataclass(frozen=True)
 class Member:
-    """Who looks: the language they chose, their row once they have agreed, and their menu.
-
-    `files` are the names of those that this page shows, by their references.
-    """
+    """The current user and the data for the layout around their page."""
 
     person_id: int | None
+    """None until the user has registered by giving consent."""
     language: Language
     ways: Sequence[Way] = ()
     notices: Sequence[Told] = ()
     asked: Asked | None = None
     has_desk: bool = False
     table: str = ""
+    """Path of the table view of the current screen; empty if there is none."""
     files: Mapping[str, str] = field(default_factory=dict)
+    """Names of the files on this page, by reference."""
 
     @property
     def is_known(self) -> bool:
@@ -102,12 +98,16 @@ class Member:
 
 
 def stranger(request: Request) -> Member:
-    """Return only who looks."""
+    """Return a Viewer with only the person id and language filled in."""
     return Member(request.actor.person_id, request.language)
 
 
 def member(request: Request, at: str, files: Sequence[str] = ()) -> Member:
-    """Return who looks, with all that stands around the page to which a press has led."""
+    """Load the user's menu, latest notices and open form; none of them if unregistered.
+
+    `callback_data` identifies the current screen and selects the highlighted menu item.
+    `file_references` are that screen's files, whose names are loaded too.
+    """
     person = request.actor.person_id
     if person is None:
         return stranger(request)
@@ -125,7 +125,7 @@ def member(request: Request, at: str, files: Sequence[str] = ()) -> Member:
 
 
 def named(request: Request, files: Sequence[str]) -> dict[str, str]:
-    """Return the names of files by their references."""
+    """Return {reference: file name}."""
     return {file: request.store.files.get_name(file) for file in files}
 
 
@@ -134,27 +134,27 @@ def files_of(told: Sequence[Told]) -> list[str]:
 
 
 def notices(request: Request, *, many: int, skipped: int = 0) -> list[Told]:
-    """Return the latest that somebody was told."""
+    """Return the user's notices, newest first, without buttons that no longer apply."""
     person = request.actor.id
     found = request.store.notices.list_to(person, request.now, many=many, skipped=skipped)
     return [_as_of_now(request, person, each) for each in found]
 
 
 def find_told(request: Request, data: str) -> Rendered | None:
-    """Return the latest notice with a button, which a letter shows as a link."""
+    """Return the newest of the user's last 100 notices that still has this button."""
     told = notices(request, many=_LOOKED_THROUGH)
     return next((each.said for each in told if label_of(each.said.buttons, data)), None)
 
 
 def label_of(rows: Sequence[Row], data: str) -> str:
-    """Return what a button says, or nothing where it does not stand."""
+    """Return the label of the button with this data, ignoring a leading "="; "" if absent."""
     wanted = data.lstrip("=")
     labels = (label for row in rows for label, known, _ in row if known.lstrip("=") == wanted)
     return next(labels, "") if wanted else ""
 
 
 def tasks(request: Request) -> list[Task]:
-    """Return what waits for whoever looks, what is due first in front."""
+    """Return the user's tasks from all features, rendered, with the earliest due first."""
     rows = in_order([row for desk in request.app.features.tasks for row in desk(request)])
     return [
         Task(
@@ -167,7 +167,7 @@ def tasks(request: Request) -> list[Task]:
 
 
 def awaits_decision(request: Request) -> bool:
-    """Tell whether somebody has applied, and nothing is wanted of them before it is decided."""
+    """Return whether the user is an applicant, not a member or staff, and has no tasks."""
     is_nothing_else = not request.actor.roles & (MEMBERS | {Role.ORGANISER, Role.SECRETARY})
     is_applicant = Role.APPLICANT in request.actor.roles and is_nothing_else
     return is_applicant and not any(desk(request) for desk in request.app.features.tasks)
@@ -183,7 +183,7 @@ def _as_of_now(context: Context, person: int, notice: Notice) -> Told:
 
 
 def ways(request: Request, at: str) -> list[Way]:
-    """Return the lines that somebody may follow; `at` is the press that led to this page."""
+    """Return the user's menu items, marking the section that `callback_data` belongs to."""
     entries = [entry for entry in request.app.entries if entry.is_for(request.actor)]
     entries.sort(key=lambda entry: entry.place)
     here = _section(entries, read(request, at))
@@ -203,6 +203,7 @@ def _way(request: Request, entry: MenuEntry, *, is_here: bool) -> Way:
 
 
 def read(request: Request, data: str) -> Callback | None:
+    """Decode callback data; None if it is not recognised."""
     try:
         return request.app.renderer.codec.decode(data)
     except UnknownCallbackError:
@@ -210,7 +211,7 @@ def read(request: Request, data: str) -> Callback | None:
 
 
 def _section(entries: list[MenuEntry], callback: Callback | None) -> MenuEntry | None:
-    """Return the entry to which a page belongs: the one whose story is its own, or its wing's."""
+    """Return the entry from the callback's package, or else the only entry of its domain."""
     if callback is None:
         return None
     nearest = max(entries, key=lambda entry: _shared(entry.callback, callback), default=None)
@@ -221,6 +222,6 @@ def _section(entries: list[MenuEntry], callback: Callback | None) -> MenuEntry |
 
 
 def _shared(one: Callback, other: Callback) -> int:
-    """Count the folders that two presses share: `bot.meetings.card` and `bot.meetings.replies`."""
+    """Count the leading components that the module names of two callbacks share."""
     rooms = zip(type(one).__module__.split("."), type(other).__module__.split("."), strict=False)
     return next((n for n, (a, b) in enumerate(rooms) if a != b), _WING + 1)

@@ -1,4 +1,4 @@
-"""Draws pages: a screen in the middle, the menu and what the person was sent beside it."""
+"""Renders the Jinja templates of the web interface."""
 
 from __future__ import annotations
 
@@ -41,13 +41,13 @@ if TYPE_CHECKING:
 
 HERE = Path(__file__).parent
 FINAL = {Send.TAG, Cast.TAG}
-"""What a person came for: these buttons lead the eye."""
+"""Callbacks whose buttons are highlighted as the main action."""
 
 T = TypeVar("T")
 
 
 class Pages:
-    """Draws what one browser sees."""
+    """Loads the data for a page, read-only, and renders it."""
 
     def __init__(
         self,
@@ -58,7 +58,6 @@ class Pages:
         *,
         flood: Flood,
     ) -> None:
-        """The first press on a page that was drawn is free."""
         self._dispatch = dispatch
         self.house = app_context
         self._door = door
@@ -77,9 +76,10 @@ class Pages:
     async def sheet(
         self, asked: Browsed, visitor: Visitor, shown: Sheet, *, again: Mapping[str, str] = {}
     ) -> Response:
-        """Draw a screen; `again` is what a button does that would have to change something.
+        """Render a screen as a page, with an input if it shows the open form's current step.
 
-        Whoever follows the link of such a button reads that it still waits to be pressed.
+        With `confirm_fields`, renders a confirmation form that posts them instead. A screen reached
+        through a link to a state-changing button says that the button still has to be pressed.
         """
         member = await self._look(
             asked, visitor, lambda request: navigation.member(request, shown.at, shown.files)
@@ -99,7 +99,7 @@ class Pages:
         return self.around(visitor, member, "sheet.html", question=question, **given)
 
     async def _about(self, asked: Browsed, visitor: Visitor) -> str:
-        """Return what a question is about, unless to show that would change something."""
+        """Return the card of the form's subject; "" if rendering it would need a write."""
         try:
             return await self._look(asked, visitor, told_about)
         except WouldWrite:
@@ -108,7 +108,7 @@ class Pages:
     async def home(
         self, asked: Browsed, visitor: Visitor, *, alert: Callable[[], str]
     ) -> Response | None:
-        """Draw what waits for somebody, below an alert; None for whoever has no desk."""
+        """Render the user's task list; None, without calling `pop_alert`, if not permitted."""
         desk = self.house.renderer.codec.encode(OpenDesk())
 
         def unit(request: Request) -> tuple[Member, list[navigation.Task]]:
@@ -122,10 +122,11 @@ class Pages:
         return self.around(visitor, member, "home.html", tasks=tasks, title=title, alert=alert())
 
     async def awaits_decision(self, asked: Browsed, visitor: Visitor) -> bool:
+        """Return whether the user is an applicant, not a member or staff, and has no tasks."""
         return await self._look(asked, visitor, navigation.awaits_decision)
 
     async def notices(self, asked: Browsed, visitor: Visitor, number: int) -> Response:
-        """Draw a page of all that somebody was told; a stranger was told nothing."""
+        """Render one page, counted from 0, of the messages sent to the user."""
         many, skipped = navigation.ON_PAGE + 1, number * navigation.ON_PAGE
 
         def unit(request: Request) -> tuple[Member, list[navigation.Told]]:
@@ -145,7 +146,10 @@ class Pages:
         return self.around(visitor, member, "notices.html", **given)
 
     def around(self, visitor: Visitor, member: Member, template: str, **given: object) -> Response:
-        """Draw a page with all that stands around it."""
+        """Render a template that has the menu and sidebar, with a new CSRF token.
+
+        Also exempts the first button press on this page from throttling.
+        """
         token = self._door.page_token(visitor)
         self._flood.showed(browser_number(visitor), page_number(token))
         return self.draw(
@@ -164,15 +168,15 @@ class Pages:
         )
 
     async def told(self, visitor: Visitor, asked: Browsed, data: str) -> Rendered | None:
-        """Return the notice to which a button belongs."""
+        """Return the user's newest recent notice that still has this button, or None."""
         return await self._look(asked, visitor, lambda request: navigation.find_told(request, data))
 
     async def member(self, visitor: Visitor, asked: Browsed) -> Member:
-        """Return who looks."""
+        """Return a Viewer with only the person id and language filled in."""
         return await self._look(asked, visitor, navigation.stranger)
 
     async def surrounded(self, visitor: Visitor, asked: Browsed, at: str) -> Member:
-        """Return who looks, with the menu of a page to which a press leads."""
+        """Load the user's menu, notices and open form for the screen of `callback_data`."""
         return await self._look(asked, visitor, lambda request: navigation.member(request, at))
 
     async def _look(self, asked: Browsed, visitor: Visitor, unit: Callable[[Request], T]) -> T:
@@ -180,14 +184,15 @@ class Pages:
         return await self._dispatch.look_into(sender, unit)
 
     def spoken(self, asked: Browsed) -> Language:
-        """Guess the language of a stranger by their browser."""
+        """Choose the language from Accept-Language, falling back to the cluster's default."""
         return guessed(asked.headers.get("accept-language", ""), self.house.default_language)
 
     def say(self, key: str, language: Language, **values: object) -> str:
+        """Return the locale message `key`, filled with `values`, as plain text."""
         return self.house.renderer.texts.plain(Text.of(key, **values), language)
 
     def draw(self, template: str, language: Language, **given: object) -> Response:
-        """Fill a template in a language."""
+        """Render a template with the translation helpers and add the security headers."""
         texts, place = self.house.renderer.texts, self.place
         say = texts.wording(language)
 
@@ -211,10 +216,10 @@ class Pages:
 
 
 def page_number(token: str) -> int:
-    """Return the number of a page, which stands for the message under which a button is pressed."""
+    """Hash a page's CSRF token into a number that the core uses as its message id."""
     return int.from_bytes(sha256(token.encode()).digest()[:6])
 
 
 def browser_number(visitor: Visitor) -> int:
-    """Return a number for a browser, as a chat has one."""
+    """Hash the session key into a number that the core uses as the browser's chat id."""
     return int.from_bytes(sha256(visitor.key.encode()).digest()[:6])

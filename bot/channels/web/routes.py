@@ -1,6 +1,6 @@
-"""The members' pages: the same screens as in the chat, for whoever comes by a browser.
+"""URL routes and GET endpoints of the web interface, which shows the chat's screens.
 
-GET never acts: it looks on a connection that cannot write.
+GET requests run handlers on a read-only database connection, so they cannot change data.
 """
 
 from __future__ import annotations
@@ -44,7 +44,10 @@ MAX_UPLOAD_BYTES = 3 * LARGEST
 
 
 class Site:
-    """Serves the pages of one cluster."""
+    """The endpoints for signed-in users.
+
+    Receipts still go through the outbox because a page, unlike a chat, keeps no history.
+    """
 
     def __init__(
         self,
@@ -57,7 +60,6 @@ class Site:
         *,
         committed: Callable[[], None],
     ) -> None:
-        """Serve pages; receipts go out all the same: a page keeps none."""
         self._dispatch = dispatch
         self._database = database
         self._pages = pages
@@ -76,7 +78,7 @@ class Site:
 
     @cached_property
     def routes(self) -> list[Route | Mount]:
-        """Return what a web server is to serve."""
+        """All routes. The last one matches any path, so mount other routes before these."""
         known = self._known
         return [
             Route("/", known(self._home)),
@@ -100,10 +102,7 @@ class Site:
         ]
 
     async def _home(self, request: Request, visitor: Visitor) -> Response:
-        """Show what waits for somebody, or how their application stands.
-
-        Whoever has no desk yet goes on where they were.
-        """
+        """Show a waiting applicant's status, else the task list, else the current screen."""
         if await self._pages.awaits_decision(request, visitor):
             return await self._looked(
                 request, visitor, Command("organisation"), command="organisation"
@@ -114,7 +113,7 @@ class Site:
         return home or await self._now(request, visitor)
 
     async def _now(self, request: Request, visitor: Visitor) -> Response:
-        """Show what was answered last, or what the menu shows; a stranger's page ends with them."""
+        """Show the cached reply, or the start screen if there is none."""
         member = await self._pages.member(visitor, request)
         shown = self._sheets.last(visitor.key, is_member=member.is_known) or Sheet("")
         if not shown.words:
@@ -136,7 +135,7 @@ class Site:
         return await self._looked(request, visitor, Command(name), command=name)
 
     async def _look_at_link(self, request: Request, visitor: Visitor) -> Response:
-        """Greet a stranger with what a link brings; whoever is known follows it by a press."""
+        """Greet a new user with the link's screen; a registered user must confirm it by POST."""
         name, code = request.path_params["name"], request.path_params["code"]
         if (await self._pages.member(visitor, request)).is_known:
             again = {"command": f"{name} {code}"}
@@ -146,7 +145,7 @@ class Site:
     async def _looked(
         self, request: Request, visitor: Visitor, said: Said, **again: str
     ) -> Response:
-        """Show a screen by its address; what would change something is offered as a button."""
+        """Run a handler read-only; if it needs to write, offer a button to confirm instead."""
         at = again.get("data", "")
         try:
             reply = await self._dispatch.look(incoming(request, visitor, said))
@@ -162,11 +161,10 @@ class Site:
         return await self._pages.sheet(request, visitor, shown)
 
     async def _last_paper(self, request: Request, visitor: Visitor) -> Response:
-        """Hand out the file that the last answer brought."""
         return await self._drawn(request, visitor, self._sheets.paper(visitor.key), of="/now")
 
     async def _paper(self, request: Request, visitor: Visitor) -> Response:
-        """Hand out the file that a screen brings, as it is now."""
+        """Run the screen's handler again and return an up-to-date version of its file."""
         asked = request.path_params
         said = Command(asked["name"]) if "name" in asked else Pressed(asked["data"], "")
         try:
@@ -179,7 +177,7 @@ class Site:
     async def _drawn(
         self, request: Request, visitor: Visitor, paper: TextFile | LazyFile | None, *, of: str
     ) -> Response:
-        """Hand out a file; where it cannot be written, the page `of` which it is says so."""
+        """Return the file, or redirect to its screen if it is missing or fails to render."""
         if paper is None:
             return self._place.lead(of)
         try:
@@ -188,13 +186,11 @@ class Site:
             return await self._acts.again(request, visitor, "page-without-file", at=of)
 
     async def _file(self, request: Request, visitor: Visitor) -> Response:
-        """Hand out a file that a page has shown to the same visitor."""
         reference = self._door.read_file(visitor, request.path_params["signed"])
         kept = await self._shelf.read(reference) if reference else None
         return self._saved([(kept.name, kept.content)]) if kept else self._place.lead("/now")
 
     async def _picture(self, request: Request, visitor: Visitor) -> Response:
-        """Show a photo where it stands on a page."""
         reference = self._door.read_file(visitor, request.path_params["signed"])
         kept = await self._shelf.read(reference) if reference else None
         shown = seen(kept.content, self._place.headers) if kept else None

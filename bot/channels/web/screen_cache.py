@@ -1,4 +1,4 @@
-"""What each browser was answered last: the same words and buttons as in a chat."""
+"""In-memory cache of each session's last reply, shown after a redirect or reload."""
 
 from __future__ import annotations
 
@@ -20,36 +20,42 @@ _MOST = 10_000
 
 @dataclass(frozen=True)
 class Sheet:
-    """One screen as it stands on a page; `paper` is the name of a file, fetched at `paper_at`.
-
-    `wrong` says why an answer was not taken, `typed` is what was written then. `at` is the press
-    that led here, perhaps by a link.
-    """
+    """A rendered screen prepared for the page template."""
 
     words: str
     buttons: tuple[Row, ...] = ()
     alert: str = ""
     paper: str = ""
+    """Name of a generated file served at `download_path`; empty for none."""
     paper_at: str = "/paper"
     files: tuple[str, ...] = ()
+    """References of stored files."""
     keys: tuple[str, ...] = ()
+    """Labels of the chat's reply keyboard."""
     is_member: bool = False
+    """Whether the user was registered when the screen was cached."""
     wrong: str = ""
+    """HTML that explains why the last answer was refused."""
     typed: str = ""
+    """Refused input to put back into the field."""
     at: str = ""
+    """The callback that led to this screen."""
     is_link: bool = False
+    """The screen was opened by GET, so nothing has been changed."""
 
 
 class Sheets:
-    """What each browser was answered last, in memory alone: a reloaded page shows it again."""
+    """Holds the last screen and generated file of each session, evicting the oldest."""
 
     def __init__(self) -> None:
-        """Begin with empty pages."""
         self._last: OrderedDict[str, Sheet] = OrderedDict()
         self._papers: dict[str, TextFile | LazyFile] = {}
 
     def last(self, key: str, *, is_member: bool) -> Sheet | None:
-        """Return what is shown now; a sentence above it is said once."""
+        """Return the cached screen. Its alert is included only the first time.
+
+        Returns None if there is none, or if `is_registered` has changed since it was cached.
+        """
         shown = self._last.get(key)
         if shown and shown.is_member is not is_member and shown.words:
             return None
@@ -57,7 +63,7 @@ class Sheets:
         return shown
 
     def alert(self, key: str) -> str:
-        """Return the sentence that belongs above the next page; it is said once."""
+        """Return and clear the pending alert; "" if there is none."""
         shown = self._last.get(key)
         if shown is None or not shown.alert:
             return ""
@@ -67,7 +73,11 @@ class Sheets:
     def show(
         self, key: str, reply: Reply, *, is_member: bool, at: str = "", typed: str = ""
     ) -> None:
-        """Keep an answer; one without words changes what stood there."""
+        """Cache a reply as the current screen; one without text updates buttons and alert.
+
+        `callback_data` is the button that was pressed. `entered_text` refills the input if the
+        reply is a refusal.
+        """
         before, rendered = self._last.get(key), reply.rendered
         is_elsewhere = bool(at) and not (before and label_of(before.buttons, at))
         at = at or (before.at if before else "")
@@ -87,21 +97,21 @@ class Sheets:
             self._papers[key] = reply.paper
 
     def say(self, key: str, said: str, *, typed: str = "") -> None:
-        """Put a sentence above what is shown, once; what was typed waits in its field."""
+        """Set an alert to show once on the next page, and text to put back into the input."""
         self._last[key] = replace(self._last.get(key, Sheet("")), alert=said, typed=typed)
 
     def has_fault(self, key: str) -> bool:
-        """Tell whether the last answer says why something was not taken."""
+        """Return whether the cached screen reports a refused answer."""
         shown = self._last.get(key)
         return shown is not None and bool(shown.wrong)
 
     def find_button(self, key: str, tag: str) -> str:
-        """Return the button of a kind that the last answer offers, or nothing."""
+        """Return the data of the cached screen's first button with this tag; "" if absent."""
         rows = self._last.get(key, Sheet("")).buttons
         return next((data for row in rows for _, data, _ in row if data.startswith(f"{tag}:")), "")
 
     def paper(self, key: str) -> TextFile | LazyFile | None:
-        """Return the file that the last answer brought."""
+        """Return the generated file of the session's latest reply that had one, or None."""
         return self._papers.get(key)
 
     def forget(self, key: str) -> None:
@@ -110,7 +120,7 @@ class Sheets:
 
 
 def _with_fault_apart(shown: Sheet, typed: str) -> Sheet:
-    """Take out what was wrong with an answer: a page says it at the field."""
+    """Move the first paragraph of a refusal into `error`, to be shown next to the input."""
     wrong, _, rest = shown.words.partition("\n\n")
     return replace(shown, words=rest, wrong=wrong, typed=typed) if rest else shown
 
@@ -118,7 +128,7 @@ def _with_fault_apart(shown: Sheet, typed: str) -> Sheet:
 def sheet(
     rendered: Rendered, *, paper: TextFile | LazyFile | None = None, alert: str = "", at: str = ""
 ) -> Sheet:
-    """Lay out a screen; the keys that a chat puts in place of its keyboard are answers."""
+    """Convert a rendered screen for the web, dropping the "share phone number" key."""
     return Sheet(
         rendered.html,
         rendered.buttons,

@@ -1,4 +1,4 @@
-"""Tables for organisers, where the chat has pages of buttons: sorted, filtered, and as Excel."""
+"""Web views of the exportable tables, with sorting, filtering and XLSX download."""
 
 from __future__ import annotations
 
@@ -33,24 +33,24 @@ if TYPE_CHECKING:
 
 LONGEST_CELL = 90
 ROWS = 100
-"""How many rows stand on a page."""
 
 
 @dataclass(frozen=True)
 class View:
-    """What somebody wants to see of a table.
-
-    Rows with these words, or `of` one thing alone, in the order of a column.
-    """
+    """The filter, sort order and page requested for a table."""
 
     words: str = ""
+    """Words that must all occur in a row, ignoring case."""
     of: str = ""
+    """Callback data; if not empty, only rows that link to it match."""
     column: int | None = None
     is_down: bool = False
     page: int = 0
+    """Counted from 0."""
 
     @classmethod
     def asked_by(cls, query: Mapping[str, str]) -> View:
+        """Parse the URL parameters q, of, by, down and page, ignoring invalid numbers."""
         column, page = query.get("by", ""), query.get("page", "")
         return cls(
             query.get("q", "").strip(),
@@ -61,12 +61,15 @@ class View:
         )
 
     def query(self, **changed: object) -> str:
-        """Return what leads to the same rows, but for what is changed."""
+        """Encode the filter and order, but not the page; `overrides` are URL parameters."""
         asked = {"q": self.words, "of": self.of, "by": self.column, "down": int(self.is_down)}
         return urlencode({k: v for k, v in {**asked, **changed}.items() if v not in {None, "", 0}})
 
     def of_table(self, table: Table, cards: Sequence[str]) -> list[tuple[tuple[Cell, ...], str]]:
-        """Return these rows alone, in this order, each with the card that it opens."""
+        """Return (row, link) for all matching rows, with empty cells sorted last.
+
+        `links` holds each row's callback data, or "" if it has none.
+        """
         found = [
             (row, card)
             for row, card in zip(table.rows, cards, strict=True)
@@ -84,12 +87,13 @@ class View:
 
 
 def _order(cell: Cell) -> tuple[int, str]:
-    """Order days by time, numbers by size and words by alphabet."""
+    """Order dates chronologically, numbers numerically and text alphabetically."""
     said = cell.isoformat() if isinstance(cell, date) else (cell or "").casefold()
     return len(said) if said.isdecimal() else 0, said.replace("ё", "е").lstrip('«„“"')
 
 
 def shown(cell: Cell) -> str:
+    """Format dates as DD.MM.YYYY [HH:MM] and None as ""; cut text at MAX_CELL_CHARS."""
     if isinstance(cell, datetime):
         return f"{cell:%d.%m.%Y %H:%M}"
     if isinstance(cell, date):
@@ -99,7 +103,7 @@ def shown(cell: Cell) -> str:
 
 
 def table_of(request: Request, callback: Callback | None) -> str:
-    """Return the address of the table that says the same as a card, for those who may see it."""
+    """Return the URL path of a screen's table view; "" if it has none or access is denied."""
     if callback is None or not request.may(Permission.KEEP_REGISTER):
         return ""
     write = request.app.renderer.codec.encode
@@ -116,15 +120,13 @@ def table_of(request: Request, callback: Callback | None) -> str:
 
 
 class Tables:
-    """Shows the tables that organisers may take away."""
-
     def __init__(self, dispatch: Dispatch, pages: Pages) -> None:
-        """Ask the house what tables there are."""
         self._dispatch = dispatch
         self._pages = pages
         self._house = pages.house
 
     async def show(self, asked: Asked, visitor: Visitor) -> Response:
+        """Render a page of the table named in the URL; redirect if unknown or not permitted."""
         table, view = await self._made(asked, visitor), View.asked_by(asked.query_params)
         if table is None:
             return self._pages.place.lead("/now")
@@ -151,7 +153,7 @@ class Tables:
         return self._pages.around(visitor, member, "table.html", **given)
 
     async def give(self, asked: Asked, visitor: Visitor) -> Response:
-        """Give the rows that are shown as Excel."""
+        """Return all rows that match the URL's filter as XLSX; redirect if not permitted."""
         table = await self._made(asked, visitor)
         if table is None:
             return self._pages.place.lead("/now")
@@ -167,7 +169,7 @@ class Tables:
         return [write(each) if isinstance(each, Callback) else "" for each in opens]
 
     async def _made(self, asked: Asked, visitor: Visitor) -> Table | None:
-        """Return a table as things stand now; None for those who may not see it."""
+        """Return None if the table is unknown or the user may not see it."""
         make = self._house.features.exports.get(asked.path_params["name"])
 
         def unit(request: Request) -> Table | None:

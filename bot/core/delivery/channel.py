@@ -1,4 +1,4 @@
-"""What the core asks of a channel, and how a channel says that it failed."""
+"""The interface between the outbox and a channel, and the ways in which sending fails."""
 
 from __future__ import annotations
 
@@ -12,63 +12,71 @@ if TYPE_CHECKING:
 
 
 class Outcome(StrEnum):
-    """What became of a call to the messenger; `attempts.outcome` keeps these words."""
+    """The result of a call to a channel. The values are stored in `attempts.outcome`."""
 
     DONE = "done"
     SURELY_NOT_SENT = "surely_not_sent"
     MAYBE_SENT = "maybe_sent"
+    """The message may have arrived, so a retry is marked as a possible duplicate."""
     RECIPIENT_GONE = "recipient_gone"
+    """The recipient has blocked the bot, or the address does not exist."""
     PAYLOAD_BAD = "payload_bad"
-    TOKEN_BAD = "token_bad"  # noqa: S105 - the name of an outcome
+    """The request itself was rejected; a retry would not help."""
+    TOKEN_BAD = "token_bad"  # noqa: S105 - not a secret
+    """The channel rejected the bot's credentials."""
     SECOND_INSTANCE = "second_instance"
+    """Something else is receiving updates with the same bot token."""
 
 
 @dataclass(frozen=True)
 class Failure:
-    """Why a message did not arrive, or may not have.
-
-    `retry_after` is the pause in seconds that the messenger asked for. `moved_to` is the number
-    under which a group goes on. `detail` is the messenger's sentence, short and safe to log; `why`
-    says it in our words, for a report or for the operator. `arrived` are the ids of messages that
-    went out before the failure.
-    """
+    """Why a message was not delivered, or may not have been."""
 
     outcome: Outcome
     retry_after: float | None = None
+    """Seconds that the channel asked us to wait."""
     moved_to: int | None = None
+    """The new id of a Telegram group that has migrated."""
     detail: str = ""
+    """The channel's own error text, short and safe to log."""
     why: str = ""
+    """Our description of the failure, for delivery reports or the operator."""
     arrived: tuple[int, ...] = ()
+    """The parts of a multi-message delivery that were sent before the failure."""
 
 
-class NotDelivered(Exception):  # noqa: N818 - an answer with a class, not a bug
-    """The messenger did not do what was asked, or nobody knows whether it did."""
+class NotDelivered(Exception):  # noqa: N818
+    """A call to a channel failed, or its result is unknown. The message is safe to log."""
 
     def __init__(self, failure: Failure) -> None:
-        """Keep the failure; the text is safe to log."""
         super().__init__(f"{failure.outcome}: {failure.detail}")
         self.failure = failure
 
 
 class Channel(Protocol):
-    """What the outbox asks of a messenger; a call that fails raises NotDelivered.
+    """A transport for outbox messages, such as Telegram or email.
 
-    `name` is the channel of the addresses that it serves.
-    The channel tells the pacing what got through and what was refused.
+    Every method raises DeliveryError on failure. Reporting successes and "retry after" responses to
+    the rate limiter is up to the channel.
     """
 
     name: str
+    """The `Address.channel` of the addresses that it serves."""
 
     async def send_all(
         self, to: Address, rendered: Rendered, *, repeat_mark: str = "", notice: int = 0
     ) -> tuple[int, ...]:
-        """Send a screen as new messages and return the ids of those that can be changed later.
+        """Send a screen as new messages and return the ids of those that can be edited.
 
-        `notice` is its row in the outbox, the same however often it is tried.
+        `repeat_mark` is a text that warns of a possible duplicate, or "". `delivery_id` is the id
+        in the outbox, which is the same for every attempt.
         """
 
     async def replace(self, to: Address, message_id: int, rendered: Rendered) -> int:
-        """Replace the text of a message; return its id."""
+        """Replace the text of a sent message and return its id."""
 
     async def take_back(self, to: Address, message_id: int, rendered: Rendered) -> int:
-        """Delete a message, or replace its text; return the id of the message that is left."""
+        """Delete a message or, failing that, replace its text with `rendered`.
+
+        Returns the id of the message that remains, or 0 if it was deleted.
+        """

@@ -1,4 +1,4 @@
-"""Sends the messages of the outbox: records an attempt, sends, and records what became of it."""
+"""The worker that sends queued messages and records the result of each attempt."""
 
 from __future__ import annotations
 
@@ -37,10 +37,10 @@ from storage.store import Store
 if TYPE_CHECKING:
     from bot.ui.screen import Screen
 
-LEASE = timedelta(seconds=20)  # for what crashed: a message on its way is known not to be lost
-AT_ONCE = 48  # a second and more of the pace; the pool of connections has room for answers beside
+LEASE = timedelta(seconds=20)  # expiry is ignored while the send is still running
+AT_ONCE = 48  # over a second's worth of sends; leaves pooled connections for replies
 CAMPAIGN_REFUSED = "campaign refused"
-LONGEST_NAP = 3.2  # as long as a person who has just got three messages takes no other
+LONGEST_NAP = 3.2  # just over the window of the private chat limit
 SHORTEST_TURN = 0.01
 PATIENCE_AT_STOP = 3.0
 EVER = datetime.max.replace(tzinfo=UTC)
@@ -48,21 +48,21 @@ EVER = datetime.max.replace(tzinfo=UTC)
 _LOG = logging.getLogger(__name__)
 
 OF_THE_HOUSE: dict[str, BeforeSend] = {"receipt": always_send, "fault": always_send}
-"""Messages that no feature plans: what a formal act is answered with, and a bug."""
+"""Hooks for the message kinds that belong to no feature: receipts and error notices."""
 
 log = structlog.get_logger("veche.outbox")
 
 
 class OutboxWorker(Worker):
-    """Sends what the outbox holds by one door; each door has one postman.
+    """Sends queued messages through one channel; each channel has its own worker.
 
-    An attempt is committed before its call. A message that was being sent when the process ended
-    may have arrived: if it must arrive, it is sent again with a mark, otherwise it stays unknown.
+    Delivery is at least once. An attempt is committed before the send, so a message interrupted by
+    a crash is found and sent again, marked as a possible duplicate.
     """
 
     name = "postman"
 
-    def __init__(  # noqa: PLR0913 - the parts of a postman
+    def __init__(  # noqa: PLR0913 - injected dependencies
         self,
         database: Database,
         channel: Channel,
@@ -75,9 +75,10 @@ class OutboxWorker(Worker):
         outages: Outages | None = None,
         showed: Callable[[int, int], None] = lambda _chat, _message: None,
     ) -> None:
-        """`chance` in [0, 1) keeps retries apart; `outages` are known to the postmen of all doors.
+        """Set up the worker; `outages` must be shared by the workers of all channels.
 
-        `showed` is called for each message that arrived: the first press on it is free.
+        `jitter` returns a number in [0, 1) that spreads out retries. `on_sent(chat_id, message_id)`
+        is called for each delivered chat message.
         """
         super().__init__()
         self._database = database
@@ -97,12 +98,12 @@ class OutboxWorker(Worker):
         self._token_trouble = ""
 
     def reasons(self) -> list[str]:
-        """Return why messages do not go out, for the readiness check."""
+        """Return why messages cannot be sent, for `/readyz`; empty if all is well."""
         stuck = "the outbox cannot be worked on, see the log" if self.is_stuck else ""
         return [trouble for trouble in (stuck, self._token_trouble) if trouble]
 
     async def deliver_due(self) -> None:
-        """Send all messages that are due; return when they have arrived or must wait."""
+        """Send all due messages; return when each is finished or has to wait for long."""
         await self._turn()
         while self._flying or await self._nap():
             if self._flying:
@@ -110,16 +111,12 @@ class OutboxWorker(Worker):
             await self._turn()
 
     async def _rest(self) -> None:
-        """Let a few messages gather for one transaction, then wait for more, at most a second.
-
-        So a campaign leaves the database free for people who press buttons.
-        """
+        """Wait for a small batch, so that a broadcast does not monopolise the database."""
         gathers = self._pacing.gather() if self._is_more else 0.0
         await asyncio.sleep(max(gathers, SHORTEST_TURN))
         await pause(self._awake, self._soonest())
 
     def _soonest(self) -> float:
-        """Return in how many seconds there may be something to send."""
         if not self._is_more or len(self._flying) >= AT_ONCE:
             return LOOKS_EVERY
         rests = self._pacing.resting().values()
@@ -127,7 +124,7 @@ class OutboxWorker(Worker):
         return min(wait, LOOKS_EVERY)
 
     async def _nap(self) -> bool:
-        """Wait until the pace allows the next message; False when none would go then."""
+        """Sleep if a due message is briefly rate-limited, and return whether it slept."""
         rests = self._pacing.resting().values()
         wait = self._pacing.outbox_wait() or min(rests, default=0.0)
         if not self._is_more or not 0 < wait <= LONGEST_NAP:
@@ -136,7 +133,7 @@ class OutboxWorker(Worker):
         return True
 
     async def _turn(self) -> None:
-        """Record outcomes and claim the next messages in one transaction, then send."""
+        """Record results and claim more messages in one transaction, then start sending."""
         landed = list(self._landed.values())
         in_the_air = len(self._flying) - len(landed)
         room = 0 if self._is_suspect_on_its_way() else AT_ONCE - in_the_air
@@ -170,10 +167,10 @@ class OutboxWorker(Worker):
             self._send_off(delivery)
 
     def _record(self, store: Store, delivery: Delivery, verdict: Verdict, now: datetime) -> None:
-        """Record an outcome, and what follows from it for other messages.
+        """Save the result of an attempt and apply its consequences.
 
-        Whoever cannot be reached by this door gets them by the next, or none of them. When a
-        messenger refuses the text of a campaign again and again, the campaign is looked at.
+        An unreachable recipient falls back to another channel; without one, all their queued
+        messages fail. Repeated rejections of a broadcast's text schedule BROADCAST_REJECTED_JOB.
         """
         if verdict.outcome == Outcome.RECIPIENT_GONE:
             store.people.mark_unreachable(delivery.person_id, now, by=self._channel.name)
@@ -191,7 +188,7 @@ class OutboxWorker(Worker):
                 store.jobs.schedule(CAMPAIGN_REFUSED, str(refused), now)
 
     def _settle_stranded(self, store: Store, now: datetime) -> None:
-        """Settle messages that a dead process was sending: all at the start, then by lease."""
+        """Retry or quarantine crashed sends: all on startup, later as their leases expire."""
         for delivery in self._stranded(store, now):
             if delivery.id in self._flying:
                 continue
@@ -215,7 +212,7 @@ class OutboxWorker(Worker):
         task.add_done_callback(partial(self._came_back, delivery))
 
     async def _deliver(self, delivery: Delivery, place: Place) -> None:
-        """Send a message; the next turn records what became of it."""
+        """Send a message and leave the result for the next iteration to record."""
         self._failpoints.reach("attempt-recorded")
         self._pacing.goes(place)
         try:
@@ -226,7 +223,7 @@ class OutboxWorker(Worker):
             raise
 
     async def _outcome(self, delivery: Delivery) -> Verdict:
-        if wait := self._pacing.pause_of(delivery.chat):  # began while it was claimed
+        if wait := self._pacing.pause_of(delivery.chat):  # paused after the claim
             held = Failure(Outcome.SURELY_NOT_SENT, retry_after=wait, detail="a pause had begun")
             return verdict_on(delivery, held, now=self._now(), chance=self._chance())
         try:
@@ -263,7 +260,7 @@ class OutboxWorker(Worker):
         return replace(verdict, before=failure.arrived)
 
     def _came_back(self, delivery: Delivery, task: asyncio.Task[None]) -> None:
-        """Ask for the next turn; an attempt that crashed is settled when its lease ends."""
+        """Wake the worker. A send that raised is recovered when its lease expires."""
         self._awake.set()
         if delivery.id not in self._landed:
             self._flying.pop(delivery.id, None)
@@ -271,7 +268,7 @@ class OutboxWorker(Worker):
             _LOG.error("delivery %s crashed", delivery.id, exc_info=error)
 
     async def _finish(self) -> None:
-        """Give messages on their way a moment to arrive, and record what is known then."""
+        """Wait briefly for running sends, cancel the rest, and record the results."""
         if self._flying:
             await asyncio.wait(self._flying.values(), timeout=PATIENCE_AT_STOP)
         for task in self._flying.values():
@@ -289,16 +286,18 @@ class OutboxWorker(Worker):
 
 
 def _keep_card(store: Store, delivery: Delivery, message_id: int, now: datetime) -> None:
-    """Note where a live card has arrived; it sleeps until what it shows has changed."""
+    """If the message is a live card, register it as dormant until its content changes."""
     live = Rendered.from_kept(delivery.body).live
     if live:
         store.live_cards.lay_down(delivery.person_id, message_id, live, now)
 
 
 def true_words(context: Context) -> Words:
-    """Return what says, in one transaction, how a message reads now, and whether it is needed.
+    """Return a function that applies the `before_send` and digest hooks to a due message.
 
-    One whose question fails goes as it is: a bad row must not keep all others back.
+    The function returns what to send, or None to drop the message, and is valid only within the
+    context's transaction. If a hook raises, the message is sent as queued, so that one bad row
+    cannot block the outbox.
     """
 
     def say(waiting: Waiting) -> Said | None:

@@ -1,4 +1,4 @@
-"""The pace of messages: one line for all that is new, answers first; edits have their own."""
+"""Global and per-chat rate limits for outgoing messages and edits."""
 
 from __future__ import annotations
 
@@ -11,19 +11,20 @@ from dataclasses import dataclass
 from itertools import count
 
 TO_A_PERSON = (3, 3.1)
+"""(messages, seconds). Limits are slightly below Telegram's, as calls can be delayed."""
 TO_A_GROUP = (15, 60.0)
 EDITS = (5, 1.1)
-"""What a chat takes, (messages, seconds), a little less than allowed: some calls are late."""
 
 SHORTEST_PROBE = 1.0
 LOOKS_AGAIN = 1.0
 LARGEST_DEBT = 1.0
+"""How far into the future a burst can push the next send."""
 MADE_UP_BY_ANSWERS = 0.5
+"""How much unused sending time replies may make up for in one burst."""
 MADE_UP_BY_THE_OUTBOX = 0.25
-"""After so many seconds of rest or delay, messages go at once that would have gone meanwhile."""
 
 GATHERS_FOR = 0.025
-_AT_ONCE = 1e-6  # less than a clock can show
+_AT_ONCE = 1e-6  # absorbs floating-point error
 
 REFUSALS_IN_A_ROW = 3
 _FEW = 1_000
@@ -31,17 +32,17 @@ _FEW = 1_000
 
 @dataclass
 class Place:
-    """When a message goes out, among those of the same second."""
+    """One message in the global one-second window."""
 
     at: float
 
 
 class RateLimiter:
-    """Everybody who writes shares one bot and its limits; all waits are in seconds of `clock`.
+    """Shares one channel's sending rate between direct replies and the outbox.
 
-    An answer stands in line for its turn: whoever has waited longest goes first. The outbox sends
-    what the line leaves. When the messenger refuses everything, the outbox is silent for as long as
-    it asks, while one answer after another tries whether that is still so.
+    Replies queue for a slot, longest wait first; the outbox uses the remaining capacity. Edits have
+    only per-chat limits. During a global pause the outbox sends nothing, while replies probe one at
+    a time whether the pause is over. All times are in seconds on `clock`.
     """
 
     def __init__(
@@ -51,7 +52,7 @@ class RateLimiter:
         clock: Callable[[], float] = time.monotonic,
         sleep: Callable[[float], Awaitable[object]] = asyncio.sleep,
     ) -> None:
-        """Keep to this pace of new messages, all chats together."""
+        """`messages_per_second` limits new messages across all chats."""
         self._most = max(1, int(messages_per_second))
         self._step = 1 / messages_per_second
         self._sleep = sleep
@@ -66,9 +67,9 @@ class RateLimiter:
         self._tried_at, self._tries_after = clock(), SHORTEST_PROBE
 
     async def turn(self, chat_id: int, *, since: float | None = None) -> None:
-        """Wait until a new message may go to this chat, and count it.
+        """Wait until a reply may be sent to the chat, and count it against the limits.
 
-        `since` is when the person began to wait, if that was earlier.
+        `since` is when the user began to wait (default: now); earlier values are served first.
         """
         mine = (self.clock() if since is None else since, next(self._numbers))
         try:
@@ -81,33 +82,33 @@ class RateLimiter:
         self._count(chat_id, 1, made_up=MADE_UP_BY_ANSWERS)
 
     async def turn_to_edit(self, chat_id: int) -> None:
-        """Wait until a message of this chat may be edited, and count that."""
+        """Wait until a message in the chat may be edited, and count the edit."""
         while wait := self.edit_wait(chat_id):
             await self._sleep(min(wait, LOOKS_AGAIN))
         self.edits.take(chat_id)
 
     def edit_wait(self, chat_id: int) -> float:
-        """Return how long an edit in this chat must wait."""
+        """Return the seconds until the chat accepts another edit; 0 if it does now."""
         return self._left(self.edits.free_at(chat_id))
 
     def spoke(self, chat_id: int, *, messages: int = 1) -> Place:
-        """Count messages that go out now."""
+        """Count messages against the limits without waiting; return the last one's slot."""
         return self._count(chat_id, messages, made_up=MADE_UP_BY_THE_OUTBOX)
 
     def goes(self, place: Place) -> None:
-        """Note that a message goes out only now: a busy loop may come to it late."""
+        """Set a reserved slot's time to now: a busy event loop may start the send late."""
         place.at = self.clock()
 
     def shut_outbox(self, seconds: float) -> None:
-        """Let the outbox send nothing for a while; answers go on."""
+        """Stop the outbox from sending for at least `seconds`. Replies are not affected."""
         self._outbox_shut_until = max(self._outbox_shut_until, self.clock() + seconds)
 
     def pause_of(self, chat_id: int) -> float:
-        """Return how long the messenger wants no new message for this chat."""
+        """Return the seconds left of a "retry after" pause on this chat or all chats, or 0."""
         return self._left(max(self.messages.silent_until, self.messages.paused_until(chat_id)))
 
     def gather(self) -> float:
-        """Return how long to wait until the pace allows a few messages at once."""
+        """Return the seconds to wait so that the outbox can send a small batch at once."""
         self._forget_old()
         few = min(max(2, int(GATHERS_FOR / self._step)), self._most)
         in_pace = self._booked(MADE_UP_BY_THE_OUTBOX) + (few - 1) * self._step
@@ -116,13 +117,13 @@ class RateLimiter:
         return min(self._left(max(in_pace, free)), MADE_UP_BY_THE_OUTBOX / 2)
 
     def outbox_wait(self) -> float:
-        """Return how long the outbox must wait before any message: until the line is served."""
+        """Return the seconds until the outbox may send, after queued replies and pauses."""
         free = self._free_at(len(self._line), made_up=MADE_UP_BY_THE_OUTBOX)
         silent = max(self.messages.silent_until, self.edits.silent_until)
         return self._left(max(free, silent, self._outbox_shut_until))
 
     def places(self) -> int:
-        """Return how many messages the outbox may send now, each to another chat."""
+        """Return how many messages the outbox may send now, each to a different chat."""
         if self.outbox_wait():
             return 0
         late = self.clock() - self._booked(MADE_UP_BY_THE_OUTBOX)
@@ -130,12 +131,12 @@ class RateLimiter:
         return min(in_pace, self._most - len(self._lately)) - len(self._line)
 
     def resting(self) -> dict[int, float]:
-        """Return the chats that the outbox must leave alone, and for how long."""
+        """Return {chat id: seconds left} for the chats that the outbox must skip for now."""
         rests = {chat: self._left(until) for chat, until in self.messages.rested_at().items()}
         return {chat: rest for chat, rest in rests.items() if rest}
 
     async def pass_time(self, seconds: float) -> None:
-        """Sleep on the clock of this pacing."""
+        """Sleep on this limiter's clock, which tests can replace."""
         await self._sleep(seconds)
 
     def _count(self, chat_id: int, messages: int, *, made_up: float) -> Place:
@@ -147,7 +148,7 @@ class RateLimiter:
         return places[-1]
 
     def _wait(self, chat_id: int, mine: tuple[float, int]) -> float:
-        """Return how long to wait yet. Nobody stands in line whose chat takes nothing now."""
+        """Return the seconds left to wait. A reply leaves the queue while its chat is busy."""
         if rest := self._left(self.messages.free_at(chat_id)):
             self._leave(mine)
             return rest
@@ -159,7 +160,6 @@ class RateLimiter:
         return self._left(self._free_at(ahead, made_up=MADE_UP_BY_ANSWERS))
 
     def _is_silent(self) -> bool:
-        """Tell whether the messenger refuses everything."""
         return self._left(self.messages.silent_until) > 0
 
     def _leave(self, mine: tuple[float, int]) -> None:
@@ -168,7 +168,7 @@ class RateLimiter:
             del self._line[at]
 
     def _free_at(self, ahead: int, *, made_up: float) -> float:
-        """Return when the overall pace allows a message that has so many before it."""
+        """Return when the global limit allows a message with `ahead` others before it."""
         self._forget_old()
         in_pace = self._booked(made_up) + ahead * self._step
         too_many = len(self._lately) + ahead + 1 - self._most
@@ -176,7 +176,7 @@ class RateLimiter:
         return max(in_pace, self._lately[too_many - 1].at + 1.0) if is_full else in_pace
 
     def _booked(self, made_up: float) -> float:
-        """Return when the next message may go by the pace; it may lie a little in the past."""
+        """Return the next evenly spaced send time, which may be slightly in the past."""
         return max(self._next, self.clock() - max(self._step, made_up))
 
     def _forget_old(self) -> None:
@@ -190,11 +190,9 @@ class RateLimiter:
 
 
 class ChatRateLimit:
-    """So many messages in so many seconds for each chat, and none while it is paused.
+    """A sliding-window limit for each chat, plus the pauses that the channel asks for.
 
-    A refusal pauses the chat that it concerns. Only when several chats were refused in a row, and
-    nothing got through in between, is everything refused, until `silent_until`. Groups, whose
-    numbers are negative, have an allowance of their own.
+    Groups (negative ids) have a different limit from private chats. Times are seconds on `clock`.
     """
 
     def __init__(
@@ -204,7 +202,7 @@ class ChatRateLimit:
         private: tuple[int, float],
         group: tuple[int, float],
     ) -> None:
-        """`private` and `group` are (messages, seconds)."""
+        """`private` and `group` are limits in the form (messages, seconds)."""
         self._clock = clock
         self._private = private
         self._group = group
@@ -215,7 +213,7 @@ class ChatRateLimit:
         self._refused_at = self.silent_until = clock()
 
     def take(self, chat_id: int, *, messages: int = 1) -> None:
-        """Count messages that go now; those that go together count as if they went one by one."""
+        """Count messages sent now. Several at once count as if they were evenly spaced."""
         if len(self._taken) > self._many:
             self._forget_old()
             self._many = max(_FEW, 2 * len(self._taken))
@@ -225,9 +223,9 @@ class ChatRateLimit:
         taken.extend(now + number * seconds / most for number in range(messages))
 
     def arrived(self, chat_id: int, *, began: float) -> None:
-        """Note that a message got through whose call began then.
+        """Record that a call succeeded, and count its message from now: calls take time.
 
-        It counts from now, for it took a while. Not everything is refused, unless it left before.
+        This ends a global pause, unless the call started before the latest rejection.
         """
         if taken := self._taken.get(chat_id):
             taken[-1] = max(taken[-1], self._clock())
@@ -236,7 +234,11 @@ class ChatRateLimit:
             self.silent_until = min(self.silent_until, began)
 
     def refuse(self, chat_id: int, seconds: float) -> None:
-        """Leave a chat alone for a while, as the messenger asked, or all when all are refused."""
+        """Pause a chat after a "retry after" response.
+
+        All chats are paused once CHATS_BEFORE_GLOBAL_PAUSE different chats have been rejected with
+        no success in between.
+        """
         self._refused_at = now = self._clock()
         until = now + seconds
         self._paused[chat_id] = max(self._paused.get(chat_id, until), until)
@@ -245,17 +247,18 @@ class ChatRateLimit:
             self.silent_until = max(self.silent_until, until)
 
     def paused_until(self, chat_id: int) -> float:
+        """Return the clock time at which the chat's own pause ends; 0 if none is recorded."""
         return self._paused.get(chat_id, 0.0)
 
     def free_at(self, chat_id: int) -> float:
-        """Return when the chat takes one more message, right after others if it was quiet."""
+        """Return the clock time from which the chat accepts a message, allowing bursts."""
         most, seconds = self._of(chat_id)
         taken = self._taken.get(chat_id)
         full = taken[0] + seconds if taken and len(taken) == most else 0.0
         return max(full, self.paused_until(chat_id))
 
     def rested_at(self) -> dict[int, float]:
-        """Return when each chat has had its rest: the same messages, evenly spread."""
+        """Return {chat id: clock time of its next evenly spaced message} for recent chats."""
         self._forget_old()
         return {chat: self._rested_at(chat) for chat in self._taken.keys() | self._paused.keys()}
 

@@ -1,4 +1,4 @@
-"""What becomes of a message after an attempt, as pure functions."""
+"""The retry policy for failed deliveries, and detection of channel outages."""
 
 from __future__ import annotations
 
@@ -20,7 +20,13 @@ _ANSWERS = frozenset({Outcome.RECIPIENT_GONE, Outcome.PAYLOAD_BAD})
 
 
 def verdict_on(delivery: Delivery, failure: Failure, *, now: datetime, chance: float) -> Verdict:
-    """Return what follows from a failure; `chance` in [0, 1) keeps retries apart."""
+    """Decide whether a failed delivery is given up or retried, and when.
+
+    An unreachable recipient or rejected content is final. A migrated group is retried at once under
+    its new id. Otherwise the back-off doubles from 2 s to 300 s, and `jitter` in [0, 1) shortens it
+    by up to 25 %. `failure.retry_after` and a rejected token (60 s) override the back-off and do
+    not increase it.
+    """
     detail, outcome = failure.detail, failure.outcome
     later = now + timedelta(seconds=_pause(delivery, failure, chance))
     match outcome:
@@ -37,7 +43,7 @@ def verdict_on(delivery: Delivery, failure: Failure, *, now: datetime, chance: f
 
 
 def _after_a_move(delivery: Delivery, failure: Failure, now: datetime) -> Verdict:
-    """Follow a group to its new number, once, and never into the chat of a person."""
+    """Follow a group to its new id only once, and never into a private chat."""
     outcome, detail = failure.outcome, failure.detail
     is_group = delivery.chat < 0 and (failure.moved_to or 0) < 0
     if delivery.has_moved or not is_group:
@@ -47,7 +53,11 @@ def _after_a_move(delivery: Delivery, failure: Failure, now: datetime) -> Verdic
 
 
 def verdict_on_death(delivery: Delivery, deaths: int, *, now: datetime, chance: float) -> Verdict:
-    """Return what follows when a process ended while it sent, for the `deaths`-th time."""
+    """Decide what happens to a delivery that was being sent when the process died.
+
+    It is retried as a possible duplicate, or quarantined once `crash_count`, which includes this
+    crash, reaches CRASHES_BEFORE_QUARANTINE. `jitter` is as in `decide_retry`.
+    """
     detail = "the process ended between the attempt and its outcome"
     if deaths >= DEATHS_BEFORE_QUARANTINE:
         return Verdict(State.QUARANTINED, "died", detail, "deaths", maybe=1)
@@ -74,13 +84,17 @@ def _pause(delivery: Delivery, failure: Failure, chance: float) -> float:
 
 @dataclass
 class Outages:
-    """What all doors know of one another; nothing here must outlive the process."""
+    """Tracks in memory which channels are down; shared by all outbox workers."""
 
     _since: dict[str, datetime] = field(default_factory=dict)
     _lately: dict[str, datetime] = field(default_factory=dict)
 
     def failed(self, door: str, failure: Failure, now: datetime) -> None:
-        """Note a failure; a refusal of one message is an answer like any other."""
+        """Count a failure towards an outage of the channel.
+
+        A rejected message or recipient, or a "retry after" response, proves that the channel is up
+        and counts as a success.
+        """
         if failure.outcome in _ANSWERS or failure.retry_after:
             self.worked(door)
             return
@@ -88,10 +102,14 @@ class Outages:
         self._lately[door] = now
 
     def worked(self, door: str) -> None:
+        """Mark the channel as up, ending any outage."""
         self._since.pop(door, None)
 
     def list_down(self, now: datetime) -> list[str]:
-        """Return the doors by which nothing has got through for minutes."""
+        """Return the names of channels that have only failed for OUTAGE_THRESHOLD or longer.
+
+        A channel leaves the list OUTAGE_RETRY_DELAY after its last failure, so it is tried again.
+        """
         return [
             door
             for door, since in self._since.items()

@@ -1,4 +1,4 @@
-"""One update in, one transaction, one answer out; every error ends here."""
+"""Handles each incoming update in one transaction and turns errors into an apology."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ log = structlog.get_logger(__name__)
 
 
 class Dispatch:
-    """Decides each incoming fact in a transaction of its own."""
+    """The entry point for all channels: identifies the user, throttles, routes, renders."""
 
     def __init__(
         self,
@@ -56,7 +56,7 @@ class Dispatch:
         flood: Flood,
         bot_id: int,
     ) -> None:
-        """`now` is read once in each transaction, right after its BEGIN."""
+        """`now` is read once per transaction, after BEGIN. `bot_id` scopes the update ids."""
         self._database = database
         self._house = app_context
         self._router = Router(app_context)
@@ -69,15 +69,20 @@ class Dispatch:
         self._bot_id = bot_id
 
     async def decide(self, incoming: Incoming) -> Reply | None:
-        """Decide, commit, and return what to say, or None for nothing.
+        """Process an update, commit, and return the reply to send, or None for no reply.
 
-        Raises Busy when the database cannot be written to.
+        A duplicate update only shows the current state. If a handler raises unexpectedly, its
+        changes are rolled back, organisers are notified, and the reply is an apology with an error
+        code.
+
+        Raises:
+            DatabaseUnavailableError: If the database is locked or cannot be written to.
         """
         try:
             return await self._database.transaction(lambda store: self._decided(store, incoming))
         except Busy:
             raise
-        except Exception as bug:  # noqa: BLE001 - the one place where a bug becomes an apology
+        except Exception as bug:  # noqa: BLE001 - any bug must end in an apology
             return await self._apologised(incoming, bug)
 
     def _decided(self, store: Store, incoming: Incoming) -> Reply | None:
@@ -125,7 +130,7 @@ class Dispatch:
         return reply
 
     async def look_again(self, card: LiveCard) -> Reply | None:
-        """Return a live card as it is now; None when its reader may not see it any more."""
+        """Render a live card's current state, or return None if its viewer lost access."""
 
         def unit(store: Store) -> Reply | None:
             address = telegram_account(card.telegram_id)
@@ -141,7 +146,7 @@ class Dispatch:
         return await self._database.read(unit)
 
     async def look_into(self, sender: Sender, unit: Callable[[Request], T]) -> T:
-        """Return what somebody may find out, and change nothing."""
+        """Call `unit` with a read-only request on behalf of `sender`; return its result."""
 
         def looked(store: Store) -> T:
             standing = store.people.find_standing(sender.address)
@@ -150,7 +155,13 @@ class Dispatch:
         return await self._database.read(looked)
 
     async def look(self, incoming: Incoming) -> Reply | None:
-        """Return what somebody would see, and change nothing; raises WouldWrite where it would."""
+        """Return the reply that shows the current state for an update, without acting on it.
+
+        The update is neither recorded nor throttled. None means that there is nothing to show.
+
+        Raises:
+            ReadOnlyError: If the handler tries to write.
+        """
 
         def unit(store: Store) -> Reply | None:
             standing = store.people.find_standing(incoming.sender.address)
@@ -162,7 +173,7 @@ class Dispatch:
         return await self._database.read(unit)
 
     def only_shows(self, data: str) -> bool:
-        """Tell whether a button leads somewhere and changes nothing."""
+        """Return whether encoded callback data only shows a screen; False if it is unknown."""
         try:
             callback = self._house.renderer.codec.decode(data)
         except UnknownCallbackError:
@@ -190,7 +201,7 @@ class Dispatch:
         return Request(now, store, self._house, actor, language, sender, pressed_at=pressed_at)
 
     def _note_press(self, who: Address, now: datetime) -> None:
-        """Remember in memory when somebody pressed or gave a command: the latest people do."""
+        """Remember the time of the last press or command, for the most recent users only."""
         self._pressed.pop(who, None)
         self._pressed[who] = now
         while len(self._pressed) > _MOST_PEOPLE:
@@ -214,9 +225,9 @@ class Dispatch:
         )
 
     async def _apologised(self, incoming: Incoming, bug: Exception) -> Reply | None:
-        """Note that an update ran into a bug, and apologise; when even that fails, say nothing.
+        """Log an unexpected error and return an apology, or None if that fails too.
 
-        The update is taken either way: it would come again for ever and hold up all others.
+        The update is recorded either way, or it would be redelivered for ever and block the others.
         """
         code = self._house.new_ref()[:6]
         log.error("an update failed", update_id=incoming.update_id, code=code, exc_info=bug)
@@ -259,7 +270,7 @@ def _note_reach(request: Request, standing: Standing | None, said: Reached) -> N
 
 
 def _report_fault(request: Request, bug: Exception, code: str) -> None:
-    """Tell the organisers of a bug, once a day for each kind."""
+    """Notify each organiser at most once a day per exception class."""
     notice = screen(Text.of("fault-notice", code=code, kind=type(bug).__name__))
     about = f"{type(bug).__name__}:{request.today.isoformat()}"
     for organiser in request.store.organisers.list_all():

@@ -1,4 +1,4 @@
-"""One plain fact: who did what, and where, in whatever messenger."""
+"""Channel-independent types for what users send: messages, files, button presses."""
 
 from __future__ import annotations
 
@@ -14,123 +14,120 @@ from bot.ui.request import ForwardedFrom, Sender
 
 @dataclass(frozen=True)
 class Pressed:
-    """A button was pressed under a message of ours, which may hold a file.
-
-    `shown_at` is when the message got its present buttons, where the messenger still knows.
-    """
+    """A button was pressed under one of the bot's messages."""
 
     data: str
+    """The encoded callback."""
     query_id: str
+    """The id with which Telegram's callback query is answered."""
     message_id: int | None = None
     is_on_file: bool = False
+    """Whether the message contains a file."""
     shown_at: datetime | None = field(default=None, compare=False)
+    """When the message got its current buttons, if the channel knows."""
 
     @property
     def is_on_document(self) -> bool:
-        """Whether the message is a document for its reader: no press edits its words away."""
+        """Whether the message is permanent: another screen must not overwrite it."""
         return is_lasting(self.data)
 
 
 @dataclass(frozen=True)
 class RepliedTo:
-    """A message of ours to which a person replies: its words, and the data of its buttons."""
+    """The bot message that a user replies to."""
 
     message_id: int
     text: str
     buttons: tuple[str, ...] = ()
+    """The encoded callbacks of its buttons."""
 
 
 @dataclass(frozen=True)
 class Typed:
-    """A text message; `html` is the same text with its formatting.
-
-    `speaker` is who wrote it, where it was forwarded. What `is_sought` was written into a field for
-    a search. `asked` is the version of the form in whose field it stood, 0 for none; a chat cannot
-    tell.
-    """
+    """A text typed in a chat or into a field of the web page."""
 
     text: str
     sent_at: datetime = field(default=datetime.min.replace(tzinfo=UTC), compare=False)
     html: str = field(default="", compare=False)
+    """The same text with its formatting."""
     message_id: int = field(default=0, compare=False)
     replied_to: RepliedTo | None = field(default=None, compare=False)
     speaker: ForwardedFrom | None = field(default=None, compare=False)
     is_sought: bool = field(default=False, compare=False)
+    """Whether it was entered in a search field."""
     asked: int | None = field(default=None, compare=False)
+    """The draft that a web field belonged to; 0 for none. None in a chat, which cannot tell."""
 
 
 @dataclass(frozen=True)
 class SharedContact:
-    """A contact; `owner` is the account that it belongs to, where the messenger knows.
-
-    `card` is the same contact as a vCard.
-    """
+    """A contact shared in a chat."""
 
     phone: str
     owner: Address | None
+    """The account that the phone number belongs to, if the channel knows."""
     card: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True)
 class SentFile:
-    """A document or photo; `reference` is "document:<file id>" or "photo:<file id>".
-
-    `size` is in bytes, `caption` is HTML. The files of an album arrive as separate messages with
-    the same `album`. `card` is what stands in the file, where that is a visiting card. `asked` is
-    as in a text.
-    """
+    """A document or photo sent by a user."""
 
     reference: str
+    """Either "document:<file id>" or "photo:<file id>"."""
     name: str
     size: int
+    """In bytes."""
     caption: str = field(default="", compare=False)
+    """Telegram HTML."""
     album: str = field(default="", compare=False)
+    """The id shared by the files of an album, which arrive separately; otherwise ""."""
     message_id: int = field(default=0, compare=False)
     card: str = field(default="", compare=False)
+    """The content of the file if it is a vCard; otherwise ""."""
     asked: int | None = field(default=None, compare=False)
+    """See `TextMessage.draft_version`."""
 
 
 @dataclass(frozen=True)
 class Mailed:
-    """A letter: it presses nothing and answers no open form, whatever it says.
-
-    `name` is what it calls itself, `files` are references to what it brought.
-    """
+    """An incoming email. It never counts as a button press or an answer to a form."""
 
     text: str
     name: str
+    """The email's own Message-ID."""
     subject: str
     files: tuple[str, ...] = ()
+    """File references of the attachments."""
     replied_to: RepliedTo = RepliedTo(0, "")
 
 
 @dataclass(frozen=True)
 class Unreadable:
-    """A message that answers nothing: a sticker, a voice message, a place."""
+    """A message that the bot cannot use, such as a sticker, voice message or location."""
 
 
 @dataclass(frozen=True)
 class Edited:
-    """An earlier message was changed; `now` is what it says since, if it could be an answer."""
+    """A user edited an earlier message."""
 
     now: Typed | SentFile | None = None
+    """The new content; None if it is of a kind that cannot answer a question."""
 
 
 @dataclass(frozen=True)
 class Reached:
-    """The person blocked the bot, or let it back in."""
+    """A user blocked or unblocked the bot."""
 
     can_be_written_to: bool
 
 
 @dataclass(frozen=True)
 class InGroup:
-    """A command in a group, which is answered with a link to the private chat.
-
-    `bot` is the name of the bot that it was meant for, if one was written.
-    """
+    """A command in a group chat, which is answered with a link to the private chat."""
 
     bot: str = ""
+    """The bot named in "/command@bot"; "" if none was."""
 
 
 Said = (
@@ -150,9 +147,10 @@ Said = (
 
 @dataclass(frozen=True)
 class Incoming:
-    """One fact: `sender` did `said` in `chat_id`, which may be a page."""
+    """An event with its sender and the chat that it came from."""
 
     update_id: int
+    """Used to recognise an update that is delivered twice."""
     chat_id: int
     sender: Sender
     said: Said
@@ -160,7 +158,7 @@ class Incoming:
 
     @property
     def album(self) -> str:
-        """The album that this is a part of, or nothing."""
+        """The album id if the event is a file in an album; otherwise ""."""
         return self.said.album if isinstance(self.said, SentFile) else ""
 
 

@@ -1,4 +1,4 @@
-"""What answers the open form: a text, a contact, a file, or a part of a longer answer."""
+"""Turns incoming texts, contacts and files into answers to the user's open form."""
 
 from __future__ import annotations
 
@@ -29,22 +29,23 @@ _MOST_PEOPLE = 1_000
 
 
 def is_known_to(draft: Draft, said: object) -> bool:
-    """Tell whether a message that was changed has answered a question of this draft."""
+    """Return whether the event edits a message that answered a question of this draft."""
     number = str(said.now.message_id) if isinstance(said, Edited) and said.now else ""
     return number in draft.messages
 
 
 def answered_elsewhere(said: Typed | SentFile) -> Screen:
-    """Give an answer back whose question was closed meanwhile, as on another page."""
+    """Say that the question was closed, as in another tab, and quote the unused answer."""
     typed = words(_written(said).html)
     back = [Text.of("form-answer-back", text=Tappable(typed))] if typed else []
     return screen(Text("form-answered-elsewhere"), *back)
 
 
 def at_its_question(request: Request, said: object, form: forms.Form, draft: Draft) -> Draft:
-    """Note which question a message is meant for; one that was changed opens its question again.
+    """Record which question a message answers; save and return the updated draft.
 
-    It is kept also when the answer is refused: people then correct the message itself.
+    An edited message moves the draft back to the question that it answered. Call this before
+    validation: the link must survive a refusal, so that the user can fix the answer by editing it.
     """
     if isinstance(said, Edited) and said.now:
         draft = forms.jumped(form, draft, draft.messages[str(said.now.message_id)])
@@ -59,7 +60,7 @@ def at_its_question(request: Request, said: object, form: forms.Form, draft: Dra
 
 
 def unasked(said: object) -> FreeMessage | None:
-    """Return a message that answers no open question, as features are asked about it."""
+    """Convert a text, file, email or edit for the features' hooks; None for other events."""
     now = said.now if isinstance(said, Edited) else said
     if isinstance(now, Mailed):
         written = RichText(html.escape(now.text, quote=False), " ".join(now.files))
@@ -74,7 +75,14 @@ def unasked(said: object) -> FreeMessage | None:
 
 
 def into_form(request: Request, said: object, form: forms.Form, draft: Draft) -> Screen:
-    """Take what was said, or what an earlier message says now, as the answer."""
+    """Use a new or edited message as an answer to the form and return the next screen.
+
+    A file sent during a text question goes to the form's attachment question, if it has one, and
+    its caption answers the current question.
+
+    Raises:
+        Refusal: If the question does not accept this input.
+    """
     said = said.now if isinstance(said, Edited) else said
     is_amid = draft.step != forms.REVIEW and _question_for_files(form, draft) is not None
     if isinstance(said, SentFile) and said.caption and is_amid:
@@ -110,7 +118,6 @@ def _answer(request: Request, said: object, form: forms.Form, draft: Draft) -> S
 
 
 def _file_and_answer(request: Request, said: SentFile, form: forms.Form, draft: Draft) -> Screen:
-    """Take a file that came unasked, and its caption as the answer to the present question."""
     filed = _answer(request, replace(said, caption=""), form, draft)
     since = request.store.drafts.find_open(request.actor.id)
     if filed.refused or since is None:
@@ -119,17 +126,18 @@ def _file_and_answer(request: Request, said: SentFile, form: forms.Form, draft: 
 
 
 def _question_for_files(form: forms.Form, draft: Draft) -> forms.Question | None:
-    """Return the question that waits for files, where they may come unasked.
-
-    That is during the review, and wherever the present question takes words: it is asked again.
-    """
+    """Return the question that collects files sent during the review or a text question."""
     waiting = next((q for q in form.questions if q.waits and q.takes is forms.Takes.FILE), None)
     present = forms.question_at(form, draft)
     return waiting if present is None or present.takes is forms.Takes.TEXT else None
 
 
 def with_first_words_ahead(shown: Screen) -> Screen:
-    """Send the first paragraph alone: a reply keyboard goes with a message that has no buttons."""
+    """Return the screen with a preceding message that removes the reply keyboard.
+
+    Telegram cannot remove a keyboard in a message with inline buttons. The first paragraph becomes
+    the extra message; if it is the only one, a note that the form is saved is used.
+    """
     first, *others = shown.paragraphs
     if not others:
         return replace(shown, closing=Text("form-kept"))
@@ -139,7 +147,7 @@ def with_first_words_ahead(shown: Screen) -> Screen:
 def _message_into_form(
     request: Request, said: Typed | SentFile, question: forms.Question | None, draft: Draft
 ) -> Screen:
-    """Take a message as the answer, or as a part of it."""
+    """Use a formatted message as the whole answer, or as one part of it."""
     if isinstance(said, SentFile):
         _expect(request, said, owner=None)
     if gathered(draft) or _is_part(said, question):
@@ -149,13 +157,11 @@ def _message_into_form(
 
 
 def _expect(request: Request, file: SentFile, *, owner: int | None) -> None:
-    """Let the bot keep the file itself; one that a person sent for themselves is their own."""
     sent = Sent(file.reference, file.name, file.size, request.now, owner)
     request.store.files.expect(sent)
 
 
 def _is_part(said: Typed | SentFile, question: forms.Question | None) -> bool:
-    """Tell whether more messages belong to it: it is of an album, or a file without a caption."""
     may_gather = question is not None and question.joins is not None
     return isinstance(said, SentFile) and bool(said.album or (may_gather and not said.caption))
 
@@ -167,7 +173,7 @@ def _written(said: Typed | SentFile) -> RichText:
 
 
 def _expected(question: forms.Question | None) -> str:
-    """Return the sentence that says what would answer this step."""
+    """Return the locale key of the message that explains what input this step needs."""
     if question is None:
         return "form-review-takes-buttons"
     if question.takes is forms.Takes.FILE:
@@ -189,17 +195,19 @@ def _check_file(file: SentFile, kinds: tuple[str, ...]) -> None:
 
 
 class OpenForms:
-    """Remembers in memory whose open question stands on a page alone."""
+    """Remembers whose current form question was shown only on the web page.
+
+    The state is in memory: after a restart an open form accepts chat messages again.
+    """
 
     def __init__(self) -> None:
-        """Begin with none: after a restart an open form takes what its person writes."""
         self._on_page: dict[int, int] = {}
 
     def find(self, request: Request, incoming: Incoming, *, is_new: bool) -> Draft | None:
-        """Return the form that something is said to.
+        """Return the draft that an update applies to, or None.
 
-        A page tells in which question's field a text stood. What is typed in a chat answers no
-        question that was asked on a page: whoever writes there does not see it.
+        Web input names its draft by version. Anything else goes to the user's open draft, except
+        that a chat text never answers a question shown only on the web: the user does not see it.
         """
         drafts, me, said = request.store.drafts, request.actor.id, incoming.said
         found = drafts.find_open(me)
@@ -211,7 +219,7 @@ class OpenForms:
         return None if is_elsewhere and isinstance(said, Typed) else found
 
     def note(self, request: Request, incoming: Incoming) -> None:
-        """Note where the open question was asked last."""
+        """After an update, remember whether the open question was last shown on the web."""
         me = request.actor.id
         if not incoming.by_page and me not in self._on_page:
             return
@@ -225,14 +233,16 @@ class OpenForms:
 
 
 class CutMessages:
-    """Remembers, in memory alone, the people who have just sent a message of the full length."""
+    """Recognises the later parts of a long text that Telegram split into several messages."""
 
     def __init__(self) -> None:
-        """Remember nobody yet."""
         self._cut: dict[Address, datetime] = {}
 
     def is_rest(self, incoming: Incoming) -> bool:
-        """Tell whether this is the second part of a message that was too long."""
+        """Return whether a text directly follows a maximum-length one from the same sender.
+
+        Call it once for each update: it also remembers this message for the next call.
+        """
         who, said = incoming.sender.address, incoming.said
         if not isinstance(said, Typed):
             return False

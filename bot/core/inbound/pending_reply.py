@@ -1,4 +1,4 @@
-"""An answer that is on its way: a later one may take its place as long as it waits."""
+"""A reply that is waiting to be sent and can still be superseded by a newer one."""
 
 from __future__ import annotations
 
@@ -14,21 +14,26 @@ if TYPE_CHECKING:
 
 @dataclass
 class Saying:
-    """What is said to an update, to somebody who has waited `since` then.
-
-    `has_begun` once a call was made for it, `may_be_there` once nobody knows whether one got
-    through. `has_follower` when more waits to be said to the same person.
-    """
+    """A reply together with its update and the progress of sending it."""
 
     incoming: Incoming
     reply: Reply
     since: float
+    """When the user began to wait, in seconds on the rate limiter's clock."""
     has_begun: bool = False
+    """Whether a call to send it has been made."""
     may_be_there: bool = False
+    """Whether such a call ended with an unknown result."""
     has_follower: bool = False
+    """Whether another reply to the same user is waiting behind it."""
 
     def gives_way_to(self, later: Saying) -> bool:
-        """Say the later answer in place of this one, if nothing is lost by that; else False."""
+        """Take over a newer reply's content if nothing is lost; return whether it did.
+
+        This reply must be unsent and for the same chat. Either both answer files of one album, or
+        the newer screen would make this one obsolete at once. Otherwise `has_next` is set and the
+        caller must send both.
+        """
         self.has_follower = True
         if self.has_begun or self.incoming.chat_id != later.incoming.chat_id:
             return False
@@ -41,7 +46,7 @@ class Saying:
         return bool(self.reply.rendered.buttons) and not isinstance(self.incoming.said, Pressed)
 
     def _is_passing(self) -> bool:
-        """Tell whether the next screen would only take this one's buttons away."""
+        """Return whether the next screen would merely remove this one's buttons."""
         reply = self.reply
         lasts = reply.kept or reply.paper or reply.receipts
         return self._is_screen() and not (
@@ -49,6 +54,6 @@ class Saying:
         )
 
     def _is_of_the_album_of(self, later: Saying) -> bool:
-        """Tell whether both answer files of one album: the last answer names them all."""
+        """Only the last reply to an album is needed, since it lists all the files."""
         album = self.incoming.album
         return bool(album) and album == later.incoming.album

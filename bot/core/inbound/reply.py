@@ -1,4 +1,4 @@
-"""What is said after the commit, and which cards an organiser then sees."""
+"""The reply sent after a commit: how it is shown, its files, its effect on live cards."""
 
 from __future__ import annotations
 
@@ -21,42 +21,47 @@ if TYPE_CHECKING:
     from bot.ui.request import Request
 
 _DRAWERS = ThreadPoolExecutor(4, "drawing")
-"""Few: each takes a turn from whoever is answered."""
+"""Small, because each rendering thread competes with request handling."""
 
 
 @dataclass(frozen=True)
 class Reply:
-    """What is said after the commit.
-
-    `roles` and `language` tell which command menu the person should see. `receipts` are messages of
-    the outbox that this answer makes needless. One that `lasts` is a document, one that `renews`
-    shows the pressed card as it is; one that `moves_on` leaves the pressed message without buttons.
-    One that is `refused` begins with the reason why nothing was taken.
-    """
+    """A rendered screen with instructions for the channel that shows it."""
 
     rendered: Rendered
     kept: bool = False
+    """Send a new message instead of editing the one whose button was pressed."""
     paper: TextFile | LazyFile | None = None
     receipts: tuple[int, ...] = ()
+    """Queued outbox messages to cancel once this reply has arrived."""
     roles: frozenset[Role] = frozenset()
+    """With `language`, selects the command menu that the user should see."""
     language: Language = Language.RU
     lasts: bool = False
+    """Later screens must not overwrite this message."""
     renews: bool = False
+    """This is the pressed card in its current state, so it may replace a permanent message."""
     moves_on: bool = False
+    """Remove the buttons of the message whose button was pressed."""
     refused: bool = False
+    """The input was rejected, and the reply starts with the reason."""
 
     @property
     def live(self) -> str:
-        """The data of the button that shows a live card again."""
+        """The encoded callback that renders this live card again; "" for other screens."""
         return self.rendered.live
 
     @property
     def is_aside(self) -> bool:
-        """Whether the screen before it stays open, with its buttons."""
+        """Whether this is a side note that leaves the previous screen usable."""
         return self.kept and not self.lasts
 
     def fits_in(self, said: Pressed) -> bool:
-        """Tell whether an edit of the pressed message may and can show this screen."""
+        """Return whether the reply can be shown by editing the message that was pressed.
+
+        Files, reply keyboards, long texts and `send_as_new` need a new message. A permanent message
+        is replaced only with `edit_in_place`.
+        """
         if said.is_on_document and not self.renews:
             return False
         rendered = self.rendered
@@ -65,10 +70,10 @@ class Reply:
 
 
 def is_document(request: Request, answer: Screen, said: Said | None) -> bool:
-    """Tell whether the message that shows an answer is a document for its reader.
+    """Return whether later screens must not overwrite the message showing `response`.
 
-    A receipt is one, but for a card that changes by itself. A document whose buttons change, or
-    that is renewed, stays one.
+    That holds for screens marked permanent and for receipts other than live cards. A permanent
+    message also stays so when it is refreshed or only its buttons change.
     """
     if answer.permanent or (request.receipts and not answer.live):
         return True
@@ -77,10 +82,11 @@ def is_document(request: Request, answer: Screen, said: Said | None) -> bool:
 
 
 def note_screen(request: Request, said: Said, reply: Reply) -> None:
-    """Note which live card an organiser sees now, in the transaction that decided it.
+    """Record how a reply changes the live cards in an organiser's or secretary's chat.
 
-    So a card is not renewed any more when its message shows something else. Other people have no
-    live cards.
+    An edited message starts or stops being a live card, so that a refresh cannot overwrite another
+    screen. A reply to a message or command marks earlier cards as having lost their buttons. Does
+    nothing for other users.
     """
     is_alone = isinstance(said, InGroup | Mailed) or not reply.rendered.html
     is_alone |= reply.is_aside and not isinstance(said, Pressed)
@@ -99,14 +105,15 @@ def note_screen(request: Request, said: Said, reply: Reply) -> None:
 
 
 def is_long(rendered: Rendered) -> bool:
-    """Tell whether a screen takes more than one message."""
+    """Return whether the text, in UTF-16 units, is too long for one Telegram message."""
     return len(words(rendered.html).encode("utf-16-le")) // 2 > LONGEST_MESSAGE
 
 
 async def files_of(paper: TextFile | LazyFile) -> list[tuple[str, bytes]]:
-    """Return a file as its name and content, after the one that comes before it.
+    """Return (name, content) for a file, preceded by any files chained before it.
 
-    Raises NotWritten when there is none for now.
+    Raises:
+        DocxError: If a Word document cannot be rendered now.
     """
     if isinstance(paper, TextFile):
         return [(paper.name, paper.content.encode())]
@@ -115,7 +122,7 @@ async def files_of(paper: TextFile | LazyFile) -> list[tuple[str, bytes]]:
 
 
 async def drawn(drawing: LazyFile) -> bytes:
-    """Draw on a thread; whoever opens a file that is kept does not stand in this line."""
+    """Render a file in a dedicated thread pool, so reads of stored files need not wait."""
     return await asyncio.get_running_loop().run_in_executor(
         _DRAWERS, call_for_future, drawing.render
     )

@@ -1,4 +1,4 @@
-"""Finds the handler for a press, a command or a message, and turns refusals into words."""
+"""Routes events to handlers, checks permissions and turns refusals into screens."""
 
 from __future__ import annotations
 
@@ -41,19 +41,24 @@ from bot.ui.request import Request
 from bot.ui.screen import Button, Screen, Text, screen
 
 ALERT_LIMIT = 200
+"""Telegram's limit for the pop-up that answers a button press."""
 
 
 class Router:
-    """Finds the handler that answers, if its person has the right to ask."""
+    """Finds the handler for an event and calls it if the user has permission."""
 
     def __init__(self, app_context: AppContext) -> None:
-        """Route inside this house."""
         self._house = app_context
 
     def answered(
         self, request: Request, incoming: Incoming, draft: Draft | None, *, is_new: bool
     ) -> Screen | None:
-        """Return the answer, or None; a fact that is not new changes nothing."""
+        """Run the handler for an update and return its screen, or None for no reply.
+
+        `draft` is the open form that a message may answer. If `is_new` is False, as for a duplicate
+        update, the action is not performed and only the current state is shown. A Refusal rolls
+        back the handler's changes and is returned as a screen.
+        """
         match incoming.said:
             case Pressed(shown_at=at) if at and request.store.restoration.has_lost(at):
                 return self._out_of_date(request)
@@ -102,7 +107,10 @@ class Router:
             return self._refused_press(request, route, callback, refusal)
 
     def shown_again(self, request: Request, data: str) -> Screen | None:
-        """Return what a button shows now; None when its reader may not see it any more."""
+        """Return the current screen for encoded callback data, without performing its action.
+
+        Returns None if the callback is unknown, not permitted for this user, or refused.
+        """
         try:
             callback = self._house.renderer.codec.decode(data)
             route = self._house.routes[type(callback)]
@@ -137,7 +145,6 @@ class Router:
         return replace(home, alert=Text("press-out-of-date"), refused=True)
 
     def _is_for_us(self, bot: str) -> bool:
-        """Tell whether a command in a group is not meant for another bot."""
         return not bot or bot.lower() == self._house.identity.username.lower()
 
     def _command(self, request: Request, command: Command, *, is_new: bool) -> Screen:
@@ -153,7 +160,7 @@ class Router:
             return self._home_after(request, refused(refusal))
 
     def _home_after(self, request: Request, sentence: Text) -> Screen:
-        """Say a sentence above the menu; a stranger is just greeted."""
+        """Show a message above the menu. An unregistered user gets only the greeting."""
         home = self._house.home(request, None)
         if request.actor.person_id is None:
             return home
@@ -162,7 +169,7 @@ class Router:
     def _loose(
         self, request: Request, said: object, draft: Draft | None, *, is_new: bool
     ) -> Screen | None:
-        """Answer a message that is neither a command nor a press: it may answer the open form."""
+        """Try the reply handlers, then the open form, then treat it as a free message."""
         if is_new and (taken := self._taken(request, said)) is not None:
             return taken
         if draft is None or (isinstance(said, Edited) and not is_known_to(draft, said)):
@@ -200,7 +207,6 @@ class Router:
         return self._home_after(request, Text(key))
 
     def _claimed(self, request: Request, said: object) -> Screen | None:
-        """Return the answer of the feature to which a message belongs that nobody asked for."""
         message = unasked(said)
         if message is None or request.actor.person_id is None:
             return None
@@ -208,7 +214,6 @@ class Router:
         return _first(request, [partial(handler, request, message) for handler in handlers])
 
     def _taken(self, request: Request, said: object) -> Screen | None:
-        """Return the answer of the feature to which a reply to a message of ours belongs."""
         message = unasked(said)
         replied_to = said.replied_to if isinstance(said, Typed | Mailed) else None
         if message is None or replied_to is None or request.actor.person_id is None:
@@ -226,7 +231,7 @@ class Router:
     def _without_keys(
         self, request: Request, answer: Screen | None, draft: Draft | None, incoming: Incoming
     ) -> Screen | None:
-        """Take the contact keyboard away when its step is over, with words that say something."""
+        """Remove the "share contact" keyboard once the form has left that question."""
         if answer is None or draft is None or answer.keys or answer.closing:
             return answer
         if draft.form not in self._house.forms:
@@ -244,13 +249,13 @@ class Router:
 
 
 def _aside(answer: Screen | None, said: object, *, is_amid_form: bool) -> Screen | None:
-    """Leave an open question or confirmation its buttons; files of an album share one answer."""
+    """Leave an open question or confirmation its buttons. Album files share one reply."""
     is_aside = is_amid_form or isinstance(said, Typed)
     return replace(answer, send_as_new=True) if answer and is_aside else answer
 
 
 def _first(request: Request, answers: Iterable[Callable[[], Screen | None]]) -> Screen | None:
-    """Return the first answer; a feature that refuses has answered."""
+    """Return the first screen that a handler gives; a Refusal counts as a screen."""
     try:
         with request.store.undoable():
             return next((answer for say in answers if (answer := say())), None)
@@ -260,7 +265,7 @@ def _first(request: Request, answers: Iterable[Callable[[], Screen | None]]) -> 
 
 
 def _with_correction(answer: Screen) -> Screen:
-    """Say that an earlier answer is taken as it reads now; the form stands where it stood."""
+    """Prepend a note that the edit of an earlier answer was accepted, if it was."""
     said = () if answer.refused else (Text("form-corrected"),)
     return replace(answer, paragraphs=(*said, *answer.paragraphs))
 
@@ -271,15 +276,19 @@ def _only_private(request: Request) -> Screen:
 
 
 def may_press(request: Request, route: Route, callback: Callback) -> bool:
-    """Tell whether somebody may press it; one about a meeting is for its officers too."""
+    """Return whether the user has the route's permission.
+
+    If the callback has a `meeting_id`, the user's role in that meeting counts too.
+    """
     meeting_id = getattr(callback, "meeting_id", 0)
     return is_allowed(request.actor, route.permission, meeting_id=meeting_id)
 
 
 def offered(request: Request, answer: Screen) -> Screen:
-    """Leave out the buttons of a door that the cluster does not have.
+    """Return the screen without the buttons for channels that are not configured.
 
-    Whoever has a part of the organisers' does not see those that only organisers may press.
+    For a user with only some of the organisers' rights, such as a secretary, buttons that they have
+    no permission to press are removed too.
     """
     is_helper = Role.ORGANISER not in request.actor.roles and has_part(request.actor)
 

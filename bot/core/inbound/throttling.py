@@ -1,4 +1,4 @@
-"""Protection from floods: twenty actions a minute for each person, one warning, then silence."""
+"""Protection against users who send too much, and against double taps on a button."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ DEPTH = -ROOM
 
 
 class Reaction(Enum):
-    """What to do with an action."""
+    """Whether to handle an action, reject it with a warning, or ignore it."""
 
     PASS = 1
     WARN = 2
@@ -43,23 +43,27 @@ class _Bucket:
 
 
 class Flood:
-    """A bucket of actions for each address, in memory alone; `time` is monotonic, in seconds.
+    """An in-memory token bucket for each address: twenty actions a minute.
 
-    The commands in a group share one. Some actions are free: an answer to one's own open form, the
-    first press on a fresh screen. They pass even when the bucket is empty. A free answer that is
-    refused is charged afterwards, and when the bucket is as deep in debt as it was full, free
-    actions are silenced too. Screens are shown on one thread and pressed on another: each step on
-    them must be a single operation.
+    All commands in a group share a bucket. An answer to one's own open form and the first press on
+    a new screen are free, and pass even when the bucket is empty. Refused actions are charged
+    afterwards; at MIN_TOKENS free actions are blocked too.
+    Screens are recorded on one thread and pressed on another, so each access to `_unpressed` must
+    be a single atomic operation.
     """
 
     def __init__(self, time: Callable[[], float]) -> None:
-        """Begin with full buckets."""
+        """`clock` returns monotonic time in seconds."""
         self._time = time
         self._buckets: OrderedDict[Address, _Bucket] = OrderedDict()
         self._fresh: OrderedDict[tuple[int, int], bool] = OrderedDict()
 
     def weigh(self, who: Address, *, costs: bool) -> Reaction:
-        """Say what to do with an action, and take it from the bucket when it costs something."""
+        """Decide on an action, and take a token if it is allowed and costs one.
+
+        The first action over the limit gets WARN and later ones IGNORE. The warning is given again
+        only after the bucket has been half full.
+        """
         bucket = self._bucket(who)
         if bucket.left >= 1 or (not costs and bucket.left > DEPTH):
             bucket.left -= 1 if costs else 0
@@ -70,18 +74,18 @@ class Flood:
         return Reaction.WARN if first else Reaction.SILENT
 
     def charge(self, who: Address) -> None:
-        """Charge a free action after all: it was refused, or repeated."""
+        """Take a token for a refused action, going into debt down to MIN_TOKENS."""
         bucket = self._bucket(who)
         bucket.left = max(DEPTH, bucket.left - 1)
 
     def showed(self, chat_id: int, message_id: int) -> None:
-        """Note a fresh screen: its first press is free."""
+        """Exempt the next button press on a newly shown message from throttling."""
         self._fresh.pop((chat_id, message_id), None)
         self._fresh[chat_id, message_id] = True
         _forget_oldest(self._fresh)
 
     def is_fresh(self, chat_id: int, message_id: int | None) -> bool:
-        """Tell whether this is the first press on a screen since it was shown; the next is not."""
+        """Use up the message's free button press; return False if it has none."""
         return self._fresh.pop((chat_id, message_id or 0), False)
 
     def _bucket(self, who: Address) -> _Bucket:
@@ -100,15 +104,22 @@ def _forget_oldest(entries: OrderedDict[Any, Any]) -> None:
 
 
 class DoubleTapGuard:
-    """Knows the documents of the last moments, and what was just said below them."""
+    """Stops a double tap from overwriting a permanent message or repeating a reply.
+
+    State in memory is enough: only a press that was already in transit is affected.
+    """
 
     def __init__(self) -> None:
-        """Begin with none; only a press that was on its way can meet one."""
         self._given: dict[tuple[int, int], str] = {}
         self._below: dict[int, tuple[int | None, str, datetime]] = {}
 
     def spared(self, incoming: Incoming, reply: Reply, now: datetime) -> Reply:
-        """Return the reply as it may be said: no document is edited away, nothing is said twice."""
+        """Return the reply, changed if it answers the second press of a double tap.
+
+        A reply that would overwrite a message that has just become permanent is sent as a new
+        message. One that repeats the previous reply below a permanent message within
+        DOUBLE_TAP_WINDOW is reduced to its alert.
+        """
         said = incoming.said
         if not isinstance(said, Pressed) or said.message_id is None or not reply.rendered.html:
             self._below.pop(incoming.chat_id, None)
@@ -124,7 +135,6 @@ class DoubleTapGuard:
         return reply
 
     def _once(self, chat_id: int, said: Pressed, reply: Reply, now: datetime) -> Reply:
-        """Say nothing below a document that was said there by the tap before."""
         before = self._below.get(chat_id)
         self._below[chat_id] = (said.message_id, reply.rendered.digest(), now)
         _forget_oldest_documents(self._below)

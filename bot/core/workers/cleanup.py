@@ -1,4 +1,4 @@
-"""Small work that may be late: needless receipts are cancelled, old rows deleted."""
+"""Background maintenance: redundant receipts, expired data and the search index."""
 
 from __future__ import annotations
 
@@ -14,22 +14,23 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 TURNS_BETWEEN_SWEEPS = 3600
+"""About an hour at the default poll interval."""
 
 
 CARDS_A_TURN = 20
 
 
 class Housekeeping(Worker):
-    """Cancels many receipts at once, so that no answer costs a commit of its own.
+    """Cancels redundant receipts, deletes expired data and fills the search index.
 
-    After an update no card can be searched yet: they are read a few at a time, while people are
-    served. Later changes are read by the next search.
+    Receipts are cancelled in batches, so that a reply needs no extra commit. After an upgrade the
+    directory's search index is empty; it is filled in small batches while users are served. Later
+    changes are indexed by the next search.
     """
 
     name = "housekeeping"
 
     def __init__(self, database: Database, *, now: Callable[[], datetime]) -> None:
-        """Begin with no receipts."""
         super().__init__()
         self._database = database
         self._now = now
@@ -38,7 +39,7 @@ class Housekeeping(Worker):
         self._has_unread_cards = True
 
     def served(self, receipts: tuple[int, ...]) -> None:
-        """Note receipts that are not needed: the direct answer has arrived."""
+        """Remember to cancel these queued receipts, because the direct reply arrived."""
         self._needless.extend(receipts)
 
     async def _turn(self) -> None:
@@ -50,7 +51,7 @@ class Housekeeping(Worker):
             await self.sweep()
 
     async def cancel_needless(self) -> None:
-        """Cancel the receipts noted so far."""
+        """Cancel in the outbox the receipts collected by `mark_receipts_redundant`."""
         receipts = tuple(self._needless)
         if receipts:
             await self._database.transaction(
@@ -59,7 +60,7 @@ class Housekeeping(Worker):
             del self._needless[: len(receipts)]
 
     async def sweep(self) -> None:
-        """Delete what is older than it may be kept."""
+        """Delete stored data whose retention period has ended, in one transaction."""
         await self._database.transaction(self._swept)
 
     def _swept(self, store: Store) -> None:
@@ -77,5 +78,5 @@ class Housekeeping(Worker):
 
 
 def _read_cards(store: Store) -> bool:
-    """Read some cards for the search; tell whether there were any."""
+    """Index a batch of organisation cards and return whether there were any."""
     return store.directory.read_changes(many=CARDS_A_TURN) > 0

@@ -1,4 +1,4 @@
-"""Draws the files of approved minutes after the commit, keeps them, and sends them to everybody."""
+"""The worker that renders, saves and distributes approved minutes."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ log = structlog.get_logger("veche.printing")
 
 
 class Printing(Worker):
-    """Prints what waits in `minutes`; what a kill has interrupted is drawn again."""
+    """Publishes minutes after their approval commits; a crash only makes it start over."""
 
     name = "printing"
 
@@ -40,7 +40,7 @@ class Printing(Worker):
         now: Callable[[], datetime],
         committed: Callable[[], None],
     ) -> None:
-        """`committed` is called when messages wait in the outbox."""
+        """`on_commit` is called after messages were queued, to wake the outbox workers."""
         super().__init__()
         self._database = database
         self._house = app_context
@@ -49,7 +49,10 @@ class Printing(Worker):
         self._committed = committed
 
     async def print_waiting(self) -> None:
-        """Draw and send everything that was approved."""
+        """Render and save all approved but unpublished minutes, and queue their notices.
+
+        Minutes that fail to render are published without the generated file.
+        """
         for meeting_id in await self._database.read(lambda s: s.minutes.list_to_publish()):
             await self._print(meeting_id)
 
@@ -70,7 +73,7 @@ class Printing(Worker):
         return Context(self._now(), store, self._house)
 
     async def _corrected(self, meeting_id: int) -> str:
-        """Return where the file is that was corrected by hand, under its own name; "" for none."""
+        """Save a manually corrected file under its final name; return its reference or ""."""
         found = await self._database.read(lambda s: corrected_by_hand(self._at(s), meeting_id))
         if found is None:
             return ""
@@ -82,7 +85,7 @@ class Printing(Worker):
             return reference
 
     async def _drawn(self, meeting_id: int) -> tuple[str, str]:
-        """Return where the file is and its hash; minutes go out also when it cannot be drawn."""
+        """Return the file's (reference, SHA-256), or ("", "") if rendering fails."""
         try:
             paper = await self._database.read(lambda store: draw(self._at(store), meeting_id))
             content = await drawn(paper)

@@ -1,4 +1,4 @@
-"""Does what must happen at a certain time, once."""
+"""The worker that runs scheduled jobs."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ log = structlog.get_logger("veche.clockwork")
 
 
 class Scheduler(Worker):
-    """Does the work of the table `due_work`, each kind by the function that its feature names.
+    """Runs each due job once, with the handler registered for its kind.
 
-    Work is claimed in the same transaction in which it is done: a process that is killed leaves it
-    either done or waiting. When the clock jumps, work is early or late; its feature decides what
-    that means. What was due before a backup was restored may have been done: it is done again, but
-    its messages wait for an organiser's word.
+    A job is claimed and run in one transaction, so a crash leaves it either done or waiting. A
+    clock jump makes jobs early or late; their handlers must cope with that. A job that was due
+    before a backup was restored may already have run: it runs again, but its messages are held
+    until an organiser releases them.
     """
 
     name = "clockwork"
@@ -51,7 +51,7 @@ class Scheduler(Worker):
         failpoints: FailPoints,
         committed: Callable[[], None],
     ) -> None:
-        """`committed` is called after each commit, so that the outbox looks for new messages."""
+        """`handlers` are keyed by job kind. `on_commit` wakes the outbox after each batch."""
         super().__init__()
         self._database = database
         self._house = app_context
@@ -64,7 +64,11 @@ class Scheduler(Worker):
         await self.serve_due()
 
     async def serve_due(self) -> None:
-        """Do everything that is due now."""
+        """Run jobs until none is due, committing after each batch.
+
+        A job that raises is rolled back and retried after RETRY_DELAY. After MAX_ATTEMPTS it is
+        marked as failed.
+        """
         while await self._database.transaction(self._serve_some):
             self._failpoints.reach("due-committed")
             self._committed()

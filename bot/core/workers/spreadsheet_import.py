@@ -1,4 +1,4 @@
-"""Reads the lists that organisers send: after the commit, so that nobody waits for a file."""
+"""The worker that downloads and parses uploaded spreadsheets outside any transaction."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ log = structlog.get_logger("veche.lists")
 
 
 class ListReader(Worker):
-    """Reads what waits in `uploads`, one file after another; a file is read again after a kill."""
+    """Parses pending uploads one at a time; one interrupted by a crash is parsed again."""
 
     name = "reader of lists"
 
@@ -45,7 +45,7 @@ class ListReader(Worker):
         now: Callable[[], datetime],
         committed: Callable[[], None],
     ) -> None:
-        """`fetch` returns a file of the channel, or raises NotDelivered."""
+        """`read_file` returns the bytes for a file reference, or raises DeliveryError."""
         super().__init__()
         self._database = database
         self._house = app_context
@@ -55,7 +55,10 @@ class ListReader(Worker):
         self._pause = LOOKS_EVERY
 
     async def read_waiting(self) -> None:
-        """Read everything that waits, and tell its senders what was found."""
+        """Parse all pending uploads and notify each uploader of the result.
+
+        An upload whose download fails temporarily stays pending.
+        """
         for upload in await self._database.read(lambda store: store.uploads.list_to_read()):
             listing = await self._listing(upload)
             if listing is not None:
@@ -69,7 +72,7 @@ class ListReader(Worker):
         await pause(self._awake, self._pause)
 
     async def _listing(self, upload: Upload) -> Listing | None:
-        """Return what a file says; None while the network is out of reach."""
+        """Return the parsed spreadsheet, or None if the download should be retried."""
         try:
             content = await self._fetch(upload.file)
         except NotDelivered as trouble:
@@ -79,7 +82,7 @@ class ListReader(Worker):
         return await read_apart(content)
 
     async def _take_in(self, upload: Upload, listing: Listing) -> None:
-        """Show what was found; a list that we stumble over is called unreadable, and goes."""
+        """Record the result; if that raises, report the file as broken to avoid retries."""
         try:
             await self._database.transaction(lambda store: self._shown(store, upload, listing))
         except Busy:

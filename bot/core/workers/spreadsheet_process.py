@@ -1,6 +1,6 @@
-"""Reads a list that somebody sent in a process of its own, with limits on memory and time.
+"""Parses an untrusted spreadsheet in a child process with memory and time limits.
 
-Whatever the file does to that process, the bot works on.
+A malicious file can crash only that process. This module is also its entry point.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from bot.reports.spreadsheet_reader import Fault, Unreadable, read_sheets
 from bot.ui.i18n import Texts
 
 SECONDS_OF_PATIENCE = 120
-"""How long the file may take on a busy machine."""
+"""The wall-clock limit, generous enough for a busy machine."""
 
 _REPORTS_EVERY = 100
 _OVERRUN = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
@@ -32,7 +32,11 @@ Told = Callable[[int, int], None]
 
 
 async def read_apart(content: bytes, told: Told | None = None) -> Listing:
-    """Return what a file says; `told` hears how many of its rows are read."""
+    """Parse a spreadsheet of organisations in a child process with limited resources.
+
+    Calls `on_progress(done, total)` every 100 rows. A bad file, a crash or a timeout sets the
+    result's `fault` instead of raising.
+    """
     reader = await asyncio.create_subprocess_exec(
         sys.executable,
         "-m",
@@ -59,7 +63,7 @@ async def read_apart(content: bytes, told: Told | None = None) -> Listing:
 
 
 async def _said(reader: asyncio.subprocess.Process, content: bytes, told: Told | None) -> bytes:
-    """Hand the file over and return the answer; the other line tells how far it is."""
+    """Write the file to stdin, relay progress from stderr, and return stdout."""
     if reader.stdin is None or reader.stdout is None or reader.stderr is None:
         raise RuntimeError
     answer = asyncio.ensure_future(reader.stdout.read())
@@ -69,7 +73,7 @@ async def _said(reader: asyncio.subprocess.Process, content: bytes, told: Told |
         await reader.stdin.drain()
         reader.stdin.close()
     except (BrokenPipeError, ConnectionResetError):
-        pass  # it has ended: its code says how
+        pass  # the child has exited; the caller checks its exit code
     await following
     await reader.wait()
     return await answer
@@ -83,7 +87,7 @@ async def _follow(line: asyncio.StreamReader, told: Told | None) -> None:
 
 
 def main() -> None:
-    """Read a file from the standard input and write what it says as JSON."""
+    """Parse the spreadsheet on stdin; write the result as JSON to stdout."""
     keep_within_limits()
     texts = Texts(ZoneInfo("UTC"))
     try:
@@ -98,7 +102,7 @@ def main() -> None:
 
 def _report(done: int, many: int) -> None:
     if done % _REPORTS_EVERY == 0 or done == many:
-        print(f"{done}/{many}", file=sys.stderr, flush=True)  # noqa: T201 - the line to the parent
+        print(f"{done}/{many}", file=sys.stderr, flush=True)  # noqa: T201 - read by the parent
 
 
 if __name__ == "__main__":

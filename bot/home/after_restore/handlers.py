@@ -1,4 +1,4 @@
-"""An organiser says what becomes of the messages that wait since a copy was brought back."""
+"""Lets an organiser send or discard the messages held after restoring a backup."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def show_held(request: Request, _callback: Callback) -> Screen:
 
 
 def send_held(request: Request, callback: callbacks.SendHeld) -> Screen:
-    """Let everything go out that waits."""
+    """Release all messages held since the restore, and journal it; refuse if decided."""
     _check_is_awaited(request, callback.at)
     messages = request.store.restoration.let_go()
     request.audit("restored messages sent", messages=messages)
@@ -26,7 +26,7 @@ def send_held(request: Request, callback: callbacks.SendHeld) -> Screen:
 
 
 def drop_held(request: Request, callback: callbacks.DropHeld) -> Screen:
-    """Let nobody get what waits."""
+    """Cancel all messages held since the restore, and journal it; refuse if decided."""
     _check_is_awaited(request, callback.at)
     messages = request.store.restoration.drop(request.now)
     request.audit("restored messages dropped", messages=messages)
@@ -34,14 +34,14 @@ def drop_held(request: Request, callback: callbacks.DropHeld) -> Screen:
 
 
 def _check_is_awaited(request: Request, at: int) -> None:
-    """Refuse when somebody has decided, or another copy was brought back since."""
+    """Refuse if someone has already decided or another backup was restored since."""
     restored_at = request.store.restoration.find_moment()
     if restored_at is None or int(restored_at.timestamp()) != at:
         raise Refusal("restored-decided")
 
 
 def list_waiting(request: Request) -> list[Task]:
-    """Return the row that asks an organiser for a word."""
+    """Return an organiser's task of deciding on messages held after a restore, if any."""
     is_asked = (
         request.may(Permission.SETTLE_RESTORATION) and request.store.restoration.find_moment()
     )

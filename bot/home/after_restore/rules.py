@@ -1,4 +1,4 @@
-"""A copy of the database was brought back: what had been due waits for an organiser's word."""
+"""Summarising the messages held after restoring a backup."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from datetime import timedelta
 
 ASKS_AFTER = timedelta(seconds=10)
-"""What had been due is done at the start, and only then it is known how many messages wait."""
+"""Lets overdue jobs run first, so that their messages are counted too."""
 
 SUBJECTS = {
     "announcement": "announcements",
@@ -18,11 +18,11 @@ SUBJECTS = {
     "milestone": "roadmap",
     "inquiry": "questions",
 }
-"""What people call the things that messages are about, by the first word of their kind."""
+"""The category shown to organisers, by the first word of a message kind."""
 
 
 def by_subject(kinds: Iterable[tuple[str, int]]) -> dict[str, int]:
-    """Add up the messages of each kind by what they are about, the most first."""
+    """Sum (message kind, count) pairs by category, largest first; unknown is "other"."""
     found: Counter[str] = Counter()
     for kind, messages in kinds:
         found[SUBJECTS.get(kind.split()[0].rstrip(":"), "other")] += messages

@@ -1,4 +1,4 @@
-"""Asks the organisers, a moment after the start, what becomes of the messages that wait."""
+"""The job that notifies organisers that a backup was restored."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from bot.ui.request import Context, JobContext
 from bot.ui.screen import Screen
 
 ASK = "restored"
-"""The due work and the message; the database keeps this name."""
+"""Stored kind of both the job and its message."""
 
 
 def held(context: Context) -> Screen:
-    """Show what waits; say so when nothing waits for a word any more."""
+    """Summarise the messages held after a restore, or say that it is already decided."""
     store = context.store.restoration
     restored_at = store.find_moment()
     if restored_at is None:
@@ -22,7 +22,10 @@ def held(context: Context) -> Screen:
 
 
 def ask(job: JobContext) -> None:
-    """Ask every organiser; with nothing to ask about, say that the database is an earlier one."""
+    """Report a restored backup to organisers and ask what to do with the held messages.
+
+    If none are held, no decision is needed and the hold ends at once.
+    """
     job.notify_organisers(held(job), kind=ASK, key=job.key)
     if not job.store.restoration.list_held():
         job.store.restoration.let_go()

@@ -1,4 +1,4 @@
-"""What organisers read when a copy of the database was brought back, and how they answer."""
+"""Screens about a restored backup and the messages held since."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def restored(copied_at: datetime, restored_at: datetime, held: Mapping[str, int]) -> Screen:
-    """Say from when the copy is and what waits; ask whether it is to be sent."""
+    """Give the backup's date and offer to send or discard the held messages, if any."""
     said = Text.of("restored", copied=copied_at)
     if not held:
         return screen(said, Text("restored-nothing"), buttons=[[menu_button()]])
@@ -30,12 +30,11 @@ def restored(copied_at: datetime, restored_at: datetime, held: Mapping[str, int]
 
 
 def decided(answer: str, messages: int) -> Screen:
-    """Say what was decided about so many messages: "sent" or "dropped"."""
+    """Confirm that `count` held messages were "sent" or "dropped"."""
     return screen(Text.of(f"restored-{answer}", messages=messages), buttons=[[menu_button()]])
 
 
 def settled() -> Screen:
-    """Say that nothing waits for a word."""
     return screen(Text("restored-decided"), buttons=[[menu_button()]])
 
 

@@ -1,4 +1,4 @@
-"""The text of a message to the organisers, and of an answer."""
+"""Forms for writing an inquiry to the organisers and for answering it."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from bot.ui.parsing.text import paragraph
 LONGEST = 3000
 
 words_of = paragraph(LONGEST)
-"""Reads what stands in a message that no form has asked for."""
+"""Validates an inquiry or answer, whether or not it came through a form."""
 
 INQUIRY = one_question("inquiry", words_of)
 ANSWER = one_question("inquiry_answer", words_of)
 SUPPLEMENT = one_question("inquiry_supplement", words_of)
 
 ANSWER_BY_LETTER = one_question("inquiry_by_letter", words_of, is_final=True)
-"""Anybody can write a letter in an organiser's name: it answers once they have pressed."""
+"""An email's sender can be forged, so an emailed answer has to be confirmed."""

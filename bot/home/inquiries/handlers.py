@@ -1,4 +1,7 @@
-"""Messages to the organisers: any of them answers as the bot, and the others see the answer."""
+"""Inquiries to the organisers, their answers, and messages sent outside any form.
+
+Any member of staff can answer on behalf of the organisers; the others see the answer.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +47,6 @@ def ask_about_it(request: Request, callback: callbacks.AskAboutAnnouncement) -> 
 
 
 def _ask_about(request: Request, subject: Subject) -> Screen:
-    """Ask for the words below what they are about, which stays as it is."""
     check_may_ask(request, subject)
     asked = open_form(request, INQUIRY, subject=subject.number)
     has_written = bool(request.store.questions.list_own(request.actor.id, many=1, skipped=0))
@@ -52,6 +54,7 @@ def _ask_about(request: Request, subject: Subject) -> Screen:
 
 
 def submit_inquiry(request: Request, draft: Draft) -> Screen:
+    """Save the user's inquiry, notify staff and return the receipt."""
     subject = Subject.of_number(draft.subject)
     return receipt(request, hand_over(request, subject, draft.answers["text"]))
 
@@ -64,7 +67,13 @@ def hand_over(
     quoted: str = "",
     by_letter: ByLetter = NO_LETTER,
 ) -> Inquiry:
-    """Bring a message to every organiser and secretary."""
+    """Save the user's inquiry and notify the other organisers and secretaries.
+
+    `quoted` is the text of the bot's message to which the user replied.
+
+    Raises:
+        Refusal: If `check_actor_can_send_inquiry` fails.
+    """
     check_may_ask(request, subject)
     store, by = request.store, request.actor.id
     served = _served(request)
@@ -79,7 +88,7 @@ def hand_over(
 
 
 def receipt(request: Request, inquiry: Inquiry, others: Sequence[Screen] = ()) -> Screen:
-    """Confirm it to the person who wrote; `others` say what has not been done by it."""
+    """Journal a new inquiry and give its author a receipt, with any `hints` above it."""
     served = _served(request)
     choices = served if len(served) > 1 else None
     said = views.asked(inquiry, _matter(request, inquiry.subject), choices)
@@ -90,13 +99,12 @@ def receipt(request: Request, inquiry: Inquiry, others: Sequence[Screen] = ()) -
 
 
 def _served(request: Request) -> dict[int, str]:
-    """Return the organisations for which the person may be asking, by their ids."""
     mine = request.store.organisations.list_of(request.actor.id)
     return {organisation.id: organisation.particulars.short_name for organisation in mine}
 
 
 def ask_for(request: Request, callback: callbacks.AskFor) -> Screen:
-    """Say for which of one's organisations a message is; the organisers' card says so too."""
+    """Attribute the user's inquiry to one of their organisations; refresh staff's cards."""
     inquiry, served = _get_own(request, callback.inquiry_id), _served(request)
     if callback.organisation_id not in served:
         raise Refusal("questions-not-yours")
@@ -107,7 +115,11 @@ def ask_for(request: Request, callback: callbacks.AskFor) -> Screen:
 
 
 def check_may_ask(request: Request, subject: Subject) -> None:
-    """Refuse a message that nobody would read, that is one too many, or about a foreign thing."""
+    """Raise Refusal if the user cannot send an inquiry about this topic now.
+
+    They must be able to see the topic, be under the limit of unanswered inquiries, and have someone
+    else on the staff to read it.
+    """
     if subject.kind:
         request.app.features.inquiry_topics[subject.kind].named(request, subject.id)
     sender = request.app.hash_address(request.actor.address.value)
@@ -117,12 +129,12 @@ def check_may_ask(request: Request, subject: Subject) -> None:
 
 
 def is_read(request: Request) -> bool:
-    """Tell whether an organiser or a secretary beside the actor reads what is written."""
+    """Return whether there is an organiser or secretary other than the user."""
     return any(reader.person_id != request.actor.id for reader in request.list_staff())
 
 
 def _matter(request: Request, subject: Subject) -> views.Matter | None:
-    """Name what a message is about; None for nothing in particular, or when it is gone."""
+    """Return None if there is no topic or the user can no longer see it."""
     if not subject.kind:
         return None
     known = request.app.features.inquiry_topics[subject.kind]
@@ -133,13 +145,13 @@ def _matter(request: Request, subject: Subject) -> views.Matter | None:
 
 
 def note_written(request: Request, subject: Subject, messages: Iterable[str]) -> None:
-    """Note which messages have gone to the organisers without a form."""
+    """Record chat messages as a submitted inquiry, so that later edits get a warning."""
     sent = Draft(INQUIRY.name, subject.number, messages=dict.fromkeys(messages, "text"))
     request.store.drafts.note_sent(request.actor.id, sent, request.now)
 
 
 def list_written(request: Request, trigger: Callback) -> Screen:
-    """List what the person wrote to the organisers, the newest first."""
+    """Show a page of the inquiries that the user has sent, newest first."""
     page = trigger.page if isinstance(trigger, callbacks.OpenWritten) else 0
     known = request.store.questions.list_own
     found = known(request.actor.id, many=PAGE_SIZE + 1, skipped=page * PAGE_SIZE)
@@ -147,7 +159,7 @@ def list_written(request: Request, trigger: Callback) -> Screen:
 
 
 def open_written(request: Request, callback: callbacks.OpenOwn) -> Screen:
-    """Show one's own message with its answers."""
+    """Show an inquiry and its answers to its author; refuse anyone else."""
     inquiry = _get_own(request, callback.inquiry_id)
     return views.own_card(inquiry, _matter(request, inquiry.subject))
 
@@ -169,40 +181,46 @@ def show_inquiry(request: Request, inquiry_id: int) -> Screen:
 
 
 def take_files(request: Request, callback: callbacks.TakeFiles) -> Screen:
-    """Give organisers what came with a letter."""
+    """Send staff the files attached to an emailed inquiry."""
     return views.files(request.store.questions.get(callback.inquiry_id))
 
 
 def answer(request: Request, callback: callbacks.AnswerInquiry) -> Screen:
-    """Ask for the answer; a message that has one already is shown with it instead."""
+    """Open the form for an inquiry's first answer; refuse if it already has one."""
     rules.check_may_be_answered(request.store.questions.get(callback.inquiry_id))
     return open_form(request, ANSWER, subject=callback.inquiry_id)
 
 
 def supplement(request: Request, callback: callbacks.Supplement) -> Screen:
-    """Ask what is to be added."""
+    """Open the form for a further answer to an inquiry."""
     rules.check_may_be_supplemented(request.store.questions.get(callback.inquiry_id))
     return open_form(request, SUPPLEMENT, subject=callback.inquiry_id)
 
 
 def submit_answer(request: Request, draft: Draft) -> Screen:
-    """Answer first; an organiser who comes second sees the first answer and may add to it."""
+    """Send an inquiry's first answer; refuse if a colleague has answered meanwhile."""
     rules.check_may_be_answered(request.store.questions.get(draft.subject))
     return give_answer(request, draft.subject, draft.answers["text"])
 
 
 def confirm_answer(_request: Request, draft: Draft) -> Text:
-    """Show what came by letter: it may have been written by somebody else."""
+    """Quote an emailed answer for confirmation, since its sender may be forged."""
     return Text.of("questions-confirm-answer", number=draft.subject, text=draft.answers["text"])
 
 
 def submit_supplement(request: Request, draft: Draft) -> Screen:
-    """Send one more answer."""
+    """Send an answer to an inquiry, whether or not it already has one."""
     return give_answer(request, draft.subject, draft.answers["text"])
 
 
 def give_answer(request: Request, inquiry_id: int, text: str) -> Screen:
-    """Bring an answer to whoever asked, by letter where the question came so."""
+    """Save and journal an answer, close the inquiry, and notify its author and staff.
+
+    An emailed inquiry is answered by email. Returns the updated inquiry card.
+
+    Raises:
+        Refusal: If the author's data has been erased.
+    """
     store, by = request.store.questions, request.actor.id
     rules.check_may_be_supplemented(store.get(inquiry_id))
     store.settle(inquiry_id, request.now)
@@ -221,7 +239,7 @@ def give_answer(request: Request, inquiry_id: int, text: str) -> Screen:
 
 
 def note_read(request: Request, callback: callbacks.NoteRead) -> Screen:
-    """Take a message off the desks that needs no answer; whoever wrote hears that it was read."""
+    """Close an open inquiry without an answer and notify its author that it was read."""
     store = request.store.questions
     if store.settle(callback.inquiry_id, request.now):
         inquiry = store.get(callback.inquiry_id)
@@ -237,7 +255,7 @@ def _enter(request: Request, act: str, inquiry: Inquiry) -> str:
 
 
 def list_unanswered(request: Request) -> list[Task]:
-    """Return the messages that wait for any organiser."""
+    """Return tasks for the oldest unanswered inquiries, if the user may answer them."""
     if not request.may(Permission.ANSWER_INQUIRIES):
         return []
     return [views.unanswered(inquiry) for inquiry in request.store.questions.list_unanswered()]
@@ -248,20 +266,20 @@ def is_waiting(context: Context, _person_id: int, key: str) -> bool:
 
 
 def show_home(request: Request, _subject: int) -> Screen:
-    """Show the menu: what is there to do when nothing is asked any more."""
     return request.app.home(request, None)
 
 
 def list_own(request: Request) -> PersonalData:
-    """Return what the person wrote, and what they answered to others."""
+    """Return the `/mydata` section on inquiries that the user sent or answered."""
     written = request.store.questions.list_of(request.actor.id)
     return PersonalData("kept-questions", [views.own(each) for each in written])
 
 
 def take_reply(request: Request, said: FreeMessage, quoted: Quoted) -> Screen | None:
-    """Bring what replies to a message of ours to the organisers, with what it is about.
+    """Turn a reply to a bot message into an inquiry about that message's topic.
 
-    An organiser's reply to such a message answers it.
+    A staff member's reply to an inquiry answers it instead. Returns None for a chat reply that has
+    a file or is not meant for the organisers.
     """
     if said.is_letter:
         return _take_letter(request, said, quoted)
@@ -279,16 +297,16 @@ def take_reply(request: Request, said: FreeMessage, quoted: Quoted) -> Screen | 
 
 
 def _answers(request: Request, quoted: Quoted) -> int | None:
-    """Return the message to which an organiser replies."""
+    """Return the id of the quoted inquiry, if the user may answer inquiries."""
     if not request.may(Permission.ANSWER_INQUIRIES):
         return None
     return next((p.inquiry_id for p in quoted.presses if isinstance(p, OnInquiry)), None)
 
 
 def _take_letter(request: Request, said: FreeMessage, quoted: Quoted) -> Screen:
-    """Bring a letter to the organisers, whatever it replies to: nobody else would read it.
+    """Turn an email into an inquiry whatever it replies to, or nobody would read it.
 
-    An organiser's answer waits until they have confirmed it.
+    A staff member's answer to an inquiry opens a confirmation form instead.
     """
     text = words_of(words(said.written.html))
     if (inquiry_id := _answers(request, quoted)) is not None:
@@ -300,7 +318,6 @@ def _take_letter(request: Request, said: FreeMessage, quoted: Quoted) -> Screen:
 
 
 def _still_there(request: Request, subject: Subject) -> Subject:
-    """Return what a letter is about; nothing in particular when its writer sees it no more."""
     try:
         if subject.kind:
             request.app.features.inquiry_topics[subject.kind].named(request, subject.id)
@@ -310,10 +327,9 @@ def _still_there(request: Request, subject: Subject) -> Subject:
 
 
 def _subject_of(request: Request, quoted: Quoted) -> Subject | None:
-    """Tell what a reply is about.
+    """Return the topic of a reply, or None if it is not meant for the organisers.
 
-    None when it is not for the organisers: it replies to a menu, to a screen with which an
-    organiser works, or to what the open form is about.
+    That covers replies to a menu, to a staff screen, and to the subject of the open form.
     """
     subject = views.subject_of(quoted.presses)
     announcement = request.store.questions.find_told(request.actor.id, quoted.message_id)
@@ -327,7 +343,11 @@ def _subject_of(request: Request, quoted: Quoted) -> Subject | None:
 
 
 def take(request: Request, said: FreeMessage) -> Screen | None:
-    """Keep a text that answers no question, and offer what can be made of it."""
+    """Save a text that nothing else handled and offer to send it on, e.g. as an inquiry.
+
+    An edited message updates its saved text. Returns None for files, or if the user can neither
+    announce nor reach any staff.
+    """
     if said.is_edited:
         return _take_change(request, said)
     may_announce = request.may(Permission.ANNOUNCE)
@@ -344,7 +364,6 @@ def take(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def _name_of(request: Request, speaker: ForwardedFrom) -> str:
-    """Name whoever wrote what was forwarded, with the organisation where we know them."""
     known = speaker.address and request.store.people.find_by_address(speaker.address)
     if not known:
         return speaker.name
@@ -354,7 +373,7 @@ def _name_of(request: Request, speaker: ForwardedFrom) -> str:
 
 
 def _kept(request: Request, said: FreeMessage) -> Unaddressed:
-    """Keep a text; it joins what the person has written just now."""
+    """Save a message, merging it with the user's previous one if that is recent."""
     store, by, now = request.store.unaddressed, request.actor.id, request.now
     since = now - rules.JOINS_WITHIN
     before = store.find_fresh(by, max(since, request.pressed_at or since))
@@ -381,7 +400,7 @@ def _offer(request: Request, kept: Unaddressed) -> Screen:
 
 
 def _take_change(request: Request, said: FreeMessage) -> Screen | None:
-    """Take the new words of a text that still waits; of one that was sent say that it stands."""
+    """Update an unsent free message, or warn that the edit came too late."""
     store, by = request.store.unaddressed, request.actor.id
     loose = store.find_of_message(by, said.message_id)
     if loose is None:
@@ -393,7 +412,7 @@ def _take_change(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def _told_that_it_stands(request: Request, message_id: int) -> Screen | None:
-    """Lead to what can be done about a form that was sent, once for each sending."""
+    """Say that editing does not change a submitted form, once per submission."""
     sent = request.store.drafts.take_sent(request.actor.id, message_id)
     route = request.app.forms.get(sent.form) if sent else None
     if sent is None or route is None or not request.may(route.permission):
@@ -404,14 +423,14 @@ def _told_that_it_stands(request: Request, message_id: int) -> Screen | None:
 
 
 def heard(request: Request, text: str, quoted: Quoted) -> list[Screen]:
-    """Say of a reply to a message of ours what it is not, however much it reads like it."""
+    """Return features' warnings that a typed reply does not count as a vote or an RSVP."""
     return [
         said for hear in request.app.features.reply_hints if (said := hear(request, text, quoted))
     ]
 
 
 def pass_on(request: Request, callback: callbacks.PassOn) -> Screen:
-    """Pass on what was written to nobody in particular, once."""
+    """Send a saved free message to the organisers; if already used, show the outcome."""
     store = request.store.unaddressed
     found = store.get(callback.unaddressed_id, request.actor.id)
     if found.is_settled:
@@ -423,7 +442,7 @@ def pass_on(request: Request, callback: callbacks.PassOn) -> Screen:
 
 
 def pass_on_last(request: Request, callback: callbacks.PassOnLast) -> Screen:
-    """Drop what was written before the last message, and pass that on."""
+    """Send the last of several merged messages as an inquiry and discard the others."""
     store, now = request.store.unaddressed, request.now
     found = store.get(callback.unaddressed_id, request.actor.id)
     if not found.is_settled:
@@ -434,7 +453,7 @@ def pass_on_last(request: Request, callback: callbacks.PassOnLast) -> Screen:
 
 
 def show_passed_on(request: Request, callback: callbacks.PassOn | callbacks.PassOnLast) -> Screen:
-    """Show the offer, or what became of it."""
+    """Show a free message's options, its inquiry receipt, or the menu if announced."""
     found = request.store.unaddressed.get(callback.unaddressed_id, request.actor.id)
     if found.inquiry_id is not None:
         return views.asked(request.store.questions.get(found.inquiry_id), None)
@@ -442,7 +461,7 @@ def show_passed_on(request: Request, callback: callbacks.PassOn | callbacks.Pass
 
 
 def list_own_unasked(request: Request) -> PersonalData:
-    """Return what the person wrote and has not passed on."""
+    """Return the `/mydata` section on the user's saved but unsent free messages."""
     found = request.store.unaddressed.list_of(request.actor.id)
     return PersonalData("kept-unaddressed", [Text("kept-loose", each) for each in found])
 

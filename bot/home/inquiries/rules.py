@@ -1,4 +1,4 @@
-"""What people write to the organisers: what it is about, when it may be sent and answered."""
+"""Inquiries to the organisers, their topics and limits, and saved free messages."""
 
 from __future__ import annotations
 
@@ -10,25 +10,24 @@ from enum import StrEnum
 from bot.refusal import Refusal
 
 MOST_UNANSWERED = 5
-"""Messages of one person that wait for an answer at the same time."""
+"""The limit for one person."""
 
 LIMIT_COUNTS = timedelta(hours=24)
-"""How long messages count against it after the erasure of whoever wrote them."""
+"""How long after sending an erased person's inquiry still counts towards the limit."""
 
 _KINDS = 16
 _OTHERS = 2**40
 
 JOINS_WITHIN = timedelta(minutes=2)
-"""One thought in several messages: each comes this soon, with no press in between."""
+"""Messages this close together are merged, unless a button was pressed in between."""
 
 LONGEST = 3000
-"""How many characters may join up."""
 
 IS_KEPT = timedelta(days=30)
 
 
 class Kind(StrEnum):
-    """What a message may be about. The order stays: drafts of forms count by it."""
+    """What an inquiry can be about. Drafts store a member's index: do not reorder."""
 
     NOTHING = ""
     ANNOUNCEMENT = "announcement"
@@ -40,21 +39,21 @@ class Kind(StrEnum):
 
 @dataclass(frozen=True)
 class Subject:
-    """One thing that a message is about; `id` is its number among its kind."""
+    """The meeting, ballot or other object that an inquiry is about; by default, none."""
 
     kind: Kind = Kind.NOTHING
     id: int = 0
 
     @property
     def number(self) -> int:
-        """The subject as one number, which a draft can keep; announcements keep their own."""
+        """The topic packed into one integer for a draft; for an announcement, just its id."""
         if self.kind in {Kind.NOTHING, Kind.ANNOUNCEMENT}:
             return self.id
         return _OTHERS + self.id * _KINDS + list(Kind).index(self.kind)
 
     @classmethod
     def of_number(cls, number: int) -> Subject:
-        """Read what `number` made."""
+        """Unpack the integer produced by `draft_subject`."""
         if number < _OTHERS:
             return cls(Kind.ANNOUNCEMENT, number) if number else cls()
         id_, kind = divmod(number - _OTHERS, _KINDS)
@@ -63,11 +62,12 @@ class Subject:
 
 @dataclass(frozen=True)
 class ByLetter:
-    """How a message came that came by letter: what the letter calls itself, and its files."""
+    """The email in which an inquiry arrived; all fields are "" for other channels."""
 
     name: str = ""
     subject: str = ""
     files: str = ""
+    """Space-separated references to the attachments."""
 
 
 NO_LETTER = ByLetter()
@@ -75,39 +75,40 @@ NO_LETTER = ByLetter()
 
 @dataclass(frozen=True)
 class Answer:
-    """What an organiser answered as the bot; `name` is seen by other organisers only."""
+    """An answer given on behalf of the organisers."""
 
     name: str
+    """Who answered; shown to staff only."""
     text: str
     answered_at: datetime
 
 
 @dataclass(frozen=True)
 class Inquiry:
-    """A message to the organisers; its id is its number.
-
-    `organisation` names the one for which the person wrote, `quoted` is what they replied to.
-    `answered_at` is the moment of the first answer, or when an organiser said that none is needed.
-    An inquiry is also an addressee: a message to it goes to the person who wrote.
-    """
+    """A message to the organisers. As a `Recipient` it addresses its author."""
 
     id: int
+    """Also the number shown to users."""
     subject: Subject
     person_id: int
     name: str
     language: str
     organisation: str
+    """Comma-separated names of the organisations for which the author wrote, or ""."""
     quoted: str
+    """Text of the bot's message to which the author replied, or ""."""
     text: str
     asked_at: datetime
     answered_at: datetime | None = None
+    """When it was first answered or closed without an answer."""
     is_erased: bool = False
+    """Whether the author's data has been erased."""
     answers: tuple[Answer, ...] = ()
     by_letter: ByLetter = NO_LETTER
 
 
 def check_may_ask(*, unanswered: int, is_read: bool) -> None:
-    """Refuse a person who has written enough for now, or whom nobody would read."""
+    """Raise Refusal at MAX_UNANSWERED_INQUIRIES, or if no staff would read the inquiry."""
     if unanswered >= MOST_UNANSWERED:
         raise Refusal("questions-enough", many=MOST_UNANSWERED)
     if not is_read:
@@ -115,34 +116,34 @@ def check_may_ask(*, unanswered: int, is_read: bool) -> None:
 
 
 def check_may_be_answered(inquiry: Inquiry) -> None:
-    """Refuse a first answer where there is one, and name the organiser who gave it."""
+    """Raise Refusal if the inquiry already has an answer or its author is erased."""
     check_may_be_supplemented(inquiry)
     if inquiry.answers:
         raise Refusal("questions-answered-already", name=inquiry.answers[0].name)
 
 
 def check_may_be_supplemented(inquiry: Inquiry) -> None:
-    """Refuse an answer that nobody can be sent."""
+    """Raise Refusal if the author's data is erased, so that no answer can be delivered."""
     if inquiry.is_erased:
         raise Refusal("questions-forgotten")
 
 
 @dataclass(frozen=True)
 class Unaddressed:
-    """What a person wrote to nobody in particular, as plain text and as its messages by their ids.
-
-    `speakers` wrote those that were forwarded. `inquiry_id` or `announcement_id` tells what it
-    became.
-    """
+    """Text sent outside any form, saved until its author chooses what to do with it."""
 
     id: int
     text: str
+    """All of its messages joined as plain text."""
     messages: Mapping[str, str]
+    """The HTML of each merged chat message, by message id."""
     written_at: datetime
     speakers: Mapping[str, str]
+    """Names of the original authors of forwarded messages, by message id."""
     inquiry_id: int | None = None
     announcement_id: int | None = None
 
     @property
     def is_settled(self) -> bool:
+        """Whether it has become an inquiry or an announcement."""
         return self.inquiry_id is not None or self.announcement_id is not None

@@ -1,4 +1,4 @@
-"""A message to the organisers, as the person who wrote it sees it and as organisers do."""
+"""Inquiry screens for authors and for staff, and the options for a free message."""
 
 from __future__ import annotations
 
@@ -20,19 +20,22 @@ LONGEST_LINE = 60
 
 @dataclass(frozen=True)
 class Matter:
-    """What a message is about, in words, and the press that shows it to organisers."""
+    """The title of an inquiry's topic and the callback that opens it for staff."""
 
     named: Text
     opens: Callback
 
 
 def ask_button(kind: Kind = Kind.NOTHING, subject_id: int = 0) -> Button:
-    """Return the button that stands wherever people look for somebody to ask."""
+    """Return the button that starts an inquiry, optionally about a given topic."""
     return Button(Text("questions-ask"), callbacks.Ask(kind, subject_id))
 
 
 def subject_of(callbacks_: tuple[Callback, ...]) -> Subject:
-    """Tell from its buttons what a message is about: the first kind of which it names one thing."""
+    """Infer a message's topic from its buttons' `<kind>_id` fields and inquiry buttons.
+
+    Returns the first kind for which they name exactly one id, or else the general topic.
+    """
     named: dict[Kind, set[int]] = {}
     for callback in callbacks_:
         if isinstance(callback, callbacks.Ask) and callback.kind:
@@ -47,9 +50,10 @@ def subject_of(callbacks_: tuple[Callback, ...]) -> Subject:
 def asked(
     inquiry: Inquiry, matter: Matter | None, served: Mapping[int, str] | None = None
 ) -> Screen:
-    """Confirm it to the person who wrote.
+    """Confirm to its author that an inquiry was sent.
 
-    `served` are the organisations among which they may still choose; None where there is no choice.
+    `organisation_choices` (names by id) become buttons for choosing on whose behalf it is. If
+    empty, the receipt just names the organisation; if None, it does not mention one.
     """
     said = Text.of("questions-asked", number=str(inquiry.id))
     words = Text.of("questions-words", text=excerpt(inquiry.text))
@@ -73,12 +77,11 @@ def written_button() -> Button:
 
 
 def with_own(asked_: Screen) -> Screen:
-    """Lead from the question for a new message to the earlier ones."""
     return replace(asked_, buttons=(*asked_.buttons, (written_button(),)))
 
 
 def written(found: Sequence[Inquiry], *, page: int) -> Screen:
-    """List a page of one's own messages; one too many says that there is a next."""
+    """List a page of the user's inquiries; an item beyond PAGE_SIZE signals a next page."""
     shown = found[:PAGE_SIZE]
     said, rows = numbered(
         [_own_line(each) for each in shown],
@@ -104,7 +107,7 @@ def _state(inquiry: Inquiry) -> str:
 
 
 def own_card(inquiry: Inquiry, matter: Matter | None) -> Screen:
-    """Show one's own message with its answers, which speak for the organisers and name none."""
+    """Show an inquiry and its answers to its author, without naming who answered."""
     number, at = str(inquiry.id), inquiry.asked_at
     state = _state(inquiry)
     return screen(
@@ -121,7 +124,7 @@ def own_card(inquiry: Inquiry, matter: Matter | None) -> Screen:
 
 
 def card(inquiry: Inquiry, matter: Matter | None) -> Screen:
-    """Show a message with its answers to organisers, and what can be done."""
+    """Show staff an inquiry with its author, its answers and buttons to respond."""
     if inquiry.is_erased:
         erased = Text.of("questions-erased", number=str(inquiry.id))
         return screen(erased, buttons=[[menu_button()]])
@@ -150,7 +153,7 @@ def _files(inquiry: Inquiry) -> list[Button]:
 
 
 def files(inquiry: Inquiry) -> Screen:
-    """Give the files of a letter."""
+    """Return a screen that carries the files attached to an emailed inquiry."""
     said = Text.of("questions-files-of", number=str(inquiry.id))
     back = Button(Text("questions-open"), callbacks.OpenInquiry(inquiry.id))
     return Screen((said,), ((back,),), document=inquiry.by_letter.files)
@@ -178,13 +181,13 @@ def _to(inquiry: Inquiry, matter: Matter | None) -> list[Button]:
 
 
 def answered(inquiry: Inquiry, answer: Answer, matter: Matter | None) -> Screen:
-    """Bring an answer to the person who wrote: it speaks for the organisers and names none."""
+    """Return the notice that gives the author an answer, without naming who wrote it."""
     said = Text.of("questions-answered", number=str(inquiry.id), answer=Tappable(answer.text))
     return screen(said, *_about(matter), _reminded(inquiry), buttons=[[_again(inquiry)]])
 
 
 def read(inquiry: Inquiry) -> Screen:
-    """Tell the person who wrote that it was read."""
+    """Return the notice to the author that staff have read the inquiry."""
     said = Text.of("questions-was-read", number=str(inquiry.id))
     return screen(said, _reminded(inquiry), buttons=[[_again(inquiry)]])
 
@@ -199,7 +202,7 @@ def _again(inquiry: Inquiry) -> Button:
 
 
 def answered_by_colleague(inquiry: Inquiry, answer: Answer) -> Screen:
-    """Tell the other organisers that one of them has answered, and what."""
+    """Return the notice to other staff of who answered an inquiry, and how."""
     told = _answer("questions-answered-by", inquiry, answer)
     return screen(
         told, buttons=[[Button(Text("questions-open"), callbacks.OpenInquiry(inquiry.id))]]
@@ -207,7 +210,6 @@ def answered_by_colleague(inquiry: Inquiry, answer: Answer) -> Screen:
 
 
 def unanswered(inquiry: Inquiry) -> Task:
-    """Return the row of the desk for a message that no organiser has answered."""
     whose = inquiry.organisation or inquiry.name
     text = Text.of("questions-waits", number=str(inquiry.id), name=whose)
     label = Text.of("questions-waits-open", number=str(inquiry.id))
@@ -220,11 +222,12 @@ def _answer(key: str, inquiry: Inquiry, answer: Answer) -> Text:
 
 
 def excerpt(text: str) -> str:
+    """Cut text longer than MAX_QUOTE_CHARS and append an ellipsis."""
     return text if len(text) <= LONGEST_QUOTE else f"{text[:LONGEST_QUOTE].rstrip()}…"
 
 
 def own(written: Mapping[str, object]) -> Text:
-    """Show a message with an answer, for the file of what is kept about a person."""
+    """Format a `{text, asked_at, answer}` row for `/mydata`."""
     answer = written["answer"] or Text("kept-unanswered")
     return Text("kept-question", {**written, "answer": answer})
 
@@ -237,9 +240,9 @@ def offer(
     may_announce: bool,
     is_read: bool,
 ) -> Screen:
-    """Offer what can be made of it, or to go on with the form that was left.
+    """Quote a free message and offer to announce it, send it to staff or resume `draft`.
 
-    `others` are what other stories would make of it.
+    `suggestions` from other features come first. Sending is offered only if `has_readers`.
     """
     key = "unasked-offer" if may_announce else "questions-offer"
     label = "unasked-to-colleagues" if may_announce else "questions-pass-on"
@@ -271,12 +274,12 @@ def offer(
 
 
 def stands(form: str, shown: Screen) -> Screen:
-    """Say that a change came too late, above what can be done about what was sent."""
+    """Prepend a warning that editing a message does not change the submitted form."""
     said = Text.of("unasked-stands", form=Text(f"form-name-{form}"))
     return replace(shown, paragraphs=(said, *shown.paragraphs))
 
 
 def write_again(subject: Subject) -> Screen:
-    """Return the way to correct a message to the organisers: another one."""
+    """Return a screen with only buttons: a new inquiry on the topic, and the menu."""
     again = Button(Text("questions-ask-again"), callbacks.Ask(subject.kind, subject.id))
     return screen(buttons=[[again], [menu_button()]])

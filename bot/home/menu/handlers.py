@@ -1,4 +1,4 @@
-"""The menu by role, the help, the language, and leaving a form."""
+"""The main menu, help, language choice, `/cancel` and "My tasks"."""
 
 from __future__ import annotations
 
@@ -31,14 +31,14 @@ _WAITS = timedelta(days=1)
 
 
 def open_menu(request: Request, command: Command) -> Screen:
-    """Show the menu; a text just written that waits for a word of its writer keeps its buttons."""
+    """Show the menu, preserving the buttons offered for a recent unsent free message."""
     since = request.pressed_at or request.now - _WAITS
     waits = request.store.unaddressed.find_fresh(request.actor.id, since)
     return replace(show_menu(request, command), send_as_new=waits is not None)
 
 
 def show_menu(request: Request, _trigger: Callback | Command | None) -> Screen:
-    """Show what this person may do, an unfinished form first."""
+    """Show the menu entries available to the user, and any unfinished form."""
     entries = [entry for entry in request.app.entries if entry.is_for(request.actor)]
     entries.sort(key=lambda entry: entry.place)
     draft = find_unfinished(request)
@@ -50,7 +50,7 @@ def show_menu(request: Request, _trigger: Callback | Command | None) -> Screen:
 
 
 def lead_to_section(request: Request, said: FreeMessage) -> Screen | None:
-    """Open the section whose name somebody writes instead of pressing it."""
+    """Open the menu entry whose name the user typed; None if it is not one of theirs."""
     if said.is_edited or said.written.file:
         return None
     entry = request.app.find_entry(words(said.written.html), request.language)
@@ -60,7 +60,7 @@ def lead_to_section(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def go_home(request: Request, callback: callbacks.OpenMenu) -> Screen:
-    """Show the menu, or the greeting to a stranger who read the help."""
+    """Show the menu, or the greeting if the user has not registered."""
     return request.app.home(request, callback)
 
 
@@ -74,18 +74,19 @@ def show_languages(_request: Request, _trigger: Callback | Command) -> Screen:
 
 
 def switch_language(request: Request, callback: callbacks.SwitchLanguage) -> Screen:
+    """Save the user's interface language and show the menu in it."""
     request.store.people.choose_language(request.actor.id, callback.language)
     return replace(show_menu(request, callback), language=callback.language)
 
 
 def leave(request: Request, command: Command) -> Screen:
-    """Say that the form was left; its draft is kept, as after every command."""
+    """Confirm leaving the form and show the menu. The draft stays, as with any command."""
     menu = show_menu(request, command)
     return replace(menu, paragraphs=(Text("menu-cancelled"), *menu.paragraphs))
 
 
 def commands_for(roles: frozenset[Role]) -> tuple[str, ...]:
-    """Return the commands of a person's menu in Telegram, in order."""
+    """Return the command names, without "/", for these roles in Telegram's menu order."""
     if Role.STRANGER in roles:
         return rules.STRANGER
     acts, office = {Role.REPRESENTATIVE, Role.OBSERVER}, {Role.ORGANISER, Role.SECRETARY}
@@ -99,20 +100,20 @@ def commands_for(roles: frozenset[Role]) -> tuple[str, ...]:
 
 
 def show_desk(request: Request, _trigger: Callback | Command) -> Screen:
-    """Show everything that waits for the person, the nearest deadline first."""
+    """Show the user's open tasks from all features, by priority and then deadline."""
     rows = [row for source in request.app.features.tasks for row in source(request)]
     return views.desk(views.in_order(rows), now=request.now)
 
 
 def list_unfinished(request: Request) -> list[Task]:
-    """Return the forms in which something was answered and that were not sent."""
+    """Return a task for each form that the user has partly filled in."""
     forms = request.app.forms
     begun = [draft for draft in list_begun(request) if draft.is_begun]
     return [views.unfinished_desk(forms[draft.form].form, draft) for draft in begun]
 
 
 def list_drafts(request: Request) -> PersonalData:
-    """Return what was answered in forms that were not sent."""
+    """Return the `/mydata` section with the answers in the user's unsubmitted forms."""
     drafts = request.store.drafts.list_of(request.actor.id)
     forms = request.app.forms
     known = [views.draft(forms[draft.form].form, draft) for draft in drafts if draft.form in forms]

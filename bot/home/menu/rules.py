@@ -1,4 +1,4 @@
-"""The commands that everybody and each role may type, in the order of Telegram's menu."""
+"""The commands of each role, and the schedule of the weekly task digest."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ SECRETARY = ("announce",)
 ORGANISER = ("announce", "applications", "organisers")
 
 WEEK = "week begins"
-"""The due work of every Monday; the database keeps this name."""
+"""Stored kind of both the job and its message."""
 
 _AT = time(10)
 AHEAD = timedelta(days=14)
-"""How far the message looks: what is due later is said on a later Monday."""
+"""Tasks due later than this are left for a later digest."""
 
 
 def next_monday(now: datetime) -> datetime:
-    """Return the next Monday at ten on the clocks of the cluster, after this moment."""
+    """Return the first Monday 10:00 strictly after `local_now`, in the same time zone."""
     days = -now.weekday() % 7
     found = datetime.combine(now.date() + timedelta(days=days), _AT, now.tzinfo)
     return (
@@ -33,5 +33,5 @@ def next_monday(now: datetime) -> datetime:
 
 
 def is_monday(now: datetime) -> bool:
-    """Tell whether the message is to go out now: what was missed waits for the next Monday."""
+    """Return whether it is Monday, 10:00 or later."""
     return now.weekday() == 0 and now.time() >= _AT

@@ -1,4 +1,4 @@
-"""On Mondays everybody who owes something hears of all of it at once."""
+"""The weekly task digest, open tasks in welcome messages, and commands by role."""
 
 from __future__ import annotations
 
@@ -12,7 +12,10 @@ from bot.ui.screen import Screen
 
 
 def begin_week(job: JobContext) -> None:
-    """Tell everybody what they owe, and set the next Monday; a Monday that was missed is passed."""
+    """Send representatives and organisers their tasks due within 14 days or overdue.
+
+    Schedules itself for the next Monday. A late run on another day sends nothing.
+    """
     job.store.jobs.schedule(WEEK, "", next_monday(job.local_now))
     if not is_monday(job.local_now):
         return
@@ -22,7 +25,7 @@ def begin_week(job: JobContext) -> None:
 
 
 def _owed(context: Context) -> Iterator[tuple[Recipient, list[Task]]]:
-    """Yield everybody who owes something soon, or acts for an organisation that does."""
+    """Yield each person who has tasks due soon, their own or their organisations'."""
     people: dict[int, tuple[Recipient, list[Task]]] = {}
     for organisation in context.store.organisations.list_all():
         rows = _soon(context, context.app.features.organisation_tasks, organisation.id)
@@ -38,13 +41,16 @@ def _owed(context: Context) -> Iterator[tuple[Recipient, list[Task]]]:
 
 
 def _soon(context: Context, sources: Iterable[TasksByIdProvider], whose: int) -> list[Task]:
-    """Return what is awaited of an organisation or a person within two weeks, or was before."""
+    """Return an organisation's or person's tasks due within DIGEST_HORIZON or overdue."""
     found = [row for source in sources for row in source(context, whose)]
     return [row for row in found if row.until is not None and row.until < context.now + AHEAD]
 
 
 def say_week(context: Context, person_id: int, key: str) -> Screen | bool:
-    """Say it in the words of now: what was done meanwhile is left out, another day has its own."""
+    """Rebuild a queued digest from the person's current tasks, just before sending.
+
+    Returns False, dropping it, if no tasks are left or `key` (YYYYMMDD) is not today.
+    """
     if key != f"{context.today:%Y%m%d}":
         return False
     rows = next((rows for person, rows in _owed(context) if person.person_id == person_id), [])
@@ -52,7 +58,7 @@ def say_week(context: Context, person_id: int, key: str) -> Screen | bool:
 
 
 def with_what_awaits(context: Context, organisation_id: int, shown: Screen) -> Screen:
-    """End the welcome of an organisation with what was called before it came."""
+    """Add an organisation's open tasks, if any, to a screen such as its welcome."""
     rows = [
         row
         for source in context.app.features.organisation_tasks

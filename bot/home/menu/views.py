@@ -1,4 +1,4 @@
-"""The menu, the help and the choice of language."""
+"""Screens of the menu, help, language choice, "My tasks" and the weekly digest."""
 
 from __future__ import annotations
 
@@ -28,9 +28,9 @@ def menu(
     advice: Sequence[Text],
     page: str,
 ) -> Screen:
-    """Show who the person is here and what they may do; an unfinished form comes first.
+    """Return the main menu, with the buttons for an unfinished `draft` first.
 
-    `page` is the address of the same as a page, where there is one.
+    A link to the web app is added unless `web_app_url` is empty.
     """
     buttons = [Button(Text(entry.label), entry.callback) for entry in entries]
     own = [[Button(Text("menu-page"), url=page)]] if page else []
@@ -39,22 +39,21 @@ def menu(
 
 
 def unfinished(draft: Draft | None) -> list[Text]:
-    """Name the form that was left, if there is one."""
+    """Return one line naming the unfinished form, or [] without a draft."""
     return [Text.of("menu-unfinished", form=Text(f"form-name-{draft.form}"))] if draft else []
 
 
 def resume(draft: Draft | None) -> list[list[Button]]:
-    """Return the row that leads back to it, or deletes it."""
+    """Return one row of buttons to resume or delete the draft, or [] without a draft."""
     return [[resume_button(draft), delete_button(draft)]] if draft else []
 
 
 def standing(cluster: str, name: str, role: str) -> Text:
-    """Return the line that says in which cluster people are, and as what."""
     return Text.of("menu-standing", cluster=cluster, name=name, role=Text(f"role-{role}"))
 
 
 def help_screen(commands: Sequence[str], ask: Sequence[Button]) -> Screen:
-    """Say how to use the bot; `ask` is the button to the organisers, for those who may."""
+    """Return the help text with a description of each of the given commands."""
     lines = tuple(
         Text.of("help-line", command=name, does=Text(f"command-{name}")) for name in commands
     )
@@ -73,12 +72,12 @@ def menu_button() -> Button:
 
 
 def in_order(rows: Sequence[Task]) -> list[Task]:
-    """Return what leads the desk first, then the nearest deadline."""
+    """Return tasks sorted by priority, then by deadline with undated ones last."""
     return sorted(rows, key=lambda row: (row.place, row.until or _NO_DEADLINE))
 
 
 def week(rows: Sequence[Task], *, now: datetime) -> Screen:
-    """Say on a Monday all that somebody owes, each with the button that settles it."""
+    """Return the Monday digest: the first 12 tasks with buttons, and a count of the rest."""
     listed = _told_apart(rows[:MOST])
     lines = tuple(_line(row, now) for row in listed)
     more = [Text.of("desk-more", count=len(rows) - MOST)] if len(rows) > MOST else []
@@ -87,7 +86,7 @@ def week(rows: Sequence[Task], *, now: datetime) -> Screen:
 
 
 def desk(rows: Sequence[Task], *, now: datetime) -> Screen:
-    """List what waits, the nearest deadline first; say so when nothing does."""
+    """Return "My tasks": the first 12 as given, with buttons, and a count of the rest."""
     if not rows:
         return screen(Text("desk-empty"), buttons=[[menu_button()]])
     shown = _told_apart(rows[:MOST])
@@ -98,14 +97,14 @@ def desk(rows: Sequence[Task], *, now: datetime) -> Screen:
 
 
 def with_rows(shown: Screen, rows: Sequence[Task], *, now: datetime) -> Screen:
-    """Add what awaits an organisation to its welcome, each with the button that settles it."""
+    """Append the first 12 tasks to a screen's text and put their buttons above its own."""
     said = Text.of("desk", lines=tuple(_line(row, now) for row in rows[:MOST]))
     buttons = tuple((row.button,) for row in rows[:MOST])
     return replace(shown, paragraphs=(*shown.paragraphs, said), buttons=(*buttons, *shown.buttons))
 
 
 def _told_apart(rows: Sequence[Task]) -> list[Task]:
-    """Number the rows whose buttons would read alike, in both places."""
+    """Number the text and buttons of tasks whose button labels are identical."""
     labels = [row.button.label for row in rows]
     numbers = count(1)
     return [
@@ -131,6 +130,7 @@ def _line(row: Task, now: datetime) -> Text:
 
 
 def unfinished_desk(form: Form, draft: Draft) -> Task:
+    """Return the task of resuming or deleting an unfinished form, showing its progress."""
     step, total = place_in(form, draft)
     text = Text.of("desk-draft", form=Text(f"form-name-{form.name}"), step=step, total=total)
     delete = replace(delete_button(draft), label=Text("desk-delete"))
@@ -138,7 +138,7 @@ def unfinished_desk(form: Form, draft: Draft) -> Task:
 
 
 def draft(form: Form, begun: Draft) -> Text:
-    """Show what was answered in a form, for the file of what is kept about a person."""
+    """List everything entered in an unsubmitted form, for `/mydata`."""
     messages = (Text.of("as-is", text=words(part.html)) for part in gathered(begun))
     beside = {PARTS, *(question.key for question in form.questions)}
     rest = (Text.of("as-is", text=v) for k, v in begun.answers.items() if v and k not in beside)

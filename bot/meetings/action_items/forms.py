@@ -1,4 +1,4 @@
-"""Assignments as they are typed: who, what and by when, a line each."""
+"""The form for action items and the parser of its "who — what — when" lines."""
 
 from __future__ import annotations
 
@@ -26,20 +26,25 @@ _UNTIL = re.compile(
     re.IGNORECASE,
 )
 _TASK = re.compile(r"(?<!\s)\s+(?=[а-яё]+(?:ть|ти|чь)(?:ся|сь)?(?!\w))|(?<!\s)\s+to\s+")
-"""Where the task begins: Russian names it by an infinitive."""
+"""The space before a Russian infinitive, or an English "to"."""
 
 
 @dataclass(frozen=True)
 class Line:
-    """What was typed in one line: «ЦКР НСО — подготовить справку — 11.07.2016»."""
+    """The parts of a line such as «ЦКР НСО — подготовить справку — 11.07.2016»."""
 
     who: str
     text: str
     due: str
+    """The date as typed; ISO 8601 once the form has accepted the answer."""
 
 
 def read_lines(text: str) -> list[Line]:
-    """Read who, what and by when, a line each; refuse a line that lacks one of them."""
+    """Split each non-empty line into assignee, task and (unparsed) due date.
+
+    Raises:
+        Refusal: If a line lacks one of the three, or there are more than MAX_INPUT_LINES.
+    """
     written = [line.strip() for line in text.splitlines() if line.strip()]
     if len(written) > MOST_AT_ONCE:
         raise Refusal("duties-too-many", most=MOST_AT_ONCE)
@@ -47,7 +52,7 @@ def read_lines(text: str) -> list[Line]:
 
 
 def _line(number: int, written: str) -> Line:
-    """Read «ЦКР — справка — 11 июля», and «Иванову до 15 января подготовить устав»."""
+    """Parse «ЦКР — справка — 11 июля» or «Иванову до 15 января подготовить устав»."""
     parts = [part.strip() for part in _BETWEEN.split(written)]
     if len(parts) < _PARTS and (found := _UNTIL.search(written)):
         rest = f"{written[: found.start()]} {written[found.end() :]}".strip()
@@ -60,7 +65,7 @@ def _line(number: int, written: str) -> Line:
 
 
 def _duties(text: str, asked: Asked) -> str:
-    """Return the lines with their days as dates; each is then read again by `lines_of`."""
+    """Return dash-separated lines with ISO dates, to be parsed again on submission."""
     read = enumerate(read_lines(paragraph(LONGEST)(text)), 1)
     return "\n".join(f"{one.who} — {one.text} — {_day(n, one, asked)}" for n, one in read)
 

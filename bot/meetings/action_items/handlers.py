@@ -1,4 +1,4 @@
-"""Decisions and items become assignments; whoever has one reports that it is done."""
+"""Handlers for adding, completing, cancelling and reopening action items."""
 
 from __future__ import annotations
 
@@ -33,11 +33,11 @@ from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Screen, Text
 
 Holder = tuple[Organisation | None, Recipient | None]
-"""Who has an assignment: all participants, an organisation, one who acts for it, an organiser."""
+"""(organisation, person). A person alone is an organiser; neither is all participants."""
 
 
 def list_duties(request: Request, callback: callbacks.OpenDuties | callbacks.EntrustItem) -> Screen:
-    """Show what was given at a meeting; what is in a draft is for organisers alone."""
+    """List a meeting's action items. Only staff see unpublished ones."""
     may_keep = request.may(Permission.CALL_MEETINGS)
     found = request.store.duties.list_of_meeting(callback.meeting_id)
     shown = [duty for duty in found if may_keep or duty.told_at]
@@ -45,7 +45,10 @@ def list_duties(request: Request, callback: callbacks.OpenDuties | callbacks.Ent
 
 
 def entrust(request: Request, callback: callbacks.EntrustItem | Entrust) -> Screen:
-    """Ask who does what by when; what was decided stands above, to be copied."""
+    """Open the form for action items under an agenda item or a ballot's decision.
+
+    For a late agenda item, the chair's reason is asked first.
+    """
     if not isinstance(callback, Entrust):
         if asked := reason_first(request, Place(callback.meeting_id, callback.item, Part.HEARD)):
             return asked
@@ -56,14 +59,13 @@ def entrust(request: Request, callback: callbacks.EntrustItem | Entrust) -> Scre
 
 
 def check_who(request: Request, _draft: Draft, typed: str) -> Screen | None:
-    """Refuse a line that names nobody whom we know."""
+    """Raise Refusal if a line's assignee is unknown or ambiguous; otherwise return None."""
     for number, line in enumerate(read_lines(typed), 1):
         _find(request, number, line)
     return None
 
 
 def _find(request: Request, number: int, line: Line) -> Holder:
-    """Return whom a line names: a person, an organisation, or all participants."""
     if is_for_all(line.who):
         return None, None
     if person := _find_person(request, number, line.who):
@@ -78,7 +80,7 @@ def _find(request: Request, number: int, line: Line) -> Holder:
 
 
 def _find_person(request: Request, number: int, who: str) -> Representative | None:
-    """Return the one person of that name who acts for a participant, or is on its card."""
+    """Find a representative or contact by name; raise Refusal if several people match."""
     people, known = request.store.organisations.list_people(), participants(request)
     found = [one for each in known for one in people.get(each.id, []) if is_meant(who, one.name)]
     if len({one.person_id for one in found}) > 1:
@@ -101,7 +103,10 @@ def _find_organisation(request: Request, number: int, line: Line) -> Organisatio
 
 
 def submit(request: Request, draft: Draft) -> Screen:
-    """Keep the assignments; the responsible hear of them now, or with the minutes."""
+    """Save action items and notify the assignees.
+
+    Items of a meeting whose minutes are not yet approved are announced with the minutes instead.
+    """
     source = _place_of(request, Source.of_number(draft.subject))
     minutes = request.store.minutes.find(source.meeting_id) if source.meeting_id else None
     is_told = not source.meeting_id or (minutes is not None and minutes.is_approved)
@@ -116,7 +121,7 @@ def submit(request: Request, draft: Draft) -> Screen:
 
 
 def _place_of(request: Request, source: Source) -> Source:
-    """Return where a decision was taken, with the ballot that took it."""
+    """Fill in the meeting and agenda item at which a ballot's decision was taken."""
     if not source.ballot_id:
         return source
     decision = request.store.decisions.get_of(source.ballot_id)
@@ -141,11 +146,13 @@ def _give(request: Request, source: Source, line: Line, holder: Holder, *, is_to
 
 
 def show_source(request: Request, subject: int) -> Screen:
+    """List the action items of the meeting that a form subject refers to."""
     source = _place_of(request, Source.of_number(subject))
     return list_duties(request, callbacks.OpenDuties(source.meeting_id))
 
 
 def open_duty(request: Request, callback: callbacks.OfDuty) -> Screen:
+    """Show an action item's card. Only staff may see an unpublished one."""
     duty = request.store.duties.get(callback.duty_id)
     may_keep = request.may(Permission.CALL_MEETINGS)
     if not duty.told_at and not may_keep:
@@ -155,14 +162,18 @@ def open_duty(request: Request, callback: callbacks.OfDuty) -> Screen:
 
 
 def _is_own(request: Request, duty: Duty) -> bool:
-    """Tell whether the person has it, or acts for the one organisation that does."""
+    """Return whether the user is the assignee or represents the assigned organisation."""
     mine = request.store.organisations.list_of(request.actor.id)
     is_theirs = duty.organisation_id in {organisation.id for organisation in mine}
     return is_theirs or duty.person_id == request.actor.id
 
 
 def report_done(request: Request, callback: callbacks.ReportDone) -> Screen:
-    """End an assignment; organisers hear of it, and may open it again."""
+    """Mark an action item as done and notify the organisers.
+
+    Raises:
+        Refusal: If the user is neither an assignee nor staff, or the item is not open.
+    """
     duty = request.store.duties.get(callback.duty_id)
     if not _is_own(request, duty) and not request.may(Permission.CALL_MEETINGS):
         raise Refusal("duties-not-yours")
@@ -179,12 +190,14 @@ def _settle(request: Request, duty: Duty, state: DutyState) -> str:
 
 
 def drop(request: Request, callback: callbacks.Drop) -> Screen:
+    """Cancel an open action item and, if it was published, notify its named assignee."""
     duty = request.store.duties.get(callback.duty_id)
     link = _settle(request, duty, DutyState.DROPPED)
     return _told(request, callback, duty, "duties-dropped", link)
 
 
 def reopen(request: Request, callback: callbacks.Reopen) -> Screen:
+    """Reopen a done action item and, if it was published, notify its named assignee."""
     duty = request.store.duties.get(callback.duty_id)
     if not request.store.duties.reopen(duty.id):
         raise Refusal("duties-settled")
@@ -193,7 +206,6 @@ def reopen(request: Request, callback: callbacks.Reopen) -> Screen:
 
 
 def _told(request: Request, callback: callbacks.OfDuty, duty: Duty, key: str, link: str) -> Screen:
-    """Tell the responsible, if they know of it."""
     if not duty.told_at:
         return open_duty(request, callback)
     said, by = views.told_of(key, duty), request.actor.id
@@ -206,7 +218,7 @@ def _told(request: Request, callback: callbacks.OfDuty, duty: Duty, key: str, li
 
 
 def list_own(request: Request) -> list[Task]:
-    """Return what the person's organisations have to do."""
+    """Return tasks for the open action items of the user and their organisations."""
     mine = request.store.organisations.list_of(request.actor.id)
     found = {d.id: d for o in mine if o.is_confirmed for d in awaited_of(request, o.id)}
     return [*list_owed(request, request.actor.id), *_rows(request, [*found.values()])]
@@ -217,7 +229,7 @@ def list_awaited(context: Context, organisation_id: int) -> list[Task]:
 
 
 def list_owed(context: Context, person_id: int) -> list[Task]:
-    """Return what the person was given by name."""
+    """Return tasks for the open action items assigned to a person by name."""
     return _rows(context, awaited_by(context, person_id))
 
 
@@ -226,7 +238,7 @@ def _rows(context: Context, found: Sequence[Duty]) -> list[Task]:
 
 
 def list_kept(request: Request) -> PersonalData:
-    """Return what the person was given by name."""
+    """Return the `/mydata` section that lists action items assigned to the user."""
     found = request.store.duties.list_given_to(request.actor.id)
     return PersonalData("kept-assignments", [Text("kept-assignment", each) for each in found])
 

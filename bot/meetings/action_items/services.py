@@ -1,4 +1,4 @@
-"""Who has to do something hears of it: at once, or with the minutes that have it."""
+"""Notifying assignees of action items, and listing their open items."""
 
 from __future__ import annotations
 
@@ -11,7 +11,10 @@ from bot.ui.request import Context
 
 
 def tell_responsible(context: Context, given: Sequence[Duty], *, key: str) -> None:
-    """Tell each organisation in one message all that it was given, and each person likewise."""
+    """Send each assigned organisation and person one message with all their items.
+
+    `key` is the prefix of the outbox deduplication keys.
+    """
     for organisation in participants(context):
         theirs = [duty for duty in given if duty.is_owed_by(organisation.id)]
         if theirs:
@@ -28,7 +31,7 @@ def participants(context: Context) -> list[Organisation]:
 
 
 def tell_of_meeting(context: Context, meeting_id: int, *, key: str) -> None:
-    """Let the assignments of approved minutes be awaited from now on."""
+    """Make a meeting's unpublished action items visible and notify their assignees."""
     given = context.store.duties.list_of_meeting(meeting_id)
     untold = [duty for duty in given if not duty.told_at]
     context.store.duties.note_told(meeting_id, context.now)
@@ -36,11 +39,12 @@ def tell_of_meeting(context: Context, meeting_id: int, *, key: str) -> None:
 
 
 def awaited_of(context: Context, organisation_id: int) -> list[Duty]:
+    """Return the published, open items for an organisation or all, except personal ones."""
     found = context.store.duties.list_awaited_of(organisation_id)
     return [duty for duty in found if duty.person_id is None]
 
 
 def awaited_by(context: Context, person_id: int) -> list[Duty]:
-    """Return what was given to a person by name."""
+    """Return the published, open action items for which a person is still responsible."""
     found = context.store.duties.list_awaited_by(person_id)
     return [duty for duty in found if duty.person_id == person_id]

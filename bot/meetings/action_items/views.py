@@ -1,4 +1,4 @@
-"""Assignments: the list of a meeting, the card of one, and what the responsible are told."""
+"""Lists, cards, notices and tasks for action items."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ END_OF_DAY = time(23, 59)
 
 
 def who_of(duty: Duty) -> Text:
-    """Name who has it: «ЦКР», «Иванов И. И. (ЦКР)», an organiser or all participants.
+    """Name the assignee: «ЦКР», «Иванов И. И. (ЦКР)», an organiser or all participants.
 
-    An organiser whose data were erased has no name any more, and the assignment stays theirs.
+    An organiser whose data was erased stays the assignee and is shown without a name.
     """
     if duty.person and not duty.who:
         return Text.of("as-is", text=initials(duty.person))
@@ -33,12 +33,11 @@ def who_of(duty: Duty) -> Text:
 
 
 def duty_line(duty: Duty) -> Text:
-    """Say in one line who does what by when."""
+    """Return the assignee, task and due date in one line."""
     return Text.of("minutes-duty", who=who_of(duty), text=duty.text, due=duty.due)
 
 
 def duties(meeting_id: int, found: Sequence[Duty], *, may_keep: bool) -> Screen:
-    """List what was given at a meeting."""
     back = [[Button(Text("meeting-minutes"), callbacks.OpenMinutes(meeting_id))]]
     if not found:
         give = (
@@ -63,7 +62,7 @@ def _listed(duty: Duty) -> Text:
 
 
 def card(duty: Duty, *, is_own: bool, may_keep: bool, may_plan: bool) -> Screen:
-    """Show one assignment with what the reader may do about it."""
+    """Build the card of an action item with the buttons that the viewer may use."""
     is_open = duty.state is DutyState.OPEN
     done = Button(Text("duties-done"), callbacks.ReportDone(duty.id))
     keep = [
@@ -93,13 +92,13 @@ def card(duty: Duty, *, is_own: bool, may_keep: bool, may_plan: bool) -> Screen:
 
 
 def how_to_give(asked: Screen, decided: Text) -> Screen:
-    """Show above the question what was decided, to be copied into the line."""
+    """Put the text of a resolution above the form's question, so that it can be copied."""
     now = Text.of("wording-now", text=decided)
     return replace(asked, paragraphs=(now, *asked.paragraphs))
 
 
 def given(found: Sequence[Duty], *, is_told: bool) -> Screen:
-    """Confirm what was given; in a draft the responsible hear of it with the minutes."""
+    """Confirm new action items, saying whether assignees are notified now or later."""
     said, rows = numbered(
         [*map(duty_line, found)], [callbacks.OpenDuty(d.id) for d in found], first=1
     )
@@ -110,7 +109,7 @@ def given(found: Sequence[Duty], *, is_told: bool) -> Screen:
 
 
 def entrusted(found: Sequence[Duty]) -> Screen:
-    """Tell somebody what they or their organisation have to do, all of it at once."""
+    """Build one notice listing the new action items of a person or organisation."""
     said, rows = numbered(
         [*map(duty_line, found)], [callbacks.OpenDuty(d.id) for d in found], first=1
     )
@@ -119,25 +118,26 @@ def entrusted(found: Sequence[Duty]) -> Screen:
 
 
 def reported(duty: Duty) -> Screen:
-    """Tell organisers that something is done, with the way to open it again."""
+    """Build the notice to organisers that an action item was marked as done."""
     look = Button(Text("duties-open"), callbacks.OpenDuty(duty.id))
     return screen(Text.of("duties-reported", what=duty_line(duty)), buttons=[[look]])
 
 
 def told_of(key: str, duty: Duty) -> Screen:
-    """Tell the responsible what an organiser did about it."""
+    """Build a notice to the assignee from the locale message `text_key`."""
     look = Button(Text("duties-open"), callbacks.OpenDuty(duty.id))
     return screen(Text.of(key, what=duty_line(duty)), buttons=[[look]])
 
 
 def row(duty: Duty, zone: tzinfo) -> Task:
+    """Return the entry for "My tasks", due at the end of the item's due date."""
     until = datetime.combine(duty.due, END_OF_DAY, zone)
     text = Text.of("desk-duty", text=duty.text)
     return Task(until, text, Button(Text("duties-open"), callbacks.OpenDuty(duty.id)))
 
 
 def first_on_agenda(found: Sequence[Duty], today: date) -> list[Text]:
-    """Put what is not done above the next agenda."""
+    """Return the paragraph shown above an agenda, with overdue items marked, if any."""
     if not found:
         return []
     lines = tuple(

@@ -1,4 +1,4 @@
-"""What is asked of an organiser who adds items to an agenda, or writes one anew."""
+"""Forms for adding and editing agenda items and for uploading materials."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ ITEM = one_question("agenda_item", _one_item)
 
 
 def note_of(written: RichText) -> str:
-    """Return what was written with the files, in one line."""
+    """Return an upload's caption as one plain line, or ""; raise Refusal if too long."""
     said = words(written.html)
     return line(LONGEST_NOTE)(said) if said.strip() else ""
 

@@ -1,4 +1,4 @@
-"""Everybody reads the agenda; organisers change it until the meeting begins."""
+"""Handlers for reading and editing the agenda, and for meeting materials."""
 
 from __future__ import annotations
 
@@ -47,7 +47,6 @@ def open_agenda(request: Request, callback: callbacks.OpenAgenda) -> Screen:
 
 
 def _is_voted(request: Request, meeting: Meeting) -> bool:
-    """Tell whether something was put to the vote at the meeting."""
     ballots = request.store.ballots.list_of_meeting(meeting.id)
     return any(ballot.called_at is not None for ballot in ballots)
 
@@ -57,7 +56,7 @@ def _takes_changes(request: Request, meeting: Meeting) -> bool:
 
 
 def edit_agenda(request: Request, callback: callbacks.EditAgenda | callbacks.AddItems) -> Screen:
-    """Show what can be changed; at the hour of the meeting its registration comes first."""
+    """Show the agenda with the actions possible now; refuse if the meeting is over."""
     meeting = request.store.meetings.get(callback.meeting_id)
     if meeting.status is not MeetingStatus.ANNOUNCED:
         _extendable(request, meeting.id)
@@ -85,7 +84,6 @@ def _changeable(request: Request, meeting_id: int) -> Meeting:
 
 
 def _extendable(request: Request, meeting_id: int) -> Meeting:
-    """Return a meeting that takes new items: before it begins, and while it goes on."""
     meeting = request.store.meetings.get(meeting_id)
     is_voted = _is_voted(request, meeting)
     rules.check_may_add_items(meeting, request.now, is_voted=is_voted)
@@ -107,12 +105,12 @@ def _item(request: Request, item_id: int) -> Screen:
 
 
 def add_items(request: Request, callback: callbacks.AddItems) -> Screen:
-    """Ask for the new items."""
+    """Open the form for new agenda items."""
     return open_form(request, NEW_ITEMS, subject=_extendable(request, callback.meeting_id).id)
 
 
 def submit_items(request: Request, draft: Draft) -> Screen:
-    """Add items; a meeting that has begun hears of them in the hall, and can decide at once."""
+    """Add agenda items. A change notice is scheduled only before the meeting starts."""
     meeting, new = _extendable(request, draft.subject), agenda_of(draft.answers["text"])
     if _takes_changes(request, meeting):
         return _change(request, meeting.id, lambda items: rules.with_new(items, new), "added")
@@ -122,7 +120,7 @@ def submit_items(request: Request, draft: Draft) -> Screen:
 
 
 def rewrite_item(request: Request, callback: callbacks.RewriteItem) -> Screen:
-    """Ask for the item once more, with the words of now to copy."""
+    """Open the form for an agenda item, showing its current text."""
     _, item = item_to_change(request, callback.item_id)
     return open_form(request, ITEM, subject=callback.item_id, given={"text": written([item])})
 
@@ -133,6 +131,7 @@ def item_to_change(request: Request, item_id: int) -> tuple[Meeting, Item]:
 
 
 def submit_item(request: Request, draft: Draft) -> Screen:
+    """Save an edited item and schedule the change notice; warn if it was retitled."""
     meeting, _ = item_to_change(request, draft.subject)
     [new] = agenda_of(draft.answers["text"])
     shown = _change(
@@ -143,7 +142,7 @@ def submit_item(request: Request, draft: Draft) -> Screen:
 
 
 def call_correction(request: Request, callback: callbacks.CallCorrection) -> Screen:
-    """Take the organiser's word that only a typing error was corrected; both stay on record."""
+    """Stop treating a slightly retitled item as a late addition to the agenda."""
     meeting, _ = item_to_change(request, callback.item_id)
     shown = _change(
         request, meeting.id, lambda items: rules.corrected(items, callback.item_id), "corrected"
@@ -152,7 +151,7 @@ def call_correction(request: Request, callback: callbacks.CallCorrection) -> Scr
 
 
 def move_item(request: Request, callback: Move) -> Screen:
-    """Move it by one place, and stay with it: the next press moves it on."""
+    """Move an item one position up or down, and show it again for further moves."""
     by = -1 if isinstance(callback, callbacks.RaiseItem) else 1
     meeting, _ = item_to_change(request, callback.item_id)
     shown = _change(
@@ -162,7 +161,7 @@ def move_item(request: Request, callback: Move) -> Screen:
 
 
 def take_item_out(request: Request, callback: callbacks.TakeItemOut) -> Screen:
-    """Take an item out, unless a ballot waits for it or words for the minutes stand at it."""
+    """Remove an item, unless it has a ballot or notes for the minutes."""
     meeting, item = item_to_change(request, callback.item_id)
     for ballot in request.store.ballots.list_of_meeting(meeting.id):
         if ballot.item == item.number:
@@ -181,7 +180,7 @@ def _change(
     make: Callable[[Sequence[Item]], Sequence[Item]],
     what: str,
 ) -> Screen:
-    """Change the agenda as it is now; people are told later."""
+    """Transform and save the current agenda, and schedule the change notice."""
     meeting = _changeable(request, meeting_id)
     _arrange(request, meeting, make(request.store.meetings.list_agenda(meeting.id)), what)
     return done(views.done(what, tell_later(request, meeting)), _editor(request, meeting))
@@ -194,7 +193,7 @@ def _arrange(request: Request, meeting: Meeting, agenda: Sequence[Item], what: s
 
 
 def take(request: Request, callback: Take) -> Screen:
-    """Send the files, and note for organisers which organisations have them."""
+    """Send a page of files and record the download for the user's organisations."""
     if request.store.materials.list_of(callback.meeting_id):
         own = (seat.organisation_id for seat in own_seats(request))
         request.store.materials.note_taken(callback.meeting_id, own, request.now)
@@ -202,6 +201,7 @@ def take(request: Request, callback: Take) -> Screen:
 
 
 def show_files(request: Request, callback: Take) -> Screen:
+    """Send a page of the meeting's files without recording a download."""
     meeting = request.store.meetings.get(callback.meeting_id)
     found = request.store.materials.list_of(meeting.id)
     page = callback.page if isinstance(callback, callbacks.TakeMore) else 0
@@ -229,7 +229,6 @@ def _kept(request: Request, meeting_id: int, *, page: int = 0) -> Screen:
 
 
 def _meeting(request: Request, meeting_id: int) -> Meeting:
-    """Return a meeting that takes another file."""
     meeting = request.store.meetings.get(meeting_id)
     has = len(request.store.materials.list_of(meeting.id))
     rules.check_may_add(meeting, has=has, more=1)
@@ -237,27 +236,31 @@ def _meeting(request: Request, meeting_id: int) -> Meeting:
 
 
 def add_files(request: Request, callback: callbacks.AddFiles) -> Screen:
+    """Open the form for uploading files for the meeting as a whole."""
     return open_form(request, OF_MEETING, subject=_meeting(request, callback.meeting_id).id)
 
 
 def submit_files(request: Request, draft: Draft) -> Screen:
+    """Save files for the meeting as a whole; announce them if it has not started."""
     said = _add(request, _meeting(request, draft.subject), draft)
     return done(said, _kept(request, draft.subject))
 
 
 def add_item_files(request: Request, callback: callbacks.AddItemFiles) -> Screen:
+    """Open the form for uploading files for an agenda item."""
     item_to_change(request, callback.item_id)
     return open_form(request, OF_ITEM, subject=callback.item_id)
 
 
 def submit_item_files(request: Request, draft: Draft) -> Screen:
+    """Save files for an agenda item and schedule the change notice."""
     meeting, item = item_to_change(request, draft.subject)
     said = _add(request, meeting, draft, item)
     return done(said, show_item(request, item.id))
 
 
 def _add(request: Request, meeting: Meeting, draft: Draft, item: Item | None = None) -> Text:
-    """Keep the files; one with the name of a file that is there for the same is its new edition."""
+    """Save the uploads. A file with the name of an existing one becomes its new version."""
     written, store = _written(draft), request.store.materials
     there = store.list_of(meeting.id)
     rules.check_may_add(meeting, has=len(there), more=len(written.files))
@@ -276,7 +279,7 @@ def _add(request: Request, meeting: Meeting, draft: Draft, item: Item | None = N
 
 
 def _told(request: Request, meeting: Meeting, *, many: int) -> Text:
-    """Let everybody hear of new files while they can still prepare."""
+    """Schedule the change notice if the meeting has not started; return the receipt."""
     at = tell_later(request, meeting) if is_to_begin(meeting, request.now) else None
     return views.added(many, at)
 
@@ -290,12 +293,12 @@ def show_file(request: Request, file_id: int) -> Screen:
 
 
 def send_again(request: Request, callback: callbacks.SendAgain) -> Screen:
-    """Ask for the new edition."""
+    """Open the form for uploading a new version of a material."""
     return open_form(request, AGAIN, subject=request.store.materials.get(callback.file_id).id)
 
 
 def submit_edition(request: Request, draft: Draft) -> Screen:
-    """Put a new edition in the place of the file; who has the earlier one is told."""
+    """Save a new version of a material; announce it if the meeting has not started."""
     file, written = request.store.materials.get(draft.subject), _written(draft)
     request.store.materials.renew(
         file.id, written.file, note=note_of(written), by=request.actor.id, now=request.now
@@ -309,7 +312,7 @@ def _written(draft: Draft) -> RichText:
 
 
 def remove(request: Request, callback: callbacks.RemoveFile) -> Screen:
-    """Take a file away; its editions stay on record."""
+    """Remove a material from the meeting. Its versions stay in the database."""
     file = request.store.materials.get(callback.file_id)
     request.store.materials.remove(file.id, request.now)
     shown = _kept(request, file.meeting_id)

@@ -1,4 +1,4 @@
-"""Changes of an agenda before the meeting begins: what is different, and when people hear of it."""
+"""Rules for editing an agenda and for meeting materials (attached files)."""
 
 from __future__ import annotations
 
@@ -23,38 +23,39 @@ from bot.quiet_hours import LATEST, is_open, next_opening
 from bot.refusal import Refusal
 
 TELL = "meeting: agenda"
-"""The due work that tells people what has changed; the database keeps this name."""
+"""Notifies invitees of changes to the agenda and materials."""
 
 GATHERS = timedelta(minutes=5)
-"""Changes that come within this time of one another are one message."""
+"""Changes made within this time of each other are announced in one message."""
 
 _NOBODY = re.compile(r"без докладчика|no speaker", re.IGNORECASE)
 _LETTERS_OF_A_SLIP = 3
 _LAST_WORDS = re.compile(r"(?:разное|any other business|a\.?o\.?b\.?)\b.*", re.IGNORECASE)
 
 MOST_AT_ONCE = 10
-"""How many files one album of Telegram holds."""
+"""Telegram's limit for one album."""
 
 MOST = 50
-"""How many files a meeting has."""
 
 
 @dataclass(frozen=True)
 class Difference:
-    """What has become of an agenda; `changed` are pairs of what was and what is."""
+    """The changes between two versions of an agenda; falsy if there are none."""
 
     added: tuple[Item, ...] = ()
     changed: tuple[tuple[Item, Item], ...] = ()
+    """(old, new) pairs of items whose title, speaker or duration differs."""
     taken_out: tuple[Item, ...] = ()
     order: tuple[Item, ...] = ()
+    """The whole new agenda if items were reordered; otherwise empty."""
 
     def __bool__(self) -> bool:
-        """Whether there is any."""
+        """Return whether anything changed."""
         return bool(self.added or self.changed or self.taken_out or self.order)
 
 
 def difference(was: Sequence[Item], now: Sequence[Item]) -> Difference:
-    """Compare two states of one agenda; `order` is the whole of it where items have moved."""
+    """Compare two versions of an agenda, matching items by id."""
     before, after = {item.id: item for item in was}, {item.id: item for item in now}
     kept_before = [item.id for item in was if item.id in after]
     kept_after = [item.id for item in now if item.id in before]
@@ -75,26 +76,28 @@ def _words(item: Item) -> tuple[str, str, int]:
 
 
 def takes_changes(meeting: Meeting, now: datetime, *, is_voted: bool) -> bool:
-    """Tell whether the meeting has not begun: neither its hour has come nor the first vote.
+    """Return whether the meeting is still to start and has had no vote.
 
-    An open registration changes nothing: it opens while people arrive.
+    Open check-in does not prevent editing, because it opens while people are still arriving.
     """
     return is_to_begin(meeting, now) and not is_voted
 
 
 def takes_items(meeting: Meeting, now: datetime, *, is_voted: bool) -> bool:
-    """Tell whether items may be added: a meeting that goes on adds its own."""
+    """Return whether the agenda is still editable or the meeting is in progress."""
     is_on = meeting.status is MeetingStatus.REGISTRATION
     return is_on or takes_changes(meeting, now, is_voted=is_voted)
 
 
 def check_may_change_agenda(meeting: Meeting, now: datetime, *, is_voted: bool) -> None:
+    """Raise Refusal if the meeting is over, has started or has had a vote."""
     check_not_cancelled(meeting)
     if not takes_changes(meeting, now, is_voted=is_voted):
         raise Refusal("agenda-began")
 
 
 def check_may_add_items(meeting: Meeting, now: datetime, *, is_voted: bool) -> None:
+    """Raise Refusal unless the agenda is still editable or check-in is open."""
     check_not_cancelled(meeting)
     if not takes_items(meeting, now, is_voted=is_voted):
         is_to_open = meeting.status is MeetingStatus.ANNOUNCED
@@ -102,9 +105,13 @@ def check_may_add_items(meeting: Meeting, now: datetime, *, is_voted: bool) -> N
 
 
 def with_new(agenda: Sequence[Item], new: Sequence[Item], *, has_begun: bool = False) -> list[Item]:
-    """Add items at the end, but before «Разное», and number them all.
+    """Return the renumbered agenda with new items, marked as added after the notice.
 
-    Once the meeting `has_begun` they stand last: what was decided and noted keeps its number.
+    They go before a final "any other business" item. Once the meeting has started they go last, so
+    that existing items keep their numbers.
+
+    Raises:
+        Refusal: If there would be more than MAX_AGENDA_ITEMS.
     """
     if len(agenda) + len(new) > MOST_ITEMS:
         raise Refusal("agenda-too-many", count=len(agenda) + len(new), limit=MOST_ITEMS)
@@ -115,9 +122,10 @@ def with_new(agenda: Sequence[Item], new: Sequence[Item], *, has_begun: bool = F
 
 
 def rewritten(agenda: Sequence[Item], item_id: int, new: Item) -> list[Item]:
-    """Put other words in the place of an item; another topic than that of the notice is marked.
+    """Return the agenda with one item's content replaced by that of `new`.
 
-    A topic alone keeps its speaker and minutes; «без докладчика» behind it takes them away.
+    A title alone keeps the old speaker and duration; the speaker «без докладчика» or "no speaker"
+    clears the speaker. A title that differs from the meeting notice sets `is_added`.
     """
     return [_reworded(item, new) if item.id == item_id else item for item in agenda]
 
@@ -135,12 +143,14 @@ def _reworded(item: Item, new: Item) -> Item:
 
 
 def _plain(title: str) -> str:
-    """Return the words of a title alone: their case and the marks between them say nothing new."""
     return " ".join(re.findall(r"\w+", title.casefold().replace("ё", "е")))
 
 
 def is_small_correction(item: Item) -> bool:
-    """Tell whether a title differs from that of the notice by no more than a typing error."""
+    """Return whether a retitled item is within a few characters of its original title.
+
+    Case and punctuation are ignored. A changed number is never a typo.
+    """
     was, now = _plain(item.noticed), _plain(item.title)
     if not was or re.findall(r"\d+", was) != re.findall(r"\d+", now):
         return False
@@ -150,7 +160,7 @@ def is_small_correction(item: Item) -> bool:
 
 
 def corrected(agenda: Sequence[Item], item_id: int) -> list[Item]:
-    """Take the mark from an item whose title has only lost a typing error."""
+    """Return the agenda with the item's `is_added` cleared, if only a typo was fixed."""
     return [
         replace(item, is_added=False) if item.id == item_id and is_small_correction(item) else item
         for item in agenda
@@ -158,7 +168,7 @@ def corrected(agenda: Sequence[Item], item_id: int) -> list[Item]:
 
 
 def moved(agenda: Sequence[Item], item_id: int, *, by: int) -> list[Item]:
-    """Move an item by some places; at the end of the agenda it stays where it is."""
+    """Return the renumbered agenda with an item moved (negative: up), at most to an end."""
     items = list(agenda)
     place = next(number for number, item in enumerate(items) if item.id == item_id)
     item = items.pop(place)
@@ -167,7 +177,7 @@ def moved(agenda: Sequence[Item], item_id: int, *, by: int) -> list[Item]:
 
 
 def without(agenda: Sequence[Item], item_id: int) -> list[Item]:
-    """Take an item out; an agenda keeps at least one."""
+    """Return the renumbered agenda without an item; raise Refusal if none would remain."""
     left = [item for item in agenda if item.id != item_id]
     if not left:
         raise Refusal("agenda-last-item")
@@ -179,7 +189,10 @@ def numbered(agenda: Sequence[Item]) -> list[Item]:
 
 
 def told_at(plan: Plan, now: datetime, zone: ZoneInfo) -> datetime:
-    """Return when people hear of what was changed now: not in quiet hours, if there is time."""
+    """Return when to announce a change: after CHANGE_BATCH_DELAY, or at the start.
+
+    The notice waits for the end of quiet hours if that leaves at least an hour before the meeting.
+    """
     soon = min(now + GATHERS, plan.starts)
     if is_open(soon, zone):
         return soon
@@ -189,49 +202,49 @@ def told_at(plan: Plan, now: datetime, zone: ZoneInfo) -> datetime:
 
 @dataclass(frozen=True)
 class Material:
-    """A file in its newest edition; `note` says what is new in it.
-
-    `item` is the number of its item now, 0 for the whole meeting.
-    """
+    """The latest version of a file attached to a meeting."""
 
     id: int
     meeting_id: int
     item: int
+    """Current number of the agenda item; 0 for the meeting as a whole."""
     edition: int
+    """Version number, from 1."""
     reference: str
     name: str
+    """File name; empty for a photo."""
     note: str
+    """The uploader's comment on this version."""
     sent_at: datetime
 
 
 @dataclass(frozen=True)
 class Attached:
-    """A file that goes with the call of a meeting.
-
-    `item` is the number of its item, 0 for the whole meeting, None until somebody says.
-    """
+    """A file uploaded in the form for a new meeting."""
 
     reference: str
     item: int | None = None
+    """Number of the agenda item; 0 for the whole meeting; None until chosen."""
 
     @property
     def answer(self) -> str:
-        """The file as an answer of the form keeps it."""
+        """The stored form: "<reference>" or "<reference>@<item>"."""
         return self.reference if self.item is None else f"{self.reference}@{self.item}"
 
 
 def attached(answer: str) -> list[Attached]:
-    """Read the files of an answer."""
+    """Parse a form answer of space-separated "<reference>[@<item>]" entries."""
     parts = (file.partition("@") for file in answer.split())
     return [Attached(name, int(item) if item.isdecimal() else None) for name, _, item in parts]
 
 
 def answer_of(files: Sequence[Attached]) -> str:
+    """Return the form answer that `decode_attachments` reads."""
     return " ".join(file.answer for file in files)
 
 
 def placed(files: Sequence[Attached], item: int, *, rest: bool = False) -> list[Attached]:
-    """Put the next file that has no place to an item, or all the `rest` of them."""
+    """Return the files with the first unassigned one (or all) assigned to an item."""
     waiting = [file for file in files if file.item is None][: None if rest else 1]
     return [replace(file, item=item) if file in waiting else file for file in files]
 
@@ -239,7 +252,10 @@ def placed(files: Sequence[Attached], item: int, *, rest: bool = False) -> list[
 def moved_along(
     files: Sequence[Attached], before: Sequence[Item], now: Sequence[Item]
 ) -> list[Attached]:
-    """Let files follow their items to another agenda; those of an item that is gone wait."""
+    """Update the files' item numbers for a new agenda, matching items by title.
+
+    Files whose item no longer exists become unassigned.
+    """
     titles, numbers = {i.number: i.title for i in before}, {i.title: i.number for i in now}
     return [
         replace(file, item=numbers.get(titles.get(file.item, ""))) if file.item else file
@@ -248,14 +264,14 @@ def moved_along(
 
 
 def check_may_add(meeting: Meeting, *, has: int, more: int) -> None:
-    """Refuse files for a cancelled meeting, and more of them than anybody reads."""
+    """Raise Refusal if the meeting is cancelled or would have too many files."""
     check_not_cancelled(meeting)
     if has + more > MOST:
         raise Refusal("materials-too-many", most=MOST)
 
 
 def of_same_name(files: Sequence[Material], name: str, item: Item | None) -> Material | None:
-    """Return the file of an item, or of the whole meeting, that a file of this name renews."""
+    """Find a file by name, ignoring case, under an item (None: the whole meeting)."""
     number = item.number if item else 0
     same = (f for f in files if f.item == number and f.name.casefold() == name.casefold())
     return next(same, None) if name else None
@@ -263,7 +279,7 @@ def of_same_name(files: Sequence[Material], name: str, item: Item | None) -> Mat
 
 @dataclass(frozen=True)
 class Readers:
-    """Which organisations took the files: as they are now, only earlier ones, or none."""
+    """Organisations grouped by whether they have downloaded the current materials."""
 
     newest: tuple[Seat, ...]
     earlier: tuple[Seat, ...]
@@ -273,7 +289,10 @@ class Readers:
 def readers(
     seats: Sequence[Seat], taken: Mapping[int, datetime], files: Sequence[Material]
 ) -> Readers:
-    """Say who has which files; whoever took them before the last one came has earlier ones."""
+    """Group seats by comparing their last download with the latest upload.
+
+    `download_times` is keyed by organisation id.
+    """
     last = max((file.sent_at for file in files), default=None)
     known = [(seat, taken.get(seat.organisation_id)) for seat in seats]
     return Readers(

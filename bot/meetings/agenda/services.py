@@ -1,4 +1,4 @@
-"""Everybody hears in one message of what has changed in an agenda and its files."""
+"""Batched notification of changes to an agenda and its materials."""
 
 from __future__ import annotations
 
@@ -12,14 +12,17 @@ from bot.ui.request import Context, JobContext
 
 
 def tell_later(context: Context, meeting: Meeting) -> datetime:
-    """Let everybody be told of the changes so far, and of those of the next minutes."""
+    """Schedule one notice of all unannounced agenda and file changes; return its time."""
     at = told_at(meeting.plan, context.now, context.app.zone)
     context.store.jobs.schedule(TELL, str(meeting.id), at)
     return at
 
 
 def tell_changes(job: JobContext) -> None:
-    """Tell everybody who is invited, and the organisers, what is different; each once."""
+    """Send invitees and organisers one notice of all unannounced agenda and file changes.
+
+    If the meeting has started or is over, the changes are only marked as announced.
+    """
     meeting = job.store.meetings.get(int(job.key))
     known = job.store.preparation.take_told(meeting.id, job.now)
     files = job.store.materials.take_untold(meeting.id, job.now)
@@ -33,10 +36,11 @@ def tell_changes(job: JobContext) -> None:
 
 
 def _is_to_come(meeting: Meeting, now: datetime) -> bool:
-    """Tell whether people can still prepare; the last changes are told at the very beginning."""
+    """Include the start time itself, which is when last-minute changes are announced."""
     is_on = meeting.status in {MeetingStatus.ANNOUNCED, MeetingStatus.REGISTRATION}
     return is_on and now <= meeting.plan.starts
 
 
 def is_still_news(context: Context, _person_id: int, key: str) -> bool:
+    """Return whether the meeting of a queued notice has neither started nor ended."""
     return _is_to_come(context.store.meetings.get(id_from_key(key)), context.now)

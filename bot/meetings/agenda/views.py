@@ -1,4 +1,4 @@
-"""The agenda as everybody reads it, as organisers change it, and what is told of that."""
+"""Screens for reading and editing the agenda and materials, and the change notice."""
 
 from __future__ import annotations
 
@@ -32,10 +32,7 @@ def agenda(
     *,
     may_change: bool,
 ) -> Screen:
-    """Show the agenda with its files below their items.
-
-    What earlier meetings gave to somebody and is not done stands first.
-    """
+    """Build the agenda, with open action items on top and file names under each item."""
     head = Text.of("agenda-of", title=meeting.title)
     change = [Button(Text("agenda-change"), callbacks.EditAgenda(meeting.id))] if may_change else []
     lines = tuple(line for item in items for line in (agenda_line(item), *under(item, files)))
@@ -45,7 +42,7 @@ def agenda(
 
 
 def editor(meeting: Meeting, items: Sequence[Item]) -> Screen:
-    """Show the agenda with a button for each item."""
+    """Build the agenda with buttons to edit each item and to add items."""
     callbacks_ = [callbacks.OpenItem(meeting.id, item.id) for item in items]
     _, rows = numbered([Text("agenda-change")] * len(items), callbacks_, first=1)
     return screen(
@@ -61,7 +58,7 @@ def editor(meeting: Meeting, items: Sequence[Item]) -> Screen:
 
 
 def at_meeting(meeting: Meeting, items: Sequence[Item]) -> Screen:
-    """Show the agenda of a meeting that has begun: it can decide an item, and add one."""
+    """Build the agenda of a running meeting, with buttons to start a motion or add items."""
     callbacks_ = [MoveAt(meeting.id, item.number) for item in items]
     _, rows = numbered([Text("motion-button")] * len(items), callbacks_, first=1)
     return screen(
@@ -77,7 +74,7 @@ def at_meeting(meeting: Meeting, items: Sequence[Item]) -> Screen:
 
 
 def to_open(meeting: Meeting, items: Sequence[Item], *, now: datetime) -> Screen:
-    """Show the agenda at the hour of a meeting whose registration nobody has opened."""
+    """Build the agenda of a meeting that is due, asking staff to open check-in first."""
     return screen(
         Text.of("agenda-of", title=meeting.title),
         agenda_lines(items),
@@ -90,7 +87,7 @@ def to_open(meeting: Meeting, items: Sequence[Item], *, now: datetime) -> Screen
 
 
 def one_item(meeting: Meeting, items: Sequence[Item], item: Item) -> Screen:
-    """Show one item with what an organiser may do with it."""
+    """Build the screen of one item with buttons to edit, move and remove it."""
     which = (meeting.id, item.id)
     up = [Button(Text("agenda-up"), callbacks.RaiseItem(*which))] if item.number > 1 else []
     down = (
@@ -113,13 +110,15 @@ def one_item(meeting: Meeting, items: Sequence[Item], item: Item) -> Screen:
 
 
 def _slip(meeting: Meeting, item: Item) -> list[Button]:
-    """Return the button for a change that may be no more than a typing error."""
     callback = callbacks.CallCorrection(meeting.id, item.id)
     return [Button(Text("agenda-slip"), callback)] if is_small_correction(item) else []
 
 
 def reworded(shown: Screen, meeting: Meeting, item: Item) -> Screen:
-    """Say below what was done that the item says something else than the notice."""
+    """Add a warning that the item's title now differs from the meeting notice.
+
+    If the difference is small, also adds a button to declare it a typo fix.
+    """
     what, *rest = shown.paragraphs
     slip = _slip(meeting, item)
     return replace(
@@ -130,19 +129,19 @@ def reworded(shown: Screen, meeting: Meeting, item: Item) -> Screen:
 
 
 def has_notes(meeting: Meeting, item: Item) -> Screen:
-    """Say that words for the minutes would be lost with an item, and lead to them."""
+    """Explain that an item with notes for the minutes cannot be removed."""
     look = Button(Text("course-item"), callbacks.OpenItemCourse(meeting.id, item.number))
     back = Button(Text("form-back"), callbacks.OpenItem(meeting.id, item.id))
     return screen(Text.of("agenda-has-notes", title=item.title), buttons=[[look], [back]])
 
 
 def done(what: str, at: datetime) -> Text:
-    """Say what was done, and when everybody hears of it."""
+    """Confirm a change ("added", "moved", ...) and say when invitees will be notified."""
     return Text.of("agenda-done", what=Text(f"agenda-done-{what}"), at=at)
 
 
 def changed(meeting: Meeting, found: Difference, files: Sequence[Material]) -> Screen:
-    """Tell people in one message what is different in the agenda and in the files."""
+    """Build one notice of the agenda changes and the new or updated materials."""
     agenda = Button(Text("meeting-agenda"), callbacks.OpenAgenda(meeting.id))
     take = [Button(Text("materials-take"), callbacks.TakeMaterials(meeting.id))] if files else []
     return screen(
@@ -166,7 +165,7 @@ def _rewritten(was: Item, now: Item) -> Text:
 
 
 def files(meeting: Meeting, found: Sequence[Material], *, page: int) -> Screen:
-    """Send the files themselves, as many as go together, with their names below."""
+    """Build a message that carries one page of the files and lists their names."""
     shown = found[page * MOST_AT_ONCE : (page + 1) * MOST_AT_ONCE]
     is_more = len(found) > (page + 1) * MOST_AT_ONCE
     turn = pages(page, is_more=is_more, to=lambda at: callbacks.TakeMore(meeting.id, at))
@@ -183,7 +182,7 @@ def none_yet(meeting: Meeting) -> Screen:
 
 
 def file_line(file: Material) -> Text:
-    """Name a file: to which item it belongs, and what is new in it."""
+    """Return the file name with its agenda item, version and comment, where present."""
     item = Text.of("materials-item", number=file.item) if file.item else ""
     edition = Text.of("materials-edition", number=file.edition) if file.edition > 1 else ""
     note = Text.of("materials-note", note=file.note) if file.note else ""
@@ -191,7 +190,7 @@ def file_line(file: Material) -> Text:
 
 
 def named(files: Sequence[Material]) -> tuple[Text, ...]:
-    """Name the files of a meeting on its card or in its notice, each with its item."""
+    """Return a paragraph naming the first files and counting the rest, if there are any."""
     lines = [file_line(file) for file in files[:MOST_AT_ONCE]]
     if left := len(files) - len(lines):
         lines.append(Text.of("materials-more", count=left))
@@ -199,7 +198,7 @@ def named(files: Sequence[Material]) -> tuple[Text, ...]:
 
 
 def under(item: Item, files: Sequence[Material]) -> list[Text]:
-    """Name the files of an item below its line of the agenda."""
+    """Return a line with the name of each file attached to an agenda item."""
     own = [file for file in files if file.item == item.number]
     return [Text.of("materials-under-item", name=_name(file)) for file in own]
 
@@ -209,7 +208,7 @@ def _name(file: Material) -> str | Text:
 
 
 def kept(meeting: Meeting, found: Sequence[Material], place: Page, taken: Readers) -> Screen:
-    """Show organisers the files, and which organisations have taken them."""
+    """Build the staff list of materials, showing which organisations downloaded them."""
     shown = [file for file in found if file.id in place.ids]
     callbacks_ = [callbacks.OpenFile(meeting.id, file.id) for file in shown]
     lines, rows = numbered([file_line(file) for file in shown], callbacks_, first=place.first)
@@ -244,7 +243,7 @@ def _names(seats: Sequence[Seat]) -> str:
 
 
 def one_file(file: Material) -> Screen:
-    """Show organisers one file with what they may do with it."""
+    """Build the screen of one material with buttons to replace and remove it."""
     which = (file.meeting_id, file.id)
     return screen(
         file_line(file),
@@ -258,12 +257,12 @@ def one_file(file: Material) -> Screen:
 
 
 def with_renewed(said: Text, names: Sequence[str]) -> Text:
-    """Say which of the files that came are new editions."""
+    """Extend an upload receipt with a line for each file that replaced an older version."""
     lines = (Text.of("materials-renewed", name=name) for name in names)
     return Text.of("lines", lines=(said, *lines)) if names else said
 
 
 def added(many: int, told_at: datetime | None) -> Text:
-    """Say that files are there, and when everybody hears of it."""
+    """Confirm an upload and, unless `notify_at` is None, say when it will be announced."""
     told = Text.of("materials-told-at", at=told_at) if told_at else ""
     return Text.of("materials-added", count=many, told=told)

@@ -1,4 +1,4 @@
-"""The day of a meeting: registration opens, organisations register, the quorum grows."""
+"""Handlers for opening check-in and for checking in by button, code or the roll."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ _MAY = Permission.RUN_MEETINGS
 
 
 def open_registration(request: Request, callback: callbacks.OpenRegistration) -> Screen:
-    """Open it now; long before the meeting ask first, for everybody is told."""
+    """Open check-in and notify invitees; long before the start, ask to confirm first."""
     meeting = _openable(request, callback.meeting_id)
     if rules.is_early(meeting.plan, request.now):
         who = who_is_told(request.store.meetings.list_members())
@@ -51,6 +51,7 @@ def open_registration(request: Request, callback: callbacks.OpenRegistration) ->
 
 
 def open_early(request: Request, callback: callbacks.OpenEarly) -> Screen:
+    """Open check-in and notify invitees, after the user confirmed the early time."""
     return _open(request, _openable(request, callback.meeting_id))
 
 
@@ -62,7 +63,7 @@ def _openable(request: Request, meeting_id: int) -> Meeting:
 
 
 def _open(request: Request, meeting: Meeting) -> Screen:
-    """Fix the roll, and tell everybody that registration is open."""
+    """Freeze the roll, create the code and, unless the meeting is past, notify invitees."""
     if not request.store.meetings.open_registration(meeting.id, request.now):
         raise Refusal("attendance-opened-already")
     request.store.attendance.fix_roll(meeting.id)
@@ -77,12 +78,16 @@ def _open(request: Request, meeting: Meeting) -> Screen:
 
 
 def _opening(meeting: Meeting) -> str:
-    """Name this opening: people are told of another one after it was taken back."""
+    """Include the time, so that reopening after an undo notifies people again."""
     return f"{meeting.id}:{meeting.opened_at:%Y%m%dT%H%M%S}"
 
 
 def take_opening_back(request: Request, callback: callbacks.TakeOpeningBack) -> Screen:
-    """Make the meeting what it was before its registration opened, as long as nobody used it."""
+    """Return a meeting to the announced state and delete its roll.
+
+    Raises:
+        Refusal: If check-in is not open, anyone has ever checked in, or voting has started.
+    """
     meeting = request.store.meetings.get(callback.meeting_id)
     rules.check_is_open(meeting)
     if not _is_unused(request, meeting):
@@ -95,19 +100,18 @@ def take_opening_back(request: Request, callback: callbacks.TakeOpeningBack) -> 
 
 
 def _is_unused(request: Request, meeting: Meeting) -> bool:
-    """Tell whether nobody was registered, not even by mistake, and no ballot was put."""
     ballots = request.store.ballots.list_of_meeting(meeting.id)
     was_put = any(ballot.called_at is not None for ballot in ballots)
     return not was_put and not request.store.attendance.has_any(meeting.id)
 
 
 def _mark(request: Request, meeting: Meeting) -> dict[str, str]:
-    """Return what the journal adds to an entry that is made when the meeting is over."""
+    """Return the journal details that flag an entry made when the meeting is past."""
     return {"entered": "afterwards"} if meeting.plan.is_past(request.now) else {}
 
 
 def is_registering(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether people may still register themselves."""
+    """Return whether a queued notice is for the current check-in, and it is not too late."""
     meeting = context.store.meetings.get(id_from_key(key))
     is_open = meeting.status is MeetingStatus.REGISTRATION
     is_this_one = is_open and key in {_opening(meeting), str(meeting.id)}
@@ -115,7 +119,7 @@ def is_registering(context: Context, _person_id: int, key: str) -> bool:
 
 
 def show_day(request: Request, callback: OnOpening) -> Screen:
-    """Show the roll once registration has begun, else the card."""
+    """Show the roll while check-in is open, otherwise the meeting card."""
     meeting = request.store.meetings.get(callback.meeting_id)
     if meeting.status is MeetingStatus.REGISTRATION:
         return show_roll(request, meeting)
@@ -123,7 +127,7 @@ def show_day(request: Request, callback: OnOpening) -> Screen:
 
 
 def check_in(request: Request, callback: callbacks.CheckIn) -> Screen:
-    """Register the organisation that the person acts for, by their own authority."""
+    """Check in the user's organisation, then show an open ballot or the meeting card."""
     meeting = request.store.meetings.get(callback.meeting_id)
     seat = own_seat(request, callback.organisation_id)
     said = register_own(request, meeting, seat, callback.mode)
@@ -131,7 +135,7 @@ def check_in(request: Request, callback: callbacks.CheckIn) -> Screen:
 
 
 def what_is_next(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Screen:
-    """Put the question that is open at the meeting to whoever has just come, else show the card."""
+    """Return the first ballot of the meeting awaiting the user's vote, or else the card."""
     own = {seat.name: seat.organisation_id for seat in own_seats(request)}
     store = request.store.ballots
     unvoted = store.list_unvoted_of(request.actor.id, request.now, today=request.today)
@@ -144,7 +148,7 @@ def what_is_next(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) ->
 
 
 def register_own(request: Request, meeting: Meeting, seat: Seat, mode: rules.Mode) -> Text:
-    """Register an organisation for which the person acts; return what they are told."""
+    """Check in a seat on the user's own authority, and return the receipt text."""
     people = request.store.organisations.list_representatives(seat.organisation_id)
     acting = next(r for r in people if r.person_id == request.actor.id)
     rules.check_may_register(meeting, request.now)
@@ -160,7 +164,7 @@ def register_own(request: Request, meeting: Meeting, seat: Seat, mode: rules.Mod
 
 
 def open_roll(request: Request, callback: OnTick) -> Screen:
-    """Show the roll and the quorum as they are now, or as they were at the closing."""
+    """Show a page of the roll with the quorum, or the final quorum of a closed meeting."""
     meeting = request.store.meetings.get(callback.meeting_id)
     if meeting.status is not MeetingStatus.CLOSED:
         rules.check_is_open(meeting)
@@ -168,7 +172,7 @@ def open_roll(request: Request, callback: OnTick) -> Screen:
 
 
 def tick(request: Request, callback: callbacks.Tick) -> Screen:
-    """Register an organisation on an organiser's word; ask by whom, where several may have come."""
+    """Check an organisation in from the roll; if it has several people, ask who came."""
     meeting = request.store.meetings.get(callback.meeting_id)
     able = _able_to_come(request, meeting, callback)
     if len(able) > 1 and not request.store.attendance.is_present(
@@ -179,7 +183,7 @@ def tick(request: Request, callback: callbacks.Tick) -> Screen:
 
 
 def tick_by_name(request: Request, callback: callbacks.TickByName) -> Screen:
-    """Register an organisation by the one of its representatives who came."""
+    """Check an organisation in from the roll, with the chosen representative."""
     meeting = request.store.meetings.get(callback.meeting_id)
     able = _able_to_come(request, meeting, callback)
     came = next((each for each in able if each.person_id == callback.person_id), None)
@@ -196,7 +200,7 @@ def _able_to_come(
 
 
 def able_to_come(request: Request, meeting: Meeting, organisation_id: int) -> list[Representative]:
-    """Return who may have come for an organisation; refuse where nobody could act for it."""
+    """Return who may act for an organisation at the meeting; raise Refusal if nobody."""
     able = list_able(request, meeting, organisation_id)
     if not able:
         raise Refusal("attendance-no-authority")
@@ -204,7 +208,7 @@ def able_to_come(request: Request, meeting: Meeting, organisation_id: int) -> li
 
 
 def list_able(request: Request, meeting: Meeting, organisation_id: int) -> list[Representative]:
-    """Return who could act for an organisation on the day of the meeting."""
+    """Return those with valid authority on the day of the meeting, or today if earlier."""
     people = request.store.organisations.list_representatives(organisation_id)
     held_on = meeting.plan.day(request.app.zone)
     return rules.in_force(people, min(request.today, held_on))
@@ -216,7 +220,6 @@ def _tick(
     callback: callbacks.Tick | callbacks.TickByName,
     acting: Representative,
 ) -> Screen:
-    """Register it as it replied: in the hall or online."""
     reply = request.store.replies.of_meeting(meeting.id).get(callback.organisation_id)
     mode = rules.usual_mode(meeting.plan, promised_online=reply is Answer.ONLINE)
     register(request, meeting, acting, mode)
@@ -224,7 +227,7 @@ def _tick(
 
 
 def untick(request: Request, callback: callbacks.Untick) -> Screen:
-    """Take a registration back."""
+    """Withdraw an organisation's check-in, if it has one, and show the roll."""
     meeting = request.store.meetings.get(callback.meeting_id)
     rules.check_is_open(meeting)
     organisation = callback.organisation_id
@@ -234,7 +237,7 @@ def untick(request: Request, callback: callbacks.Untick) -> Screen:
 
 
 def register(request: Request, meeting: Meeting, acting: Representative, mode: rules.Mode) -> str:
-    """Return the entry in the journal, "" for an organisation that was registered before."""
+    """Save a check-in and return its journal hash; "" if already checked in."""
     attendance, organisation = request.store.attendance, acting.organisation_id
     if not attendance.is_on_roll(meeting.id, organisation):
         raise Refusal("attendance-not-on-roll")
@@ -245,7 +248,7 @@ def register(request: Request, meeting: Meeting, acting: Representative, mode: r
 
 
 def list_to_run(request: Request) -> list[Task]:
-    """Return the meetings that an organiser has still to open or to close."""
+    """Return staff tasks for today's and recent meetings that need opening or closing."""
     if not request.may(Permission.CALL_MEETINGS):
         return []
     tomorrow = datetime.combine(request.today + timedelta(days=1), time(), request.app.zone)
@@ -262,19 +265,20 @@ def show_roll(request: Request, meeting: Meeting, *, page: int = 0) -> Screen:
 
 
 def list_own(request: Request) -> PersonalData:
+    """Return the `/mydata` section that lists the user's check-ins."""
     registered = request.store.attendance.list_of(request.actor.id)
     return PersonalData("kept-attendance", [Text("kept-registration", each) for each in registered])
 
 
 def ask_to_tick(request: Request, callback: callbacks.AskToTickExpected) -> Screen:
-    """Show who will be registered."""
+    """Preview the check-in of everyone who promised to attend and is not checked in."""
     meeting = request.store.meetings.get(callback.meeting_id)
     back = Button(Text("form-back"), callbacks.OpenRoll(meeting.id, 0))
     return views.sure(meeting, _arrivals(request, meeting), back)
 
 
 def tick_expected(request: Request, callback: callbacks.TickExpected) -> Screen:
-    """Register those who promised to come and have an authority in force."""
+    """Check in all who promised to attend and have an authorised representative."""
     meeting = request.store.meetings.get(callback.meeting_id)
     awaited = _arrivals(request, meeting)
     came = [each for each in awaited if each.acting]
@@ -314,7 +318,7 @@ def show_code(request: Request, callback: callbacks.ShowCode) -> Screen:
 
 
 def print_code(request: Request, callback: callbacks.PrintCode) -> Screen:
-    """Give the sheet in the language of whoever prints it."""
+    """Send the printable check-in poster in the user's language."""
     meeting, entrance = _entrance(request, callback.meeting_id)
     say, language = request.app.renderer.texts.plain, request.language
     steps = [say(Text(key), language) for key in ("hall-code-scan", "hall-code-type")]
@@ -332,7 +336,14 @@ def _entrance(request: Request, meeting_id: int) -> tuple[Meeting, Entrance]:
 
 
 def take_code(request: Request, said: FreeMessage) -> Screen | None:
-    """Register whoever types the code from the wall; slow down whoever tries others."""
+    """Check in the user's organisations if a message is a valid check-in code.
+
+    Returns None if the message does not look like a code or no check-in is open. Wrong codes are
+    counted.
+
+    Raises:
+        Refusal: While the delay after repeated wrong codes is running.
+    """
     typed = "" if said.is_edited or said.written.file else rules.code_in(words(said.written.html))
     codes = request.store.hall_codes.list_open() if typed else []
     if not codes:
@@ -351,7 +362,11 @@ def take_code(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def follow_link(request: Request, link: str) -> Screen | None:
-    """Register whoever has read the code at the door with a camera."""
+    """Check in the user's organisations from a scanned QR code; None for other links.
+
+    Raises:
+        Refusal: If the link belongs to no open check-in.
+    """
     if not rules.is_of_hall(link):
         return None
     codes = request.store.hall_codes.list_open()
@@ -362,7 +377,6 @@ def follow_link(request: Request, link: str) -> Screen | None:
 
 
 def _come_in(request: Request, code: HallCode) -> Screen:
-    """Register all organisations that the person acts for; say of each how it went."""
     meeting, seats = request.store.meetings.get(code.meeting_id), own_seats(request)
     if not seats:
         return views.for_nobody()
@@ -377,6 +391,7 @@ def _come_in(request: Request, code: HallCode) -> Screen:
 
 
 def list_own_hall_codes(request: Request) -> PersonalData:
+    """Return the `/mydata` section on the user's recent wrong check-in codes."""
     wrong = request.store.hall_codes.find_wrong(request.actor.id, request.now)
     lines = [Text.of("kept-wrong-code", many=wrong.many, at=wrong.at)] if wrong else []
     return PersonalData("kept-wrong-codes", lines)

@@ -1,4 +1,4 @@
-"""Registration on the day: the roll with its ticks, and the quorum as it grows."""
+"""Check-in screens and notices: the roll, bulk check-in and the check-in code."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from bot.ui.screen import PAGE_SIZE, Button, LazyFile, Screen, Text, pages, scre
 
 
 def open_button(meeting: Meeting, now: datetime) -> Button:
-    """Return the button that opens the registration; afterwards it says what it is for then."""
+    """Return the button that opens check-in, labelled for late entry on a past meeting."""
     label = "attendance-enter" if meeting.plan.is_past(now) else "attendance-open"
     return Button(Text(label), callbacks.OpenRegistration(meeting.id))
 
@@ -32,7 +32,7 @@ def close_button(meeting: Meeting) -> Button:
 
 
 def sure_to_open(meeting: Meeting, who: Text, *, now: datetime) -> Screen:
-    """Ask before the registration opens long before the meeting."""
+    """Ask whether to open check-in already, showing the time left and who is notified."""
     hours, minutes = divmod((meeting.plan.starts - now) // timedelta(minutes=1), 60)
     said = Text.of("attendance-early", hours=hours, minutes=minutes, who=who)
     yes = Button(Text("attendance-early-yes"), callbacks.OpenEarly(meeting.id))
@@ -40,7 +40,7 @@ def sure_to_open(meeting: Meeting, who: Text, *, now: datetime) -> Screen:
 
 
 def opened(meeting: Meeting, seats: Sequence[Seat], *, now: datetime) -> Screen:
-    """Tell one person that registration has begun."""
+    """Build the notice that check-in is open, with buttons for the recipient's seats."""
     said = Text.of("attendance-opened", form=meeting.plan.form)
     return with_card(said, meeting, seats, now=now)
 
@@ -53,10 +53,9 @@ def roll(
     page: int,
     is_unused: bool = False,
 ) -> Screen:
-    """Show organisers the roll and the quorum; a press registers, another takes that back.
+    """Build a live page of the roll, with the quorum and a check-in toggle per seat.
 
-    Those who `promised` to come stand first. The screen is kept up to date until the meeting is
-    closed. While the registration `is_unused` its opening can be taken back.
+    Those who promised to attend come first. For a closed meeting only the final quorum is shown.
     """
     if meeting.status is MeetingStatus.CLOSED:
         return _final(meeting, lines)
@@ -85,7 +84,6 @@ def roll(
 
 
 def _who_is_there(shown: Sequence[RollLine]) -> tuple[Text, ...]:
-    """Name those of the page who came."""
     came = tuple(
         Text.of(
             "attendance-came",
@@ -100,7 +98,7 @@ def _who_is_there(shown: Sequence[RollLine]) -> tuple[Text, ...]:
 
 
 def who_came(callback: callbacks.Tick, able: Sequence[Representative]) -> Screen:
-    """Ask which of several representatives is there."""
+    """Ask which of an organisation's representatives has come."""
     where = (callback.meeting_id, callback.page, callback.organisation_id)
     rows = [
         [Button(Text.of("as-is", text=each.name), callbacks.TickByName(*where, each.person_id))]
@@ -118,7 +116,7 @@ def _final(meeting: Meeting, lines: Sequence[RollLine]) -> Screen:
 
 
 def to_run(meeting: Meeting, now: datetime) -> Task | None:
-    """Return the row of a meeting that waits for an organiser; none while it is going on."""
+    """Return the task to open check-in or close a past meeting; None while it runs."""
     is_past = meeting.plan.is_past(now)
     if meeting.status is MeetingStatus.ANNOUNCED:
         key = "desk-meeting-enter" if is_past else "desk-meeting-start"
@@ -144,19 +142,19 @@ def _tick(meeting: Meeting, line: RollLine, page: int, awaited: Collection[int])
 
 
 def registered(meeting: Meeting, line: RollLine) -> Text:
-    """Say that an organisation is registered, and since when."""
+    """Return the confirmation of an organisation's check-in, with its time."""
     at = line.presence.at if line.presence else ""
     return Text.of("attendance-registered", name=line.seat.name, title=meeting.title, at=at)
 
 
 def expected_button(meeting: Meeting, many: int) -> list[Button]:
-    """Return the button for several of them; a single one is ticked by name."""
+    """Return a row with the button to check in all expected; empty for fewer than two."""
     label = Text.of("expected-all", count=many)
     return [Button(label, callbacks.AskToTickExpected(meeting.id))] if many > 1 else []
 
 
 def sure(meeting: Meeting, arrivals: Sequence[Arrival], back: Button) -> Screen:
-    """Name everybody who will be registered, by whom and how, and those who cannot be."""
+    """Ask to confirm, listing who will be checked in and who lacks authority."""
     able = [each for each in arrivals if each.acting]
     lines = tuple(_line(each) for each in able)
     unable = tuple(Text.of("as-is", text=each.seat.name) for each in arrivals if not each.acting)
@@ -178,7 +176,7 @@ def code_button(meeting: Meeting) -> Button:
 
 
 def on_the_wall(meeting: Meeting, entrance: Entrance) -> Screen:
-    """Give a picture for the screen in the hall, with the code in words."""
+    """Build a message with the check-in code and a PNG of it for a projector."""
     said = Text.of("hall-code", code=" ".join(entrance.code), title=meeting.title)
     print_ = Button(Text("hall-code-print"), callbacks.PrintCode(meeting.id))
     shown = screen(
@@ -192,7 +190,7 @@ def on_the_wall(meeting: Meeting, entrance: Entrance) -> Screen:
 
 
 def on_the_door(entrance: Entrance, title: str, steps: Sequence[str], *, language: str) -> Screen:
-    """Give the sheet to print."""
+    """Build a message that carries the printable HTML poster with the check-in code."""
     draw = partial(sheet, entrance, title, steps, language=language)
     return Screen((Text("hall-code-sheet"),), file=LazyFile(f"{entrance.code}.html", draw))
 
@@ -200,9 +198,9 @@ def on_the_door(entrance: Entrance, title: str, steps: Sequence[str], *, languag
 def wrong(
     meetings: Sequence[Meeting], seats: Sequence[Seat], *, now: datetime, is_last: bool
 ) -> Screen:
-    """Say that no meeting has this code; `is_last` warns that the next one has to wait.
+    """Say that the check-in code is wrong and, if `must_wait`, that retries are delayed.
 
-    Whoever may register themselves does so by a button of the only meeting that goes on.
+    Offers the check-in buttons instead if exactly one meeting is in progress.
     """
     rows = buttons_of(meetings[0], seats, now=now) if len(meetings) == 1 else []
     said = [
@@ -214,5 +212,5 @@ def wrong(
 
 
 def for_nobody() -> Screen:
-    """Tell somebody in the hall who acts for no participant how they are registered."""
+    """Explain how to check in to someone who represents no confirmed organisation."""
     return screen(Text("hall-code-for-nobody"), buttons=[[menu_button()]])

@@ -1,4 +1,4 @@
-"""Closing a meeting, and reading its minutes: the draft, then what was approved."""
+"""Handlers for closing a meeting, reading its minutes and correcting attendance."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ _MAY = Permission.CALL_MEETINGS
 
 
 def ask_to_close(request: Request, callback: callbacks.OfMeeting) -> Screen:
-    """Ask before the meeting is closed; a ballot that is under way comes first."""
+    """Ask whether to close the meeting, or point to a ballot that must end first."""
     meeting = request.store.meetings.get(callback.meeting_id)
     check_is_open(meeting)
     ballots = request.store.ballots.list_of_meeting(meeting.id)
@@ -49,7 +49,11 @@ def ask_to_close(request: Request, callback: callbacks.OfMeeting) -> Screen:
 
 
 def close(request: Request, callback: callbacks.CloseMeeting) -> Screen:
-    """Close the meeting: organisers get the draft, everybody else only what is approved."""
+    """Close the meeting, create the draft minutes and notify organisers (not invitees).
+
+    Raises:
+        Refusal: If the meeting is not in progress, or a ballot is still running.
+    """
     meeting = request.store.meetings.get(callback.meeting_id)
     check_is_open(meeting)
     for ballot in request.store.ballots.list_of_meeting(meeting.id):
@@ -68,10 +72,7 @@ def close(request: Request, callback: callbacks.CloseMeeting) -> Screen:
 
 
 def _begun(request: Request, meeting: Meeting) -> Protocol:
-    """Return the minutes with the chair, the secretary and the tellers who were named before.
-
-    Where nobody was, those who signed last time are likely to sign again: the approval names them.
-    """
+    """Take the signatories from the meeting roles, or else from the body's last minutes."""
     officers = request.store.meeting_roles.list_of(meeting.id)
     roles = ("chair", "minute_taker", "teller")
     chair, secretary, counted = (
@@ -84,7 +85,7 @@ def _begun(request: Request, meeting: Meeting) -> Protocol:
 
 
 def open_minutes(request: Request, callback: callbacks.OpenMinutes) -> Screen:
-    """Show the minutes; a draft is for organisers, the chair and whoever takes the minutes."""
+    """Show approved minutes, or a draft's summary to staff, the chair and minute taker."""
     return _minutes(request, _readable(request, callback.meeting_id))
 
 
@@ -96,12 +97,12 @@ def _readable(request: Request, meeting_id: int) -> Meeting:
 
 
 def read_draft(request: Request, callback: callbacks.ReadDraft) -> Screen:
-    """Give all words of a draft."""
+    """Show the full text of the minutes; a draft only to those who run the meeting."""
     return _minutes(request, _readable(request, callback.meeting_id), is_whole=True)
 
 
 def show_end(request: Request, callback: callbacks.OfMeeting) -> Screen:
-    """Show the minutes of a closed meeting, else what must be answered before it is closed."""
+    """Show the minutes if the meeting is closed, otherwise ask whether to close it."""
     is_over = request.store.minutes.find(callback.meeting_id) is not None
     return (
         show_minutes(request, callback.meeting_id) if is_over else ask_to_close(request, callback)
@@ -109,12 +110,17 @@ def show_end(request: Request, callback: callbacks.OfMeeting) -> Screen:
 
 
 def show_minutes(request: Request, meeting_id: int) -> Screen:
+    """Show the approved minutes or the draft's summary. Does not check read access."""
     return _minutes(request, request.store.meetings.get(meeting_id))
 
 
 def _minutes(
     request: Request, meeting: Meeting, *, is_whole: bool = False, with_file: bool = False
 ) -> Screen:
+    """Build the screen of approved or draft minutes. Does not check read access.
+
+    For a draft, `full_text` replaces the summary with the text and `with_file` attaches the DOCX.
+    """
     protocol = request.store.minutes.get(meeting.id)
     if protocol.is_approved:
         return _approved(request, meeting, protocol)
@@ -129,7 +135,6 @@ def _minutes(
 
 
 def _approved(request: Request, meeting: Meeting, protocol: Protocol) -> Screen:
-    """Show the words that were approved, and what was wrong in them."""
     wrong = request.store.minutes.list_corrections(meeting.id)
     may_correct = request.may(Permission.CALL_MEETINGS)
     words = _approved_words(request, meeting, protocol)
@@ -137,13 +142,13 @@ def _approved(request: Request, meeting: Meeting, protocol: Protocol) -> Screen:
 
 
 def _approved_words(request: Request, meeting: Meeting, protocol: Protocol) -> tuple[Text, ...]:
-    """Return the words that were approved; those of an earlier version are written again."""
+    """Return the text frozen on approval, or rebuild it if an earlier release saved none."""
     kept = protocol.russian if request.language is Language.RU else protocol.english
     return views.frozen(kept) if kept else views.words_of(write(request, meeting, request.language))
 
 
 def take_letter(request: Request, callback: callbacks.TakeLetter) -> Screen:
-    """Give approved minutes as the text of a letter."""
+    """Send approved minutes and their corrections as plain text to paste into an email."""
     meeting = request.store.meetings.get(callback.meeting_id)
     protocol = request.store.minutes.get(meeting.id)
     check_is_approved(protocol)
@@ -154,7 +159,7 @@ def take_letter(request: Request, callback: callbacks.TakeLetter) -> Screen:
 
 
 def list_to_approve(request: Request) -> list[Task]:
-    """Return the minutes that wait for an organiser's approval."""
+    """Return a task for each draft of minutes, if the user may approve them."""
     if not request.may(Permission.CALL_MEETINGS):
         return []
     get = request.store.meetings.get
@@ -162,12 +167,13 @@ def list_to_approve(request: Request) -> list[Task]:
 
 
 def list_own(request: Request) -> PersonalData:
-    """Return what the person wrote into minutes."""
+    """Return the `/mydata` section that lists notes and corrections written by the user."""
     written = request.store.minutes.list_texts_by(request.actor.id)
     return PersonalData("kept-minutes", [Text("kept-minutes-text", each) for each in written])
 
 
 def open_presence(request: Request, callback: callbacks.OpenPresence) -> Screen:
+    """Show the roll for correction; refuse unless the minutes are a draft."""
     return _roll(request, _in_draft(request, callback.meeting_id), callback.page)
 
 
@@ -181,9 +187,10 @@ def _roll(request: Request, meeting: Meeting, page: int) -> Screen:
 
 
 def correct(request: Request, callback: callbacks.CorrectPresence) -> Screen:
-    """Enter an organisation, or take it out; ask first where it voted, or the quorum turns.
+    """Mark an organisation as present or absent in the draft minutes.
 
-    Ballots keep their result: they count who was registered when they were closed.
+    Asks for confirmation if this removes a voter, or gains or loses the quorum. Ballot results do
+    not change: they count who was checked in when the ballot closed.
     """
     meeting = _in_draft(request, callback.meeting_id)
     roll = request.store.attendance.list_roll(meeting.id)
@@ -205,7 +212,7 @@ def correct(request: Request, callback: callbacks.CorrectPresence) -> Screen:
 
 
 def _cast(request: Request, meeting: Meeting, organisation_id: int) -> list[Cast]:
-    """Return what an organisation voted at a meeting; hands that were counted have no names."""
+    """Assess the organisation's votes, skipping ballots that have only totals."""
     store, found = request.store, []
     for ballot in store.ballots.list_of_meeting(meeting.id):
         if ballot.verdict and not store.headcounts.find(ballot.id):
@@ -225,7 +232,7 @@ def _line_of(roll: list[RollLine], organisation_id: int) -> RollLine:
 def _able(
     request: Request, meeting: Meeting, callback: callbacks.CorrectPresence
 ) -> list[Representative]:
-    """Return who may have come for an organisation, or the one who was named."""
+    """Return the chosen representative, else all authorised ones; none for an absence."""
     if callback.was is Was.AWAY:
         return []
     able = able_to_come(request, meeting, callback.organisation_id)

@@ -1,4 +1,4 @@
-"""Minutes: whose they are, who signs them, and how far they are from the draft to the file."""
+"""Types and rules for minutes, the notes in them, and corrections of attendance."""
 
 from __future__ import annotations
 
@@ -23,14 +23,13 @@ _MISCELLANEOUS = re.compile(
     r"(?:разное|прочее|другие вопросы|any other business|aob|miscellaneous|other matters)\W*",
     re.IGNORECASE,
 )
-"""How an item is called that only keeps a place for what somebody may raise."""
 
 
 _ITEMS, _PARTS = 1000, 4
 
 
 class Body(StrEnum):
-    """Whose minutes they are: each body counts its own within a year."""
+    """The body that held a meeting. Each numbers its own minutes within a year."""
 
     ASSEMBLY = "assembly"
     FOUNDERS = "founders"
@@ -46,24 +45,27 @@ _BODIES = {
 
 
 def body_of(title: str) -> Body:
-    """Return whose meeting it is, by what it is called; organisers may say otherwise."""
+    """Guess the body from keywords in a meeting's title; the default is ASSEMBLY."""
     found = (body for body, words in _BODIES.items() if words.search(title))
     return next(found, Body.ASSEMBLY)
 
 
 def next_body(body: Body) -> Body:
-    """Return the body after this one, so that a button can go through all of them."""
+    """Return the next member of the enum, wrapping around, for a cycling button."""
     bodies = list(Body)
     return bodies[(bodies.index(body) + 1) % len(bodies)]
 
 
 def sentence(text: str) -> str:
-    """End what people typed with a full stop, unless it has an end of its own."""
+    """Append a full stop unless the text is empty or already ends in punctuation."""
     return f"{text}." if text and text[-1] not in ".!?…:;," else text
 
 
 class Part(StrEnum):
-    """What the minutes say of each item: heard, spoke, resolved."""
+    """The sections of an item in the minutes: presentation, discussion and resolution.
+
+    The order of the members is stored in form subjects.
+    """
 
     HEARD = "heard"
     SPOKE = "spoke"
@@ -71,7 +73,7 @@ class Part(StrEnum):
 
 
 class Ending(StrEnum):
-    """How an item ends on which nobody voted: what was heard is noted, or nothing is resolved."""
+    """A standard outcome of an item without a vote: noted, or no resolution."""
 
     NOTED = "noted"
     NONE = "none"
@@ -79,14 +81,16 @@ class Ending(StrEnum):
 
 @dataclass(frozen=True)
 class Place:
-    """A part of an item of a meeting, as the subject of a form holds it."""
+    """One section of the notes on one agenda item."""
 
     meeting_id: int
     item: int
+    """Number of the agenda item."""
     part: Part
 
     @property
     def number(self) -> int:
+        """The location packed into one integer."""
         return (self.meeting_id * _ITEMS + self.item) * _PARTS + list(Part).index(self.part)
 
     @classmethod
@@ -97,24 +101,26 @@ class Place:
 
 @dataclass(frozen=True)
 class Protocol:
-    """The minutes of a meeting: a draft that organisers see until they are approved.
-
-    `chair` and `secretary` sign, `counted` names those who counted the votes. `is_brief` marks what
-    an earlier version wrote, which says only what was voted on. `russian` and `english` are the
-    approved words: nothing changes them.
-    """
+    """The stored state of a meeting's minutes, which are a draft until approved."""
 
     meeting_id: int
     body: Body
     chair: str = ""
+    """"Name" or "Name, position"; empty until named. The same goes for `secretary`."""
     secretary: str = ""
     counted: str = ""
+    """Names of the tellers, one per line."""
     is_brief: bool = False
+    """Whether an earlier release wrote the minutes, recording only the ballots."""
     closed_at: datetime | None = None
+    """When the meeting was closed."""
     number: int | None = None
+    """Number within the body and year, assigned on approval."""
     approved_at: datetime | None = None
     russian: str = ""
+    """The Russian text as HTML, frozen on approval; otherwise empty."""
     english: str = ""
+    """The English text, frozen in the same way."""
 
     @property
     def is_approved(self) -> bool:
@@ -122,12 +128,12 @@ class Protocol:
 
     @property
     def names_heads(self) -> bool:
-        """Whether it says who signs."""
+        """Whether both the chair and the secretary are named."""
         return bool(self.chair and self.secretary)
 
 
 def is_late(line: RollLine, meeting: Meeting, protocol: Protocol) -> bool:
-    """Tell whether an organisation was entered when the meeting was over."""
+    """Return whether a closed meeting's check-in was made after it ended or was closed."""
     if line.presence is None or protocol.closed_at is None:
         return False
     return meeting.plan.is_past(line.presence.at) or line.presence.at > protocol.closed_at
@@ -135,34 +141,35 @@ def is_late(line: RollLine, meeting: Meeting, protocol: Protocol) -> bool:
 
 @dataclass(frozen=True)
 class Voted:
-    """A ballot of the meeting: what came of it, its line in the register, the votes by name.
-
-    Where hands were counted, no vote has a name. `dissents` are opinions of those who were against.
-    """
+    """A finished ballot with everything that the minutes say about it."""
 
     ballot: Ballot
     outcome: Outcome
     decision: Decision | None
+    """The entry in the decision register, if there is one."""
     by_name: Sequence[ByName]
+    """Each organisation's vote; empty if only totals were recorded."""
     dissents: Sequence[Dissent]
 
 
 @dataclass(frozen=True)
 class Course:
-    """What the records say of the items of a meeting.
-
-    Where an organiser has written "" as what was resolved, there was no resolution.
-    """
+    """Everything recorded about the agenda items of a meeting."""
 
     protocol: Protocol
     items: Sequence[Item]
     texts: Mapping[tuple[int, Part], str]
+    """Text by (item number, section). An empty RESOLVED text means "no resolution"."""
     voted: Sequence[Voted]
     duties: Sequence[Duty]
     has_quorum: bool
 
     def unsaid(self) -> list[int]:
-        """Return the items of which nothing says what was resolved, though it could have been."""
+        """Return the items that have no ballot, action item or recorded outcome.
+
+        Unused "any other business" is left out. Without a quorum the result is empty, since nothing
+        could be resolved.
+        """
         if not self.has_quorum:
             return []
         said = {v.ballot.item for v in self.voted} | {duty.item for duty in self.duties}
@@ -170,34 +177,35 @@ class Course:
         return [i.number for i in self.items if i.number not in said and not self.is_unused(i)]
 
     def is_unused(self, item: Item) -> bool:
-        """Tell whether an item kept a place for other matters, and nobody raised any."""
+        """Return whether an item is "any other business" and has no notes."""
         written = any(text for (number, _), text in self.texts.items() if number == item.number)
         return _MISCELLANEOUS.fullmatch(item.title.strip()) is not None and not written
 
 
 class FileKind(StrEnum):
-    """Drawn from the records, corrected by hand in an office program, or signed and scanned."""
-
     DRAWN = "drawn"
+    """Generated by the bot from the records."""
     CORRECTED = "corrected"
+    """Edited in a word processor before approval."""
     SIGNED = "signed"
+    """A scan of the signed minutes."""
 
 
 @dataclass(frozen=True)
 class MinutesFile:
-    """A file of the minutes; `sha256` is "" until the bot has its own copy."""
-
     id: int
     kind: FileKind
     reference: str
     at: datetime
+    """When the file was added."""
     name: str = ""
     sha256: str = ""
+    """Empty until the bot has stored the file's content."""
 
 
 @dataclass(frozen=True)
 class Correction:
-    """What was wrong in approved minutes."""
+    """A published note about a mistake in approved minutes."""
 
     text: str
     at: datetime
@@ -205,7 +213,7 @@ class Correction:
 
 @dataclass(frozen=True)
 class Acting:
-    """Who acts for an organisation at a meeting."""
+    """The person who represented an organisation at a meeting."""
 
     organisation_id: int
     name: str
@@ -213,23 +221,24 @@ class Acting:
 
 
 def latest(files: list[MinutesFile], kind: FileKind) -> MinutesFile | None:
+    """Return the last file of a kind from a list ordered oldest first, or None."""
     return next((file for file in reversed(files) if file.kind is kind), None)
 
 
 def check_is_draft(protocol: Protocol) -> None:
-    """Refuse to change what was approved."""
+    """Raise Refusal if the minutes are already approved."""
     if protocol.is_approved:
         raise Refusal("minutes-are-approved", number=protocol.number or 0)
 
 
 def check_is_approved(protocol: Protocol) -> None:
-    """Refuse a correction or a signature of what is still a draft."""
+    """Raise Refusal if the minutes are still a draft."""
     if not protocol.is_approved:
         raise Refusal("minutes-are-a-draft")
 
 
 def check_takes_notes(meeting: Meeting, protocol: Protocol | None) -> None:
-    """Refuse words for the minutes before the meeting, and once they are approved."""
+    """Raise Refusal unless the meeting is in progress or its minutes are a draft."""
     if protocol is not None:
         check_is_draft(protocol)
     elif meeting.status is not MeetingStatus.REGISTRATION:
@@ -237,7 +246,7 @@ def check_takes_notes(meeting: Meeting, protocol: Protocol | None) -> None:
 
 
 class Was(StrEnum):
-    """What an organiser says of an organisation after the meeting."""
+    """The status that a correction of attendance gives an organisation."""
 
     THERE = "there"
     AWAY = "away"
@@ -245,7 +254,7 @@ class Was(StrEnum):
 
 @dataclass(frozen=True)
 class Cast:
-    """A vote of an organisation, and what would have come of the ballot without it."""
+    """An organisation's vote, and the verdict had the organisation been absent."""
 
     ballot: Ballot
     choice: str
@@ -263,7 +272,7 @@ def cast_by(
     votes: Sequence[Vote],
     present: frozenset[int],
 ) -> Cast | None:
-    """Return the vote of an organisation that counted, None where it did not vote."""
+    """Recount a ballot as if an organisation were absent; None if no vote of it counted."""
     vote = counted(ballot, votes).get(organisation_id)
     if vote is None:
         return None
@@ -273,7 +282,7 @@ def cast_by(
 
 
 def quorum_after(roll: Sequence[RollLine], organisation_id: int, was: Was) -> Quorum:
-    """Count the quorum as it is once an organisation is entered or taken out."""
+    """Return the quorum after an organisation's attendance is switched to `status`."""
     now = quorum(roll)
     votes = any(line.seat.votes and line.seat.organisation_id == organisation_id for line in roll)
     change = 1 if was is Was.THERE else -1

@@ -1,4 +1,4 @@
-"""Minutes written from everything that the records say of a meeting."""
+"""Assembly of the minutes from a meeting's records, for reports and for the screen."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ Say = Callable[[Text], str]
 
 
 def speech(context: Context, language: Language) -> models.Say:
-    """Return what writes the words of a paper in a language."""
+    """Return a function from a locale key and its variables to plain text in `language`."""
     plain = context.app.renderer.texts.plain
 
     def say(key: str, /, **values: object) -> str:
@@ -49,7 +49,10 @@ def speech(context: Context, language: Language) -> models.Say:
 
 
 def course_of(context: Context, meeting: Meeting) -> Course:
-    """Gather what was voted on, written down and given to somebody."""
+    """Load a meeting's agenda, notes, finished ballots, action items and quorum.
+
+    Before the meeting is closed, an unsaved blank draft is used as its minutes.
+    """
     store = context.store
     protocol = store.minutes.find(meeting.id)
     ballots = [b for b in store.ballots.list_of_meeting(meeting.id) if b.verdict]
@@ -64,7 +67,7 @@ def course_of(context: Context, meeting: Meeting) -> Course:
 
 
 def _voted(context: Context, ballot: Ballot) -> Voted:
-    """Count again: all ballots were over before the closing, and nothing changes them."""
+    """Recount a finished ballot; its votes can no longer change."""
     store = context.store
     outcome = store.ballots.get_outcome(ballot)
     by_name = store.ballots.list_votes_by_name(ballot.id, many=MOST_VOTERS, skipped=0)
@@ -80,7 +83,10 @@ def _voted(context: Context, ballot: Ballot) -> Voted:
 def write(
     context: Context, meeting: Meeting, language: Language, course: Course | None = None
 ) -> models.Minutes:
-    """Return the minutes of a meeting in a language, as they stand now."""
+    """Build the report model of the minutes from the current records. Saves nothing.
+
+    A draft gets its provisional number. Pass `proceedings` if they are already loaded.
+    """
     course = course or course_of(context, meeting)
     texts, app_context = context.app.renderer.texts, context.app
     say, protocol = partial(texts.plain, language=language), course.protocol
@@ -114,7 +120,7 @@ def write(
 
 
 def _person(written: str) -> models.Person | None:
-    """Read «Сидоров П. П., генеральный директор»."""
+    """Split «Сидоров П. П., генеральный директор» into name and position."""
     name, _, position = written.partition(", ")
     return models.Person(name, position) if name else None
 
@@ -137,7 +143,11 @@ def _present(
 
 
 def item_of(course: Course, number: int, say: Say) -> models.Item:
-    """Return the course of one item; raise Refusal if the agenda has no such number."""
+    """Build the report model of one agenda item: notes, resolutions and dissents.
+
+    Raises:
+        Refusal: If the agenda has no item with this number.
+    """
     item = next((each for each in course.items if each.number == number), None)
     if item is None:
         raise Refusal("course-no-such-item")
@@ -165,7 +175,6 @@ def item_of(course: Course, number: int, say: Say) -> models.Item:
 
 
 def _undecided(item: Item, course: Course, say: Say) -> str:
-    """Say after the meeting that nothing was resolved at an item, or not even discussed."""
     if course.protocol.closed_at is None or course.protocol.is_brief:
         return ""
     return say(Text("minutes-nothing-raised" if course.is_unused(item) else "minutes-undecided"))
@@ -174,7 +183,7 @@ def _undecided(item: Item, course: Course, say: Say) -> str:
 def _without_votes(
     item: Item, written: str, course: Course, say: Say
 ) -> tuple[models.Resolution, ...]:
-    """Return what was resolved without a ballot: as written, and what was given to somebody."""
+    """Return the typed resolutions, plus one for action items that they do not mention."""
     said = [models.Resolution(sentence(line)) for line in written.splitlines()]
     of_item = [duty for duty in course.duties if duty.item == item.number]
     given = [duty for duty in of_item if duty.text.casefold() not in written.casefold()]
@@ -197,10 +206,7 @@ def _resolution(voted: Voted, say: Say) -> models.Resolution:
 
 
 def _came_to(voted: Voted) -> list[Text]:
-    """Say what came of a ballot, how many took part, and where the decision is registered.
-
-    Where the decision was worded afterwards, it also says what was put to the vote.
-    """
+    """Return verdict, turnout, register entry and, if reworded later, the original motion."""
     came, decision = voted.outcome, voted.decision
     again = [Text("minutes-voted-again")] if voted.ballot.repeats else []
     said = [Text(f"minutes-verdict-{came.verdict}"), *again, took_part(voted.ballot, came)]
@@ -236,7 +242,6 @@ def assignment(duty: Duty, *, say: Say) -> models.Assignment:
 
 
 def _annexes(course: Course) -> tuple[models.Annex, ...]:
-    """Name what goes with the minutes; those of an earlier version have nothing."""
     if course.protocol.is_brief:
         return ()
     has_names = any(voted.by_name for voted in course.voted)
@@ -248,7 +253,7 @@ def _annexes(course: Course) -> tuple[models.Annex, ...]:
 
 
 def _apologies(context: Context, meeting: Meeting, roll: Sequence[RollLine], say: Say) -> str:
-    """Name the absent who had said that they could not come, and how an organiser learnt it."""
+    """Name the absentees who had declined, with the source of RSVPs entered by staff."""
     replies, store = context.store.replies, context.store
     answers = replied(
         store.meetings.list_seats(), replies.of_meeting(meeting.id), replies.sources(meeting.id)
@@ -274,7 +279,7 @@ def _remarks(
 
 
 def _counted_then(context: Context, roll: Sequence[RollLine], course: Course) -> list[Text]:
-    """Explain why a ballot counted others than those who are listed as present."""
+    """Explain any difference between the listed attendees and those that ballots counted."""
     seats = {line.seat.organisation_id: line for line in roll if line.seat.votes}
     listed = {id_ for id_, line in seats.items() if line.presence}
     present_at = context.store.attendance.list_present

@@ -1,4 +1,4 @@
-"""The closing of a meeting, and its minutes: written from the records, read in a chat."""
+"""Screens for closing a meeting, reading its minutes and correcting attendance."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from bot.ui.sharing import take
 
 
 def ballot_first(meeting: Meeting, ballot: Ballot) -> Screen:
-    """Say that a ballot is under way, with the button that leads to its end."""
+    """Explain that a running ballot must end before the meeting can be closed."""
     is_closable = ballot.is_opened and ballot.closes_at is None and ballot.closed_at is None
     end = Button(Text("ballot-close"), AskToCloseBallot(ballot.id))
     look = Button(Text("ballot-progress"), OpenBallot(ballot.id))
@@ -34,7 +34,7 @@ def ballot_first(meeting: Meeting, ballot: Ballot) -> Screen:
 
 
 def sure_to_close(meeting: Meeting, roll: Sequence[RollLine], waiting: Sequence[Ballot]) -> Screen:
-    """Ask before a meeting is closed; name the ballots that were not opened."""
+    """Ask whether to close the meeting, showing the quorum and any unopened ballots."""
     yes = Button(Text("meeting-close-yes"), callbacks.CloseMeeting(meeting.id))
     back = Button(Text("form-back"), callbacks.Manage(meeting.id))
     left = tuple(Text.of("minutes-ballot-left", item=b.item, title=b.title) for b in waiting)
@@ -47,7 +47,7 @@ def sure_to_close(meeting: Meeting, roll: Sequence[RollLine], waiting: Sequence[
 
 
 def closed(meeting: Meeting) -> Screen:
-    """Tell the other organisers that a meeting is over and its draft is there."""
+    """Build the notice to organisers that a meeting is closed and its draft is ready."""
     said = Text.of("meeting-closed", title=meeting.title)
     return screen(
         said, buttons=[[Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting.id))]]
@@ -62,9 +62,9 @@ def to_approve(meeting: Meeting) -> Task:
 def draft(
     meeting: Meeting, minutes: Minutes, unsaid: Sequence[int], *, may_write: bool, is_whole: bool
 ) -> Screen:
-    """Say what is left to do about a draft; its words are long, and stand there if it `is_whole`.
+    """Build the draft's summary or full text, followed by what is still missing.
 
-    `unsaid` are the items of which the records do not say what was resolved.
+    `unresolved_numbers` are the agenda items without a recorded outcome.
     """
     numbers = ", ".join(map(str, unsaid))
     todo = [
@@ -98,7 +98,7 @@ def approved(
     *,
     may_correct: bool,
 ) -> Screen:
-    """Show approved minutes: their words stay, what was wrong in them stands below."""
+    """Build a permanent message with the approved text and any later corrections."""
     said = screen(
         *with_corrections(words, corrections),
         buttons=[
@@ -117,7 +117,7 @@ def with_corrections(words: Sequence[Text], corrections: Sequence[Correction]) -
 
 
 def frozen(html: str) -> tuple[Text, ...]:
-    """Return words that were kept as people had read them."""
+    """Wrap the HTML saved on approval as a single paragraph, without escaping it."""
     return (Text.of("as-is", text=Markup(html)),)
 
 
@@ -126,7 +126,7 @@ def _duties(meeting: Meeting) -> Button:
 
 
 def words_of(minutes: Minutes) -> tuple[Text, ...]:
-    """Return minutes as they are read in a chat: the same facts as in their file."""
+    """Return the full minutes as message text, with the same facts as the DOCX file."""
     place = [Text.of("as-is", text=t) for t in (minutes.hours, minutes.place, minutes.form) if t]
     head = Text.of(
         "minutes-draft-head" if minutes.is_draft else "minutes-head",
@@ -176,7 +176,7 @@ def _quorum(quorum: Quorum) -> Text:
 
 
 def present_words(minutes: Minutes) -> list[Text]:
-    """Say who came, by whom they were represented and on what ground."""
+    """List voting attendees, then observers, with their representatives and authority."""
     voting = [one for one in minutes.present if one.votes]
     others = tuple(_line(one) for one in minutes.present if not one.votes)
     online = sum(one.is_online for one in voting)
@@ -204,7 +204,7 @@ def _line(one: Present) -> Text:
 
 
 def item_words(item: Item) -> Text:
-    """Return the course of an item: heard, spoke, resolved."""
+    """Return one item of the minutes: presentation, discussion, resolutions, dissents."""
     speaker = Text.of("agenda-speaker", name=item.speaker) if item.speaker else ""
     heard = Text.of("minutes-heard", number=item.number, title=item.title, speaker=speaker)
     more = [*_late(item), *([Text.of("as-is", text=item.heard)] if item.heard else [])]
@@ -223,7 +223,7 @@ def item_words(item: Item) -> Text:
 
 
 def _late(item: Item) -> list[Text]:
-    """Say what the notice did not have, or called something else, and why it was decided."""
+    """Say that an item was added or retitled after the notice, with the chair's reason."""
     if item.noticed:
         reason = [Text.of("minutes-admitted", reason=item.added)] if item.added else []
         return [Text.of("minutes-reworded", was=item.noticed), *reason]
@@ -257,7 +257,7 @@ def presence_button(meeting: Meeting) -> Button:
 
 
 def roll(meeting: Meeting, lines: Sequence[RollLine], *, page: int) -> Screen:
-    """Show everybody on the roll: a press corrects, another takes that back."""
+    """Build a page of the roll with a present/absent toggle per organisation."""
     shown = lines[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
     is_more = len(lines) > (page + 1) * PAGE_SIZE
     return screen(
@@ -285,7 +285,7 @@ def _line_presence(meeting: Meeting, line: RollLine) -> Button:
 def who_came(
     callback: callbacks.CorrectPresence, able: Sequence[Representative], *, page: int
 ) -> Screen:
-    """Ask which of several representatives was there."""
+    """Ask which of an organisation's representatives attended."""
     where = (callback.meeting_id, callback.organisation_id)
     rows = [
         [
@@ -308,9 +308,9 @@ def sure(
     *,
     page: int,
 ) -> Screen:
-    """Say how an organisation voted, and what becomes of the quorum, before that is kept.
+    """Ask to confirm a correction, showing the organisation's votes and the quorum.
 
-    `quorums` are those of now and of then, None where nothing turns.
+    `quorums` is (before, after) if the correction gains or loses the quorum, otherwise None.
     """
     surely = callbacks.CorrectSurely(
         callback.meeting_id, callback.organisation_id, callback.person_id, callback.was

@@ -1,4 +1,4 @@
-"""What is asked around the approval: who signs, files that come back, a correction."""
+"""Forms for the signatories, edited and signed files, and corrections of minutes."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _LONGEST_NAME = 150
 
 
 def heads(text: str) -> str:
-    """Take who chaired, who took the minutes, and then who counted, a line each."""
+    """Return the stripped text; raise Refusal if any name in it is invalid."""
     named = [each for lines in read_heads(text).values() for each in lines]
     for each in named or [text]:
         name(_LONGEST_NAME)(each)

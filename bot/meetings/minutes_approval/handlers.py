@@ -1,4 +1,4 @@
-"""Organisers approve minutes: they get their number, everybody gets the file, nothing changes."""
+"""Handlers for approving and correcting minutes, uploading files, downloading reports."""
 
 from __future__ import annotations
 
@@ -38,7 +38,10 @@ _MOST_OFFERED = 3
 
 
 def ask_to_approve(request: Request, callback: callbacks.OfMeeting) -> Screen:
-    """Ask before the approval; who signs must be named first."""
+    """Ask to confirm the approval, or first for the signatories if no chair is named.
+
+    If no secretary is named, the current user is saved as the secretary.
+    """
     meeting, protocol = _draft(request, callback.meeting_id)
     if not protocol.chair:
         return ask_for_heads(request, callback)
@@ -70,7 +73,7 @@ def _year(request: Request, meeting: Meeting) -> int:
 
 
 def ask_for_heads(request: Request, callback: callbacks.OfMeeting) -> Screen:
-    """Ask who signs; what is complete may be copied, else only the chair is missing."""
+    """Open the form for the chair, secretary and tellers, showing those already named."""
     _, protocol = _draft(request, callback.meeting_id)
     known = views.heads(protocol)
     if protocol.names_heads:
@@ -81,7 +84,7 @@ def ask_for_heads(request: Request, callback: callbacks.OfMeeting) -> Screen:
 
 
 def submit_heads(request: Request, draft: Draft) -> Screen:
-    """Keep who signs, and go on with the approval."""
+    """Save the signatories and ask to confirm the approval; refuse without a chair."""
     _, protocol = _draft(request, draft.subject)
     if not _name_heads(request, protocol, read_heads(draft.answers["text"])).chair:
         raise Refusal("minutes-heads-missing")
@@ -89,7 +92,7 @@ def submit_heads(request: Request, draft: Draft) -> Screen:
 
 
 def _name_heads(request: Request, protocol: Protocol, named: Mapping[str, list[str]]) -> Protocol:
-    """Name those of whom something was said; whoever approves is the secretary unless one is."""
+    """Update the given roles. The secretary defaults to the current user."""
     own = request.store.people.get(request.actor.id).name
     known = {role: getattr(protocol, role) for role in ("chair", "secretary", "counted")}
     names = known | {role: "\n".join(lines) for role, lines in named.items()}
@@ -99,13 +102,19 @@ def _name_heads(request: Request, protocol: Protocol, named: Mapping[str, list[s
 
 
 def turn_body(request: Request, callback: callbacks.TurnBody) -> Screen:
+    """Assign the draft minutes to another body and ask to confirm the approval again."""
     _draft(request, callback.meeting_id)
     request.store.minutes.turn_to(callback.meeting_id, callback.body)
     return ask_to_approve(request, callback)
 
 
 def approve(request: Request, callback: callbacks.Approve) -> Screen:
-    """Number the minutes and keep their words; the file is drawn and sent after the commit."""
+    """Number the minutes and freeze their text. A worker publishes them after the commit.
+
+    Raises:
+        Refusal: If they are already approved, lack signatories, or would get another number than
+            the user confirmed.
+    """
     meeting, protocol = _draft(request, callback.meeting_id)
     minutes, by = request.store.minutes, request.actor.id
     if not protocol.names_heads:
@@ -122,7 +131,7 @@ def approve(request: Request, callback: callbacks.Approve) -> Screen:
 
 
 def _freeze(request: Request, meeting: Meeting) -> None:
-    """Keep the words as they are read now: names and records may change later."""
+    """Save the rendered text in both languages, because names and records may change."""
     render = request.app.renderer.render
     russian, english = (
         render(Screen(words_of(write(request, meeting, language))), language).html
@@ -136,21 +145,25 @@ def show_state(request: Request, callback: callbacks.OfMeeting) -> Screen:
 
 
 def ask_for_corrected(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    """Open the form for uploading a hand-edited file of the draft minutes."""
     _draft(request, callback.meeting_id)
     return open_form(request, CORRECTED, subject=callback.meeting_id)
 
 
 def submit_corrected(request: Request, draft: Draft) -> Screen:
+    """Save a hand-edited file to publish on approval, and notify the other organisers."""
     _draft(request, draft.subject)
     return _keep(request, draft.subject, FileKind.CORRECTED, draft.answers["minutes_file"])
 
 
 def ask_for_signed(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    """Open the form for uploading a signed scan of the approved minutes."""
     _approved(request, callback.meeting_id)
     return open_form(request, SIGNED, subject=callback.meeting_id)
 
 
 def submit_signed(request: Request, draft: Draft) -> Screen:
+    """Save the scan and mark the approved minutes as signed."""
     return _keep_signed(request, draft.subject, draft.answers["minutes_scan"])
 
 
@@ -167,7 +180,7 @@ def _approved(request: Request, meeting_id: int) -> Protocol:
 
 
 def _keep(request: Request, meeting_id: int, kind: FileKind, reference: str) -> Screen:
-    """Keep a file; its hash goes into the journal as soon as the bot has its own copy."""
+    """Attach a file to the minutes and schedule the job that records its hash."""
     by, now, minutes = request.actor.id, request.now, request.store.minutes
     meeting = request.store.meetings.get(meeting_id)
     request.store.files.share(reference)
@@ -189,7 +202,7 @@ def _files(request: Request, meeting_id: int) -> list[MinutesFile]:
 
 
 def drop_file(request: Request, callback: callbacks.DropFile) -> Screen:
-    """Let a corrected file count no more: it was the wrong one."""
+    """Discard an uploaded file of the draft minutes and show the remaining files."""
     _draft(request, callback.meeting_id)
     if request.store.minutes.drop_file(callback.meeting_id, callback.file_id, request.now):
         request.audit("minutes file dropped", meeting=callback.meeting_id, file=callback.file_id)
@@ -197,7 +210,11 @@ def drop_file(request: Request, callback: callbacks.DropFile) -> Screen:
 
 
 def take_unasked(request: Request, said: FreeMessage) -> Screen | None:
-    """Ask whether a file that an organiser sends is the corrected minutes, or the signed copy."""
+    """Offer to attach a file sent by staff outside a form as edited or signed minutes.
+
+    Prefers meetings held on the date in the file name. Returns None if the message is not such a
+    file.
+    """
     name = said.file_name.lower()
     if said.is_edited or not name.endswith((*WRITTEN, *SCANS)) or not _may(request):
         return None
@@ -221,7 +238,6 @@ def take_unasked(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def _too_late(request: Request, name: str) -> Screen | None:
-    """Answer corrected minutes that come when they are approved."""
     approved = request.store.minutes.list_unsigned()
     if not (approved and names_minutes(name)):
         return None
@@ -234,6 +250,7 @@ def _may(request: Request) -> bool:
 
 
 def take_offered(request: Request, callback: callbacks.FileIsMinutes) -> Screen:
+    """Attach a file sent outside a form as the edited or signed minutes."""
     reference = request.store.files.get_shared(callback.file_id)
     if callback.kind is FileKind.SIGNED:
         return _keep_signed(request, callback.meeting_id, reference)
@@ -242,17 +259,19 @@ def take_offered(request: Request, callback: callbacks.FileIsMinutes) -> Screen:
 
 
 def ask_for_correction(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    """Open the form for a correction to approved minutes."""
     _approved(request, callback.meeting_id)
     return open_form(request, CORRECTION, subject=callback.meeting_id)
 
 
 def warn_of_correction(request: Request, draft: Draft) -> Text:
+    """Return the form's review text: the correction and how many people will receive it."""
     people = len(readers(request))
     return views.sure_to_correct(_approved(request, draft.subject), draft.answers["text"], people)
 
 
 def submit_correction(request: Request, draft: Draft) -> Screen:
-    """Tell everybody what is wrong; the approved words stay as they are."""
+    """Save a correction and send it to everyone. The approved text is not changed."""
     protocol, text = _approved(request, draft.subject), draft.answers["text"]
     by, now = request.actor.id, request.now
     request.store.minutes.correct(draft.subject, text, by=by, now=now)
@@ -270,7 +289,7 @@ def open_files(request: Request, callback: callbacks.OfMeeting) -> Screen:
 
 
 def _readable(request: Request, meeting_id: int) -> tuple[Meeting, Protocol]:
-    """Return a meeting and its minutes; a draft is for organisers alone."""
+    """Return the meeting and its minutes. Only staff may read the files of a draft."""
     meeting = request.store.meetings.get(meeting_id)
     protocol = request.store.minutes.get(meeting_id)
     if not protocol.is_approved and not request.may(Permission.CALL_MEETINGS):
@@ -279,7 +298,7 @@ def _readable(request: Request, meeting_id: int) -> tuple[Meeting, Protocol]:
 
 
 def take_paper(request: Request, callback: callbacks.TakePaper) -> Screen:
-    """Draw a file; approved minutes were drawn once, and that file is given again."""
+    """Send the minutes, attendance list or votes as DOCX. Published minutes are reused."""
     meeting, _ = _readable(request, callback.meeting_id)
     drawn = latest(request.store.minutes.list_files(meeting.id), FileKind.DRAWN)
     if callback.kind is callbacks.PaperKind.MINUTES and drawn is not None:
@@ -300,6 +319,7 @@ def _words(kind: callbacks.PaperKind, told: Minutes) -> list[Text]:
 
 
 def take_kept(request: Request, callback: callbacks.TakeKept) -> Screen:
+    """Send a stored file of the minutes with its hash."""
     meeting, _ = _readable(request, callback.meeting_id)
     found = request.store.minutes.list_files(meeting.id)
     file = next((one for one in found if one.id == callback.file_id), None)
@@ -309,11 +329,13 @@ def take_kept(request: Request, callback: callbacks.TakeKept) -> Screen:
 
 
 def choose_extract(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    """Ask which agenda item an extract from the minutes should cover."""
     meeting, _ = _readable(request, callback.meeting_id)
     return views.which_item(meeting, request.store.meetings.list_agenda(meeting.id))
 
 
 def take_extract(request: Request, callback: callbacks.TakeExtract) -> Screen:
+    """Send one agenda item of the minutes as a separate DOCX."""
     meeting, _ = _readable(request, callback.meeting_id)
     told = write(request, meeting, request.language)
     item = next((one for one in told.items if one.number == callback.item), None)
@@ -324,7 +346,7 @@ def take_extract(request: Request, callback: callbacks.TakeExtract) -> Screen:
 
 
 def take_sheet(request: Request, callback: callbacks.TakeSheet) -> Screen:
-    """Draw the list on which people sign in the hall: everybody who is invited."""
+    """Send a DOCX list of the invited organisations, for attendees to sign at the venue."""
     meeting = request.store.meetings.get(callback.meeting_id)
     check_not_cancelled(meeting)
     app_context, say = request.app, speech(request, request.language)

@@ -1,4 +1,4 @@
-"""What people write around minutes: who signs them, and the name of a file that they are in."""
+"""Parsing of the signatories of minutes and of the names of uploaded files."""
 
 from __future__ import annotations
 
@@ -17,10 +17,11 @@ _MINUTES = re.compile(r"протокол|minutes", re.IGNORECASE)
 
 
 def read_heads(text: str) -> dict[str, list[str]]:
-    """Read who chaired, who took the minutes and who counted, a line each.
+    """Parse one name per line into lists under "chair", "secretary" and "counted".
 
-    A line without a label names the next role. Roles of which nothing is said are missing; where
-    the labels were copied, all of them were seen, and nobody counted unless it is said.
+    "counted" holds the tellers. A line may start with a label such as "Chair:"; without one it
+    takes the next role. Roles that are not mentioned are omitted, except that labelled text counts
+    as complete, so "counted" then defaults to an empty list.
     """
     found: dict[str, list[str]] = {}
     role = ""
@@ -35,7 +36,7 @@ def read_heads(text: str) -> dict[str, list[str]]:
 
 
 def day_in(name: str) -> date | None:
-    """Return the day that a file name has: the bot names minutes by the day of the meeting."""
+    """Return the day-month-year date in a file name, or None if it has no valid one."""
     found = _DAY.search(name)
     if found is None:
         return None
@@ -47,4 +48,5 @@ def day_in(name: str) -> date | None:
 
 
 def names_minutes(name: str) -> bool:
+    """Return whether a file name contains «протокол» or "minutes"."""
     return _MINUTES.search(name) is not None

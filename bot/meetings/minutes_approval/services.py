@@ -1,4 +1,4 @@
-"""Approved minutes become a file, and everybody gets it; files that came are entered by hash."""
+"""Publication of approved minutes, and recording of file hashes in the journal."""
 
 from __future__ import annotations
 
@@ -16,14 +16,13 @@ from bot.ui.request import Context, JobContext, Recipient
 from bot.ui.screen import LazyFile, Screen
 
 KEPT = "minutes file"
-"""The due work of a file whose hash is still to be entered; the database keeps this name."""
 
 LOOKS_AGAIN = timedelta(seconds=10)
 LOOKS_FOR = timedelta(days=1)
 
 
 def readers(context: Context) -> list[Recipient]:
-    """Return everybody who reads minutes, each once: who acts for a participant, and organisers."""
+    """Return all representatives of confirmed organisations and organisers, each once."""
     members: list[Recipient] = [*by_person(context.store.meetings.list_members())]
     known = {person.person_id for person in members}
     organisers = context.store.organisers.list_all()
@@ -31,7 +30,7 @@ def readers(context: Context) -> list[Recipient]:
 
 
 def draw(context: Context, meeting_id: int) -> LazyFile:
-    """Return the file of approved minutes, in the language of the cluster."""
+    """Return the DOCX of approved minutes in the cluster's language, not yet rendered."""
     meeting, language = context.store.meetings.get(meeting_id), context.app.default_language
     told = write(context, meeting, language)
     paper = views.drawing(callbacks.PaperKind.MINUTES, told, speech(context, language))
@@ -39,14 +38,13 @@ def draw(context: Context, meeting_id: int) -> LazyFile:
 
 
 def _name(context: Context, meeting_id: int, ending: str) -> str:
-    """Name the file of approved minutes by their number."""
     number = context.store.minutes.get(meeting_id).number or 0
     say = speech(context, context.app.default_language)
     return f"{say('papers-name-approved', number=number)}{ending}"
 
 
 def corrected_by_hand(context: Context, meeting_id: int) -> tuple[str, str] | None:
-    """Return where the file is that an organiser corrected, and how everybody gets it named."""
+    """Return (reference, name to publish under) of the latest hand-edited file, or None."""
     file = latest(context.store.minutes.list_files(meeting_id), FileKind.CORRECTED)
     if file is None:
         return None
@@ -56,9 +54,13 @@ def corrected_by_hand(context: Context, meeting_id: int) -> tuple[str, str] | No
 def publish(
     context: Context, meeting_id: int, reference: str, sha256: str, *, corrected: str = ""
 ) -> None:
-    """Send everybody the minutes: the file that was `corrected` by hand, else the drawn one.
+    """Send approved minutes to everyone and announce their action items, only once.
 
-    Without a reference none could be drawn, and the words alone go out.
+    Args:
+        reference: The generated file; empty if generation failed.
+        sha256: Hash of the generated file, for the journal.
+        edited_reference: A hand-edited file to attach instead. With neither, only the notice is
+            sent.
     """
     minutes, now = context.store.minutes, context.now
     if not minutes.note_published(meeting_id, now):
@@ -80,9 +82,10 @@ def _tell(context: Context, said: Screen, meeting: Meeting) -> None:
 
 
 def enter_file(job: JobContext) -> None:
-    """Enter the hash of a file once the bot has its own copy; organisers hear of a signed one.
+    """Write an uploaded file's SHA-256 to the journal; notify organisers of a signed one.
 
-    The same file once more takes the place of the one before it: what was sent last counts.
+    The job key is "<meeting id>:<file id>". The job repeats until the content is stored, for up to
+    HASH_WAIT_TIMEOUT. A file identical to the previous one replaces it without a new entry.
     """
     meeting_id, file_id = map(int, job.key.split(":"))
     found = job.store.minutes.list_files(meeting_id)

@@ -1,4 +1,4 @@
-"""The approval of minutes: the number they get, who is told, the signed copy, a correction."""
+"""Screens and notices for approving and correcting minutes, and for their files."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ _DRAWN: dict[callbacks.PaperKind, Callable[[Minutes, Say], bytes]] = {
 
 
 def heads(protocol: Protocol) -> list[Text]:
-    """Return a line for each role that somebody has: who signs, and who counted."""
+    """Return labelled lines for the chair, secretary and tellers, where they are named."""
     signing = {"chair": protocol.chair, "secretary": protocol.secretary}
     counted = [Text.of("minutes-counted", names=protocol.counted)] if protocol.counted else []
     return [*(Text.of(f"minutes-{r}", name=name) for r, name in signing.items() if name), *counted]
 
 
 def with_known(asked: Screen, known: Sequence[Text]) -> Screen:
-    """Say above the question who is named already, and stays so."""
+    """Put the signatories already named, if any, above the form's question."""
     said = [Text.of("approval-heads-known", lines=tuple(known))] if known else []
     return replace(asked, paragraphs=(*said, *asked.paragraphs))
 
@@ -47,9 +47,10 @@ def sure_to_approve(
     following: Body,
     corrected: MinutesFile | None,
 ) -> Screen:
-    """Ask before the approval: which number, whose minutes, who is told, what then stays.
+    """Ask whether to approve the minutes, showing their number, body and signatories.
 
-    `undecided` are the items of which nobody has said what was resolved.
+    Also lists the items without an outcome and any edited file that will be published. A button
+    reassigns the minutes to `next_body`.
     """
     said = Text.of(
         "approval-sure",
@@ -77,7 +78,7 @@ def sure_to_approve(
 
 
 def approved(meeting: Meeting, protocol: Protocol) -> Screen:
-    """Confirm the approval, and say what is left to do."""
+    """Confirm the approval and offer to upload the signed copy."""
     read = Button(Text("meeting-minutes"), callbacks.OpenMinutes(meeting.id))
     scan = Button(Text("papers-send-signed"), callbacks.SendSigned(meeting.id))
     return screen(
@@ -87,7 +88,7 @@ def approved(meeting: Meeting, protocol: Protocol) -> Screen:
 
 
 def published(meeting: Meeting, protocol: Protocol) -> Screen:
-    """Tell everybody that there are minutes; the file goes along."""
+    """Build the notice that minutes were approved. The caller attaches the file."""
     said = Text.of(
         "minutes-published",
         number=protocol.number or 0,
@@ -99,7 +100,7 @@ def published(meeting: Meeting, protocol: Protocol) -> Screen:
 
 
 def kept(meeting: Meeting, file: MinutesFile, *, other_day: date | None = None) -> Screen:
-    """Confirm that a file is kept; say so when its name has the day of another meeting."""
+    """Confirm an upload, warning if the date in its name is not that of the meeting."""
     read = Button(Text("meeting-minutes"), callbacks.OpenMinutes(meeting.id))
     wrong = [Text.of("approval-other-day", day=other_day, at=meeting.plan.starts)]
     is_corrected = file.kind is FileKind.CORRECTED
@@ -115,14 +116,14 @@ def drop_button(meeting: Meeting, file: MinutesFile) -> Button:
 
 
 def came_from_colleague(meeting: Meeting, file: MinutesFile, name: str) -> Screen:
-    """Tell the other organisers which file becomes that of the minutes."""
+    """Build the notice to other organisers that edited minutes were uploaded."""
     said = Text.of("approval-colleague-sent", name=name, file=file.name, title=meeting.title)
     look = Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting.id))
     return screen(said, buttons=[[look], [drop_button(meeting, file)]])
 
 
 def too_late(meeting: Meeting, protocol: Protocol) -> Screen:
-    """Say that the file of approved minutes stays, and what can be done about a mistake."""
+    """Explain that the approved file cannot be replaced, and offer to add a correction."""
     return screen(
         Text.of("approval-file-too-late", number=protocol.number or 0, title=meeting.title),
         buttons=[
@@ -133,14 +134,14 @@ def too_late(meeting: Meeting, protocol: Protocol) -> Screen:
 
 
 def hashed(meeting: Meeting, file: MinutesFile) -> Screen:
-    """Tell organisers of a signed copy, with the hash that stands in the journal."""
+    """Build the notice to organisers that a signed copy was stored, with its SHA-256."""
     read = Button(Text("meeting-minutes"), callbacks.OpenMinutes(meeting.id))
     said = Text.of("approval-hashed", title=meeting.title, sha256=file.sha256)
     return screen(said, buttons=[[read]])
 
 
 def offer(meetings: Sequence[tuple[Meeting, FileKind]], file_id: int) -> Screen:
-    """Ask what a file is that somebody sent unasked."""
+    """Ask whether an uploaded file is the edited or signed minutes of a listed meeting."""
     rows = [
         [Button(Text(f"approval-offer-{kind}"), callbacks.FileIsMinutes(meeting.id, file_id, kind))]
         for meeting, kind in meetings
@@ -154,7 +155,7 @@ def sure_to_correct(protocol: Protocol, text: str, people: int) -> Text:
 
 
 def corrected(meeting: Meeting, protocol: Protocol, text: str) -> Screen:
-    """Tell everybody what was wrong in the minutes."""
+    """Build the notice that publishes `text` as a correction to approved minutes."""
     read = Button(Text("meeting-minutes"), callbacks.OpenMinutes(meeting.id))
     said = Text.of("minutes-corrected", number=protocol.number or 0, title=meeting.title, text=text)
     return screen(said, buttons=[[read, back_to(meeting)]])
@@ -167,9 +168,9 @@ def files_button(meeting: Meeting) -> Button:
 def files(
     meeting: Meeting, kept: Sequence[MinutesFile], *, may_keep: bool, is_approved: bool
 ) -> Screen:
-    """Say which files are kept, with their hashes, and offer to draw others.
+    """Build the list of stored files with their hashes, and of reports to generate.
 
-    Of the files of the minutes only the valid one is there: what was corrected last, else drawn.
+    Lists all signed copies, and the latest edited file or else the generated one.
     """
     corrected = latest(list(kept), FileKind.CORRECTED)
     valid = corrected or latest(list(kept), FileKind.DRAWN)
@@ -212,7 +213,7 @@ def sheet_button(meeting: Meeting) -> Button:
 
 
 def expected(seat: Seat, able: Sequence[Representative], came: str, say: Say) -> Present:
-    """Name who acts for an organisation: whoever came, else the first of those who may."""
+    """Return a seat's row, naming who checked in or else the first authorised person."""
     who = next((one for one in able if one.name == came), able[0] if able else None)
     if who is None:
         return Present(seat.name, votes=seat.votes)
@@ -222,7 +223,7 @@ def expected(seat: Seat, able: Sequence[Representative], came: str, say: Say) ->
 
 
 def to_sign(meeting: Meeting, told: Minutes, say: Say) -> Screen:
-    """Give the list to print before a meeting."""
+    """Build a permanent message that lists the invitees and carries the DOCX to sign."""
     lines = tuple(
         Text.of("papers-to-sign-line", name=one.organisation, who=one.person or "…")
         for one in told.present
@@ -234,22 +235,23 @@ def to_sign(meeting: Meeting, told: Minutes, say: Say) -> Screen:
 
 
 def name_of(kind: callbacks.PaperKind, told: Minutes, say: Say) -> str:
-    """Name a file by what it is and by the day of the meeting."""
+    """Return "<report title> <meeting date as DD.MM.YYYY>.docx"."""
     return f"{say(f'papers-name-{kind}')} {told.held_on:%d.%m.%Y}.docx"
 
 
 def drawing(kind: callbacks.PaperKind, told: Minutes, say: Say) -> LazyFile:
+    """Return the named DOCX of the given kind, to be rendered after the transaction."""
     return LazyFile(name_of(kind, told, say), lambda: _DRAWN[kind](told, say))
 
 
 def drawn(meeting_id: int, paper: LazyFile, words: Sequence[Text]) -> Screen:
-    """Give a file with its facts as text; both stay in the chat."""
+    """Build a permanent message that carries a report and repeats its content as text."""
     back = ((Button(Text("minutes-files"), callbacks.OpenFiles(meeting_id)),),)
     return Screen(tuple(words), back, file=paper, permanent=True)
 
 
 def kept_files(meeting_id: int, file: MinutesFile) -> Screen:
-    """Give a file as it came, with the hash by which everybody can check it."""
+    """Build a message that carries a stored file of the minutes and shows its SHA-256."""
     said = Text.of(
         "papers-kept", kind=Text(f"papers-kind-{file.kind}"), at=file.at, sha256=file.sha256 or "…"
     )
@@ -258,6 +260,7 @@ def kept_files(meeting_id: int, file: MinutesFile) -> Screen:
 
 
 def which_item(meeting: Meeting, found: Sequence[Item]) -> Screen:
+    """Ask which agenda item an extract from the minutes should cover."""
     lines = [Text.of("as-is", text=item.title) for item in found]
     callbacks_ = [callbacks.TakeExtract(meeting.id, item.number) for item in found]
     said, rows = numbered(lines, callbacks_, first=1)
@@ -266,14 +269,14 @@ def which_item(meeting: Meeting, found: Sequence[Item]) -> Screen:
 
 
 def extract(meeting_id: int, told: Minutes, item: int, say: Say, words: Text) -> Screen:
-    """Give one item as a file of its own."""
+    """Build a message that carries one item of the minutes as a separate DOCX."""
     name = f"{say('papers-name-extract')} {told.held_on:%d.%m.%Y}, {item}.docx"
     paper = LazyFile(name, lambda: minutes.extract(told, item, say))
     return drawn(meeting_id, paper, (words,))
 
 
 def votes_by_name(told: Minutes) -> list[Text]:
-    """Return who voted how, a paragraph for each ballot."""
+    """Return a paragraph per ballot listing how each organisation voted."""
     return [
         Text.of("papers-votes", text=one.text, lines=tuple(map(_vote, one.by_name)))
         for item in told.items

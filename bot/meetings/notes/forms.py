@@ -1,4 +1,4 @@
-"""What is asked about the minutes: the words of one part of an item."""
+"""Forms for the notes on an agenda item. Their subject is an encoded `NotesLocation`."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ LONGEST = 2000
 
 PART = Form("minutes_part", (typed("minutes_part", paragraph(LONGEST)),))
 PART_AGAIN = Form("minutes_part_again", (typed("minutes_part", paragraph(LONGEST), optional=True),))
-"""The part says something already, which may also be deleted."""
+"""For a section that already has text, which may also be deleted."""
 
 ADMISSION = one_question("item_added", reason(300))
-"""Why the chair lets an item be decided that came after the notice."""
+"""Asks why the chair allows a decision on an item that was not in the meeting notice."""

@@ -1,4 +1,4 @@
-"""Organisers write the course of a meeting down: while it goes on, and in the draft after it."""
+"""Handlers for taking notes on agenda items, during a meeting and in the draft minutes."""
 
 from __future__ import annotations
 
@@ -38,6 +38,7 @@ OnItem = (
 
 
 def open_items(request: Request, callback: callbacks.OfMeeting) -> Screen:
+    """List the agenda items so that one can be chosen for editing in the minutes."""
     meeting = request.store.meetings.get(callback.meeting_id)
     return views.items(meeting, request.store.meetings.list_agenda(meeting.id))
 
@@ -47,7 +48,7 @@ def open_item(request: Request, callback: OnItem) -> Screen:
 
 
 def _item(request: Request, meeting_id: int, number: int) -> Screen:
-    """Show an item; what was voted on is worded where the register has it."""
+    """Build an item's screen. Voted resolutions are reworded in the decision register."""
     words = _words(request, meeting_id, number)
     protocol = request.store.minutes.find(meeting_id)
     if protocol is not None and protocol.is_approved:
@@ -64,7 +65,7 @@ def _item(request: Request, meeting_id: int, number: int) -> Screen:
 
 
 def _opposed(request: Request, meeting_id: int, number: int) -> list[int]:
-    """Return the ballots of an item that adopted something somebody was against."""
+    """Return the item's ballots that were adopted with at least one vote against."""
     voted = course_of(request, request.store.meetings.get(meeting_id)).voted
     return [
         one.ballot.id
@@ -76,7 +77,7 @@ def _opposed(request: Request, meeting_id: int, number: int) -> list[int]:
 
 
 def _endings(request: Request, meeting_id: int, number: int) -> list[Ending]:
-    """Return what one press can say of an item: nothing where votes or assignments say it."""
+    """Offer no standard outcome if a ballot or action items already provide one."""
     course = course_of(request, request.store.meetings.get(meeting_id))
     text = course.texts.get((number, Part.RESOLVED))
     is_open = text is not None or number in course.unsaid()
@@ -87,7 +88,7 @@ def _endings(request: Request, meeting_id: int, number: int) -> list[Ending]:
 
 
 def end_item(request: Request, callback: callbacks.EndItem) -> Screen:
-    """Write that the information was noted, or that nothing was resolved; go on to the next one."""
+    """Record "noted" or "no resolution" for an item, and show the next unresolved one."""
     place = _writable(request, Place(callback.meeting_id, callback.item, Part.RESOLVED).number)
     plain, language = request.app.renderer.texts.plain, request.app.default_language
     noted = plain(Text("minutes-noted"), language)
@@ -106,7 +107,10 @@ def _words(request: Request, meeting_id: int, number: int) -> Text:
 
 
 def ask_for_part(request: Request, callback: callbacks.WritePart) -> Screen:
-    """Ask for the words of a part; those of now may be copied, left as they are or deleted."""
+    """Open the form for a section of an item's notes, showing any existing text.
+
+    For a resolution on a late item, the chair's reason is asked first.
+    """
     place = Place(callback.meeting_id, callback.item, callback.part)
     _writable(request, place.number)
     if place.part is Part.RESOLVED and (asked := reason_first(request, place)):
@@ -122,7 +126,7 @@ def _text_at(request: Request, place: Place) -> str:
 
 
 def _writable(request: Request, subject: int) -> Place:
-    """Return where words go; refuse once the minutes are approved, or before the meeting."""
+    """Decode a form subject; refuse before the meeting and after approval."""
     place = Place.of_number(subject)
     meeting = request.store.meetings.get(place.meeting_id)
     check_takes_notes(meeting, request.store.minutes.find(meeting.id))
@@ -132,6 +136,7 @@ def _writable(request: Request, subject: int) -> Place:
 
 
 def submit_part(request: Request, draft_: Draft) -> Screen:
+    """Replace the text of one section of an item's notes."""
     place = _writable(request, draft_.subject)
     _write(request, place, draft_.answers.get("minutes_part", ""))
     return _item(request, place.meeting_id, place.item)
@@ -142,12 +147,16 @@ def _write(request: Request, place: Place, text: str) -> int:
 
 
 def show_part(request: Request, subject: int) -> Screen:
+    """Show the notes of the item that a form subject (`NotesLocation`) refers to."""
     place = Place.of_number(subject)
     return _item(request, place.meeting_id, place.item)
 
 
 def offer_note(request: Request, unaddressed_id: int) -> Screen | None:
-    """Offer to write a text down while a meeting goes on, else in the latest draft."""
+    """Offer to save a free message as a note for the minutes; None for non-staff.
+
+    The offer covers the meetings in progress, or else the latest draft minutes.
+    """
     if not request.may(Permission.CALL_MEETINGS):
         return None
     ids = _going_on(request) or request.store.minutes.list_in_draft()[-1:]
@@ -160,6 +169,7 @@ def _going_on(request: Request) -> list[int]:
 
 
 def choose_item(request: Request, callback: callbacks.ChooseItem) -> Screen:
+    """Ask which agenda item the user's free message is a note for."""
     request.store.unaddressed.get(callback.unaddressed_id, request.actor.id)
     meeting = request.store.meetings.get(callback.meeting_id)
     check_takes_notes(meeting, request.store.minutes.find(meeting.id))
@@ -168,7 +178,7 @@ def choose_item(request: Request, callback: callbacks.ChooseItem) -> Screen:
 
 
 def note(request: Request, callback: callbacks.NoteAt) -> Screen:
-    """Add a text to what was said at an item."""
+    """Move a saved free message into the discussion notes of an agenda item."""
     found = request.store.unaddressed.get(callback.unaddressed_id, request.actor.id)
     place = _writable(request, Place(callback.meeting_id, callback.item, Part.SPOKE).number)
     written = _add(request, place, _spoken(found))
@@ -183,7 +193,13 @@ def note(request: Request, callback: callbacks.NoteAt) -> Screen:
 
 
 def make_opinion(request: Request, callback: callbacks.MakeOpinion) -> Screen:
-    """Move what was noted last from what was said to the dissenting opinions."""
+    """Move an item's last discussion note to the ballot's dissents.
+
+    Asks whose dissent it is unless that is already clear.
+
+    Raises:
+        Refusal: If the ballot has no result, or the notes changed or are no longer editable.
+    """
     ballot = request.store.ballots.get(callback.ballot_id)
     if not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
@@ -201,7 +217,7 @@ def make_opinion(request: Request, callback: callbacks.MakeOpinion) -> Screen:
 
 
 def _spoken(said: Unaddressed) -> str:
-    """Return a text as one line, or as one for each message where some were forwarded."""
+    """Return one line, or a "Speaker: text" line per message if any were forwarded."""
     if not said.speakers:
         return " ".join(said.text.split())
     lines = []
@@ -213,7 +229,7 @@ def _spoken(said: Unaddressed) -> str:
 
 
 def _add(request: Request, place: Place, text: str) -> int:
-    """Put a line below those that are there; refuse when they would be too many."""
+    """Append a line and return the revision id; refuse if the section gets too long."""
     written = "\n".join(filter(None, (_text_at(request, place), text)))
     if len(written) > LONGEST * 2:
         raise Refusal("course-full", number=place.item)
@@ -221,7 +237,13 @@ def _add(request: Request, place: Place, text: str) -> int:
 
 
 def make_resolution(request: Request, callback: callbacks.MakeResolution) -> Screen:
-    """Move what was noted last at an item from what was said to what was resolved."""
+    """Move an item's last discussion note to its resolutions.
+
+    For a late item, the chair's reason is asked first.
+
+    Raises:
+        Refusal: If the notes changed since the button was shown, or are no longer editable.
+    """
     spoke = _writable(request, Place(callback.meeting_id, callback.item, Part.SPOKE).number)
     if request.store.minutes.find_latest(spoke) != callback.written:
         raise Refusal("course-changed-meanwhile")
@@ -236,10 +258,10 @@ def _resolve_last(request: Request, spoke: Place, after: int = 0) -> Screen:
 
 
 def reason_first(request: Request, place: Place) -> Screen | None:
-    """Ask why an item is decided that came after the notice, unless the chair has said so.
+    """Open the form for the chair's reason to decide an item that was not in the notice.
 
-    The part is what the organiser was about: RESOLVED to word a resolution, SPOKE to make one of
-    what was noted last, HEARD to give assignments.
+    Returns None if no reason is needed. `location.section` encodes the action to resume afterwards:
+    RESOLVED to edit the resolution, SPOKE to convert the last note, HEARD to add action items.
     """
     agenda = request.store.meetings.list_agenda(place.meeting_id)
     minutes = request.store.minutes.find(place.meeting_id)
@@ -249,7 +271,7 @@ def reason_first(request: Request, place: Place) -> Screen | None:
 
 
 def submit_reason(request: Request, draft_: Draft) -> Screen:
-    """Keep the reason for the minutes, and go on with what the organiser was about."""
+    """Save the chair's reason for deciding a late item, and resume the pending action."""
     place = _writable(request, draft_.subject)
     agenda = request.store.meetings.list_agenda(place.meeting_id)
     if item := item_without_reason(place.item, agenda):

@@ -1,4 +1,4 @@
-"""The course of a meeting, item by item: what is written down, and what organisers make of it."""
+"""Screens for taking and editing the notes that go into the minutes."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ LONGEST_TITLE = 120
 
 
 def items(meeting: Meeting, found: Sequence[Item]) -> Screen:
-    """Ask which item is to be corrected."""
+    """Build the list of agenda items from which to choose one to edit in the minutes."""
     lines = [Text.of("as-is", text=shorter(item.title)) for item in found]
     said, rows = numbered(
         lines, [callbacks.OpenItemCourse(meeting.id, i.number) for i in found], first=1
@@ -38,10 +38,13 @@ def item(
     endings: Sequence[Ending] = (),
     opposed: Sequence[int] = (),
 ) -> Screen:
-    """Show an item as the minutes have it, with the parts that can be written anew.
+    """Build the screen of one item of the minutes, with its editing buttons.
 
-    `decisions` are the ballots whose decisions can be worded otherwise, `endings` what one press
-    can say of the item; somebody was against what the ballots `opposed` have adopted.
+    Args:
+        decided_ballot_ids: Ballots whose resolution can be reworded.
+        sections: Sections that can be edited.
+        outcomes: Standard outcomes to offer.
+        opposed_ballot_ids: Ballots adopted with votes against, for which a dissent can be added.
     """
     write = [
         Button(Text(f"course-{part}"), callbacks.WritePart(meeting_id, number, part))
@@ -61,7 +64,7 @@ def item(
 
 
 def next_to_end(ended: int, shown: Screen) -> Screen:
-    """Lead from an item that is settled to the next of which nothing is said."""
+    """Put the confirmation of an item's outcome above the screen of the next item."""
     said = Text.of("course-ended", number=ended)
     return replace(shown, paragraphs=(said, *shown.paragraphs))
 
@@ -73,7 +76,7 @@ def _wording(number: int, decisions: Sequence[int]) -> Text:
 
 
 def which_item(unaddressed_id: int, meeting: Meeting, found: Sequence[Item]) -> Screen:
-    """Ask to which item a text belongs."""
+    """Ask which agenda item a free message is a note for."""
     lines = [Text.of("as-is", text=shorter(each.title)) for each in found]
     callbacks_ = [callbacks.NoteAt(unaddressed_id, meeting.id, each.number) for each in found]
     said, rows = numbered(lines, callbacks_, first=1)
@@ -81,7 +84,7 @@ def which_item(unaddressed_id: int, meeting: Meeting, found: Sequence[Item]) -> 
 
 
 def offered(unaddressed_id: int, meetings: Sequence[int]) -> Screen:
-    """Return the buttons that write a text down at one of these meetings."""
+    """Build a screen of buttons only, one per meeting, to save a message as a note."""
     return screen(
         buttons=[
             [Button(Text("course-note"), callbacks.ChooseItem(unaddressed_id, id_))]
@@ -99,9 +102,10 @@ def noted(
     after: int,
     opposed: Sequence[int] = (),
 ) -> Screen:
-    """Confirm what was written down, with the way to call it a decision.
+    """Confirm a note, with buttons to turn it into a resolution or a dissent.
 
-    Where it reads like a dissenting opinion, `opposed` are the ballots on which it may be one.
+    There is one dissent button per id in `opposed_ballot_ids`. For `revision_id` and
+    `prefix_length`, see `ConvertNoteToResolution`.
     """
     opinions = [
         [Button(Text("course-note-opinion"), callbacks.MakeOpinion(ballot, written, 0))]
@@ -118,7 +122,7 @@ def noted(
 def whose_opinion(
     callback: callbacks.MakeOpinion, place: Place, names: Mapping[int, str]
 ) -> Screen:
-    """Ask which of those who were against has the opinion."""
+    """Ask which organisation a dissent belongs to; `names` is keyed by their ids."""
     rows = [
         [Button(Text.of("as-is", text=name), replace(callback, organisation_id=id_))]
         for id_, name in names.items()

@@ -1,4 +1,4 @@
-"""Meetings as everybody who is invited sees them: the list, the card, the calendar."""
+"""Handlers for the meeting list, the meeting card and the calendar file."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from bot.ui.screen import Screen, Text, TextFile
 
 
 def list_meetings(request: Request, trigger: object) -> Screen:
-    """List the meetings, the nearest first; from a card the list opens where the meeting stands."""
+    """Show a page of meetings, nearest first. Guests see those where they have a role."""
     store, order = request.store.meetings, request.store.meetings.list_order()
     if request.actor.roles <= GUESTS:
         order = [meeting_id for meeting_id in order if meeting_id in request.actor.at_meetings]
@@ -39,20 +39,20 @@ def list_meetings(request: Request, trigger: object) -> Screen:
 
 
 def open_meeting(request: Request, callback: callbacks.OpenMeeting) -> Screen:
-    """Show a meeting with all the person's organisations."""
+    """Show the meeting card for all of the user's organisations."""
     return card_for(request, request.store.meetings.get(callback.meeting_id), own_seats(request))
 
 
 def open_for(
     request: Request, callback: callbacks.OpenFor | callbacks.Reply | callbacks.CheckIn
 ) -> Screen:
-    """Show a meeting with one of the person's organisations."""
+    """Show the meeting card for one of the user's organisations."""
     meeting = request.store.meetings.get(callback.meeting_id)
     return card_for(request, meeting, (own_seat(request, callback.organisation_id),))
 
 
 def take_calendar(request: Request, callback: callbacks.TakeCalendar) -> Screen:
-    """Give the file for a calendar; a newer one replaces the event of an older one."""
+    """Send an iCalendar file. Importing a newer version updates the same event."""
     meeting = request.store.meetings.get(callback.meeting_id)
     items = request.store.meetings.list_agenda(meeting.id)
     event = Event(
@@ -73,13 +73,13 @@ def take_calendar(request: Request, callback: callbacks.TakeCalendar) -> Screen:
 
 
 def list_unanswered(request: Request) -> list[Task]:
-    """Return the meetings to which an organisation of the person has not replied."""
+    """Return a task for each meeting awaiting an RSVP from the user's organisations."""
     awaiting = request.store.meetings.list_awaiting(request.actor.id, request.now)
     return [unanswered(meeting) for meeting in awaiting]
 
 
 def list_ahead(context: Context, organisation_id: int) -> list[Task]:
-    """Return the meetings to which an organisation may reply, and has not."""
+    """Return a task for each meeting that still awaits the organisation's RSVP."""
     store = context.store
     return [
         unanswered(meeting)
@@ -90,7 +90,7 @@ def list_ahead(context: Context, organisation_id: int) -> list[Task]:
 
 
 def card_for(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Screen:
-    """Show a meeting to a person who acts for these organisations."""
+    """Build the current meeting card for the user as the representative of `seats`."""
     roll = request.store.attendance.list_roll(meeting.id)
     present = frozenset(line.seat.organisation_id for line in roll if line.presence)
     standing = views.Standing(
@@ -112,7 +112,7 @@ def card_for(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Scr
 
 
 def _lapsed(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> frozenset[int]:
-    """Return for whom the person cannot register today, for want of an authority in force."""
+    """Return the organisations that the user cannot check in for lack of authority."""
     if meeting.status is not MeetingStatus.REGISTRATION or meeting.plan.is_past(request.now):
         return frozenset()
     list_team, today = request.store.organisations.list_representatives, request.today
@@ -125,11 +125,16 @@ def _lapsed(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> froz
 
 
 def own_seats(request: Request) -> tuple[Seat, ...]:
+    """Return the confirmed organisations that the current user represents."""
     return seats_of(request, request.actor.id)
 
 
 def own_seat(request: Request, organisation_id: int) -> Seat:
-    """Return a participant or an observer that the person acts for; refuse any other."""
+    """Return the seat of one of the current user's organisations.
+
+    Raises:
+        Refusal: If the user does not represent it, or it is not confirmed.
+    """
     for seat in own_seats(request):
         if seat.organisation_id == organisation_id:
             return seat
@@ -144,10 +149,10 @@ def tell_invited(
     kind: str,
     about: str,
 ) -> int:
-    """Tell everybody who acts for an invited organisation; return how many they are.
+    """Notify all representatives and holders of meeting roles, each person once.
 
-    Each person is told once; `said` returns the words for all the organisations they act for. So is
-    whoever has a role at the meeting and acts for nobody.
+    `build_notice` receives the recipient's seats, which are empty for a role holder who represents
+    nobody. Returns the number of representatives.
     """
     invited = by_person(request.store.meetings.list_members())
     for person, seats in invited.items():
@@ -159,7 +164,7 @@ def tell_invited(
 
 
 def name_subject(request: Request, meeting_id: int) -> Text:
-    """Name a meeting to those who may know of it."""
+    """Return the meeting's date and title; raise Refusal if the user may not see it."""
     if not request.may(Permission.SEE_MEETINGS, meeting_id=meeting_id):
         raise Refusal("meeting-none-such")
     return views.subject(request.store.meetings.get(meeting_id), request.app.zone)

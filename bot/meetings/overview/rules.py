@@ -1,4 +1,4 @@
-"""Meetings: how one stands, when and where it is held, and who is invited."""
+"""Core types of the meetings domain: the meeting, its plan, agenda items and invitees."""
 
 from __future__ import annotations
 
@@ -11,92 +11,101 @@ from zoneinfo import ZoneInfo
 from bot.refusal import Refusal
 
 USUAL_LENGTH = timedelta(hours=2)
-"""How long a meeting is taken to last when its agenda does not say."""
+"""Assumed when the agenda does not give a duration for every item."""
 
 LONGEST = timedelta(hours=12)
-"""How long after its beginning people still register themselves at a meeting."""
+"""Time from the start after which a meeting counts as past and self check-in ends."""
 
 MEETING_IS_OVER = "meeting: ballots"
-"""The due work of a meeting that was closed or cancelled; the database keeps this name."""
+"""Releases the unopened ballots of a meeting that was closed or cancelled."""
 
 
 class MeetingStatus(StrEnum):
-    """How a meeting stands; the last two are final."""
+    """The stage of a meeting. CLOSED and CANCELLED are final."""
 
     ANNOUNCED = "announced"
     REGISTRATION = "registration"
+    """Check-in is open. The meeting stays in this stage until it is closed."""
     CLOSED = "closed"
     CANCELLED = "cancelled"
 
 
 @dataclass(frozen=True)
 class Item:
-    """One item of the agenda; without a speaker or a length these are "" and 0.
-
-    One that `is_added` is not in the notice as it stands: it is put to the vote for a `reason` of
-    the chair. `noticed` is what the notice called it, where that was something else.
-    """
+    """An item on the agenda. The field names are stored as JSON keys."""
 
     number: int
+    """Position on the agenda, from 1."""
     title: str
     speaker: str = ""
     minutes: int = 0
+    """Planned duration; 0 if not given."""
     id: int = field(default=0, compare=False)
+    """0 until the item is saved."""
     is_added: bool = False
+    """Whether the item was added or retitled after the meeting notice was sent."""
     reason: str = ""
+    """The chair's reason for allowing a decision on an added item."""
     noticed: str = ""
+    """The title in the meeting notice, if the item was retitled; otherwise empty."""
 
 
 @dataclass(frozen=True)
 class Plan:
-    """What may still be changed of a meeting that is announced.
-
-    Without a place it is held online, without a link in person; with both people may choose.
-    """
+    """The time, venue and RSVP deadline, which can change after the announcement."""
 
     starts: datetime
     place: str
+    """Address of the venue; empty for an online-only meeting."""
     link: str
+    """URL for joining online; empty for an in-person-only meeting."""
     reply_by: datetime
+    """The RSVP deadline, inclusive."""
 
     @property
     def form(self) -> str:
+        """One of "in_person", "online" and "mixed"."""
         return "mixed" if self.place and self.link else "in_person" if self.place else "online"
 
     def day(self, zone: ZoneInfo) -> date:
         return self.starts.astimezone(zone).date()
 
     def is_past(self, moment: datetime) -> bool:
-        """Tell whether the meeting is surely over: organisers enter afterwards who was there."""
+        """Return whether `at` is at least MAX_MEETING_DURATION after the start."""
         return moment >= self.starts + LONGEST
 
 
 @dataclass(frozen=True)
 class Meeting:
-    """A meeting; `edition` grows with every change and with the cancellation.
-
-    `reason` is why it was cancelled. `ref` names it in calendars. `opened_at` is when its
-    registration began. `minutes` is the number of its minutes within their year.
-    """
-
     id: int
     ref: str
+    """Random identifier, used as the UID of the calendar event."""
     title: str
     plan: Plan
     status: MeetingStatus
     edition: int
+    """Version number, incremented by each change of plan and by cancellation."""
     called_at: datetime
+    """When the meeting was announced."""
     reason: str = ""
+    """Why the meeting was cancelled."""
     opened_at: datetime | None = None
+    """When check-in opened."""
     minutes: int | None = None
+    """Number of the approved minutes within their year; None before approval."""
 
     @property
     def is_over(self) -> bool:
+        """Whether the meeting is closed or cancelled, regardless of the time."""
         return self.status in {MeetingStatus.CLOSED, MeetingStatus.CANCELLED}
 
     @property
     def standing(self) -> str:
-        """How it stands for its readers: also who was there is entered, or minutes are written."""
+        """The status value, or a more specific locale key suffix.
+
+        "entering": attendance is being entered retroactively. "written": the meeting is closed and
+        its minutes are a draft.
+        """
         if self.status is MeetingStatus.REGISTRATION and self.is_entered_late:
             return "entering"
         is_draft = self.status is MeetingStatus.CLOSED and self.minutes is None
@@ -104,22 +113,23 @@ class Meeting:
 
     @property
     def is_entered_late(self) -> bool:
-        """Whether its registration was opened only when it was over."""
+        """Whether check-in was opened only when the meeting was already past."""
         return self.opened_at is not None and self.plan.is_past(self.opened_at)
 
 
 @dataclass(frozen=True)
 class Seat:
-    """An organisation that is invited; `votes` is False for an observer."""
+    """An invited organisation."""
 
     organisation_id: int
     name: str
     votes: bool
+    """False for an observer."""
 
 
 @dataclass(frozen=True)
 class Member:
-    """A person who acts for an invited organisation."""
+    """A person as the representative of one invited organisation."""
 
     person_id: int
     language: str
@@ -127,12 +137,12 @@ class Member:
 
 
 def is_ahead(meeting: Meeting, now: datetime) -> bool:
-    """Tell whether a meeting is still to come."""
+    """Return whether a meeting is announced, has not started and has no check-in yet."""
     return meeting.status is MeetingStatus.ANNOUNCED and now < meeting.plan.starts
 
 
 def is_to_begin(meeting: Meeting, now: datetime) -> bool:
-    """Tell whether people can still prepare for a meeting; its registration may be open."""
+    """Return whether a meeting is still to start, even if check-in is already open."""
     return not meeting.is_over and now < meeting.plan.starts
 
 
@@ -142,9 +152,9 @@ def check_not_cancelled(meeting: Meeting) -> None:
 
 
 def ends(plan: Plan, agenda: Sequence[Item]) -> datetime:
-    """Return when a meeting is likely to end: by the minutes of its agenda, if every item has them.
+    """Return the start time plus the durations of the agenda items.
 
-    With an item of unknown length it lasts at least as long as meetings usually do.
+    If any item has no duration, the meeting lasts at least DEFAULT_MEETING_DURATION.
     """
     known = timedelta(minutes=sum(item.minutes for item in agenda))
     is_known = bool(agenda) and all(item.minutes for item in agenda)
@@ -152,7 +162,7 @@ def ends(plan: Plan, agenda: Sequence[Item]) -> datetime:
 
 
 def by_person(members: Sequence[Member]) -> dict[Member, tuple[Seat, ...]]:
-    """Return each person once, with every organisation for which they act."""
+    """Map each person (their first entry) to all the seats that they represent."""
     found: dict[int, list[Member]] = {}
     for member in members:
         found.setdefault(member.person_id, []).append(member)
@@ -160,5 +170,5 @@ def by_person(members: Sequence[Member]) -> dict[Member, tuple[Seat, ...]]:
 
 
 def names_of(seats: Sequence[Seat]) -> dict[int, str]:
-    """Return the names of organisations by their ids."""
+    """Map organisation ids to organisation names."""
     return {seat.organisation_id: seat.name for seat in seats}

@@ -1,4 +1,4 @@
-"""Meetings as everybody who is invited sees them: the list, the card, the calendar."""
+"""Operations shared by meeting features: a person's seats, the card, notifications."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from bot.ui.request import Context
 
 
 def seats_of(context: Context, person_id: int) -> tuple[Seat, ...]:
-    """Return the participants and observers that a person acts for."""
+    """Return the confirmed organisations, observers included, that a person represents."""
     found = context.store.organisations.list_of(person_id)
     return tuple(
         Seat(o.id, o.particulars.short_name, o.votes)

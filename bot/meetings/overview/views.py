@@ -1,4 +1,4 @@
-"""The list of meetings, the card of one, its agenda; and the buttons they carry."""
+"""The meeting list and card, and the texts and buttons that other screens reuse."""
 
 from __future__ import annotations
 
@@ -20,16 +20,16 @@ from bot.ui.screen import Button, Screen, Tappable, Text, TextFile, in_rows, pag
 
 @dataclass(frozen=True)
 class Standing:
-    """What a card says of the person's organisations: what they replied, whether they came.
-
-    `sources` say how a reply came that an organiser entered; `lapsed` have no authority in force.
-    """
+    """The RSVP and check-in state shown on a card, keyed by organisation id."""
 
     seats: tuple[Seat, ...] = ()
+    """The viewer's organisations."""
     replies: Mapping[int, Answer] | None = None
     sources: Mapping[int, str] | None = None
+    """How each RSVP that staff entered was received, e.g. by phone."""
     present: frozenset[int] = frozenset()
     lapsed: frozenset[int] = frozenset()
+    """Organisations for which the viewer has no valid authority today."""
 
 
 def meetings(found: Sequence[Meeting], place: Page, *, may_call: bool, zone: ZoneInfo) -> Screen:
@@ -49,7 +49,7 @@ def _line(meeting: Meeting, zone: ZoneInfo) -> Text:
 
 
 def subject(meeting: Meeting, zone: ZoneInfo) -> Text:
-    """Name it to whoever reads what was written about it."""
+    """Return the meeting's date and title, as the topic of an inquiry."""
     return Text.of("meeting-subject", day=meeting.plan.day(zone), title=meeting.title)
 
 
@@ -62,7 +62,7 @@ def card(
     others: Sequence[Text] = (),
     may_manage: bool = False,
 ) -> Screen:
-    """Show a meeting to one person: what they replied, and what `others` know, as its files."""
+    """Build the meeting card with the viewer's RSVP or check-in state and buttons."""
     counts = [quorum_line(quorum)] if quorum else []
     return screen(
         *card_of(meeting),
@@ -80,7 +80,7 @@ def card(
 
 
 def manage_buttons(meeting: Meeting) -> list[list[Button]]:
-    """Return what leads organisers on: one that is over may be called again."""
+    """Return button rows to manage the meeting and, once it is over, to repeat it."""
     run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
     again = [Button(Text("meeting-call-again"), callbacks.CallAgain(meeting.id))]
     return [[run], again] if meeting.is_over else [[run]]
@@ -94,7 +94,7 @@ def _own_buttons(meeting: Meeting, standing: Standing, *, now: datetime) -> list
 
 
 def card_of(meeting: Meeting) -> tuple[Text, ...]:
-    """Return what everybody may know of a meeting: title, time, place, and how it stands."""
+    """Return two paragraphs: the title with time and venue, and the status."""
     head = Text.of("meeting-card", title=meeting.title, lines=plan_lines(meeting.plan))
     state = Text.of(
         f"meeting-state-{meeting.standing}",
@@ -106,7 +106,7 @@ def card_of(meeting: Meeting) -> tuple[Text, ...]:
 
 
 def plan_lines(plan: Plan) -> tuple[Text, ...]:
-    """Return when and where, a line each."""
+    """Return lines for the start time and format, then the place and link if set."""
     place = (Text.of("meeting-place", place=Tappable(plan.place)),) if plan.place else ()
     link = (Text.of("meeting-link", link=Tappable(plan.link)),) if plan.link else ()
     held = Text.of("meeting-held", form=Text(f"meeting-form-{plan.form}"))
@@ -114,7 +114,7 @@ def plan_lines(plan: Plan) -> tuple[Text, ...]:
 
 
 def standing_of(meeting: Meeting, standing: Standing) -> tuple[Text, ...]:
-    """Return what the person's organisations replied, and whether they have registered."""
+    """Return a paragraph with each seat's RSVP or check-in state; none without seats."""
     lines = tuple(_own_line(meeting, standing, seat) for seat in standing.seats)
     return (Text.of("lines", lines=lines),) if lines else ()
 
@@ -135,7 +135,7 @@ def _own_line(meeting: Meeting, standing: Standing, seat: Seat) -> Text:
 
 
 def quorum_line(quorum: Quorum) -> Text:
-    """Say how many have registered, and whether that is a quorum."""
+    """Return a line saying how many have checked in and whether that is a quorum."""
     return Text.of(
         "meeting-quorum" if quorum.is_there else "meeting-no-quorum",
         registered=quorum.registered,
@@ -145,7 +145,10 @@ def quorum_line(quorum: Quorum) -> Text:
 
 
 def buttons_of(meeting: Meeting, seats: Sequence[Seat], *, now: datetime) -> list[Sequence[Button]]:
-    """Return what an organisation may do now; anyone who acts for several first chooses one."""
+    """Return rows of RSVP or check-in buttons, whichever is open now, or no rows.
+
+    With several seats, the buttons choose an organisation first.
+    """
     may_reply, is_past = takes_replies(meeting, now), meeting.plan.is_past(now)
     may_register = meeting.status is MeetingStatus.REGISTRATION and not is_past
     if not seats or not (may_reply or may_register):
@@ -185,7 +188,7 @@ def _check_in(meeting: Meeting, organisation_id: int) -> list[Button]:
 
 
 def more_of(meeting: Meeting) -> list[Sequence[Button]]:
-    """Return the buttons that open the agenda, the files, who comes, the calendar, the minutes."""
+    """Return rows for agenda, materials, attendees, calendar or minutes, by status."""
     agenda = Button(Text("meeting-agenda"), callbacks.OpenAgenda(meeting.id))
     files = Button(Text("materials-take"), callbacks.TakeMaterials(meeting.id))
     if meeting.status is MeetingStatus.CLOSED:
@@ -207,7 +210,7 @@ def agenda_lines(items: Sequence[Item]) -> Text:
 
 
 def agenda_line(item: Item) -> Text:
-    """Return one item: number, title, speaker, minutes, and whether it came after the notice."""
+    """Return the number, title, speaker and duration, marked if added or retitled late."""
     speaker = Text.of("agenda-speaker", name=item.speaker) if item.speaker else ""
     minutes = Text.of("agenda-length", minutes=item.minutes) if item.minutes else ""
     reason = Text.of("agenda-added-reason", reason=item.reason) if item.reason else ""
@@ -218,24 +221,24 @@ def agenda_line(item: Item) -> Text:
 
 
 def calendar(meeting: Meeting, paper: TextFile) -> Screen:
-    """Give the file for a calendar beside the card."""
+    """Build the message that carries an iCalendar file."""
     said = "cancels" if meeting.status is MeetingStatus.CANCELLED else "file"
     return Screen((Text(f"meeting-calendar-{said}"),), file=paper)
 
 
 def told(said: Text, meeting: Meeting) -> Screen:
-    """Tell a person something about a meeting, with the way to its card."""
+    """Build a message of `text` with a button that opens the meeting card."""
     return screen(said, buttons=[[back_to(meeting)]])
 
 
 def with_card(said: Text, meeting: Meeting, seats: Sequence[Seat], *, now: datetime) -> Screen:
-    """Tell a person something, with the time and place of the meeting below."""
+    """Build a message of `text`, the time and venue, and the recipient's card buttons."""
     buttons = [*buttons_of(meeting, seats, now=now), *more_of(meeting)]
     return screen(said, *card_of(meeting)[:1], buttons=buttons)
 
 
 def done(said: Text, shown: Screen) -> Screen:
-    """Say what was done, with how things stand now below."""
+    """Return a copy of a screen with `text` as its first paragraph."""
     return replace(shown, paragraphs=(said, *shown.paragraphs))
 
 

@@ -1,4 +1,4 @@
-"""The desk of organisers names what a meeting needs, before it is too late."""
+"""Reminder settings, extension of the RSVP deadline, and staff tasks before a meeting."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ _MAY = Permission.CALL_MEETINGS
 
 
 def list_to_lead(request: Request) -> list[Task]:
-    """Return the meetings that are under way, want a quorum, or wait for replies."""
+    """Return staff tasks for meetings in progress, short of a quorum or missing RSVPs."""
     if not request.may(Permission.CALL_MEETINGS):
         return []
     return [row for each in request.store.meetings.list_ahead() for row in _rows(request, each)]
 
 
 def _rows(request: Request, meeting: Meeting) -> list[Task]:
-    """Return what one meeting needs most: a quorum before single replies."""
+    """Return at most one task; a quorum at risk takes priority over missing RSVPs."""
     if meeting.status is MeetingStatus.REGISTRATION:
         return [] if meeting.plan.is_past(request.now) else [views.under_way(meeting)]
     store, now = request.store, request.now
@@ -48,14 +48,14 @@ def _rows(request: Request, meeting: Meeting) -> list[Task]:
 
 
 def extend_replies(request: Request, callback: callbacks.ExtendReplies) -> Screen:
-    """Give the silent another day once the deadline has passed, and remind them."""
+    """Extend the RSVP deadline if it has passed, and remind non-responders."""
     meeting = request.store.meetings.get(callback.meeting_id)
     check_may_change(meeting)
     if not takes_replies(meeting, request.now):
         _extend(request, meeting)
     try:
         return remind(request, RemindSilent(Matter.MEETING, meeting.id))
-    except Refusal:  # they were reminded a moment ago
+    except Refusal:  # they were reminded recently
         return show_silent(request, Matter.MEETING, meeting.id)
 
 
@@ -78,7 +78,7 @@ def open_reminders(
 
 
 def choose_reminder(request: Request, callback: callbacks.ChooseReminder) -> Screen:
-    """Turn a reminder of this meeting on or off."""
+    """Turn an attendee reminder of the meeting on or off, and reschedule the jobs."""
     meeting = request.store.meetings.get(callback.meeting_id)
     check_may_change(meeting)
     store = request.store.preparation

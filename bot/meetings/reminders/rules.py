@@ -1,4 +1,4 @@
-"""What organisers must look after before a meeting: its quorum, and the replies."""
+"""When meeting reminders are due, and when a quorum or an RSVP deadline is at risk."""
 
 from __future__ import annotations
 
@@ -12,21 +12,20 @@ from bot.meetings.rsvp.rules import Answer, forecast, silent
 from bot.quiet_hours import LATEST, OPENS, halfway, is_open, next_at, next_opening, open_moment
 
 QUORUM_MATTERS = timedelta(days=7)
-"""How long before a meeting a missing quorum is a danger: earlier there is time to reply."""
+"""How long before a meeting staff are warned that too few have promised to come."""
 
 REPLIES_MATTER = timedelta(days=2)
-"""How long before the deadline those who have not replied are named."""
+"""How long before the RSVP deadline staff are warned about non-responders."""
 
 MOST_TO_PHONE = 3
 
 SILENT_ARE_REMINDED = timedelta(days=5)
-"""How long before the meeting those who have not replied are reminded."""
+"""How long before the meeting non-responders are reminded."""
 
 DAY_BEFORE_AT = time(10)
-"""When those who come are reminded on the day before."""
+"""Local time of the reminders that are sent one or more days ahead."""
 
 SOON = timedelta(hours=2)
-"""How long before the meeting those who come are reminded on its day."""
 
 _FRIDAY = 4
 
@@ -34,7 +33,10 @@ _FRIDAY = 4
 def is_quorum_in_danger(
     meeting: Meeting, seats: Sequence[Seat], replies: Mapping[int, Answer], now: datetime
 ) -> bool:
-    """Tell whether too few have promised to come, and it is time to phone."""
+    """Return whether too few have promised to attend an upcoming meeting.
+
+    Applies only within QUORUM_WARNING_PERIOD of the start, or after the RSVP deadline.
+    """
     expected = forecast(seats, replies)
     is_near = meeting.plan.starts - now <= QUORUM_MATTERS or now > meeting.plan.reply_by
     return is_ahead(meeting, now) and is_near and expected.promised < expected.needed
@@ -43,7 +45,7 @@ def is_quorum_in_danger(
 def are_replies_due(
     meeting: Meeting, seats: Sequence[Seat], replies: Mapping[int, Answer], now: datetime
 ) -> bool:
-    """Tell whether the deadline for replies is near and somebody is still silent."""
+    """Return whether RSVPs are missing and close within RSVP_WARNING_PERIOD."""
     left = meeting.plan.reply_by - now
     return timedelta(0) <= left <= REPLIES_MATTER and bool(silent(seats, replies))
 
@@ -51,25 +53,27 @@ def are_replies_due(
 def whom_to_phone(
     seats: Sequence[Seat], replies: Mapping[int, Answer], came: Mapping[int, int]
 ) -> list[int]:
-    """Return the silent voters whose answers are the likeliest to give a quorum.
-
-    Those who came to most of the earlier meetings stand first.
-    """
+    """Return the ids of the few voting non-responders that attended the most meetings."""
     voters = [seat.organisation_id for seat in silent(seats, replies) if seat.votes]
     return sorted(voters, key=lambda id_: -came.get(id_, 0))[:MOST_TO_PHONE]
 
 
 class Reminder(StrEnum):
-    """What people are reminded of. The values are names of due work: the database keeps them."""
+    """Kinds of reminder. Values are stored job and message kinds; names form locale keys."""
 
     TO_REPLY = "meeting: reply"
+    """Asks non-responders to RSVP."""
     DAY_BEFORE = "meeting: tomorrow"
     SOON = "meeting: soon"
+    """Reminds attendees two hours before the start."""
     TO_OPEN = "meeting: to open"
+    """Reminds staff to open check-in."""
     WEEK_BEFORE = "meeting: week"
     DAYS_BEFORE = "meeting: days"
+    """Reminds attendees three days before the meeting."""
     HOUR_BEFORE = "meeting: hour"
     REPLIES_OVER = "meeting: replies"
+    """Sends organisers a summary after the RSVP deadline."""
 
 
 TO_COME = (
@@ -79,21 +83,21 @@ TO_COME = (
     Reminder.SOON,
     Reminder.HOUR_BEFORE,
 )
-"""The reminders of those who come, the first one first; organisers choose among them."""
+"""The reminders that staff can turn on or off per meeting, earliest first."""
 
 USUAL = frozenset({Reminder.DAY_BEFORE, Reminder.SOON, Reminder.HOUR_BEFORE})
-"""Those that go unless an organiser turns them off."""
 
 _STAYS = (Reminder.SOON, Reminder.HOUR_BEFORE, *TO_COME)
-"""Which one goes where several fall on one moment."""
+"""Of reminders due at the same time, only the one listed first is sent."""
 
 
 def is_on(which: Reminder, choices: Mapping[str, bool]) -> bool:
+    """Return the meeting's own setting for a reminder, or else the default."""
     return choices.get(which, which in USUAL)
 
 
 def to_come(plan: Plan, zone: ZoneInfo, choices: Mapping[str, bool]) -> dict[Reminder, datetime]:
-    """Return when those who come are reminded; where two reminders meet, one goes."""
+    """Return when each enabled attendee reminder is due, keeping one per instant."""
     wanted = {which: come_at(which, plan, zone) for which in _STAYS if is_on(which, choices)}
     first: dict[datetime, Reminder] = {}
     for which, at in wanted.items():
@@ -102,7 +106,7 @@ def to_come(plan: Plan, zone: ZoneInfo, choices: Mapping[str, bool]) -> dict[Rem
 
 
 def come_at(which: Reminder, plan: Plan, zone: ZoneInfo) -> datetime:
-    """Return when a reminder of those who come is due, out of the quiet hours."""
+    """Return when an attendee reminder is due, moved out of quiet hours."""
     hours = {Reminder.SOON: SOON, Reminder.HOUR_BEFORE: LATEST}
     if which in hours:
         return open_moment(plan.starts - hours[which], plan.starts, zone)
@@ -114,7 +118,10 @@ def come_at(which: Reminder, plan: Plan, zone: ZoneInfo) -> datetime:
 def holds_until(
     which: Reminder, plan: Plan, zone: ZoneInfo, choices: Mapping[str, bool]
 ) -> datetime | None:
-    """Return when the next reminder takes the place of this one; None where it does not go."""
+    """Return when the next attendee reminder, or the start, makes this one obsolete.
+
+    Returns None if the reminder is disabled or replaced by another that is due at the same time.
+    """
     known = to_come(plan, zone, choices)
     if which not in known:
         return None
@@ -124,11 +131,11 @@ def holds_until(
 def reminders(
     plan: Plan, now: datetime, zone: ZoneInfo, choices: Mapping[str, bool] | None = None
 ) -> dict[Reminder, datetime]:
-    """Return the reminders that are still to come, each with its moment.
+    """Return the due time of every reminder of a meeting that is still in the future.
 
-    The silent are reminded five days before the meeting. Where that moment has passed, or is not
-    before the deadline for replies, they are reminded half-way to the deadline. `choices` are the
-    reminders that an organiser has turned on or off.
+    Non-responders are reminded RSVP_REMINDER_LEAD_TIME before the start, or halfway to the RSVP
+    deadline if that is not between now and the deadline. `overrides` turns attendee reminders on or
+    off.
     """
     five_days = plan.starts - SILENT_ARE_REMINDED
     is_in_time = now < five_days < plan.reply_by
@@ -146,16 +153,19 @@ def reminders(
 
 
 def replies_over_at(plan: Plan, zone: ZoneInfo) -> datetime:
-    """Return when organisers hear who has replied: right after the deadline, but by day."""
+    """Return when organisers get the RSVP summary: just after the deadline.
+
+    The summary waits for the end of quiet hours unless the meeting would start first.
+    """
     over = plan.reply_by + timedelta(seconds=1)
     opening = over if is_open(over, zone) else next_opening(over, zone)
     return opening if opening < plan.starts else over
 
 
 def another_deadline(plan: Plan, now: datetime, zone: ZoneInfo) -> datetime:
-    """Return until when replies may still come once the deadline has passed.
+    """Return a new deadline: the old time of day on the next working day.
 
-    The same hour of the next working day, or half-way to a meeting that is nearer.
+    Falls back to halfway to the start if the meeting would begin first.
     """
     wanted = next_at(plan.reply_by.astimezone(zone).time(), now, zone)
     if wanted < plan.starts:
@@ -164,10 +174,10 @@ def another_deadline(plan: Plan, now: datetime, zone: ZoneInfo) -> datetime:
 
 
 def calls_to_open(plan: Plan, zone: ZoneInfo) -> tuple[datetime, ...]:
-    """Return when organisers are reminded to open the registration, one after another.
+    """Return the four times at which staff are reminded to open check-in.
 
-    On the last working day before, in the morning, at the beginning, and on the next working
-    morning, for what was forgotten can be entered afterwards.
+    They are the previous working day, the morning of the meeting, its start, and the next working
+    morning, since attendance can be entered retroactively.
     """
     day = plan.day(zone)
     eve = datetime.combine(_working_day_before(day), DAY_BEFORE_AT, tzinfo=zone)
@@ -181,6 +191,7 @@ def calls_to_open(plan: Plan, zone: ZoneInfo) -> tuple[datetime, ...]:
 
 
 def next_call_to_open(plan: Plan, now: datetime, zone: ZoneInfo) -> datetime | None:
+    """Return when staff are next reminded to open check-in; None after the last time."""
     return next((at for at in calls_to_open(plan, zone) if at > now), None)
 
 

@@ -1,4 +1,7 @@
-"""Reminders of a meeting when their time comes; none in quiet hours."""
+"""Scheduling and sending of meeting reminders, and their before-send checks.
+
+A job's key is the meeting id. A message's key starts with "<meeting id>:<version>".
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,7 @@ from bot.ui.screen import Screen
 
 
 def remind_to_reply(job: JobContext) -> None:
-    """Remind the organisations that are silent; nothing after the deadline for replies."""
+    """Remind non-responders, outside quiet hours, if RSVPs are still open."""
     meeting = job.store.meetings.find(int(job.key))
     if meeting is not None and takes_replies(meeting, job.now):
         replies = job.store.replies.of_meeting(meeting.id)
@@ -33,7 +36,10 @@ def remind_to_reply(job: JobContext) -> None:
 
 
 def remind_to_come(which: Reminder, job: JobContext) -> None:
-    """Remind those who come, unless the next reminder is due by now, or the meeting has begun."""
+    """Remind those who promised to attend, outside quiet hours.
+
+    Does nothing if a later reminder is already due, or the meeting has started or is cancelled.
+    """
     meeting = job.store.meetings.find(int(job.key))
     if meeting is None or meeting.status is MeetingStatus.CANCELLED:
         return
@@ -49,7 +55,7 @@ def _is_newest(context: Context, which: Reminder, meeting: Meeting) -> bool:
 
 
 def set_reminders(context: Context, meeting: Meeting) -> None:
-    """Set every reminder of a meeting as it is planned now."""
+    """Replace all reminder jobs of a meeting to match its current plan."""
     drop_reminders(context, meeting, Reminder)
     choices = context.store.preparation.list_reminder_choices(meeting.id)
     wanted = reminders(meeting.plan, context.now, context.app.zone, choices)
@@ -57,7 +63,7 @@ def set_reminders(context: Context, meeting: Meeting) -> None:
 
 
 def set_chosen(context: Context, meeting: Meeting) -> None:
-    """Set the reminders of those who come once more: an organiser has chosen others."""
+    """Replace the attendee reminder jobs to match the meeting's reminder settings."""
     drop_reminders(context, meeting, TO_COME)
     choices = context.store.preparation.list_reminder_choices(meeting.id)
     _schedule(context, meeting, to_come(meeting.plan, context.app.zone, choices))
@@ -75,7 +81,7 @@ def drop_reminders(context: Context, meeting: Meeting, among: Iterable[Reminder]
 
 
 def tell_who_replied(job: JobContext) -> None:
-    """Tell the organisers at the deadline who has replied and who has not."""
+    """After the RSVP deadline, send organisers the expected turnout and non-responders."""
     meeting = job.store.meetings.find(int(job.key))
     if meeting is not None and is_ahead(meeting, job.now) and job.now > meeting.plan.reply_by:
         about = f"{meeting.id}:{meeting.edition}"
@@ -92,7 +98,7 @@ def _who_replied(context: Context, meeting: Meeting) -> Screen:
 
 
 def say_who_replied(context: Context, _person_id: int, key: str) -> Screen | bool:
-    """Say it as it is now; nothing once the deadline was moved or the meeting has begun."""
+    """Rebuild a queued summary; False if the meeting changed or is no longer upcoming."""
     meeting = _as_planned(context, key)
     if meeting is None or not is_ahead(meeting, context.now):
         return False
@@ -100,9 +106,9 @@ def say_who_replied(context: Context, _person_id: int, key: str) -> Screen | boo
 
 
 def remind_to_open(job: JobContext) -> None:
-    """Remind the organisers to open the registration, and set the next reminder.
+    """Remind staff to open check-in and schedule the next such reminder.
 
-    A late one says how things stand now; nothing more once the registration is open.
+    Does nothing once check-in has been opened or the meeting is cancelled.
     """
     meeting = job.store.meetings.find(int(job.key))
     if meeting is None or meeting.status is not MeetingStatus.ANNOUNCED:
@@ -114,14 +120,17 @@ def remind_to_open(job: JobContext) -> None:
 
 
 def set_next_call(context: Context, meeting: Meeting) -> None:
-    """Let the organisers be reminded once more to open the registration, if it is not too late."""
+    """Schedule the next reminder for staff to open check-in, if one is left."""
     following = next_call_to_open(meeting.plan, context.now, context.app.zone)
     if following is not None:
         context.store.jobs.schedule(Reminder.TO_OPEN, str(meeting.id), following)
 
 
 def remind_still_to_open(context: Context, _person_id: int, key: str) -> Screen | bool:
-    """Say how things stand now, unless a later reminder does."""
+    """Rebuild a queued reminder to open check-in, or return False to drop it.
+
+    It is dropped if the meeting's plan or status has changed, or a later reminder is due.
+    """
     meeting = _as_planned(context, key)
     if meeting is None or meeting.status is not MeetingStatus.ANNOUNCED:
         return False
@@ -141,7 +150,7 @@ def _to_open(context: Context, meeting: Meeting) -> Screen:
 def _remind(
     job: JobContext, which: Reminder, meeting: Meeting, concerns: Callable[[Seat], bool]
 ) -> None:
-    """Remind now; in quiet hours at their end, unless that is too late."""
+    """Send now, or after quiet hours. Skip the reminder if that would be too late."""
     if is_open(job.now, job.app.zone):
         _remind_now(job, which, meeting, concerns)
         return
@@ -154,7 +163,6 @@ def _remind(
 def _remind_now(
     job: JobContext, which: Reminder, meeting: Meeting, concerns: Callable[[Seat], bool]
 ) -> None:
-    """Remind whoever acts for an organisation that this concerns, each person once."""
     members = [m for m in job.store.meetings.list_members() if concerns(m.seat)]
     about, replies = f"{meeting.id}:{meeting.edition}", job.store.replies.of_meeting(meeting.id)
     for person, seats in by_person(members).items():
@@ -164,6 +172,7 @@ def _remind_now(
 
 
 def is_reply_awaited(context: Context, person_id: int, key: str) -> bool:
+    """Return whether the plan is unchanged, RSVPs are open and the person still owes one."""
     meeting = _as_planned(context, key)
     if meeting is None or not takes_replies(meeting, context.now):
         return False
@@ -171,9 +180,10 @@ def is_reply_awaited(context: Context, person_id: int, key: str) -> bool:
 
 
 def is_expected(which: Reminder, context: Context, person_id: int, about: str) -> bool:
-    """Tell whether a person comes to a meeting that is still ahead as it was planned.
+    """Return whether a queued attendee reminder should still be sent.
 
-    And whether no later reminder has taken the place of this one.
+    The meeting must be upcoming and unchanged, one of the person's organisations must be attending,
+    and no later reminder may be due.
     """
     meeting = _as_planned(context, about)
     if meeting is None or not is_ahead(meeting, context.now):
@@ -183,14 +193,14 @@ def is_expected(which: Reminder, context: Context, person_id: int, about: str) -
 
 
 def _as_planned(context: Context, about: str) -> Meeting | None:
-    """Return the meeting of a reminder, unless it was changed since: its notice says more."""
+    """Return None if the meeting changed: the change notice supersedes the reminder."""
     meeting_id, edition, *_ = about.split(":")
     meeting = context.store.meetings.get(int(meeting_id))
     return meeting if edition == str(meeting.edition) else None
 
 
 def _answers(context: Context, person_id: int, meeting: Meeting) -> set[Answer | None]:
-    """Return what the organisations of a person have replied; None stands for silence."""
+    """Return the RSVPs of a person's organisations, with None for a missing one."""
     replies = context.store.replies.of_meeting(meeting.id)
     mine = context.store.organisations.list_of(person_id)
     return {replies.get(organisation.id) for organisation in mine if organisation.is_confirmed}

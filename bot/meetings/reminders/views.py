@@ -1,4 +1,4 @@
-"""Rows of the desk that lead people to what a meeting needs of them."""
+"""Meeting reminders, their settings screen, and tasks about RSVPs and the quorum."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def unanswered(meeting: Meeting) -> Task:
-    """Return the row of a meeting that waits for a reply of the person's organisation."""
+    """Return the task that asks a representative to RSVP by the deadline."""
     button = Button(Text("desk-meeting-open"), callbacks.OpenMeeting(meeting.id))
     return Task(meeting.plan.reply_by, Text.of("desk-meeting", title=meeting.title), button)
 
@@ -36,7 +36,7 @@ def under_way(meeting: Meeting) -> Task:
 def in_danger(
     meeting: Meeting, expected: Forecast, contacts: Sequence[Contact], *, takes_replies: bool
 ) -> Task:
-    """Say how many promises are missing, and whom to phone."""
+    """Return the staff task showing promised and needed attendance, and whom to phone."""
     lines = tuple(contact_line(each) for each in contacts)
     text = Text.of(
         "desk-quorum-phone" if lines else "desk-quorum-move",
@@ -73,7 +73,10 @@ def reminder(
     *,
     now: datetime,
 ) -> Screen:
-    """Remind one person; on the day itself only of what they need to get there."""
+    """Build an RSVP or attendee reminder for the representative of `seats`.
+
+    Reminders in the last hours show only the start and the place or link that matches the RSVP.
+    """
     if which is Reminder.TO_REPLY:
         names = ", ".join(seat.name for seat in seats)
         said = Text.of("meeting-remind-reply", names=names, until=meeting.plan.reply_by)
@@ -86,7 +89,6 @@ def reminder(
 
 
 def _way(plan: Plan, answers: Collection[Answer | None]) -> tuple[Text, ...]:
-    """Return when it begins, with the place for who comes there and the link for who joins."""
     is_online = Answer.ONLINE in answers or not plan.place
     is_there = answers != {Answer.ONLINE}
     shown = replace(plan, place=plan.place * is_there, link=plan.link * is_online)
@@ -97,7 +99,10 @@ def _way(plan: Plan, answers: Collection[Answer | None]) -> tuple[Text, ...]:
 def replies_over(
     meeting: Meeting, promised: Text, contacts: Sequence[Contact], *, until: datetime
 ) -> Screen:
-    """Tell organisers at the deadline how many come, whom to phone, and how to ask again."""
+    """Build the notice to organisers that RSVPs have closed.
+
+    If there are `contacts` of non-responders, lists them and offers an extension to `new_deadline`.
+    """
     run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
     over = Text.of("meeting-replies-over", title=meeting.title, at=meeting.plan.starts)
     if not contacts:
@@ -119,7 +124,7 @@ def replies_over(
 
 
 def choices(meeting: Meeting, chosen: Mapping[str, bool], zone: ZoneInfo) -> Screen:
-    """Show organisers when those who come are reminded, with a button for each time."""
+    """Build the list of attendee reminders with their times and on/off buttons."""
     lines, buttons = [], []
     for which in TO_COME:
         name = Text(f"meeting-reminder-{which.name.lower().replace('_', '-')}")
@@ -135,7 +140,7 @@ def choices(meeting: Meeting, chosen: Mapping[str, bool], zone: ZoneInfo) -> Scr
 
 
 def to_open(meeting: Meeting, now: datetime, *, is_day: bool) -> Screen:
-    """Remind the organisers of their part: the button opens the registration from that day on."""
+    """Build the reminder for staff to open check-in, with its button if `has_day_come`."""
     run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
     said = Text.of(
         f"meeting-to-open-{_when(meeting, now, is_day=is_day)}",

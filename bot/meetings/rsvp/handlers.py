@@ -1,4 +1,4 @@
-"""Organisations reply; everybody sees who comes, and organisers see who answered what."""
+"""Handlers for giving, listing and exporting RSVPs, and for chasing non-responders."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from bot.ui.screen import Button, Screen, Text
 
 
 def reply(request: Request, callback: callbacks.Reply) -> Screen:
-    """Take the reply of an organisation; its other representatives are told."""
+    """Save an organisation's RSVP and, if it changed, notify its other representatives."""
     meeting = request.store.meetings.get(callback.meeting_id)
     seat = own_seat(request, callback.organisation_id)
     check_may_reply(meeting, callback.answer, now=request.now)
@@ -51,7 +51,6 @@ def reply(request: Request, callback: callbacks.Reply) -> Screen:
 
 
 def _with_way_for_colleague(request: Request, seat: Seat, shown: Screen) -> Screen:
-    """Name those who may come instead, and give an invitation for anybody else."""
     organisation = request.store.organisations.get(seat.organisation_id)
     people = request.store.organisations.list_representatives(organisation.id)
     names = [each.name for each in people if each.person_id != request.actor.id]
@@ -64,7 +63,6 @@ def _with_way_for_colleague(request: Request, seat: Seat, shown: Screen) -> Scre
 
 
 def _follow(request: Request, callback: callbacks.Reply, said: Screen) -> None:
-    """Enter the reply into the journal, give a receipt, and tell the colleagues."""
     link = request.audit(
         "meeting answered",
         meeting=callback.meeting_id,
@@ -80,7 +78,7 @@ def _follow(request: Request, callback: callbacks.Reply, said: Screen) -> None:
 def open_replies(
     request: Request, callback: callbacks.OpenReplies | callbacks.OpenAnswers
 ) -> Screen:
-    """Show who comes; to those who run the meeting, who answered what."""
+    """Show who is coming. Those who run the meeting also see declines and whom to phone."""
     meeting = request.store.meetings.get(callback.meeting_id)
     seats = request.store.meetings.list_seats()
     replies, sources = _replies(request, meeting.id)
@@ -103,9 +101,9 @@ def open_silent(request: Request, callback: callbacks.OfMeeting) -> Screen:
 
 
 def _look(context: Context, meeting_id: int) -> Awaited:
-    """Return who has not replied, and those for whom an organiser may enter another reply.
+    """Return the non-responders and the organisations whose RSVP staff may replace.
 
-    After the deadline these are all: organisations tell the organisers when their plans change.
+    After the deadline that is everyone, because changes can then only be made through staff.
     """
     meeting, now = context.store.meetings.get(meeting_id), context.now
     replies, sources = _replies(context, meeting.id)
@@ -139,7 +137,6 @@ def _remind(context: Context, meeting_id: int) -> Reminders:
 
 
 def _is_silent(context: Context, meeting_id: int, person_id: int) -> bool:
-    """Tell whether an organisation of a person still has to reply."""
     meeting = context.store.meetings.get(meeting_id)
     replies = context.store.replies.of_meeting(meeting.id)
     mine = seats_of(context, person_id)
@@ -151,7 +148,6 @@ def _is_silent(context: Context, meeting_id: int, person_id: int) -> bool:
 def _enter(
     request: Request, meeting_id: int, organisation_id: int, answer: str, source: str
 ) -> Entered:
-    """Reply for an organisation in the words that reached an organiser."""
     meeting, reply = request.store.meetings.get(meeting_id), Answer(answer)
     check_may_enter(meeting, reply, now=request.now)
     by, now = request.actor.id, request.now
@@ -174,7 +170,11 @@ AWAITS = Awaits(
 
 
 def offer_reply(request: Request, unaddressed_id: int) -> Screen | None:
-    """Offer what somebody wrote as the reply to the one invitation that waits or can be changed."""
+    """Offer RSVP buttons if a saved free message reads like an RSVP; else return None.
+
+    Requires exactly one meeting that awaits the user's answer, or else exactly one that is open for
+    RSVPs.
+    """
     messages = request.store.unaddressed.get(unaddressed_id, request.actor.id).messages
     latest = (meant(words(messages[number])) for number in sorted(messages, key=int, reverse=True))
     answers = next(filter(None, latest), ())
@@ -191,7 +191,11 @@ def offer_reply(request: Request, unaddressed_id: int) -> Screen | None:
 
 
 def say_it_is_no_reply(request: Request, text: str, quoted: Quoted) -> Screen | None:
-    """Say so of words that read like a reply, with the buttons of that invitation."""
+    """Explain that a typed reply is not an RSVP, and offer the matching buttons.
+
+    Returns None unless the text reads like an RSVP and refers to exactly one meeting that is open
+    for RSVPs.
+    """
     answers, seats = meant(text), own_seats(request)
     if not answers or not seats or not request.may(Permission.REPLY_TO_MEETINGS):
         return None
@@ -207,7 +211,7 @@ def say_it_is_no_reply(request: Request, text: str, quoted: Quoted) -> Screen | 
 
 
 def tabulate(context: Context, language: Language) -> Table:
-    """Return who answered what to the latest meetings, the nearest first."""
+    """Return the RSVP table of up to MAX_EXPORTED_MEETINGS meetings, nearest first."""
     store, say = context.store, partial(context.app.renderer.texts.plain, language=language)
     meetings = [store.meetings.get(id_) for id_ in store.meetings.list_order()[: views.MEETINGS]]
     found = [(meeting, *_replies(context, meeting.id)) for meeting in meetings]
@@ -215,6 +219,7 @@ def tabulate(context: Context, language: Language) -> Table:
 
 
 def list_own(request: Request) -> PersonalData:
+    """Return the `/mydata` section that lists the user's RSVPs."""
     replies = request.store.replies.list_of(request.actor.id)
     return PersonalData("kept-replies", [views.own(reply) for reply in replies])
 

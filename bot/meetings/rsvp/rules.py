@@ -1,4 +1,4 @@
-"""Replies: until when an organisation may reply, what it may say, and how many promise to come."""
+"""RSVP rules: deadlines, allowed answers, answers in free text, the quorum forecast."""
 
 from __future__ import annotations
 
@@ -25,6 +25,7 @@ class Answer(StrEnum):
     IN_PERSON = "in_person"
     ONLINE = "online"
     DEPUTY = "deputy"
+    """A colleague will attend instead."""
     DECLINED = "declined"
 
 
@@ -36,7 +37,7 @@ _TO_COME = (
     r"|подъехать|подойти|попасть)\b"
 )
 _TO_DO_ELSE = rf"(?:\s+\w+){{0,2}}\s+(?!{_TO_COME})[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b"
-"""What follows «не смогу» where somebody comes, but cannot do something: «открыть файл»."""
+"""A verb after «не смогу» that is not about attending, as in «открыть файл»."""
 
 _DECLINES = re.compile(
     rf"\bне\s+(?:при(?:ду|д[её]м|еду|едем)|участву(?:ю|ем)|буд(?:у|ем)(?:\s+{_TO_COME}|{_END})"
@@ -56,33 +57,35 @@ _COMES = re.compile(
 
 @dataclass(frozen=True)
 class Forecast:
-    """How many organisations with a vote promise to come; how many there are, and must come."""
+    """Expected turnout, counting only organisations with a vote."""
 
     promised: int
     eligible: int
     needed: int
+    """How many must attend for a quorum."""
 
 
 @dataclass(frozen=True)
 class Replied:
-    """An organisation with its answer; `source` says how it came, if an organiser entered it."""
+    """An organisation's answer to a meeting notice."""
 
     seat: Seat
     answer: Answer
     source: str = ""
+    """How staff received the answer, if they entered it; otherwise empty."""
 
 
 def possible_answers(plan: Plan) -> tuple[Answer, ...]:
-    """Return the replies that make sense for a meeting held in this form."""
+    """Return the answers on offer: IN_PERSON needs a place and ONLINE a link."""
     in_person = (Answer.IN_PERSON,) if plan.place else ()
     online = (Answer.ONLINE,) if plan.link else ()
     return (*in_person, *online, Answer.DEPUTY, Answer.DECLINED)
 
 
 def meant(text: str) -> tuple[Answer, ...]:
-    """Return the replies that loose words may mean: «не приду», «придём вдвоём»; often none.
+    """Return the answers that Russian or English free text («не приду») may mean.
 
-    A question is never a reply.
+    The result is empty for a question, and for text that does not read like an RSVP.
     """
     text = text.replace("’", "'")
     if "?" in text:
@@ -95,12 +98,12 @@ def meant(text: str) -> tuple[Answer, ...]:
 
 
 def takes_replies(meeting: Meeting, now: datetime) -> bool:
-    """Tell whether a reply may be given or changed; the deadline is the last moment."""
+    """Return whether the meeting is announced and its RSVP deadline has not passed."""
     return meeting.status is MeetingStatus.ANNOUNCED and now <= meeting.plan.reply_by
 
 
 def check_may_reply(meeting: Meeting, answer: Answer, *, now: datetime) -> None:
-    """Refuse a reply that comes too late, or that this meeting does not offer."""
+    """Raise Refusal if RSVPs are closed or the meeting does not offer this answer."""
     check_not_cancelled(meeting)
     if not takes_replies(meeting, now):
         raise Refusal("meeting-replies-closed", at=meeting.plan.reply_by)
@@ -109,7 +112,10 @@ def check_may_reply(meeting: Meeting, answer: Answer, *, now: datetime) -> None:
 
 
 def check_may_enter(meeting: Meeting, answer: Answer, *, now: datetime) -> None:
-    """Refuse what an organiser enters when the meeting has begun; after the deadline they may."""
+    """Raise Refusal unless the meeting is upcoming and offers this answer.
+
+    Staff may enter an RSVP for an organisation even after the deadline.
+    """
     check_not_cancelled(meeting)
     if not is_ahead(meeting, now):
         raise Refusal("silent-nothing-to-enter")
@@ -118,7 +124,7 @@ def check_may_enter(meeting: Meeting, answer: Answer, *, now: datetime) -> None:
 
 
 def forecast(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Forecast:
-    """Count the promises; observers never count for the quorum."""
+    """Count the voting organisations that promised to attend; observers are ignored."""
     voting = [seat for seat in seats if seat.votes]
     promised = sum(replies.get(seat.organisation_id) in COMING for seat in voting)
     return Forecast(promised, len(voting), needed_for_quorum(len(voting)))
@@ -127,7 +133,10 @@ def forecast(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Forecast:
 def replied(
     seats: Sequence[Seat], replies: Mapping[int, Answer], sources: Mapping[int, str]
 ) -> list[Replied]:
-    """Return who has answered, in the order of the answers."""
+    """Return an entry for each seat that has answered, sorted by kind of answer.
+
+    Both mappings are keyed by organisation id.
+    """
     order = list(Answer)
     found = [
         Replied(seat, replies[seat.organisation_id], sources.get(seat.organisation_id, ""))
@@ -142,5 +151,5 @@ def silent(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> tuple[Seat, 
 
 
 def counted(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Mapping[Answer | None, int]:
-    """Return how many of these organisations gave each answer; None stands for silence."""
+    """Return the number of seats per answer; the key None counts non-responders."""
     return Counter(replies.get(seat.organisation_id) for seat in seats)

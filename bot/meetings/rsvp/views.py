@@ -1,4 +1,4 @@
-"""Who comes to a meeting, and who answered what."""
+"""RSVP receipts and notices, attendee lists and the RSVP export."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ ON_PAGE = 20
 
 
 def taken(meeting: Meeting, seat: Seat, answer: Answer) -> Text:
-    """Say what an organisation has replied, and until when it may change that."""
+    """Return the confirmation of an RSVP, with the deadline for changing it."""
     return Text.of(
         "meeting-reply-taken",
         name=seat.name,
@@ -51,7 +51,7 @@ def taken(meeting: Meeting, seat: Seat, answer: Answer) -> Text:
 def reply_of(
     organisation_id: int, replies: Mapping[int, Answer], sources: Mapping[int, str]
 ) -> Text | None:
-    """Say what an organisation has replied, and how that came if an organiser entered it."""
+    """Return an organisation's answer, with its source if staff entered it, or None."""
     if organisation_id not in replies:
         return None
     said, source = Text(f"meeting-entered-{replies[organisation_id]}"), sources.get(organisation_id)
@@ -59,7 +59,7 @@ def reply_of(
 
 
 def entered(meeting: Meeting, seat: Seat, answer: Answer, source: str, *, now: datetime) -> Screen:
-    """Tell an organisation what an organiser entered for it, with the buttons that change it."""
+    """Build the notice to an organisation that staff entered an RSVP on its behalf."""
     key = "meeting-reply-entered" if takes_replies(meeting, now) else "meeting-reply-entered-late"
     said = said_by(Text(f"meeting-entered-{answer}"), source)
     plan = {"title": meeting.title, "until": meeting.plan.reply_by}
@@ -70,7 +70,7 @@ def entered(meeting: Meeting, seat: Seat, answer: Answer, source: str, *, now: d
 def is_it_a_reply(
     meeting: Meeting, seats: Sequence[Seat], answers: Collection[Answer], *, now: datetime
 ) -> Screen:
-    """Ask whether loose words reply to an invitation, with the buttons that would say the same."""
+    """Ask whether a free message was meant as an RSVP, with buttons for `answers`."""
     said = Text.of("meeting-is-it-a-reply", title=meeting.title, at=meeting.plan.starts)
     return screen(said, buttons=_meant(meeting, seats, answers, now=now))
 
@@ -78,7 +78,7 @@ def is_it_a_reply(
 def no_reply(
     meeting: Meeting, seats: Sequence[Seat], answers: Collection[Answer], *, now: datetime
 ) -> Screen:
-    """Say that words to the organisers are no reply, with the buttons that would say the same."""
+    """Explain that a typed reply does not count as an RSVP, with buttons for `answers`."""
     said = Text.of("meeting-not-by-words", title=meeting.title, at=meeting.plan.starts)
     return screen(said, buttons=_meant(meeting, seats, answers, now=now))
 
@@ -98,12 +98,12 @@ def _meant(
 
 
 def invitation(organisation: str, inn: str) -> Text:
-    """Return the words that a representative forwards to a colleague who is not in the bot yet."""
+    """Return the text to forward to a colleague who does not use the bot yet."""
     return Text.of("meeting-invitation", name=organisation, inn=inn)
 
 
 def share_button(app_context: AppContext, words: str, *, door: str) -> Button:
-    """Let Telegram, or a letter for whoever comes by e-mail, ask to whom the words go."""
+    """Return a link that shares `text` in Telegram, or by email on other channels."""
     label = Text("meeting-invite-colleague")
     if door != TELEGRAM:
         return letter_button(
@@ -114,7 +114,7 @@ def share_button(app_context: AppContext, words: str, *, door: str) -> Button:
 
 
 def with_colleague(shown: Screen, names: Sequence[str], share: Button) -> Screen:
-    """Say what is to be done so that somebody else can come, right below what was recorded."""
+    """Add how a colleague can attend after the first paragraph, and the share button."""
     key = "meeting-colleagues-known" if names else "meeting-colleague-unknown"
     recorded, *others = shown.paragraphs
     paragraphs = (recorded, Text.of(key, names=", ".join(names)), *others)
@@ -122,13 +122,12 @@ def with_colleague(shown: Screen, names: Sequence[str], share: Button) -> Screen
 
 
 MEETINGS = 10
-"""How many of the latest meetings stand in the table of replies."""
 
 REPLY = ("meeting", "name", "votes", "answer", "how")
 
 
 def who_comes(meeting: Meeting, replied: Sequence[Replied], *, page: int) -> Screen:
-    """Show everybody who comes, a page at a time."""
+    """Build one page of the organisations that promised to attend."""
     coming = [each for each in replied if each.answer in COMING]
     head = Text.of("meeting-who-comes", title=meeting.title)
     none = [] if coming else [Text("meeting-nobody-yet")]
@@ -139,7 +138,7 @@ def who_comes(meeting: Meeting, replied: Sequence[Replied], *, page: int) -> Scr
 def who_answered(
     meeting: Meeting, replied: Sequence[Replied], lost: Sequence[Contact], *, silent: int, page: int
 ) -> Screen:
-    """Show organisers each answer; whoever cannot be reached stands first."""
+    """Build one page of all RSVPs for staff; the first starts with contacts to phone."""
     rest = [silent_button(Matter.MEETING, meeting.id)] if silent else []
     return screen(
         Text.of("meeting-who-answered", title=meeting.title),
@@ -161,7 +160,7 @@ def _turn(meeting: Meeting, replied: Sequence[Replied], page: int) -> list[Butto
 
 
 def _groups(replied: Sequence[Replied], page: int) -> list[Text]:
-    """Return this page of the answers, each group under its heading with the whole count."""
+    """Group the page's RSVPs by answer. Headings show the count over all pages."""
     shown = replied[page * ON_PAGE : (page + 1) * ON_PAGE]
     found = []
     for answer in Answer:
@@ -178,7 +177,7 @@ def _line(one: Replied) -> Text:
 
 
 def counts(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Text:
-    """Say in one line how many organisations gave each answer, observers too: all are asked."""
+    """Return the number of organisations per answer, including observers."""
     found = counted(seats, replies)
     known = {answer.value: found.get(answer, 0) for answer in Answer}
     return Text("meeting-counts", {**known, "silent": found.get(None, 0)})
@@ -190,7 +189,10 @@ def table(
     say: Callable[[Text], str],
     now: datetime,
 ) -> Table:
-    """Return a row for each organisation at each meeting; whoever is silent, too."""
+    """Build the export with a row per meeting and seat, including non-responders.
+
+    Each entry of `meetings` is (meeting, answers, sources), the last two keyed by organisation id.
+    """
     head = tuple(say(Text(f"table-reply-{column}")) for column in REPLY)
     rows = tuple(
         (
@@ -212,6 +214,6 @@ def table(
 
 
 def own(reply: Mapping[str, object]) -> Text:
-    """Say what a person replied once, for the file of what is kept about them."""
+    """Format a row of `RsvpRepository.list_for_person` for `/mydata`."""
     answer, source = Text(f"meeting-answer-{reply['answer']}"), str(reply["source"])
     return Text("kept-reply", {**reply, "answer": said_by(answer, source) if source else answer})

@@ -1,4 +1,4 @@
-"""What is asked of an organiser who calls a meeting, changes one, or calls it off."""
+"""Forms for scheduling, changing and cancelling a meeting, and assigning a role."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ OFFICER = one_question("officer", line(60))
 
 
 def _title(text: str, _asked: Asked) -> str:
-    """Take one line: several are a notice or an agenda, pasted too early."""
+    """Accept one line only: several usually mean an agenda pasted at the wrong step."""
     lines = [each for each in text.splitlines() if each.strip()]
     if len(lines) > 1:
         raise Refusal("meeting-title-lines", count=len(lines))
@@ -56,8 +56,8 @@ def _form(text: str, _asked: Asked) -> str:
 
 
 def _moment(text: str, asked: Asked) -> datetime:
-    """Understand what was typed; an answer that was kept before is taken as it is."""
-    zone = cast("ZoneInfo", asked.now.tzinfo)  # an answer is given in the cluster's zone
+    """Parse a typed date and time, or a previously saved ISO 8601 answer."""
+    zone = cast("ZoneInfo", asked.now.tzinfo)  # form contexts carry the cluster's time zone
     return _kept(text) or moment(text, asked.now, zone)
 
 
@@ -77,7 +77,7 @@ def _starts(text: str, asked: Asked) -> str:
 
 
 def _reply_by(text: str, asked: Asked) -> str:
-    """Read the deadline; the rules check when the form is sent that it is still to come."""
+    """Parse the deadline. That it is in the future is checked on submission."""
     at = _moment(text, asked)
     starts = _kept(asked.answers.get("meeting_starts", ""))
     if starts is not None and at >= starts:
@@ -86,7 +86,7 @@ def _reply_by(text: str, asked: Asked) -> str:
 
 
 def _link(text: str, _asked: Asked) -> str:
-    """Take the address of an online meeting, and complete it as a browser does."""
+    """Validate an HTTP(S) URL, adding "https://" if the scheme is missing."""
     typed = line(300)(text)
     typed = f"https://{typed}" if _BARE_ADDRESS.match(typed) else typed
     parts = urlsplit(typed)
@@ -100,7 +100,7 @@ def _agenda(text: str, _asked: Asked) -> str:
 
 
 def _new_agenda(text: str, asked: Asked) -> Mapping[str, str]:
-    """Read the agenda; files that were sent go along with their items."""
+    """Return the updated answers, keeping files attached to their renumbered items."""
     before, now = asked.answers.get("meeting_agenda"), _agenda(text, asked)
     if not before:
         return {"meeting_agenda": now}
@@ -113,7 +113,6 @@ def files_of(answers: Answers) -> list[Attached]:
 
 
 def _files(text: str, asked: Asked) -> str:
-    """Take one file after another: each joins those that are there."""
     known = files_of(asked.answers)
     there = {file.reference for file in known}
     found = [*known, *(file for file in attached(text) if file.reference not in there)]
@@ -125,13 +124,13 @@ def _files(text: str, asked: Asked) -> str:
 
 
 def without_place(answers: Answers) -> list[Attached]:
-    """Return the files of which nobody has said to which of several items they belong."""
+    """Return the files not yet assigned to an agenda item; none for a one-item agenda."""
     is_one = len(answers.get("meeting_agenda", "").splitlines()) < SEVERAL
     return [] if is_one else [file for file in files_of(answers) if file.item is None]
 
 
 def _place(text: str, asked: Asked) -> Mapping[str, str | None]:
-    """Put a file to its item; the question comes again for the next one."""
+    """Assign the next file to an item, and clear the answer so the question repeats."""
     items = [str(item.number) for item in agenda_of(asked.answers["meeting_agenda"])]
     if text not in {*items, _WHOLE, _ALL_WHOLE}:
         raise Refusal("form-choose-button")
@@ -141,7 +140,6 @@ def _place(text: str, asked: Asked) -> Mapping[str, str | None]:
 
 
 def _places(answers: Answers) -> Offer:
-    """Offer the items of the agenda, the whole meeting, and that for all files that are left."""
     items = agenda_of(answers["meeting_agenda"])
     whole = [(Text("materials-whole"), _WHOLE)]
     if (left := len(without_place(answers))) > 1:
@@ -203,13 +201,13 @@ _FILE_ITEM = Question(
 _REPLY_BY = Question("meeting_reply_by", _reply_by, shown=datetime.fromisoformat)
 
 MEETING = Form("meeting", (_TITLE, *_PLAN, _AGENDA, _REPLY_BY, _FILES, _FILE_ITEM))
+"""The subject is the id of the meeting being repeated, or 0."""
 CHANGE = Form("meeting_change", (*_PLAN, _REPLY_BY))
 REPLY_BY, FILES = _REPLY_BY.key, _FILES.key
 OF_PLAN = tuple(question.key for question in _PLAN)
 
 
 def plan_of(answers: Answers) -> Plan:
-    """Return when and where, as the answers say."""
     return Plan(
         starts=datetime.fromisoformat(answers["meeting_starts"]),
         place=answers.get("meeting_place", ""),
@@ -219,7 +217,7 @@ def plan_of(answers: Answers) -> Plan:
 
 
 def answers_of(plan: Plan) -> dict[str, str]:
-    """Return the answers that would make this plan: a change begins with them."""
+    """Return the form answers that describe a plan, omitting empty values."""
     given = {
         "meeting_starts": plan.starts.isoformat(),
         "meeting_form": plan.form,
@@ -233,7 +231,7 @@ def answers_of(plan: Plan) -> dict[str, str]:
 def answers_to_repeat(
     meeting: Meeting, agenda: Sequence[Item], files: Sequence[Material]
 ) -> dict[str, str]:
-    """Return the answers that would make this meeting, but for its date and what depends on it."""
+    """Return form answers that copy a meeting, except its start and RSVP deadline."""
     dated = {"meeting_starts", "meeting_reply_by"}
     plan = {key: value for key, value in answers_of(meeting.plan).items() if key not in dated}
     return {

@@ -1,4 +1,4 @@
-"""Running meetings: call one, see how it stands, change it, call it off."""
+"""Handlers to schedule, repeat, manage, change or cancel a meeting, and assign roles."""
 
 from __future__ import annotations
 
@@ -49,11 +49,12 @@ OnOffice = callbacks.OpenOffices | callbacks.NameOfficer | callbacks.TakeOffice
 
 
 def call_meeting(request: Request, _callback: callbacks.CallMeeting) -> Screen:
-    """Ask for the title, the time and the rest."""
+    """Open the form for a new meeting."""
     return open_form(request, MEETING)
 
 
 def submit_meeting(request: Request, draft: Draft) -> Screen:
+    """Create the meeting, schedule its reminders and notify invitees and staff."""
     plan = plan_of(draft.answers)
     rules.check_plan(plan, request.now)
     number = request.store.meetings.call(
@@ -75,7 +76,6 @@ def submit_meeting(request: Request, draft: Draft) -> Screen:
 
 
 def _keep_files(request: Request, meeting: Meeting, draft: Draft) -> None:
-    """Keep the files of a new meeting, each with its item."""
     store, by, now = request.store, request.actor.id, request.now
     items = {item.number: item.id for item in store.meetings.list_agenda(meeting.id)}
     for file in files_of(draft.answers):
@@ -84,7 +84,11 @@ def _keep_files(request: Request, meeting: Meeting, draft: Draft) -> None:
 
 
 def ask_for_item(request: Request, draft: Draft, answer: str) -> Screen | None:
-    """Name the file whose item is asked for; one that came before that is only confirmed."""
+    """Show the next form question with the name of an uploaded file above it.
+
+    Names the file whose agenda item is being asked for, or else the one just uploaded. Returns
+    None, to continue as usual, if there is neither.
+    """
     files, question = files_of(draft.answers), question_at(MEETING, draft)
     waiting = without_place(draft.answers) if question and FILES in question.said_by else []
     if not waiting and (question is None or answer != draft.answers.get(FILES)):
@@ -94,7 +98,7 @@ def ask_for_item(request: Request, draft: Draft, answer: str) -> Screen | None:
 
 
 def manage(request: Request, callback: OnOne) -> Screen:
-    """Show how a meeting stands; on its day the screen is kept up to date."""
+    """Show the management screen, as a live card while check-in is open."""
     shown = show_console(request, callback.meeting_id)
     status = request.store.meetings.get(callback.meeting_id).status
     is_under_way = status is MeetingStatus.REGISTRATION
@@ -102,6 +106,7 @@ def manage(request: Request, callback: OnOne) -> Screen:
 
 
 def show_console(request: Request, meeting_id: int) -> Screen:
+    """Build the screen for running a meeting from its current RSVPs, roll and ballots."""
     meeting = request.store.meetings.get(meeting_id)
     roll = request.store.attendance.list_roll(meeting.id)
     seats = request.store.meetings.list_seats()
@@ -119,7 +124,7 @@ def show_console(request: Request, meeting_id: int) -> Screen:
 
 
 def change(request: Request, callback: callbacks.Change) -> Screen:
-    """Open the form with the plan as it is."""
+    """Open the change form, prefilled with the current plan."""
     meeting = _changeable(request, callback.meeting_id)
     return open_form(request, CHANGE, subject=meeting.id, given=answers_of(meeting.plan))
 
@@ -131,7 +136,10 @@ def _changeable(request: Request, meeting_id: int) -> Meeting:
 
 
 def ask_for_deadline(request: Request, draft: Draft, _answer: str) -> Screen | None:
-    """Ask until when to reply, where people are asked again and the deadline has passed."""
+    """Ask for the deadline again if it has passed and the change invalidates RSVPs.
+
+    Returns None if the form can continue as usual.
+    """
     if not is_complete(CHANGE, draft):
         return None
     old, new = request.store.meetings.get(draft.subject).plan, plan_of(draft.answers)
@@ -144,7 +152,7 @@ def ask_for_deadline(request: Request, draft: Draft, _answer: str) -> Screen | N
 
 
 def submit_change(request: Request, draft: Draft) -> Screen:
-    """Tell everybody the difference; where it matters they are asked for their reply again."""
+    """Save the new plan, reset reminders and invalidated RSVPs, and notify everyone."""
     old = _changeable(request, draft.subject)
     plan = plan_of(draft.answers)
     rules.check_change(old.plan, plan, request.now)
@@ -164,7 +172,7 @@ def submit_change(request: Request, draft: Draft) -> Screen:
 
 
 def _forget_other_drafts(request: Request, meeting: Meeting) -> None:
-    """Drop the changes that colleagues have begun: they began with the old plan."""
+    """Delete other staff members' change drafts, which are based on the old plan."""
     drafts = request.store.drafts
     for organiser in request.list_staff():
         draft = drafts.find(organiser.person_id, CHANGE.name, meeting.id)
@@ -173,22 +181,24 @@ def _forget_other_drafts(request: Request, meeting: Meeting) -> None:
 
 
 def cancel(request: Request, callback: callbacks.Cancel) -> Screen:
-    """Ask for the reason."""
+    """Open the form that asks for the reason for cancelling."""
     meeting = _changeable(request, callback.meeting_id)
     return open_form(request, CANCELLATION, subject=meeting.id)
 
 
 def warn_of_cancellation(request: Request, draft: Draft) -> Text:
+    """Return the form's review text: the meeting, the reason and the recipient count."""
     meeting = request.store.meetings.get(draft.subject)
     return views.sure_to_cancel(meeting, draft.answers["text"], _who_is_told(request))
 
 
 def warn_of_call(request: Request, _draft: Draft) -> Text:
-    """Say before a meeting is called how many people are told at once."""
+    """Return the form's review text: how many people will be notified."""
     return Text.of("meeting-call-sure", who=_who_is_told(request))
 
 
 def warn_of_change(request: Request, _draft: Draft) -> Text:
+    """Return the form's review text: how many people will be notified."""
     return Text.of("meeting-change-sure", who=_who_is_told(request))
 
 
@@ -197,7 +207,7 @@ def _who_is_told(request: Request) -> Text:
 
 
 def submit_cancellation(request: Request, draft: Draft) -> Screen:
-    """Call the meeting off: everybody is told at once, in quiet hours too."""
+    """Cancel the meeting and its reminders, and notify everyone, even in quiet hours."""
     meeting = _changeable(request, draft.subject)
     reason, by = draft.answers["text"], request.actor.id
     if not request.store.meetings.cancel(meeting.id, reason=reason, by=by, now=request.now):
@@ -220,10 +230,7 @@ def _done(request: Request, meeting: Meeting, said: Text, *, about: str) -> Scre
 def _tell_everybody(
     request: Request, meeting: Meeting, said: Callable[[tuple[Seat, ...]], Screen], *, kind: str
 ) -> int:
-    """Tell everybody who is invited, and the rest of the office; return how many are invited.
-
-    An organiser who is invited was told as such: nobody gets a second message about one entry.
-    """
+    """Return the number of invitees. The shared key prevents duplicates to invited staff."""
     about = f"{meeting.id}:{meeting.edition}"
     invited = tell_invited(request, meeting, said, kind=kind, about=about)
     shown = views.for_organisers(said(()), meeting)
@@ -236,7 +243,10 @@ def _journal(request: Request, act: str, meeting: Meeting) -> str:
 
 
 def propose_deadline(request: Request, draft: Draft, _answer: str) -> Screen | None:
-    """Propose until when to reply where a meeting is called like an earlier one."""
+    """When repeating a meeting, fill in the RSVP deadline and go to the form's review.
+
+    Returns None for a new meeting, or unless the deadline is the only missing answer.
+    """
     missing = {question.key for question in asked(MEETING, draft.answers)} - draft.answers.keys()
     if not draft.subject or missing != {REPLY_BY}:
         return None
@@ -247,7 +257,7 @@ def propose_deadline(request: Request, draft: Draft, _answer: str) -> Screen | N
 
 
 def call_again(request: Request, callback: callbacks.CallAgain) -> Screen:
-    """Ask only for the new date: the form knows everything else."""
+    """Open the form for a new meeting, copying all but the dates from an earlier one."""
     meeting = request.store.meetings.get(callback.meeting_id)
     agenda = request.store.meetings.list_agenda(meeting.id)
     files = request.store.materials.list_of(meeting.id)
@@ -256,9 +266,9 @@ def call_again(request: Request, callback: callbacks.CallAgain) -> Screen:
 
 
 def carry_over(request: Request, before_id: int, meeting: Meeting) -> None:
-    """Keep the chosen reminders, the ballots that were not held, and who has which role.
+    """Carry reminder settings, unopened ballots and roles over to a repeated meeting.
 
-    Roles are kept for those alone who may give them.
+    Roles are copied, and their holders notified, only if the user may assign roles.
     """
     store, by, now = request.store, request.actor.id, request.now
     for kind, is_on in store.preparation.list_reminder_choices(before_id).items():
@@ -284,19 +294,23 @@ def open_offices(request: Request, callback: OnOffice) -> Screen:
 
 
 def _staffed(request: Request, meeting_id: int) -> Meeting:
-    """Return a meeting at which roles can still be given."""
     meeting = request.store.meetings.get(meeting_id)
     check_may_name(meeting)
     return meeting
 
 
 def ask_for_officer(request: Request, callback: callbacks.NameOfficer) -> Screen:
+    """Open the form that asks who gets a meeting role."""
     meeting = _staffed(request, callback.meeting_id)
     return ask_who(request, OFFICER, callback.office, subject=meeting.id)
 
 
 def name_officer(request: Request, draft: Draft) -> Screen:
-    """Give a role; the one chair and the one who takes the minutes follow each other."""
+    """Assign a role and notify the person. A new chair or minute taker replaces the old.
+
+    Raises:
+        Refusal: If the person already has the role, or the meeting is over.
+    """
     meeting, person = _staffed(request, draft.subject), picked(request, draft)
     office, by, now = callbacks.Office(draft.given[ROLE]), request.actor.id, request.now
     roles = request.store.meeting_roles
@@ -314,6 +328,7 @@ def show_offices(request: Request, meeting_id: int) -> Screen:
 
 
 def take_office(request: Request, callback: callbacks.TakeOffice) -> Screen:
+    """End a person's meeting role and notify them."""
     meeting, now = _staffed(request, callback.meeting_id), request.now
     if not request.store.meeting_roles.take(meeting.id, callback.person_id, callback.office, now):
         raise Refusal("roles-taken-before")
@@ -337,7 +352,7 @@ def _shown(request: Request, meeting: Meeting, said: Text | None = None) -> Scre
 
 
 def list_own(request: Request) -> PersonalData:
-    """Return what the person is at meetings."""
+    """Return the `/mydata` section that lists the user's meeting roles."""
     store = request.store
     return PersonalData(
         "kept-meeting-roles",
@@ -350,7 +365,7 @@ def list_own(request: Request) -> PersonalData:
 
 
 def take_letter(request: Request, callback: callbacks.TakeLetterLetters) -> Screen:
-    """Give the notice of a meeting with its agenda, or that it is off."""
+    """Send the meeting or cancellation notice as plain text to paste into an email."""
     meeting = request.store.meetings.get(callback.meeting_id)
     if meeting.status is MeetingStatus.CANCELLED:
         shown = views.cancelled(meeting)
@@ -360,7 +375,6 @@ def take_letter(request: Request, callback: callbacks.TakeLetterLetters) -> Scre
 
 
 def _notice(request: Request, meeting: Meeting) -> Screen:
-    """Return the notice with its agenda, its files, and how to reply without a messenger."""
     store = request.store
     return Screen(
         (

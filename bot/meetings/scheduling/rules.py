@@ -1,4 +1,4 @@
-"""Convening: when a meeting may be called, changed and called off, and how its agenda is read."""
+"""Rules for scheduling, changing and cancelling a meeting, and for meeting roles."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _FULL_STOP = re.compile(
     r"(?<=[\w»”\")])(?<!\b\w)(?<!\b(?:гг|др|пр|кв|ул|co))(?<!\b(?:руб|тыс|млн|стр|коп|etc|inc|ltd))\.$",
     re.IGNORECASE,
 )
-"""What ends a title like a sentence, and no abbreviation."""
+"""A final full stop that is not part of an abbreviation."""
 
 _HEADING = re.compile(
     r"(?:проект повестки|повестка|agenda)(?: дня)?"
@@ -41,7 +41,7 @@ _HOURS = re.compile(r"^(\d{1,2})[:.](\d\d)\s*[—–-]\s*(\d{1,2})[:.](\d\d)[.:)
 _HOUR = re.compile(r"^\d{1,2}:\d\d\s+(?:[—–-]\s+)?")
 
 OFFICES = ("chair", "minute_taker", "teller", "invited")
-"""In the order in which cards and minutes name them; of the first two there is one each."""
+"""In display order. A meeting has at most one chair and one minute taker."""
 _SPEAKER_LINE = re.compile(
     rf"\(?{_REPORTS}([^()]+?)\)?;?|\((?-i:({_NAME}))(,[^()]+)?\)[.;]?", re.IGNORECASE
 )
@@ -54,18 +54,18 @@ _AT_END = {
     rf"\s*\({_REPORTS}([^()]+)\)[.;]?$": r" — \1",
     rf"\s*\((?-i:({_NAME}))(,[^()]+)?\)[.;]?$": r" — \1\2",
 }
-"""How letters end an item, «(Кластеров П., 20 мин)», and how we write the same."""
+"""Rewrite endings such as «(Кластеров П., 20 мин)» into the dash-separated format."""
 
 
 def check_plan(plan: Plan, now: datetime) -> None:
-    """Refuse a meeting in the past, and an impossible deadline for replies."""
+    """Raise Refusal unless now < RSVP deadline < start."""
     if plan.starts <= now:
         raise Refusal("meeting-starts-past", at=plan.starts)
     check_reply_by(plan, now)
 
 
 def check_reply_by(plan: Plan, now: datetime) -> None:
-    """Refuse a deadline for replies that has passed, or is not before the meeting."""
+    """Raise Refusal if the RSVP deadline has passed or is not before the start."""
     if plan.reply_by <= now:
         raise Refusal("meeting-reply-by-past", at=plan.reply_by)
     if plan.reply_by >= plan.starts:
@@ -73,16 +73,16 @@ def check_reply_by(plan: Plan, now: datetime) -> None:
 
 
 def check_may_change(meeting: Meeting) -> None:
-    """Refuse to change or cancel a meeting once its registration has begun."""
+    """Raise Refusal if the meeting is cancelled or check-in has been opened."""
     check_not_cancelled(meeting)
     if meeting.status is not MeetingStatus.ANNOUNCED:
         raise Refusal("meeting-began")
 
 
 def check_change(old: Plan, new: Plan, now: datetime) -> None:
-    """Refuse a change that changes nothing, or whose dates are impossible.
+    """Raise Refusal if nothing changed, or the new start or RSVP deadline is invalid.
 
-    A deadline for replies that has passed may stay where nobody is asked again.
+    An expired deadline may stay as it is if the change invalidates no RSVPs.
     """
     if new == old:
         raise Refusal("meeting-nothing-changed")
@@ -93,10 +93,10 @@ def check_change(old: Plan, new: Plan, now: datetime) -> None:
 
 
 def outdated(old: Plan, new: Plan) -> frozenset[Answer]:
-    """Return the replies to the old plan that say nothing about the new one.
+    """Return the kinds of RSVP that must be given again after a change of plan.
 
-    Another time concerns everybody, also those who declined; another place, or none, those who
-    come there; no link any more those who join online. All others have said what still holds.
+    A new time invalidates all of them, including declines. A changed or removed place invalidates
+    IN_PERSON and DEPUTY; a removed link invalidates ONLINE.
     """
     if old.starts != new.starts:
         return frozenset(Answer)
@@ -106,15 +106,19 @@ def outdated(old: Plan, new: Plan) -> frozenset[Answer]:
 
 
 def needs_deadline(old: Plan, new: Plan, now: datetime) -> bool:
-    """Tell whether somebody is asked again though the deadline for replies has passed."""
+    """Return whether the change invalidates RSVPs although their deadline has passed."""
     return bool(outdated(old, new)) and new.reply_by <= now
 
 
 def agenda_of(text: str) -> tuple[Item, ...]:
-    """Read an agenda of one item a line: «Тема — докладчик — 15», or as letters have it.
+    """Parse text with one "title — speaker — minutes" per line into numbered items.
 
-    The speaker and the minutes may be left out, or stand in brackets or on the next line. What
-    stands above its heading or below «С уважением» is no item. Raises Refusal that names the line.
+    The speaker and duration are optional, and may also be in brackets or on the next line. Text
+    above an agenda heading or below a sign-off («С уважением») is ignored, so a whole email can be
+    pasted.
+
+    Raises:
+        Refusal: If there are no items or too many, or an item is invalid.
     """
     lines = _lines_of_items(text)
     if not lines:
@@ -146,7 +150,7 @@ def _lines_of_items(text: str) -> list[str]:
 
 
 def _without_hours(line: str) -> str:
-    """Take the hours away with which a programme begins a line: «10:00–10:15» is 15 minutes."""
+    """Remove a leading time; a range such as "10:00–10:15" becomes the duration."""
     hours = _HOURS.match(line)
     if hours is None:
         return _HOUR.sub("", line)
@@ -180,7 +184,7 @@ def _check_item(number: int, title: str, speaker: str, *, is_timed: bool, minute
 
 
 def written(agenda: Sequence[Item]) -> str:
-    """Write an agenda as `agenda_of` reads it."""
+    """Return one "title — speaker — minutes" line per item, as `parse_agenda` reads it."""
     return "\n".join(
         " — ".join(filter(None, (item.title, item.speaker, str(item.minutes or ""))))
         for item in agenda
@@ -188,9 +192,9 @@ def written(agenda: Sequence[Item]) -> str:
 
 
 def reply_by(before: Plan, starts: datetime, now: datetime, zone: ZoneInfo) -> datetime:
-    """Return a deadline for replies: as many days before as then, at the same hour.
+    """Return a deadline with the same lead in days and time of day as in `previous`.
 
-    Where that has passed it is half-way to the meeting.
+    Falls back to halfway to the start if that is not between `now` and `starts`.
     """
     then = before.reply_by.astimezone(zone)
     days = (before.day(zone) - then.date()).days
@@ -203,12 +207,11 @@ def reply_by(before: Plan, starts: datetime, now: datetime, zone: ZoneInfo) -> d
 
 @dataclass(frozen=True)
 class Officer:
-    """Somebody with a role at a meeting."""
-
     person_id: int
     language: str
     name: str
     role: str
+    """One of MEETING_ROLES."""
 
 
 def of_role(officers: Sequence[Officer], role: str) -> list[Officer]:
@@ -216,6 +219,6 @@ def of_role(officers: Sequence[Officer], role: str) -> list[Officer]:
 
 
 def check_may_name(meeting: Meeting) -> None:
-    """Refuse once the minutes are written, which name them, or the meeting is cancelled."""
+    """Raise Refusal if the meeting is cancelled, or closed: the minutes name the roles."""
     if meeting.status in {MeetingStatus.CLOSED, MeetingStatus.CANCELLED}:
         raise Refusal("offices-over")

@@ -1,4 +1,4 @@
-"""The notice of a meeting, in the words of the moment in which it is sent."""
+"""The meeting notice, its before-send checks, and the management screen."""
 
 from __future__ import annotations
 
@@ -15,14 +15,18 @@ from bot.ui.screen import Screen
 
 
 def notice_of(context: Context, meeting: Meeting) -> Callable[[tuple[Seat, ...]], Screen]:
-    """Return what announces a meeting to somebody, by the organisations they act for."""
+    """Return a function that builds the meeting notice from a recipient's seats."""
     agenda = context.store.meetings.list_agenda(meeting.id)
     files = context.store.materials.list_of(meeting.id)
     return partial(views.notice, meeting, agenda=agenda, files=files, now=context.local_now)
 
 
 def say_call(context: Context, person_id: int, key: str) -> Screen | bool:
-    """Call people to a meeting as it is planned now; not once it should have begun."""
+    """Check a queued notice with key "<meeting id>:<version>" before it is sent.
+
+    Returns False (drop it) if the meeting is no longer upcoming, a rebuilt notice if the plan has
+    changed or RSVPs have closed, and True otherwise.
+    """
     meeting_id, _, edition = key.partition(":")
     meeting = context.store.meetings.get(int(meeting_id))
     if not is_ahead(meeting, context.now):
@@ -36,6 +40,6 @@ def say_call(context: Context, person_id: int, key: str) -> Screen | bool:
 
 
 def is_news(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether a change matters: the meeting has not begun."""
+    """Return whether the meeting of a queued change notice is still upcoming."""
     meeting = context.store.meetings.get(id_from_key(key))
     return is_ahead(meeting, context.now)

@@ -1,4 +1,4 @@
-"""What organisers see of a meeting that they run, and what everybody is told about it."""
+"""The management and role screens, and notices of new, changed or cancelled meetings."""
 
 from __future__ import annotations
 
@@ -38,7 +38,6 @@ from bot.ui.screen import Button, Screen, Tappable, Text, in_rows, screen
 from bot.ui.sharing import take
 
 ROOM_FOR_AGENDA = 1_500
-"""How many characters of its agenda an invitation shows."""
 
 
 def console(
@@ -51,9 +50,12 @@ def console(
     ballots: Sequence[Ballot],
     now: datetime,
 ) -> Screen:
-    """Show organisers how a meeting stands and what they may do about it.
+    """Build the screen for running a meeting: turnout, ballots and available actions.
 
-    `lost` are the silent ones to whom the bot cannot write.
+    Args:
+        unreachable: Contacts of non-responders whom the bot cannot message.
+        quorum: None before check-in opens; the RSVP forecast is shown instead.
+        now: The current time in the cluster's time zone.
     """
     standing = quorum_line(quorum) if quorum else promise(seats, replies)
     urgent = [Text("meeting-urgent", HOURS)] if meeting.status is MeetingStatus.ANNOUNCED else []
@@ -82,10 +84,7 @@ def console(
 def _next(
     meeting: Meeting, ballots: Sequence[Ballot], quorum: Quorum | None, now: datetime
 ) -> list[Sequence[Button]]:
-    """Return what is to be done now, the next thing first.
-
-    `now` is in the cluster's zone: registration opens on the day of the meeting.
-    """
+    """Return rows with the next step first. `now` must be in the cluster's time zone."""
     match meeting.status:
         case MeetingStatus.ANNOUNCED:
             is_day = meeting.plan.starts.astimezone(now.tzinfo).date() <= now.date()
@@ -101,7 +100,7 @@ def _next(
 def _going_on(
     meeting: Meeting, ballots: Sequence[Ballot], quorum: Quorum | None, now: datetime
 ) -> list[Sequence[Button]]:
-    """Return what is to be done at a meeting: people come, then it decides, then it is closed."""
+    """Put check-in first until there is a quorum or a ballot is open."""
     present, repeated = quorum.registered if quorum else 0, {ballot.repeats for ballot in ballots}
 
     def rows_of(found: Iterable[Ballot]) -> list[Sequence[Button]]:
@@ -142,13 +141,13 @@ def _acts(meeting: Meeting) -> list[Button]:
 
 
 def about_file(name: str, *, is_asked: bool) -> Text:
-    """Name a file above the question to which item it belongs, or say that it was taken."""
+    """Name an uploaded file, either to ask for its agenda item or to confirm receipt."""
     key = "materials-which" if is_asked else "materials-taken-along"
     return Text.of(key, name=name or Text("materials-photo"))
 
 
 def promise(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Text:
-    """Say how many organisations have promised to come, and what a quorum needs."""
+    """Return how many organisations promised to come and how many a quorum needs."""
     expected = forecast(seats, replies)
     return Text.of(
         "meeting-forecast",
@@ -160,7 +159,7 @@ def promise(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Text:
 
 
 def who_is_told(members: Sequence[Member]) -> Text:
-    """Say how many people of how many organisations are told of a meeting."""
+    """Return how many people from how many organisations will be notified."""
     people = len({member.person_id for member in members})
     organisations = len({member.seat.organisation_id for member in members})
     return Text.of("meeting-who-is-told", people=people, organisations=organisations)
@@ -179,9 +178,10 @@ def notice(
     *,
     now: datetime,
 ) -> Screen:
-    """Announce a meeting to one person, with its agenda and the names of its files.
+    """Build the invitation to a meeting, with agenda, file names and RSVP buttons.
 
-    `now` is in the cluster's zone. The first line is the subject of an e-mail.
+    `seats` are the recipient's organisations. `now` must be in the cluster's time zone. The first
+    line becomes the subject of an email.
     """
     key, plan = (
         "meeting-notice" if takes_replies(meeting, now) else "meeting-notice-late",
@@ -202,7 +202,6 @@ def notice(
 
 
 def _agenda(items: Sequence[Item]) -> Text:
-    """Return the agenda as far as it fits into a message; the button shows all of it."""
     room = accumulate(len(item.title) + len(item.speaker) for item in items)
     shown = sum(taken <= ROOM_FOR_AGENDA for taken in room)
     left = len(items) - shown
@@ -213,16 +212,17 @@ def _agenda(items: Sequence[Item]) -> Text:
 
 @dataclass(frozen=True)
 class Replies:
-    """The replies to the old plan, and the answers that say nothing about the new one."""
+    """The RSVPs as they were before a change of plan."""
 
     given: Mapping[int, Answer]
     gone: frozenset[Answer]
+    """The kinds of answer that must be given again."""
 
 
 def changed(
     meeting: Meeting, old: Plan, seats: Sequence[Seat], *, replies: Replies, now: datetime
 ) -> Screen:
-    """Tell one person what is different now, and whether their reply is wanted once more."""
+    """Build a notice of what changed and whether the recipient must RSVP again."""
     lines = difference(old, meeting.plan)
     return screen(
         Text.of("meeting-changed", title=meeting.title, lines=lines),
@@ -239,7 +239,7 @@ def _asked_again(meeting: Meeting, seats: Sequence[Seat], replies: Replies) -> l
 
 
 def difference(old: Plan, new: Plan) -> tuple[Text, ...]:
-    """Return a line for each thing that was changed: what it is and what it was."""
+    """Return a line with the old and new value of each changed field."""
     pairs = {
         "starts": (old.starts, new.starts),
         "place": (old.place, new.place),
@@ -255,14 +255,13 @@ def difference(old: Plan, new: Plan) -> tuple[Text, ...]:
 
 
 def cancelled(meeting: Meeting) -> Screen:
-    """Tell everybody that a meeting is off."""
     at, reason = meeting.plan.starts, Tappable(meeting.reason)
     said = Text.of("meeting-cancelled", title=meeting.title, at=at, reason=reason)
     return screen(said, buttons=[*more_of(meeting), [back_to(meeting)]])
 
 
 def for_organisers(said: Screen, meeting: Meeting) -> Screen:
-    """Return what the other organisers are told, with the way to run the meeting."""
+    """Return the notice with its buttons replaced by one for the management screen."""
     return screen(
         *said.paragraphs, buttons=[[Button(Text("meeting-manage"), callbacks.Manage(meeting.id))]]
     )
@@ -273,7 +272,7 @@ def offices_button(meeting: Meeting) -> Button:
 
 
 def officers_of(officers: Sequence[Officer]) -> tuple[Text, ...]:
-    """Return a paragraph with a line for each role that somebody has."""
+    """Return one paragraph naming the holders of each role; none if there are none."""
     found = ((role, of_role(officers, role)) for role in OFFICES)
     lines = tuple(
         Text.of(f"offices-{role}", names=", ".join(officer.name for officer in held))
@@ -284,7 +283,7 @@ def officers_of(officers: Sequence[Officer]) -> tuple[Text, ...]:
 
 
 def offices(meeting: Meeting, officers: Sequence[Officer], said: Text | None = None) -> Screen:
-    """Show organisers who is what; a number takes that role back."""
+    """Build the list of role holders, with buttons to assign and revoke roles."""
     callbacks_ = [
         callbacks.TakeOffice(meeting.id, o.person_id, callbacks.Office(o.role)) for o in officers
     ]
@@ -310,7 +309,7 @@ def _line(officer: Officer) -> Text:
 
 
 def named(meeting: Meeting, office: callbacks.Office) -> Screen:
-    """Tell somebody what they are at a meeting, with its time and place."""
+    """Build the notice for a new role holder, with the meeting's time and venue."""
     said = Text.of(f"offices-you-{office}", title=meeting.title)
     return screen(said, *card_of(meeting)[:1], buttons=[*more_of(meeting), [back_to(meeting)]])
 
@@ -321,6 +320,6 @@ def relieved(meeting: Meeting, office: callbacks.Office) -> Screen:
 
 
 def attached(files: Sequence[Material]) -> tuple[Text, ...]:
-    """Name the files that belong to the letter."""
+    """Return a paragraph listing the files for the plain-text notice, if there are any."""
     lines = tuple(file_line(file) for file in files)
     return (Text.of("letters-files", lines=lines),) if lines else ()

@@ -1,4 +1,4 @@
-"""How somebody is called who came without a name: an e-mail address has none."""
+"""The form for a person's name, which an email sign-in does not provide."""
 
 from __future__ import annotations
 

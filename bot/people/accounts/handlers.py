@@ -1,4 +1,4 @@
-"""One person, several doors: each is opened from both sides; people say where notices go."""
+"""Sign-in methods: linking Telegram and email, merging accounts and the preferred channel."""
 
 from __future__ import annotations
 
@@ -21,6 +21,7 @@ from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Screen, Text
 
 RECOVERY_CANCELLED = "recovery cancelled"
+"""Both a job kind and a message kind."""
 
 
 def show_doors(request: Request, _callback: Callback) -> Screen:
@@ -38,10 +39,10 @@ def show_doors(request: Request, _callback: Callback) -> Screen:
 
 
 def recognised(request: Request) -> Screen | None:
-    """Return what is said to a stranger whose e-mail address stands on somebody's card.
+    """Offer to link an unknown email sender to the representative who lists that address.
 
-    Whoever takes part by Telegram confirms there; a contact who never came is let in as themselves,
-    and so is everybody who has confirmed.
+    Returns None if ordinary onboarding applies: nobody lists the address, it belongs to a contact
+    who has never signed in, or it is already linked.
     """
     owner, email = _owner(request), request.sender.address.value
     addresses = [o.address for o in request.store.people.list_identities(owner.id)] if owner else []
@@ -52,7 +53,7 @@ def recognised(request: Request) -> Screen | None:
 
 
 def person_of(request: Request) -> Person | None:
-    """Return the contact whom a new address belongs to: named by others, and never here before."""
+    """Return the contact listed with the sender's email address, if they never signed in."""
     owner = _owner(request)
     if owner is None or request.store.people.list_identities(owner.id):
         return None
@@ -65,7 +66,10 @@ def _owner(request: Request) -> Person | None:
 
 
 def ask_in_chat(request: Request, _callback: callbacks.AskInChat) -> Screen:
-    """Ask the person in their chat whether it is they who came by e-mail."""
+    """Ask the person who lists the sender's email address to approve the sign-in.
+
+    They are notified at most once a day.
+    """
     owner = _owner(request)
     if owner is not None:
         email = request.sender.address.value
@@ -75,11 +79,18 @@ def ask_in_chat(request: Request, _callback: callbacks.AskInChat) -> Screen:
 
 
 def come_back(request: Request, _callback: callbacks.ComeBack) -> Screen:
+    """Show the home screen, once the user says that they approved the email sign-in."""
     return request.app.home(request, None)
 
 
 def allow_mail(request: Request, _callback: callbacks.AllowMail) -> Screen:
-    """Let the address of one's own card be a door."""
+    """Add the email address from the user's representative details as a sign-in method.
+
+    The address stays unverified until it is used.
+
+    Raises:
+        Refusal: If email is disabled, the user lists no address, or it is taken.
+    """
     if EMAIL not in request.app.channels:
         raise Refusal("press-out-of-date")
     email = request.store.doors.own_email(request.actor.id)
@@ -87,7 +98,7 @@ def allow_mail(request: Request, _callback: callbacks.AllowMail) -> Screen:
         raise Refusal("door-no-email")
     address = by_mail(email)
     if request.store.organisers.is_appointed(address):
-        raise Refusal("door-taken")  # whoever reads it is to be an organiser: that is for them
+        raise Refusal("door-taken")  # reserved for an organiser appointed in the settings
     if not request.store.people.open_door(request.actor.id, address):
         known = request.store.people.find_by_address(address)
         if known is None or known.id != request.actor.id:
@@ -97,9 +108,10 @@ def allow_mail(request: Request, _callback: callbacks.AllowMail) -> Screen:
 
 
 def refuse(request: Request, callback: callbacks.NotMine) -> Screen:
-    """Note that somebody else tried, and close the door where it was opened.
+    """Reject someone else's sign-in request: end all web sessions and unlink the email.
 
-    Whoever comes by it cannot have been asked.
+    Raises:
+        Refusal: If the user is signed in by email, where this question is never asked.
     """
     if request.actor.address.channel == EMAIL:
         raise Refusal("press-out-of-date")
@@ -111,6 +123,7 @@ def refuse(request: Request, callback: callbacks.NotMine) -> Screen:
 
 
 def prefer(request: Request, callback: callbacks.Prefer) -> Screen:
+    """Choose which of the user's verified channels receives notifications."""
     identities = request.store.people.list_identities(request.actor.id)
     rules.check_may_prefer(identities, callback.channel)
     request.store.people.prefer(request.actor.id, callback.channel)
@@ -118,7 +131,7 @@ def prefer(request: Request, callback: callbacks.Prefer) -> Screen:
 
 
 def make_code(request: Request, callback: callbacks.MakeCode) -> Screen:
-    """Make a link that connects Telegram once, in place of any account linked before."""
+    """Create a single-use link that connects a Telegram account, replacing any earlier one."""
     if not _can_link_telegram(request) or not request.app.identity.link:
         return show_doors(request, callback)
     code = new_code()
@@ -169,7 +182,7 @@ def finish_linking(request: Request, person: Person, *, replaced: bool) -> None:
 
 
 def follow_code(request: Request, code: str) -> Screen | None:
-    """Ask somebody known who brings the code of another person whether they are one."""
+    """Offer a merge if `code` is a valid link code of another account; otherwise None."""
     other = request.store.doors.find_by_code(code, request.now)
     if other is None or other.id == request.actor.id:
         return None
@@ -182,9 +195,13 @@ def _shown(request: Request, person: Person) -> str:
 
 
 def join(request: Request, callback: callbacks.Join) -> Screen:
-    """Make one person of two who have said by both doors that they are the same.
+    """Merge the user's account with the one that created the link code.
 
-    The one who has no part in the cluster is erased; nothing of an organisation is lost.
+    The account with the greater role in the cluster gets all sign-in methods and the other is
+    erased, so no organisation loses a representative.
+
+    Raises:
+        Refusal: If the code is no longer valid or the accounts cannot be merged.
     """
     store, mine = request.store, request.store.people.get(request.actor.id)
     other = store.doors.find_by_code(callback.code, request.now)
@@ -202,7 +219,7 @@ def join(request: Request, callback: callbacks.Join) -> Screen:
 
 
 def _part(request: Request, person: Person) -> int:
-    """Weigh what somebody is to the cluster: a part in it, an application, or nothing."""
+    """Return 2 for a person with a role in the cluster, 1 for an applicant, otherwise 0."""
     addresses = request.store.people.list_identities(person.id)
     found = (request.store.people.find_standing(Address(a.channel, a.address)) for a in addresses)
     standing = next(filter(None, found), None)
@@ -225,27 +242,28 @@ def keep_name(request: Request, draft: Draft) -> Screen:
 
 
 def _check_may_say_name(request: Request, _subject: int = 0) -> None:
-    """Refuse to whoever acts for an organisation: they were accepted under their name."""
+    """Refuse representatives, because they were admitted under their current name."""
     if request.store.organisations.list_of(request.actor.id):
         raise Refusal("door-name-stands")
 
 
 def log_out(request: Request, callback: callbacks.LogOut) -> Screen:
+    """End all of the user's web sessions."""
     request.store.sessions.end_all(request.actor.id)
     shown = show_doors(request, callback)
     return replace(shown, paragraphs=(Text("door-logged-out"), *shown.paragraphs))
 
 
 def is_asked(context: Context, person_id: int, _key: str) -> bool:
-    """Tell whether somebody still waits to be let in by e-mail."""
+    """Return whether the person has not yet enabled signing in by email."""
     doors = context.store.people.list_identities(person_id)
     return all(door.channel != EMAIL for door in doors)
 
 
 def notify_recovery_cancelled(job: JobContext) -> None:
-    """Tell both accounts and the organisers that the upgrade undid an account recovery.
+    """Notify both accounts and the organisers that the upgrade undid an account recovery.
 
-    Migration 0046 schedules this job, with `about` set to "claim id:owner id:claimant id".
+    Migration 0046 schedules this job with the key "claim id:owner id:claimant id".
     """
     claim_id, owner_id, claimant_id = map(int, job.key.split(":"))
     owner, claimant = job.store.people.get(owner_id), job.store.people.get(claimant_id)

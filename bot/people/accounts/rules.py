@@ -1,4 +1,4 @@
-"""By which doors a person comes, and where messages go."""
+"""People, their sign-in methods (identities), and the rules for linking and merging them."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ CODE_LIVES = timedelta(minutes=30)
 
 
 def is_nameless(name: str, address: Address) -> bool:
-    """Tell whether nothing is known of somebody but the address by which they came."""
+    """Return whether `name` is just the part of the email address before the "@"."""
     return address.value.startswith(f"{name}@")
 
 
 def preferred(identities: Sequence[Identity]) -> str:
-    """Return where messages go: the chosen door, else the first by which somebody has come.
+    """Return the verified channel that receives notifications, or "" if there is none.
 
-    One by which nothing arrives comes last.
+    Reachable channels come first; among those the preferred one, then the earliest listed.
     """
     open_ones = [each for each in identities if each.verified_at]
     first = sorted(
@@ -30,7 +30,7 @@ def preferred(identities: Sequence[Identity]) -> str:
 
 
 def check_may_prefer(identities: Sequence[Identity], channel: str) -> None:
-    """Refuse a door that is closed, or by which nobody has come yet."""
+    """Raise Refusal unless one of the identities is on this channel and verified."""
     if not any(each.channel == channel and each.verified_at for each in identities):
         raise Refusal("door-not-open")
 
@@ -38,13 +38,16 @@ def check_may_prefer(identities: Sequence[Identity], channel: str) -> None:
 def check_may_join(
     one: Sequence[Identity], other: Sequence[Identity], *, parts: Sequence[int]
 ) -> None:
-    """Refuse to make one of two people with equal parts, or who come by the same door."""
+    """Raise Refusal if two accounts share a verified channel or neither can be given up.
+
+    `priorities` ranks each account's role in the cluster; a tie above 0 prevents the merge.
+    """
     doors = [{each.channel for each in known if each.verified_at} for known in (one, other)]
     if min(parts) == max(parts) > 0 or doors[0] & doors[1]:
         raise Refusal("door-two-people")
 
 
 def missing(identities: Sequence[Identity], doors: Sequence[str]) -> list[str]:
-    """Return which doors of the cluster a person has not opened."""
+    """Return the enabled channels on which the person has no identity."""
     known = {each.channel for each in identities}
     return [door for door in (TELEGRAM, EMAIL) if door in doors and door not in known]

@@ -1,4 +1,4 @@
-"""The doors of a person: Telegram, e-mail with the pages, and what is sent where."""
+"""Screens and notices about sign-in methods and account linking."""
 
 from __future__ import annotations
 
@@ -25,9 +25,10 @@ def doors(
     pages: str,
     name: str,
 ) -> Screen:
-    """List the doors; `email` stands on the person's card and may become one.
+    """List a person's sign-in methods, with buttons to add one or change the preferred one.
 
-    `name` is given for those who may correct it themselves.
+    `email` is the address that could become a sign-in method, or "". `name` is "" for people who
+    may not change their own name.
     """
     chosen = preferred(identities)
     lines = [_line(each, is_chosen=each.channel == chosen) for each in identities]
@@ -60,7 +61,11 @@ def _line(identity: Identity, *, is_chosen: bool) -> Text:
 
 
 def known_by_mail(name: str, language: Language, *, has_chat: bool) -> Screen:
-    """Tell somebody who came by e-mail that the cluster knows this address."""
+    """Tell a visitor that their email address is listed for `name`.
+
+    They can register as a new person, deny being `name`, or request approval in Telegram if that
+    channel is enabled.
+    """
     other = Button(Text.of("entrance-not-me", name=name), callbacks.NotMe(language))
     anew = Button(Text("door-join-anew"), callbacks.ChooseLanguage(language, ""))
     if not has_chat:
@@ -70,13 +75,14 @@ def known_by_mail(name: str, language: Language, *, has_chat: bool) -> Screen:
 
 
 def asked_in_chat() -> Screen:
+    """Tell an email visitor to approve the sign-in in Telegram and then continue."""
     return screen(
         Text("door-asked"), buttons=[[Button(Text("door-answered"), callbacks.ComeBack())]]
     )
 
 
 def is_it_you(email: str) -> Screen:
-    """Ask in the chat whether the person wants to come in by e-mail too."""
+    """Ask an account's owner whether to allow signing in with this email address."""
     yes, no = (
         Button(Text("door-yes"), callbacks.AllowMail()),
         Button(Text("door-no"), callbacks.NotMine()),
@@ -90,13 +96,13 @@ def mail_allowed(email: str, pages: str) -> Screen:
 
 
 def code(link: str) -> Screen:
-    """Show the link that connects Telegram."""
+    """Show the link that connects a Telegram account to the user's account."""
     go = Button(Text("door-open-telegram"), url=link)
     return screen(Text("door-code"), buttons=[[go], [menu_button()]])
 
 
 def is_it_also_you(address: str, code: str) -> Screen:
-    """Ask whoever follows a code whether they have made it themselves."""
+    """Ask whether the account at `address`, which created the link code, is also the user's."""
     yes, no = Button(Text("door-yes"), callbacks.Join(code)), Button(Text("door-no"), OpenMenu())
     return screen(Text.of("door-join", address=Tappable(address)), buttons=[[yes], [no]])
 
@@ -106,23 +112,26 @@ def joined(address: str) -> Screen:
 
 
 def telegram_connected(name: str) -> Screen:
-    """Tell by the other door that Telegram is connected now."""
+    """Confirm that the Telegram account called `name` is now linked."""
     return screen(Text.of("door-telegram-connected", name=name), buttons=[[menu_button()]])
 
 
 def telegram_replaced(name: str) -> Screen:
-    """Tell the old Telegram account that the account called `name` has taken its place."""
+    """Tell the old Telegram account that the account called `name` has replaced it."""
     text = Text.of("door-telegram-replaced", name=name)
     return screen(text, buttons=[[ask_button()], [menu_button()]])
 
 
 def recovery_cancelled_for_owner() -> Screen:
+    """Tell an account's owner that the upgrade undid an unfinished recovery of it."""
     return screen(Text("recovery-cancelled-owner"), buttons=[[ask_button()], [menu_button()]])
 
 
 def recovery_cancelled_for_claimant() -> Screen:
+    """Tell the person who requested an account recovery that the upgrade undid it."""
     return screen(Text("recovery-cancelled-claimant"), buttons=[[ask_button()], [menu_button()]])
 
 
 def recovery_cancelled_for_organisers(name: str) -> Screen:
+    """Tell organisers that the upgrade undid the recovery of this person's account."""
     return screen(Text.of("recovery-cancelled-organisers", name=name), buttons=[[menu_button()]])

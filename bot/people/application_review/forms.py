@@ -1,4 +1,4 @@
-"""A question to the applicant, and the reason of a decision."""
+"""Reviewer forms: a question to the applicant, and reasons for a return or a refusal."""
 
 from __future__ import annotations
 

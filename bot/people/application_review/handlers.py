@@ -1,4 +1,4 @@
-"""Deciding about applications: accept, ask, return, refuse. The first decision counts."""
+"""Reviewing applications: accept, ask, return or refuse. The first decision wins."""
 
 from __future__ import annotations
 
@@ -71,6 +71,7 @@ OnOne = (
 
 
 def open_queue(request: Request, trigger: Callback | Command) -> Screen:
+    """Show a page of the applications that await a decision, oldest first."""
     page = trigger.page if isinstance(trigger, callbacks.OpenQueue) else 0
     store = request.store.applications
     waiting = store.list_waiting(many=PAGE_SIZE, skipped=page * PAGE_SIZE)
@@ -83,7 +84,7 @@ def open_one(request: Request, callback: OnOne) -> Screen:
 
 
 def show_card(request: Request, application_id: int) -> Screen:
-    """Show the card of an application as it is now, to those who may see it."""
+    """Show the review card of an application; raise Refusal if the user may not see it."""
     case, is_organiser = _case(request, application_id), _is_organiser(request)
     if not case.is_shown_to(request.actor.id, is_organiser=is_organiser):
         raise Refusal("application-none")
@@ -93,6 +94,7 @@ def show_card(request: Request, application_id: int) -> Screen:
 
 
 def open_scan(request: Request, callback: callbacks.OpenScan) -> Screen:
+    """Send the power of attorney scan that is attached to an application."""
     case = _case(request, callback.application_id)
     may_look = case.is_shown_to(request.actor.id, is_organiser=_is_organiser(request))
     if not may_look or not case.application.answers.get("scan"):
@@ -103,7 +105,13 @@ def open_scan(request: Request, callback: callbacks.OpenScan) -> Screen:
 def accept(
     request: Request, callback: callbacks.AcceptDeciding | callbacks.AcceptObserving
 ) -> Screen:
-    """Accept a new participant, a colleague, or whoever is to act for a known organisation."""
+    """Accept an application and show its updated review card.
+
+    A new organisation is admitted at once; its voting right, if any, needs a second approval. A
+    contact, or a colleague accepted by the voting representative, is also admitted at once. Anyone
+    else who applies for a registered organisation needs a second approval: the first organiser's
+    acceptance proposes it and the second one's confirms it.
+    """
     case = _to_decide(request, callback.application_id)
     application, organisation = case.application, case.organisation
     if organisation is None:
@@ -126,7 +134,6 @@ def _accept_organisation(request: Request, application: Application, *, observes
 
 
 def _accept_together(request: Request, case: Case, organisation: Organisation) -> None:
-    """Propose to entrust a known organisation to the applicant; a second organiser does it."""
     if case.proposal is None:
         _propose_mandate(request, case.application, organisation)
         return
@@ -160,7 +167,6 @@ def _propose_mandate(
 
 
 def asks_first(form: Form) -> Handler:
-    """Make the handler that asks whoever decides for the question or the reason."""
 
     def ask(request: Request, callback: OnOne) -> Screen:
         application = _to_decide(request, callback.application_id).application
@@ -170,7 +176,7 @@ def asks_first(form: Form) -> Handler:
 
 
 def submit_question(request: Request, draft: Draft) -> Screen:
-    """Bring the question to the applicant."""
+    """Save the reviewer's question and send it to the applicant."""
     application = _to_decide(request, draft.subject).application
     request.store.applications.ask(application.id, draft.answers["text"], request.now)
     request.refresh_live_cards(callbacks.Open(application.id))
@@ -178,18 +184,19 @@ def submit_question(request: Request, draft: Draft) -> Screen:
 
 
 def submit_return(request: Request, draft: Draft) -> Screen:
-    """Return the application; the applicant is told why and may correct it."""
+    """Return the application for correction and send the reason to the applicant."""
     return _turn_down(request, draft, ApplicationStatus.RETURNED, views.returned)
 
 
 def warn_of_refusal(request: Request, draft: Draft) -> Text:
+    """Return the confirmation question shown before an application is refused."""
     application = request.store.applications.get(draft.subject)
     named = {"number": application.id, "name": subject(application)}
     return Text.of("admission-refuse-sure", **named, reason=draft.answers["text"])
 
 
 def submit_refusal(request: Request, draft: Draft) -> Screen:
-    """Refuse the application; the applicant is told why."""
+    """Refuse the application and send the reason to the applicant."""
     return _turn_down(request, draft, ApplicationStatus.REFUSED, views.refused)
 
 
@@ -227,13 +234,16 @@ def _is_organiser(request: Request) -> bool:
 
 
 def is_waiting(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether an application still waits for a decision."""
     application = context.store.applications.get(id_from_key(key))
     return application.status in WAITING
 
 
 def list_to_decide(request: Request) -> list[Task]:
-    """Return what the person may decide: applications, or those of colleagues who join."""
+    """Return a task for each pending application that the user may decide.
+
+    Voting representatives get their colleagues' requests to join; organisers get the first page of
+    the queue.
+    """
     store, is_organiser = request.store, _is_organiser(request)
     led = store.organisations.list_led_by(request.actor.id)
     joining = [each for id_ in led for each in store.applications.list_joining(id_)]
@@ -249,7 +259,7 @@ def list_to_decide(request: Request) -> list[Task]:
 
 
 def name_subject(request: Request, application_id: int) -> Text:
-    """Name an application to whoever made it and to those who decide."""
+    """Return an application's title for an inquiry; refuse users who may not see it."""
     case = _case(request, application_id)
     is_own = case.application.person_id == request.actor.id
     if not (is_own or case.is_shown_to(request.actor.id, is_organiser=_is_organiser(request))):

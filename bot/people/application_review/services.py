@@ -1,4 +1,4 @@
-"""Accepting an application: an organisation enters, or somebody acts for one from now on."""
+"""Admitting organisations and representatives, and reminding reviewers of deadlines."""
 
 from __future__ import annotations
 
@@ -22,11 +22,12 @@ from bot.ui.screen import Screen
 from bot.working_days import working_days_after
 
 KIND = "applications promised"
+"""Both a job kind and a message kind."""
 LONGEST_QUEUE = 200
 
 
 def look_into(context: Context, application: Application) -> Case:
-    """Return an application with everything that whoever decides it should know."""
+    """Load what a reviewer needs to know about an application."""
     store, by = context.store, application.decided_by
     organisation = store.organisations.find_by_inn(application.inn)
     return Case(
@@ -47,7 +48,7 @@ def look_into(context: Context, application: Application) -> Case:
 def _proposal(
     context: Context, application: Application, organisation: Organisation | None
 ) -> Proposal | None:
-    """Return what waits for a second organiser: the acceptance, or the vote that follows it."""
+    """Return the proposal to accept the application or, once accepted, to grant the vote."""
     proposals = context.store.proposals
     if organisation is None or application.status is not ApplicationStatus.ACCEPTED:
         return proposals.find_of(application.id)
@@ -58,9 +59,10 @@ def _proposal(
 def tell_deciders(
     context: Context, application: Application, said: Screen, *, kind: str, about: str
 ) -> bool:
-    """Tell those who may decide: the voting colleague of whoever joins, else the organisers.
+    """Notify those who may decide an application; return False if there is nobody.
 
-    False when there is nobody.
+    A request to join goes to the organisation's voting representative if it has one. Everything
+    else goes to the organisers who have no conflict of interest.
     """
     case = look_into(context, application)
     organisers = [
@@ -74,7 +76,13 @@ def tell_deciders(
 
 
 def admit_organisation(context: Context, application: Application, *, by: int) -> Organisation:
-    """Let a new organisation take part as an observer does; its vote is a matter of its own."""
+    """Accept an application and create its organisation, as an observer.
+
+    The applicant becomes its representative. The caller welcomes them and proposes the vote.
+
+    Raises:
+        Refusal: If the INN is already registered or the application is already decided.
+    """
     organisations = context.store.organisations
     organisation_id = organisations.enter(rules.particulars_of(application.answers), votes=False)
     if organisation_id is None:
@@ -91,7 +99,11 @@ def admit_organisation(context: Context, application: Application, *, by: int) -
 def admit_colleague(
     context: Context, application: Application, organisation: Organisation, *, by: int
 ) -> None:
-    """Let somebody act for a participant; the colleagues are told."""
+    """Accept a request to join an organisation; notify the applicant and the colleagues.
+
+    Raises:
+        Refusal: If the organisation is inactive or the application is already decided.
+    """
     rules.check_may_join(organisation)
     settle(context, application, ApplicationStatus.ACCEPTED, by=by)
     colleagues = context.store.organisations.list_representatives(organisation.id)
@@ -122,7 +134,11 @@ def settle(
     reason: str = "",
     organisation_id: int | None = None,
 ) -> None:
-    """Decide an application; refused when somebody got there first."""
+    """Save the outcome of an application and refresh its live cards.
+
+    Raises:
+        Refusal: If the application is no longer pending.
+    """
     is_first = context.store.applications.decide(
         application.id,
         status,
@@ -137,7 +153,7 @@ def settle(
 
 
 def enter_and_tell(context: Context, act: str, application: Application, said: Screen) -> str:
-    """Enter an act into the journal, tell the applicant of it, and return the entry's hash."""
+    """Journal `action`, send the notice as a message of that kind, return the entry hash."""
     applicant = context.store.people.get(application.person_id)
     about = context.audit(
         act, application=application.id, inn=application.inn, applicant=applicant.ref
@@ -149,13 +165,15 @@ def enter_and_tell(context: Context, act: str, application: Application, said: S
 def enter_and_welcome(
     context: Context, act: str, application: Application, where: int, welcome: Screen
 ) -> str:
-    """Do the same for somebody who has just got their part: the message ends with what waits."""
+    """Journal `action` and send `welcome` followed by the organisation's open tasks.
+
+    Returns the hash of the journal entry.
+    """
     said = with_what_awaits(context, where, welcome)
     return enter_and_tell(context, act, application, said)
 
 
 def seat(context: Context, application: Application, organisation: Organisation) -> None:
-    """Let the applicant act for an organisation."""
     person, about = application.person_id, str(application.id)
     let_act(context, person, application.answers, organisation, about=about)
 
@@ -169,9 +187,16 @@ def let_act(
     about: str,
     named_by: int | None = None,
 ) -> None:
-    """Let a person act for an organisation; whoever shares them with another one is told.
+    """Add a person to an organisation, as representative or contact, from form answers.
 
-    Where nobody votes for it, whoever brought a contact does not make them a representative alone.
+    Schedules the expiry reminders of a power of attorney. If the person already represents other
+    participants, the organisers and the voting representatives concerned are notified under the
+    deduplication `key`.
+    For a contact of an organisation without a voting representative, `named_by` (default: the
+    actor) is recorded, so that the same person cannot also make them a representative alone.
+
+    Raises:
+        Refusal: If the person already belongs to the organisation.
     """
     organisations = context.store.organisations
     others = [o for o in organisations.list_of(person_id) if o.is_confirmed]
@@ -201,7 +226,6 @@ def let_act(
 def _tell_of_several(
     context: Context, person: int, name: str, served: list[Organisation], *, about: str
 ) -> None:
-    """Tell the main representatives of all these organisations, and the organisers."""
     store = context.store
     teams = [r for each in served for r in store.organisations.list_representatives(each.id)]
     voting = [r for r in teams if r.is_voting and r.person_id != person]
@@ -216,16 +240,13 @@ def _tell_of_several(
 
 
 def recall_on_promised_day(context: Context, application: Application) -> None:
-    """Let those who decide be reminded in the morning of the day that was promised."""
+    """Schedule a reminder to reviewers for the morning of the day that a decision is due."""
     day = rules.promised_by(application, context.app.zone, working_days_after).date()
     _recall(context, datetime.combine(day, rules.REMINDED_AT, tzinfo=context.app.zone))
 
 
 def recall_promises(job: JobContext) -> None:
-    """Remind organisers and main representatives of what is promised today or is late.
-
-    Again each working day, until it is decided.
-    """
+    """Remind reviewers of applications due today or overdue, each working day until decided."""
     late = _list_late(job)
     if not late:
         return
@@ -239,14 +260,14 @@ def recall_promises(job: JobContext) -> None:
 
 
 def recall_still(context: Context, person_id: int, key: str) -> Screen | bool:
-    """Name what still waits for a person; another day has its own reminder."""
+    """Rebuild a queued reminder; False if nothing is due or `key` is not today's ISO date."""
     if key != context.today.isoformat():
         return False
     return _promised_to(context, person_id, _list_late(context)) or False
 
 
 def _list_late(context: Context) -> list[tuple[Case, datetime]]:
-    """Return the applications promised for today or earlier, each with its promise."""
+    """Return (review, deadline) for the applications that are due today or overdue."""
     waiting = context.store.applications.list_waiting(many=LONGEST_QUEUE)
     zone, today = context.app.zone, context.today
     promises = [
@@ -259,7 +280,7 @@ def _list_late(context: Context) -> list[tuple[Case, datetime]]:
 def _promised_to(
     context: Context, person_id: int, late: list[tuple[Case, datetime]]
 ) -> Screen | None:
-    """Say in one message all that waits for a person; organisers also see who is silent."""
+    """Build one person's reminder. Organisers also see what representatives have to decide."""
     organisers = {organiser.person_id for organiser in context.store.organisers.list_all()}
     is_organiser = person_id in organisers
     own = [

@@ -1,4 +1,4 @@
-"""Applications as those who decide see them, and what applicants are told of a decision."""
+"""The application queue, the review card, and decision notices for applicants."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ from bot.ui.screen import PAGE_SIZE, Button, Screen, Tappable, Text, pages, scre
 def application_card(
     case: Case, *, may_decide: bool = True, waits_until: datetime | None = None
 ) -> Screen:
-    """Show the answers, what was checked, what looks wrong, and the decision or who makes it.
+    """Show an application's answers, warnings, and its decision or the decision buttons.
 
-    `waits_until` is when its proposal takes effect without a second organiser.
+    `effective_at` is when its open proposal takes effect without a second approval.
     """
     application = case.application
     head = Text.of(
@@ -60,7 +60,6 @@ def _checked(case: Case) -> list[Text]:
 
 
 def _rival(application: Application) -> Text:
-    """Name somebody else who claims the same organisation."""
     return Text.of(
         "finding-rival",
         number=application.id,
@@ -70,7 +69,7 @@ def _rival(application: Application) -> Text:
 
 
 def _who_decides(case: Case, *, may_decide: bool) -> list[Text]:
-    """Say who decides where that is not simply an organiser, and what it changes."""
+    """Name the colleague who decides, or the representatives whom a claim would replace."""
     if case.decider is not None:
         if may_decide:
             return []
@@ -101,7 +100,6 @@ def _exchange(application: Application) -> list[Text]:
 
 
 def _status(case: Case) -> Text:
-    """Say how an application stands, and of an accepted organisation also that it observes."""
     observes = case.admitted and not case.admitted.votes and case.proposal is None
     return Text(
         "admission-observes" if observes else f"application-status-{case.application.status}"
@@ -146,7 +144,6 @@ def _scan(application: Application) -> list[list[Button]]:
 
 
 def _participant(case: Case) -> list[list[Button]]:
-    """Lead an organiser to the participant that the application is about."""
     if case.organisation is None:
         return []
     return [
@@ -155,18 +152,18 @@ def _participant(case: Case) -> list[list[Button]]:
 
 
 def _onward(application: Application) -> Button:
-    """Lead to the queue; a main representative who admits a colleague has none."""
+    """Link to the queue, or to the menu if the reviewer may be a representative."""
     is_for_all = application.kind is Kind.JOINING
     return menu_button() if is_for_all else Button(Text("admission-queue"), callbacks.OpenQueue(0))
 
 
 def matter(application: Application) -> Text:
-    """Name it to whoever reads what was written about it."""
+    """Return the application's number and organisation name, as the topic of an inquiry."""
     return Text.of("application-matter", number=application.id, name=subject(application))
 
 
 def queue(waiting: Sequence[Application], *, total: int, silent: int, page: int) -> Screen:
-    """List what waits for a decision; so many applicants are `silent` themselves."""
+    """Show a page of pending applications, and a link to applicants who owe a response."""
     owed = [silent_button(Matter.APPLICATION, 0, "applications-silent-button")] if silent else []
     rows = [[Button(_line(a), callbacks.Open(a.id))] for a in waiting]
     turn = pages(page, is_more=(page + 1) * PAGE_SIZE < total, to=callbacks.OpenQueue)
@@ -181,7 +178,6 @@ def _line(application: Application) -> Text:
 
 
 def to_decide(application: Application, until: datetime) -> Task:
-    """Return the row of the desk, due when the applicant was promised a decision."""
     text = Text.of("desk-application", number=application.id, name=subject(application))
     return Task(until, text, _open(application))
 
@@ -191,7 +187,7 @@ def _open(application: Application) -> Button:
 
 
 def promised(due: Sequence[tuple[Case, datetime]]) -> Screen:
-    """Remind those who decide of the days that applicants were promised."""
+    """Remind a reviewer of due and overdue applications, given as (review, deadline)."""
     lines = tuple(
         Text.of(
             "admission-promised-line",
@@ -211,7 +207,6 @@ def promised(due: Sequence[tuple[Case, datetime]]) -> Screen:
 
 
 def _silent(case: Case) -> Text | str:
-    """Name the main representative whose answer is awaited."""
     if case.decider is None:
         return ""
     phone = shown_phone(case.decider.phone)
@@ -219,6 +214,7 @@ def _silent(case: Case) -> Text | str:
 
 
 def scan(application: Application) -> Screen:
+    """Return a screen with the application's power of attorney scan attached."""
     text = Text.of("admission-scan-of", number=application.id)
     return Screen(
         (text,),
@@ -228,7 +224,6 @@ def scan(application: Application) -> Screen:
 
 
 def reply_arrived(application: Application) -> Screen:
-    """Tell those who decide that the applicant answered."""
     text = Text.of(
         "admission-replied",
         number=application.id,
@@ -239,7 +234,7 @@ def reply_arrived(application: Application) -> Screen:
 
 
 def asked(application: Application) -> Screen:
-    """Bring the organiser's question to the applicant."""
+    """Show the applicant the reviewer's question, with a button to reply."""
     reply = Button(Text("application-give-reply"), callbacks.GiveReply(application.id))
     return _tell("application-asked", application, reply)
 
@@ -251,7 +246,6 @@ def returned(application: Application) -> Screen:
 
 
 def refused(application: Application) -> Screen:
-    """Tell the applicant why the application was refused."""
     return _tell("application-refused", application, open_button(application))
 
 

@@ -1,4 +1,7 @@
-"""What those are asked about themselves who want to act for an organisation."""
+"""Application forms: questions about the organisation and its representative.
+
+One message, such as pasted requisites, can answer several questions at once.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +28,7 @@ from bot.ui.parsing.text import line, name, paragraph, sensible
 from bot.ui.screen import Tappable, Text
 
 Read = Mapping[str, str | None]
+"""Answers parsed from one message, by question key; None clears an answer."""
 
 _HEAD, _NONE, _BY_PROXY = "head", "none", ("proxy_number",)
 _WITHOUT = re.compile(
@@ -38,13 +42,10 @@ _EARLIEST_PROXY = date(1990, 1, 1)
 _name, _position = sensible(name(100)), sensible(name(100))
 
 ORGANISATION_FORMS = tuple(form for form in LEGAL_FORMS if form != "ip")
-"""An entrepreneur is known by the length of the ИНН and is not asked for a legal form."""
+"""Entrepreneurs are recognised by the length of their INN and are not asked for a legal form."""
 
 PASTED, READ = "pasted", "read"
-"""What a draft keeps beside the answers: a text with two ИНН, and that answers were read from one.
-
-What is read of the head is offered by the questions about oneself.
-"""
+"""Extra draft keys: pasted text with several INNs, and a marker that requisites were parsed."""
 
 _OF_REQUISITES = ("ogrn", "kpp", "full_name", "short_name", "legal_form", "address")
 _BY_CARD, _BY_NAME = ("requisites",), ("requisites", "full_name")
@@ -53,14 +54,13 @@ _LONGEST_LINE, _LONGEST_OFFER = 200, 500
 _full_name, _short_name = sensible(name(300)), sensible(name(100))
 
 _WORDS_AND_SCAN = (typed("text", paragraph(1000)), replace(attachment("scan"), waits=True))
-"""Organisers often ask for a scan that is missing: it comes with the reply."""
+"""A reply can include a scan, because reviewers often ask for a missing one."""
 
 whole_reply = paragraph(3000)
-"""Reads a reply together with what was added to it."""
+"""Validates a reply together with its later additions."""
 
 
 def _read_oneself(text: str, asked: Asked) -> Read:
-    """Take a name, and the position that people write beside it."""
     told = person(text)
     if is_entrepreneur(asked.answers):
         return {"name": _name(told.name)}
@@ -69,13 +69,12 @@ def _read_oneself(text: str, asked: Asked) -> Read:
 
 
 def _read_position(text: str, _asked: Asked) -> Read:
-    """Take a position; it tells whether a power of attorney is needed, unless people must say."""
     position = _position(text)
     return {"position": position, "basis": acts_as(position)}
 
 
 def _is_it_you(answers: Answers) -> Offer:
-    """Offer the head whom the requisites name."""
+    """Suggest the head of the organisation named in the requisites as the applicant."""
     head, position = answers.get("head", ""), answers.get("head_position", "")
     if not head:
         return Offer()
@@ -84,7 +83,6 @@ def _is_it_you(answers: Answers) -> Offer:
 
 
 def _known(key: str, shown: Callable[[str], Text]) -> Callable[[Answers], Offer]:
-    """Offer what the requisites say, by its own words."""
 
     def offer(answers: Answers) -> Offer:
         known = answers.get(key)
@@ -94,13 +92,13 @@ def _known(key: str, shown: Callable[[str], Text]) -> Callable[[Answers], Offer]
 
 
 def _short(address: str) -> Text:
-    """Return an address as a label, where a telephone shows all of it."""
+    """Use the address as the button label only if it fits on a phone screen."""
     is_short = len(address) <= _SHORT_LABEL
     return Text.of("as-is", text=address) if is_short else Text("offer-known-email")
 
 
 def _read_proxy(text: str, asked: Asked) -> Read:
-    """Take the number of a power of attorney, and its dates where they are written beside it."""
+    """Parse the number of a power of attorney and any dates written with it."""
     if text == _HEAD:
         return {"basis": Basis.HEAD}
     said = power_of_attorney(text)
@@ -115,7 +113,7 @@ def _read_proxy(text: str, asked: Asked) -> Read:
 
 
 def _read_proxy_or_none(text: str, asked: Asked) -> Read:
-    """Take it as well that a colleague has none yet: they are a contact until they state one."""
+    """Also accept "no power of attorney", which makes the colleague a contact."""
     if text == _NONE or _WITHOUT.fullmatch(text):
         return {"basis": Basis.CONTACT}
     return _read_proxy(text, asked)
@@ -162,7 +160,7 @@ def _check_term(day: date, *, given: date, today: date) -> None:
 
 
 def of_organisation(key: str) -> Callable[[Answers], bool]:
-    """Ask organisations; an entrepreneur's own name says it, unless it was told otherwise."""
+    """Build a condition that hides a question from entrepreneurs unless already answered."""
     return lambda answers: not is_entrepreneur(answers) or bool(answers.get(key))
 
 
@@ -228,12 +226,11 @@ _OF_COLLEAGUES = {
     ),
 }
 COLLEAGUE = tuple(_OF_COLLEAGUES.get(question.key, question) for question in REPRESENTATIVE)
-"""The same for an organisation that is known: whoever has no power of attorney is its contact."""
+"""For joining a registered organisation, where a person without authority can be a contact."""
 _address, _activity = sensible(line(300)), sensible(line(_LONGEST_LINE))
 
 
 def _read_inn(text: str, asked: Asked) -> Read:
-    """Take the number alone, or the requisites in which it stands."""
     if pasted := asked.answers.get(PASTED):
         return _understood(requisites.read(pasted, inn=inn(text)))
     found = requisites.read(text)
@@ -245,7 +242,7 @@ def _read_inn(text: str, asked: Asked) -> Read:
 
 
 def _understood(found: Requisites) -> Read:
-    """Return the answers that were read; words are to be confirmed, numbers prove themselves."""
+    """Convert requisites to answers. Text needs confirmation; validated numbers do not."""
     said = {key: getattr(found, key) for key in _OF_REQUISITES}
     said |= {"inn": "".join(found.inns), "known_phone": found.phone, "known_email": found.email}
     said |= {"head": found.person.name, "head_position": found.person.position}
@@ -256,7 +253,6 @@ def _understood(found: Requisites) -> Read:
 
 
 def _read_more(text: str, asked: Asked) -> Read:
-    """Take the confirmation, or more of the requisites."""
     if text == "yes":
         return {"requisites": text}
     found = _understood(requisites.read(text, inn=asked.answers.get("inn", "")))
@@ -266,7 +262,7 @@ def _read_more(text: str, asked: Asked) -> Read:
 
 
 def _or_requisites(read: Callable[[str, Asked], Read]) -> Callable[[str, Asked], Read]:
-    """Take the whole requisites as well where only one line of them is asked for."""
+    """Wrap the parser of one field so that it also accepts a whole block of requisites."""
 
     def reads(text: str, asked: Asked) -> Read:
         found = requisites.read(text)
@@ -280,7 +276,7 @@ def _or_requisites(read: Callable[[str, Asked], Read]) -> Callable[[str, Asked],
 
 
 def _which_inn(answers: Answers) -> Offer:
-    """Offer the numbers between which nothing in the text decides; say when it has none."""
+    """Offer a choice if the pasted text has several INNs, or say that it has none."""
     if not answers.get(PASTED):
         is_missing = READ in answers and "inn" not in answers
         return Offer(said=Text("requisites-no-inn") if is_missing else None)
@@ -289,7 +285,7 @@ def _which_inn(answers: Answers) -> Offer:
 
 
 def _beside(answers: Answers) -> Offer:
-    """Show what was read of the head, to be offered later, or what was answered about oneself."""
+    """Show the applicant's details so far, falling back to those found in the requisites."""
     label, who = ("label-name", "name") if answers.get("name") else ("offer-of-head", "head")
     position = answers.get("position" if who == "name" else "head_position")
     known = {
@@ -306,7 +302,6 @@ def _beside(answers: Answers) -> Offer:
 
 
 def _read_ogrn(text: str, asked: Asked) -> Read:
-    """Take the ОГРН, and the КПП that many write beside it."""
     found = requisites.read(text)
     if not (found.ogrn and found.kpp):
         return {"ogrn": _fitting_ogrn(text, asked)}
@@ -320,7 +315,6 @@ def _fitting_ogrn(text: str, asked: Asked) -> str:
 
 
 def _read_name(text: str, _asked: Asked) -> Read:
-    """Take the name of an organisation, which says its short name and its legal form as well."""
     said = _full_name(text)
     full, short = legal_forms.full_name(said), legal_forms.short_name(said)
     form = legal_forms.legal_form(said)
@@ -332,7 +326,7 @@ def _read_name(text: str, _asked: Asked) -> Read:
 
 
 def _read_activity(text: str, _asked: Asked) -> Read:
-    """Take what an organisation does: the first line, and behind it what it offers."""
+    """Use the first line as the specialisation, and any overflow or further lines as offers."""
     said = paragraph(_LONGEST_LINE + 1 + _LONGEST_OFFER)(text)
     first, _, rest = said.partition("\n")
     if len(first) > _LONGEST_LINE:
@@ -348,7 +342,7 @@ def _is_organisation(answers: Answers) -> bool:
 
 
 def _was_told(key: str) -> Callable[[Answers], bool]:
-    """Show what was told beside another answer, or in a form of an earlier version."""
+    """Show a question only if another answer, or an older version of the form, filled it in."""
     return lambda answers: key in answers
 
 

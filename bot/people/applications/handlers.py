@@ -1,4 +1,4 @@
-"""Applying: for a new organisation, or to act for a known one."""
+"""The applicant's side: applying to register or join an organisation, replying, withdrawing."""
 
 from __future__ import annotations
 
@@ -58,7 +58,11 @@ OnMine = (
 
 
 def apply(request: Request, callback: callbacks.Apply) -> Screen:
-    """Open the form, or show the application that waits, or the participant one acts for."""
+    """Open or resume the form that registers an organisation.
+
+    A user with a pending application, an active organisation or a withdrawn application that can
+    still be corrected is shown that instead.
+    """
     latest = request.store.applications.find_latest_of(request.actor.id)
     if latest is not None and latest.status in rules.WAITING:
         return views.my_application(latest)
@@ -77,15 +81,15 @@ def apply(request: Request, callback: callbacks.Apply) -> Screen:
 def _begin(
     request: Request, form: Form, *, subject: int = 0, answers: Mapping[str, str] | None = None
 ) -> Screen:
-    """Open a form, and see to it that people are reminded of it once if they leave it."""
     recall_next_working_day(request, form.name, subject)
     return open_form(request, form, subject=subject, answers=answers)
 
 
 def take_loose_requisites(request: Request, said: FreeMessage) -> Screen | None:
-    """Begin an application where a newcomer sends an ИНН or requisites without being asked.
+    """Start an application when a user without roles sends an INN or requisites unprompted.
 
-    A draft of the same organisation goes on with them; one of another is offered as it was.
+    A draft for the same organisation takes the text as an answer; a draft for another one is shown
+    unchanged. Returns None for any other message.
     """
     is_new = request.actor.roles <= {Role.PERSON} and not said.is_edited
     text = words(said.written.html)
@@ -102,13 +106,15 @@ def take_loose_requisites(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def apply_for_another(request: Request, _callback: callbacks.ApplyForAnother) -> Screen:
+    """Open the registration form even if the user already represents an organisation."""
     return _begin(request, APPLICATION)
 
 
 def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
-    """Offer to join a participant that is known, or to claim it; its own people see its card.
+    """Offer to join or claim the active organisation with this INN, interrupting the form.
 
-    `subject` is the participant that is claimed. An excluded organisation applies like a new one.
+    Its own representatives get its card. Returns None, so that the form continues, if the INN is
+    new, the organisation is inactive, or the draft already claims it.
     """
     known = request.store.organisations.find_by_inn(inn) if inn else None
     if known is None or not known.is_confirmed or known.id == draft.subject:
@@ -119,7 +125,7 @@ def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
 
 
 def ask_to_join(request: Request, callback: callbacks.AskToJoin) -> Screen:
-    """Open the short form of a representative."""
+    """Open the short form for joining a registered organisation as a representative."""
     organisation = _foreign(request, callback.organisation_id)
     begun = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
     if begun is not None and not begun.answers:
@@ -128,7 +134,7 @@ def ask_to_join(request: Request, callback: callbacks.AskToJoin) -> Screen:
 
 
 def claim(request: Request, callback: callbacks.Claim) -> Screen:
-    """Go on with the whole form, for an organisation that somebody else represents."""
+    """Continue the full application form to take over an organisation that others represent."""
     organisation = _foreign(request, callback.organisation_id)
     begun = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
     if begun is not None:
@@ -138,7 +144,6 @@ def claim(request: Request, callback: callbacks.Claim) -> Screen:
 
 
 def _foreign(request: Request, organisation_id: int) -> Organisation:
-    """Return a participant for which the person does not act."""
     organisation = rules.check_may_join(request.store.organisations.find(organisation_id))
     if organisation in request.store.organisations.list_of(request.actor.id):
         raise Refusal("application-already-acts")
@@ -146,7 +151,7 @@ def _foreign(request: Request, organisation_id: int) -> Organisation:
 
 
 def submit_application(request: Request, draft: Draft) -> Screen:
-    """Send the application of an organisation, new or claimed, to the organisers."""
+    """Save an application for a new or claimed organisation and notify the organisers."""
     answers = rules.completed(draft.answers)
     known = request.store.organisations.find_by_inn(answers["inn"])
     known_id = known.id if known else None
@@ -154,7 +159,7 @@ def submit_application(request: Request, draft: Draft) -> Screen:
 
 
 def submit_joining(request: Request, draft: Draft) -> Screen:
-    """Send a representative's application to the main representative and the organisers."""
+    """Save a request to join the organisation `draft.subject` and notify its reviewers."""
     organisation = rules.check_may_join(request.store.organisations.find(draft.subject))
     p = organisation.particulars
     answers = {**draft.answers, "short_name": p.short_name}
@@ -178,7 +183,7 @@ def _send(
 
 
 def count_of_day(request: Request) -> int:
-    """Return how many applications the person has sent in 24 hours."""
+    """Count the user's applications in the last 24 hours, including any before an erasure."""
     sender = request.app.hash_address(request.actor.address.value)
     return request.store.applications.count_of_day(request.actor.id, sender, request.now)
 
@@ -186,7 +191,13 @@ def count_of_day(request: Request) -> int:
 def record(
     request: Request, kind: Kind, inn: str, answers: dict[str, str], organisation_id: int | None
 ) -> Application:
-    """Keep an application; whoever decides it is told by the caller."""
+    """Save and journal the user's application, and schedule the review reminder.
+
+    Also sets the user's name from the answers. The caller notifies the reviewers.
+
+    Raises:
+        Refusal: If the daily limit is reached or the user already has a pending application.
+    """
     applications, actor = request.store.applications, request.actor
     rules.check_may_send(count_of_day(request))
     number = applications.send(
@@ -215,6 +226,7 @@ def show_mine(request: Request, application_id: int) -> Screen:
 
 
 def correct(request: Request, callback: callbacks.Correct) -> Screen:
+    """Reopen the form of a returned or withdrawn application with its answers filled in."""
     application = _mine(request, callback.application_id)
     rules.check_may_correct(application, request.actor.id)
     form, subject = FORMS[application.kind], application.organisation_id or 0
@@ -226,14 +238,18 @@ def correct(request: Request, callback: callbacks.Correct) -> Screen:
 
 
 def _begin_again(request: Request, application: Application) -> Screen:
-    """Make the answers a draft, of which its owner is reminded: nobody else has them any more."""
+    """Copy the answers to a draft, with a reminder because nobody is reviewing them now."""
     form, subject = FORMS[application.kind], application.organisation_id or 0
     recall_next_working_day(request, form.name, subject)
     return open_form(request, form, subject=subject, answers=application.answers)
 
 
 def withdraw_to_correct(request: Request, callback: callbacks.WithdrawToCorrect) -> Screen:
-    """Take an application back and begin with its answers: nobody has to type them again."""
+    """Withdraw a pending application and reopen its form with the answers filled in.
+
+    Raises:
+        Refusal: If it is not pending, or the daily limit would prevent resubmitting it.
+    """
     if count_of_day(request) >= rules.PER_DAY:
         raise Refusal("application-correct-tomorrow", limit=rules.PER_DAY)
     _take_back(request, callback.application_id)
@@ -263,7 +279,7 @@ def _take_back(request: Request, application_id: int) -> None:
 
 
 def give_reply(request: Request, callback: callbacks.GiveReply) -> Screen:
-    """Ask for the reply, or for what is to be added to it."""
+    """Open the form for replying to the reviewer's question, or for adding to the reply."""
     application = _mine(request, callback.application_id)
     rules.check_may_reply(application)
     form = SUPPLEMENT if application.reply else REPLY
@@ -271,7 +287,10 @@ def give_reply(request: Request, callback: callbacks.GiveReply) -> Screen:
 
 
 def take_loose_reply(request: Request, said: FreeMessage) -> Screen | None:
-    """Take a text as the reply that is awaited: many people type it without pressing anything."""
+    """Treat a free text message as the reply to a reviewer's open question, or return None.
+
+    Many applicants type their reply without pressing the button.
+    """
     latest = request.store.applications.find_latest_of(request.actor.id)
     is_awaited = latest is not None and latest.status is ApplicationStatus.ASKED
     if latest is None or not is_awaited or said.is_edited or said.written.file:
@@ -282,13 +301,13 @@ def take_loose_reply(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def take_quoting_reply(request: Request, said: FreeMessage, quoted: Quoted) -> Screen | None:
-    """Do the same for a text that quotes the question, whatever form is open."""
+    """Treat a message that quotes the reviewer's question as the reply; None for others."""
     is_reply = any(isinstance(callback, callbacks.GiveReply) for callback in quoted.presses)
     return take_loose_reply(request, said) if is_reply else None
 
 
 def submit_reply(request: Request, draft: Draft) -> Screen:
-    """Bring the reply to those who decide."""
+    """Append the applicant's reply to any earlier one, save a scan, and notify reviewers."""
     application = _mine(request, draft.subject)
     rules.check_may_reply(application)
     reply = whole_reply(f"{application.reply}\n{draft.answers['text']}")
@@ -313,7 +332,7 @@ def _mine(request: Request, application_id: int) -> Application:
 
 
 def list_mine(request: Request) -> list[Task]:
-    """Return the reply or the correction that is awaited from the applicant."""
+    """Return a task if the user's latest application needs a reply or a correction."""
     latest = request.store.applications.find_latest_of(request.actor.id)
     return views.owed(latest) if latest else []
 

@@ -1,4 +1,4 @@
-"""Applications: what is asked for, who decides, and what an organiser should look at."""
+"""Applications: statuses, limits, deadlines, who may decide, and warnings for reviewers."""
 
 from __future__ import annotations
 
@@ -19,16 +19,14 @@ from bot.people.second_approval.rules import Proposal
 from bot.refusal import Refusal
 
 PER_DAY, LIMIT_COUNTS = 3, timedelta(hours=24)
-"""How many applications one person may send in 24 hours."""
 
 DECIDED_WITHIN = 2
-"""Working days in which a decision is promised, by `application-sent` in waiting.ftl."""
+"""Promised to applicants by the locale message `application-sent`."""
 
 DAY_ENDS, REMINDED_AT = time(18), time(10)
-"""Until when a promised day counts, and when it is recalled to those who decide."""
 
 TURNED_DOWN_KEPT = timedelta(days=30)
-"""How long the answers of a returned, refused or withdrawn application are kept."""
+"""How long the answers of a returned, refused or withdrawn application are stored."""
 
 _ENTREPRENEUR = "Индивидуальный предприниматель"
 _ENTREPRENEUR_INN = 12
@@ -36,18 +34,18 @@ _UNNUMBERED = frozenset({"б/н", "бн", "без номера", "нет", "none
 
 
 class Kind(StrEnum):
-    """What is asked for: a new participant, or to act for one that is known."""
-
     ORGANISATION = "organisation"
+    """Register a new organisation, or claim a registered one."""
     JOINING = "joining"
+    """Join a registered organisation as a representative or contact."""
 
 
 class ApplicationStatus(StrEnum):
-    """Where an application stands; the first two wait for a decision."""
-
     SENT = "sent"
     ASKED = "asked"
+    """Still pending; the applicant has a reviewer's question to answer."""
     RETURNED = "returned"
+    """Closed; the applicant may correct the answers and submit a new application."""
     ACCEPTED = "accepted"
     REFUSED = "refused"
     WITHDRAWN = "withdrawn"
@@ -58,29 +56,30 @@ WAITING = frozenset({ApplicationStatus.SENT, ApplicationStatus.ASKED})
 
 @dataclass(frozen=True)
 class Application:
-    """One submission; `answers` are those of its form.
-
-    `organisation_id` is the organisation to join, or the one that was made when it was accepted.
-    """
+    """One submission of an application form."""
 
     id: int
     kind: Kind
     person_id: int
     organisation_id: int | None
+    """The organisation to join or claim, or the one created on acceptance."""
     inn: str
     answers: Mapping[str, str]
+    """Form answers by question key; empty once erased."""
     status: ApplicationStatus
     sent_at: datetime
     decided_at: datetime | None
     decided_by: int | None
     reason: str
+    """Why it was returned or refused."""
     question: str
+    """The reviewer's latest question, or ""."""
     reply: str
 
 
 @dataclass(frozen=True)
 class Unanswered:
-    """An application that waits for its applicant, and whether the bot can write to them."""
+    """An application that awaits a reply or a correction from its applicant."""
 
     application: Application
     since: datetime
@@ -89,21 +88,22 @@ class Unanswered:
 
 @dataclass(frozen=True)
 class Background:
-    """Earlier applications with the same ИНН, and short names of organisations much like it.
-
-    `rivals` wait for a decision beside this one and claim the same organisation.
-    """
+    """Other applications and organisations that a reviewer should know about."""
 
     earlier: tuple[Application, ...]
+    """Earlier applications with the same INN."""
     doubles: tuple[str, ...]
+    """Short names of organisations with another INN but the same OGRN or name."""
     rivals: tuple[Application, ...] = ()
+    """Other pending applications for the same organisation."""
 
 
 class Finding(StrEnum):
-    """What an organiser should look at before deciding."""
+    """A warning shown to the reviewer."""
 
     KPP_MISSING = "kpp_missing"
     AUTHORITY_OBSERVES = "authority_observes"
+    """The applicant is a public authority, which is an observer by default."""
     SCAN_MISSING = "scan_missing"
     REFUSED_BEFORE = "refused_before"
 
@@ -111,92 +111,99 @@ class Finding(StrEnum):
 def promised_by(
     application: Application, zone: tzinfo, working_days_after: Callable[[date, int], date]
 ) -> datetime:
-    """Return until when the applicant was promised a decision."""
+    """Return 18:00 local time, `DECISION_WORKING_DAYS` working days after submission."""
     sent_on = application.sent_at.astimezone(zone).date()
     day = working_days_after(sent_on, DECIDED_WITHIN)
     return datetime.combine(day, DAY_ENDS, tzinfo=zone)
 
 
 def check_is_waiting(application: Application) -> None:
-    """Refuse what is decided or was taken back by its applicant."""
+    """Raise Refusal if the application was decided or withdrawn."""
     if application.status not in WAITING:
         raise Refusal(f"application-is-{application.status}")
 
 
 def check_may_reply(application: Application) -> None:
-    """Refuse a reply where nothing was asked; until the decision it may be added to."""
+    """Raise Refusal unless the application is pending and a reviewer has asked a question."""
     if application.status not in WAITING or not application.question:
         raise Refusal("application-nothing-asked")
 
 
 def check_may_send(sent_today: int) -> None:
+    """Raise Refusal if the applications of the last 24 hours have reached the limit."""
     if sent_today >= PER_DAY:
         raise Refusal("application-too-many", limit=PER_DAY)
 
 
 def check_may_join(organisation: Organisation | None) -> Organisation:
-    """Return the organisation if it takes representatives now."""
+    """Return the organisation, or raise Refusal if it is missing or inactive."""
     if organisation is None or not organisation.is_confirmed:
         raise Refusal("application-cannot-join")
     return organisation
 
 
 def is_correctable(application: Application) -> bool:
-    """Tell whether it came back with its answers: they can be corrected and sent again."""
+    """Return whether the application was returned or withdrawn and still has its answers."""
     has_come_back = application.status in {ApplicationStatus.RETURNED, ApplicationStatus.WITHDRAWN}
     return has_come_back and bool(application.answers)
 
 
 def check_may_correct(application: Application, person_id: int) -> None:
-    """Refuse to correct somebody else's application, or one that has not come back."""
+    """Raise Refusal unless the application is the person's own and can be resubmitted."""
     if application.person_id != person_id or not is_correctable(application):
         raise Refusal("application-not-returned")
 
 
 @dataclass(frozen=True)
 class Case:
-    """An application with everything that whoever decides it should know.
-
-    `organisation` is the one that it is about, where the cluster knows it, and `team` acts for it.
-    `serves` are other participants for which the applicant acts. `proposal` waits for a second
-    organiser.
-    """
+    """An application with everything that its reviewer needs to know."""
 
     application: Application
     background: Background
     organisation: Organisation | None = None
+    """The registered organisation with the application's INN, if any."""
     team: tuple[Representative, ...] = ()
     serves: tuple[str, ...] = ()
+    """Other participants that the applicant represents."""
     proposal: Proposal | None = None
+    """The open proposal to accept the application, or to grant the vote after acceptance."""
     decided_by: str = ""
 
     @property
     def decider(self) -> Representative | None:
-        """The main representative, who alone admits colleagues; None: organisers decide."""
+        """The voting representative, who alone decides a request to join.
+
+        None if organisers decide.
+        """
         joins = self.application.kind is Kind.JOINING
         return next((r for r in self.team if joins and r.is_voting), None)
 
     @property
     def admitted(self) -> Organisation | None:
-        """The participant that the application brought, as it is now."""
+        """The organisation that this application brought in, if it is still active."""
         is_accepted = self.application.status is ApplicationStatus.ACCEPTED
         is_new = is_accepted and self.application.kind is Kind.ORGANISATION
         found = self.organisation if is_new else None
         return found if found and found.is_confirmed else None
 
     def may_be_decided_by(self, person_id: int, *, is_organiser: bool) -> bool:
-        """Tell whether a person may decide: never what they sent, nor who takes their own place."""
+        """Return whether the person may decide the application, whatever its status.
+
+        If there is a colleague reviewer, only they may. Otherwise any organiser may who is neither
+        the applicant nor one of the organisation's representatives.
+        """
         if self.decider is not None:
             return self.decider.person_id == person_id
         concerned = {self.application.person_id, *(r.person_id for r in self.team)}
         return is_organiser and person_id not in concerned
 
     def is_shown_to(self, person_id: int, *, is_organiser: bool) -> bool:
-        """Tell whether a person may look: the sender, organisers, and whoever decides."""
+        """Return whether the person is an organiser, the applicant or the colleague reviewer."""
         decides = self.decider is not None and self.decider.person_id == person_id
         return is_organiser or decides or self.application.person_id == person_id
 
     def check_may_be_decided_by(self, person_id: int, *, is_organiser: bool) -> None:
+        """Raise Refusal unless the application is pending and the person may decide it."""
         if not self.is_shown_to(person_id, is_organiser=is_organiser):
             raise Refusal("application-none")
         check_is_waiting(self.application)
@@ -206,22 +213,22 @@ class Case:
 
 
 def particulars_of(answers: Mapping[str, str]) -> Particulars:
-    """Return what the form says of the organisation; skipped questions are empty."""
+    """Build organisation details from form answers; skipped questions become ""."""
     return Particulars(**{name: answers.get(name, "") for name in Particulars.__dataclass_fields__})
 
 
 def is_contact(answers: Mapping[str, str]) -> bool:
-    """Tell whether somebody has no right to act yet, and so neither a vote."""
+    """Return whether the applicant joins only as a contact, with no right to act or vote."""
     return answers.get("basis") == Basis.CONTACT
 
 
 def _numbered(number: str) -> str:
-    """Return the number of a power of attorney; «б/н» means that it has none."""
+    """Return "" for answers such as «б/н», which mean that there is no number."""
     return "" if number.casefold().rstrip(".") in _UNNUMBERED else number
 
 
 def authority_of(answers: Mapping[str, str]) -> Authority:
-    """Return the basis on which the applicant acts."""
+    """Build the applicant's authority to act (head, power of attorney or contact)."""
     basis = Basis(answers["basis"])
     if basis is not Basis.PROXY:
         return Authority(basis)
@@ -248,9 +255,10 @@ _ACTING = re.compile(r"и\. ?о\.|и\.? ?о |врио|исполняющ|вре�
 
 
 def acts_as(position: str) -> Basis | None:
-    """Tell by the position whether somebody needs a power of attorney; None: ask them.
+    """Infer from a job title whether its holder needs a power of attorney.
 
-    A head acts without one, a deputy, an assistant and the head of a branch or an office do not.
+    Returns HEAD for the head of an organisation, None if the person must be asked (acting heads,
+    founders, owners), and PROXY for everyone else, including deputies and heads of branches.
     """
     said = " ".join(position.casefold().replace("ё", "е").split())
     if _ACTING.match(said):
@@ -260,10 +268,7 @@ def acts_as(position: str) -> Basis | None:
 
 
 def completed(answers: Mapping[str, str]) -> dict[str, str]:
-    """Return the answers of an application with what follows from them.
-
-    An entrepreneur is the organisation, so one name says all.
-    """
+    """Copy the answers, filling in names, legal form, position and basis for an entrepreneur."""
     if not is_entrepreneur(answers):
         return dict(answers)
     return {
@@ -277,17 +282,17 @@ def completed(answers: Mapping[str, str]) -> dict[str, str]:
 
 
 def is_numbered(number: str) -> bool:
-    """Tell whether it can be the number of a power of attorney, «б/н» included."""
+    """Return whether a power of attorney number has a digit or says "no number" («б/н»)."""
     return any(map(str.isdigit, number)) or not _numbered(number)
 
 
 def is_entrepreneur(answers: Mapping[str, str]) -> bool:
-    """Tell by the length of the ИНН whether the applicant is an individual entrepreneur."""
+    """Return whether the INN has 12 digits, as an individual entrepreneur's does."""
     return len(answers.get("inn", "")) == _ENTREPRENEUR_INN
 
 
 def findings(application: Application, background: Background) -> tuple[Finding, ...]:
-    """Return what applies, the most serious first."""
+    """Return the reviewer warnings that apply to an application, most serious first."""
     answers, refused = application.answers, ApplicationStatus.REFUSED
     seen = {
         Finding.REFUSED_BEFORE: any(e.status is refused for e in background.earlier),

@@ -1,4 +1,4 @@
-"""A draft that somebody left is recalled once, on the next working day."""
+"""Saving applications, and reminding applicants of unfinished drafts and open questions."""
 
 from __future__ import annotations
 
@@ -18,15 +18,16 @@ from bot.ui.screen import Button, Screen, Text
 from bot.working_days import working_days_after
 
 DRAFT_WAITS = "draft waits"
+"""Both a job kind and a message kind. Keys start with "person id:subject:form name"."""
 
 
 def recall_next_working_day(context: Context, form: str, subject: int) -> None:
-    """Let whoever begins a form be reminded of it in the morning of the next working day."""
+    """Schedule a reminder of the user's unfinished form for the next working morning."""
     _recall(context, f"{context.actor_id}:{subject}:{form}")
 
 
 def recall_draft(job: JobContext) -> None:
-    """Remind somebody of a draft; one on which they worked today waits for another day."""
+    """Remind a person of an unfinished form; postpone by a working day if edited today."""
     draft = _find(job, job.key)
     if draft is None or not draft.is_begun or draft.changed_at is None:
         return
@@ -39,7 +40,7 @@ def recall_draft(job: JobContext) -> None:
 
 
 def draft_waits_still(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether the draft is as it was when its owner was to be reminded."""
+    """Return whether the draft still exists in the version that the reminder was queued for."""
     draft = _find(context, key)
     return draft is not None and key.endswith(f":{draft.version}")
 
@@ -56,7 +57,6 @@ def _find(context: Context, about: str) -> Draft | None:
 
 
 def _look(context: Context, _subject: int) -> Awaited:
-    """Return the applicants who were asked, or have something to correct."""
     waiting = context.store.applications.list_awaiting()
     back = Button(Text("menu-applications"), callbacks.OpenQueue(0))
     return Awaited(Text("applications-silent"), back, [_owed(context, one) for one in waiting])
@@ -76,7 +76,6 @@ def _owed(context: Context, one: Unanswered) -> Owed:
 
 
 def _remind(context: Context, _subject: int) -> Reminders:
-    """Bring each applicant the question, or what is to be corrected, once more."""
     people = context.store.people
     return [
         (people.get(one.application.person_id), _said(one.application))

@@ -1,4 +1,4 @@
-"""The way in: register an organisation, or join one that is known."""
+"""Screens that applicants see about their own application."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from bot.ui.screen import Button, Screen, Tappable, Text, screen
 
 
 def already_known(organisation: Organisation) -> Screen:
-    """Say that the ИНН is in the register, and offer to join that organisation or to claim it."""
+    """Say that the INN is already registered, and offer to join or claim the organisation."""
     join = Button(Text("application-join"), callbacks.AskToJoin(organisation.id))
     claim = Button(Text("application-claim"), callbacks.Claim(organisation.id))
     other = Button(Text("application-other-inn"), callbacks.Apply())
@@ -27,7 +27,7 @@ def already_known(organisation: Organisation) -> Screen:
 
 
 def acts_already(card: Screen) -> Screen:
-    """Show the card of whoever acts for an organisation: it leads to another one."""
+    """Prepend a note that the user already represents an organisation."""
     return replace(card, paragraphs=(Text("application-you-act"), *card.paragraphs))
 
 
@@ -36,13 +36,13 @@ def another_button() -> Button:
 
 
 def draft_waits(draft: Draft) -> Screen:
-    """Remind somebody of what they began and did not send."""
+    """Remind a person of an unsent form, with buttons to resume or delete it."""
     text = Text.of("application-draft-waits", form=Text(f"form-name-{draft.form}"))
     return screen(text, buttons=[[resume_button(draft), delete_button(draft)]])
 
 
 def sent(application: Application, *, is_heard: bool = True) -> Screen:
-    """Confirm that an application is on its way; say so when nobody may decide it."""
+    """Confirm the submission, with a warning if nobody is able to review it."""
     text = Text.of(
         "application-sent", kind=application.kind, name=subject(application), number=application.id
     )
@@ -51,6 +51,7 @@ def sent(application: Application, *, is_heard: bool = True) -> Screen:
 
 
 def my_application(application: Application) -> Screen:
+    """Show applicants their application's status, answers and available actions."""
     head = Text.of(
         "application-mine",
         kind=application.kind,
@@ -76,26 +77,25 @@ def my_application(application: Application) -> Screen:
 
 
 def withdrawn_to_correct(application: Application, form: Screen) -> Screen:
-    """Say above the answers that nobody looks at them until they are sent again."""
+    """Prepend a note that the application is withdrawn until it is submitted again."""
     said = Text.of("application-withdrawn-to-correct", number=application.id)
     return replace(form, paragraphs=(said, *form.paragraphs))
 
 
 def replied(application: Application) -> Screen:
-    """Confirm that the reply has gone to those who decide, and say what happens next."""
+    """Show the application under a confirmation that the reviewers have the reply."""
     card = my_application(application)
     return replace(card, paragraphs=(Text("application-replied"), *card.paragraphs))
 
 
 def answers_given(application: Application) -> list[Text]:
-    """Return the answers as one paragraph, or nothing when they were erased."""
+    """Return the form answers as a single paragraph, or [] if they were erased."""
     if not application.answers:
         return []
     return [Text.of("lines", lines=answer_lines(FORMS[application.kind], application.answers))]
 
 
 def _correction(application: Application) -> list[Button]:
-    """Return the way back to what was answered, as long as it is kept."""
     if application.status in WAITING:
         return [
             Button(
@@ -129,7 +129,7 @@ def _another(application: Application) -> list[Button]:
 
 
 def owed(application: Application) -> list[Task]:
-    """Return the row of the desk for a reply or a correction that is awaited."""
+    """Return the task to reply to a question or to correct the application, or []."""
     number = application.id
     if application.status is ApplicationStatus.ASKED:
         text = Text.of("desk-reply", number=number)
@@ -150,7 +150,7 @@ def sure_to_withdraw(application: Application) -> Screen:
 
 
 def subject(application: Application) -> Text | str:
-    """Return the organisation's short name, or its ИНН after the answers were erased."""
+    """Return the organisation's short name, or its INN if the answers were erased."""
     name = application.answers.get("short_name", "")
     return name or Text.of("application-subject-inn", inn=application.inn)
 
@@ -160,6 +160,6 @@ def open_button(application: Application) -> Button:
 
 
 def decided(application: Application, card: Screen) -> Screen:
-    """Say above the card what was decided just now."""
+    """Add a pop-up alert with the application's new status to its review card."""
     named = {"number": application.id, "name": subject(application)}
     return replace(card, alert=Text(f"application-now-{application.status}", named))

@@ -1,4 +1,4 @@
-"""What an organisation may add when it asks another to get in touch."""
+"""The form for the optional message that accompanies a contact request."""
 
 from __future__ import annotations
 

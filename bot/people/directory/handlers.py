@@ -1,4 +1,4 @@
-"""Finding a participant: by any word of its card, by cluster role, or page by page."""
+"""Browsing and searching the directory of participants, and contact requests."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ OnRequest = callbacks.OpenRequest | callbacks.GiveContact | callbacks.NotNow
 
 
 def list_participants(request: Request, trigger: Callback | Command) -> Screen:
-    """Show everybody by pages, or whom the words behind the command name."""
+    """Show a page of all participants, or search for the text after the command."""
     sought = tidy(trigger.payload) if isinstance(trigger, Command) else ""
     if sought:
         return _look_for(request, sought)
@@ -60,14 +60,19 @@ def list_participants(request: Request, trigger: Callback | Command) -> Screen:
 
 
 def page_of_participants(request: Request, page: int) -> list[Organisation]:
-    """Return a page by name, and one organisation more where there is a next page."""
+    """Return a zero-based page of confirmed organisations, sorted by name.
+
+    Returns up to `PAGE_SIZE + 1` items: the extra one signals that a next page exists.
+    """
     return request.store.organisations.list_confirmed(many=PAGE_SIZE + 1, skipped=page * PAGE_SIZE)
 
 
 def search_again(request: Request, said: FreeMessage) -> Screen | None:
-    """Look for what is typed into a field for it, or while the list or a card was opened last.
+    """Treat a message as a directory search, or return None to leave it to others.
 
-    What finds nobody and is too long for a search is left to whom it may concern.
+    Applies to text typed into a search field or while the directory is the last screen opened. Text
+    that matches no participant is only taken if the directory is open and the text looks like a
+    search.
     """
     text = tidy(words(said.written.html))
     if said.is_edited or said.written.file or not request.may(Permission.SEE_PARTICIPANTS):
@@ -87,7 +92,7 @@ def _names_somebody(request: Request, text: str) -> bool:
 
 
 def _look_for(request: Request, text: str) -> Screen:
-    """Show whom the words name; the card at once where it is one participant."""
+    """Save and run a search. A single full match opens that participant's card."""
     sought = rules.sought_in(text)
     search = request.store.searches.begin(request.actor.id, sought, request.now)
     matches = _others(request, search)
@@ -134,12 +139,10 @@ def _everybody(request: Request, search: Search) -> Screen:
 
 
 def _invite_all(request: Request) -> list[tuple[Button]]:
-    """Return the button that invites everybody, where there is somebody to invite."""
     return [(invite_all_button(),)] if request.store.invitations.list_unrepresented(many=1) else []
 
 
 def _with_absent(request: Request, shown: Screen) -> Screen:
-    """Lead organisers to those who do not take part now, where there are any."""
     if not request.may(Permission.EXCLUDE) or not request.store.organisations.list_absent(many=1):
         return shown
     return replace(shown, buttons=(*shown.buttons[:-1], (absent_button(),), *shown.buttons[-1:]))
@@ -159,7 +162,7 @@ def _get(request: Request, organisation_id: int) -> Organisation:
 
 
 def choose_role(request: Request, callback: callbacks.ChooseRole) -> Screen:
-    """Show the cluster roles of those who were found, or of everybody."""
+    """Show the cluster roles among a search's results, with a count for each."""
     search = request.store.searches.get(callback.search_id, request.actor.id)
     if not search.words:
         return views.choose_role(search, request.store.organisations.count_roles())
@@ -169,7 +172,7 @@ def choose_role(request: Request, callback: callbacks.ChooseRole) -> Screen:
 
 
 def list_of_role(request: Request, callback: callbacks.OfRole) -> Screen:
-    """Show the same search among one cluster role; without a search, everybody of that role."""
+    """Repeat a search within one cluster role; with no search, list all of that role."""
     if callback.cluster_role and callback.cluster_role not in CLUSTER_ROLES:
         raise Refusal("press-out-of-date")
     searches, person = request.store.searches, request.actor.id
@@ -179,7 +182,10 @@ def list_of_role(request: Request, callback: callbacks.OfRole) -> Screen:
 
 
 def find_partners(request: Request, callback: callbacks.WhoNeeds | callbacks.WhoOffers) -> Screen:
-    """Look for what one's own organisation offers among needs, and the other way round."""
+    """Match the offers of the user's organisation against others' needs, or vice versa.
+
+    Saves the search and shows its first page.
+    """
     mine = request.store.organisations.list_of(request.actor.id)
     own = next((o for o in mine if o.id == callback.organisation_id), None)
     if own is None:
@@ -195,7 +201,14 @@ def open_participant(request: Request, callback: OnOne) -> Screen:
 
 
 def show_participant(request: Request, organisation_id: int) -> Screen:
-    """Show a participant as it is now, with contacts to organisers and its own people."""
+    """Show a participant's card in the directory.
+
+    Organisers and the participant's own representatives see contact details. Others see the public
+    card and may request a contact. The user's last search stays active.
+
+    Raises:
+        Refusal: If the organisation is not a current participant and the user is no organiser.
+    """
     organisation = _get(request, organisation_id)
     latest = request.store.searches.find_latest(request.actor.id)
     if latest:
@@ -216,7 +229,7 @@ def show_participant(request: Request, organisation_id: int) -> Screen:
 def _for_organiser(
     request: Request, organisation: Organisation, team: list[Representative], back: Button
 ) -> Screen:
-    """Show organisers what they may do as well, except about an organisation of their own."""
+    """Add the editing and membership buttons, unless the organiser represents it."""
     proposals = list_prospects(request, organisation.id)
     shown = views.participant_for_organisers(
         organisation, team, proposals, today=request.today, back=back
@@ -231,7 +244,6 @@ def _for_organiser(
 def _acquaintance(
     request: Request, organisation: Organisation
 ) -> tuple[Text | None, Button | None]:
-    """Return how far the actor's organisation has got acquainted with another, and what is next."""
     store = request.store
     own = next((o for o in store.organisations.list_of(request.actor.id) if o.is_confirmed), None)
     if own is None:
@@ -249,13 +261,12 @@ def _acquaintance(
 
 
 def list_own(request: Request) -> PersonalData:
-    """Return what the person looked for."""
     known = request.store.searches.list_of(request.actor.id)
     return PersonalData("kept-searches", [Text("kept-search", each) for each in known])
 
 
 def ask(request: Request, callback: callbacks.AskForContact) -> Screen:
-    """Ask what to add; where the other side has asked first, its request is shown instead."""
+    """Open the contact request form, or show the other side's pending request if any."""
     own = _asking(request, callback.organisation_id)
     theirs = request.store.acquaintances.find_latest(of=callback.organisation_id, to=own.id)
     if theirs and theirs.waits:
@@ -264,7 +275,7 @@ def ask(request: Request, callback: callbacks.AskForContact) -> Screen:
 
 
 def _asking(request: Request, organisation_id: int) -> Organisation:
-    """Return the organisation for which the person may ask this one now."""
+    """Return the user's organisation; refuse if it cannot ask `organisation_id` now."""
     store = request.store
     if not store.organisations.get(organisation_id).is_confirmed:
         raise Refusal("participants-none-such")
@@ -280,7 +291,10 @@ def _asking(request: Request, organisation_id: int) -> Organisation:
 
 
 def submit(request: Request, draft: Draft) -> Screen:
-    """Bring the request to everybody who acts for the other organisation."""
+    """Save a contact request and notify the other organisation's representatives.
+
+    Also schedules a check that at least one of them can be reached.
+    """
     own, by = _asking(request, draft.subject), request.actor.id
     words = draft.answers["text"]
     asked = request.store.acquaintances.ask(by, words, request.now, of=own.id, to=draft.subject)
@@ -301,7 +315,7 @@ def _shown(request: Request, acquaintance: Acquaintance) -> Screen:
 
 
 def _own_mandate(request: Request, acquaintance: Acquaintance) -> Representative:
-    """Return the mandate by which the actor may answer."""
+    """Return the user as a representative of the requested organisation, or refuse."""
     team = request.store.organisations.list_representatives(acquaintance.organisation_id)
     own = next((r for r in team if r.person_id == request.actor.id), None)
     if own is None:
@@ -310,7 +324,7 @@ def _own_mandate(request: Request, acquaintance: Acquaintance) -> Representative
 
 
 def give_contact(request: Request, callback: callbacks.GiveContact) -> Screen:
-    """Send one's own contact to whoever asked for it."""
+    """Accept a contact request and send the user's contact details to the requester."""
     acquaintance, own = _answered(request, callback, is_made=True)
     said, about = views.contact(acquaintance, own), str(acquaintance.id)
     request.notify(acquaintance, said, kind="contact given", key=about, mentions_id=own.person_id)
@@ -318,6 +332,7 @@ def give_contact(request: Request, callback: callbacks.GiveContact) -> Screen:
 
 
 def say_not_now(request: Request, callback: callbacks.NotNow) -> Screen:
+    """Decline a contact request and notify the requester. It can still be accepted later."""
     acquaintance, _ = _answered(request, callback, is_made=False)
     said = views.not_now(acquaintance)
     request.notify(acquaintance, said, kind="contact declined", key=str(acquaintance.id))
@@ -327,7 +342,7 @@ def say_not_now(request: Request, callback: callbacks.NotNow) -> Screen:
 def _answered(
     request: Request, callback: callbacks.GiveContact | callbacks.NotNow, *, is_made: bool
 ) -> tuple[Acquaintance, Representative]:
-    """Keep an answer, and return the request as it is then, with whoever answers."""
+    """Save the user's response; return the updated request and the responder."""
     store = request.store.acquaintances
     own = _own_mandate(request, store.get(callback.acquaintance_id))
     rules.check_may_answer(store.get(callback.acquaintance_id))
@@ -336,7 +351,7 @@ def _answered(
 
 
 def list_waiting(request: Request) -> list[Task]:
-    """Return the requests to one's own organisations that nobody has answered."""
+    """Return a task for each unanswered contact request to the user's organisations."""
     return [
         views.waiting(a) for a in request.store.acquaintances.list_waiting_for(request.actor.id)
     ]

@@ -1,4 +1,4 @@
-"""How people name a participant they look for, and which words of its card are meant by that."""
+"""Directory search (query parsing, stemming, typos) and rules for contact requests."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from bot.people.organisations.rules import Particulars, folded
 from bot.refusal import Refusal
 
 STAYS = timedelta(days=1)
-"""How long a list waits for another word when nothing else has been opened since."""
+"""How long typed text still counts as a search if no other screen was opened."""
 
 _LONGEST_NAME = 120
 _LONGEST_CALL = 3
-"""How many words may find nothing and still be a search; more of them are a message to somebody."""
+"""Longer text that matches nothing is treated as a message, not as a search."""
 
 _LINE = 90
 _SMALL = re.compile(
@@ -30,25 +30,25 @@ _ASKING = re.compile(
     r"|here|can|does|do|makes?|offers?|me)\b[\s,:]*)*",
     re.IGNORECASE,
 )
-"""The words around what is looked for."""
+"""Leading phrases such as "find" or "who makes", which are not search terms."""
 
 _ENDING = re.compile(
     r"(?<=\w{3})(иями|ями|ами|иях|ях|ах|иям|ям|ам|ией|ей|ой|ий|ый|ов|ев|ия|ие|ии|ию|ыми|ими"
     r"|ого|его|ому|ему|ая|яя|ое|ее|ые|ую|юю|ых|их|ым|им|ом|ем|[аоеыиуюяьйs])$"
 )
-"""What is cut off a Russian word, and off an English plural: the longest that leaves three."""
+"""The longest Russian ending or English plural "s" that leaves three characters."""
 
 _SHORTEST_WITH_A_SLIP = 4
 
 PAUSE = timedelta(days=30)
-"""How long an organisation waits before it asks the same one again."""
+"""Minimum time between contact requests from one organisation to the same other one."""
 
 HEARD_WITHIN = timedelta(minutes=15)
-"""After that it is known whether the bot could write to anybody there."""
+"""Time allowed for delivery attempts before checking if a request reached anyone."""
 
 
 class Part(IntEnum):
-    """A part of a card; its number is what a word that stands there is worth."""
+    """A searchable field of an organisation's card. The stored value is its rank weight."""
 
     ANY = 0
     NEEDS = 5
@@ -60,40 +60,48 @@ class Part(IntEnum):
 
 @dataclass(frozen=True)
 class Search:
-    """What somebody looks for, and the page on which they are.
-
-    Without words it is everybody, perhaps of one cluster role. With a part of the card it is for
-    partners: the words are what one offers or needs oneself, and any of them will do.
-    """
+    """A person's saved directory search."""
 
     id: int
     words: str
+    """The query; "" lists all participants."""
     cluster_role: str
+    """Role to filter by; "" for no filter."""
     part: Part
+    """ANY for a normal search. NEEDS or OFFERS for a partner search in that field.
+
+    In a partner search `words` are the user's own offers or needs, and any word may match.
+    """
     page: int
+    """The zero-based page last viewed."""
     looked_at: datetime
 
 
 @dataclass(frozen=True)
 class Match:
-    """A participant that was found, and the best part of its card in which the words stand."""
+    """An organisation found by a search."""
 
     organisation_id: int
     part: Part
+    """The highest-weighted field that matched."""
 
 
 @dataclass(frozen=True)
 class Matches:
-    """What a search has found, the best first; `is_near` when not every word is there."""
+    """The matches of a search, best first."""
 
     found: Sequence[Match]
     is_near: bool = False
+    """True if no card has all the words, so the matches have only some of them."""
 
 
 def is_on_screen(search: Search | None, *, pressed_at: datetime | None, now: datetime) -> bool:
-    """Tell whether a list is the last thing that somebody opened: what is typed next searches it.
+    """Return whether a search is the last thing the user opened, within the past day.
 
-    After a restart nobody knows what was pressed before.
+    Args:
+        search: The user's latest search, if any.
+        pressed_at: When they last used a button or command; None if unknown, as after a restart.
+        now: The current time.
     """
     if search is None or now - search.looked_at > STAYS:
         return False
@@ -101,14 +109,15 @@ def is_on_screen(search: Search | None, *, pressed_at: datetime | None, now: dat
 
 
 def may_be_name(text: str) -> bool:
-    """Tell what may name a participant from a message to somebody."""
+    """Return whether text is one line of up to 120 characters that does not end in "!"."""
     return len(text) <= _LONGEST_NAME and "\n" not in text and not text.endswith("!")
 
 
 def is_call(text: str) -> bool:
-    """Tell whether a text looks for something even where nothing is found.
+    """Return whether text should count as a search even if it matches nothing.
 
-    A question is for the organisers, unless it asks for somebody: «кто делает стерилизацию?».
+    True if it starts like «кто делает…» or "find…", or is at most three words and not a question.
+    Other questions are meant for the organisers.
     """
     if sought_in(text) != text.rstrip("? "):
         return True
@@ -116,14 +125,21 @@ def is_call(text: str) -> bool:
 
 
 def sought_in(text: str) -> str:
-    """Return what is looked for: «стерилизацию» of «Найди, кто у нас делает стерилизацию?»."""
+    """Strip a leading search phrase and trailing question marks from text.
+
+    «Найди, кто у нас делает стерилизацию?» gives «стерилизацию». The phrase stays if nothing
+    searchable would be left.
+    """
     asked = text.rstrip("? ")
     found = _ASKING.sub("", asked)
     return found if stems(found) else asked
 
 
 def stems(text: str) -> list[str]:
-    """Return the stems of a text, each once; a number in groups of digits is one of them."""
+    """Return the distinct case-folded word stems of a text, in order, without stop words.
+
+    Text made only of digits, spaces and hyphens gives a single stem: its digits.
+    """
     if re.fullmatch(r"[\d\s-]+", text):
         return ["".join(re.findall(r"\d", text))]
     words = (word for word in folded(text).split() if not _SMALL.fullmatch(word))
@@ -138,20 +154,20 @@ _GENERAL = frozenset(
         " development supply medical"
     )
 )
-"""Stems that half of all cards have: they tell nothing about who fits whom."""
+"""Stems too common on cards to be useful for matching partners."""
 
 
 def telling(text: str) -> list[str]:
-    """Return the stems by which partners are found: no general ones, if others are left."""
+    """Return a text's stems without generic ones like "services", unless all are generic."""
     found = stems(text)
     return [stem for stem in found if stem not in _GENERAL] or found
 
 
 def slips(stem: str) -> set[str]:
-    """Return what is left of a stem without any one letter, and the stem itself.
+    """Return the stem and every string made by deleting one character from it.
 
-    Two words that differ by one typing error have one of these in common: a letter that is wrong,
-    missing or one too many, or two that changed places.
+    Two words that differ by one substitution, insertion, deletion or swap of neighbours share a
+    variant. A stem under four characters has only itself.
     """
     if len(stem) < _SHORTEST_WITH_A_SLIP:
         return {stem}
@@ -159,7 +175,7 @@ def slips(stem: str) -> set[str]:
 
 
 def stems_of(p: Particulars) -> dict[Part, list[str]]:
-    """Return by which stems a card is found, for each of its parts."""
+    """Return the stems to index for each field. NAME also covers the INN and OGRN."""
     return {
         Part.NAME: _together(p.short_name, p.full_name, p.inn, p.ogrn),
         Part.SPECIALISATION: stems(p.specialisation),
@@ -174,7 +190,7 @@ def _together(*texts: str) -> list[str]:
 
 
 def excerpt(text: str, sought: str) -> str:
-    """Return the line of a text that says most of what is sought, cut to what a telephone shows."""
+    """Return the line or ";"-separated part that best matches a query, cut to 90 chars."""
     wanted = tuple(stems(sought))
     lines = [line.strip(" .,") for line in re.split(r"[\n;]", text) if line.strip(" .,")]
     best = max(lines, key=lambda line: sum(s.startswith(wanted) for s in stems(line)), default="")
@@ -182,38 +198,42 @@ def excerpt(text: str, sought: str) -> str:
 
 
 def others(matches: Matches, own: Collection[int]) -> Matches:
-    """Leave one's own organisations out, unless they are named: they are no partners."""
+    """Drop the user's own organisations from the results, unless matched by name."""
     found = [m for m in matches.found if m.part is Part.NAME or m.organisation_id not in own]
     return Matches(found, matches.is_near)
 
 
 @dataclass(frozen=True)
 class Acquaintance:
-    """A request and what became of it; `is_made` when somebody has given their contact.
+    """One organisation's request for contact details of another.
 
-    `name`, `language` and `position` are the asker's. It `holds` while both organisations take part
-    and the asker still acts for theirs.
+    It can be passed as a `Recipient` to notify the requester.
     """
 
     id: int
     asker_id: int
     name: str
+    """The requester's name; `language` and `position` are also the requester's."""
     language: str
     position: str
     from_organisation_id: int
     asking: str
     organisation_id: int
+    """The organisation that receives the request."""
     asked: str
     words: str
+    """The requester's message, or ""."""
     asked_at: datetime
     answered_by: int | None
+    """Person id of the representative who answered last."""
     answered_at: datetime | None
     is_made: bool
     holds: bool
+    """True while both are participants and the requester still represents theirs."""
 
     @property
     def person_id(self) -> int:
-        """Whoever hears the answer."""
+        """The requester, who is notified of the response."""
         return self.asker_id
 
     @property
@@ -222,18 +242,18 @@ class Acquaintance:
 
 
 def recent(latest: Acquaintance | None, now: datetime) -> Acquaintance | None:
-    """Return a request that is too young to be repeated."""
+    """Return `last_request` if it was made within CONTACT_REQUEST_COOLDOWN, else None."""
     return latest if latest and now < latest.asked_at + PAUSE else None
 
 
 def check_may_ask(latest: Acquaintance | None, now: datetime) -> None:
-    """Refuse to ask again, and say when it was asked."""
+    """Raise Refusal if the previous request was made within CONTACT_REQUEST_COOLDOWN."""
     if found := recent(latest, now):
         raise Refusal("acquaintance-asked-already", organisation=found.asked, at=found.asked_at)
 
 
 def check_may_answer(acquaintance: Acquaintance) -> None:
-    """Refuse a second contact; whoever said "not now" may still give one."""
+    """Raise Refusal if a request is accepted or no longer valid. A declined one passes."""
     if acquaintance.is_made:
         raise Refusal("acquaintance-made-already", name=acquaintance.asking)
     if not acquaintance.holds:

@@ -1,4 +1,4 @@
-"""A quarter of an hour after a request it is known whether anybody could be written to."""
+"""Paging through participants, and the job that reports undeliverable contact requests."""
 
 from __future__ import annotations
 
@@ -7,16 +7,17 @@ from bot.people.directory.rules import HEARD_WITHIN, Acquaintance
 from bot.ui.request import Context, JobContext
 
 UNHEARD = "acquaintance: unheard"
-"""The due work of a request; the database keeps this name."""
+"""Stored job kind; the key is the id of the contact request."""
 
 
 def look_soon(context: Context, acquaintance: Acquaintance) -> None:
+    """Schedule `notify_if_unreachable` to run after REACHABILITY_CHECK_DELAY."""
     when = context.now + HEARD_WITHIN
     context.store.jobs.schedule(UNHEARD, str(acquaintance.id), when)
 
 
 def say_if_unheard(job: JobContext) -> None:
-    """Tell whoever asked when the bot could write to nobody: organisers can help then."""
+    """Notify the sender of a pending contact request if no recipient can be reached."""
     acquaintance = job.store.acquaintances.get(int(job.key))
     if not acquaintance.waits:
         return

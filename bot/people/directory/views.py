@@ -1,4 +1,4 @@
-"""Finding a participant: the list, what was found, and the card of one."""
+"""Screens of the directory: search results, participant cards and contact requests."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from bot.ui.screen import PAGE_SIZE, Button, Screen, Tappable, Text, pages, scre
 
 
 def partner_buttons(organisation: Organisation) -> list[list[Button]]:
-    """Return the ways from one's own card to whom the organisation could work with."""
+    """Return button rows to find customers (if it has offers) and suppliers (if needs)."""
     p = organisation.particulars
     needed = [Button(Text("participants-who-needs"), callbacks.WhoNeeds(organisation.id))]
     offered = [Button(Text("participants-who-offers"), callbacks.WhoOffers(organisation.id))]
@@ -33,7 +33,11 @@ def partner_buttons(organisation: Organisation) -> list[list[Button]]:
 def participants(
     search: Search, found: Sequence[tuple[Organisation, Part]], *, is_near: bool, is_more: bool
 ) -> Screen:
-    """Show a page of the list or of what was found, and say how to look for others."""
+    """Return one page of the directory or of search results, as a numbered list.
+
+    `page_items` pairs each organisation with the field that matched. `is_partial` says that only
+    some of the query words matched.
+    """
     lines = [_line(organisation, part, search) for organisation, part in found]
     callbacks_ = [callbacks.OpenParticipant(organisation.id) for organisation, _ in found]
     said, buttons = numbered(lines, callbacks_, first=search.page * PAGE_SIZE + 1)
@@ -69,7 +73,7 @@ def _among(cluster_role: str) -> Text | str:
 
 
 def _line(organisation: Organisation, part: Part, search: Search) -> Text:
-    """Name a participant with what it does, or with what of its offers and needs was looked for."""
+    """Name a participant with an excerpt of its matching offers, needs or specialisation."""
     p = organisation.particulars
     told = {
         Part.OFFERS: ("participants-line-offers", p.offers),
@@ -82,7 +86,6 @@ def _line(organisation: Organisation, part: Part, search: Search) -> Text:
 
 
 def _ways(search: Search) -> list[Button]:
-    """Return the ways to a part of the list, and back to all of it."""
     if search.part:
         return [Button(Text("participants-all"), callbacks.OpenList(0))]
     roles = Button(Text("participants-roles"), callbacks.ChooseRole(search.id))
@@ -95,7 +98,7 @@ def nobody_yet(tools: Sequence[Button]) -> Screen:
 
 
 def nobody_found(search: Search, roles: Mapping[str, int]) -> Screen:
-    """Say that nothing was found, and offer to look by cluster role."""
+    """Say that nothing matched; except in a partner search, offer browsing by role."""
     if search.part:
         none = Text("participants-no-partners")
         return screen(
@@ -111,7 +114,6 @@ def choose_role(search: Search, roles: Mapping[str, int]) -> Screen:
 
 
 def _roles(head: Text, search_id: int, roles: Mapping[str, int]) -> Screen:
-    """List the cluster roles that somebody has, with how many do."""
     roles = {role: count for role, count in roles.items() if role}
     lines = [
         Text.of("participants-role", role=Text(f"cluster-role-{role}"), count=count)
@@ -130,9 +132,13 @@ def participant_rows(
     chosen: Callable[[int], Callback],
     turned: Callable[[int], Callback],
 ) -> list[list[Button]]:
-    """Return a button for each organisation of a page, and those that turn it.
+    """Return a button row for each organisation on a page, then the pagination row.
 
-    One organisation more than fit says that there is a next page.
+    Args:
+        organisations: The page; an item beyond PAGE_SIZE only signals a next page.
+        page: The zero-based page number.
+        select_callback: Builds the callback for an organisation id.
+        page_callback: Builds the callback for a page number.
     """
     rows = [
         [Button(Text.of("as-is", text=o.particulars.short_name), chosen(o.id))]
@@ -149,9 +155,9 @@ def participant(
     act: Button | None,
     back: Button,
 ) -> Screen:
-    """Show a participant to the others: what it does and who answers for it, without telephones.
+    """Return a participant's card as other participants see it, without phone numbers.
 
-    `contact` says how far one has got acquainted, `act` is the next step.
+    `contact_status` describes the viewer's contact request, including any details shared in reply.
     """
     p = organisation.particulars
     head = Text.of(
@@ -184,7 +190,7 @@ def participant_for_colleagues(
     today: date,
     back: Button,
 ) -> Screen:
-    """Show one's own organisation as it stands in the list, with everybody's contacts."""
+    """Return a participant's card for its own representatives, with contact details."""
     people = people_of(representatives, today=today)
     return screen(*card_of(organisation), *people, buttons=[[back], [menu_button()]])
 
@@ -197,7 +203,7 @@ def participant_for_organisers(
     today: date,
     back: Button,
 ) -> Screen:
-    """Show organisers also the representatives, and what is proposed about the participant."""
+    """Return a participant's card for organisers, with contacts and open proposals."""
     people = people_of(representatives, today=today)
     said = [text for each in proposals for text in outlook(each)]
     rows = [row for each in proposals for row in answers_of(each)]
@@ -210,7 +216,6 @@ def participant_for_organisers(
 
 
 def _proposals(organisation: Organisation, open_: Collection[Act]) -> list[list[Button]]:
-    """Return what an organiser may propose that is not proposed yet."""
     where = organisation.id
     vote = [Button(Text("proposal-propose-vote"), callbacks.ProposeVote(where))]
     exclusion = [Button(Text("exclusion-propose"), callbacks.Exclude(where))]
@@ -220,19 +225,22 @@ def _proposals(organisation: Organisation, open_: Collection[Act]) -> list[list[
 
 
 def second_thoughts(organisation: Organisation, vote: Proposal | None) -> list[list[Button]]:
-    """Offer the way on to whoever accepted an organisation by mistake; its `vote` may wait."""
+    """Return button rows for an organiser who admitted an organisation by mistake.
+
+    They withdraw the pending `vote_proposal`, or propose a vote or an exclusion.
+    """
     drop = [[drop_button(vote)]] if vote else []
     return [*drop, *_proposals(organisation, {vote.act} if vote else ())]
 
 
 def back_to(search: Search | None) -> Button:
-    """Return the way from a card to the page from which it was opened."""
+    """Return a button to the search's last viewed page, or to the directory if None."""
     where = callbacks.OpenSearch(search.id, search.page) if search else callbacks.OpenList(0)
     return Button(Text("participants-back"), where)
 
 
 def made_acquaintances(count: int) -> Text:
-    """Tell organisers how many participants have got in touch here."""
+    """Say how many pairs of organisations have connected through contact requests."""
     return Text.of("participants-acquaintances", count=count)
 
 
@@ -241,14 +249,15 @@ def ask_for_contact(organisation_id: int) -> Button:
 
 
 def out_of_reach() -> tuple[Text, Button]:
-    """Say that the bot can write to nobody there, and who can help."""
+    """Return a note that a participant cannot be reached, and "ask the organisers"."""
     return Text("acquaintance-out-of-reach"), ask_button()
 
 
 def standing(latest: Acquaintance, giver: Representative | None) -> Text:
-    """Say on a participant's card what became of one's own request.
+    """Describe the outcome of the viewer's contact request, for a participant's card.
 
-    `giver` is whoever gave their contact and still acts for the participant.
+    `responder` is the person who accepted it, if still a representative; their contact details are
+    then included.
     """
     if giver:
         return Text.of("acquaintance-contact", at=latest.answered_at, **_contact(giver))
@@ -260,13 +269,15 @@ def standing(latest: Acquaintance, giver: Representative | None) -> Text:
 
 
 def sent(acquaintance: Acquaintance) -> Screen:
-    """Confirm a request to whoever made it."""
     text = Text.of("acquaintance-sent", organisation=acquaintance.asked)
     return screen(text, *_words(acquaintance), buttons=[[menu_button()]])
 
 
 def request(acquaintance: Acquaintance, asking: Organisation, own: Representative) -> Screen:
-    """Bring a request to one person, with what would go out by their press."""
+    """Show a contact request and which of the recipient's details accepting would share.
+
+    Shows the outcome instead if the request is no longer pending.
+    """
     if not acquaintance.waits:
         return settled(acquaintance)
     head = Text.of(
@@ -286,7 +297,7 @@ def request(acquaintance: Acquaintance, asking: Organisation, own: Representativ
 
 
 def settled(acquaintance: Acquaintance) -> Screen:
-    """Show the people of a participant what became of a request to it."""
+    """Show its recipients that a contact request was accepted, declined or has lapsed."""
     if acquaintance.is_made:
         key, buttons = "acquaintance-given", [[menu_button()]]
     elif not acquaintance.holds:
@@ -298,19 +309,18 @@ def settled(acquaintance: Acquaintance) -> Screen:
 
 
 def contact(acquaintance: Acquaintance, giver: Representative) -> Screen:
-    """Bring the contact to whoever asked for it."""
+    """Return the notice that gives the requester the responder's contact details."""
     text = Text.of("acquaintance-got", organisation=acquaintance.asked, **_contact(giver))
     return screen(text, buttons=[[menu_button()]])
 
 
 def not_now(acquaintance: Acquaintance) -> Screen:
-    """Tell whoever asked that it is not the time."""
     text = Text.of("acquaintance-not-now-told", organisation=acquaintance.asked)
     return screen(text, buttons=[[ask_button()], [menu_button()]])
 
 
 def not_heard(acquaintance: Acquaintance) -> Screen:
-    """Tell whoever asked that the bot could not write to anybody there."""
+    """Return the notice to the requester that nobody at the organisation is reachable."""
     text = Text.of("acquaintance-not-heard", organisation=acquaintance.asked)
     return screen(text, buttons=[[ask_button()], [menu_button()]])
 
@@ -323,7 +333,7 @@ def waiting(acquaintance: Acquaintance) -> Task:
 
 
 def own(acquaintance: Acquaintance, person_id: int) -> Text:
-    """Say what a person asked or answered, for the file of what is kept about them."""
+    """Describe a request that the person sent or answered, for `/mydata`."""
     key = "kept-contact-asked" if acquaintance.asker_id == person_id else "kept-contact-answered"
     return Text.of(
         key,

@@ -1,4 +1,4 @@
-"""What an organiser is asked before excluding: why, and the ИНН of the organisation once more."""
+"""Forms for the reason of a suspension or exclusion. An exclusion also asks to type the INN."""
 
 from __future__ import annotations
 

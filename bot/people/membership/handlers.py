@@ -1,4 +1,4 @@
-"""An organiser proposes to exclude a participant; another one confirms or drops it."""
+"""Suspending, resuming, excluding and readmitting organisations, and leaving the cluster."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ from bot.ui.screen import PAGE_SIZE, Screen, Text
 
 
 def exclude(request: Request, callback: callbacks.Exclude) -> Screen:
-    """Ask for the reason and the typed confirmation."""
+    """Open the form that asks for the reason and, as confirmation, the organisation's INN."""
     organisation = request.store.organisations.get(callback.organisation_id)
     rules.check_may_be_excluded(organisation)
     return open_form(request, EXCLUSION, subject=organisation.id)
 
 
 def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
-    """Refuse a typed confirmation that names another organisation."""
+    """Raise Refusal unless `inn` is that of the organisation being excluded."""
     particulars = request.store.organisations.get(draft.subject).particulars
     if particulars.inn != inn:
         raise Refusal("exclusion-other-inn", name=particulars.short_name)
@@ -39,7 +39,7 @@ def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
 
 
 def submit_exclusion(request: Request, draft: Draft) -> Screen:
-    """Propose: the other organisers are asked, the representatives are told."""
+    """Propose the exclusion, warn the representatives and ask other organisers to approve."""
     organisation = request.store.organisations.get(draft.subject)
     rules.check_may_be_excluded(organisation)
     reason = draft.answers["text"]
@@ -66,19 +66,19 @@ def _to_suspend(request: Request, organisation_id: int) -> Organisation:
 
 
 def _foreign(request: Request, organisation_id: int) -> Organisation:
-    """Return an organisation about which this organiser may decide: not an own one."""
     team = request.store.organisations.list_representatives(organisation_id)
     rules.check_is_not_own(team, request.actor.id)
     return request.store.organisations.get(organisation_id)
 
 
 def warn_of_suspension(request: Request, draft: Draft) -> Text:
+    """Return the confirmation question shown before an organisation is suspended."""
     organisation = request.store.organisations.get(draft.subject)
     return views.sure_to_suspend(organisation, draft.answers["text"])
 
 
 def suspend(request: Request, draft: Draft) -> Screen:
-    """Let the part of an organisation rest at once; any organiser can end that."""
+    """Suspend an organisation without a second approval; notify its people and organisers."""
     organisation, reason = _to_suspend(request, draft.subject), draft.answers["text"]
     end_part(request, organisation, OrganisationStatus.SUSPENDED, reason)
     about = request.audit("organisation suspended", organisation=organisation.id)
@@ -90,7 +90,7 @@ def suspend(request: Request, draft: Draft) -> Screen:
 
 
 def resume(request: Request, callback: callbacks.Resume) -> Screen:
-    """Let an organisation take part again."""
+    """Lift a suspension and notify the representatives and organisers."""
     organisation = _foreign(request, callback.organisation_id)
     rules.check_may_resume(organisation)
     begin_again(request, organisation)
@@ -107,7 +107,7 @@ def ask_to_leave(request: Request, callback: callbacks.AskToLeave) -> Screen:
 
 
 def leave(request: Request, callback: callbacks.LeaveCluster) -> Screen:
-    """End the part of one's own organisation; its people and the organisers are told."""
+    """Withdraw the user's organisation from the cluster; notify its people and organisers."""
     organisation = _to_leave(request, callback.organisation_id)
     end_part(request, organisation, OrganisationStatus.WITHDRAWN)
     about = request.audit("organisation left", organisation=organisation.id)
@@ -126,7 +126,7 @@ def _to_leave(request: Request, organisation_id: int) -> Organisation:
 
 
 def propose_return(request: Request, callback: callbacks.ProposeReturn) -> Screen:
-    """Propose to take an organisation back that is out."""
+    """Ask the other organisers to approve readmitting an excluded or withdrawn organisation."""
     organisation = _foreign(request, callback.organisation_id)
     rules.check_may_return(organisation)
     proposal = propose(request, Act.READMISSION, organisation.id)
@@ -137,14 +137,14 @@ def propose_return(request: Request, callback: callbacks.ProposeReturn) -> Scree
 
 
 def open_absent(request: Request, callback: callbacks.OpenAbsent) -> Screen:
-    """List the organisations that do not take part now."""
+    """Show a page of the suspended, excluded and withdrawn organisations."""
     skipped = callback.page * PAGE_SIZE
     found = request.store.organisations.list_absent(many=PAGE_SIZE + 1, skipped=skipped)
     return views.absent(found, callback.page)
 
 
 def remember_application(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
-    """Return when an organisation applied, each time that it was accepted."""
+    """Return (submission time, history line) for each accepted membership application."""
     sent = request.store.applications.list_accepted(organisation_id)
     return [views.applied(application.sent_at) for application in sent]
 

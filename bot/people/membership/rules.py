@@ -1,4 +1,4 @@
-"""Which participants can be excluded; that it takes two organisers is a rule of proposals."""
+"""Which changes of membership status are allowed, and who may make them."""
 
 from __future__ import annotations
 
@@ -17,26 +17,30 @@ OUT = frozenset({OrganisationStatus.EXCLUDED, OrganisationStatus.WITHDRAWN})
 
 
 def may_be_excluded(organisation: Organisation) -> bool:
+    """Return whether the organisation is still a member, active or suspended."""
     return organisation.status in {OrganisationStatus.CONFIRMED, OrganisationStatus.SUSPENDED}
 
 
 def check_may_be_excluded(organisation: Organisation) -> None:
+    """Raise Refusal if the organisation was already excluded or has withdrawn."""
     if not may_be_excluded(organisation):
         raise Refusal("exclusion-already-out")
 
 
 def check_may_be_suspended(organisation: Organisation) -> None:
+    """Raise Refusal unless the organisation is active."""
     if not organisation.is_confirmed:
         raise Refusal("membership-not-now")
 
 
 def check_may_resume(organisation: Organisation) -> None:
+    """Raise Refusal unless the organisation is suspended."""
     if organisation.status is not OrganisationStatus.SUSPENDED:
         raise Refusal("membership-not-now")
 
 
 def check_may_return(organisation: Organisation) -> None:
-    """Refuse to readmit an organisation that is not out."""
+    """Raise Refusal unless the organisation was excluded or has withdrawn."""
     if organisation.status not in OUT:
         raise Refusal("membership-not-now")
 
@@ -44,7 +48,7 @@ def check_may_return(organisation: Organisation) -> None:
 def check_may_leave(
     organisation: Organisation, team: Sequence[Representative], person_id: int, today: date
 ) -> None:
-    """Refuse everybody but the voting representative, whose authority must hold."""
+    """Raise Refusal unless the person is a member's voting representative, authorised today."""
     voting = next((one for one in team if one.is_voting), None)
     if voting is None or voting.person_id != person_id:
         raise Refusal("membership-voting-leaves")
@@ -55,6 +59,6 @@ def check_may_leave(
 
 
 def check_is_not_own(team: Sequence[Representative], person_id: int) -> None:
-    """Refuse an organiser who would decide about an organisation of their own."""
+    """Raise Refusal if the person is one of the organisation's representatives or contacts."""
     if any(one.person_id == person_id for one in team):
         raise Refusal("proposal-concerns-you")

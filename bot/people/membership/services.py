@@ -1,4 +1,4 @@
-"""What an exclusion does, once two organisers agree or its time has come."""
+"""Applying changes to an organisation's membership status."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from bot.ui.screen import Screen
 
 
 def exclude(context: Context, proposal: Proposal) -> Screen:
-    """End the part of an organisation in the cluster; whoever heard of the proposal is told."""
+    """Apply an approved exclusion; notify its people and organisers and return that notice."""
     organisation = context.store.organisations.get(proposal.organisation_id)
     check_may_be_excluded(organisation)
     end_part(context, organisation, OrganisationStatus.EXCLUDED, proposal.reason)
@@ -28,10 +28,10 @@ def exclude(context: Context, proposal: Proposal) -> Screen:
 def end_part(
     context: Context, organisation: Organisation, status: OrganisationStatus, reason: str = ""
 ) -> None:
-    """Let an organisation take part no more.
+    """Mark an organisation as suspended, excluded or withdrawn, and cancel queued messages.
 
-    By its status it neither votes nor is invited, and gets no announcements; what waits for it is
-    given up, and the organisers are asked who answers for its milestones.
+    It then has no vote and gets no invitations or announcements. A job asks the organisers to
+    reassign its milestones. Open proposals about it are dropped unless it is only suspended.
     """
     store, where = context.store, organisation.id
     store.organisations.record_change(
@@ -44,14 +44,14 @@ def end_part(
 
 
 def begin_again(context: Context, organisation: Organisation) -> None:
-    """Let an organisation take part as it did before, with the vote that it had."""
+    """Set the status back to confirmed, leaving the voting right as it was."""
     context.store.organisations.record_change(
         organisation.id, OrganisationStatus.CONFIRMED, by_ref=context.actor_ref, now=context.now
     )
 
 
 def readmit(context: Context, proposal: Proposal) -> Screen:
-    """Take an organisation back, once two organisers agree or its time has come."""
+    """Apply an approved readmission; notify its people and organisers and return that notice."""
     organisation = context.store.organisations.get(proposal.organisation_id)
     check_may_return(organisation)
     begin_again(context, organisation)

@@ -1,4 +1,4 @@
-"""The proposal to exclude a participant, and what everybody concerned is told of it."""
+"""Screens and notices about suspension, exclusion, withdrawal and readmission."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, pages, screen
 
 
 def asked(organisation: Organisation, proposal: Proposal) -> Screen:
-    """Bring the proposal to the organisers who may confirm it."""
+    """Ask an organiser to confirm or drop a proposed exclusion."""
     name = organisation.particulars.short_name
     text = Text.of("exclusion-asks", name=name, reason=proposal.reason)
     return screen(text, buttons=answers(proposal))
 
 
 def warning(organisation: Organisation, reason: str) -> Screen:
-    """Tell the representatives what is proposed, before it is done."""
+    """Warn representatives that their organisation's exclusion has been proposed."""
     name = organisation.particulars.short_name
     return screen(Text.of("exclusion-warning", name=name, reason=reason))
 
@@ -33,13 +33,13 @@ def excluded(organisation: Organisation, reason: str) -> Screen:
 
 
 def applied(at: datetime) -> tuple[datetime, Text]:
-    """Return an application as a line of the history."""
+    """Return (time, line) saying that the organisation applied for membership."""
     what = Text("organisation-turn-applied")
     return at, Text.of("organisation-turn", at=at, what=what, by="", why="")
 
 
 def acts_on(organisation: Organisation, proposed: Collection[Act]) -> list[list[Button]]:
-    """Return what an organiser may do now about the part of an organisation."""
+    """Return the organiser's button to suspend, resume or readmit, according to the status."""
     where, status = organisation.id, organisation.status
     if status is OrganisationStatus.CONFIRMED:
         return [[Button(Text("membership-suspend"), callbacks.Suspend(where))]]
@@ -50,7 +50,7 @@ def acts_on(organisation: Organisation, proposed: Collection[Act]) -> list[list[
 
 
 def leave_button(organisation: Organisation) -> list[Button]:
-    """Return the way out for the voting representative of a participant."""
+    """Return a row with the button to leave the cluster; [] for an inactive organisation."""
     leave = Button(Text("membership-leave"), callbacks.AskToLeave(organisation.id))
     return [leave] if organisation.is_confirmed else []
 
@@ -61,19 +61,18 @@ def sure_to_suspend(organisation: Organisation, reason: str) -> Text:
 
 
 def suspended(organisation: Organisation, reason: str) -> Screen:
-    """Tell everybody concerned that a part rests; organisers can end that."""
     name = organisation.particulars.short_name
     text = Text.of("membership-suspended", name=name, reason=reason)
     return screen(text, buttons=[[menu_button()]])
 
 
 def resumed(organisation: Organisation) -> Screen:
+    """Announce that the organisation's suspension has been lifted."""
     text = Text.of("membership-resumed", name=organisation.particulars.short_name)
     return screen(text, buttons=[[menu_button()]])
 
 
 def sure_to_leave(organisation: Organisation) -> Screen:
-    """Say what the voting representative ends for the whole organisation."""
     yes = Button(Text("membership-leave-yes"), callbacks.LeaveCluster(organisation.id))
     back = Button(Text("form-back"), callbacks.OpenCard(organisation.id))
     text = Text.of("membership-leave-sure", name=organisation.particulars.short_name)
@@ -81,13 +80,12 @@ def sure_to_leave(organisation: Organisation) -> Screen:
 
 
 def left(organisation: Organisation, by: str) -> Screen:
-    """Tell everybody concerned that an organisation has left by itself."""
     text = Text.of("membership-left", name=organisation.particulars.short_name, by=by)
     return screen(text, buttons=[[menu_button()]])
 
 
 def asked_to_return(organisation: Organisation, proposal: Proposal) -> Screen:
-    """Bring the proposal to the organisers who may confirm it."""
+    """Ask an organiser to confirm or drop a proposed readmission."""
     text = Text.of("membership-return-asks", name=organisation.particulars.short_name)
     return screen(text, buttons=answers(proposal))
 
@@ -102,7 +100,10 @@ def absent_button() -> Button:
 
 
 def absent(found: Sequence[Organisation], page: int) -> Screen:
-    """List the organisations that do not take part now; one more than fits says there are more."""
+    """Show a page of suspended, excluded and withdrawn organisations.
+
+    Pass more than `PAGE_SIZE` organisations to signal that there is a next page.
+    """
     if not found:
         return screen(Text("membership-none-absent"), buttons=[[menu_button()]])
     shown = found[:PAGE_SIZE]

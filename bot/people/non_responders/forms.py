@@ -1,4 +1,4 @@
-"""How an answer came that an organiser enters: one of the buttons, or other words."""
+"""The form that asks how a response was received outside the bot."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""One list of the silent for everything that is awaited: remind them, or enter what they said."""
+"""Listing and reminding non-responders, and recording responses on their behalf.
+
+Works for every feature that registers `Feature.pending_responses`.
+"""
 
 from __future__ import annotations
 
@@ -19,20 +22,23 @@ from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 PRESS = "press"
-"""Under this name a draft keeps which answer of whom it is about."""
+"""The key under which the source form's draft stores the encoded `RecordResponse`."""
 
 _MATTERS, _ROOM = tuple(Matter), 10
-"""Drafts keep the places of matters: a new one is added at the end."""
+"""Drafts store the index of a kind, so new kinds must be added at the end."""
 
 
 def without_messenger(request: Request, what: str) -> tuple[Text, ...]:
-    """Return the end of a letter: how to reply, vote or read without a messenger."""
+    """Return closing paragraphs on how to "reply", "vote" or "read" without Telegram.
+
+    They give the web address and the organisers' phone numbers, where available.
+    """
     organisers = request.store.silent.list_organisers()
     return views.without_messenger(what, request.app.public_url, organisers)
 
 
 def open_silent(request: Request, callback: callbacks.OnMatter) -> Screen:
-    """Show who has not answered, with the telephones."""
+    """List who has not responded; users who may record responses also see phone numbers."""
     awaits, awaited = _look(request, callback)
     found = [(o, c) for o, c in _with_contacts(request, awaited) if o.entered is None]
     page = callback.page if isinstance(callback, callbacks.OpenSilent) else 0
@@ -50,12 +56,16 @@ def open_silent(request: Request, callback: callbacks.OnMatter) -> Screen:
 
 
 def show_silent(request: Request, matter: Matter, subject: int) -> Screen:
-    """Show the list from its beginning: where buttons of earlier versions lead."""
+    """Show the first page of non-responders for a meeting, ballot or other subject."""
     return open_silent(request, callbacks.OpenSilent(matter, subject, 0))
 
 
 def remind(request: Request, callback: callbacks.RemindSilent) -> Screen:
-    """Remind those who can be reached, once an hour; in quiet hours at their end."""
+    """Queue a reminder for each reachable non-responder, delayed until quiet hours end.
+
+    Raises:
+        Refusal: If nobody can be reminded or the last manual reminder was under an hour ago.
+    """
     awaits, _ = _look(request, callback)
     reminders, store = awaits.remind(request, callback.subject), request.store.silent
     reminded_at = store.reminded_at(callback.matter, callback.subject)
@@ -72,7 +82,7 @@ def remind(request: Request, callback: callbacks.RemindSilent) -> Screen:
 
 
 def is_still_silent(context: Context, person_id: int, key: str) -> bool:
-    """Tell whether the answer that a reminder asks for is still missing."""
+    """Return whether a reminder still applies; `key` is `<kind>:<subject id>:<time>`."""
     matter, subject, _ = key.split(":")
     return context.app.features.pending_responses[Matter(matter)].holds(
         context, int(subject), person_id
@@ -80,7 +90,7 @@ def is_still_silent(context: Context, person_id: int, key: str) -> bool:
 
 
 def choose_owed(request: Request, callback: callbacks.OnMatter) -> Screen:
-    """Ask whose answer came; where there is one only, ask what it was."""
+    """Ask on whose behalf to record a response, skipping the step if there is only one."""
     _, awaited = _enterable(request, callback)
     if len(awaited.owed) > 1:
         return _list_owed(request, callback)
@@ -97,7 +107,7 @@ def _list_owed(request: Request, callback: callbacks.OnMatter) -> Screen:
 
 
 def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
-    """Ask what was answered, unless there is one answer only."""
+    """Ask which response was given, skipping the step if only one is possible."""
     _, awaited = _enterable(request, callback)
     owed, contact = _owed(request, awaited, callback.owed_id)
     if len(awaited.answers) > 1:
@@ -109,18 +119,21 @@ def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
 
 
 def enter_answer(request: Request, callback: callbacks.EnterAnswer) -> Screen:
-    """Ask how the answer came."""
+    """Open the form that asks how the chosen response was received."""
     _, awaited = _enterable(request, callback)
     _owed(request, awaited, callback.owed_id)
     if callback.answer not in awaited.answers:
         raise Refusal("press-out-of-date")
     given = {PRESS: request.app.renderer.codec.encode(callback)}
     asked = open_form(request, SOURCE, subject=_number(callback), given=given)
-    return replace(asked, send_as_new=False)  # one answer after another is entered on one screen
+    return replace(asked, send_as_new=False)  # reuse one message for successive responses
 
 
 def submit_source(request: Request, draft: Draft) -> Screen:
-    """Keep the answer, and tell the organisation, which may change it."""
+    """Record and journal a response on an organisation's behalf, then offer the next one.
+
+    Its representatives are notified, so that they can change it.
+    """
     callback = request.app.renderer.codec.decode(draft.given[PRESS])
     if not isinstance(callback, callbacks.EnterAnswer):
         raise TypeError(callback)
@@ -145,7 +158,6 @@ def submit_source(request: Request, draft: Draft) -> Screen:
 
 
 def _next(request: Request, callback: callbacks.OnMatter) -> Screen:
-    """Ask for the next answer that came, or show that nothing is awaited any more."""
     _, awaited = _look(request, callback)
     is_more = any(owed.entered is None for owed in awaited.owed)
     return _list_owed(request, callback) if is_more else open_silent(request, callback)
@@ -166,7 +178,7 @@ def _enterable(request: Request, callback: callbacks.OnMatter) -> tuple[Awaits, 
 
 
 def _owed(request: Request, awaited: Awaited, owed_id: int) -> tuple[Owed, Contact]:
-    """Return what is owed under an id; refuse what the organisation has answered by itself."""
+    """Return a pending response; refuse if the organisation has responded itself."""
     found = _with_contacts(request, awaited)
     pair = next((pair for pair in found if pair[0].id == owed_id), None)
     if pair is None:
@@ -175,7 +187,7 @@ def _owed(request: Request, awaited: Awaited, owed_id: int) -> tuple[Owed, Conta
 
 
 def _with_contacts(request: Request, awaited: Awaited) -> list[tuple[Owed, Contact]]:
-    """Return everything that is owed with whom to phone, those out of reach first."""
+    """Pair responses with contacts: unrecorded first, then unreachable, then by name."""
     among = {owed.organisation_id for owed in awaited.owed}
     known = {c.organisation_id: c for c in request.store.silent.list_contacts(among)}
     places = {organisation_id: place for place, organisation_id in enumerate(known)}
@@ -196,12 +208,12 @@ def _below(said: Text, shown: Screen) -> Screen:
 
 
 def _number(callback: callbacks.OnMatter) -> int:
-    """Name in one number what a draft is about."""
+    """Pack the kind and subject id into the single integer that a draft can store."""
     return callback.subject * _ROOM + _MATTERS.index(callback.matter) + 1
 
 
 def show_numbered(request: Request, number: int) -> Screen:
-    """Show the list that a number names: where a draft that was given up leads."""
+    """Show the non-responders for the kind and subject id packed in `draft_subject`."""
     subject, matter = divmod(number - 1, _ROOM)
     return show_silent(request, _MATTERS[matter], subject)
 

@@ -1,4 +1,4 @@
-"""The silent: whom to phone, how an answer came from outside, and how often to remind."""
+"""Phone contacts of non-responders, response sources and the reminder rate limit."""
 
 from __future__ import annotations
 
@@ -8,31 +8,30 @@ from datetime import datetime, timedelta
 from bot.refusal import Refusal
 
 SOURCES = ("phone", "letter", "paper")
-"""How an answer may have come; whoever enters it may say it in other words."""
+"""Standard ways of receiving a response outside the bot. Free text is allowed too."""
 
 LONGEST_SOURCE = 60
 
 REMINDS_EVERY = timedelta(hours=1)
-"""How often organisers may remind the silent of one thing."""
+"""Minimum time between manual reminders about the same subject."""
 
 
 @dataclass(frozen=True)
 class Contact:
-    """Whom to phone at a participant.
-
-    `person` and `phone` are "" where nobody acts for it any more. `is_lost` where the bot can write
-    to none of its people.
-    """
+    """The person to phone at an organisation."""
 
     organisation_id: int
     name: str
+    """The organisation's short name."""
     person: str
+    """The person's name. Like `phone`, "" if the organisation has no representative."""
     phone: str
     is_lost: bool
+    """True if the bot cannot message any of the organisation's representatives."""
 
 
 def check_may_remind(people: int, reminded_at: datetime | None, now: datetime) -> None:
-    """Refuse when a reminder reaches nobody, and a second one within an hour."""
+    """Raise Refusal if there are no recipients or the last reminder is under an hour old."""
     if not people:
         raise Refusal("silent-nobody-to-remind")
     if reminded_at is not None and now - reminded_at < REMINDS_EVERY:

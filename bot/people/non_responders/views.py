@@ -1,4 +1,4 @@
-"""Who is silent and whom to phone, shown to organisers wherever answers are counted."""
+"""Lists of non-responders with phone contacts, and screens for recording responses."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from bot.ui.pending_responses import Awaited, Matter, Owed
 from bot.ui.screen import PAGE_SIZE, Button, Screen, Tappable, Text, in_rows, pages, screen
 
 MOST = 12
-"""How many are named on a card; the rest is a number, for the card has other things to say."""
+"""Further contacts are only counted, to leave room for the rest of the card."""
 
 ON_PAGE = 20
 
 
 def whom_to_phone(found: Sequence[Contact]) -> tuple[Text, ...]:
-    """Return the paragraph that names them; nothing when the bot can write to everybody."""
+    """Return one paragraph listing whom to phone (the first 12), or () if nobody."""
     if not found:
         return ()
     rest = len(found) - MOST
@@ -29,16 +29,16 @@ def whom_to_phone(found: Sequence[Contact]) -> tuple[Text, ...]:
 
 
 def contact_line(one: Contact) -> Text:
-    """Name a participant with the person and the telephone."""
+    """Return the organisation, person and phone number, or say there is nobody to phone."""
     if not one.phone:
         return Text.of("silent-nobody", name=one.name)
     return Text.of("silent-line", name=one.name, person=one.person, phone=shown_phone(one.phone))
 
 
 def without_messenger(what: str, pages: str, organisers: Sequence[Contact]) -> tuple[Text, ...]:
-    """Say how to take part without a messenger: on the members' pages, by telephone, or by mail.
+    """Return paragraphs on how to "reply", "vote" or "read" without Telegram.
 
-    `what` is to be done: "reply", "vote" or "read".
+    They point to `web_url` and the organisers' phones, or, with neither, ask for a reply by email.
     """
     by_page = (Text.of(f"letters-by-page-{what}", address=Tappable(pages)),) if pages else ()
     lines = tuple(contact_line(each) for each in organisers)
@@ -47,17 +47,17 @@ def without_messenger(what: str, pages: str, organisers: Sequence[Contact]) -> t
 
 
 def source_text(source: str) -> Text:
-    """Say how an answer came that was not given in the bot."""
+    """Return the label of one of RESPONSE_SOURCES, or a free-text source unchanged."""
     return Text(f"source-{source}") if source in SOURCES else Text.of("as-is", text=source)
 
 
 def said_by(answer: Text, source: str) -> Text:
-    """Quote an answer that an organiser entered, with how it came."""
+    """Quote a response recorded by staff together with how it was received."""
     return Text.of("silent-answer", answer=answer, source=source_text(source))
 
 
 def with_source(name: Text, source: str) -> Text:
-    """Mark a name in a list of answers whose answer an organiser entered."""
+    """Add to a name how its response was received; unchanged if `source` is empty."""
     return Text.of("silent-name", name=name, source=source_text(source)) if source else name
 
 
@@ -75,10 +75,10 @@ def silent(
     may_enter: bool,
     zone: tzinfo,
 ) -> Screen:
-    """List the silent; those to whom the bot cannot write come first.
+    """Return a page of non-responders, with the unreachable ones listed first.
 
-    Where a reminder reaches any `people`, its button counts those of the list who can answer
-    themselves. Who may not enter answers reads the names alone.
+    Without `can_record` there are no contacts or actions. The reminder button appears if
+    `recipient_count` is not 0; its label counts the reachable entries, not people.
     """
     shown = list(enumerate(found, start=1))[page * ON_PAGE : (page + 1) * ON_PAGE]
     days = {_day(owed, zone) for owed, _ in found}
@@ -146,7 +146,7 @@ def choose_owed(
     *,
     page: int,
 ) -> Screen:
-    """Ask whose answer came; what was entered before may be corrected."""
+    """Ask on whose behalf to record a response. Recorded ones are listed for correction."""
     shown = found[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
     callbacks_ = [
         callbacks.ChooseAnswer(callback.matter, callback.subject, owed.id) for owed, _ in shown
@@ -163,7 +163,6 @@ def choose_owed(
 
 
 def _named(owed: Owed, contact: Contact) -> Text:
-    """Name the organisation, and what it answers for or has answered."""
     name = Text.of("as-is", text=contact.name)
     named = Text.of("silent-about", about=owed.about, who=name) if owed.about else name
     if owed.entered is None:
@@ -186,6 +185,6 @@ def choose_answer(
 
 
 def entered(contact: Contact, answer: Text, source: str) -> Text:
-    """Say what was noted, and that the organisation hears of it if the bot can write to it."""
+    """Confirm a recorded response and say whether the organisation can be notified."""
     key = "silent-entered-lost" if contact.is_lost else "silent-entered"
     return Text.of(key, name=contact.name, answer=said_by(answer, source))

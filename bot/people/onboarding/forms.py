@@ -1,4 +1,4 @@
-"""What people are asked who come by an invitation: only what is not known of them."""
+"""The form in which an invited person supplies their missing details."""
 
 from __future__ import annotations
 

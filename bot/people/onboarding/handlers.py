@@ -1,4 +1,4 @@
-"""Coming in: start, language, consent, and the code of the first organiser."""
+"""/start, consent, and creating and accepting invitations for representatives and organisers."""
 
 from __future__ import annotations
 
@@ -41,7 +41,10 @@ LATEST = 100
 
 
 def start(request: Request, command: Command) -> Screen:
-    """Greet a stranger, or show the menu; a code that came along is used."""
+    """Handle /start: ask a new visitor for consent, or show a known user the menu.
+
+    A known user's payload is redeemed as an organiser code, a deep link or an invitation.
+    """
     if request.actor.person_id is None:
         request.store.people.count_stranger()
         return come_in(request, command)
@@ -52,7 +55,7 @@ def start(request: Request, command: Command) -> Screen:
 
 
 def come_in(request: Request, command: Command) -> Screen:
-    """Show what /start shows, without its effects."""
+    """Show the consent request or the menu, without redeeming the /start payload."""
     if request.actor.person_id is None:
         code = _code(command)
         return recognised(request) or greet(request, greeted(request, request.language, code), code)
@@ -60,7 +63,6 @@ def come_in(request: Request, command: Command) -> Screen:
 
 
 def greeted(request: Request, language: Language, code: str) -> Screen:
-    """Greet a stranger; whoever is known by another door is only asked about this one."""
     app_context, address = request.app, request.actor.address
     known = request.store.people.find_by_address(address)
     if known is not None:
@@ -69,19 +71,25 @@ def greeted(request: Request, language: Language, code: str) -> Screen:
 
 
 def _code(command: Command) -> str:
-    """Return the code that came along, or one that is refused like any wrong code."""
     code = command.payload
     return code if not code or looks_like_code(code) else views.NO_CODE
 
 
 def choose_language(request: Request, callback: callbacks.ChooseLanguage) -> Screen:
-    """Say the same in the other language, or show the menu to people who have agreed."""
+    """Show the consent request in the chosen language, or the menu if consent was given."""
     if request.actor.person_id is not None:
         return request.app.home(request, None)
     return greet(request, greeted(request, callback.language, callback.code), callback.code)
 
 
 def agree(request: Request, callback: callbacks.Agree) -> Screen:
+    """Record consent, then redeem the /start code or show the menu.
+
+    Creates the person, unless the address or a link code identifies an existing one.
+
+    Raises:
+        Refusal: If the data operator's name or address is not configured.
+    """
     if not (request.app.operator_name and request.app.operator_address):
         raise Refusal("consent-operator-missing")
     if request.actor.person_id is not None:
@@ -103,7 +111,7 @@ def agree(request: Request, callback: callbacks.Agree) -> Screen:
 
 
 def _known_elsewhere(request: Request, opener: Person | None) -> Person | None:
-    """Return who opens a new door for themselves: by a code of theirs, or as a contact."""
+    """Link the sender's address to the code's owner or a matching contact, and return them."""
     store, address = request.store, request.actor.address
     person = opener or person_of(request)
     replaced = opener is not None and unlink_old_telegram(request, opener)
@@ -116,7 +124,7 @@ def _known_elsewhere(request: Request, opener: Person | None) -> Person | None:
 
 
 def decline(request: Request, callback: callbacks.Decline) -> Screen:
-    """Keep nothing; whoever takes part by another door goes on there, and this one is closed."""
+    """Acknowledge refused consent, and unlink the address if it was a second sign-in method."""
     address = request.actor.address
     known = request.store.people.find_by_address(address) if not request.actor.person_id else None
     if known is None:
@@ -127,7 +135,7 @@ def decline(request: Request, callback: callbacks.Decline) -> Screen:
 
 
 def say_not_me(request: Request, callback: callbacks.NotMe) -> Screen:
-    """Let go of an address that somebody else has put on their card, and greet its owner."""
+    """Unlink the sender's address from the person who listed it, and start onboarding afresh."""
     address = request.actor.address
     known = request.store.people.find_by_address(address) if not request.actor.person_id else None
     if known is not None and request.store.doors.close(known.id, address.channel, request.now):
@@ -142,9 +150,9 @@ def _consent(request: Request, language: Language) -> Consent:
 
 
 def _with_code(request: Request, person: Person, code: str, *, has_read: bool = False) -> Screen:
-    """Show the menu, or what a link invites to.
+    """Show the target of a link, or else the menu.
 
-    People who are appointed or bring a good code of the console become organisers.
+    A person who is appointed in the settings or has a valid console code becomes an organiser.
     """
     organisers = request.store.organisers
     by_settings = organisers.withdraw_appointment(request.actor.address)
@@ -167,13 +175,11 @@ def _with_code(request: Request, person: Person, code: str, *, has_read: bool = 
 
 
 def _actor(request: Request) -> Actor:
-    """Return who somebody is now, with all that they take part in by another door."""
     standing = request.store.people.find_standing(request.actor.address)
     return actor_of(request.store, request.actor.address, standing) if standing else request.actor
 
 
 def _followed(request: Request, code: str) -> Screen | None:
-    """Return what a link leads to that some feature has made."""
     followed = (follow(request, code) for follow in request.app.features.deep_links)
     return next((shown for shown in followed if shown), None) if code else None
 
@@ -181,7 +187,7 @@ def _followed(request: Request, code: str) -> Screen | None:
 def list_invitations(
     request: Request, callback: callbacks.OpenInvitations | callbacks.Invite
 ) -> Screen:
-    """Show the links of an organisation, and whom of its people can be invited by name."""
+    """Show an organisation's invitations, and buttons to invite its contacts or anyone else."""
     organisation, team = _to_invite(request, callback.organisation_id)
     found = {i.id: i for i in request.store.invitations.list_to(organisation.id, many=LATEST)}
     page = page_at(
@@ -198,6 +204,11 @@ def list_invitations(
 
 
 def invite(request: Request, callback: callbacks.Invite) -> Screen:
+    """Create a single-use invitation to an organisation and show the link to pass on.
+
+    Raises:
+        Refusal: If the user may not invite, too many links are open, or the contact is gone.
+    """
     organisation, team = _to_invite(request, callback.organisation_id)
     rules.check_has_room(request.store.invitations.count_open(organisation.id, request.now))
     contact = next((one for one in rules.contacts_of(team) if one.id == callback.contact_id), None)
@@ -209,7 +220,6 @@ def invite(request: Request, callback: callbacks.Invite) -> Screen:
 
 
 def _given(request: Request, made: views.Told, address: str) -> Screen:
-    """Give a link in the way in which it is passed on: forwarded in a chat, or by letter."""
     app_context = request.app
     if request.actor.address.channel == EMAIL:
         return views.link_by_page(made, address, app_context=app_context, language=request.language)
@@ -217,12 +227,18 @@ def _given(request: Request, made: views.Told, address: str) -> Screen:
 
 
 def invite_all(request: Request, _callback: Callback) -> Screen:
-    """Invite to every participant for whom nobody acts."""
+    """Create invitation links, as files, for active organisations without a representative."""
     return invite_many(request, request.store.invitations.list_unrepresented(many=MOST_AT_ONCE))
 
 
 def invite_many(request: Request, organisations: Sequence[int]) -> Screen:
-    """Make a link for each organisation; one that has as many as may wait is left out."""
+    """Create one invitation per organisation; return them as a spreadsheet and QR sheets.
+
+    Skips organisations at the limit of open links, and creates at most `MAX_BULK_INVITATIONS`.
+
+    Raises:
+        Refusal: If no organisation is left to invite.
+    """
     count = request.store.invitations.count_open
     wanted = [one for one in organisations if count(one, request.now) < rules.MOST_OPEN]
     if not wanted:
@@ -234,12 +250,13 @@ def invite_many(request: Request, organisations: Sequence[int]) -> Screen:
 
 
 def _for_contact(request: Request, organisation_id: int) -> tuple[views.Told, str]:
-    """Make a link for whom the card of an organisation names, or for any of its people."""
+    """Invite the organisation's first contact, or anyone if it has none."""
     team = request.store.organisations.list_representatives(organisation_id)
     return make_link(request, organisation_id, next(iter(rules.contacts_of(team)), None))
 
 
 def open_one(request: Request, callback: callbacks.OpenInvitation | callbacks.Revoke) -> Screen:
+    """Show an invitation's state, or ask to confirm the new organiser who accepted it."""
     told = look_into(request, _own(request, callback.invitation_id))
     is_awaited = told.organisation is None and told.state is State.TAKEN
     return who_came(request, told) if is_awaited else views.invitation(told)
@@ -254,7 +271,6 @@ def revoke(request: Request, callback: callbacks.Revoke) -> Screen:
 
 
 def _own(request: Request, invitation_id: int) -> Invitation:
-    """Return an invitation that somebody may look at: they could have made it."""
     invitation = request.store.invitations.get(invitation_id)
     if invitation.organisation_id is not None:
         _to_invite(request, invitation.organisation_id)
@@ -266,7 +282,6 @@ def _own(request: Request, invitation_id: int) -> Invitation:
 def _to_invite(
     request: Request, organisation_id: int
 ) -> tuple[Organisation, Sequence[Representative]]:
-    """Return an organisation to which somebody may invite, with the people on its card."""
     organisation = request.store.organisations.get(organisation_id)
     team = request.store.organisations.list_representatives(organisation_id)
     is_organiser = Role.ORGANISER in request.actor.roles
@@ -275,13 +290,14 @@ def _to_invite(
 
 
 def invite_organiser(request: Request, _callback: Callback) -> Screen:
+    """Create a single-use link for a new organiser, who must be confirmed after accepting."""
     made, address = make_link(request, None)
     request.audit("invitation made", invitation=made.invitation.id)
     return _given(request, made, address)
 
 
 def confirm_organiser(request: Request, callback: callbacks.ConfirmOrganiser) -> Screen:
-    """Let the one who came be an organiser; the others are told."""
+    """Make the person who accepted the invitation an organiser, and notify all organisers."""
     invitation = _settled(request, callback.invitation_id, is_confirmed=True)
     taker = request.store.people.get(invitation.taken_by or 0)
     request.store.organisers.add(taker.id, request.now)
@@ -301,6 +317,7 @@ def confirm_organiser(request: Request, callback: callbacks.ConfirmOrganiser) ->
 
 
 def decline_organiser(request: Request, callback: callbacks.DeclineOrganiser) -> Screen:
+    """Reject the person who accepted an organiser invitation, and notify them."""
     invitation = _settled(request, callback.invitation_id, is_confirmed=False)
     taker = request.store.people.get(invitation.taken_by or 0)
     about = request.audit("organiser declined", person=taker.ref)
@@ -309,7 +326,6 @@ def decline_organiser(request: Request, callback: callbacks.DeclineOrganiser) ->
 
 
 def _settled(request: Request, invitation_id: int, *, is_confirmed: bool) -> Invitation:
-    """Say whether the right one has come; refused when a colleague said so before."""
     invitation = _own(request, invitation_id)
     is_awaited = invitation.organisation_id is None
     settle = request.store.invitations.settle
@@ -319,7 +335,7 @@ def _settled(request: Request, invitation_id: int, *, is_confirmed: bool) -> Inv
 
 
 def list_to_confirm(request: Request) -> list[Task]:
-    """Return who came by a link to be an organiser and waits."""
+    """Return, for organisers, a task for each invited organiser who awaits confirmation."""
     if Role.ORGANISER not in request.actor.roles:
         return []
     found = request.store.invitations.list_for_organisers(many=LATEST)
@@ -328,13 +344,12 @@ def list_to_confirm(request: Request) -> list[Task]:
 
 
 def list_own(request: Request) -> PersonalData:
-    """Return the links that the person has made or by which they came."""
+    """Return the /mydata section with the invitations that the user created or accepted."""
     found = request.store.invitations.list_of(request.actor.id)
     return PersonalData("kept-invitations", [views.own(look_into(request, one)) for one in found])
 
 
 def greet(request: Request, shown: Screen, code: str) -> Screen:
-    """Say to a stranger, above the greeting, what the link is by which they come."""
     invitation = request.store.invitations.find(code) if code else None
     if invitation is None:
         return shown
@@ -345,9 +360,10 @@ def greet(request: Request, shown: Screen, code: str) -> Screen:
 
 
 def open_link(request: Request, code: str, *, has_read: bool = False) -> Screen | None:
-    """Show somebody who has agreed what a link is; None for one that is none of ours.
+    """Offer or resume the invitation with this code; return None if there is none.
 
-    Whoever `has_read` that above the consent begins to answer at once.
+    With `invitation_seen` (above the consent request), an invitation to an organisation that names
+    no contact is accepted without asking again.
     """
     invitation = request.store.invitations.find(code)
     if invitation is None:
@@ -368,7 +384,6 @@ def _above(shown: Screen, refusal: Refusal) -> Screen:
 
 
 def _good(request: Request, invitation: Invitation) -> views.Told:
-    """Return an invitation that whoever opens it may accept."""
     store, comes, where = request.store, request.actor.person_id, invitation.organisation_id
     check_is_good(invitation, request.now, by=comes)
     told = look_into(request, invitation)
@@ -379,14 +394,20 @@ def _good(request: Request, invitation: Invitation) -> views.Told:
 
 
 def show_link(request: Request, callback: views.OfLink) -> Screen:
-    """Show how a link stands now, or where somebody is without it."""
+    """Show or resume the invitation in the callback, falling back to the home screen."""
     if request.actor.person_id is None:
         return request.app.home(request, None)
     return open_link(request, callback.code) or request.app.home(request, None)
 
 
 def accept(request: Request, callback: callbacks.Accept | callbacks.AcceptAsAnother) -> Screen:
-    """Let the invitation be theirs: the first one gets it."""
+    """Reserve an invitation for the user and continue their registration.
+
+    A representative is asked for any missing details; an organiser waits for confirmation.
+
+    Raises:
+        Refusal: If the invitation is no longer valid or someone else accepted it first.
+    """
     told = _of(request, callback)
     return _go_on(request, _taken(request, told, is_contact=isinstance(callback, callbacks.Accept)))
 
@@ -412,7 +433,7 @@ def _taken(request: Request, told: views.Told, *, is_contact: bool = True) -> vi
 
 
 def _go_on(request: Request, told: views.Told) -> Screen:
-    """Ask for what is not known; where everything is, one press was enough."""
+    """Ask for the missing details, or submit the form at once if none are missing."""
     if told.organisation is None:
         return _organiser_waits(request, told)
     number, now = told.invitation.id, request.local_now
@@ -427,7 +448,6 @@ def _go_on(request: Request, told: views.Told) -> Screen:
 
 
 def _organiser_waits(request: Request, told: views.Told) -> Screen:
-    """Say who confirms a future organiser; whoever came by e-mail has no name yet."""
     said = views.organiser_waits(told)
     if not is_nameless(request.actor.name, request.actor.address):
         return said
@@ -436,7 +456,6 @@ def _organiser_waits(request: Request, told: views.Told) -> Screen:
 
 
 def _known(request: Request, contact: Representative | None) -> dict[str, str]:
-    """Return what a card says of a contact, or what somebody said who acts for others already."""
     if contact is not None:
         return rules.answers_of_contact(contact)
     organisations, actor = request.store.organisations, request.actor.id
@@ -448,9 +467,11 @@ def _known(request: Request, contact: Representative | None) -> dict[str, str]:
 
 
 def submit(request: Request, draft: Draft) -> Screen:
-    """Let the first of an organisation act for it; who comes later is accepted by its own.
+    """Complete an invitation, and admit the invitee or send them for approval.
 
-    Where the organisation has a vote that nobody holds, a second organiser confirms who came.
+    If the organisation has a voting representative, that person decides. Otherwise a contact, or
+    the first representative of an observer, is admitted at once, while someone who would hold the
+    organisation's vote needs a second organiser's approval.
     """
     told, organisation = _mine(request, draft.subject)
     request.store.invitations.settle(draft.subject, request.now, is_confirmed=True)
@@ -473,7 +494,6 @@ def submit(request: Request, draft: Draft) -> Screen:
 
 
 def _mine(request: Request, invitation_id: int) -> tuple[views.Told, Organisation]:
-    """Return the invitation that somebody has taken, as long as its organisation takes part."""
     invitation = request.store.invitations.get(invitation_id)
     if invitation.taken_by != request.actor.id:
         raise Refusal("invitation-none")
@@ -488,7 +508,10 @@ def ask_to_erase(request: Request, callback: callbacks.AskToErase) -> Screen:
 
 
 def erase(request: Request, callback: callbacks.Erase) -> Screen:
-    """Erase a contact who does not want to be known; that takes no consent."""
+    """Erase the contact named in an invitation, at their request, and notify the inviter.
+
+    The link is enough: the contact does not have to give consent first.
+    """
     told, contact = _contact(request, callback)
     store, now = request.store, request.now
     store.people.erase(contact.person_id, now)
@@ -507,7 +530,7 @@ def _contact(request: Request, callback: views.OfLink) -> tuple[views.Told, Repr
 
 
 def is_awaited(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether somebody who came to be an organiser still waits for a word."""
+    """Return whether the invitation whose id is `key` is accepted but not yet decided."""
     invitation = context.store.invitations.get(int(key))
     return invitation.state(context.now) is State.TAKEN
 

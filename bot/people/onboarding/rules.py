@@ -1,4 +1,4 @@
-"""Invitations: a link for one person, who comes to act for an organisation or as an organiser."""
+"""Invitations: single-use links for becoming a representative or an organiser."""
 
 from __future__ import annotations
 
@@ -14,45 +14,46 @@ from bot.refusal import Refusal
 GOOD_FOR = timedelta(days=7)
 
 MOST_OPEN = 20
-"""How many links for one organisation may wait for somebody."""
+"""Per organisation."""
 
 MOST_AT_ONCE = 500
 
 
 class State(StrEnum):
-    """What has become of a link; somebody who TOOK it has not answered everything yet."""
-
     OPEN = "open"
     EXPIRED = "expired"
     REVOKED = "revoked"
     TAKEN = "taken"
+    """Accepted by someone who has yet to finish the form or to be confirmed as an organiser."""
     CONFIRMED = "confirmed"
     DECLINED = "declined"
 
 
 @dataclass(frozen=True)
 class Invitation:
-    """One link.
-
-    Without `organisation_id` it makes an organiser. `contact_id` is the line of a card that it was
-    made for. Whoever took it has `settled` it once they act for the organisation, have applied for
-    that, or are an organiser; else `is_confirmed` is False.
-    """
+    """A single-use link that invites a representative or an organiser."""
 
     id: int
     organisation_id: int | None
+    """None for an invitation to become an organiser."""
     contact_id: int | None
+    """Representative id of the contact that it is addressed to, if any."""
     made_by: int
     made_at: datetime
     expires_at: datetime
     revoked_at: datetime | None
     taken_by: int | None
+    """Id of the person who accepted it."""
     taken_at: datetime | None
     settled_at: datetime | None
     is_confirmed: bool | None
+    """True once the invitee submitted the form or became an organiser.
+
+    False if they were declined or erased; None until `settled_at` is set.
+    """
 
     def state(self, now: datetime) -> State:
-        """Return what has become of it by now."""
+        """Return the state at `now`. An accepted invitation does not expire."""
         if self.settled_at is not None:
             return State.CONFIRMED if self.is_confirmed else State.DECLINED
         if self.revoked_at is not None:
@@ -69,7 +70,10 @@ def check_may_invite(
     *,
     is_organiser: bool,
 ) -> None:
-    """Refuse whoever is neither an organiser nor the main representative."""
+    """Raise Refusal unless the organisation is active and the person may invite to it.
+
+    Organisers and its voting representative may.
+    """
     if not organisation.is_confirmed:
         raise Refusal("participants-none-such")
     if not (is_organiser or any(r.is_voting and r.person_id == person_id for r in team)):
@@ -77,15 +81,15 @@ def check_may_invite(
 
 
 def check_has_room(still_open: int) -> None:
-    """Refuse one link more than may wait for an organisation."""
+    """Raise Refusal if an organisation already has `MAX_OPEN_INVITATIONS` unused links."""
     if still_open >= MOST_OPEN:
         raise Refusal("invitation-too-many", limit=MOST_OPEN)
 
 
 def check_is_good(invitation: Invitation, now: datetime, *, by: int | None) -> None:
-    """Refuse a link that is over or that somebody else has taken.
+    """Raise Refusal unless the invitation is open, or reserved by this visitor and unfinished.
 
-    `by` is who opens it, None for somebody unknown. Whoever took it may come back to it.
+    Its creator cannot use it. `visitor_id` is None before consent.
     """
     state, is_theirs = invitation.state(now), by is not None and invitation.taken_by == by
     if state is State.OPEN and invitation.made_by == by:
@@ -98,7 +102,7 @@ def check_is_good(invitation: Invitation, now: datetime, *, by: int | None) -> N
 
 
 def contacts_of(team: Sequence[Representative]) -> list[Representative]:
-    """Return who is named on a card and has not come to the bot yet."""
+    """Return those who are listed only as contacts, with no authority to act."""
     return [one for one in team if one.authority.basis is Basis.CONTACT]
 
 
@@ -110,9 +114,10 @@ def check_is_meant(
     *,
     comes: int | None,
 ) -> None:
-    """Refuse a link whose maker may not invite any more, and whoever is there already.
+    """Raise Refusal if the inviter may no longer invite, or the visitor already has the role.
 
-    `comes` is who opens it, None for somebody unknown.
+    An invitation to an inactive organisation is also refused. `organisation` is None for an
+    organiser invitation; `visitor_id` is None before consent.
     """
     leads = {one.person_id for one in team if one.is_voting}
     if invitation.made_by not in {*organisers, *leads}:
@@ -127,13 +132,13 @@ def check_is_meant(
 
 
 def answers_of_contact(contact: Representative) -> dict[str, str]:
-    """Return what a card says of somebody, as the answers of the form; what is missing is asked."""
+    """Prefill form answers from a contact's details, leaving out empty ones."""
     known = {key: getattr(contact, key) for key in ("name", "position", "phone", "email")}
     basis = acts_as(contact.position) if contact.position else None
     return {key: value for key, value in {**known, "basis": basis or ""}.items() if value}
 
 
 def answers_of_colleague(mandate: Representative) -> dict[str, str]:
-    """Return what somebody has told who acts for another organisation already."""
+    """Prefill name, phone and email from the person's record at another organisation."""
     known = {key: getattr(mandate, key) for key in ("name", "phone", "email")}
     return {key: value for key, value in known.items() if value}

@@ -1,4 +1,4 @@
-"""Making links, and telling what has become of one."""
+"""Creating invitations, loading their details, and admitting invited people."""
 
 from __future__ import annotations
 
@@ -22,7 +22,6 @@ from bot.ui.screen import Markup, Screen
 
 
 def look_into(context: Context, invitation: Invitation) -> views.Told:
-    """Return an invitation with the names of all concerned."""
     store, where, number = context.store, invitation.organisation_id, invitation.contact_id
     team = store.organisations.list_representatives(where) if where and number else []
     return views.Told(
@@ -36,7 +35,10 @@ def look_into(context: Context, invitation: Invitation) -> views.Told:
 
 
 def who_came(context: Context, told: views.Told) -> Screen:
-    """Ask whether the right one has come; their account tells more than the name in it."""
+    """Build the screen that asks whether the right person accepted an organiser invitation.
+
+    It shows their email address or Telegram profile, because anyone can choose any name.
+    """
     person = context.store.people.get(told.invitation.taken_by or 0)
     known = context.store.people.list_identities(person.id)
     return views.came(told, Markup(", ".join(_account(one, person.name) for one in known)))
@@ -51,7 +53,11 @@ def _account(identity: Identity, name: str) -> str:
 def make_link(
     context: Context, organisation_id: int | None, contact: Representative | None = None
 ) -> tuple[views.Told, str]:
-    """Make a link for one person; only whoever sees this answer knows its address."""
+    """Save a single-use invitation and return (details, URL).
+
+    Without `organisation_id` it invites an organiser. Only a hash of the code is stored, so the URL
+    cannot be shown again.
+    """
     code = new_code()
     made = context.store.invitations.make(
         code,
@@ -69,9 +75,9 @@ def make_link(
 def seat_first(
     request: Request, told: views.Told, organisation: Organisation, answers: dict[str, str]
 ) -> Screen:
-    """Let somebody act for an organisation that has no vote yet, or be its contact.
+    """Add the user to the organisation without review, notify the inviter, return a welcome.
 
-    Whoever invited them is told.
+    For contacts, and for the first representative of an organisation without a voting right.
     """
     store, actor, number = request.store, request.actor, told.invitation.id
     about, maker = f"invitation:{number}", store.people.get(told.invitation.made_by)

@@ -1,4 +1,4 @@
-"""The first screen that anybody sees: a greeting, the consent, the other language."""
+"""The greeting, the consent request, and invitation screens for inviters and invitees."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from bot.ui.screen import Button, LazyFile, Markup, Screen, Tappable, Text, page
 from bot.ui.sharing import letter_button
 
 NO_CODE = "-"
-"""Stands for a payload that cannot be a code; it travels as one and is refused as one."""
+"""Replaces a malformed /start payload, so that it fits a button and is rejected as a wrong code."""
 
 COLUMNS = ("organisation", "contact", "phone", "email", "link", "letter")
 
@@ -35,14 +35,14 @@ OfLink = callbacks.Accept | callbacks.AcceptAsAnother | callbacks.AskToErase | c
 
 
 def greeting(app_context: AppContext, door: str, language: Language, code: str) -> Screen:
-    """Say what people get here, and ask for their consent; the other language is a button."""
+    """Greet a new visitor and ask for consent; the buttons carry the /start `code`."""
     shown = consent(app_context, door, language, code)
     hello = Text.of("entrance-greeting", cluster=app_context.cluster_name)
     return replace(shown, paragraphs=(hello, *shown.paragraphs))
 
 
 def another_door(app_context: AppContext, door: str, language: Language, name: str) -> Screen:
-    """Ask somebody known for their consent to a door that is new to them."""
+    """Ask a known person for consent on a channel that they have not used before."""
     shown = consent(app_context, door, language, "")
     paragraphs = (Text.of("entrance-another", name=name), *shown.paragraphs)
     other = Button(Text.of("entrance-not-me", name=name), callbacks.NotMe(language))
@@ -50,7 +50,7 @@ def another_door(app_context: AppContext, door: str, language: Language, name: s
 
 
 def consent(app_context: AppContext, door: str, language: Language, code: str) -> Screen:
-    """Sum the consent up above its whole text, which is folded."""
+    """Show the consent's summary and collapsed text, with agree, decline and language buttons."""
     agree = Button(Text("consent-agree"), callbacks.Agree(language, code))
     decline = Button(Text("consent-refuse"), callbacks.Decline(language, code))
     others = tuple(
@@ -64,9 +64,9 @@ def consent(app_context: AppContext, door: str, language: Language, code: str) -
 
 
 def before_writing(app_context: AppContext, door: str, language: Language) -> Screen:
-    """Answer a stranger who writes: whom they can ask now, and the consent that opens the bot.
+    """Answer a message sent before consent with the operator's address and a consent request.
 
-    The consent comes whole: nothing is known of a stranger, not even whether they have read it.
+    The full text is always included, because nothing records whether the sender has seen it.
     """
     shown = consent(app_context, door, language, "")
     operator = {"operator": app_context.operator_name, "address": app_context.operator_address}
@@ -77,7 +77,7 @@ def before_writing(app_context: AppContext, door: str, language: Language) -> Sc
 
 
 def consent_text(app_context: AppContext, door: str) -> Text:
-    """Return the text whose fingerprint is kept with the consent; it names this door alone."""
+    """Return the full consent text for one channel. Its hash is stored with the consent."""
     return Text.of(
         "consent-text",
         operator=app_context.operator_name,
@@ -89,25 +89,24 @@ def consent_text(app_context: AppContext, door: str) -> Text:
 
 
 def declined(language: Language, code: str) -> Screen:
-    """Say that nothing was stored, and how to come back."""
+    """Say that nothing was stored, and offer to read the consent again."""
     again = Button(Text("consent-read-again"), callbacks.ChooseLanguage(language, code))
     return Screen((Text("consent-refused"),), ((again,),), language=language)
 
 
 def door_declined(language: Language) -> Screen:
+    """Acknowledge that an existing user declined consent for an additional channel."""
     return Screen((Text("entrance-another-refused"),), language=language)
 
 
 def appointed() -> Screen:
+    """Tell a person that they are now an organiser."""
     return Screen((Text("entrance-organiser"),))
 
 
 @dataclass(frozen=True)
 class Told:
-    """An invitation with the names of all concerned, as it stands now.
-
-    `page` is where somebody without Telegram follows a new one.
-    """
+    """An invitation with its current state and the names needed to display it."""
 
     invitation: Invitation
     state: State
@@ -115,21 +114,23 @@ class Told:
     maker: str
     contact: Representative | None
     taker: str
+    """Empty until someone accepts."""
     page: str = ""
+    """Alternative link for people without Telegram; only known right after creation."""
 
     @property
     def name(self) -> str:
-        """The organisation's short name; empty where an organiser is invited."""
+        """The short name, or "" for an organiser invitation."""
         return self.organisation.particulars.short_name if self.organisation else ""
 
 
 def invite_button(organisation_id: int) -> Button:
-    """Return the button of an organisation's card for those who may invite its people."""
+    """Return the button that opens an organisation's list of invitations."""
     return Button(Text("invitation-button"), callbacks.OpenInvitations(organisation_id, 0))
 
 
 def invite_all_button() -> Button:
-    """Return the button that invites all participants for whom nobody acts yet."""
+    """Return the button that creates links for all participants without a representative."""
     return Button(Text("invitation-all"), callbacks.InviteAll())
 
 
@@ -141,7 +142,7 @@ def invitations(
     *,
     back: Callback,
 ) -> Screen:
-    """List the links of an organisation; a contact who has not come yet has a button."""
+    """Show a page of invitations, with buttons to invite each contact or anyone else."""
     where = organisation.id
     head = Text.of("invitation-list", name=organisation.particulars.short_name)
     known = [
@@ -166,7 +167,7 @@ def _numbered(
 
 
 def line(told: Told) -> Text:
-    """Say for whom a link is, and what has become of it."""
+    """Say whom an invitation is for and what state it is in."""
     return Text.of(
         f"invitation-line-{told.state}",
         whom=_whom(told),
@@ -184,7 +185,7 @@ def _whom(told: Told) -> Text | str:
 
 
 def invitation(told: Told) -> Screen:
-    """Show one link: it can be revoked until whoever came has answered."""
+    """Show an invitation's state, with a revoke button while it is open or in progress."""
     where = told.organisation
     revoke = [Button(Text("invitation-revoke"), callbacks.Revoke(told.invitation.id))]
     may_end = told.state in {State.OPEN, State.TAKEN}
@@ -198,7 +199,7 @@ def invitation(told: Told) -> Screen:
 
 
 def link(told: Told, address: str, *, cluster: str) -> Screen:
-    """Give a link with its picture, in words that are forwarded to whoever is invited."""
+    """Build the invitation message, with link and QR code, for the inviter to forward."""
     values = {"maker": told.maker, "cluster": cluster, "until": told.invitation.expires_at}
     key = "invitation-words" if told.organisation else "invitation-words-organiser"
     invited = Text(key, {**values, "name": told.name} if told.organisation else values)
@@ -210,7 +211,7 @@ def link(told: Told, address: str, *, cluster: str) -> Screen:
 def link_by_page(
     told: Told, address: str, *, app_context: AppContext, language: Language
 ) -> Screen:
-    """Give a link to whoever comes by e-mail: it leads to the page, and a letter is written."""
+    """Show an invitation's web link and QR code, with a button that composes an email."""
     page, say = told.page or address, partial(app_context.renderer.texts.plain, language=language)
     shown = link(replace(told, page=""), page, cluster=app_context.cluster_name)
     to = told.contact.email if told.contact else ""
@@ -222,14 +223,16 @@ def link_by_page(
 
 
 def _other_way(told: Told) -> list[Text]:
-    """Say where whoever has no Telegram goes."""
     return [Text.of("invitation-other-way", page=Tappable(told.page))] if told.page else []
 
 
 def all_links(
     made: Sequence[tuple[Told, str]], *, app_context: AppContext, language: Language, now: datetime
 ) -> Screen:
-    """Give many links: a table with a letter for each, and sheets with their codes to print."""
+    """Attach (details, URL) pairs as a spreadsheet with email texts and as printable QR codes.
+
+    `links` must not be empty.
+    """
     say, cluster = (
         partial(app_context.renderer.texts.plain, language=language),
         app_context.cluster_name,
@@ -265,12 +268,12 @@ def _row(
 
 
 def source_of(contact: Representative) -> Text | str:
-    """Say from where somebody is known who has not told it themselves."""
+    """Say where a contact's personal data came from; by default, from an organiser."""
     return contact.source or Text("invitation-source-organiser")
 
 
 def came(told: Told, account: Markup) -> Screen:
-    """Ask whoever invited an organiser whether the right one has come."""
+    """Ask whether the account that accepted an organiser invitation is the intended person."""
     text = Text.of("invitation-organiser-came", name=told.taker, account=account)
     number = told.invitation.id
     yes = Button(Text("invitation-organiser-confirm"), callbacks.ConfirmOrganiser(number))
@@ -279,34 +282,38 @@ def came(told: Told, account: Markup) -> Screen:
 
 
 def confirmed(told: Told) -> Screen:
-    """Tell the organisers of their new colleague."""
+    """Tell the organisers who has joined them and who invited that person."""
     text = Text.of("invitation-organiser-confirmed", name=told.taker, maker=told.maker)
     return screen(text, buttons=[[menu_button()]])
 
 
 def declined_invitations(told: Told) -> Screen:
+    """Confirm to the deciding organiser that the invitee was declined."""
     text = Text.of("invitation-organiser-declined", name=told.taker)
     return screen(text, buttons=[[menu_button()]])
 
 
 def you_are_declined() -> Screen:
+    """Tell an invitee that they were not confirmed as an organiser."""
     return screen(Text("invitation-you-are-declined"), buttons=[[ask_button()], [menu_button()]])
 
 
 def own(told: Told) -> Text:
-    """Say of a link what is kept about whoever made it or came by it."""
     return Text.of("kept-invitation", name=told.name or told.maker, what=line(told))
 
 
 def desk_row(told: Told) -> Task:
-    """Return the row of the desk for organisers: somebody waits to become one."""
+    """Return the task to confirm or decline the person who accepted an organiser invitation."""
     text = Text.of("desk-organiser-came", name=told.taker)
     callback = callbacks.OpenInvitation(told.invitation.id)
     return Task(None, text, Button(Text("desk-open-organiser"), callback))
 
 
 def greeting_arrivals(told: Told, shown: Screen, code: str) -> Screen:
-    """Say above the consent what the link is, and from where its reader is known."""
+    """Prepend who is inviting the visitor, and to what.
+
+    A named contact also sees the source of their data and a button to erase it.
+    """
     erase = (_erase(code),) if told.contact else ()
     rows = (*shown.buttons, erase) if erase else shown.buttons
     said = (*_invited(told), *_source(told.contact), *shown.paragraphs)
@@ -320,14 +327,14 @@ def _invited(told: Told) -> list[Text]:
 
 
 def _source(contact: Representative | None) -> list[Text]:
-    """Say from where somebody is known who has not told it themselves (152-FZ, Art. 18)."""
+    """Disclose the source of data not obtained from the person themselves (152-FZ, art. 18)."""
     if contact is None:
         return []
     return [Text.of("arrival-source", name=contact.name, source=source_of(contact))]
 
 
 def invitation_arrivals(told: Told, code: str) -> Screen:
-    """Ask whoever has agreed to the consent whether they accept."""
+    """Offer to accept an invitation; if it names a contact, ask whether that is the user."""
     if told.contact:
         return _is_it_you(told, told.contact, code)
     key = "arrival-accept" if told.organisation else "arrival-accept-organiser"
@@ -336,7 +343,6 @@ def invitation_arrivals(told: Told, code: str) -> Screen:
 
 
 def _is_it_you(told: Told, contact: Representative, code: str) -> Screen:
-    """Show a contact what is known; one press makes it theirs."""
     who = ", ".join(filter(None, (contact.name, contact.position)))
     phone = [_line("phone", shown_phone(contact.phone))] if contact.phone else []
     email = [_line("email", contact.email)] if contact.email else []
@@ -371,12 +377,15 @@ def erased() -> Screen:
 
 
 def contact_erased(name: str) -> Screen:
-    """Tell whoever invited a contact that they want to be forgotten."""
+    """Tell the inviter that the organisation's contact has erased their data."""
     return screen(Text.of("arrival-contact-erased", name=name), buttons=[[menu_button()]])
 
 
 def welcome(organisation: Organisation, *, votes_from: datetime | None) -> Screen:
-    """Greet the first representative; `votes_from` is when a vote begins that nobody confirms."""
+    """Welcome an organisation's first representative.
+
+    `votes_from` is when its proposed voting right starts automatically; None for an observer.
+    """
     said = Text.of("arrival-welcome", name=organisation.particulars.short_name)
     waits = Text.of("admission-welcome-vote-waits", at=votes_from) if votes_from else None
     card = Button(Text("menu-organisation"), callbacks.OpenCard(organisation.id))
@@ -388,13 +397,13 @@ def welcome(organisation: Organisation, *, votes_from: datetime | None) -> Scree
 
 
 def vote_waits(organisation: Organisation, *, at: datetime) -> Screen:
-    """Say that a second organiser confirms who votes for an organisation from now on."""
+    """Tell an invitee that a second organiser must approve them as the voting representative."""
     said = Text.of("arrival-vote-waits", name=organisation.particulars.short_name)
     return screen(said, waits(at), buttons=[[ask_button()], [menu_button()]])
 
 
 def came_arrivals(organisation: Organisation, answers: dict[str, str]) -> Screen:
-    """Tell whoever invited somebody that they act for the organisation now."""
+    """Tell the inviter who has joined the organisation."""
     text = Text.of(
         "arrival-came",
         basis=answers["basis"],
@@ -407,6 +416,6 @@ def came_arrivals(organisation: Organisation, answers: dict[str, str]) -> Screen
 
 
 def organiser_waits(told: Told) -> Screen:
-    """Say to a future organiser who confirms them."""
+    """Tell an invited organiser that the inviter has yet to confirm them."""
     text = Text.of("arrival-organiser-waits", maker=told.maker)
     return screen(text, buttons=[[menu_button()]])

@@ -1,4 +1,4 @@
-"""Organisations and those who act for them: one organisation is one participant with one vote."""
+"""The roles that an organisation can have in the cluster, labelled by `cluster-role-<role>`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a participant is asked once it has settled in."""
+"""Forms and parsers for editing an organisation's details."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from bot.ui.parsing.text import line, name, paragraph, tidy
 NEEDS = one_question("needs", paragraph(500))
 
 CHOICES = {Field.LEGAL_FORM: LEGAL_FORMS, Field.CLUSTER_ROLE: CLUSTER_ROLES}
-"""The lines that are chosen among buttons."""
+"""Allowed values of the fields that are chosen with buttons."""
 
 _PARSERS: Mapping[Field, Callable[[str], str]] = {
     Field.OFFERS: paragraph(500),
@@ -36,14 +36,17 @@ CORRECTION_OR_NONE = Form(
     "card_line_or_none",
     (replace(typed("text", paragraph(500), optional=True), asks=lambda _answers: "card_line"),),
 )
-"""The line says something that may also be deleted."""
 
 
 REFUSAL = one_question("amendment_refusal", paragraph(500))
 
 
 def read(of: Field, text: str) -> str:
-    """Read what a line shall say; "" leaves it empty, where the card allows that."""
+    """Validate and normalise a field's new value; "" clears an optional field.
+
+    Raises:
+        Refusal: If the text is not valid for the field.
+    """
     if of in CHOICES:
         if text not in CHOICES[of]:
             raise Refusal("form-choose-button")
@@ -57,4 +60,5 @@ FORMS = (CORRECTION, CORRECTION_OR_NONE)
 
 
 def form_for(of: Field, now: str) -> Form:
+    """Return the edit form, which offers clearing only for an optional field with a value."""
     return CORRECTION_OR_NONE if now and of in MAY_BE_EMPTY else CORRECTION

@@ -1,4 +1,4 @@
-"""My organisation: its card, those who act for it, and its history."""
+"""An organisation's own card and history, and amendments to its details."""
 
 from __future__ import annotations
 
@@ -47,13 +47,16 @@ from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Screen, Text
 
 REMEMBERED = 10
-"""How many corrections the history of an organisation shows."""
 
 OnOne = callbacks.OpenAmendment | callbacks.AcceptAmendments | callbacks.Refuse
 
 
 def open_mine(request: Request, _trigger: Callback | Command) -> Screen:
-    """Show my organisation, or to an applicant how the application stands."""
+    """Show the user's organisation, a choice if they have several, or else their application.
+
+    Raises:
+        Refusal: If they have neither an organisation nor an application.
+    """
     organisations = request.store.organisations.list_of(request.actor.id)
     if len(organisations) > 1:
         return views.several(organisations)
@@ -66,6 +69,7 @@ def open_mine(request: Request, _trigger: Callback | Command) -> Screen:
 
 
 def open_card(request: Request, callback: callbacks.OpenCard | callbacks.TellNeeds) -> Screen:
+    """Show an organisation's card; raise Refusal unless the user belongs to it."""
     return _card(request, _mine(request, callback.organisation_id))
 
 
@@ -79,7 +83,7 @@ def open_representatives(
 
 
 def open_history(request: Request, callback: callbacks.OpenHistory) -> Screen:
-    """Show what became of an organisation and what it did, with the numbers of receipts."""
+    """Show the status changes and activity of the user's organisation in time order."""
     organisation = _mine(request, callback.organisation_id)
     turns = rules.turns_of(
         request.store.organisations.list_changes(organisation.id), votes=organisation.votes
@@ -94,6 +98,7 @@ def open_history(request: Request, callback: callbacks.OpenHistory) -> Screen:
 
 
 def tell_needs(request: Request, callback: callbacks.TellNeeds) -> Screen:
+    """Open the form for what the user's organisation needs from other participants."""
     organisation = _mine(request, callback.organisation_id)
     now = organisation.particulars.needs
     given = {"text": now} if now else None
@@ -101,7 +106,7 @@ def tell_needs(request: Request, callback: callbacks.TellNeeds) -> Screen:
 
 
 def submit_needs(request: Request, draft: Draft) -> Screen:
-    """Put on the card what the organisation needs."""
+    """Save the organisation's needs as an amendment that takes effect without review."""
     organisation, needs = _mine(request, draft.subject), draft.answers["text"]
     particulars, by = replace(organisation.particulars, needs=needs), request.actor.id
     told = request.store.amendments.propose(
@@ -118,6 +123,7 @@ def submit_needs(request: Request, draft: Draft) -> Screen:
 
 
 def show_card(request: Request, organisation_id: int) -> Screen:
+    """Show an organisation's card; raise Refusal unless the user belongs to it."""
     return _card(request, _mine(request, organisation_id))
 
 
@@ -138,7 +144,6 @@ def _card(request: Request, organisation: Organisation) -> Screen:
 def _acts(
     request: Request, organisation: Organisation, team: list[Representative]
 ) -> list[list[Button]]:
-    """Return what the person may do about the card, and about the part of the organisation."""
     own = next(one for one in team if one.person_id == request.actor.id)
     if own.authority.basis is Basis.CONTACT:
         return [[state_button(organisation.id, Basis.CONTACT)]]
@@ -150,6 +155,7 @@ def _acts(
 
 
 def _mine(request: Request, organisation_id: int) -> Organisation:
+    """Return the organisation; raise Refusal unless the user is its representative or contact."""
     mine = request.store.organisations.list_of(request.actor.id)
     organisation = next((o for o in mine if o.id == organisation_id), None)
     if organisation is None:
@@ -160,7 +166,11 @@ def _mine(request: Request, organisation_id: int) -> Organisation:
 def colleague_of(
     request: Request, callback: callbacks.AskToHandOver | callbacks.HandOver
 ) -> tuple[Organisation, Representative]:
-    """Return an organisation and the colleague who may get its vote from this person."""
+    """Return the organisation and the colleague to whom the user wants to hand its vote.
+
+    Raises:
+        Refusal: If the user does not hold the vote or the colleague cannot receive it.
+    """
     organisation = _mine(request, callback.organisation_id)
     found = request.store.organisations.list_representatives(organisation.id)
     colleague = rules.check_may_hand_over(
@@ -170,7 +180,7 @@ def colleague_of(
 
 
 def list_own(request: Request) -> PersonalData:
-    """Return for which organisations the person acts, with what they told of themselves."""
+    """Return the /mydata section with the user's details at each of their organisations."""
     store = request.store.organisations
     acts = [
         views.own(organisation, representative, today=request.today)
@@ -182,14 +192,14 @@ def list_own(request: Request) -> PersonalData:
 
 
 def correct_card(request: Request, callback: callbacks.CorrectCard) -> Screen:
-    """Ask which line of the card is wrong."""
+    """Ask which field of an organisation's card to edit."""
     is_over = _is_over(request, callback.organisation_id)
     organisation = request.store.organisations.get(callback.organisation_id)
     return views.lines_of(organisation, is_over=is_over)
 
 
 def correct_line(request: Request, callback: callbacks.CorrectLine) -> Screen:
-    """Ask for one line below what it says now."""
+    """Show a field's current value and ask for a new one, with buttons or a form."""
     _is_over(request, callback.organisation_id)
     organisation, field = request.store.organisations.get(callback.organisation_id), callback.field
     if field in CHOICES:
@@ -201,7 +211,6 @@ def correct_line(request: Request, callback: callbacks.CorrectLine) -> Screen:
 
 
 def show_card_amendments(request: Request, organisation_id: int) -> Screen:
-    """Show the card as its own people see it, or as organisers do."""
     if _is_over(request, organisation_id):
         return show_participant(request, organisation_id)
     return open_card(request, callbacks.OpenCard(organisation_id))
@@ -212,7 +221,7 @@ def show_line(request: Request, number: int) -> Screen:
 
 
 def _is_over(request: Request, organisation_id: int) -> bool:
-    """Tell whether the person corrects the card as an organiser; refuse whoever has no say."""
+    """Refuse users who may not edit the card; return True for an outside organiser."""
     team = request.store.organisations.list_representatives(organisation_id)
     is_organiser = Role.ORGANISER in request.actor.roles
     return rules.check_may_correct(team, request.actor.id, is_organiser=is_organiser)
@@ -223,7 +232,13 @@ def _allows(request: Request, number: int) -> None:
 
 
 def check_value(request: Request, draft: Draft, text: str) -> Screen | None:
-    """Refuse what the line cannot say; say once what a colleague has written there meanwhile."""
+    """Validate a field's new value; return None if it can be saved.
+
+    If someone else changed the field meanwhile, returns the question again with a warning.
+
+    Raises:
+        Refusal: If the value is invalid.
+    """
     line = Line.of_number(draft.subject)
     value = _read(request, line.id, Field(line.of), text)
     if overtaken := _overtaken(request, line, value, since=draft.changed_at):
@@ -233,7 +248,7 @@ def check_value(request: Request, draft: Draft, text: str) -> Screen | None:
 
 
 def _read(request: Request, organisation_id: int, field: Field, text: str) -> str:
-    """Read what a line shall say; the numbers must belong together, and to nobody else."""
+    """Parse a value; the INN must match the OGRN and belong to no other organisation."""
     value = read(field, text)
     organisation = request.store.organisations.get(organisation_id)
     after = rules.corrected(organisation.particulars, field, value)
@@ -252,7 +267,6 @@ def _check_inn_is_free(request: Request, organisation_id: int, inn: str) -> None
 def _overtaken(
     request: Request, line: Line, value: str, *, since: datetime | None
 ) -> Refusal | None:
-    """Return what somebody else has written into a line since the question was asked."""
     for each in request.store.amendments.list_of(line.id):
         is_foreign = each.proposed_by != request.actor.id and each.field == line.of
         is_later = since is not None and each.settled_at is not None and each.settled_at > since
@@ -262,19 +276,20 @@ def _overtaken(
 
 
 def submit_correction(request: Request, draft: Draft) -> Screen:
+    """Apply a typed field value, or send it to the organisers if it needs review."""
     line = Line.of_number(draft.subject)
     return _correct(request, line.id, Field(line.of), draft.answers["text"])
 
 
 def set_line(request: Request, callback: callbacks.SetLine) -> Screen:
-    """Take a value from its button; what is written comes as a message."""
+    """Apply a field value chosen by button, or send it to the organisers if it needs review."""
     if callback.field not in CHOICES:
         raise Refusal("form-choose-button")
     return _correct(request, callback.organisation_id, callback.field, callback.value)
 
 
 def _correct(request: Request, organisation_id: int, field: Field, text: str) -> Screen:
-    """Correct one line at once, or ask the organisers where it is not one's own to say."""
+    """Create an amendment, and apply it unless it needs review and a reviewer exists."""
     is_over = _is_over(request, organisation_id)
     becomes = _read(request, organisation_id, field, text)
     organisation = request.store.organisations.get(organisation_id)
@@ -290,7 +305,6 @@ def _correct(request: Request, organisation_id: int, field: Field, text: str) ->
 
 
 def _deciders(request: Request, organisation_id: int) -> list[Recipient]:
-    """Return the organisers who may check what an organisation says of itself: not its own."""
     team = request.store.organisations.list_representatives(organisation_id)
     own = {one.person_id for one in team}
     return [each for each in request.store.organisers.list_all() if each.person_id not in own]
@@ -302,7 +316,6 @@ def _ask(
     amendment: Amendment,
     deciders: list[Recipient],
 ) -> Screen:
-    """Bring the difference to the organisers; the old value stands until one of them accepts."""
     asked = views.card_amendments(organisation, amendment)
     shown = replace(asked, live=callbacks.OpenAmendment(amendment.id))
     about = str(amendment.id)
@@ -325,7 +338,11 @@ def _count_at_once(
 
 
 def put_back(request: Request, callback: callbacks.PutBack) -> Screen:
-    """Undo a correction, unless the line was corrected again since."""
+    """Restore a field's previous value through a new amendment, which may need review.
+
+    Raises:
+        Refusal: If the field has changed again since.
+    """
     amendment = request.store.amendments.get(callback.amendment_id)
     organisation = request.store.organisations.get(amendment.organisation_id)
     _is_over(request, organisation.id)
@@ -335,7 +352,7 @@ def put_back(request: Request, callback: callbacks.PutBack) -> Screen:
 
 
 def _write(request: Request, organisation: Organisation, amendment: Amendment) -> str:
-    """Settle a correction and write it into the card, every other line as it stands now."""
+    """Accept an amendment, update its field and return the journal entry's hash."""
     after = rules.corrected(organisation.particulars, amendment.field, amendment.becomes)
     settled = request.store.amendments.settle(
         amendment.id, is_accepted=True, by=request.actor.id, now=request.now
@@ -362,7 +379,12 @@ def show_amendment(request: Request, amendment_id: int) -> Screen:
 
 
 def accept(request: Request, callback: callbacks.AcceptAmendments) -> Screen:
-    """Let the card say what its people want; they are told."""
+    """Apply a pending amendment and notify the organisation's representatives.
+
+    Raises:
+        Refusal: If it is decided or outdated, its INN is taken, or the reviewer belongs to the
+            organisation.
+    """
     amendment = _to_settle(request, callback.amendment_id)
     organisation = request.store.organisations.get(amendment.organisation_id)
     rules.check_still_fits(amendment, organisation.particulars)
@@ -380,7 +402,7 @@ def ask_why(request: Request, callback: callbacks.Refuse) -> Screen:
 
 
 def refuse(request: Request, draft: Draft) -> Screen:
-    """Leave the card as it is, and tell whoever wanted it otherwise why."""
+    """Refuse an amendment and send the reason to its author."""
     amendment, store = _to_settle(request, draft.subject), request.store
     reason, by = draft.answers["text"], request.actor.id
     store.amendments.settle(amendment.id, is_accepted=False, by=by, now=request.now, reason=reason)
@@ -395,7 +417,6 @@ def refuse(request: Request, draft: Draft) -> Screen:
 
 
 def _to_settle(request: Request, amendment_id: int) -> Amendment:
-    """Return a correction that waits for this organiser."""
     amendment = request.store.amendments.get(amendment_id)
     rules.check_is_open(amendment)
     if not _is_over(request, amendment.organisation_id):
@@ -408,7 +429,7 @@ def is_open(context: Context, _person_id: int, key: str) -> bool:
 
 
 def list_to_check(request: Request) -> list[Task]:
-    """Return the corrections that wait for this organiser."""
+    """Return an organiser's tasks to review amendments, except for their own organisations."""
     if not request.may(Permission.EXCLUDE):
         return []
     get, mine = request.store.organisations.get, request.store.organisations.list_of
@@ -420,7 +441,7 @@ def list_to_check(request: Request) -> list[Task]:
 
 
 def remember(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
-    """Return what was corrected on a card lately, for its history."""
+    """Return (time, history line) for an organisation's latest accepted amendments."""
     found = [each for each in request.store.amendments.list_of(organisation_id) if each.is_accepted]
     return [views.remembered(each) for each in found[-REMEMBERED:]]
 

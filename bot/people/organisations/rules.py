@@ -1,4 +1,4 @@
-"""Organisations and those who act for them: one organisation is one participant with one vote."""
+"""Organisations, their representatives and amendments. An organisation has at most one vote."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from enum import StrEnum
 from bot.refusal import Refusal
 
 ENTREPRENEUR = "ip"
-"""The legal form of somebody who is the organisation."""
+"""The legal form of an individual entrepreneur."""
 
 OBSERVING_ROLES = frozenset({"authority"})
-"""Cluster roles whose organisations take part as observers by default."""
+"""Cluster roles that get no voting right by default."""
 
 LEGAL_FORMS = (
     "ooo",
@@ -35,7 +35,6 @@ LEGAL_FORMS = (
 
 
 ORGANISATION_IS_OUT = "organisation: out"
-"""The due work of an organisation that was excluded; the database keeps this name."""
 
 
 _SHORTEST_STEM = 4
@@ -61,7 +60,7 @@ _ABBREVIATIONS = frozenset(
 )
 
 NOTHING = frozenset({"-", "–", "—", "нет", "no", "none"})
-"""What people write to leave a line of the card empty."""
+"""Answers that clear an optional field."""
 
 _LINES = 32
 
@@ -74,46 +73,49 @@ class OrganisationStatus(StrEnum):
 
 
 class Basis(StrEnum):
-    """By what right somebody acts; a contact is named on the card and has none.
-
-    An entrepreneur acts for nobody else: SELF is how HEAD is read on such a card.
-    """
+    """The legal basis on which a person acts for an organisation."""
 
     HEAD = "head"
     SELF = "self"
+    """An individual entrepreneur; stored as HEAD."""
     PROXY = "proxy"
+    """Holds a power of attorney."""
     CONTACT = "contact"
+    """Listed on the card, with no right to act."""
 
 
 @dataclass(frozen=True)
 class Authority:
-    """On what basis somebody represents an organisation.
-
-    A power of attorney without a date is void (Civil Code, Art. 186).
-    """
+    """A person's right to act for an organisation, with the details of any power of attorney."""
 
     basis: Basis
     number: str = ""
+    """Empty if the power of attorney has no number."""
     issued: date | None = None
+    """A power of attorney without a date is void (Civil Code, art. 186)."""
     valid_until: date | None = None
     scan: str = ""
+    """Reference to the attached file, or ""."""
 
     @property
     def is_head(self) -> bool:
-        """Whether the person needs no power of attorney, and may sign one."""
+        """Whether the person acts without a power of attorney and may issue one."""
         return self.basis in {Basis.HEAD, Basis.SELF}
 
 
 @dataclass(frozen=True)
 class Particulars:
-    """What an organisation says of itself.
+    """An organisation's requisites and business profile.
 
-    Numbers are text, because they may begin with zeros.
+    Numbers are strings because they can start with zeros. The field names are stored as keys.
     """
 
     inn: str
+    """Taxpayer number (ИНН)."""
     ogrn: str
+    """State registration number (ОГРН)."""
     kpp: str
+    """Tax registration reason code (КПП)."""
     full_name: str
     short_name: str
     legal_form: str
@@ -126,31 +128,29 @@ class Particulars:
 
 @dataclass(frozen=True)
 class Organisation:
-    """A participant of the cluster; `votes` is False for an observer."""
+    """A current or former participant of the cluster."""
 
     id: int
     particulars: Particulars
     votes: bool
+    """Whether it has a voting right; False for an observer."""
     status: OrganisationStatus
 
     @property
     def is_confirmed(self) -> bool:
+        """Whether it is active: not suspended, excluded or withdrawn."""
         return self.status is OrganisationStatus.CONFIRMED
 
 
 @dataclass(frozen=True)
 class Representative:
-    """A person on the card of an organisation; at most one is the main representative.
-
-    `source` says from where a contact is known, `named_by` who named them. `is_unchecked` says that
-    an organiser has still to look at the authority that they stated. `door` is where
-    they get messages now, "none" where nothing arrives, and empty where nobody has asked.
-    """
+    """A person's record at one organisation, as a representative or only as a contact."""
 
     id: int
     organisation_id: int
     person_id: int
     ref: str
+    """The person's pseudonym in the journal."""
     name: str
     language: str
     position: str
@@ -158,15 +158,20 @@ class Representative:
     email: str
     authority: Authority
     is_voting: bool
+    """Whether this is the voting (main) representative; an organisation has at most one."""
     source: str = ""
+    """Where a contact's data came from."""
     named_by: int | None = None
+    """Id of the person who added the contact."""
     verified_at: datetime | None = None
     is_unchecked: bool = False
+    """Whether an authority that they submitted still awaits verification."""
     door: str = ""
+    """Where they receive messages: "none" if unreachable, "" if the query did not load it."""
 
 
 class Event(StrEnum):
-    """What the history of an organisation notes: another status, or its vote."""
+    """A new membership status, or VOTES for the grant of a voting right."""
 
     CONFIRMED = "confirmed"
     SUSPENDED = "suspended"
@@ -177,18 +182,20 @@ class Event(StrEnum):
 
 @dataclass(frozen=True)
 class Change:
-    """A line of the history; `doer` is a name, "" for the clock and the forgotten."""
+    """An entry in an organisation's membership history."""
 
     at: datetime
     status: Event
     reason: str
     doer: str = ""
+    """Empty for a scheduled job or an erased person."""
 
 
 def turns_of(changes: Sequence[Change], *, votes: bool) -> list[tuple[Change, str]]:
-    """Say what each change was, by what the organisation was before: it came, or it came back.
+    """Pair each change, oldest first, with the suffix of its `organisation-turn-*` message.
 
-    It came as an observer where it has no vote, or got one later.
+    A confirmation becomes "came" (admitted with a vote), "observes" (admitted without one),
+    "resumed" or "readmitted". Other changes use their status.
     """
     has_always_voted = votes and all(change.status is not Event.VOTES for change in changes)
     came = "came" if has_always_voted else "observes"
@@ -202,25 +209,25 @@ def turns_of(changes: Sequence[Change], *, votes: bool) -> list[tuple[Change, st
 
 
 def votes_by_default(cluster_role: str) -> bool:
-    """Tell whether an organisation of this cluster role gets a vote when it is accepted."""
+    """Return whether a voting right is proposed on admitting an organisation of this role."""
     return cluster_role not in OBSERVING_ROLES
 
 
 def check_may_get_vote(organisation: Organisation) -> None:
-    """Refuse a second vote, and one for whoever takes no part."""
+    """Raise Refusal if the organisation already has a voting right or is inactive."""
     if organisation.votes or not organisation.is_confirmed:
         raise Refusal("organisation-needs-no-vote")
 
 
 def is_in_force(authority: Authority, today: date) -> bool:
-    """Tell whether the authority holds on a day, the last day included."""
+    """Return whether the authority holds today, its last day included; never for a contact."""
     if authority.basis is Basis.CONTACT:
         return False
     return authority.valid_until is None or today <= authority.valid_until
 
 
 def check_acts(authority: Authority) -> None:
-    """Refuse whoever is only named as a contact."""
+    """Raise Refusal if the person is only a contact. Expiry is not checked."""
     if authority.basis is Basis.CONTACT:
         raise Refusal("organisation-contact-only")
 
@@ -228,7 +235,11 @@ def check_acts(authority: Authority) -> None:
 def check_may_hand_over(
     representatives: Sequence[Representative], *, from_person: int, to: int
 ) -> Representative:
-    """Return the colleague who takes the vote; only the main representative may hand it over."""
+    """Return the colleague who would become the voting representative.
+
+    Raises:
+        Refusal: If the giver does not hold the vote, or the colleague is unknown or a contact.
+    """
     holder = next((r for r in representatives if r.is_voting), None)
     if holder is None or holder.person_id != from_person:
         raise Refusal("organisation-vote-not-yours")
@@ -239,15 +250,15 @@ def check_may_hand_over(
 
 
 def folded(name: str) -> str:
-    """Return a name for comparison: lower case, without quotes, legal form and ё."""
+    """Lower-case a name and drop punctuation and legal form abbreviations; ё becomes е."""
     words = "".join(c if c.isalnum() else " " for c in name.casefold().replace("ё", "е")).split()
     return " ".join(w for w in words if w not in _ABBREVIATIONS) or " ".join(words)
 
 
 def is_able(particulars: Particulars, wanted: str) -> bool:
-    """Tell whether specialisation and offers of an organisation contain every wanted word.
+    """Return whether the specialisation and offers contain every word of a non-empty query.
 
-    Endings do not matter: «имплантаты» finds «имплантатов».
+    Word endings are ignored: «имплантаты» matches «имплантатов».
     """
     told = folded(f"{particulars.specialisation} {particulars.offers}").split()
     stems = [word[: max(_SHORTEST_STEM, len(word) - 2)] for word in folded(wanted).split()]
@@ -255,7 +266,7 @@ def is_able(particulars: Particulars, wanted: str) -> bool:
 
 
 class Field(StrEnum):
-    """A line of the card, in the order in which it is offered."""
+    """An editable field of an organisation's card, in display order."""
 
     OFFERS = "offers"
     NEEDS = "needs"
@@ -271,13 +282,13 @@ class Field(StrEnum):
 
 
 OWN = frozenset({Field.OFFERS, Field.NEEDS, Field.SPECIALISATION, Field.ADDRESS})
-"""What an organisation says of itself alone; all else is checked by an organiser."""
+"""Fields that representatives can change without an organiser's review."""
 
 MAY_BE_EMPTY = frozenset({Field.OFFERS, Field.NEEDS, Field.KPP})
 
 
 class Detail(StrEnum):
-    """What is corrected about a person on a card; only organisers correct a name."""
+    """An editable detail of a representative. Only organisers can change the name."""
 
     POSITION = "position"
     PHONE = "phone"
@@ -287,52 +298,58 @@ class Detail(StrEnum):
 
 @dataclass(frozen=True)
 class Line:
-    """One line of a card, or one detail about a representative, whose id is `id`."""
+    """One field of a particular organisation or representative."""
 
     id: int
+    """Organisation id or representative id, according to the type of `field`."""
     of: Field | Detail
 
     @property
     def number(self) -> int:
-        """The line as one number, which a draft can keep."""
+        """The reference packed into one integer, for use as a draft's subject."""
         return self.id * _LINES + _ALL.index(self.of)
 
     @classmethod
     def of_number(cls, number: int) -> Line:
-        """Read what `number` made."""
+        """Unpack the integer produced by the `subject` property."""
         id_, place = divmod(number, _LINES)
         return cls(id_, _ALL[place])
 
 
 _ALL: tuple[Field | Detail, ...] = (*Field, *Detail)
-"""The order stays: drafts count by it."""
+"""Do not reorder: saved drafts refer to fields by index."""
 
 
 @dataclass(frozen=True)
 class Amendment:
-    """One correction of one line: what stood there, what shall stand there, and who said so.
-
-    It waits for an organiser until it is settled. `author` and `settler` are names.
-    """
+    """A requested or applied change to one field of an organisation's card."""
 
     id: int
     organisation_id: int
     field: Field
     was: str
+    """The old value."""
     becomes: str
+    """The new value."""
     proposed_by: int
     author: str
     proposed_at: datetime
     settler: str
     settled_at: datetime | None
+    """None while it awaits review."""
     is_accepted: bool | None
     reason: str
+    """Why it was refused."""
 
 
 def check_may_correct(
     team: Sequence[Representative], person_id: int, *, is_organiser: bool
 ) -> bool:
-    """Refuse whoever has no say; return whether they correct the card as an organiser."""
+    """Return True if the person edits a card as an outside organiser, False as representative.
+
+    Raises:
+        Refusal: If they are neither, or are only a contact of the organisation.
+    """
     own = next((one for one in team if one.person_id == person_id), None)
     if own is None and not is_organiser:
         raise Refusal("organisation-none")
@@ -342,12 +359,13 @@ def check_may_correct(
 
 
 def check_is_open(amendment: Amendment) -> None:
+    """Raise Refusal if the amendment was already accepted or refused."""
     if amendment.settled_at is not None:
         raise Refusal("amendment-settled", name=amendment.settler)
 
 
 def check_still_fits(amendment: Amendment, particulars: Particulars) -> None:
-    """Refuse to accept what was said about a value that has changed since."""
+    """Raise Refusal if the field has changed since the amendment was requested."""
     if value_of(particulars, amendment.field) != amendment.was:
         raise Refusal("amendment-overtaken")
 
@@ -357,5 +375,5 @@ def value_of(particulars: Particulars, field: Field) -> str:
 
 
 def corrected(particulars: Particulars, field: Field, value: str) -> Particulars:
-    """Return the card with one line changed and every other as it was."""
+    """Return a copy of the details with one field replaced."""
     return replace(particulars, **{str(field): value})

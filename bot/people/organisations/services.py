@@ -1,4 +1,4 @@
-"""The vote of an organisation: it begins, and it passes on when its holder leaves."""
+"""Shared operations on organisations: voting rights, who holds them, and removing contacts."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from bot.ui.screen import Screen
 
 
 def give_vote(context: Context, proposal: Proposal) -> Screen:
+    """Apply an approved voting right; notify the representatives and return that notice."""
     organisation = context.store.organisations.get(proposal.organisation_id)
     check_may_get_vote(organisation)
     context.store.organisations.give_vote(organisation.id)
@@ -24,9 +25,9 @@ def give_vote(context: Context, proposal: Proposal) -> Screen:
 
 
 def pass_vote_on(context: Context, organisation: Organisation, link: str) -> None:
-    """Pass the vote of somebody who has left to the longest-serving colleague.
+    """Make the longest-serving representative the voting one if nobody is; notify colleagues.
 
-    Where no colleague is left, the organisers are told.
+    If the organisation has no people left, the organisers are notified instead.
     """
     has_new_voter = context.store.organisations.pass_vote_on(organisation.id)
     colleagues = context.store.organisations.list_representatives(organisation.id)
@@ -41,7 +42,7 @@ def pass_vote_on(context: Context, organisation: Organisation, link: str) -> Non
 
 
 def forget_contact(context: Context, contact: Representative) -> None:
-    """Take a contact off the card; somebody who has never come is erased."""
+    """Remove a contact from the organisation, and erase the person if they never signed in."""
     store = context.store
     store.organisations.end_contact(contact.id, context.now)
     if not store.people.list_identities(contact.person_id):

@@ -1,4 +1,4 @@
-"""The card of an organisation, those who act for it, and its history."""
+"""An organisation's card, representatives and history, and screens for amendments."""
 
 from __future__ import annotations
 
@@ -36,10 +36,9 @@ _ON_CARD = (
     "needs",
     "address",
 )
-"""What stands on a card, in this order: what nobody has said yet is left out."""
+"""In display order; empty fields are left out."""
 
 LONGEST, REMEMBERED_LENGTH = 500, 60
-"""How much of a value is shown where it is decided, and in the history."""
 
 
 def needs_button(organisation: Organisation) -> Button:
@@ -47,6 +46,7 @@ def needs_button(organisation: Organisation) -> Button:
 
 
 def several(organisations: Sequence[Organisation]) -> Screen:
+    """Ask a person who represents several organisations which one to open."""
     buttons = [
         [Button(Text.of("as-is", text=o.particulars.short_name), callbacks.OpenCard(o.id))]
         for o in organisations
@@ -64,7 +64,7 @@ def card(
     waiting: Sequence[Text] = (),
     acts: Sequence[Sequence[Button]] = (),
 ) -> Screen:
-    """Show an organisation to its representatives; `acts` are what the reader may do about it."""
+    """Show an organisation's details and status to its own people."""
     vote = [Text("proposal-open-vote")] if awaits_vote else []
     people = Button(
         Text.of("organisation-representatives", count=representatives),
@@ -76,7 +76,7 @@ def card(
 
 
 def card_of(organisation: Organisation) -> tuple[Text, ...]:
-    """Return the paragraphs with what the register says of an organisation."""
+    """Return a heading with name, status and voting right, and a list of the non-empty fields."""
     p = organisation.particulars
     said = {**asdict(p), "legal_form": Text(f"legal-form-{p.legal_form}")}
     if p.cluster_role:
@@ -93,7 +93,7 @@ def card_of(organisation: Organisation) -> tuple[Text, ...]:
 
 
 def business_of(organisation: Organisation) -> list[Text]:
-    """Return the paragraph that a possible partner looks for, or none if nothing is known."""
+    """Return one paragraph with specialisation, offers, needs and address; [] if all empty."""
     p = organisation.particulars
     told = (("specialisation", p.specialisation), ("offers", p.offers), ("needs", p.needs))
     lines = tuple(_line(label, said) for label, said in (*told, ("address", p.address)) if said)
@@ -103,14 +103,13 @@ def business_of(organisation: Organisation) -> list[Text]:
 def representatives(
     organisation: Organisation, found: Sequence[Representative], *, today: date
 ) -> Screen:
-    """List the representatives; a button with the name leads to what can be done about each."""
     people = people_of(found, today=today)
     head = Text.of("organisation-people", name=organisation.particulars.short_name)
     return screen(head, *people, buttons=[*mandate_buttons(found), [_back(organisation.id)]])
 
 
 def mandate_buttons(found: Sequence[Representative]) -> list[list[Button]]:
-    """Return a button for each representative."""
+    """Return a row per representative, with a button that opens their mandate."""
     return [
         [Button(Text.of("as-is", text=r.name), callbacks.OpenMandate(r.organisation_id, r.id))]
         for r in found
@@ -118,12 +117,12 @@ def mandate_buttons(found: Sequence[Representative]) -> list[list[Button]]:
 
 
 def people_of(found: Sequence[Representative], *, today: date) -> tuple[Text, ...]:
-    """Return a paragraph for each representative."""
+    """Return a paragraph per person with position, contact details and authority."""
     return tuple(_person(r, today) for r in found)
 
 
 def change(one: Change, turn: str) -> tuple[datetime, Text]:
-    """Return a turn in the life of an organisation as an event of its history."""
+    """Return (time, line) for a membership change; `label` comes from `classify_changes`."""
     by = Text.of("organisation-turn-by", name=one.doer) if one.doer else ""
     why = Text.of("organisation-turn-why", reason=one.reason) if one.reason else ""
     what = Text(f"organisation-turn-{turn}")
@@ -137,6 +136,7 @@ def history(organisation: Organisation, events: Sequence[tuple[datetime, Text]])
 
 
 def sure_to_hand_over(organisation: Organisation, to: Representative) -> Screen:
+    """Ask the voting representative to confirm handing the vote to a colleague."""
     yes = Button(Text("organisation-hand-over-yes"), callbacks.HandOver(organisation.id, to.id))
     text = Text.of(
         "organisation-hand-over-sure",
@@ -147,7 +147,7 @@ def sure_to_hand_over(organisation: Organisation, to: Representative) -> Screen:
 
 
 def vote_handed_over(organisation: Organisation, to: Representative) -> Screen:
-    """Tell every representative who votes from now on."""
+    """Announce the organisation's new voting representative."""
     text = Text.of(
         "organisation-handed-over", name=to.name, organisation=organisation.particulars.short_name
     )
@@ -157,7 +157,6 @@ def vote_handed_over(organisation: Organisation, to: Representative) -> Screen:
 
 
 def vote_given(organisation: Organisation) -> Screen:
-    """Tell the representatives that their organisation votes from now on."""
     text = Text.of("organisation-vote-given", name=organisation.particulars.short_name)
     return screen(
         text, buttons=[[Button(Text("menu-organisation"), callbacks.OpenCard(organisation.id))]]
@@ -165,12 +164,13 @@ def vote_given(organisation: Organisation) -> Screen:
 
 
 def nobody_left(organisation: Organisation) -> Screen:
-    """Tell the organisers that an organisation has no representative any more."""
+    """Tell the organisers that an organisation has lost its last representative."""
     text = Text.of("organisation-nobody-left", name=organisation.particulars.short_name)
     return screen(text, buttons=[[menu_button()]])
 
 
 def authority(held: Authority) -> Text:
+    """Name the basis of an authority, with number and dates for a power of attorney."""
     if held.basis is not Basis.PROXY:
         return Text(f"basis-{held.basis}")
     if held.number:
@@ -181,7 +181,7 @@ def authority(held: Authority) -> Text:
 
 
 def ground_of(held: Authority) -> Text:
-    """Say on what ground somebody acted that day; until when it holds does not matter there."""
+    """Word the basis on which a person acted for the minutes, without the expiry date."""
     if held.basis is Basis.PROXY and held.number:
         return Text.of("minutes-acts-by-number", number=held.number, issued=held.issued)
     return Text.of(f"minutes-acts-as-{held.basis}", issued=held.issued)
@@ -205,7 +205,6 @@ def _person(representative: Representative, today: date) -> Text:
 
 
 def _state(held: Representative, *, is_over: bool) -> Text | str:
-    """Say whether an authority has run out, or waits for a check."""
     if is_over:
         return Text("authority-expired")
     return Text("authority-unchecked") if held.is_unchecked else ""
@@ -221,7 +220,7 @@ def _contact(named: Representative) -> Text:
 
 
 def own(organisation: Organisation, representative: Representative, *, today: date) -> Text:
-    """Say for whom a person acts, for the file of what is kept about them."""
+    """Return the organisation's name and the person's details there, for /mydata."""
     name = Text.of("as-is", text=organisation.particulars.full_name)
     return Text.of("lines", lines=(name, _person(representative, today)))
 
@@ -239,7 +238,7 @@ def correct_button(organisation_id: int) -> Button:
 
 
 def shown(field: Field | Detail, value: str) -> object:
-    """Return a value as the card shows it."""
+    """Return a localised Text for an empty value or a fixed choice, else the value itself."""
     if not value:
         return Text("amendment-nothing")
     if field in {Field.LEGAL_FORM, Field.CLUSTER_ROLE}:
@@ -248,7 +247,7 @@ def shown(field: Field | Detail, value: str) -> object:
 
 
 def lines_of(organisation: Organisation, *, is_over: bool) -> Screen:
-    """Ask which line of a card is wrong; what an organiser corrects nobody has to check."""
+    """Ask which field of the organisation's card to edit."""
     where = organisation.id
     buttons = [Button(label_of(field), callbacks.CorrectLine(where, field)) for field in Field]
     key = "amendment-which-over" if is_over else "amendment-which"
@@ -262,7 +261,7 @@ def lines_of(organisation: Organisation, *, is_over: bool) -> Screen:
 
 
 def choices_of(organisation: Organisation, field: Field, choices: Sequence[str]) -> Screen:
-    """Offer the values of a line that is chosen."""
+    """Show a field's current value and a button for each other choice."""
     where, now = organisation.id, value_of(organisation.particulars, field)
     buttons = [
         Button(Text(f"{field.replace('_', '-')}-{each}"), callbacks.SetLine(where, field, each))
@@ -274,7 +273,7 @@ def choices_of(organisation: Organisation, field: Field, choices: Sequence[str])
 
 
 def stands_now(of: Field | Detail, value: str) -> Text:
-    """Say what a line says now, before another value is asked for."""
+    """Show a field's label and current value before a new one is asked for."""
     said = shown_phone(value) if of is Detail.PHONE and value else shown(of, value)
     if said == value and value:
         return Text.of("amendment-now-copied", label=label_of(of), value=Tappable(value))
@@ -282,7 +281,7 @@ def stands_now(of: Field | Detail, value: str) -> Text:
 
 
 def heading(of: Field | Detail) -> Text:
-    """Name the line that is asked for."""
+    """Return the heading that names the field being edited."""
     return Text.of("amendment-line", label=label_of(of))
 
 
@@ -291,12 +290,12 @@ def label_of(key: Field | Detail) -> Text:
 
 
 def difference(amendment: Amendment) -> Text:
-    """Say what shall become of a line: «было → станет»."""
+    """Show the field with its old and requested values."""
     return _compared("amendment-difference", amendment)
 
 
 def change_amendments(amendment: Amendment) -> Text:
-    """Say what has become of it: «было → стало»."""
+    """Show the field with its old and new values, in the past tense."""
     return _compared("amendment-change", amendment)
 
 
@@ -315,25 +314,23 @@ def _cut(value: object, longest: int) -> object:
 
 
 def waiting(found: Sequence[Amendment]) -> list[Text]:
-    """Say on a card which of its lines wait for an organiser."""
+    """Return one paragraph listing the amendments that await review, or []."""
     lines = tuple(difference(each) for each in found if each.settled_at is None)
     return [Text.of("amendment-waiting", lines=lines)] if lines else []
 
 
 def done(organisation: Organisation, amendment: Amendment) -> Text:
-    """Say that a line says something else now."""
     name = organisation.particulars.short_name
     return Text.of("amendment-done", name=name, difference=change_amendments(amendment))
 
 
 def with_way_back(card: Screen, amendment: Amendment) -> Screen:
-    """Offer to undo a correction, above what else can be done about the card."""
     back = Button(Text("amendment-put-back"), callbacks.PutBack(amendment.id))
     return replace(card, buttons=((back,), *card.buttons))
 
 
 def done_by_organiser(organisation: Organisation, amendment: Amendment) -> Screen:
-    """Tell the representatives what an organiser has changed on their card."""
+    """Tell the representatives what an organiser changed on their card."""
     told = Text.of(
         "amendment-by-organiser",
         name=organisation.particulars.short_name,
@@ -343,13 +340,13 @@ def done_by_organiser(organisation: Organisation, amendment: Amendment) -> Scree
 
 
 def sent(organisation: Organisation, amendment: Amendment) -> Screen:
-    """Say that an organiser checks it, and that the old value stands until then."""
+    """Say that an organiser will review the change and that the old value stands until then."""
     text = Text.of("amendment-sent", difference=difference(amendment))
     return screen(text, buttons=[[_to_card(organisation)], [menu_button()]])
 
 
 def card_amendments(organisation: Organisation, amendment: Amendment) -> Screen:
-    """Bring a correction to organisers; one press accepts it."""
+    """Show organisers an amendment, with its decision or the accept and refuse buttons."""
     name = organisation.particulars.short_name
     said = [
         Text.of("amendment-asks", name=name, author=amendment.author),
@@ -372,12 +369,10 @@ def _verdict(amendment: Amendment) -> list[Text]:
 
 
 def accepted(organisation: Organisation, amendment: Amendment) -> Screen:
-    """Tell the representatives that the card says what they wanted."""
     return screen(done(organisation, amendment), buttons=[[_to_card(organisation)]])
 
 
 def refused(organisation: Organisation, amendment: Amendment) -> Screen:
-    """Tell whoever wanted it that the card stays as it was, and why."""
     text = Text.of(
         "amendment-turned-down", difference=difference(amendment), reason=amendment.reason
     )
@@ -386,7 +381,7 @@ def refused(organisation: Organisation, amendment: Amendment) -> Screen:
 
 
 def remembered(amendment: Amendment) -> tuple[datetime, Text]:
-    """Return a correction that counts as a line of the history."""
+    """Return (time, line) for an accepted amendment, with long values shortened."""
     at = amendment.settled_at or amendment.proposed_at
     said = _compared("amendment-change", amendment, longest=REMEMBERED_LENGTH)
     by = amendment.author or Text("organisation-somebody")
@@ -394,7 +389,6 @@ def remembered(amendment: Amendment) -> tuple[datetime, Text]:
 
 
 def to_check(organisation: Organisation, amendment: Amendment) -> Task:
-    """Return the row of the desk of whoever may accept it."""
     name, label = organisation.particulars.short_name, label_of(amendment.field)
     text = Text.of("desk-amendment", name=name, label=label)
     return Task(

@@ -1,4 +1,4 @@
-"""By what right somebody acts: the questions of the application, and why it is not accepted."""
+"""Forms for claiming authority (as head or by power of attorney) and rejecting a claim."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""By what right somebody acts: they say it in one short form, and an organiser checks it."""
+"""Submitting and reviewing authority claims, and listing expiring powers of attorney."""
 
 from __future__ import annotations
 
@@ -34,7 +34,10 @@ OnPower = callbacks.OpenPower | callbacks.AcceptPower | callbacks.RefusePower
 
 
 def state(request: Request, callback: callbacks.StatePower) -> Screen:
-    """Ask by what right somebody acts; a deputy only for the new power of attorney."""
+    """Open the form in which the user states their authority to act for an organisation.
+
+    Someone who already acts under a power of attorney is only asked for the new one.
+    """
     own = _own_at(request, callback.organisation_id)
     begun = request.store.drafts.find(request.actor.id, POWER.name, own.id)
     is_deputy = own.authority.basis is Basis.PROXY and begun is None
@@ -58,7 +61,10 @@ def _own(request: Request, representative_id: int) -> Representative:
 
 
 def submit(request: Request, draft: Draft) -> Screen:
-    """Keep what somebody states; whoever may check it is asked."""
+    """Save and journal the user's authority claim, and notify its reviewers.
+
+    It takes effect now, after a day or only on acceptance: see `rules.unreviewed_effective_at`.
+    """
     own, store = _own(request, draft.subject), request.store
     organisation = store.organisations.get(own.organisation_id)
     team = store.organisations.list_representatives(organisation.id)
@@ -106,6 +112,7 @@ def show_power(request: Request, power_id: int) -> Screen:
 
 
 def open_scan(request: Request, callback: callbacks.OpenPowerScan) -> Screen:
+    """Send a reviewer the scanned power of attorney; refuse if the claim has none."""
     power, _ = _to_see(request, callback.power_id)
     if not power.stated.scan:
         raise Refusal("power-none")
@@ -113,7 +120,6 @@ def open_scan(request: Request, callback: callbacks.OpenPowerScan) -> Screen:
 
 
 def _to_see(request: Request, power_id: int) -> tuple[Power, Representative]:
-    """Return what somebody stated, to whoever may check it."""
     power = request.store.powers.get(power_id)
     holder = request.store.mandates.get_holder(power.representative_id)
     team = request.store.organisations.list_representatives(holder.organisation_id)
@@ -124,7 +130,7 @@ def _to_see(request: Request, power_id: int) -> tuple[Power, Representative]:
 
 
 def accept(request: Request, callback: callbacks.AcceptPower) -> Screen:
-    """Note that it was checked: by whom, and when."""
+    """Put a claim into effect as verified by the user, and notify the claimant."""
     power, holder = _to_see(request, callback.power_id)
     organisation = request.store.organisations.get(holder.organisation_id)
     link = _settle(request, power, organisation, is_accepted=True)
@@ -141,6 +147,7 @@ def _settle(
     is_accepted: bool,
     reason: str = "",
 ) -> str:
+    """Save and journal the decision, and return the hash of the journal entry."""
     rules.check_is_open(power)
     by, settle = request.actor.id, request.store.powers.settle
     settle(power, is_accepted=is_accepted, by=by, now=request.now, reason=reason)
@@ -160,7 +167,7 @@ def _open(request: Request, power_id: int) -> Power:
 
 
 def refuse(request: Request, draft: Draft) -> Screen:
-    """End what somebody stated: what held before holds again, and they read why."""
+    """Reject a claim, restore the previous authority and send the claimant the reason."""
     power, holder = _to_see(request, draft.subject)
     organisation = request.store.organisations.get(holder.organisation_id)
     link = _settle(request, power, organisation, is_accepted=False, reason=draft.answers["text"])
@@ -171,7 +178,7 @@ def refuse(request: Request, draft: Draft) -> Screen:
 
 
 def open_ending(request: Request, _callback: callbacks.OpenEnding) -> Screen:
-    """List whose power of attorney has run out or will soon."""
+    """List up to 24 powers of attorney that have expired or expire within 14 days."""
     get, holder = request.store.organisations.get, request.store.mandates.get_holder
     ids = request.store.powers.list_ending(request.today + rules.WARNED_BEFORE)
     found = [(get(one.organisation_id), one) for one in map(holder, ids[:_MOST])]
@@ -182,7 +189,10 @@ _MOST = 24
 
 
 def list_waiting(request: Request) -> list[Task]:
-    """Return what a person has to bring, and what waits for their check."""
+    """Return tasks for the user's missing or expiring authority and for claims to review.
+
+    Organisers also get one task that counts all expiring powers of attorney.
+    """
     return [*_own_rows(request), *_rows_to_check(request), *_rows_of_organisers(request)]
 
 

@@ -1,4 +1,4 @@
-"""By what right somebody acts: stating it anew, checking it, and the end of a power of attorney."""
+"""When authority claims take effect, who reviews them, and when to warn of expiry."""
 
 from __future__ import annotations
 
@@ -14,38 +14,39 @@ WARNED_BEFORE = timedelta(days=14)
 WARNED_AT = time(10)
 
 WAITS_FOR_A_CHECK = timedelta(hours=24)
-"""How long the word of a contact for whom nobody else acts waits for an organiser at most."""
+"""How long a contact's claim awaits review if nobody else acts for the organisation."""
 
 
 @dataclass(frozen=True)
 class Power:
-    """What a representative stated of their authority, and what it takes the place of.
-
-    It holds from `holds_from` on, or, without that, once it is checked. `began_at` says since when
-    it does. `settler` is the name of whoever checked it.
-    """
+    """A person's statement that they act as head or under a power of attorney."""
 
     id: int
     representative_id: int
     stated: Authority
     before: Authority
+    """The authority to restore if the claim is rejected."""
     stated_at: datetime
     holds_from: datetime | None
+    """When the claim takes effect without review; None if only on acceptance."""
     began_at: datetime | None
+    """When it actually took effect, if it has."""
     settler: str
     settled_at: datetime | None
+    """When it was reviewed or superseded; None while it is pending."""
     is_accepted: bool | None
     reason: str
+    """Why it was rejected, or ""."""
 
 
 def holds_from(
     holder: Representative, team: Sequence[Representative], now: datetime
 ) -> datetime | None:
-    """Return from when a new authority holds that nobody has checked; None: not before.
+    """Return when a new claim takes effect without review; None if it needs acceptance.
 
-    Whoever acts already goes on at once, so that nobody is shut out on the day by an organiser who
-    does not look. A contact has never shown any right: their word waits for a check, for a day at
-    most where nobody else acts for the organisation.
+    An acting representative's claim applies at once, so that a slow review cannot lock them out. A
+    contact person has never shown any authority and needs acceptance, but waits only 24 hours if
+    nobody else acts for the organisation.
     """
     if holder.authority.basis is not Basis.CONTACT:
         return now
@@ -56,10 +57,10 @@ def holds_from(
 def may_check(
     team: Sequence[Representative], holder: int, person_id: int, *, is_organiser: bool
 ) -> bool:
-    """Tell whether somebody may check the authority of its `holder`: never their own.
+    """Return whether one person may review another's authority claim.
 
-    Whoever named a contact does not make them a representative alone. Organisers may who do not act
-    for the organisation themselves, and its main representative.
+    The voting representative may, and so may organisers who do not represent the organisation.
+    Nobody reviews their own claim or that of a contact they added. Both ids are person ids.
     """
     own = next((one for one in team if one.person_id == person_id), None)
     has_power = is_organiser if own is None else own.is_voting
@@ -74,9 +75,10 @@ def check_is_open(power: Power) -> None:
 
 
 def next_warning(until: date, now: datetime, zone: tzinfo) -> datetime | None:
-    """Return when people hear next that a power of attorney ends: 14 days before, and on the day.
+    """Return the time of the next expiry warning after `now`, or None if none is left.
 
-    Where nobody works on that day, the working day before it.
+    Warnings are due at 10:00 local time 14 days before expiry and on the last valid day, each moved
+    back to a working day.
     """
     days = (_working(until - WARNED_BEFORE), _working(until))
     moments = (datetime.combine(day, WARNED_AT, tzinfo=zone) for day in days)
@@ -90,10 +92,11 @@ def _working(day: date) -> date:
 
 
 def is_last_warning(until: date, today: date) -> bool:
+    """Return whether the last working day of a power of attorney has been reached."""
     return _working(until) <= today
 
 
 def is_ending(authority: Authority, today: date) -> bool:
-    """Tell whether an authority has run out or will within the days of the warning."""
+    """Return whether an authority has expired or will within EXPIRY_WARNING_PERIOD."""
     until = authority.valid_until
     return until is not None and until <= today + WARNED_BEFORE

@@ -1,4 +1,4 @@
-"""A power of attorney ends, and people hear of it in time; a contact's word begins to count."""
+"""Putting authority claims into effect, and warning that powers of attorney expire."""
 
 from __future__ import annotations
 
@@ -11,11 +11,13 @@ from bot.ui.feature import id_from_key
 from bot.ui.request import Context, JobContext
 
 ENDS = "power ends"
+"""Stored kind of both the job and its message."""
 HOLDS = "power holds"
+"""Stored kind of both the job and its message."""
 
 
 def watch(context: Context, holder: Representative) -> None:
-    """Let people hear in time that a power of attorney ends."""
+    """Schedule the next warning about the holder's power of attorney, if one is left."""
     until = holder.authority.valid_until
     at = rules.next_warning(until, context.now, context.app.zone) if until else None
     if at is not None:
@@ -23,13 +25,16 @@ def watch(context: Context, holder: Representative) -> None:
 
 
 def begin(context: Context, organisation: Organisation, power: Power, link: str) -> None:
-    """Let somebody act by what they stated; where nobody votes for the organisation, they do."""
+    """Give the claimant the claimed authority, then run `handle_authority_change`."""
     context.store.powers.begin(power, context.now)
     follow(context, organisation, power, link)
 
 
 def follow(context: Context, organisation: Organisation, power: Power, link: str) -> None:
-    """Put in order what depends on by whom an organisation is represented now."""
+    """Schedule the claimant's expiry warning and assign the vote if nobody has it.
+
+    `entry_hash`, the journal entry of the change, is the key of any notices sent.
+    """
     holder = context.store.mandates.get_holder(power.representative_id)
     watch(context, holder)
     team = context.store.organisations.list_representatives(organisation.id)
@@ -39,7 +44,10 @@ def follow(context: Context, organisation: Organisation, power: Power, link: str
 
 
 def let_hold(job: JobContext) -> None:
-    """Let the word of a contact count that nobody has checked in a day."""
+    """Put a contact's claim into effect after a day without review, and notify them.
+
+    Does nothing if the claim is no longer pending or already applies, or the mandate has ended.
+    """
     power = job.store.powers.get(int(job.key))
     holder = job.store.mandates.find_holder(power.representative_id)
     if holder is None or power.settled_at is not None or power.began_at is not None:
@@ -51,7 +59,11 @@ def let_hold(job: JobContext) -> None:
 
 
 def warn_of_end(job: JobContext) -> None:
-    """Tell a representative, and whoever can sign another one, that a power of attorney ends."""
+    """Warn that a power of attorney is about to expire, and schedule the next warning.
+
+    The holder (`job.key` is their representative id), the head and the voting representative are
+    notified. In quiet hours the job is postponed.
+    """
     holder = job.store.mandates.find_holder(int(job.key))
     until = holder.authority.valid_until if holder else None
     if holder is None or until is None or until < job.today:
@@ -80,6 +92,9 @@ def _warn(job: JobContext, organisation: Organisation, holder: Representative) -
 
 
 def ends_still(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether no other power of attorney has come meanwhile."""
+    """Return whether the mandate is current and still has the expiry date warned about.
+
+    `key` is `<representative id>:<date>:<first or last>`.
+    """
     holder = context.store.mandates.find_holder(id_from_key(key))
     return holder is not None and str(holder.authority.valid_until) == key.split(":")[1]

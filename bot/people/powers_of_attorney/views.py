@@ -1,4 +1,4 @@
-"""A power of attorney that ends, a new one, and its check."""
+"""Screens, notices and tasks for authority claims and expiring powers of attorney."""
 
 from __future__ import annotations
 
@@ -17,18 +17,18 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def state_button(organisation_id: int, held: Basis = Basis.PROXY) -> Button:
-    """Return the button that mends it; only a deputy is known to need a power of attorney."""
+    """Return the button to the authority form, worded as a renewal for a proxy holder."""
     key = "power-renew" if held is Basis.PROXY else "power-state"
     return Button(Text(key), callbacks.StatePower(organisation_id))
 
 
 def state_for(organisation_id: int, name: str) -> Button:
-    """Return the same button where somebody acts for several organisations."""
+    """Return a button to the authority form that names one of several organisations."""
     return Button(Text.of("power-renew-for", name=name), callbacks.StatePower(organisation_id))
 
 
 def welcome_contact(organisation: Organisation) -> Screen:
-    """Greet somebody who has no power of attorney, and lead to where they state one."""
+    """Welcome a contact person, who has no authority yet, with a button to claim it."""
     key = "power-welcome-contact" if organisation.votes else "power-welcome-contact-observes"
     text = Text.of(key, name=organisation.particulars.short_name)
     card = Button(Text("menu-organisation"), callbacks.OpenCard(organisation.id))
@@ -38,7 +38,7 @@ def welcome_contact(organisation: Organisation) -> Screen:
 
 
 def sent(organisation: Organisation, power: Power) -> Screen:
-    """Say from when the new authority holds."""
+    """Confirm a submitted authority claim and say when it takes effect."""
     when = "now" if power.began_at else "later" if power.holds_from else "checked"
     text = Text.of(
         f"power-sent-{when}",
@@ -50,7 +50,7 @@ def sent(organisation: Organisation, power: Power) -> Screen:
 
 
 def card(organisation: Organisation, holder: Representative, power: Power) -> Screen:
-    """Bring what somebody stated to whoever checks it; one press accepts it."""
+    """Show a claim and its status to a reviewer, with accept and reject while pending."""
     said = Text.of(
         "power-card",
         name=holder.name,
@@ -68,7 +68,6 @@ def card(organisation: Organisation, holder: Representative, power: Power) -> Sc
 
 
 def _standing(power: Power) -> Text:
-    """Say whether it holds, who has checked it, and what a refusal would do."""
     if power.settled_at is not None:
         verdict = "accepted" if power.is_accepted else "refused"
         how = {"name": power.settler, "at": power.settled_at, "reason": power.reason}
@@ -81,39 +80,39 @@ def _standing(power: Power) -> Text:
 
 
 def scan(power: Power) -> Screen:
+    """Return a screen with the claim's scanned power of attorney attached."""
     back = Button(Text("form-back"), callbacks.OpenPower(power.id))
     return Screen((Text("power-scan"),), ((back,),), document=power.stated.scan)
 
 
 def accepted(organisation: Organisation, power: Power) -> Screen:
-    """Tell a representative that their authority was checked."""
     name, held = organisation.particulars.short_name, authority(power.stated)
     text = Text.of("power-accepted", name=name, authority=held)
     return screen(text, buttons=[[menu_button()]])
 
 
 def refused(organisation: Organisation, power: Power) -> Screen:
-    """Tell a representative what is wrong with it, and offer the next one."""
+    """Return the notice that gives the reason for rejection and offers a new claim."""
     name = organisation.particulars.short_name
     text = Text.of("power-refused", name=name, reason=power.reason)
     return screen(text, buttons=[[state_button(organisation.id)], [menu_button()]])
 
 
 def holds_now(organisation: Organisation) -> Screen:
-    """Tell a contact that their word counts from now on."""
+    """Return the notice to a contact that their claim took effect without review."""
     text = Text.of("power-holds", name=organisation.particulars.short_name)
     return screen(text, buttons=[[menu_button()]])
 
 
 def ends(organisation: Organisation, holder: Representative) -> Screen:
-    """Warn somebody that their power of attorney ends; the button mends it."""
+    """Warn the holder that their power of attorney expires, with a button to renew it."""
     name, until = organisation.particulars.short_name, holder.authority.valid_until
     text = Text.of("power-ends", name=name, until=until)
     return screen(text, buttons=[[state_button(organisation.id)], [menu_button()]])
 
 
 def colleague_ends(organisation: Organisation, holder: Representative) -> Screen:
-    """Warn whoever can sign another one."""
+    """Warn the head or voting representative that `holder`'s power of attorney expires."""
     name, until = organisation.particulars.short_name, holder.authority.valid_until
     text = Text.of("power-colleague-ends", name=holder.name, organisation=name, until=until)
     people = Button(Text("power-people"), callbacks.OpenRepresentatives(organisation.id))
@@ -121,7 +120,7 @@ def colleague_ends(organisation: Organisation, holder: Representative) -> Screen
 
 
 def ending(found: Sequence[tuple[Organisation, Representative]], *, today: date) -> Screen:
-    """List to organisers whose power of attorney has run out or will soon."""
+    """List expired and expiring powers of attorney, each linking to its holder."""
     if not found:
         return screen(Text("power-none-ending"), buttons=[[menu_button()]])
     lines = [_line(organisation, holder, today=today) for organisation, holder in found]
@@ -144,25 +143,24 @@ def _line(organisation: Organisation, holder: Representative, *, today: date) ->
 
 
 def own_ending(organisation: Organisation, until: datetime) -> Task:
-    """Return the row of the desk for whoever has to bring another one."""
+    """Return the task of replacing one's expiring power of attorney."""
     text = Text.of("desk-power-ends", name=organisation.particulars.short_name)
     return Task(until, text, state_button(organisation.id))
 
 
 def own_missing(organisation: Organisation) -> Task:
-    """Return the row of a contact who has never said by what right they act."""
+    """Return a contact person's task of stating their authority."""
     text = Text.of("desk-power-missing", name=organisation.particulars.short_name)
     return Task(None, text, state_button(organisation.id, Basis.CONTACT))
 
 
 def to_check(holder: Representative, power: Power) -> Task:
-    """Return the row of whoever may check what somebody stated."""
     text = Text.of("desk-power-check", name=holder.name)
     return Task(None, text, Button(Text("desk-power-open"), callbacks.OpenPower(power.id)))
 
 
 def some_end(many: int) -> Task:
-    """Return the row that tells organisers how many end."""
+    """Return the organisers' task that counts expired and expiring powers of attorney."""
     text = Text.of("desk-powers-end", count=many)
     return Task(None, text, Button(Text("desk-powers-open"), callbacks.OpenEnding()))
 

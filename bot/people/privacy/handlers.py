@@ -1,4 +1,4 @@
-"""/mydata and /forget: everything kept about a person, as a file, and its erasure."""
+"""/mydata and /forget: exporting and erasing the user's personal data."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from bot.ui.screen import Markup, Screen, Text, TextFile
 
 
 def show_what_is_kept(request: Request, _trigger: Callback | Command) -> Screen:
+    """Show the user's consents and attach an HTML file with all data stored about them."""
     consents = request.store.people.list_consents(request.actor.id)
     return views.what_is_kept(consents, TextFile("my-data.html", _everything(request, consents)))
 
@@ -27,14 +28,20 @@ def ask_to_forget(_request: Request, _trigger: Callback | Command) -> Screen:
 
 
 def forget(request: Request, _callback: callbacks.Forget) -> Screen:
-    """Withdraw the consent and erase everything personal."""
+    """Withdraw the user's consent and erase their personal data.
+
+    Recent applications and inquiries still count against the daily limits, by address hash.
+
+    Raises:
+        Refusal: If the user is the only organiser.
+    """
     store, actor = request.store, request.actor
     if Role.ORGANISER in actor.roles:
         check_may_leave(store.organisers.list_all(), actor.id)
     for application in store.applications.list_of(actor.id):
         request.refresh_live_cards(
             callbacks.Open(application.id)
-        )  # what organisers were shown is shown without a name
+        )  # removes the name from the organisers' cards
     sender = request.app.hash_address(actor.address.value)
     store.applications.keep_count(actor.id, sender, request.now)
     store.questions.keep_count(actor.id, sender, request.now)
@@ -44,7 +51,6 @@ def forget(request: Request, _callback: callbacks.Forget) -> Screen:
 
 
 def _everything(request: Request, consents: Sequence[Consent]) -> str:
-    """Write down what every feature keeps about the person, and what the bot has sent them."""
     person = request.store.people.get(request.actor.id)
     identities = request.store.people.list_identities(person.id)
     sent = request.store.deliveries.list_texts_to(person.id)

@@ -1,4 +1,4 @@
-"""Erasing a person: when they say so, and again when a copy of the database brings them back."""
+"""Erasing a person: on request, and again when a restored backup brings them back."""
 
 from __future__ import annotations
 
@@ -7,7 +7,10 @@ from bot.ui.request import Context
 
 
 def erase(context: Context, person_id: int, ref: str) -> None:
-    """Withdraw the consent and erase everything personal; `ref` is the name in the journal."""
+    """Withdraw consent, erase personal data and journal this under the pseudonym `ref`.
+
+    If the person was an organisation's voting representative, a colleague takes over.
+    """
     store = context.store
     organisations = store.organisations.list_of(person_id)
     store.people.erase(person_id, context.now)

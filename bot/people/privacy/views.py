@@ -1,4 +1,4 @@
-"""What is kept about a person, and its erasure."""
+"""Screens for exporting and erasing personal data."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def person(
     roles: Collection[Role],
     consents: Sequence[Consent],
 ) -> PersonalData:
-    """Say who the person is to the bot, and to what they agreed."""
+    """Build the /mydata section with name, addresses, language, roles and consents."""
     acting = sorted(set(roles) - {Role.PERSON, Role.APPLICANT})
     held = tuple(Text.of("kept-role", role=Text(f"role-{role}")) for role in acting)
     lines = (
@@ -37,13 +37,12 @@ def person(
 
 
 def _agreed(consent: Consent) -> Text:
-    """Say to which text somebody agreed, and by which door."""
     by = Text(f"kept-by-{consent.channel}")
     return Text.of("kept-consent", version=consent.version, at=consent.agreed_at, by=by)
 
 
 def to_check(consents: Sequence[Consent]) -> PersonalData:
-    """Give the fingerprints of the consent's words, for whoever wants to compare them."""
+    """Build the /mydata section with the SHA-256 of each accepted consent text."""
     return PersonalData(
         "kept-check", [Text.of("kept-checksum", sha256=one.sha256) for one in consents]
     )

@@ -1,4 +1,4 @@
-"""One detail about a person, as it shall read from now on."""
+"""Forms for editing a representative's personal details and for ending a mandate."""
 
 from __future__ import annotations
 
@@ -23,4 +23,5 @@ REASON = one_question("mandate_end", paragraph(500), is_final=True)
 
 
 def read(detail: Detail, text: str) -> str:
+    """Return a normalised name, position, phone or email; raise Refusal if invalid."""
     return _PARSERS[detail](text)

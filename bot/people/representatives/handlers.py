@@ -1,4 +1,4 @@
-"""What a card says of a person is corrected: by themselves, or by an organiser, who tells them."""
+"""Editing representatives' details, ending and restoring mandates, and vote handovers."""
 
 from __future__ import annotations
 
@@ -31,11 +31,12 @@ OnOffer = callbacks.OpenOffer | callbacks.TakeVote | callbacks.DeclineVote | cal
 
 
 def correct_details(request: Request, callback: callbacks.CorrectDetails) -> Screen:
+    """Ask which of a representative's details to edit, among those the user may edit."""
     return views.details_of(*_to_correct(request, callback.representative_id))
 
 
 def correct_detail(request: Request, callback: callbacks.CorrectDetail) -> Screen:
-    """Ask for one detail below what it says now."""
+    """Open the form for one of a representative's details, showing its current value."""
     holder = _to_say(request, callback.representative_id, callback.detail)
     written = views.written(callback.detail, holder)
     now = request.app.renderer.texts.plain(written, request.language)
@@ -45,11 +46,15 @@ def correct_detail(request: Request, callback: callbacks.CorrectDetail) -> Scree
 
 
 def check_detail(_request: Request, draft: Draft, text: str) -> None:
+    """Raise Refusal if the text is not valid for the detail that the draft edits."""
     read(Detail(Line.of_number(draft.subject).of), text)
 
 
 def submit_detail(request: Request, draft: Draft) -> Screen:
-    """Keep what is said of somebody; nobody has to check it, and they learn who else said it."""
+    """Save a representative's name, position, phone or email, without any approval.
+
+    An edit by someone else is journalled, and the representative is notified.
+    """
     line = Line.of_number(draft.subject)
     detail = Detail(line.of)
     holder, value = _to_say(request, line.id, detail), read(detail, draft.answers["text"])
@@ -65,7 +70,7 @@ def submit_detail(request: Request, draft: Draft) -> Screen:
 
 
 def _tell(request: Request, holder: Representative, detail: Detail, value: str) -> None:
-    """Tell a person what an organiser has corrected; a contact who never came has no address."""
+    """Journal an organiser's edit and notify the person, if they have an account."""
     where = holder.organisation_id
     link = request.audit("details corrected", organisation=where, person=holder.ref)
     if request.store.people.list_identities(holder.person_id):
@@ -74,6 +79,7 @@ def _tell(request: Request, holder: Representative, detail: Detail, value: str) 
 
 
 def show_person(request: Request, number: int) -> Screen:
+    """Show the representative whose id is packed in the detail form's `draft_subject`."""
     return show_mandate(request, Line.of_number(number).id)
 
 
@@ -83,7 +89,6 @@ def _allows(request: Request, number: int) -> None:
 
 
 def _to_say(request: Request, representative_id: int, detail: Detail) -> Representative:
-    """Return somebody of whom the person may say this."""
     holder, details = _to_correct(request, representative_id)
     rules.check_may_say(detail, details)
     return holder
@@ -92,7 +97,6 @@ def _to_say(request: Request, representative_id: int, detail: Detail) -> Represe
 def _to_correct(
     request: Request, representative_id: int
 ) -> tuple[Representative, tuple[Detail, ...]]:
-    """Return somebody with what the person may correct about them."""
     holder = request.store.mandates.get_holder(representative_id)
     team = request.store.organisations.list_representatives(holder.organisation_id)
     is_organiser = Role.ORGANISER in request.actor.roles
@@ -106,7 +110,12 @@ def open_mandate(
 
 
 def show_mandate(request: Request, representative_id: int) -> Screen:
-    """Show a representative to organisers and colleagues, with what they may do."""
+    """Show a representative's card with the actions available to the user.
+
+    Raises:
+        Refusal: If the mandate has ended, or the user is neither an organiser nor of the same
+            organisation.
+    """
     organisations = request.store.organisations
     holder = request.store.mandates.get_holder(representative_id)
     organisation = organisations.get(holder.organisation_id)
@@ -125,7 +134,6 @@ def show_mandate(request: Request, representative_id: int) -> Screen:
 
 
 def _own_acts(own: Representative) -> list[list[Button]]:
-    """Return what people may correct about themselves."""
     return [
         [views.details_button(own.id)],
         [state_button(own.organisation_id, own.authority.basis)],
@@ -138,7 +146,6 @@ def _acts(
     holder: Representative,
     own: Representative | None,
 ) -> list[list[Button]]:
-    """Return what this reader may do about somebody else's mandate."""
     may_change = _may_change(request, holder)
     power = request.store.powers.find_open(holder.id) if may_change else None
     check = [Button(Text("desk-power-open"), callbacks.OpenPower(power.id))] if power else []
@@ -149,6 +156,7 @@ def _acts(
 
 
 def ask_why(request: Request, callback: callbacks.EndMandate) -> Screen:
+    """Open the form that asks for the reason for ending a mandate."""
     holder = _to_end(request, callback.representative_id)
     organisation = request.store.organisations.get(holder.organisation_id)
     asked = open_form(request, REASON, subject=holder.id)
@@ -156,6 +164,7 @@ def ask_why(request: Request, callback: callbacks.EndMandate) -> Screen:
 
 
 def warn_of_end(request: Request, draft: Draft) -> Text:
+    """Return the form's warning: whose mandate ends, why, and who acts or votes after."""
     holder = request.store.mandates.get_holder(draft.subject)
     organisation = request.store.organisations.get(holder.organisation_id)
     left = [one for one in _team(request, holder) if one != holder]
@@ -163,7 +172,10 @@ def warn_of_end(request: Request, draft: Draft) -> Text:
 
 
 def end_mandate(request: Request, draft: Draft) -> Screen:
-    """End a mandate at once: its holder, the colleagues and all organisers are told why."""
+    """End a mandate immediately, passing its vote to a colleague, and journal it.
+
+    The holder, their colleagues and the organisers are notified of the reason.
+    """
     mandates, reason = request.store.mandates, draft.answers["text"]
     holder = _to_end(request, draft.subject)
     number = mandates.end(holder, by=request.actor.id, reason=reason, now=request.now)
@@ -177,7 +189,7 @@ def end_mandate(request: Request, draft: Draft) -> Screen:
 def _tell_of_end(
     request: Request, organisation: Organisation, ended: EndedMandate, link: str
 ) -> None:
-    """Tell everybody concerned; organisers and the main representative can undo it."""
+    """Notify all concerned. Organisers and the voting representative get an undo button."""
     team, person = _team(request, ended), ended.person_id
     undoers: list[Recipient] = [
         *(r for r in team if r.is_voting),
@@ -197,7 +209,7 @@ def _tell_of_end(
 
 
 def open_ended(request: Request, callback: callbacks.GiveBack) -> Screen:
-    """Show what has become of a mandate that was ended, to organisers and colleagues only."""
+    """Show why a mandate ended, or that it was restored, to organisers and colleagues."""
     ended = request.store.mandates.get(callback.ended_id)
     is_colleague = any(r.person_id == request.actor.id for r in _team(request, ended))
     if not is_colleague and not _is_organiser(request):
@@ -209,7 +221,7 @@ def open_ended(request: Request, callback: callbacks.GiveBack) -> Screen:
 
 
 def give_back(request: Request, callback: callbacks.GiveBack) -> Screen:
-    """Let an ended mandate hold again, with its vote."""
+    """Restore an ended mandate and any vote it had; notify colleagues and organisers."""
     ended = request.store.mandates.get(callback.ended_id)
     _check_may_change(request, ended)
     if not request.store.mandates.give_back(ended, by=request.actor.id, now=request.now):
@@ -248,13 +260,12 @@ def _is_organiser(request: Request) -> bool:
 
 
 def list_own(request: Request) -> PersonalData:
-    """Return which mandates of the person were ended, and why."""
     ended = request.store.mandates.list_ended_of(request.actor.id)
     return PersonalData("kept-mandates", [Text("kept-mandate", each) for each in ended])
 
 
 def ask_to_hand_over(request: Request, callback: callbacks.AskToHandOver) -> Screen:
-    """Ask the giver first; an offer that waits is shown instead."""
+    """Ask to confirm offering the vote to a colleague, or show the pending offer if any."""
     organisation, colleague = colleague_of(request, callback)
     if handover := request.store.handovers.find_open(organisation.id):
         return views.offered(organisation, handover)
@@ -262,7 +273,13 @@ def ask_to_hand_over(request: Request, callback: callbacks.AskToHandOver) -> Scr
 
 
 def offer(request: Request, callback: callbacks.HandOver) -> Screen:
-    """Offer the vote; it stays where it is until the colleague accepts."""
+    """Offer the organisation's vote to a colleague and notify them.
+
+    The vote does not move until they accept.
+
+    Raises:
+        Refusal: If another offer is pending.
+    """
     organisation, colleague = colleague_of(request, callback)
     number = request.store.handovers.offer(organisation.id, colleague.id, request.now)
     if number is None:
@@ -275,7 +292,7 @@ def offer(request: Request, callback: callbacks.HandOver) -> Screen:
 
 
 def open_offer(request: Request, callback: OnOffer) -> Screen:
-    """Show an offer to both as it stands, or the organisation when it is over."""
+    """Show a pending handover to either party; otherwise show the user's organisation."""
     handover = request.store.handovers.get(callback.handover_id)
     organisation = request.store.organisations.get(handover.organisation_id)
     if handover.settled_at is None and handover.from_person == request.actor.id:
@@ -286,7 +303,7 @@ def open_offer(request: Request, callback: OnOffer) -> Screen:
 
 
 def take(request: Request, callback: callbacks.TakeVote) -> Screen:
-    """Take the vote that a colleague offers; every representative is told."""
+    """Make the user the voting representative, journal it and notify their colleagues."""
     handover, organisations = (
         request.store.handovers.get(callback.handover_id),
         request.store.organisations,
@@ -320,7 +337,7 @@ def take_back(request: Request, callback: callbacks.TakeOfferBack) -> Screen:
 
 
 def _end(request: Request, handover: Handover) -> Screen:
-    """Leave the vote where it is, and tell the other one."""
+    """Close the offer without moving the vote, and notify the other party."""
     request.store.handovers.settle(handover.id, is_accepted=False, now=request.now)
     organisation = request.store.organisations.get(handover.organisation_id)
     is_giver = handover.from_person == request.actor.id
@@ -333,7 +350,7 @@ def _end(request: Request, handover: Handover) -> Screen:
 
 
 def list_offered(request: Request) -> list[Task]:
-    """Return the votes that are offered to the person."""
+    """Return a task for each pending offer of an organisation's vote to the user."""
     mine = request.store.organisations.list_of(request.actor.id)
     found = [(each, request.store.handovers.find_open(each.id)) for each in mine]
     return [views.waits(o, h) for o, h in found if h and h.to_person == request.actor.id]

@@ -1,4 +1,4 @@
-"""Who may correct what a card says of a person."""
+"""Who may edit a representative's details, end a mandate or answer a vote handover."""
 
 from __future__ import annotations
 
@@ -10,15 +10,19 @@ from bot.people.organisations.rules import Detail, Representative
 from bot.refusal import Refusal
 
 OWN = (Detail.POSITION, Detail.PHONE, Detail.EMAIL)
-"""What people correct about themselves; under their name they were accepted."""
+"""People cannot edit their own name, because they were admitted under it."""
 
 
 def details_for(
     team: Sequence[Representative], holder: Representative, person_id: int, *, is_organiser: bool
 ) -> tuple[Detail, ...]:
-    """Return what somebody may correct about the `holder` of a place on a card.
+    """Return which details of `holder` the actor may edit.
 
-    Organisers may correct everything, except in an organisation for which they act themselves.
+    People may edit their own, except the name. Organisers may edit all, unless they are among the
+    organisation's `representatives`.
+
+    Raises:
+        Refusal: If the actor may edit none.
     """
     if holder.person_id == person_id:
         return OWN
@@ -34,7 +38,7 @@ def check_may_say(detail: Detail, allowed: Collection[Detail]) -> None:
 
 @dataclass(frozen=True)
 class EndedMandate:
-    """A mandate that somebody ended; `had_vote` says whose vote went to a colleague."""
+    """The record of an ended mandate. As a `Recipient` it addresses the former holder."""
 
     id: int
     representative_id: int
@@ -43,16 +47,18 @@ class EndedMandate:
     name: str
     language: str
     had_vote: bool
+    """Whether the holder was the voting representative."""
     reason: str
     given_back_at: datetime | None
+    """When the mandate was restored, if it was."""
 
 
 def may_change(
     team: Sequence[Representative], holder: int, person_id: int, *, is_organiser: bool
 ) -> bool:
-    """Tell whether somebody may end or give back the mandate of its `holder`.
+    """Return whether the actor may end or restore a mandate, which is never their own.
 
-    The main representative may, and organisers who do not act for the organisation themselves.
+    The voting representative may, and so may organisers who do not represent the organisation.
     """
     own = next((r for r in team if r.person_id == person_id), None)
     has_power = is_organiser if own is None else own.is_voting
@@ -61,19 +67,18 @@ def may_change(
 
 @dataclass(frozen=True)
 class Handover:
-    """An offer of the vote; until it is settled the giver goes on voting.
-
-    `from_person` and `to_person` are rows of people, `giver` and `taker` their names.
-    """
+    """An offer of an organisation's vote to a colleague. It moves only on acceptance."""
 
     id: int
     organisation_id: int
     to_id: int
+    """The recipient's representative id."""
     from_person: int
     giver: str
     to_person: int
     taker: str
     settled_at: datetime | None
+    """When the offer was closed; None while it is pending."""
     is_accepted: bool | None
 
 
@@ -83,14 +88,14 @@ def check_is_open(handover: Handover) -> None:
 
 
 def check_may_take(handover: Handover, person_id: int) -> None:
-    """Refuse whoever is not the colleague to whom the vote is offered."""
+    """Raise Refusal unless the handover is pending and is offered to the actor."""
     check_is_open(handover)
     if handover.to_person != person_id:
         raise Refusal("handover-not-yours")
 
 
 def check_may_take_back(handover: Handover, person_id: int) -> None:
-    """Refuse whoever has not offered it."""
+    """Raise Refusal unless the handover is pending and was offered by the actor."""
     check_is_open(handover)
     if handover.from_person != person_id:
         raise Refusal("handover-not-yours")

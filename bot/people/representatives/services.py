@@ -1,4 +1,4 @@
-"""An organisation gets another representative: two organisers agree, or its time has come."""
+"""Replacing an organisation's representatives once the proposal to do so takes effect."""
 
 from __future__ import annotations
 
@@ -13,7 +13,11 @@ from bot.ui.screen import Screen
 
 
 def entrust(context: Context, proposal: Proposal) -> Screen:
-    """Let the applicant alone act for a known organisation, which is a participant again."""
+    """Accept the proposal's applicant as the sole representative of a known organisation.
+
+    Ends all current mandates, makes the organisation a participant again if necessary, and welcomes
+    the applicant. Returns the notice sent to the former representatives and the organisers.
+    """
     store, by = context.store, context.actor_id or proposal.proposed_by
     application = store.applications.get(proposal.application_id or 0)
     where = proposal.organisation_id
@@ -39,7 +43,7 @@ def entrust(context: Context, proposal: Proposal) -> Screen:
 
 
 def _taken_back(context: Context, application: Application, where: int) -> Organisation:
-    """Return the organisation as its new representative describes it, a participant again."""
+    """Apply any organisation details in the application and confirm its participation."""
     organisations = context.store.organisations
     if application.kind is Kind.ORGANISATION:
         organisations.correct(where, rules.particulars_of(application.answers))

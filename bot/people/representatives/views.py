@@ -1,4 +1,4 @@
-"""What a card says of a person, and the buttons that correct it."""
+"""Screens for a representative's card and details, ended mandates and vote handovers."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def their_details_button(representative_id: int) -> Button:
 
 
 def details_of(holder: Representative, details: Sequence[Detail]) -> Screen:
-    """Ask what is wrong about a person."""
+    """Ask which of a representative's personal details to edit."""
     buttons = [
         Button(label_of(detail), callbacks.CorrectDetail(holder.id, detail)) for detail in details
     ]
@@ -35,7 +35,7 @@ def details_of(holder: Representative, details: Sequence[Detail]) -> Screen:
 
 
 def written(detail: Detail, holder: Representative) -> Text:
-    """Return a detail as people write it."""
+    """Return the current value of a personal detail, formatting a phone number."""
     value: str = getattr(holder, detail)
     if detail is Detail.PHONE and value:
         return shown_phone(value)
@@ -47,15 +47,15 @@ def done(*, is_own: bool) -> Text:
 
 
 def corrected_by_organiser(holder: Representative, detail: Detail, value: str) -> Screen:
-    """Tell a person what a card says of them from now on."""
+    """Return the notice to a representative that an organiser changed a detail of theirs."""
     head, own = Text("amendment-details-by-organiser"), details_button(holder.id)
     return screen(head, stands_now(detail, value), buttons=[[own], [menu_button()]])
 
 
 def welcome(organisation: Organisation, *, votes_from: datetime | None = None) -> Screen:
-    """Greet the first representative of an accepted organisation by its cluster role.
+    """Welcome the first representative of an admitted organisation.
 
-    `votes_from` is when a vote begins that no second organiser has confirmed by then.
+    `votes_from` is when its proposed voting rights begin unless approved earlier.
     """
     p = organisation.particulars
     key = "admission-welcome-votes" if organisation.votes else "admission-welcome-observes"
@@ -67,13 +67,13 @@ def welcome(organisation: Organisation, *, votes_from: datetime | None = None) -
 
 
 def welcome_colleague(organisation: Organisation) -> Screen:
-    """Greet a representative who joined."""
+    """Welcome a representative who has joined an existing participant."""
     text = Text.of("admission-welcome-colleague", name=organisation.particulars.short_name)
     return screen(text, buttons=_next(organisation))
 
 
 def colleague_joined(organisation: Organisation, application: Application) -> Screen:
-    """Tell the representatives who has joined them."""
+    """Return the notice to existing representatives that an applicant has joined them."""
     text = Text.of(
         "admission-colleague-joined",
         basis=application.answers["basis"],
@@ -98,7 +98,7 @@ def replacement_proposed(
 
 
 def entrusted(organisation: Organisation, application: Application) -> Screen:
-    """Tell organisers and former representatives who acts for an organisation from now on."""
+    """Return the notice that the applicant now represents the organisation."""
     text = Text.of(
         "admission-entrusted",
         name=application.answers["name"],
@@ -109,7 +109,7 @@ def entrusted(organisation: Organisation, application: Application) -> Screen:
 
 
 def acts_for_several(name: str, served: Sequence[Organisation]) -> Screen:
-    """Tell everybody concerned that they share a representative."""
+    """Return the notice that the person `name` represents all of these organisations."""
     lines = tuple(Text.of("as-is", text=f"— {one.particulars.short_name}") for one in served)
     text = Text.of("admission-acts-for-several", name=name, lines=lines)
     return screen(text, buttons=[[menu_button()]])
@@ -133,9 +133,10 @@ def mandate(
     verifier: str = "",
     acts: Sequence[Sequence[Button]] = (),
 ) -> Screen:
-    """Show one representative, the other organisations they act for, and what can be done.
+    """Return a representative's card, listing the other organisations they represent.
 
-    `verifier` has checked by what right they act; `acts` are what this reader may do about that.
+    `verifier_name` is who verified their authority, or "". "Back" leads a colleague to the list of
+    representatives, and anyone else to the participant's card.
     """
     where = organisation.id
     home = (
@@ -166,7 +167,7 @@ def end_button(holder: Representative) -> Button:
 
 
 def whose(organisation: Organisation, representative: Representative) -> Text:
-    """Name the mandate that is about to end."""
+    """Name the representative and organisation whose mandate is about to be ended."""
     name = organisation.particulars.short_name
     return Text.of("mandate-whose", name=representative.name, organisation=name)
 
@@ -178,7 +179,10 @@ def sure_to_end(
     *,
     reason: str,
 ) -> Text:
-    """Say whose mandate ends and who acts and votes then; `left` are the colleagues, by age."""
+    """Say whose mandate ends, why, and who will act or vote afterwards.
+
+    `remaining` are the other representatives, longest-serving first.
+    """
     name = organisation.particulars.short_name
     return Text.of(
         "mandate-end-sure",
@@ -207,7 +211,7 @@ def _serves(others: Sequence[Organisation]) -> Text:
 
 
 def ended(organisation: Organisation, mandate_: EndedMandate, *, may_give_back: bool) -> Screen:
-    """Tell whose mandate has ended and why; whoever may undo it gets the button."""
+    """Say whose mandate ended and why, with an undo button if `can_restore`."""
     text = Text.of(
         "mandate-ended",
         name=mandate_.name,
@@ -225,14 +229,13 @@ def your_mandate_ended(organisation: Organisation, mandate_: EndedMandate) -> Sc
 
 
 def given_back(organisation: Organisation, mandate_: EndedMandate) -> Screen:
-    """Tell everybody concerned that a mandate holds again."""
     name = organisation.particulars.short_name
     text = Text.of("mandate-given-back", name=mandate_.name, organisation=name)
     return screen(text, buttons=[[menu_button()]])
 
 
 def offered(organisation: Organisation, handover: Handover) -> Screen:
-    """Tell the giver that the colleague has to accept, and how to take it back."""
+    """Say that the offered vote awaits the colleague's answer, with a withdraw button."""
     text = Text.of(
         "handover-offered", name=handover.taker, organisation=organisation.particulars.short_name
     )
@@ -241,7 +244,7 @@ def offered(organisation: Organisation, handover: Handover) -> Screen:
 
 
 def asks(organisation: Organisation, handover: Handover) -> Screen:
-    """Ask the colleague."""
+    """Ask a colleague to accept or decline the organisation's vote."""
     text = Text.of(
         "handover-asks", name=handover.giver, organisation=organisation.particulars.short_name
     )
@@ -251,7 +254,6 @@ def asks(organisation: Organisation, handover: Handover) -> Screen:
 
 
 def declined(organisation: Organisation, handover: Handover) -> Screen:
-    """Tell both that the vote stays with the giver."""
     name = organisation.particulars.short_name
     text = Text.of(
         "handover-declined", name=handover.taker, giver=handover.giver, organisation=name
@@ -260,13 +262,12 @@ def declined(organisation: Organisation, handover: Handover) -> Screen:
 
 
 def taken_back(organisation: Organisation, handover: Handover) -> Screen:
-    """Tell both that the offer stands no more."""
     name = organisation.particulars.short_name
     text = Text.of("handover-taken-back", giver=handover.giver, organisation=name)
     return screen(text, buttons=[[menu_button()]])
 
 
 def waits(organisation: Organisation, handover: Handover) -> Task:
-    """Return the row of the desk of the colleague."""
+    """Return the recipient's task of answering an offer of the organisation's vote."""
     text = Text.of("desk-handover", name=organisation.particulars.short_name)
     return Task(None, text, Button(Text("desk-handover-open"), callbacks.OpenOffer(handover.id)))

@@ -1,4 +1,4 @@
-"""A second organiser confirms what another one has proposed, or drops it."""
+"""Confirming or dropping another organiser's proposal, and proposing a voting right."""
 
 from __future__ import annotations
 
@@ -31,6 +31,11 @@ from bot.ui.screen import Screen
 
 
 def confirm(request: Request, callback: callbacks.Confirm) -> Screen:
+    """Give the second approval and apply the proposal at once.
+
+    Raises:
+        Refusal: If it is already decided or the user is not an eligible approver.
+    """
     proposal = _proposal(request, callback)
     seconds = seconds_for(request, proposal)
     rules.check_may_confirm(proposal, request.actor.id, seconds=seconds)
@@ -42,7 +47,7 @@ def confirm(request: Request, callback: callbacks.Confirm) -> Screen:
 
 
 def drop(request: Request, callback: callbacks.Drop) -> Screen:
-    """Drop a proposal; all who heard of it are told."""
+    """Reject or retract a proposal; notify the organisation's people and the organisers."""
     proposal, store = _proposal(request, callback), request.store
     seconds = seconds_for(request, proposal)
     rules.check_may_drop(proposal, request.actor.id, seconds=seconds)
@@ -56,12 +61,12 @@ def drop(request: Request, callback: callbacks.Drop) -> Screen:
 
 
 def open_votes(request: Request, _callback: Callback) -> Screen:
-    """List the new organisations whose vote waits for this organiser."""
+    """List the voting rights that await the user's second approval."""
     return views.votes_to_confirm(list_votes_for(request, request.actor.id))
 
 
 def confirm_votes(request: Request, callback: callbacks.ConfirmVotes) -> Screen:
-    """Give a vote to all that were listed, name them, and show what has come since."""
+    """Apply all proposals that were listed, notify their proposers and show any that remain."""
     waiting = list_votes_for(request, request.actor.id)
     given = [one for one in waiting if one.proposal.id <= callback.last]
     for one in given:
@@ -73,7 +78,6 @@ def confirm_votes(request: Request, callback: callbacks.ConfirmVotes) -> Screen:
 
 
 def _tell_proposers(request: Request, given: Sequence[views.Subject]) -> None:
-    """Tell each organiser which of the votes that they proposed were confirmed."""
     for person_id in {one.proposal.proposed_by for one in given}:
         own = [one for one in given if one.proposal.proposed_by == person_id]
         proposer, about = request.store.people.get(person_id), str(own[-1].proposal.id)
@@ -81,7 +85,7 @@ def _tell_proposers(request: Request, given: Sequence[views.Subject]) -> None:
 
 
 def give_observer_vote(request: Request, callback: callbacks.ProposeVote) -> Screen:
-    """Propose that an observer gets a vote."""
+    """Propose a voting right for an observer organisation, subject to a second approval."""
     organisation = request.store.organisations.get(callback.organisation_id)
     check_may_get_vote(organisation)
     proposal = propose_vote(request, organisation)
@@ -96,7 +100,7 @@ def _proposal(request: Request, callback: callbacks.Confirm | callbacks.Drop) ->
 
 
 def list_to_confirm(request: Request) -> list[Task]:
-    """Return the votes that wait for this organiser."""
+    """Return one task covering all voting rights that await the user's approval, or []."""
     found = list_votes_for(request, request.actor.id) if request.may(Permission.EXCLUDE) else []
     return [views.votes_waiting(found, effective_at(request, found[0].proposal))] if found else []
 

@@ -1,4 +1,4 @@
-"""A proposal on its way: who may confirm it, who is told, and when it takes effect by itself."""
+"""The life cycle of a proposal: creation, approvers, announcement and automatic approval."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ from bot.ui.request import Context, JobContext, Recipient, Request
 from bot.ui.screen import Screen
 
 KIND = "proposals"
+"""Also the message kind of the announcement that the job sends."""
 
 ACTS: Mapping[Act, Callable[[Context, Proposal], Screen]] = {
     Act.VOTE: give_vote,
@@ -27,7 +28,7 @@ ACTS: Mapping[Act, Callable[[Context, Proposal], Screen]] = {
     Act.MANDATE: entrust,
     Act.READMISSION: readmit,
 }
-"""What each act does once it is confirmed; it returns what the organiser sees."""
+"""The function that applies each kind of proposal and returns the screen for the approver."""
 
 
 def propose(
@@ -39,9 +40,12 @@ def propose(
     application_id: int | None = None,
     by: int = 0,
 ) -> Proposal:
-    """Keep a proposal, and the moment at which everybody hears of it if nobody confirms it.
+    """Save a proposal and schedule its announcement. The caller notifies the approvers.
 
-    `by` proposes it; 0 is whoever acts now.
+    A `proposed_by` of 0 means the current user.
+
+    Raises:
+        Refusal: If an equivalent proposal is already open.
     """
     number = request.store.proposals.propose(
         act,
@@ -59,17 +63,16 @@ def propose(
 
 
 def propose_vote(request: Request, organisation: Organisation) -> Proposal:
-    """Propose that an organisation gets a vote."""
+    """Propose a voting right for an organisation and ask the other organisers to approve."""
     proposal = propose(request, Act.VOTE, organisation.id)
     ask_seconds(request)
     return proposal
 
 
 def ask_seconds(request: Request) -> None:
-    """Ask each organiser who may confirm a vote, or somebody who was invited to have one.
+    """Send each organiser the list of voting right proposals that they may confirm.
 
-    Each is asked once, until their list is empty again; what comes meanwhile appears in the same
-    message.
+    While the oldest entry stays the same, the existing message is updated and no new one is sent.
     """
     request.refresh_live_cards(callbacks.OpenVotes())
     for organiser in request.store.organisers.list_all():
@@ -81,7 +84,11 @@ def ask_seconds(request: Request) -> None:
 
 
 def seconds_for(context: Context, proposal: Proposal) -> list[int]:
-    """Return the organisers who may confirm a proposal."""
+    """Return the person ids of the organisers who may confirm a proposal.
+
+    Excludes the proposer, the applicant, the organisation's own people and, except for voting
+    rights, organisers whom the proposer invited recently.
+    """
     store = context.store
     team = store.organisations.list_representatives(proposal.organisation_id)
     number = proposal.application_id
@@ -103,7 +110,7 @@ def seconds_for(context: Context, proposal: Proposal) -> list[int]:
 
 
 def list_prospects(request: Request, organisation_id: int) -> list[views.Prospect]:
-    """Return what is proposed about an organisation, with what this organiser may do about it."""
+    """Return an organisation's open proposals, each with what the user may do about it."""
     return [_prospect(request, p) for p in request.store.proposals.list_about(organisation_id)]
 
 
@@ -119,25 +126,24 @@ def _prospect(request: Request, proposal: Proposal) -> views.Prospect:
 
 
 def effective_at(context: Context, proposal: Proposal) -> datetime:
-    """Return when a proposal takes effect by itself."""
+    """Return when a proposal takes effect if nobody confirms or drops it."""
     has_second = bool(seconds_for(context, proposal))
     return rules.effective_at(proposal, has_second=has_second, zone=context.app.zone)
 
 
 def is_proposed(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether a proposal still waits for somebody to confirm or drop it."""
+    """Return whether the proposal whose id starts `key` is still undecided."""
     return context.store.proposals.get(id_from_key(key)).settled_at is None
 
 
 def is_vote_awaited(context: Context, person_id: int, _key: str) -> bool:
-    """Tell whether any vote waits for an organiser; the list renews itself."""
     return bool(list_votes_for(context, person_id))
 
 
 def list_votes_for(context: Context, person_id: int) -> list[views.Subject]:
-    """Return the votes that an organiser may confirm together, the oldest first.
+    """Return the open proposals that an organiser may confirm in bulk, oldest first.
 
-    They are of new organisations, and of those for which somebody has come who was invited.
+    These are organisations' voting rights and the mandates of invited representatives.
     """
     votes = [p for p in context.store.proposals.list_open() if _is_listed(context, p)]
     return subjects(context, [p for p in votes if person_id in seconds_for(context, p)])
@@ -151,6 +157,7 @@ def _is_listed(context: Context, proposal: Proposal) -> bool:
 
 
 def subjects(context: Context, proposals: Sequence[Proposal]) -> list[views.Subject]:
+    """Load each proposal's organisation, proposer name and application answers."""
     store = context.store
     return [
         views.Subject(
@@ -164,7 +171,13 @@ def subjects(context: Context, proposals: Sequence[Proposal]) -> list[views.Subj
 
 
 def carry_out(context: Context, proposal: Proposal) -> Screen:
-    """Do what was proposed; refused when somebody settled it first."""
+    """Mark a proposal as confirmed, carry it out and return the screen for the approver.
+
+    The caller checks who may confirm it.
+
+    Raises:
+        Refusal: If it is already decided or can no longer be carried out.
+    """
     is_first = context.store.proposals.settle(
         proposal.id, is_confirmed=True, by=context.actor_id or None, now=context.now
     )
@@ -175,7 +188,11 @@ def carry_out(context: Context, proposal: Proposal) -> Screen:
 
 
 def look_at_proposals(job: JobContext) -> None:
-    """Let those take effect whose day has passed, and tell everybody of those that wait."""
+    """Apply proposals whose objection period has ended, and announce those that are due.
+
+    Announcements go to all representatives and organisers, outside quiet hours. The job reschedules
+    itself for the remaining proposals.
+    """
     for proposal in job.store.proposals.list_open():
         if proposal.takes_effect_at is not None and proposal.takes_effect_at <= job.now:
             _take_effect(job, proposal)
@@ -191,7 +208,6 @@ def look_at_proposals(job: JobContext) -> None:
 
 
 def _take_effect(job: JobContext, proposal: Proposal) -> None:
-    """Do what was proposed, or drop it when it has become impossible."""
     try:
         with job.store.undoable():
             carry_out(job, proposal)

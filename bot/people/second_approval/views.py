@@ -1,4 +1,4 @@
-"""What waits for a second organiser, as organisers and all representatives see it."""
+"""Screens and notices about proposals that need a second approval."""
 
 from __future__ import annotations
 
@@ -14,25 +14,22 @@ from bot.ui.feature import Task
 from bot.ui.screen import Button, Screen, Text, screen
 
 AT_ONCE = 40
-"""How many organisations one message lists."""
 
 
 @dataclass(frozen=True)
 class Subject:
-    """A proposal, the organisation that it is about, and who made it.
-
-    `answers` are those of whoever is to represent it.
-    """
+    """A proposal with the related data needed to display it."""
 
     proposal: Proposal
     organisation: Organisation
     proposed_by: str
     answers: Mapping[str, str]
+    """The applicant's form answers for a mandate; otherwise empty."""
 
 
 @dataclass(frozen=True)
 class Prospect:
-    """An open proposal as one organiser sees it; `seconds` are the names of who may confirm it."""
+    """An open proposal as one organiser sees it."""
 
     proposal: Proposal
     seconds: Sequence[str]
@@ -42,7 +39,7 @@ class Prospect:
 
 
 def answers(proposal: Proposal) -> list[list[Button]]:
-    """Return the buttons that settle a proposal; a mandate is settled on its application."""
+    """Return the confirm and drop rows; [] for a mandate, which is decided on its application."""
     if proposal.act is Act.MANDATE:
         return []
     where, which = proposal.organisation_id, proposal.id
@@ -56,13 +53,13 @@ def drop_button(proposal: Proposal) -> Button:
 
 
 def answers_of(prospect: Prospect) -> list[list[Button]]:
-    """Return only the buttons that this organiser may press."""
+    """Return those of the confirm and drop rows that this organiser may use."""
     rows = answers(prospect.proposal)
     return rows if prospect.may_confirm else rows[1:] if prospect.may_drop else []
 
 
 def outlook(prospect: Prospect) -> list[Text]:
-    """Say what is proposed and, to whoever may not confirm it, who may."""
+    """Describe a proposal; a reader who cannot confirm it also sees who can, and the deadline."""
     proposal = prospect.proposal
     said = Text.of(f"proposal-open-{proposal.act}", reason=proposal.reason)
     if prospect.may_confirm:
@@ -73,14 +70,14 @@ def outlook(prospect: Prospect) -> list[Text]:
 
 
 def proposed(organisation: Organisation, proposal: Proposal, *, at: datetime) -> Screen:
-    """Tell its proposer what happens next."""
+    """Tell the proposer when the proposal takes effect automatically, and offer to drop it."""
     name = organisation.particulars.short_name
     text = Text.of(f"proposal-made-{proposal.act}", name=name, reason=proposal.reason)
     return screen(text, waits(at), buttons=[[drop_button(proposal)], [menu_button()]])
 
 
 def waits(at: datetime) -> Text:
-    """Say who decides now, and when it takes effect if nobody does."""
+    """Say that a second organiser decides, and when the proposal takes effect otherwise."""
     return Text.of("proposal-waits", at=at)
 
 
@@ -91,7 +88,7 @@ def dropped(organisation: Organisation, proposal: Proposal) -> Screen:
 
 
 def votes_to_confirm(found: Sequence[Subject]) -> Screen:
-    """List the new organisations; one press gives all of them their vote."""
+    """List up to `MAX_LISTED_PROPOSALS` proposals, with one button that confirms them all."""
     if not found:
         return screen(Text("proposal-no-votes"), buttons=[[menu_button()]])
     shown = found[:AT_ONCE]
@@ -105,19 +102,17 @@ def votes_to_confirm(found: Sequence[Subject]) -> Screen:
 
 
 def given_votes(given: Sequence[Subject]) -> Text:
-    """Name the organisations that vote from now on."""
     names = [one.organisation.particulars.short_name for one in given]
     lines = tuple(Text.of("as-is", text=f"— {name}") for name in names)
     return Text.of("proposal-votes-given", count=len(names), lines=lines)
 
 
 def votes_confirmed(given: Sequence[Subject]) -> Screen:
-    """Tell whoever proposed them."""
+    """Tell the proposer which organisations have received their voting right."""
     return screen(given_votes(given), buttons=[[menu_button()]])
 
 
 def _line(one: Subject) -> Text:
-    """Name an organisation, and whoever is to vote for it where somebody has just come."""
     p, by = one.organisation.particulars, one.proposed_by
     if one.proposal.act is Act.VOTE:
         return Text.of("proposal-vote-line", name=p.short_name, inn=p.inn, by=by)
@@ -126,13 +121,13 @@ def _line(one: Subject) -> Text:
 
 
 def votes_waiting(found: Sequence[Subject], until: datetime) -> Task:
-    """Return the row of the desk for whoever may confirm new votes."""
+    """Return an organiser's task to approve these voting right proposals."""
     text = Text.of("desk-votes", count=len(found))
     return Task(until, text, Button(Text("desk-open-votes"), callbacks.OpenVotes()))
 
 
 def notice(found: Sequence[Subject], at: datetime) -> Screen:
-    """Tell everybody what takes effect by itself, and when."""
+    """Tell the whole cluster which proposals will take effect automatically, and when."""
     lines = tuple(
         Text.of(
             f"proposal-notice-{one.proposal.act}",

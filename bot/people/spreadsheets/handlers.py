@@ -1,4 +1,4 @@
-"""Organisers load participants from Excel, after they have seen what that changes."""
+"""Importing participants from a spreadsheet after a preview, and spreadsheet exports."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from bot.ui.screen import Screen, Text
 
 
 def ask_for_list(request: Request, _callback: Callback) -> Screen:
-    """Ask for the file; who has none takes the template."""
+    """Ask for a spreadsheet of participants, offering the template for download."""
     return views.with_template(open_form(request, LIST))
 
 
@@ -44,11 +44,15 @@ def take_template(request: Request, _callback: Callback) -> Screen:
 
 
 def take_file(request: Request, draft: Draft) -> Screen:
+    """Queue the uploaded spreadsheet for parsing; the preview is sent separately."""
     return _begun(request, draft.answers["sheet"])
 
 
 def take_sheet(request: Request, said: FreeMessage) -> Screen | None:
-    """Look into a spreadsheet that an organiser sends of their own accord."""
+    """Queue a spreadsheet that was sent outside the form for parsing.
+
+    Returns None for other messages and for users who may not import participants.
+    """
     is_sheet = said.file_name.lower().endswith(SPREADSHEETS) and not said.is_edited
     if not is_sheet or not request.may(Permission.KEEP_REGISTER):
         return None
@@ -56,7 +60,7 @@ def take_sheet(request: Request, said: FreeMessage) -> Screen | None:
 
 
 def _begun(request: Request, file: str) -> Screen:
-    """Let the file be read after the commit: that takes a moment, and changes nothing."""
+    """Save the upload. Parsing is slow, so a worker does it after the commit."""
     request.store.uploads.add(file, by=request.actor.id, now=request.now)
     return views.reading()
 
@@ -66,20 +70,26 @@ def open_upload(request: Request, callback: callbacks.OfUpload) -> Screen:
 
 
 def open_rest(request: Request, callback: callbacks.OpenRest) -> Screen:
-    """Show what would be loaded without the rows in which there are mistakes."""
+    """Show what importing an upload would change if rows with errors are skipped."""
     upload = _undecided(request, callback)
     return views.checked(upload, upload.listing, services.plan(request, upload.listing))
 
 
 def take_check(request: Request, callback: callbacks.TakeCheck) -> Screen:
-    """Give everything that was found in a list as a file."""
+    """Send a spreadsheet of all errors and planned changes of an upload."""
     upload = _undecided(request, callback)
     found = services.plan(request, upload.listing)
     return views.check_file(upload.listing, found, _say(request), request.local_now)
 
 
 def keep_list(request: Request, callback: callbacks.KeepList) -> Screen:
-    """Load what was shown; when participants have changed since, it is shown again."""
+    """Apply a previewed import and propose voting rights for the new non-observers.
+
+    Skipped rows are attached to the receipt as a spreadsheet.
+
+    Raises:
+        Refusal: If the upload is already decided or the plan has changed since the preview.
+    """
     upload, store = _undecided(request, callback), request.store
     found = services.plan(request, upload.listing)
     if found.mark != callback.mark:
@@ -105,7 +115,11 @@ def drop_list(request: Request, callback: callbacks.DropList) -> Screen:
 
 
 def propose_votes_of(request: Request, callback: callbacks.ProposeVotes) -> Screen:
-    """Propose a vote for organisations that came by the console, where no organiser acts."""
+    """Propose voting rights for organisations imported from the command line.
+
+    Such an import has no organiser to propose them. Organisations that already vote or have an open
+    proposal are skipped.
+    """
     upload = _awaiting(request, callback)
     get = request.store.organisations.get
     silent = [one for one in map(get, upload.organisations) if one.is_confirmed and not one.votes]
@@ -115,7 +129,7 @@ def propose_votes_of(request: Request, callback: callbacks.ProposeVotes) -> Scre
 
 
 def _propose_votes(request: Request, organisations: Sequence[int]) -> datetime | None:
-    """Propose votes for all at once; return when they begin if nobody answers."""
+    """Propose voting rights; return when they take effect if no organiser responds."""
     proposals = [propose(request, Act.VOTE, each) for each in organisations]
     if not proposals:
         return None
@@ -124,18 +138,19 @@ def _propose_votes(request: Request, organisations: Sequence[int]) -> datetime |
 
 
 def leave_observers(request: Request, callback: callbacks.LeaveObservers) -> Screen:
+    """Record that organisations imported from the command line get no voting rights."""
     return views.left_observers(len(_awaiting(request, callback).organisations))
 
 
 def _awaiting(request: Request, callback: callbacks.OfUpload) -> Upload:
-    """Return a list of the console whose votes are decided now, by the first organiser."""
+    """Mark the upload's voting rights as decided; refuse if another organiser was first."""
     if not request.store.uploads.note_votes_proposed(callback.upload_id):
         raise Refusal("list-decided")
     return request.store.uploads.get(callback.upload_id)
 
 
 def _upload(request: Request, callback: callbacks.OfUpload) -> Upload:
-    """Return a list of one's own: another organiser has their own file."""
+    """Return the user's or a command-line upload; refuse another person's."""
     upload = request.store.uploads.get(callback.upload_id)
     if upload.sent_by not in {None, request.actor.id}:
         raise Refusal("list-none-such")
@@ -154,7 +169,10 @@ def _say(request: Request) -> views.Say:
 
 
 def list_waiting(request: Request) -> list[Task]:
-    """Return the lists that were checked and not decided, and votes that nobody has proposed."""
+    """Return tasks for undecided uploads and command-line imports awaiting voting rights.
+
+    Only the user's own uploads without errors count as undecided.
+    """
     if not request.may(Permission.KEEP_REGISTER):
         return []
     mine = request.store.uploads.list_of(request.actor.id)
@@ -185,15 +203,17 @@ def take_table(request: Request, callback: callbacks.TakeTable) -> Screen:
 
 
 def participants(context: Context, language: Language) -> Table:
+    """Return a table of the confirmed organisations that can be imported again."""
     return _of_present(context, language, views.participants)
 
 
 def representatives(context: Context, language: Language) -> Table:
+    """Return a table of all representatives and contacts of confirmed organisations."""
     return _of_present(context, language, views.representatives)
 
 
 def tasks(context: Context, language: Language) -> Table:
-    """Return what every story says that it awaits from an organisation."""
+    """Return a table of every confirmed organisation's open tasks, with a contact person."""
     organisations, sources = (
         context.store.organisations,
         context.app.features.organisation_tasks,

@@ -1,7 +1,7 @@
-"""The columns of a list of participants, and how its rows are read: each cell answers a question.
+"""Parsing a spreadsheet of participants: recognising columns and validating rows.
 
-What the application form asks is asked here in the same words of the rules, so an organisation
-means the same however it came.
+Cells go through the parsers of the application form, so imported and self-registered organisations
+follow the same rules.
 """
 
 from __future__ import annotations
@@ -74,10 +74,10 @@ _WORDS = {
     "email": "почта, электронная почта, адрес электронной почты, эл почта, e mail, email, mail",
 }
 HEADINGS = {key: tuple(words.split(", ")) for key, words in _WORDS.items()}
-"""The usual words of the headings, in both languages."""
+"""Recognised Russian and English headings, by column key."""
 
 _HEADING_WITHIN = 30
-"""In how many rows the headings are looked for: above them stand titles and dates."""
+"""How many rows to scan for the header, which may be below titles and dates."""
 
 _QUESTIONS = {question.key: question for question in APPLICATION.questions}
 _LONGEST_SHORT_NAME = 100
@@ -96,14 +96,16 @@ _LONG_FORMS = {
 }
 
 Row = tuple[int, tuple[str, ...]]
+"""A row's number in the sheet and its cells."""
 Told = Callable[[int, int], None]
 
 
 @dataclass(frozen=True)
 class _Heading:
-    """Where the headings stand, and which column each of them opens."""
+    """A sheet's recognised header and the rows below it."""
 
     columns: Mapping[int, str]
+    """Column keys by cell index."""
     unknown: tuple[str, ...]
     below: Sequence[Row]
 
@@ -111,7 +113,11 @@ class _Heading:
 def read_listing(
     sheets: Iterable[Sequence[Row]], texts: Texts, now: datetime, told: Told
 ) -> Listing:
-    """Read the first sheet that lists participants; `told` hears how many rows are done."""
+    """Parse the first sheet that has columns for an organisation's name and INN.
+
+    Calls `on_progress(done, total)` after each row. Invalid cells are reported in `flaws`; if there
+    is nothing to parse, `fault` is "empty" or "no_columns". Neither raises.
+    """
     is_empty = True
     for rows in sheets:
         is_empty = is_empty and not rows
@@ -121,7 +127,7 @@ def read_listing(
 
 
 def _heading(rows: Sequence[Row]) -> _Heading | None:
-    """Find the row that names both the organisation and its ИНН."""
+    """Find the first row with headings for both the organisation's name and its INN."""
     for place, (_, cells) in enumerate(rows[:_HEADING_WITHIN]):
         columns = _columns(cells)
         named = set(columns.values())
@@ -132,7 +138,7 @@ def _heading(rows: Sequence[Row]) -> _Heading | None:
 
 
 def _columns(cells: Sequence[str]) -> dict[int, str]:
-    """Return which column each cell opens: the best match first, and each column once."""
+    """Map cell indexes to column keys, giving each key to its best-matching cell."""
     known = [
         (*found, place) for place, cell in enumerate(cells) if (found := _column(cell)) is not None
     ]
@@ -144,7 +150,7 @@ def _columns(cells: Sequence[str]) -> dict[int, str]:
 
 
 def _column(cell: str) -> tuple[tuple[int, int], str] | None:
-    """Return how well a heading fits and what it opens: words that come first say most."""
+    """Return (rank, column key). Exact, then earlier, then longer matches sort first."""
     heading = f" {heading_words(cell)} "
     found = [
         ((heading.find(f" {word} ") + (heading != f" {word} "), -len(word)), key)
@@ -156,10 +162,9 @@ def _column(cell: str) -> tuple[tuple[int, int], str] | None:
 
 
 class _Reader:
-    """Reads rows as answers to the questions of the application form."""
+    """Parses rows as answers to the application form."""
 
     def __init__(self, texts: Texts, now: datetime) -> None:
-        """Learn the words that stand for choices, in both languages."""
         self._now = now
         self._choices = {
             key: [
@@ -228,7 +233,7 @@ class _Reader:
 
 
 def _typed(heading: _Heading, cells: Sequence[str]) -> dict[str, str]:
-    """Return what a row says by its columns; nothing for our example, and for a line of totals."""
+    """Return a row's non-empty cells by column key; {} for the example or a totals row."""
     whole = {key: cells[place] for place, key in heading.columns.items() if place < len(cells)}
     inn, kpp = split_inn(whole.get("inn", ""))
     said = {"kpp": kpp, **whole, "inn": inn}
@@ -239,13 +244,13 @@ def _typed(heading: _Heading, cells: Sequence[str]) -> dict[str, str]:
 
 
 def _is_said(key: str, cell: str) -> bool:
-    """Tell whether a cell says anything: «нет» is an answer only to whether there is a vote."""
+    """Return whether a cell is filled in. «нет» counts only in the votes column."""
     said = tidy(cell).casefold()
     return bool(said) if key == "votes" else said not in _NOTHING
 
 
 def _named(typed: Mapping[str, str]) -> dict[str, str]:
-    """Let one column serve for both names; one that is too long for a button is the full one."""
+    """Derive a short name that fits a button, keeping the original as the full name."""
     given = typed.get("short_name") or typed.get("full_name", "")
     short = _abbreviated(given)
     full = {"full_name": given} if short != given else {}
@@ -256,7 +261,7 @@ def _named(typed: Mapping[str, str]) -> dict[str, str]:
 
 
 def _abbreviated(name: str) -> str:
-    """Write «Общество с ограниченной ответственностью …» as «ООО …»."""
+    """Shorten «Общество с ограниченной ответственностью …» to «ООО …», and so on."""
     plain = tidy(name)
     for long, short in _LONG_FORMS.items():
         if plain.casefold().startswith(long):
@@ -273,13 +278,12 @@ def _missing(row: int, name: str, key: str) -> Flaw:
 
 
 def _repeated(entry: Entry, first: Entry) -> Flaw:
-    """Refuse a second row that says something else of the same organisation."""
     details = {"row": first.row}
     return Flaw(entry.row, entry.name, "inn", entry.inn, "list-wrong-repeated", details)
 
 
 def _reason(key: str, typed: str, refusal: Refusal) -> tuple[str, dict[str, str | int]]:
-    """Say for a cell what the form says for an answer: the person reads it beside their file."""
+    """Turn a form's refusal into the locale key and variables of a cell error."""
     if is_rounded(typed):
         return "list-wrong-rounded", {}
     if refusal.suggestion:

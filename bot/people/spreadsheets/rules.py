@@ -1,4 +1,4 @@
-"""What a spreadsheet says of participants: its columns, its rows, and what is wrong in them."""
+"""The parsed participants spreadsheet and its comparison with existing organisations."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ from bot.people.organisations.rules import (
 )
 
 CONTACT = ("name", "position", "phone", "email")
-"""What a list says of the person to ask."""
 
 Contact = Mapping[str, str]
+"""A contact person's non-empty values, keyed by CONTACT_COLUMNS."""
 
 PARTICULARS = tuple(Particulars.__dataclass_fields__)
 
 OBSERVES, VOTES = "observes", "votes"
 LABELS = {"legal_form": "legal-form", "cluster_role": "cluster-role", "votes": "list-is"}
-"""Columns that take one of a few values, and with what the names of the values begin."""
+"""For each choice column, the prefix of the locale keys `<prefix>-<value>`."""
 
 EXAMPLE_INN = "0012345673"
-"""No region has the code 00: a row with this number can only be the example of our template."""
+"""Identifies the template's example row. No real INN has the region code 00."""
 
 _FORMS = {
     "ооо": "ooo",
@@ -57,7 +57,6 @@ _ENTREPRENEUR_INN = 12
 
 
 Known = Mapping[str, tuple[Organisation, Sequence[Representative]]]
-"""Organisations by their ИНН, each with the people who stand on its card."""
 
 COLUMNS = (
     "short_name",
@@ -74,23 +73,26 @@ COLUMNS = (
     "votes",
     *CONTACT,
 )
-"""What a list may say, in the order in which we write it."""
+"""Keys of all supported columns, in the order of the template and the export."""
 
 CHOICES = {"legal_form": LEGAL_FORMS, "cluster_role": CLUSTER_ROLES, "votes": (VOTES, OBSERVES)}
 
 
 @dataclass(frozen=True)
 class Entry:
-    """One row: what it says of an organisation and of its contact; what it leaves out is absent.
+    """An organisation parsed from the spreadsheet.
 
-    `is_guessed` tells that the short name was made of the full one. `more` are contacts from
-    further rows about the same organisation.
+    Field names are stored as JSON, and the class name is part of `ImportPlan.fingerprint`.
     """
 
     row: int
+    """Number of its first row in the sheet."""
     answers: Mapping[str, str]
+    """Parsed values by column key; empty cells are omitted."""
     is_guessed: bool = False
+    """Whether the short name was derived from a longer name."""
     more: tuple[Contact, ...] = ()
+    """Contacts from further rows with the same INN."""
 
     @property
     def inn(self) -> str:
@@ -102,57 +104,61 @@ class Entry:
 
     @property
     def contacts(self) -> tuple[Contact, ...]:
-        """Return whom the list names as people to ask, each with what is said of them."""
+        """The contact people from all of the organisation's rows."""
         own = {key: self.answers[key] for key in CONTACT if self.answers.get(key)}
         return (*([own] if own else []), *self.more)
 
     @property
     def observes(self) -> bool:
-        """Whether the organisation is to take part without a vote."""
+        """Whether it joins without a vote, which is the default for public authorities."""
         says = self.answers.get("votes", "")
         return says == OBSERVES or (not says and particulars_of(self).cluster_role == "authority")
 
 
 @dataclass(frozen=True)
 class Flaw:
-    """What is wrong in a cell; `why` names the sentence that says what belongs there."""
+    """A validation error in one cell. Field names are stored as JSON."""
 
     row: int
     name: str
+    """Name of the organisation in that row, or ""."""
     column: str
     typed: str
+    """The cell's text; "" if a required value is missing."""
     why: str
+    """Locale key of the error message."""
     details: Mapping[str, str | int] = field(default_factory=dict)
+    """Variables of that message."""
 
 
 @dataclass(frozen=True)
 class Faulty:
-    """A row that cannot be loaded, as it was typed: it is given back to be corrected."""
+    """An unparsed row, returned to the user if rejected. Field names are stored as JSON."""
 
     row: int
     typed: Mapping[str, str]
+    """Cell texts by column key."""
 
 
 @dataclass(frozen=True)
 class Listing:
-    """A list as it was read: `fault` says why nothing could be read at all.
-
-    `unknown` are headings of columns that are left out. `entries` are without mistakes; `faulty`
-    are all rows of the organisations in whose rows there is one.
-    """
+    """The result of parsing a participants spreadsheet. Field names are stored as JSON."""
 
     entries: tuple[Entry, ...] = ()
+    """Organisations whose rows are all valid."""
     flaws: tuple[Flaw, ...] = ()
     unknown: tuple[str, ...] = ()
+    """Headings of the columns that were not recognised."""
     fault: str = ""
+    """Why the whole file is unusable, as in the locale key `list-fault-<fault>`, or ""."""
     faulty: tuple[Faulty, ...] = ()
+    """All rows of the organisations that have an error in any row."""
 
     def kept(self) -> str:
         return json.dumps(asdict(self), ensure_ascii=False)
 
     @classmethod
     def from_kept(cls, text: str) -> Listing:
-        """Read what `kept` wrote."""
         fields = json.loads(text)
         entries = tuple(Entry(**one | {"more": tuple(one["more"])}) for one in fields["entries"])
         flaws = tuple(Flaw(**one) for one in fields["flaws"])
@@ -161,13 +167,19 @@ class Listing:
 
 
 def joined(first: Entry, second: Entry) -> Entry | None:
-    """Add the contact of a second row about an organisation; None when the rows contradict."""
+    """Return `first` with the contacts of `second`, a later row of the same organisation.
+
+    Returns None if `second` has an organisation value that `first` lacks or contradicts.
+    """
     is_same = all(first.answers.get(k) == v for k, v in second.answers.items() if k not in CONTACT)
     return replace(first, more=(*first.more, *second.contacts)) if is_same else None
 
 
 def particulars_of(entry: Entry) -> Particulars:
-    """Return the card of a new organisation; what the list leaves out is guessed or empty."""
+    """Build a new organisation's details from an entry.
+
+    A missing full name, legal form or public authority's role is inferred; the rest stay empty.
+    """
     said = {key: entry.answers.get(key, "") for key in PARTICULARS}
     said["full_name"] = said["full_name"] or said["short_name"]
     said["legal_form"] = said["legal_form"] or form_of(entry)
@@ -177,18 +189,18 @@ def particulars_of(entry: Entry) -> Particulars:
 
 
 def form_of(entry: Entry) -> str:
-    """Guess the legal form by the first words of the name, where it usually stands."""
+    """Return "ip" for a 12-digit INN, else the legal form in the name, else "other"."""
     return "ip" if len(entry.inn) == _ENTREPRENEUR_INN else legal_form_in(entry.name) or "other"
 
 
 def legal_form_in(text: str) -> str:
-    """Return the legal form that a text names first, or nothing."""
+    """Return the code of the first legal form in a text ("ooo" for «ООО»), or ""."""
     words = "".join(c if c.isalpha() else " " for c in text.casefold()).split()
     return next((_FORMS[word] for word in words if word in _FORMS), "")
 
 
 class UploadState(StrEnum):
-    """Where a file stands that somebody sent: it waits to be read, or for a decision."""
+    """The processing stage of an uploaded spreadsheet. The values are stored."""
 
     SENT = "sent"
     READ = "read"
@@ -198,19 +210,19 @@ class UploadState(StrEnum):
 
 @dataclass(frozen=True)
 class Upload:
-    """A spreadsheet that an organiser sent; `file` is its reference in the messenger.
-
-    `content` is the list as it was read, until it is decided. `organisations` are those that it
-    brought. Without `sent_by` it came from whoever runs the bot.
-    """
+    """An uploaded spreadsheet of participants."""
 
     id: int
     file: str
+    """The channel's reference to the file; cleared after parsing."""
     sent_by: int | None
+    """The uploader's person id; None for a command-line import."""
     sent_at: datetime
     state: UploadState
     content: str
+    """The `ParsedSheet` as JSON while the state is PARSED, otherwise ""."""
     organisations: tuple[int, ...] = ()
+    """Ids of organisations that the import added."""
 
     @property
     def listing(self) -> Listing:
@@ -219,20 +231,18 @@ class Upload:
 
 @dataclass(frozen=True)
 class Difference:
-    """A part of a card that the list says otherwise.
-
-    `whose` names the representative whose own words it changes.
-    """
+    """A value in the spreadsheet that differs from the stored one."""
 
     column: str
     before: str
     after: str
     whose: str = ""
+    """Set if the change overwrites details that this representative entered."""
 
 
 @dataclass(frozen=True)
 class Renewal:
-    """A participant whose card differs from the list."""
+    """The changes that an import would make to an existing participant."""
 
     entry: Entry
     organisation: Organisation
@@ -241,21 +251,25 @@ class Renewal:
 
 @dataclass(frozen=True)
 class Plan:
-    """What a list would change; `out` are organisations that take no part any more."""
+    """What importing a spreadsheet would change."""
 
     new: tuple[Entry, ...] = ()
     renewed: tuple[Renewal, ...] = ()
     same: int = 0
     out: tuple[str, ...] = ()
+    """Names of known organisations that are skipped as no longer participating."""
 
     @property
     def mark(self) -> str:
-        """Tell this plan from every other: a button carries it."""
+        """A 12-character hash by which the confirm button detects an outdated preview."""
         return blake2b(repr((self.new, self.renewed)).encode(), digest_size=6).hexdigest()
 
 
 def planned(entries: Sequence[Entry], known: Known) -> Plan:
-    """Compare a list with the participants of now; what it leaves out stays as it is."""
+    """Sort entries by INN into new, changed, unchanged and inactive organisations.
+
+    An empty cell never clears a stored value.
+    """
     new = tuple(entry for entry in entries if entry.inn not in known)
     met = [(entry, *known[entry.inn]) for entry in entries if entry.inn in known]
     present = [each for each in met if each[1].is_confirmed]
@@ -270,7 +284,7 @@ def _differences(
 ) -> tuple[Difference, ...]:
     said = {key: value for key, value in entry.answers.items() if key in PARTICULARS and value}
     if entry.is_guessed or _same(said["short_name"], has.full_name):
-        del said["short_name"]  # the list has one column for both names
+        del said["short_name"]  # the sheet has one column for both names
     card = [
         Difference(key, getattr(has, key), value)
         for key, value in said.items()
@@ -284,7 +298,6 @@ def _differences(
 def _of_contact(
     said: Contact, people: Sequence[Representative], *, is_only: bool
 ) -> list[Difference]:
-    """Compare what a list says of a person with what the card does."""
     known = person_meant(said, people, is_only=is_only)
     if known is None:
         news = {"name": said["name"]} if "name" in said else said
@@ -301,11 +314,12 @@ def _of_contact(
 def person_meant(
     said: Contact, people: Sequence[Representative], *, is_only: bool
 ) -> Representative | None:
-    """Return who on a card is meant: by name, or without one whoever stands there.
+    """Return the existing person that a spreadsheet contact refers to, or None if new.
 
-    The only contact of a list is the only one of the card, under whatever name: a name that was
-    corrected makes no other person, whose invitation would be void. Whoever came by themselves has
-    no source, and keeps their name.
+    Matches by name. A contact without a name matches the first stored contact, or else the first
+    person. If the sheet and the card each have just one contact, they match under any name, so that
+    correcting a name keeps the invitation valid. That does not apply to contacts who signed up
+    themselves (they have no `source`).
     """
     contacts = [one for one in people if one.authority.basis is Basis.CONTACT]
     if "name" not in said:
@@ -320,13 +334,13 @@ def _same(one: str, other: str) -> bool:
 
 
 def _plain(text: str) -> str:
-    """Return a text for comparison: quotes, ё and spaces are written in many ways."""
+    """Remove differences in case, quotes, ё/е and spacing."""
     letters = text.casefold().replace("ё", "е")
     return " ".join("".join(c for c in letters if c not in "«»„“”\"'").split())
 
 
 def renewed_by(renewal: Renewal) -> Particulars:
-    """Return the card of a participant as the list has it."""
+    """Return the organisation's details with the update applied, ignoring contacts."""
     has = renewal.organisation.particulars
     changes = {d.column: d.after for d in renewal.differences if d.column in PARTICULARS}
     return Particulars(**{**asdict(has), **changes})

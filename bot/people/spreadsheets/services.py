@@ -1,4 +1,4 @@
-"""A list that was read: its sender sees what it would change, and it is loaded when they say so."""
+"""Previewing and applying an import of participants."""
 
 from __future__ import annotations
 
@@ -23,7 +23,10 @@ from bot.ui.screen import Screen, Text
 
 
 def take_in(context: Context, upload: Upload, listing: Listing) -> None:
-    """Keep what a file says, and show its sender what it would change."""
+    """Save a parsed upload and send the uploader its preview or errors.
+
+    Does nothing if the upload is no longer queued.
+    """
     if upload.sent_by is None or not context.store.uploads.note_read(upload.id, listing):
         return
     sender = context.store.people.get(upload.sent_by)
@@ -32,7 +35,7 @@ def take_in(context: Context, upload: Upload, listing: Listing) -> None:
 
 
 def show(context: Context, upload: Upload) -> Screen:
-    """Show where a list stands now."""
+    """Return the screen for an upload's state: being parsed, errors, preview or outcome."""
     if upload.state is UploadState.SENT:
         return views.reading()
     if upload.state is not UploadState.READ:
@@ -46,7 +49,7 @@ def show(context: Context, upload: Upload) -> Screen:
 
 
 def plan(context: Context, listing: Listing) -> Plan:
-    """Compare a list with the participants of now."""
+    """Compare a parsed sheet with the stored organisations, without changing anything."""
     organisations = context.store.organisations
     unnamed = context.app.plain(Text("list-heading-name"))
     people = {
@@ -58,9 +61,16 @@ def plan(context: Context, listing: Listing) -> Plan:
 
 
 def load(context: Context, found: Plan, *, renews: bool, source: str) -> dict[int, Entry]:
-    """Let new organisations in without a vote, and change cards if told so; all or nothing.
+    """Add the plan's new organisations without voting rights, and journal the import.
 
-    Return the new ones by their ids.
+    With `update_existing`, also update existing ones and notify their representatives. `source` is
+    a readable note on where the data came from, saved with the records.
+
+    Returns:
+        The added entries by new organisation id.
+
+    Raises:
+        Refusal: If one of the new organisations has been registered in the meantime.
     """
     new = {_enter(context, entry, source): entry for entry in found.new}
     renewed = found.renewed if renews else ()
@@ -88,7 +98,6 @@ def _enter(context: Context, entry: Entry, source: str) -> int:
 
 
 def _renew(context: Context, renewal: Renewal, source: str, link: str) -> None:
-    """Change a card and its contacts; those who act for the organisation are told."""
     where, contacts = renewal.organisation.id, renewal.entry.contacts
     context.store.organisations.correct(where, rules.renewed_by(renewal))
     for said in contacts:
@@ -102,7 +111,6 @@ def _renew(context: Context, renewal: Renewal, source: str, link: str) -> None:
 def _renew_contact(
     context: Context, where: int, said: Contact, source: str, *, is_only: bool
 ) -> None:
-    """Let a card say of a person what the list does."""
     people = context.store.organisations.list_representatives(where)
     known = rules.person_meant(said, people, is_only=is_only)
     if known is None:
@@ -114,7 +122,7 @@ def _renew_contact(
 
 
 def _correct_contact(context: Context, known: Representative, said: Contact, source: str) -> None:
-    """Correct a contact, who stays the same person for every invitation."""
+    """Update a contact in place, so that their invitations stay valid."""
     organisations = context.store.organisations
     told = {key: said.get(key, getattr(known, key)) for key in ("position", "phone", "email")}
     organisations.correct_contact(known.id, **told, source=source)
@@ -125,7 +133,7 @@ def _correct_contact(context: Context, known: Representative, said: Contact, sou
 
 
 def _name_contact(context: Context, where: int, said: Contact, source: str) -> None:
-    """Put a contact on a card: somebody who has not come to the bot, and may never come."""
+    """Add a contact person who has no account."""
     unnamed = said.get("position") or context.app.plain(Text("list-heading-name"))
     store, language = context.store, context.app.default_language
     person = store.people.name_contact(
@@ -149,10 +157,10 @@ def _name_contact(context: Context, where: int, said: Contact, source: str) -> N
 
 
 def voting(new: Mapping[int, Entry]) -> Sequence[int]:
-    """Return the organisations for which a vote is to be proposed."""
+    """Return the ids of the added organisations that are not meant to be observers."""
     return [id_ for id_, entry in new.items() if not entry.observes]
 
 
 def is_undecided(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether a list still waits for the word of whoever sent it."""
+    """Return whether the upload with id `key` is parsed but not imported or discarded."""
     return context.store.uploads.get(int(key)).state is UploadState.READ

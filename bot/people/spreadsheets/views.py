@@ -1,4 +1,4 @@
-"""Lists of participants in words: the template, the columns, and what is wrong in a cell."""
+"""Screens and generated spreadsheets for importing and exporting participants."""
 
 from __future__ import annotations
 
@@ -38,14 +38,11 @@ _LONGEST_CELL = 40
 Say = Callable[[Text], str]
 
 SHOWN, CARDS, CHANGES = 12, 6, 4
-"""How many rows one message names, how many cards that differ, and in how many points each.
-
-A file has the others.
-"""
+"""Limits of a preview message; the downloadable report has everything."""
 People = Mapping[int, Sequence[Representative]]
 
 PEOPLE = ("short_name", "inn", *CONTACT)
-"""Columns by which the table of representatives is read again as a list."""
+"""Import columns in the export of representatives, so that it can be imported again."""
 
 
 def send_button() -> Button:
@@ -57,12 +54,11 @@ def template_button() -> Button:
 
 
 def with_template(question: Screen) -> Screen:
-    """Offer the template below the question for a file."""
     return replace(question, buttons=((template_button(),), *question.buttons))
 
 
 def template(say: Say, now: datetime) -> Screen:
-    """Give the empty list, with an example and with the values that Excel offers."""
+    """Return a screen with the XLSX import template: an example row and drop-down lists."""
     head = tuple(say(Text(f"list-heading-{key}")) for key in COLUMNS)
     example = tuple(_example(key, say) for key in COLUMNS)
     title, values = say(Text("list-title")), say(Text("list-values"))
@@ -72,12 +68,12 @@ def template(say: Say, now: datetime) -> Screen:
 
 
 def choices(say: Say) -> dict[int, tuple[str, ...]]:
-    """Return the values that columns take, by their places."""
+    """Return the drop-down labels of each choice column, by zero-based column index."""
     return {COLUMNS.index(key): tuple(known.values()) for key, known in labels(say).items()}
 
 
 def labels(say: Say) -> dict[str, dict[str, str]]:
-    """Return how the values of a column are written, by what they are kept as."""
+    """Return `{column key: {stored value: translated label}}` for the choice columns."""
     return {
         key: {one: say(Text(f"{LABELS[key]}-{one}")) for one in ids} for key, ids in CHOICES.items()
     }
@@ -92,13 +88,12 @@ def _example(key: str, say: Say) -> str:
 
 
 def faulty(listing: Listing) -> Screen:
-    """Say why a file could not be read, and what to do."""
     send = [send_button()], [template_button()]
     return screen(Text(f"list-fault-{listing.fault}"), buttons=[*send, [menu_button()]])
 
 
 def faulty_rows(listing: Listing, say: Say, now: datetime) -> LazyFile:
-    """Give back what could not be loaded, as a list that is corrected and sent again."""
+    """Return an XLSX of the rejected rows and their errors, to fix and upload again."""
     title = say(Text("list-faulty"))
     head = (*(say(Text(f"list-heading-{key}")) for key in COLUMNS), say(Text("list-to-correct")))
     rows = tuple(
@@ -115,20 +110,20 @@ def _reasons(listing: Listing, row: int, say: Say) -> str:
 
 
 def flaw_line(flaw: Flaw) -> Text:
-    """Say where something is wrong, and what belongs there."""
+    """Describe an invalid cell: its row, organisation, column, text and what is wrong."""
     key = "list-flaw" if flaw.typed else "list-flaw-missing"
     name = short(flaw.name) if flaw.name else Text("list-nameless")
     return Text.of(key, row=flaw.row, name=name, typed=short(flaw.typed), **why_of(flaw))
 
 
 def why_of(flaw: Flaw) -> dict[str, Text]:
-    """Name the column of a mistake, and say what belongs there."""
+    """Return the locale variables `column` (its heading) and `why` (the error message)."""
     column = Text(f"list-heading-{flaw.column}")
     return {"column": column, "why": Text(flaw.why, flaw.details)}
 
 
 def shown(column: str, value: str) -> Text:
-    """Return a value as people read it."""
+    """Format a stored value as a choice label, a phone number or truncated text."""
     if column in LABELS and value:
         return Text(f"{LABELS[column]}-{value}")
     if column == "phone" and value:
@@ -137,17 +132,17 @@ def shown(column: str, value: str) -> Text:
 
 
 def short(text: str) -> str:
-    """Return as much of a cell as a message has room for."""
+    """Cut text longer than 40 characters and append an ellipsis."""
     return text if len(text) <= _LONGEST_CELL else f"{text[:_LONGEST_CELL].rstrip()}…"
 
 
 def reading() -> Screen:
-    """Say that a file has arrived; what is found in it comes as a message of its own."""
+    """Say that the uploaded file is being parsed; the result is sent separately."""
     return screen(Text("list-reading"), buttons=[[menu_button()]])
 
 
 def flawed(upload: Upload, listing: Listing) -> Screen:
-    """Name every row that is wrong, with what belongs there; the others can be loaded alone."""
+    """List the first cell errors; offer to upload again or import only the valid rows."""
     flaws, others = listing.flaws, len(listing.entries)
     rows = len({flaw.row for flaw in flaws})
     lines = _some([flaw_line(flaw) for flaw in flaws])
@@ -165,7 +160,7 @@ def flawed(upload: Upload, listing: Listing) -> Screen:
 
 
 def checked(upload: Upload, listing: Listing, plan: Plan) -> Screen:
-    """Say what a list would change, before anything is kept; rows with mistakes are left out."""
+    """Summarise what an import would change, with buttons to confirm or discard it."""
     unknown, left_out = listing.unknown, len(listing.faulty)
     counts = {"new": len(plan.new), "renewed": len(plan.renewed), "same": plan.same}
     head = Text.of("list-checked-rest" if left_out else "list-checked", **counts, rows=left_out)
@@ -186,7 +181,6 @@ def checked(upload: Upload, listing: Listing, plan: Plan) -> Screen:
 
 
 def _decisions(upload: Upload, plan: Plan) -> list[list[Button]]:
-    """Return the buttons for what there is to decide: existing cards change only when told so."""
     new, renewed = len(plan.new), len(plan.renewed)
     both = Text.of("list-keep-all", count=new + renewed)
     only = Text.of("list-renew", count=renewed)
@@ -209,7 +203,6 @@ def _renewal(renewal: Renewal) -> Text:
 
 
 def _difference(difference: Difference) -> Text:
-    """Name what changes, from what into what."""
     column = _column(difference)
     key = "list-difference" if difference.before else "list-addition"
     before, after = (shown(difference.column, v) for v in (difference.before, difference.after))
@@ -217,7 +210,6 @@ def _difference(difference: Difference) -> Text:
 
 
 def _column(difference: Difference) -> Text:
-    """Name what changes, and whose it is where a representative has said it themselves."""
     heading = Text(f"list-heading-{difference.column}")
     if not difference.whose:
         return heading
@@ -225,13 +217,13 @@ def _column(difference: Difference) -> Text:
 
 
 def _some(lines: Sequence[Text], many: int = SHOWN) -> tuple[Text, ...]:
-    """Return the first lines, and how many there are beside them."""
+    """Return the first `limit` lines, then a count of any that were left out."""
     more = [Text.of("list-more", count=len(lines) - many)] if len(lines) > many else []
     return (*lines[:many], *more)
 
 
 def check_file(listing: Listing, plan: Plan, say: Say, now: datetime) -> Screen:
-    """Give everything that was found as a file, a row for each finding."""
+    """Return a screen with an XLSX of every error, new organisation and changed value."""
     columns = ("row", "name", "column", "before", "after")
     head = tuple(say(Text(f"list-finding-{key}")) for key in columns)
     wrong = [
@@ -257,7 +249,10 @@ def _found(entry: Entry, each: Difference, say: Say) -> tuple[str, ...]:
 def loaded(
     new: Sequence[int], renewed: int, *, votes_at: datetime | None, faulty: LazyFile | None = None
 ) -> Screen:
-    """Say what a list has brought, and what follows; `faulty` are the rows that were left out."""
+    """Report how many organisations were added and updated, attaching any rejected rows.
+
+    `votes_effective_at` is when the proposed voting rights begin if no organiser responds.
+    """
     head = Text.of("list-loaded", new=len(new), renewed=renewed)
     votes = [Text("list-votes-wait"), waits(votes_at)] if votes_at else []
     left = [Text("list-left-out")] if faulty else []
@@ -266,13 +261,13 @@ def loaded(
 
 
 def next_steps(new: Sequence[int]) -> list[list[Button]]:
-    """Return what people do after a list was loaded: new participants are invited."""
+    """Return button rows: "invite all" if organisations were added, and the directory."""
     invite = [[invite_all_button()]] if new else []
     return [*invite, [Button(Text("menu-participants"), callbacks.OpenList(0))]]
 
 
 def settled(upload: Upload) -> Screen:
-    """Say what became of a list that was decided."""
+    """Say whether an upload was imported or discarded."""
     text = Text.of(f"list-is-{upload.state}", at=upload.sent_at, new=len(upload.organisations))
     return screen(
         text, buttons=[[Button(Text("menu-participants"), callbacks.OpenList(0))], [menu_button()]]
@@ -280,12 +275,15 @@ def settled(upload: Upload) -> Screen:
 
 
 def card_renewed(renewal: Renewal) -> Screen:
-    """Tell those who act for an organisation what an organiser has changed on its card."""
+    """Return the notice to representatives of what an import changed on their card."""
     return screen(Text.of("list-card-renewed", change=_renewal(renewal)), buttons=[[menu_button()]])
 
 
 def of_console(upload_id: int, new: int, renewed: int, *, votes: bool) -> Screen:
-    """Tell organisers what whoever runs the bot has loaded: votes are a matter of theirs."""
+    """Return the notice to organisers about a command-line import.
+
+    With `ask_about_votes` it offers to propose voting rights for the new organisations.
+    """
     head = Text.of("list-of-console", new=new, renewed=renewed)
     if not votes:
         return screen(head, buttons=[[menu_button()]])
@@ -306,13 +304,12 @@ def left_observers(many: int) -> Screen:
 
 
 def to_decide(upload: Upload) -> Task:
-    """Return the row of the desk for a list that was checked and not loaded."""
     text = Text.of("desk-list", count=len(upload.listing.entries))
     return Task(None, text, Button(Text("desk-open-list"), callbacks.OpenUpload(upload.id)))
 
 
 def votes_to_propose(upload: Upload) -> Task:
-    """Return the row for organisations that came by the console."""
+    """Return the task of deciding on voting rights after a command-line import."""
     text = Text.of("desk-list-votes", count=len(upload.organisations))
     return Task(None, text, Button(Text("desk-open-votes"), callbacks.OpenUpload(upload.id)))
 
@@ -334,14 +331,14 @@ def tables_button() -> Button:
 
 
 def drawn(table: Table) -> Screen:
-    """Give a table as a file that is named by what it is and by its day."""
+    """Return a screen with the table attached as `<title> <DD.MM.YYYY>.xlsx`."""
     drawing = LazyFile(f"{table.title} {table.made_at:%d.%m.%Y}.xlsx", partial(workbook, table))
     text = Text.of("table-drawn", title=table.title, rows=len(table.rows))
     return Screen((text,), ((menu_button(),),), file=drawing)
 
 
 def participants(found: Sequence[Organisation], people: People, say: Say, now: datetime) -> Table:
-    """Return the participants in the very columns in which a list of them is read."""
+    """Return a row per organisation with its first person, in the import's columns."""
     known = labels(say)
     rows = tuple(_participant(each, people.get(each.id, ()), known, say) for each in found)
     title, values = say(Text("table-participants")), say(Text("list-values"))
@@ -369,7 +366,7 @@ def _person(one: Representative, say: Say) -> dict[str, str]:
 def representatives(
     found: Sequence[Organisation], people: People, say: Say, now: datetime
 ) -> Table:
-    """Return everybody on the cards, with a row for each."""
+    """Return a row per representative or contact, with their status and expiry date."""
     head = (*_head(PEOPLE, say), say(Text("table-standing")), say(Text("table-valid-until")))
     rows = tuple(
         _representative(each, one, say) for each in found for one in people.get(each.id, ())
@@ -389,7 +386,7 @@ def _representative(organisation: Organisation, one: Representative, say: Say) -
 def tasks(
     found: Sequence[tuple[Organisation, Task]], people: People, say: Say, now: datetime
 ) -> Table:
-    """Return what waits for each organisation, with whom to phone."""
+    """Return a row per task, with its deadline and the organisation's first person."""
     task = say(Text("table-task")), say(Text("table-until"))
     head = (*_head(("short_name",), say), *task, *_head(CONTACT, say))
     rows = tuple(_task(each, row, people.get(each.id, ()), say, now) for each, row in found)

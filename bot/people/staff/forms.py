@@ -1,4 +1,4 @@
-"""Whom organisers mean: a part of a name is enough."""
+"""The form that finds the person to get a role, by part of their name."""
 
 from __future__ import annotations
 

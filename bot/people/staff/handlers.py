@@ -1,4 +1,4 @@
-"""The organisers: who they are, and giving the role up."""
+"""Listing organisers, stepping down, and granting the secretary and guest roles."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from bot.ui.request import Request
 from bot.ui.screen import PAGE_SIZE, Screen, Text
 
 ROLE = "role"
-"""Under this name a draft keeps what the person will be."""
+"""The key under which a person picker's draft stores the role being assigned."""
 
 
 def list_organisers(request: Request, _trigger: Callback | Command) -> Screen:
@@ -28,12 +28,13 @@ def list_organisers(request: Request, _trigger: Callback | Command) -> Screen:
 
 
 def ask_to_step_down(request: Request, _callback: Callback) -> Screen:
-    """Ask before the role is given up; the last organiser cannot."""
+    """Ask the user to confirm giving up the organiser role; refuse the last organiser."""
     check_may_leave(request.store.organisers.list_all(), request.actor.id)
     return views.sure_to_step_down()
 
 
 def step_down(request: Request, _callback: callbacks.StepDown) -> Screen:
+    """End the user's organiser role and notify the others; refuse the last organiser."""
     organisers, actor = request.store.organisers, request.actor
     check_may_leave(organisers.list_all(), actor.id)
     organisers.remove(actor.id, request.now)
@@ -49,14 +50,17 @@ def list_roles(request: Request, _callback: Callback) -> Screen:
 
 
 def ask_who(request: Request, form: Form, role: str, *, subject: int = 0) -> Screen:
-    """Ask who gets a role, with everybody where they are few."""
+    """Open a form that asks who gets `role`, listing everybody if they fit on one page."""
     asked = open_form(request, form, subject=subject, given={ROLE: role})
     people = request.store.roles.list_people()
     return _choice(request, people) if len(people) <= PAGE_SIZE else asked
 
 
 def look_for(request: Request, draft: Draft, answer: str) -> Screen | None:
-    """Show whom a name means; the question stays open, and another name looks again."""
+    """Check a person picker's answer: show the people matching a typed name.
+
+    The question then stays open. Returns None, accepting the answer, once a person is picked.
+    """
     if views.PICKED.fullmatch(answer):
         return None
     found = matching(request.store.roles.list_people(), answer, me=request.actor.id)
@@ -76,7 +80,7 @@ def _choice(request: Request, found: Sequence[Somebody], *, sure_of: str = "") -
 
 
 def picked(request: Request, draft: Draft) -> Somebody:
-    """Return the person who was chosen."""
+    """Return the person chosen in a submitted picker; raise Refusal if since erased."""
     person_id = int(draft.answers["text"].removeprefix(views.MARK))
     return find(request.store.roles.list_people(), person_id)
 
@@ -86,7 +90,11 @@ def ask_for_role(request: Request, callback: callbacks.GiveRole) -> Screen:
 
 
 def give_role(request: Request, draft: Draft) -> Screen:
-    """Give a role to somebody who comes to the bot, and tell them and the other organisers."""
+    """Make the picked person a secretary or guest; notify them and the other organisers.
+
+    Raises:
+        Refusal: If the person has no account or already has the role.
+    """
     person, role = picked(request, draft), callbacks.Given(draft.given[ROLE])
     if not person.is_here:
         raise Refusal("roles-not-here", name=person.name)
@@ -102,13 +110,14 @@ def open_holder(request: Request, callback: callbacks.OpenHolder) -> Screen:
 
 
 def take_role(request: Request, callback: callbacks.TakeRole) -> Screen:
+    """End a secretary or guest role; notify the person and the other organisers."""
     if not request.store.roles.take(callback.person_id, callback.role, request.now):
         raise Refusal("roles-taken-before")
     return _tell(request, callback.person_id, callback.role, is_given=False)
 
 
 def _tell(request: Request, person_id: int, role: callbacks.Given, *, is_given: bool) -> Screen:
-    """Enter it into the journal, tell whom it concerns, and show the roles as they are now."""
+    """Journal the change, notify those concerned and show the updated list."""
     person = request.store.people.get(person_id)
     act = "role given" if is_given else "role taken"
     link = request.audit(act, person=person.ref, role=role)

@@ -1,4 +1,4 @@
-"""Organisers, who run the cluster's work in the bot, and the one-time code of the first."""
+"""Organisers and other roles, finding people by name, and one-time link codes."""
 
 from __future__ import annotations
 
@@ -12,12 +12,13 @@ from hashlib import sha256
 from bot.refusal import Refusal
 
 CODE_LIVES = timedelta(minutes=30)
+"""How long the code that creates the first organiser is valid."""
 CODE_BYTES = 16
 _CODE = re.compile("[A-Za-z0-9_-]{22}")
 _LINK = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
 
 GIVEN = ("secretary", "guest")
-"""The roles that organisers give; what each may do stands in `bot/ui/permissions.py`."""
+"""Roles that organisers grant. Their permissions are in `bot/ui/permissions.py`."""
 
 _ME = (["я"], ["меня"], ["себя"], ["i"], ["me"], ["myself"])
 
@@ -32,28 +33,28 @@ class Organiser:
 
 
 def new_code() -> str:
-    """Return a one-time code of 128 random bits that fits a deep link."""
+    """Return 128 random bits as 22 URL-safe characters, for a one-time deep link."""
     return secrets.token_urlsafe(CODE_BYTES)
 
 
 def looks_like_code(text: str) -> bool:
-    """Tell whether a text has the shape of a code, so that it may travel in a press."""
+    """Return whether text is exactly 22 URL-safe characters, and so fits in a callback."""
     return bool(_CODE.fullmatch(text))
 
 
 def code_in(text: str) -> str:
-    """Return the code that somebody sends as a message, alone or in its link; "" without one."""
+    """Return the code if the whole text is a code or a `?start=<code>` link, else ""."""
     found = _LINK.fullmatch(text.strip())
     return found[1] if found else ""
 
 
 def code_hash(code: str) -> str:
-    """Return the SHA-256 of a code, which is all that is kept of it."""
+    """Return the hexadecimal SHA-256 that is stored in place of a code."""
     return sha256(code.encode()).hexdigest()
 
 
 def check_may_leave(organisers: Sequence[Organiser], person_id: int) -> None:
-    """Refuse to let the last organiser go."""
+    """Raise Refusal if the person is the only organiser."""
     if [o.person_id for o in organisers] == [person_id]:
         raise Refusal("organisers-last")
 
@@ -68,17 +69,22 @@ class RoleHolder:
 
 @dataclass(frozen=True)
 class Somebody:
-    """A person whom organisers may name; `is_here` where they come to the bot themselves."""
+    """A person who can be picked for a role."""
 
     person_id: int
     name: str
     language: str
     organisation: str
+    """Short name of a participant that they represent, or ""."""
     is_here: bool
+    """False for a contact person who has no sign-in method."""
 
 
 def matching(people: Sequence[Somebody], text: str, *, me: int = 0) -> list[Somebody]:
-    """Return those whose name or organisation has every word of a text; «я» is whoever writes."""
+    """Return people whose name and organisation contain every query word, ignoring case.
+
+    A query such as «я» or "me" selects the person `actor_id`.
+    """
     words = _plain(text).replace(",", " ").replace(".", " ").split()
     if words in _ME:
         return [person for person in people if person.person_id == me]
@@ -90,7 +96,7 @@ def _plain(text: str) -> str:
 
 
 def find(people: Sequence[Somebody], person_id: int) -> Somebody:
-    """Return one of them; a person may have erased their data meanwhile."""
+    """Return the person with this id; raise Refusal if absent, as after an erasure."""
     found = next((person for person in people if person.person_id == person_id), None)
     if found is None:
         raise Refusal("roles-nobody")

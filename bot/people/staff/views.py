@@ -1,4 +1,4 @@
-"""The list of organisers, and giving the role up."""
+"""Screens for organisers, secretaries and guests, and the person picker."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ MARK = "#"
 
 
 def organisers(found: Sequence[Organiser], appointed: int) -> Screen:
-    """List the organisers and say how one is added."""
+    """List the organisers; `pending_count` more are appointed but have not signed in."""
     lines = tuple(Text.of("organisers-line", name=o.name, since=o.since.date()) for o in found)
     waiting = [Text.of("organisers-appointed", count=appointed)] if appointed else []
     invite = Button(Text("organisers-invite"), callbacks.InviteOrganiser())
@@ -45,7 +45,7 @@ def colleague_left(name: str) -> Screen:
 
 
 PICKED = re.compile(rf"{MARK}\d+")
-"""The answer of a button that names a person."""
+"""The answer sent by a person picker's button: `#<person id>`."""
 
 
 def roles_button() -> Button:
@@ -53,7 +53,7 @@ def roles_button() -> Button:
 
 
 def roles(holders: Sequence[RoleHolder]) -> Screen:
-    """List who has a role, and say what each role may do."""
+    """Describe the secretary and guest roles, list their holders and offer to grant them."""
     about = tuple(Text(f"roles-about-{role}") for role in GIVEN)
     callbacks_ = [
         callbacks.OpenHolder(each.person_id, callbacks.Given(each.role)) for each in holders
@@ -81,14 +81,14 @@ def holder(person: Somebody, role: callbacks.Given) -> Screen:
 
 
 def named(person: Somebody) -> Text:
-    """Name a person with the organisation for which they act."""
+    """Return a person's name, with their organisation if they have one."""
     if not person.organisation:
         return Text.of("as-is", text=person.name)
     return Text.of("roles-person", name=person.name, organisation=person.organisation)
 
 
 def choose(draft: Draft, found: Sequence[Somebody], asked: Screen) -> Screen:
-    """Show these people above the question who is `asked` for: a number or another name says it."""
+    """Put the first PAGE_SIZE candidates, with numbered buttons, above a form's question."""
     callbacks = [_pick(draft, person) for person in found[:PAGE_SIZE]]
     lines, rows = numbered([named(person) for person in found[:PAGE_SIZE]], callbacks, first=1)
     many = [Text.of("roles-choose-among", count=len(found))] if len(found) > PAGE_SIZE else []
@@ -101,7 +101,7 @@ def choose(draft: Draft, found: Sequence[Somebody], asked: Screen) -> Screen:
 
 
 def sure(draft: Draft, person: Somebody, role: str, asked: Screen) -> Screen:
-    """Ask whether the only one whom a name means gets the role."""
+    """Replace a form's question with one that confirms giving `role` to the only match."""
     said = Text.of("roles-sure", name=named(person), role=Text(f"role-{role}"))
     yes = Button(Text("roles-yes"), _pick(draft, person))
     return replace(asked, paragraphs=(said,), buttons=((yes,), *asked.buttons))
@@ -112,7 +112,7 @@ def _pick(draft: Draft, person: Somebody) -> Answer:
 
 
 def given(role: callbacks.Given) -> Screen:
-    """Tell a person what they may do from now on."""
+    """Return the notice that tells a person their new role and what it allows."""
     said = Text.of("roles-given", role=Text(f"role-{role}"), about=Text(f"roles-about-{role}"))
     return screen(said, buttons=[[menu_button()]])
 
@@ -122,6 +122,6 @@ def taken(role: callbacks.Given) -> Screen:
 
 
 def colleague(key: str, name: str, role: callbacks.Given, *, by: str) -> Screen:
-    """Tell the other organisers who has got a role, or lost it."""
+    """Return the notice to other organisers that `name` was granted a role or lost it."""
     said = Text.of(key, name=name, role=Text(f"role-{role}"), by=by)
     return screen(said, buttons=[[roles_button()]])

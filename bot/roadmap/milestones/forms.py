@@ -1,4 +1,4 @@
-"""What the responsible are asked about a milestone: what was done, what is wrong, until when."""
+"""Forms for milestone reports and for the organisers' decisions on them."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ PROBLEM = one_question("milestone_problem", paragraph(LONGEST))
 _OTHER_DAY = (day_ahead("new_due"), typed("why_moved", paragraph(LONGEST)))
 POSTPONEMENT = Form("postponement", _OTHER_DAY)
 MOVE = Form("milestone_move", _OTHER_DAY)
-"""What organisers fill in: they ask nobody."""
+"""The organisers' version of POSTPONEMENT_FORM, which needs no approval."""
 
 DONE_RETURNED = one_question("done_returned", paragraph(LONGEST))
 DUE_KEPT = one_question("due_kept", paragraph(LONGEST))

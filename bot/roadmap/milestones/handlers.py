@@ -1,4 +1,4 @@
-"""A milestone's card, and what the responsible report: begun, done, a problem, another date."""
+"""Handlers for one milestone: its card, its owner's reports and the organisers' decisions."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def open_milestone(request: Request, callback: callbacks.OnMilestone) -> Screen:
 
 
 def show_card(request: Request, milestone_id: int) -> Screen:
-    """Show the card as it is now, with the buttons of whoever looks."""
+    """Show a milestone with the buttons that the current user may use."""
     dossier = request.store.roadmap.get_dossier(milestone_id)
     is_organiser = request.may(Permission.KEEP_ROADMAP)
     may_report = is_organiser or dossier.milestone.organisation_id in _mine(request)
@@ -61,6 +61,7 @@ def open_history(request: Request, callback: callbacks.OpenHistory) -> Screen:
 
 
 def open_file(request: Request, callback: callbacks.OpenFile) -> Screen:
+    """Send the completion report's attachment to the milestone's owner or an organiser."""
     dossier = _theirs(request, callback.milestone_id)
     if dossier.achievement is None or not dossier.achievement.file:
         raise Refusal("milestone-no-file")
@@ -68,6 +69,7 @@ def open_file(request: Request, callback: callbacks.OpenFile) -> Screen:
 
 
 def start(request: Request, callback: callbacks.Start) -> Screen:
+    """Set a milestone in progress, rejecting a pending completion report entered by staff."""
     dossier = _theirs(request, callback.milestone_id)
     milestone, entered = dossier.milestone, rules.entered_as_done(dossier)
     if entered:
@@ -84,7 +86,6 @@ def start(request: Request, callback: callbacks.Start) -> Screen:
 
 
 def report_done(request: Request, callback: callbacks.ReportDone) -> Screen:
-    """Ask what was done."""
     milestone = _reportable(request, callback.milestone_id)
     return open_form(request, DONE, subject=milestone.id)
 
@@ -96,7 +97,7 @@ def _reportable(request: Request, milestone_id: int) -> Milestone:
 
 
 def submit_done(request: Request, draft: Draft) -> Screen:
-    """Report a milestone as done; an organiser has to confirm it."""
+    """Mark the milestone as reported and ask the organisers to confirm its completion."""
     milestone = _reportable(request, draft.subject)
     change_status(request, milestone.id, MilestoneStatus.REPORTED, was=OPEN)
     note, file = draft.answers["done_note"], draft.answers.get("done_file", "")
@@ -105,19 +106,19 @@ def submit_done(request: Request, draft: Draft) -> Screen:
 
 
 def report_problem(request: Request, callback: callbacks.ReportProblem) -> Screen:
-    """Ask what is in the way."""
     milestone = _without_problem(request, callback.milestone_id)
     return open_form(request, PROBLEM, subject=milestone.id)
 
 
 def submit_problem(request: Request, draft: Draft) -> Screen:
-    """Bring the problem to the organisers."""
+    """Save a problem with a milestone and notify the organisers."""
     milestone, note = _without_problem(request, draft.subject), draft.answers["text"]
     report = Report(milestone.id, Kind.PROBLEM, request.actor.id, request.now, note=note)
     return _bring(request, report, "milestone problem reported", "milestone-has-problem")
 
 
 def solve_problem(request: Request, callback: callbacks.SolveProblem) -> Screen:
+    """Mark the milestone's pending problem as resolved and notify the organisers."""
     dossier = _theirs(request, callback.milestone_id)
     problem = rules.check_is_waiting(dossier.waiting(Kind.PROBLEM))
     request.store.roadmap.settle(problem.id, is_accepted=True, by=request.actor.id, now=request.now)
@@ -128,19 +129,20 @@ def solve_problem(request: Request, callback: callbacks.SolveProblem) -> Screen:
 
 
 def ask_to_move(request: Request, callback: callbacks.AskToMove) -> Screen:
-    """Ask for the new due date and the reason."""
+    """Ask for a new due date and a reason; only an organiser's change needs no approval."""
     milestone = movable(request, callback.milestone_id)
     form = MOVE if request.may(Permission.KEEP_ROADMAP) else POSTPONEMENT
     return open_form(request, form, subject=milestone.id)
 
 
 def submit_postponement(request: Request, draft: Draft) -> Screen:
+    """Save a request for a new due date and ask the organisers to approve it."""
     report = postponement(request, draft)
     return _bring(request, report, "milestone postponement asked", "milestone-move-wanted")
 
 
 def postponement(request: Request, draft: Draft) -> Report:
-    """Return what a form says about another due date, if the milestone takes it."""
+    """Validate the new due date and build an unsaved report."""
     milestone = movable(request, draft.subject)
     due = date.fromisoformat(draft.answers["new_due"])
     rules.check_new_due(milestone, due, today=request.today)
@@ -156,7 +158,6 @@ def postponement(request: Request, draft: Draft) -> Report:
 
 
 def _without_problem(request: Request, milestone_id: int) -> Milestone:
-    """Return a milestone about which no problem is reported yet."""
     dossier = _theirs(request, milestone_id)
     rules.check_is_unfinished(dossier.milestone)
     if dossier.waiting(Kind.PROBLEM):
@@ -165,7 +166,7 @@ def _without_problem(request: Request, milestone_id: int) -> Milestone:
 
 
 def movable(request: Request, milestone_id: int) -> Milestone:
-    """Return a milestone for which no other due date is asked yet."""
+    """Return an open milestone that has no pending postponement request, or refuse."""
     dossier = _theirs(request, milestone_id)
     rules.check_is_open(dossier.milestone)
     if dossier.waiting(Kind.POSTPONEMENT):
@@ -174,14 +175,21 @@ def movable(request: Request, milestone_id: int) -> Milestone:
 
 
 def _bring(request: Request, report: Report, act: str, key: str) -> Screen:
-    """Keep a report and bring it to the organisers; its author gets the card as a receipt."""
+    """Save and audit a report, notify the organisers, and return the card as a receipt."""
     milestone = keep_report(request, report, key)
     about = request.audit(act, **milestone.named)
     return request.give_receipt(show_card(request, milestone.id), key=about)
 
 
 def keep_report(request: Request, report: Report, key: str) -> Milestone:
-    """Keep a report that waits for an answer, and bring it to the other organisers."""
+    """Save a pending report, notify the other organisers and return its milestone.
+
+    Args:
+        heading_key: Locale key of the notice's first paragraph.
+
+    Raises:
+        Refusal: If the milestone already has a pending report of this kind.
+    """
     number = request.store.roadmap.record(report)
     if number is None:
         raise Refusal("milestone-report-waits")
@@ -195,7 +203,7 @@ def keep_report(request: Request, report: Report, key: str) -> Milestone:
 
 
 def is_report_waiting(context: Context, _person_id: int, key: str) -> bool:
-    """Tell whether an organiser still has to answer a report."""
+    """Return whether the report in the key "<milestone id>:<report id>" is unanswered."""
     milestone_id, _, report_id = key.partition(":")
     reports = context.store.roadmap.get_dossier(int(milestone_id)).reports
     return any(str(each.id) == report_id and each.settled_at is None for each in reports)
@@ -209,13 +217,18 @@ def change_status(
     was: tuple[MilestoneStatus, ...],
     done_on: date | None = None,
 ) -> None:
-    """Change the status, unless somebody got there first, and set the next reminder."""
+    """Set the status and reschedule the milestone's next reminder.
+
+    Raises:
+        Refusal: If the current status is not in `from_statuses`.
+    """
     if not request.store.roadmap.change_status(milestone_id, status, was=was, done_on=done_on):
         raise Refusal("milestone-changed-meanwhile")
     set_reminder(request, milestone_id)
 
 
 def set_reminder(request: Request, milestone_id: int) -> None:
+    """Recalculate and save when the milestone's next reminder is due."""
     roadmap = request.store.roadmap
     following = next_reminder(roadmap.get(milestone_id), after=request.local_now)
     roadmap.remind(milestone_id, following)
@@ -224,7 +237,7 @@ def set_reminder(request: Request, milestone_id: int) -> None:
 def record_event(
     request: Request, milestone_id: int, kind: Kind, *, note: str = "", source: str = ""
 ) -> None:
-    """Keep in the history what needs no answer."""
+    """Add an event that needs no review to the milestone's history; nobody is notified."""
     by, at = request.actor.id, request.now
     event = Report(
         milestone_id, kind, by, at, note=note, source=source, settled_at=at, is_accepted=True
@@ -233,7 +246,7 @@ def record_event(
 
 
 def _theirs(request: Request, milestone_id: int) -> Dossier:
-    """Return a milestone of the actor's organisations; an organiser may report on any."""
+    """Return a milestone's details; refuse anyone but its owner and the organisers."""
     dossier = request.store.roadmap.get_dossier(milestone_id)
     if not request.may(Permission.KEEP_ROADMAP):
         rules.check_is_theirs(dossier.milestone, _mine(request))
@@ -241,12 +254,13 @@ def _theirs(request: Request, milestone_id: int) -> Dossier:
 
 
 def _mine(request: Request) -> set[int]:
+    """Return the ids of the confirmed organisations that the user represents."""
     mine = request.store.organisations.list_of(request.actor.id)
     return {each.id for each in mine if each.is_confirmed}
 
 
 def list_own(request: Request) -> PersonalData:
-    """Return what the person said or did about milestones."""
+    """Return the user's milestone reports and events, for `/mydata`."""
     store, zone = request.store.roadmap, request.app.zone
     reports = store.list_reports_by(request.actor.id)
     return PersonalData(
@@ -255,7 +269,7 @@ def list_own(request: Request) -> PersonalData:
 
 
 def name_subject(request: Request, milestone_id: int) -> Text:
-    """Name a milestone to those who may know of it."""
+    """Name a milestone as the topic of an inquiry; refuse if the user may not see it."""
     if not request.may(Permission.SEE_ROADMAP):
         raise Refusal("milestone-none-such")
     milestone = request.store.roadmap.get(milestone_id)
@@ -263,7 +277,7 @@ def name_subject(request: Request, milestone_id: int) -> Text:
 
 
 def confirm_done(request: Request, callback: callbacks.ConfirmDone) -> Screen:
-    """Confirm that a milestone is done, and tell the whole cluster."""
+    """Mark a milestone as done on the date of its report and notify the whole cluster."""
     dossier, report = _pressed(request, callback, Kind.DONE)
     roadmap, milestone = request.store.roadmap, dossier.milestone
     done_on = report.at.astimezone(request.app.zone).date()
@@ -288,12 +302,13 @@ def confirm_done(request: Request, callback: callbacks.ConfirmDone) -> Screen:
 
 
 def return_done(request: Request, callback: callbacks.ReturnDone) -> Screen:
-    """Ask what is missing."""
+    """Ask the organiser what is missing from a milestone reported as done."""
     _pressed(request, callback, Kind.DONE)
     return open_form(request, DONE_RETURNED, subject=callback.milestone_id)
 
 
 def submit_return(request: Request, draft: Draft) -> Screen:
+    """Put the milestone back in progress and send the reason to its owner."""
     milestone, report = _waiting(request, draft.subject, Kind.DONE)
     why = draft.answers["text"]
     _settle(request, report, is_accepted=False, answer=why)
@@ -303,7 +318,7 @@ def submit_return(request: Request, draft: Draft) -> Screen:
 
 
 def approve_move(request: Request, callback: callbacks.ApproveMove) -> Screen:
-    """Approve the new due date; the history keeps the old one."""
+    """Apply the requested due date and notify the owner; the old date stays in the history."""
     dossier, report = _pressed(request, callback, Kind.POSTPONEMENT)
     rules.check_is_open(dossier.milestone)
     _settle(request, report, is_accepted=True)
@@ -311,7 +326,7 @@ def approve_move(request: Request, callback: callbacks.ApproveMove) -> Screen:
 
 
 def submit_move(request: Request, draft: Draft) -> Screen:
-    """Move a due date at once; the other organisers hear of it, too."""
+    """Change a due date without approval; notify the owner and the other organisers."""
     report = postponement(request, draft)
     now = request.now
     request.store.roadmap.record(replace(report, settled_at=now, is_accepted=True))
@@ -337,13 +352,13 @@ def _moved(
 
 
 def refuse_move(request: Request, callback: callbacks.RefuseMove) -> Screen:
-    """Ask why the due date stays."""
+    """Ask the organiser why the due date will not change."""
     _pressed(request, callback, Kind.POSTPONEMENT)
     return open_form(request, DUE_KEPT, subject=callback.milestone_id)
 
 
 def submit_refusal(request: Request, draft: Draft) -> Screen:
-    """Keep the due date, and tell the responsible why."""
+    """Reject the requested due date and send the reason to the milestone's owner."""
     milestone, report = _waiting(request, draft.subject, Kind.POSTPONEMENT)
     why = draft.answers["text"]
     _settle(request, report, is_accepted=False, answer=why)
@@ -353,13 +368,14 @@ def submit_refusal(request: Request, draft: Draft) -> Screen:
 
 
 def choose_responsible(request: Request, callback: callbacks.ChooseResponsible) -> Screen:
+    """List the organisations to which an unfinished milestone can be reassigned."""
     rules.check_is_unfinished(request.store.roadmap.get(callback.milestone_id))
     found = page_of_participants(request, callback.page)
     return views.choose_responsible(found, callback.milestone_id, page=callback.page)
 
 
 def assign(request: Request, callback: callbacks.Assign) -> Screen:
-    """Make another organisation responsible; the old one and the new one are told."""
+    """Make another organisation responsible, and notify both it and the previous owner."""
     milestone = request.store.roadmap.get(callback.milestone_id)
     rules.check_is_unfinished(milestone)
     organisation = request.store.organisations.get(callback.organisation_id)
@@ -377,6 +393,7 @@ def assign(request: Request, callback: callbacks.Assign) -> Screen:
 
 
 def reopen(request: Request, callback: callbacks.Reopen) -> Screen:
+    """Put a completed milestone back in progress and notify its owner."""
     milestone = request.store.roadmap.get(callback.milestone_id)
     rules.check_may_reopen(milestone)
     was = (MilestoneStatus.DONE,)
@@ -386,7 +403,7 @@ def reopen(request: Request, callback: callbacks.Reopen) -> Screen:
 
 
 def cancel(request: Request, callback: callbacks.Cancel) -> Screen:
-    """Ask for the reason of a cancellation."""
+    """Ask for the reason for cancelling an unfinished milestone."""
     _unfinished(request, callback.milestone_id)
     return open_form(request, CANCELLATION, subject=callback.milestone_id)
 
@@ -398,6 +415,7 @@ def _unfinished(request: Request, milestone_id: int) -> Milestone:
 
 
 def warn_of_cancellation(request: Request, draft: Draft) -> Text:
+    """Return the confirmation text that names the milestone, its owner and the reason."""
     dossier = request.store.roadmap.get_dossier(draft.subject)
     return Text.of(
         "milestone-cancel-sure",
@@ -409,7 +427,10 @@ def warn_of_cancellation(request: Request, draft: Draft) -> Text:
 
 
 def submit_cancellation(request: Request, draft: Draft) -> Screen:
-    """Take a milestone off the road map; its card and history stay."""
+    """Cancel a milestone, close its pending reports and notify its owner.
+
+    It disappears from the roadmap, but its card and history remain.
+    """
     milestone = _unfinished(request, draft.subject)
     why = draft.answers["text"]
     change_status(request, milestone.id, MilestoneStatus.CANCELLED, was=UNFINISHED)
@@ -419,7 +440,7 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
 
 
 def _pressed(request: Request, callback: callbacks.OnReport, kind: Kind) -> tuple[Dossier, Report]:
-    """Return the report to which the pressed button belongs, if it still waits."""
+    """Return the details and the report that a button refers to; refuse if it is answered."""
     dossier = request.store.roadmap.get_dossier(callback.milestone_id)
     report = rules.check_is_waiting(dossier.waiting(kind))
     if report.id != callback.report_id:
@@ -443,7 +464,7 @@ def _settle(request: Request, report: Report, *, is_accepted: bool, answer: str 
 def _announce(
     request: Request, act: str, milestone: Milestone, key: str, **values: object
 ) -> Screen:
-    """Enter a decision into the journal, tell the responsible of it, and show the card."""
+    """Write the journal entry, notify the milestone's owner and return the card."""
     about = request.audit(act, **milestone.named)
     said = views.notice(key, milestone, **values)
     _tell_responsible(request, said, milestone.organisation_id, about=about)

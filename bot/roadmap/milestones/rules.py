@@ -1,4 +1,4 @@
-"""Milestones of the road map: where each stands, what it waits for, who may change it."""
+"""Milestones, their reports and the allowed status changes."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from enum import StrEnum
 from bot.refusal import Refusal
 
 OVERDUE = "overdue"
-"""Where an unfinished milestone stands after its due date; derived, never kept."""
+"""Display status of an open milestone after its due date; never stored."""
 
 
 class Phase(StrEnum):
-    """A part of the way from a potential cluster to an official one."""
+    """A stage in turning a potential cluster into an officially recognised one."""
 
     INITIATION = "initiation"
     ASSEMBLY = "assembly"
@@ -29,18 +29,19 @@ class MilestoneStatus(StrEnum):
     IN_PROGRESS = "in_progress"
     POSTPONED = "postponed"
     REPORTED = "reported"
+    """Reported as done and awaiting an organiser's confirmation."""
     DONE = "done"
     CANCELLED = "cancelled"
 
 
 OPEN = (MilestoneStatus.PLANNED, MilestoneStatus.IN_PROGRESS, MilestoneStatus.POSTPONED)
-"""The responsible organisation has the next word."""
+"""Statuses in which the milestone's owner has to act next."""
 
 UNFINISHED = (*OPEN, MilestoneStatus.REPORTED)
 
 
 class Kind(StrEnum):
-    """What was said or done about a milestone; the last three wait for an answer."""
+    """The type of a history entry. DONE, PROBLEM and POSTPONEMENT need an answer."""
 
     ADDED = "added"
     STARTED = "started"
@@ -54,60 +55,61 @@ class Kind(StrEnum):
 
 @dataclass(frozen=True)
 class Milestone:
-    """One line of the road map.
-
-    `code` names a milestone of the template, whose words are in both languages; others have a title
-    of their own. `offsets` are its own days of reminders, empty for the usual ones. `needs` are the
-    milestones that come before it.
-    """
+    """A step of the roadmap with a due date and a responsible organisation, its owner."""
 
     id: int
     code: str
+    """Identifies a template milestone, whose texts are in the locales; otherwise empty."""
     title: str
     yields: str
+    """The expected deliverable."""
     phase: Phase
     due: date
     organisation_id: int
     offsets: tuple[int, ...] = ()
+    """Reminder days relative to the due date (negative is before); empty for the defaults."""
     status: MilestoneStatus = MilestoneStatus.PLANNED
     done_on: date | None = None
     needs: tuple[int, ...] = ()
+    """Ids of the prerequisite milestones."""
 
     @property
     def named(self) -> dict[str, int]:
-        """The milestone and its organisation, as entries of the journal name them."""
+        """The ids of the milestone and its owner, as keyword arguments for `audit`."""
         return {"milestone": self.id, "organisation": self.organisation_id}
 
 
 @dataclass(frozen=True)
 class Report:
-    """What was said or done about a milestone; `settled_at` is None while it waits for an answer.
-
-    `was_due` and `new_due` are set for a postponement. `answer` says why it was not accepted.
-    `organisation` is the one for which the person `who` spoke, "" for an organiser. `source` says
-    how the word of the responsible reached an organiser who entered it.
-    """
+    """An entry in a milestone's history: a report to be answered, or a plain event."""
 
     milestone_id: int
     kind: Kind
     by: int
+    """The author's person id."""
     at: datetime
     id: int = 0
     note: str = ""
     file: str = ""
     was_due: date | None = None
+    """The previous due date; like `new_due`, set only for a postponement."""
     new_due: date | None = None
     settled_at: datetime | None = None
+    """When the report was answered; None while it is pending."""
     is_accepted: bool | None = None
     answer: str = ""
+    """The reason for a rejection."""
     who: str = ""
+    """The author's name; "" if erased or not loaded."""
     organisation: str = ""
+    """Name of the organisation that the author represented; "" for an organiser."""
     source: str = ""
+    """How the report reached the staff member who entered it; "" if made directly."""
 
 
 @dataclass(frozen=True)
 class Dossier:
-    """A milestone with everything known of it; reports are oldest first."""
+    """A milestone with its owner's name, its prerequisites and its reports, oldest first."""
 
     milestone: Milestone
     responsible: str
@@ -115,32 +117,32 @@ class Dossier:
     reports: tuple[Report, ...] = field(default_factory=tuple)
 
     def waiting(self, kind: Kind) -> Report | None:
-        """Return the report of a kind that waits for an answer."""
+        """Return the unanswered report of this kind, if any."""
         found = (r for r in self.reports if r.kind is kind and r.settled_at is None)
         return next(found, None)
 
     @property
     def achievement(self) -> Report | None:
-        """The last report of done that was not returned: the card shows its note and file."""
+        """The latest unrejected completion report; None unless reported or done."""
         found = [r for r in self.reports if r.kind is Kind.DONE and r.is_accepted is not False]
         is_shown = self.milestone.status in {MilestoneStatus.REPORTED, MilestoneStatus.DONE}
         return found[-1] if found and is_shown else None
 
 
 def entered_as_done(dossier: Dossier) -> Report | None:
-    """Return the report of done that an organiser entered: the responsible may take it back."""
+    """Return the pending completion report if staff entered it; the owner may retract it."""
     done = dossier.waiting(Kind.DONE)
     return done if done and done.source else None
 
 
 def standing(milestone: Milestone, today: date) -> str:
-    """Return where a milestone stands today: its status, or "overdue" after its last day."""
+    """Return the status value, or "overdue" for an open milestone past its due date."""
     is_late = milestone.status in OPEN and milestone.due < today
     return OVERDUE if is_late else milestone.status.value
 
 
 def opened_by(done: int, milestones: Sequence[Milestone]) -> list[Milestone]:
-    """Return what can begin now that a milestone is done: everything else it needs is finished."""
+    """Return the unfinished dependants of a milestone that have no prerequisite left."""
     unfinished = {m.id for m in milestones if m.status in UNFINISHED}
     return [
         m
@@ -150,12 +152,13 @@ def opened_by(done: int, milestones: Sequence[Milestone]) -> list[Milestone]:
 
 
 def check_is_theirs(milestone: Milestone, organisations: Collection[int]) -> None:
-    """Refuse people of other organisations than the responsible one."""
+    """Raise Refusal unless one of the organisations is responsible for the milestone."""
     if milestone.organisation_id not in organisations:
         raise Refusal("milestone-not-yours")
 
 
 def check_is_unfinished(milestone: Milestone) -> None:
+    """Raise Refusal if the milestone is done or cancelled."""
     if milestone.status is MilestoneStatus.DONE:
         raise Refusal("milestone-is-done")
     if milestone.status is MilestoneStatus.CANCELLED:
@@ -163,24 +166,27 @@ def check_is_unfinished(milestone: Milestone) -> None:
 
 
 def check_is_open(milestone: Milestone) -> None:
-    """Refuse what is finished, or waits for an organiser to confirm that it is."""
+    """Raise Refusal if the milestone is done, cancelled or awaiting confirmation."""
     check_is_unfinished(milestone)
     if milestone.status is MilestoneStatus.REPORTED:
         raise Refusal("milestone-is-reported")
 
 
 def check_may_start(milestone: Milestone) -> None:
+    """Raise Refusal unless the milestone is planned or postponed."""
     check_is_open(milestone)
     if milestone.status is MilestoneStatus.IN_PROGRESS:
         raise Refusal("milestone-is-in-work")
 
 
 def check_may_reopen(milestone: Milestone) -> None:
+    """Raise Refusal unless the milestone is done."""
     if milestone.status is not MilestoneStatus.DONE:
         raise Refusal("milestone-not-done")
 
 
 def check_new_due(milestone: Milestone, due: date, *, today: date) -> None:
+    """Raise Refusal if the date is in the past or equals the current due date."""
     check_due(due, today=today)
     if due == milestone.due:
         raise Refusal("milestone-due-same")
@@ -192,7 +198,7 @@ def check_due(due: date, *, today: date) -> None:
 
 
 def check_is_waiting(report: Report | None) -> Report:
-    """Return a report that waits for an answer; refuses when somebody has answered."""
+    """Return the report; raise Refusal if it is None or already answered."""
     if report is None or report.settled_at is not None:
         raise Refusal("milestone-report-settled")
     return report

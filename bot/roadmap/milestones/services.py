@@ -1,4 +1,4 @@
-"""When an organisation is excluded, its unfinished milestones need another one at once."""
+"""Shared milestone operations, and the job that runs when an owner leaves the cluster."""
 
 from __future__ import annotations
 
@@ -11,14 +11,17 @@ from bot.ui.screen import Screen
 
 
 def find_responsible(job: JobContext) -> None:
-    """Ask the organisers who is responsible now; nothing if the organisation is back."""
+    """Ask the organisers to reassign the unfinished milestones of a departed organisation.
+
+    `job.key` is the organisation's id. Does nothing if it has been readmitted.
+    """
     if asked := _ask(job, int(job.key)):
         about = f"{job.key}:{job.due_at.isoformat()}"
         job.notify_organisers(asked, kind="milestones left", key=about)
 
 
 def ask_still(context: Context, _person_id: int, key: str) -> Screen | bool:
-    """Ask about those milestones for which nobody has been found meanwhile."""
+    """Rebuild a queued notice with the milestones still to reassign; False if none remain."""
     return _ask(context, id_from_key(key)) or False
 
 

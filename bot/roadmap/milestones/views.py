@@ -1,4 +1,4 @@
-"""The card of a milestone with all its buttons, and what is told of it."""
+"""The milestone card, its history, its buttons and notices about it."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ LONGEST_QUOTE = 300
 
 
 def titled(milestone: Milestone) -> Text:
-    """Return the title; titles of the template are in the reader's language."""
+    """Return the title; those of template milestones are localised."""
     if milestone.code:
         return Text(f"template-{milestone.code}")
     return Text.of("as-is", text=milestone.title)
@@ -43,7 +43,7 @@ def yields_of(milestone: Milestone) -> Text:
 
 
 def line_of(milestone: Milestone, *, today: date) -> Text:
-    """Return one line of a list: number, title, due date, where it stands."""
+    """Return a list line with the number, title, due date and status."""
     return Text.of(
         "milestone-line",
         number=milestone.id,
@@ -54,7 +54,7 @@ def line_of(milestone: Milestone, *, today: date) -> Text:
 
 
 def card(dossier: Dossier, *, today: date, may_report: bool, may_decide: bool) -> Screen:
-    """Show a milestone with the buttons for reporting, for deciding, or for both."""
+    """Show a milestone with the owner's (`may_report`) and organiser's (`may_decide`) buttons."""
     milestone = dossier.milestone
     buttons = [
         *(decision_buttons(dossier) if may_decide else []),
@@ -88,6 +88,7 @@ def phase_of(milestone: Milestone) -> Text:
 
 
 def standing_of(milestone: Milestone, today: date) -> Text:
+    """Return the completion date if the milestone is done, else its status or "overdue"."""
     if milestone.done_on:
         return Text.of("milestone-done-on", day=milestone.done_on)
     return Text(f"milestone-status-{standing(milestone, today)}")
@@ -115,13 +116,11 @@ def _said(dossier: Dossier) -> list[Text]:
 
 
 def quoted(report: Report) -> str:
-    """Return the words of a report, cut to fit the card."""
     note = report.note
     return note if len(note) <= LONGEST_QUOTE else f"{note[:LONGEST_QUOTE]}…"
 
 
 def author(report: Report) -> Text:
-    """Say who reported: for the responsible organisation, or as an organiser."""
     role = report.organisation or Text("milestone-organiser")
     if report.source:
         return Text.of("milestone-by-word", who=report.who, source=source_text(report.source))
@@ -137,7 +136,7 @@ def _move_asked(report: Report) -> Text:
 
 
 def report_buttons(milestone: Milestone) -> list[list[Button]]:
-    """Return the buttons of the responsible, for the card and for reminders."""
+    """Return the owner's buttons (start, done, problem, postpone); empty unless it is open."""
     if milestone.status not in OPEN:
         return []
     start = [Button(Text("milestone-start"), callbacks.Start(milestone.id))]
@@ -173,7 +172,7 @@ def open_button(milestone: Milestone) -> Button:
 
 
 def history(dossier: Dossier, *, zone: tzinfo | None) -> Screen:
-    """List what was said and done about a milestone, the latest last."""
+    """List the milestone's latest reports and events in chronological order."""
     latest = dossier.reports[-PAGE_OF_HISTORY:]
     lines = tuple(_event(report, zone=zone) for report in latest)
     number = dossier.milestone.id
@@ -183,7 +182,7 @@ def history(dossier: Dossier, *, zone: tzinfo | None) -> Screen:
 
 
 def own(milestone: Milestone, report: Report, *, zone: tzinfo | None) -> Text:
-    """Say what a person once said or did, for the file of what is kept about them."""
+    """Describe a report for its author's `/mydata` file."""
     return Text.of("kept-report", title=titled(milestone), event=_event(report, zone=zone))
 
 
@@ -204,13 +203,16 @@ def _event(report: Report, *, zone: tzinfo | None) -> Text:
 
 
 def notice(key: str, milestone: Milestone, **values: object) -> Screen:
-    """Tell what happened to a milestone, with a button to its card."""
+    """Build a notice from the locale message `key`, with buttons to the card and roadmap.
+
+    The message receives the milestone's `number` and `title` in addition to `values`.
+    """
     text = Text.of(key, number=milestone.id, title=titled(milestone), **values)
     return screen(text, buttons=[[open_button(milestone), roadmap_button()]])
 
 
 def asked(key: str, dossier: Dossier, report: Report, *, today: date) -> Screen:
-    """Bring a report to the organisers, above the card with the buttons that answer it."""
+    """Build the organisers' notice of a report: a heading, the card and their buttons."""
     number, note = dossier.milestone.id, quoted(report)
     head = Text.of(key, by=author(report), number=number, note=note)
     shown = card(dossier, today=today, may_report=False, may_decide=True)
@@ -218,12 +220,13 @@ def asked(key: str, dossier: Dossier, report: Report, *, today: date) -> Screen:
 
 
 def file(milestone: Milestone, report: Report) -> Screen:
+    """Return a screen that sends the file attached to the report."""
     text = Text.of("milestone-file-of", number=milestone.id)
     return Screen((text,), ((open_button(milestone),),), document=report.file)
 
 
 def reached(dossier: Dossier, opened: Sequence[Milestone], *, on: date) -> Screen:
-    """Tell everybody what was reached and what can begin now."""
+    """Announce a completed milestone and the milestones that can now begin."""
     milestone = dossier.milestone
     head = Text.of(
         "milestone-reached",
@@ -238,7 +241,7 @@ def reached(dossier: Dossier, opened: Sequence[Milestone], *, on: date) -> Scree
 
 
 def left_alone(organisation: Organisation, milestones: Sequence[Milestone]) -> Screen:
-    """Ask the organisers to choose who is responsible now, a press for each milestone."""
+    """List a departed organisation's milestones, each with a button to reassign it."""
     lines = tuple(
         Text.of("milestone-left-line", number=m.id, title=titled(m), due=m.due) for m in milestones
     )
@@ -252,7 +255,7 @@ def left_alone(organisation: Organisation, milestones: Sequence[Milestone]) -> S
 
 
 def decision_buttons(dossier: Dossier) -> list[list[Button]]:
-    """Return the buttons for the report that waits; one of done comes first."""
+    """Return accept and reject buttons for a pending completion, or else a postponement."""
     number = dossier.milestone.id
     done, move = dossier.waiting(Kind.DONE), dossier.waiting(Kind.POSTPONEMENT)
     if done:
@@ -265,7 +268,7 @@ def decision_buttons(dossier: Dossier) -> list[list[Button]]:
 
 
 def upkeep_buttons(milestone: Milestone) -> list[list[Button]]:
-    """Return what an organiser may change at any time."""
+    """Return the organiser's buttons: reassign and cancel if unfinished, reopen if done."""
     if milestone.status is MilestoneStatus.DONE:
         return [[Button(Text("milestone-reopen"), callbacks.Reopen(milestone.id))]]
     if milestone.status not in UNFINISHED:
@@ -275,7 +278,7 @@ def upkeep_buttons(milestone: Milestone) -> list[list[Button]]:
 
 
 def for_organisers(shown: Screen, milestone: Milestone, lost: Sequence[Contact]) -> Screen:
-    """Say first whom the bot cannot write to, and let the word of the responsible be entered."""
+    """Extend a card with contacts to phone and, if open, a button to follow up with the owner."""
     enter = silent_button(Matter.MILESTONE, milestone.id, "milestones-silent-button")
     head, *others = shown.paragraphs
     rows = (
@@ -287,6 +290,7 @@ def for_organisers(shown: Screen, milestone: Milestone, lost: Sequence[Contact])
 
 
 def choose_responsible(found: Sequence[Organisation], milestone_id: int, *, page: int) -> Screen:
+    """Ask which organisation takes over the milestone."""
     rows = participant_rows(
         found,
         page=page,

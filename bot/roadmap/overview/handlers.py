@@ -1,4 +1,4 @@
-"""The road map as everybody of the cluster sees it."""
+"""Handlers for the roadmap lists, the spreadsheet export and the one-page briefing."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 _READ = 50
-"""How many of the latest decisions are looked at."""
+"""How many recent decisions are considered for the briefing."""
 
 
 def show_roadmap(request: Request, trigger: Callback | Command) -> Screen:
-    """Show what is next, what is overdue, or what my organisations are responsible for."""
+    """Show the upcoming milestones (the default), the overdue ones, or the user's own."""
     milestones = request.store.roadmap.list_all(many=rules.MOST)
     if not isinstance(trigger, callbacks.OpenRoadmap) or trigger.view is callbacks.View.NEXT:
         may_plan = request.may(Permission.KEEP_ROADMAP)
@@ -58,7 +58,7 @@ def open_phase(request: Request, callback: callbacks.OpenPhase) -> Screen:
 
 
 def tabulate(context: Context, language: Language) -> Table:
-    """Return the whole road map, the earliest milestone first."""
+    """Build a table of all milestones except cancelled ones, by due date."""
     say = partial(context.app.renderer.texts.plain, language=language)
     found = context.store.roadmap.list_all(many=rules.MOST)
     owners = {each.id: each for each in context.store.organisations.list_all()}
@@ -66,7 +66,7 @@ def tabulate(context: Context, language: Language) -> Table:
 
 
 def take_briefing(request: Request, _callback: callbacks.TakeBriefing) -> Screen:
-    """Draw the page from the records of now."""
+    """Return a DOCX and text summary of participants, decisions, roadmap and action items."""
     plain, language = request.app.renderer.texts.plain, request.language
 
     def say(key: str, /, **values: object) -> str:
@@ -100,7 +100,7 @@ def _summary(request: Request, say: Say) -> Summary:
 
 
 def _decisions(request: Request, say: Say) -> tuple[Decided, ...]:
-    """Return the latest decisions; that something was noted is none for those who lead."""
+    """Return the latest decisions, omitting items that were merely noted."""
     noted = say("minutes-noted")
     found = [one for one in list_decided(request, many=_READ) if one.resolution != noted]
     return tuple(
@@ -112,7 +112,7 @@ def _decisions(request: Request, say: Say) -> tuple[Decided, ...]:
 
 
 def _source(one: Decision, say: Say) -> str:
-    """Say where a decision is written: in the register, in minutes or in both."""
+    """Cite the decision's register entry, its minutes, or both."""
     if not one.number:
         return say("briefing-minuted", minutes=one.minutes or 0, on=one.on)
     if one.minutes is None:
@@ -121,7 +121,7 @@ def _source(one: Decision, say: Say) -> str:
 
 
 def _phases(request: Request, found: Sequence[Milestone], say: Say) -> list[Phase]:
-    """Return the phases that have milestones, each with the next one in it."""
+    """Return the progress and next milestone of each phase that has milestones."""
     phases = []
     for phase in milestones.Phase:
         planned = [one for one in rules.of_phase(found, phase) if one.status != "cancelled"]

@@ -1,4 +1,4 @@
-"""The road map as a whole: what is due when, what is late, how far the goal is."""
+"""Filters over the whole roadmap: overdue, upcoming and by phase."""
 
 from __future__ import annotations
 
@@ -15,35 +15,36 @@ from bot.roadmap.milestones.rules import (
 )
 
 SOON = 14
-"""How many days ahead "next" looks."""
+"""How far ahead the default roadmap view looks."""
 
 MOST = 200
-"""How many milestones a road map holds; it is a table that people read."""
+"""Keeps the roadmap small enough to read as one table."""
 
 
 def overdue(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
+    """Return the milestones past their due date that are not reported, done or cancelled."""
     return [m for m in milestones if standing(m, today) == OVERDUE]
 
 
 def due_on(milestones: Sequence[Milestone], day: date) -> list[Milestone]:
-    """Return what is unfinished and due on a day."""
+    """Return the unfinished milestones due on this day."""
     return [m for m in milestones if m.status in UNFINISHED and m.due == day]
 
 
 def coming(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
-    """Return what is unfinished and due within `SOON` days after today."""
+    """Return the unfinished milestones due after today and within UPCOMING_DAYS."""
     last = today + timedelta(SOON)
     return [m for m in milestones if m.status in UNFINISHED and today < m.due <= last]
 
 
 def farther(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
-    """Return what is unfinished and due later than `coming` looks."""
+    """Return the unfinished milestones due more than UPCOMING_DAYS from today."""
     last = today + timedelta(SOON)
     return [m for m in milestones if m.status in UNFINISHED and m.due > last]
 
 
 def formalisation(milestones: Sequence[Milestone]) -> Milestone | None:
-    """Return the last milestone of the official formalisation, at which the whole road aims."""
+    """Return the roadmap's goal: the last milestone due in the formalisation phase."""
     last = [m for m in milestones if m.phase is Phase.FORMALISATION]
     return max(last, key=lambda m: (m.due, m.id), default=None)
 

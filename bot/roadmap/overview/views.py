@@ -1,4 +1,4 @@
-"""The road map in its views: next, overdue, by phase, my organisation's."""
+"""Roadmap list screens, the export table and the briefing."""
 
 from __future__ import annotations
 
@@ -34,7 +34,10 @@ MOST = 4
 
 
 def coming(milestones: Sequence[Milestone], *, today: date, may_plan: bool) -> Screen:
-    """Show what is next: today, within two weeks, or else the nearest later one."""
+    """Show the goal, the overdue count, and what is due today, soon or else next.
+
+    `may_plan` adds the buttons for creating milestones.
+    """
     if not milestones:
         return screen(
             Text("roadmap-empty"), buttons=[*_plan([], may_plan=may_plan), [menu_button()]]
@@ -99,7 +102,7 @@ def _plan(milestones: Sequence[Milestone], *, may_plan: bool) -> list[list[Butto
 
 
 def part_of(view: callbacks.View, found: Sequence[Milestone], *, today: date, page: int) -> Screen:
-    """Show what is overdue, or what my organisations are responsible for."""
+    """Show one page of the milestones that the caller has selected for `view`."""
     return _listed(
         found,
         page=page,
@@ -110,12 +113,13 @@ def part_of(view: callbacks.View, found: Sequence[Milestone], *, today: date, pa
 
 
 def with_silent(shown: Screen) -> Screen:
-    """Let organisers remind the responsible, and enter what they said."""
+    """Add the button with which staff remind overdue owners or enter their answers."""
     ask = silent_button(Matter.MILESTONE, 0, "milestones-silent-button")
     return replace(shown, buttons=(*shown.buttons[:-1], (ask,), *shown.buttons[-1:]))
 
 
 def phase(one: Phase, found: Sequence[Milestone], *, today: date, page: int) -> Screen:
+    """Show how many of a phase's milestones are done, and one page of them."""
     head = Text.of(
         "roadmap-phase", phase=Text(f"phase-{one}"), done=rules.done(found), total=len(found)
     )
@@ -125,6 +129,7 @@ def phase(one: Phase, found: Sequence[Milestone], *, today: date, page: int) -> 
 
 
 def phases(milestones: Sequence[Milestone]) -> Screen:
+    """List the phases that have milestones, each with how many are done."""
     groups = [(each, rules.of_phase(milestones, each)) for each in Phase]
     used = [(each, found) for each, found in groups if found]
     lines = tuple(
@@ -162,7 +167,7 @@ def table(
     say: Callable[[Text], str],
     now: datetime,
 ) -> Table:
-    """Return the road map as a table, with the status of now."""
+    """Build the roadmap export with statuses as of `now`; `owners` is keyed by id."""
     columns = ("number", "milestone", "due", "status", "owner", "phase", "done")
     head = tuple(say(Text(f"table-{column}")) for column in columns)
     rows = tuple(_row(each, owners[each.organisation_id], say, now.date()) for each in found)
@@ -186,7 +191,7 @@ def _row(
 
 
 def briefing(told: Summary, say: Say) -> Screen:
-    """Give the page as a file, with the same facts as text."""
+    """Show the briefing as text with a DOCX attached, which is rendered on sending."""
     name = f"{say('briefing-file')} {told.made_on:%d.%m.%Y}.docx"
     return Screen(
         (

@@ -1,4 +1,4 @@
-"""The questions of planning: the day of the assembly, and the parts of one milestone."""
+"""Forms for a new milestone and for the template's assembly date."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _INN_AT_END = re.compile(r"(?<![0-9])([0-9]{12}|[0-9]{10})$")
 
 
 def inn_in(text: str) -> str:
-    """Return the ИНН at the end of a typed organisation."""
+    """Return the 10- or 12-digit taxpayer number (ИНН) that ends the text, or raise Refusal."""
     found = _INN_AT_END.search(text)
     if found is None:
         raise Refusal("roadmap-responsible-shape")
@@ -39,7 +39,7 @@ def _offsets(text: str) -> str:
 
 
 def _anchor(text: str, asked: Asked) -> str:
-    """Read a day of any year, also a past one; what has no year is the next such day."""
+    """Accept a past or future date; one without a year means its next occurrence."""
     try:
         anchor = calendar_date(text, asked.today)
     except Refusal:

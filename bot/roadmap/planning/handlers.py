@@ -1,4 +1,4 @@
-"""Planning the road map: one milestone, or the template counted from a day."""
+"""Handlers that add milestones, one at a time or from the template."""
 
 from __future__ import annotations
 
@@ -28,6 +28,7 @@ from bot.ui.screen import Screen, dated
 
 
 def show_roadmap(request: Request, _asked: Callback | int) -> Screen:
+    """Show the main roadmap screen with the planning buttons."""
     milestones = request.store.roadmap.list_all(many=MOST)
     return coming(milestones, today=request.today, may_plan=True)
 
@@ -37,7 +38,7 @@ def choose_owner(request: Request, callback: callbacks.NewMilestone) -> Screen:
 
 
 def new_milestone(request: Request, callback: callbacks.NewFor) -> Screen:
-    """Ask for the rest of a new milestone; a draft that was left is offered."""
+    """Open the milestone form for the chosen organisation, offering a saved draft if any."""
     organisation = _owner(request, callback.organisation_id)
     known = request.store.drafts.find(request.actor.id, MILESTONE.name, organisation.id)
     p = organisation.particulars
@@ -46,7 +47,7 @@ def new_milestone(request: Request, callback: callbacks.NewFor) -> Screen:
 
 
 def from_assignment(request: Request, callback: MakeMilestone) -> Screen:
-    """Plan what was given at a meeting: who, what and by when are known already."""
+    """Open the milestone form prefilled with an action item's organisation, text and date."""
     duty = request.store.duties.get(callback.duty_id)
     if duty.organisation_id is None:
         raise Refusal("duties-of-everybody")
@@ -60,18 +61,20 @@ def from_assignment(request: Request, callback: MakeMilestone) -> Screen:
 
 
 def check_responsible(request: Request, _draft: Draft, typed: str) -> Screen | None:
+    """Raise Refusal unless the answer ends in the ИНН of a confirmed organisation."""
     _by_inn(request, typed)
     return None
 
 
 def check_needs(request: Request, _draft: Draft, typed: str) -> Screen | None:
+    """Raise Refusal if the answer names a milestone that does not exist."""
     if typed:
         _needed(request, typed)
     return None
 
 
 def submit_milestone(request: Request, draft: Draft) -> Screen:
-    """Add a milestone to the road map and tell the responsible organisation."""
+    """Add a milestone, schedule its first reminder and notify the responsible organisation."""
     answers, roadmap = draft.answers, request.store.roadmap
     organisation = _by_inn(request, answers["responsible"])
     if roadmap.count(many=MOST) >= MOST:
@@ -94,18 +97,19 @@ def submit_milestone(request: Request, draft: Draft) -> Screen:
 
 
 def take_template(request: Request, _callback: callbacks.TakeTemplate) -> Screen:
-    """Ask for the day from which the template counts."""
+    """Ask for the assembly date; refuse if the roadmap template was already applied."""
     _check_no_template(request)
     return open_form(request, ANCHOR)
 
 
 def submit_anchor(request: Request, draft: Draft) -> Screen:
+    """Continue the template setup by asking for the first responsible organisation."""
     anchor = date.fromisoformat(draft.answers["text"]).toordinal()
     return pick(request, callbacks.Pick(anchor, 0, 0, 0))
 
 
 def pick(request: Request, callback: callbacks.Pick) -> Screen:
-    """Ask for the next responsible organisation of the template."""
+    """Ask which organisation takes the next template role: host, centre, then authority."""
     _check_no_template(request)
     part = Part.CENTRE if callback.host else Part.HOST
     part = Part.AUTHORITY if callback.centre else part
@@ -113,13 +117,16 @@ def pick(request: Request, callback: callbacks.Pick) -> Screen:
 
 
 def propose(request: Request, callback: callbacks.Propose) -> Screen:
-    """Show what the template would make."""
+    """Show the dates and owners that the template would produce, without saving anything."""
     _check_no_template(request)
     return views.proposal(callback, _parts(request, callback), today=request.today)
 
 
 def make(request: Request, callback: callbacks.Make) -> Screen:
-    """Make the road map from the template; each responsible organisation is told once."""
+    """Create the template's milestones and notify each responsible organisation once.
+
+    Milestones whose due date has passed are created as done.
+    """
     _check_no_template(request)
     anchor, owners = rules.anchor_of(callback.anchor), _parts(request, callback)
     ids: dict[str, int] = {}
@@ -151,7 +158,7 @@ def _add(
 
 
 def _added(request: Request, number: int | None) -> int:
-    """Begin the history of a milestone that was just added, and set its first reminder."""
+    """Record the creation and schedule the first reminder; refuse if nothing was inserted."""
     if number is None:
         raise Refusal("roadmap-has-template")
     record_event(request, number, Kind.ADDED)
@@ -198,7 +205,7 @@ def _confirmed(organisation: Organisation | None) -> Organisation:
 
 
 def _tell(request: Request, organisation_id: int, said: Screen, about: str) -> None:
-    """Tell the responsible; people who represent two organisations are told of both."""
+    """Notify the representatives; someone who represents two owners gets both notices."""
     about = f"{organisation_id}:{about}"
     request.notify_representatives(
         organisation_id, said, kind="milestone entrusted", key=about, exclude_id=request.actor.id

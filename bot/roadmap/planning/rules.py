@@ -1,4 +1,4 @@
-"""The template of typical milestones, and the numbers and days that organisers type."""
+"""The roadmap template, and parsers for prerequisites and reminder offsets."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _LAST_ANCHOR = date(2099, 12, 31)
 
 
 class Part(StrEnum):
-    """The organisation to which a typical milestone is given."""
+    """Who owns a template milestone: anchor organisation, development centre or authority."""
 
     HOST = "host"
     CENTRE = "centre"
@@ -26,16 +26,15 @@ class Part(StrEnum):
 
 @dataclass(frozen=True)
 class Typical:
-    """A milestone of the template.
-
-    `day` counts from the general assembly; `needs` are codes of milestones that come before it.
-    """
+    """A milestone in the roadmap template."""
 
     code: str
     phase: Phase
     day: int
+    """The due date, in days after the general assembly."""
     part: Part
     needs: tuple[str, ...] = ()
+    """Codes of the prerequisite milestones."""
 
 
 TEMPLATE = (
@@ -54,7 +53,7 @@ TEMPLATE = (
     Typical("m13", Phase.FORMALISATION, 150, Part.AUTHORITY, ("m08", "m10", "m12")),
     Typical("m14", Phase.FORMALISATION, 178, Part.AUTHORITY, ("m13",)),
 )
-"""The typical road of a cluster; day 0 is the general assembly."""
+"""The typical steps in founding a cluster; day 0 is the general assembly."""
 
 
 def due_date(typical: Typical, anchor: date) -> date:
@@ -62,12 +61,12 @@ def due_date(typical: Typical, anchor: date) -> date:
 
 
 def is_behind(typical: Typical, anchor: date, today: date) -> bool:
-    """Tell whether it was due before today: then it is recorded as done."""
+    """Return whether a template milestone was due before today; it is then created as done."""
     return due_date(typical, anchor) < today
 
 
 def numbers(text: str) -> list[int]:
-    """Read numbers of milestones: «3, 5», «№ 3 и № 5»."""
+    """Return the distinct numbers in text like «№ 3 и № 5», sorted; raise Refusal if none."""
     found = [int(digits) for digits in re.findall(r"[0-9]{1,9}", text)]
     if not found:
         raise Refusal("roadmap-numbers-shape")
@@ -75,7 +74,11 @@ def numbers(text: str) -> list[int]:
 
 
 def offsets(text: str) -> list[int]:
-    """Read the days of reminders, counted from the due date: «-14, -3, 0, 1, 7»."""
+    """Parse "-14, -3, 0, 1" into sorted, distinct days relative to the due date.
+
+    Raises:
+        Refusal: If the text is malformed or exceeds MAX_OFFSETS or MAX_OFFSET_DAYS.
+    """
     parts = [part for part in re.split(r"[\s,;]+", text.replace("\N{MINUS SIGN}", "-")) if part]
     if not parts or not all(re.fullmatch(r"[+-]?[0-9]{1,3}", part) for part in parts):
         raise Refusal("roadmap-offsets-shape")
@@ -86,7 +89,7 @@ def offsets(text: str) -> list[int]:
 
 
 def anchor_of(ordinal: int) -> date:
-    """Return the day of the assembly, which a button carries as a number of days."""
+    """Convert a `date.toordinal()` value; raise Refusal outside the years 2010 to 2099."""
     if not _FIRST_ANCHOR.toordinal() <= ordinal <= _LAST_ANCHOR.toordinal():
         raise Refusal("roadmap-anchor-range", first=_FIRST_ANCHOR, last=_LAST_ANCHOR)
     return date.fromordinal(ordinal)

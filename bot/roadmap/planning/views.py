@@ -1,4 +1,4 @@
-"""Planning step by step: who is responsible, and what the template would make."""
+"""Screens for choosing responsible organisations and previewing the roadmap template."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from bot.ui.screen import Button, Screen, Text, dated, screen
 
 
 def choose_owner(found: Sequence[Organisation], *, page: int) -> Screen:
+    """Ask which organisation is responsible for a new milestone."""
     rows = participant_rows(
         found, page=page, chosen=callbacks.NewFor, turned=callbacks.NewMilestone
     )
@@ -23,7 +24,7 @@ def choose_owner(found: Sequence[Organisation], *, page: int) -> Screen:
 
 
 def pick(callback: callbacks.Pick, part: Part, found: Sequence[Organisation]) -> Screen:
-    """Ask which organisation is responsible for one part of the template."""
+    """Ask which organisation takes this role in the template."""
     rows = participant_rows(
         found,
         page=callback.page,
@@ -51,6 +52,7 @@ def _picked(callback: callbacks.Pick, part: Part, organisation_id: int) -> Callb
 def proposal(
     callback: callbacks.Propose, owners: Mapping[Part, Organisation], *, today: date
 ) -> Screen:
+    """Show the template's date range and milestones per owner, with a button to apply it."""
     anchor = rules.anchor_of(callback.anchor)
     days = [rules.due_date(each, anchor) for each in rules.TEMPLATE]
     behind = sum(rules.is_behind(each, anchor, today) for each in rules.TEMPLATE)
@@ -76,7 +78,7 @@ def _share(part: Part, owner: Organisation) -> Text:
 
 
 def entrusted(organisation: Organisation, count: int) -> Screen:
-    """Tell an organisation for how many milestones it is responsible now."""
+    """Build the notice that an organisation has been assigned `count` milestones."""
     text = Text.of("roadmap-entrusted", name=organisation.particulars.short_name, count=count)
     mine = Button(Text("roadmap-tab-mine"), callbacks.OpenRoadmap(callbacks.View.MINE, 0))
     return screen(text, buttons=[[mine, roadmap_button()]])

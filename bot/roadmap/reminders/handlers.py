@@ -1,4 +1,4 @@
-"""Which milestones wait for word of the responsible, and what reached an organiser about them."""
+"""Following up milestone owners: manual reminders, and progress that staff enter for them."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from bot.ui.screen import Text
 
 
 def _waiting(context: Context, milestone_id: int) -> list[Milestone]:
-    """Return one milestone if its responsible has the next word; for 0 all that are overdue."""
+    """Return this milestone if it is open, or all overdue ones if `milestone_id` is 0."""
     if milestone_id:
         milestone = context.store.roadmap.get(milestone_id)
         return [milestone] if milestone.status in OPEN else []
@@ -44,7 +44,6 @@ def _waiting(context: Context, milestone_id: int) -> list[Milestone]:
 
 
 def _look(context: Context, milestone_id: int) -> Awaited:
-    """Return what is awaited, each since the day after it was due."""
     found = _waiting(context, milestone_id)
     return Awaited(
         Text("milestones-silent"),
@@ -72,7 +71,7 @@ def _since(context: Context, milestone: Milestone) -> datetime | None:
 
 
 def _remind(context: Context, milestone_id: int) -> Reminders:
-    """Return one message for each person, whatever number of milestones it is about."""
+    """Build one reminder per reachable representative, covering all their milestones."""
     people, theirs = {}, defaultdict(list)
     for milestone in _waiting(context, milestone_id):
         acting = context.store.organisations.list_representatives(milestone.organisation_id)
@@ -89,7 +88,7 @@ def _is_silent(context: Context, milestone_id: int, person_id: int) -> bool:
 
 
 def _enter(request: Request, _subject: int, milestone_id: int, answer: str, source: str) -> Entered:
-    """Keep how far the responsible say they are; what is done still has to be confirmed."""
+    """Record a start or a completion for the owner; a completion still needs confirmation."""
     milestone, kind = request.store.roadmap.get(milestone_id), Kind(answer)
     if kind is Kind.STARTED:
         check_may_start(milestone)

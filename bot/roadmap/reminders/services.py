@@ -1,4 +1,4 @@
-"""Reminders to the responsible; organisers are reminded of what is overdue."""
+"""The milestone reminder job, and milestone tasks for owners and organisers."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ MOST_ON_DESK = 20
 
 
 def remind(job: JobContext) -> None:
-    """Remind of every milestone whose time has come, and set its next reminder."""
+    """Send every milestone reminder that is due and schedule the next ones."""
     for milestone in job.store.roadmap.list_to_remind(job.now):
         about = f"{milestone.id}:{milestone.due}:{job.today}"
         for person, said in _reminders(job, milestone):
@@ -34,9 +34,9 @@ def remind(job: JobContext) -> None:
 
 
 def _reminders(context: Context, milestone: Milestone) -> list[tuple[Recipient, Screen]]:
-    """Return what each person reads about a milestone today.
+    """Return today's (recipient, reminder) pairs for a milestone.
 
-    Organisers are reminded of what is overdue, and where nobody acts for the responsible.
+    Organisers are included if it is past due or its owner has no representatives.
     """
     store, today = context.store, context.today
     organisation = store.organisations.get(milestone.organisation_id)
@@ -54,7 +54,12 @@ def _reminders(context: Context, milestone: Milestone) -> list[tuple[Recipient, 
 
 
 def remind_still(context: Context, person_id: int, key: str) -> Screen | bool:
-    """Say a reminder in the words of today; not to those whom it does not concern any more."""
+    """Check a queued reminder with the key "<milestone id>:<due date>:<date queued>".
+
+    Returns:
+        False if it is outdated or no longer concerns the person, True if it was queued today, and
+        otherwise the reminder rebuilt for today.
+    """
     number, due, day = key.split(":")
     milestone = context.store.roadmap.get(int(number))
     if str(milestone.due) != due or not is_last_reminder(milestone, day, today=context.today):
@@ -64,12 +69,16 @@ def remind_still(context: Context, person_id: int, key: str) -> Screen | bool:
 
 
 def remind_together(context: Context, _person_id: int, abouts: Sequence[str]) -> Screen:
+    """Merge a person's queued reminders, given by their message keys, into one message."""
     numbers = [id_from_key(about) for about in abouts]
     return views.summary(context.store.roadmap.list_of(numbers), today=context.today)
 
 
 def list_waiting(request: Request) -> list[Task]:
-    """Return what the person's organisations should do, and what waits for organisers."""
+    """Return tasks for the user's open milestones that are overdue or due soon.
+
+    Organisers also get the reports to review and one task for others' overdue milestones.
+    """
     zone = request.app.zone
     until = request.today + timedelta(DESK_DAYS)
     mine = request.store.roadmap.list_due_for(request.actor.id, until=until)
@@ -87,6 +96,6 @@ def list_waiting(request: Request) -> list[Task]:
 
 
 def list_ahead(context: Context, organisation_id: int) -> list[Task]:
-    """Return what an organisation is responsible for and has not reported."""
+    """Return a task for each open milestone of the organisation, whenever it is due."""
     found = context.store.roadmap.list_open_of(organisation_id)
     return [views.due_row(milestone, zone=context.app.zone) for milestone in found]

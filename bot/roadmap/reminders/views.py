@@ -1,4 +1,4 @@
-"""Reminders of milestones, one or several at once, and the rows of the desk."""
+"""Milestone reminders and task list entries."""
 
 from __future__ import annotations
 
@@ -22,6 +22,7 @@ END_OF_DAY = time(23, 59)
 
 
 def reminder(milestone: Milestone, responsible: str, *, today: date, may_report: bool) -> Screen:
+    """Say that a milestone is due soon, today or overdue; `may_report` adds report buttons."""
     text = Text.of(
         f"reminder-{_when(milestone, today)}",
         number=milestone.id,
@@ -35,7 +36,7 @@ def reminder(milestone: Milestone, responsible: str, *, today: date, may_report:
 
 
 def summary(milestones: Sequence[Milestone], *, today: date) -> Screen:
-    """Remind one person of several milestones at once."""
+    """Build one reminder that lists several milestones, earliest due first."""
     shown = sorted(milestones, key=lambda m: m.due)[:MOST_IN_SUMMARY]
     lines = tuple(line_of(m, today=today) for m in shown)
     more = len(milestones) - len(lines)
@@ -53,20 +54,20 @@ def _when(milestone: Milestone, today: date) -> str:
 
 
 def due_row(milestone: Milestone, *, zone: tzinfo) -> Task:
-    """Return the row of the desk for the responsible, due at the end of the day."""
+    """Return the owner's task for a milestone, due at the end of its due date."""
     until = datetime.combine(milestone.due, END_OF_DAY, zone)
     text = Text.of("desk-milestone", number=milestone.id, title=titled(milestone))
     return Task(until, text, open_button(milestone))
 
 
 def report_row(milestone: Milestone, kind: Kind, *, zone: tzinfo) -> Task:
-    """Return the row of the desk for an organiser whose answer is awaited."""
+    """Return an organiser's task to review a pending report of this kind."""
     until = datetime.combine(milestone.due, END_OF_DAY, zone)
     return Task(until, Text.of(f"desk-report-{kind}", number=milestone.id), open_button(milestone))
 
 
 def overdue_row(milestones: Sequence[Milestone], *, zone: tzinfo) -> list[Task]:
-    """Return the row of what others are late with: one milestone itself, or the list of them."""
+    """Return a single task that covers all these overdue milestones; [] if there are none."""
     if not milestones:
         return []
     first = min(milestones, key=lambda m: m.due)

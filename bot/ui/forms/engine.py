@@ -1,4 +1,4 @@
-"""Questions one at a time: a pure engine whose whole state is a draft in the database."""
+"""Form and question definitions, and the pure functions that move a draft between steps."""
 
 from __future__ import annotations
 
@@ -12,110 +12,118 @@ from bot.ui.parsing.rich_text import RichText
 from bot.ui.screen import Text
 
 REVIEW = "review"
-"""The step at which every answer is there and the person reads the card before sending it."""
+"""The step after the last question, where the user checks the answers before submitting."""
 
 Answers = Mapping[str, str]
+"""Parsed answers by question key; "" means that the question was skipped."""
 
 
 class Takes(StrEnum):
-    """What kind of message answers a question; MESSAGE is a text or a file, formatting kept.
-
-    CARD is a text or a visiting card, sent as a contact or as a file.
-    """
+    """The kind of message that answers a question."""
 
     TEXT = "text"
     CARD = "card"
+    """Text, or a vCard sent as a contact or as a file."""
     CONTACT = "contact"
+    """A phone number, typed or shared through Telegram's contact button."""
     FILE = "file"
     MESSAGE = "message"
+    """Formatted text, a file or both; the answer is `RichText` as JSON."""
 
 
 @dataclass(frozen=True)
 class Asked:
-    """What a parser may look at beside the text.
-
-    The answers so far and the day in the cluster's zone.
-    """
+    """What a parser may use besides the input: the answers so far and the cluster's local time."""
 
     answers: Answers
     now: datetime
 
     @property
     def today(self) -> date:
-        """The day in the cluster's zone."""
         return self.now.date()
 
 
 @dataclass(frozen=True)
 class Offer:
-    """Answers that can be given with one press, since earlier ones suggest them.
-
-    Each is what a button says and the text that it stands for; `said` explains them.
-    """
+    """Answers derived from earlier ones and offered as buttons."""
 
     answers: tuple[tuple[Text, str], ...] = ()
+    """(button label, text to submit) pairs."""
     said: Text | None = None
+    """An explanation shown under the question."""
 
 
 def always(_answers: Answers) -> bool:
+    """Return True: the default `Question.when` condition."""
     return True
 
 
 @dataclass(frozen=True)
 class Question:
-    """One question of a form.
-
-    `parse` turns what was typed into a clean value or raises Refusal; a clean value parses to
-    itself. `choices` are ids whose labels are the sentences `<labels>-<id>`. `when` tells whether
-    the question is asked at all; `shown` turns the kept value into what the review card prints.
-    `kinds` are the endings that the name of a file may have. With `joins` several messages may make
-    one answer: they gather, by their ids, until the person says that they are all; it returns the
-    whole or raises Refusal. Words among them may be missing unless it `needs_words`. One that
-    `waits` is asked only when its name is pressed in the review.
-
-    People may say more than they were asked: `reads` turns one text into several answers by their
-    keys, None for one that must be given again. A question that `confirms` others shows what was
-    read and is no answer itself; those `beside` them can be corrected there too. `said_by` names
-    those that may have told this answer: people go back to them. `is_meant_by` knows an answer by
-    its look, as an address of mail: where answers are only read once more, it corrects its own.
-    `asks` names the sentence where it depends on earlier answers, else that is the key.
-    """
+    """One question of a form."""
 
     key: str
+    """The stored name of the answer; also selects `question-<key>` and `label-<key>` texts.
+
+    For the key "text", the prompt is `question-<form name>`.
+    """
     parse: Callable[[str, Asked], str]
+    """Converts input to the stored value or raises Refusal. A stored value must parse to itself."""
     choices: tuple[str, ...] = ()
+    """Values offered as buttons."""
     labels: str = ""
+    """The label of a choice is the locale message `<label_prefix>-<choice>`."""
     when: Callable[[Answers], bool] = always
+    """Whether the question applies, given the answers so far."""
     shown: Callable[[str], object] = lambda value: value
+    """Converts the stored value to a `Text` variable for showing to the user."""
     optional: bool = False
     takes: Takes = Takes.TEXT
     kinds: tuple[str, ...] = ()
+    """The accepted file name extensions, with the dot."""
     joins: Callable[[Sequence[RichText]], RichText] | None = None
+    """Combines several messages into one answer, or raises Refusal.
+
+    If set, messages can be collected in the draft until the user presses "Done".
+    """
     needs_words: bool = True
+    """Whether the prompt asks for text when only files have been collected."""
     waits: bool = False
+    """Ask only if the user selects the question on the review screen."""
     reads: Callable[[str, Asked], Mapping[str, str | None]] | None = None
+    """Replaces `parse` for new input that may answer several questions at once.
+
+    Returns values by question key; None clears an answer, so that it is asked again.
+    """
     offers: Callable[[Answers], Offer] = lambda _answers: Offer()
     confirms: tuple[str, ...] = ()
+    """Keys of extracted answers that this step asks to confirm. Its own answer is not submitted."""
     beside: tuple[str, ...] = ()
+    """Keys of further answers that can be edited from this confirmation step."""
     is_meant_by: Callable[[str], bool] | None = None
+    """Whether text sent at a review or confirmation step corrects this answer, e.g. an email."""
     said_by: tuple[str, ...] = ()
+    """Keys of questions whose input may fill this one in too.
+
+    It shares their step number, and "Back" skips it in favour of them.
+    """
     asks: Callable[[Answers], str] | None = None
+    """Chooses the `question-<name>` prompt from earlier answers; by default the name is `key`."""
 
 
 @dataclass(frozen=True)
 class Form:
-    """A questionnaire.
-
-    `is_final` says that what it does cannot be undone, or weighs on somebody at once. What it
-    `prepares` waits for a last button on a card of its own. One that `takes_a_while` is often put
-    off, and has so many lines that each is changed from a list of its own.
-    """
+    """A sequence of questions, asked one at a time."""
 
     name: str
+    """Stored in drafts and buttons, and part of locale keys such as `form-name-<name>`."""
     questions: tuple[Question, ...]
     is_final: bool = False
+    """Submitting cannot be undone or affects somebody at once, so a review is always shown."""
     prepares: bool = False
+    """Submitting only leads to the feature's own confirmation screen, so no review is needed."""
     takes_a_while: bool = False
+    """Show "Later" instead of "Cancel", and move the edit buttons to a screen of their own."""
 
     @property
     def is_single(self) -> bool:
@@ -123,36 +131,38 @@ class Form:
 
     @property
     def asks_one(self) -> bool:
+        """Whether there is exactly one question apart from those asked on demand."""
         return sum(not question.waits for question in self.questions) == 1
 
     @property
     def reviewed(self) -> bool:
-        """Whether several answers, or a final one, are read once more; else the last sends it."""
+        """Whether a review screen precedes submission; otherwise the last answer submits."""
         return self.is_final or not (self.asks_one or self.prepares)
 
 
 @dataclass(frozen=True)
 class Draft:
-    """An unfinished form: the step it stands at and the answers so far ("" is a skipped question).
-
-    `subject` is the id of what the form is about (0 when it is about nothing yet); `version` grows
-    with every change, so that a press on an older screen is known as such. `messages` tells which
-    message was meant for which question, by its id: people correct what they wrote. `given` are the
-    answers with which it was opened, as they stand elsewhere.
-    """
+    """The state of a form that a user is filling in. The fields match table columns."""
 
     form: str
+    """The name of the form."""
     subject: int = 0
+    """The id of the object that the form is about, such as a meeting; 0 if there is none."""
     step: str = ""
+    """The key of the current question, or REVIEW_STEP."""
     answers: Mapping[str, str] = field(default_factory=dict)
+    """Parsed answers by question key; "" for a skipped question."""
     version: int = 0
+    """Increases with every change. Buttons carry it, so outdated ones can be recognised."""
     messages: Mapping[str, str] = field(default_factory=dict)
+    """{chat message id: question key}, so that editing a message can correct its answer."""
     given: Mapping[str, str] = field(default_factory=dict)
+    """The initial answers, prefilled from existing data."""
     changed_at: datetime | None = field(default=None, compare=False)
 
     @property
     def is_begun(self) -> bool:
-        """Whether the person has answered something: otherwise nothing is lost with it."""
+        """Whether the answers differ from the initial ones, so that deleting would lose input."""
         return self.answers != self.given
 
 
@@ -163,9 +173,10 @@ def started(
     answers: Mapping[str, str] | None = None,
     given: Mapping[str, str] | None = None,
 ) -> Draft:
-    """Return a new draft; with answers it opens where the first one is missing.
+    """Return an unsaved draft at its first unanswered question, or at the review if complete.
 
-    Or at the review. Those that are `given` stand elsewhere as well.
+    `answers` count as the user's input. `initial` values come from existing data and do not count
+    as changes; they prefill the draft if there are no `answers`.
     """
     known, first = dict(answers or given or {}), form.questions[0].key
     draft = Draft(form.name, subject, first, known, given=dict(given or {}))
@@ -173,19 +184,23 @@ def started(
 
 
 def asked(form: Form, answers: Mapping[str, str]) -> tuple[Question, ...]:
-    """Return the questions that these answers call for, in order."""
+    """Return the questions whose `when` condition holds for these answers, in order."""
     return tuple(q for q in form.questions if q.when(answers))
 
 
 def question_at(form: Form, draft: Draft) -> Question | None:
-    """Return the question the draft stands at, or None at the review."""
+    """Return the question of the draft's step, or None at the review."""
     return next((q for q in form.questions if q.key == draft.step), None)
 
 
 def answered(form: Form, draft: Draft, text: str, *, now: datetime) -> Draft:
-    """Take an answer to the present question; raises Refusal when it is not one.
+    """Parse an answer and return the draft advanced to its first unanswered question.
 
-    At the review it is for the only question, or for the one that knows it by its look.
+    Other answers that the new one makes invalid are dropped. At a review or confirmation step, the
+    text goes to the form's only question or to the one that `recognises` it.
+
+    Raises:
+        Refusal: If the text is invalid or no question accepts it.
     """
     question = form.questions[0] if form.is_single else question_at(form, draft)
     if question is None or question.confirms:
@@ -209,7 +224,7 @@ def _read(question: Question, text: str, asked_: Asked) -> Mapping[str, str | No
 
 
 def skipped(form: Form, draft: Draft) -> Draft:
-    """Leave an optional question out; raises Refusal for one that must be answered."""
+    """Set the current answer to "" and advance; raise Refusal unless the question is optional."""
     question = question_at(form, draft)
     if question is None or not question.optional:
         raise Refusal("form-not-optional")
@@ -217,7 +232,7 @@ def skipped(form: Form, draft: Draft) -> Draft:
 
 
 def kept(form: Form, draft: Draft) -> Draft:
-    """Go on from an answered question with its answer as it was."""
+    """Advance without changing the current answer; raise Refusal if there is none."""
     question = question_at(form, draft)
     if question is None or question.key not in draft.answers:
         raise Refusal("form-not-answered")
@@ -225,9 +240,9 @@ def kept(form: Form, draft: Draft) -> Draft:
 
 
 def stepped_back(form: Form, draft: Draft) -> Draft:
-    """Go to the question before this one; raises Refusal at the first.
+    """Return the draft at the previous question; raise Refusal at the first.
 
-    A question opened again from a complete form leads back to the review with its answer as it was.
+    From a question that was reopened in a complete form, go back to the review instead.
     """
     if draft.step != REVIEW and is_complete(form, draft):
         return _onward(form, draft)
@@ -241,20 +256,23 @@ def stepped_back(form: Form, draft: Draft) -> Draft:
 
 
 def jumped(form: Form, draft: Draft, key: str) -> Draft:
-    """Open one question again from the review; its answer leads back to the review."""
+    """Return the draft at the given question; raise Refusal if that question does not apply."""
     if key not in {q.key for q in asked(form, draft.answers)}:
         raise Refusal("form-no-such-question")
     return replace(draft, step=key, version=draft.version + 1)
 
 
 def rechecked(form: Form, draft: Draft, *, now: datetime) -> Draft:
-    """Drop answers that no longer hold today, as a term that has run out: ask before sending."""
+    """Drop answers that are no longer valid, such as a past date, and move to the first gap.
+
+    Returns the same draft if all answers are still valid.
+    """
     answers = _still_valid(form, dict(draft.answers), now)
     return draft if answers == draft.answers else _onward(form, replace(draft, answers=answers))
 
 
 def outdated(form: Form, draft: Draft, *, now: datetime) -> Refusal | None:
-    """Return why the first answer that no longer fits does not, or None when all do."""
+    """Return the refusal for the first answer that is no longer valid, or None if all are."""
     asked_ = Asked(draft.answers, now)
     given = ((q, draft.answers.get(q.key)) for q in asked(form, draft.answers))
     refusals = (_refusal(question, value, asked_) for question, value in given if value)
@@ -262,17 +280,17 @@ def outdated(form: Form, draft: Draft, *, now: datetime) -> Refusal | None:
 
 
 def relevant(form: Form, answers: Mapping[str, str]) -> dict[str, str]:
-    """Return only the answers to questions that are asked: what may be sent."""
+    """Return the answers without those to confirmation steps and inapplicable questions."""
     return {q.key: answers[q.key] for q in told(form, answers) if q.key in answers}
 
 
 def told(form: Form, answers: Answers) -> tuple[Question, ...]:
-    """Return the questions whose answers make up the card."""
+    """Return the questions listed in the review: all that apply, except confirmation steps."""
     return tuple(q for q in asked(form, answers) if not q.confirms)
 
 
 def is_complete(form: Form, draft: Draft) -> bool:
-    """Tell whether every question that is asked has an answer or was skipped."""
+    """Return whether every applicable question, except on-demand ones, is answered or skipped."""
     return _onward(form, draft).step == REVIEW
 
 
@@ -283,7 +301,6 @@ def _onward(form: Form, draft: Draft) -> Draft:
 
 
 def _still_valid(form: Form, answers: dict[str, str], now: datetime) -> dict[str, str]:
-    """Drop answers that no longer fit a changed one, so that they are asked again."""
     kept = dict(answers)
     for question in asked(form, answers):
         value = kept.get(question.key)
@@ -301,7 +318,7 @@ def _refusal(question: Question, value: str, asked_: Asked) -> Refusal | None:
 
 
 def place_in(form: Form, draft: Draft) -> tuple[int, int]:
-    """Return the number of the present step, and how many there may be."""
+    """Return (current step counted from 1, greatest possible total), for "Step 2 of 5"."""
     own = {draft.step, *draft.messages.values()}
     order = [q.key for q in form.questions]
     reached = order.index(draft.step) if draft.step in order else len(order)
@@ -311,9 +328,10 @@ def place_in(form: Form, draft: Draft) -> tuple[int, int]:
 
 
 def _steps(form: Form, answers: Answers, own: Collection[str]) -> list[Question]:
-    """Return the questions that are steps: one that asks for the rest of an answer shares its step.
+    """Return the questions that count as steps.
 
-    What was read of other answers is none, unless people typed it themselves.
+    Confirmations and automatically filled answers do not count. A question shares the step of those
+    that it is `filled_by`.
     """
     known = [q for q in asked(form, answers) if not (q.confirms or (q.waits and q.key not in own))]
     keys = {q.key for q in known}
@@ -322,7 +340,7 @@ def _steps(form: Form, answers: Answers, own: Collection[str]) -> list[Question]
 
 
 def _most(form: Form, answers: Answers, own: Collection[str]) -> int:
-    """Count the steps on the longest way that the choices still leave open."""
+    """Count the steps on the longest path through the choices that are not made yet."""
     choosing = (q for q in asked(form, answers) if q.choices and q.key not in answers)
     question = next(choosing, None)
     if question is None:

@@ -1,4 +1,4 @@
-"""The buttons of a form: each moves its own draft, if nothing has changed since."""
+"""Handlers of the buttons that all forms share."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ _NOT_CHOSEN = frozenset({engine.Takes.FILE, engine.Takes.MESSAGE})
 
 
 def _pressed(request: Request, version: int) -> Draft:
-    """Return the draft to which a button belongs, whatever else was opened meanwhile."""
+    """Return the draft that a button belongs to, open or not; raise Refusal if it has changed."""
     found = request.store.drafts.find_by_version(request.actor.id, version)
     draft = if_allowed(request, found)
     if draft is None:
@@ -60,7 +60,7 @@ def _pressed(request: Request, version: int) -> Draft:
 
 
 def choose_answer(request: Request, callback: Answer) -> Screen:
-    """Take a chosen answer, or a suggested correction."""
+    """Answer the current question with the choice or suggestion on the pressed button."""
     draft = _pressed(request, callback.version)
     question = engine.question_at(request.app.forms[draft.form].form, draft)
     if question is None or question.takes in _NOT_CHOSEN:
@@ -69,16 +69,17 @@ def choose_answer(request: Request, callback: Answer) -> Screen:
 
 
 def complete(request: Request, callback: Complete) -> Screen:
-    """Take the gathered messages as the answer."""
+    """Answer the current question with the messages collected so far."""
     return take_gathered(request, _pressed(request, callback.version))
 
 
 def gather_again(request: Request, callback: GatherAgain) -> Screen:
-    """Drop the gathered messages and ask again."""
+    """Discard the messages collected for an answer and ask the question again."""
     return ask(request, without_parts(_pressed(request, callback.version)))
 
 
 def step_back(request: Request, callback: Back) -> Screen:
+    """Go back to the form's previous question, or to the review if the form is complete."""
     return move(request, _pressed(request, callback.version), engine.stepped_back)
 
 
@@ -87,36 +88,38 @@ def skip_question(request: Request, callback: Skip) -> Screen:
 
 
 def keep_answer(request: Request, callback: Keep) -> Screen:
-    """Go on with the earlier answer."""
+    """Continue the form without changing the current question's answer."""
     return move(request, _pressed(request, callback.version), engine.kept)
 
 
 def leave_form(request: Request, callback: Leave) -> Screen:
+    """Close the form without submitting it; a multi-question draft with changes is saved."""
     return left(request, _pressed(request, callback.version))
 
 
 def show_lines(request: Request, callback: ShowLines) -> Screen:
-    """Ask which answer is to be changed."""
+    """Ask which answer of the form to edit."""
     draft = _pressed(request, callback.version)
     return lines_to_change(request.app.forms[draft.form].form, draft)
 
 
 def lines_as_they_stand(request: Request, callback: ShowLines) -> Screen:
-    """Show the same again, or where the form is that has gone on since."""
+    """Show the edit menu again, or the open form's step if the draft has changed since."""
     found = request.store.drafts.find_by_version(request.actor.id, callback.version)
     return show_lines(request, callback) if found else show_open_form(request, callback)
 
 
 def change_answer(request: Request, callback: ChangeAnswer) -> Screen:
+    """Reopen the selected question, so that the user can answer it again."""
     draft = _pressed(request, callback.version)
     form = request.app.forms[draft.form].form
     return go_to(request, engine.jumped(form, draft, callback.question))
 
 
 def send_form(request: Request, callback: Send) -> Screen:
-    """Send the reviewed form.
+    """Submit a form from its review screen.
 
-    An answer that no longer fits, as a time that has passed, is asked for again with the reason.
+    If an answer is no longer valid, such as a time that has passed, ask for it again instead.
     """
     draft = _pressed(request, callback.version)
     route = request.app.forms[draft.form]
@@ -136,7 +139,7 @@ def ask_to_start_over(request: Request, callback: StartOver) -> Screen:
 
 
 def start_over(request: Request, callback: ThrowAway) -> Screen:
-    """Drop the draft and begin again."""
+    """Delete the draft and open the same form with no answers."""
     draft = _draft_of(request, callback.form, callback.subject)
     request.store.drafts.drop(request.actor.id, draft)
     return open_form(request, request.app.forms[draft.form].form, subject=draft.subject)
@@ -154,7 +157,7 @@ def delete_draft(request: Request, callback: Delete) -> Screen:
 
 
 def show_sent_form(request: Request, callback: Send) -> Screen:
-    """Show the form as it stands, or what became of it once it was sent."""
+    """Answer an outdated submit button: show the draft if it still exists, else its subject."""
     route = request.app.forms.get(callback.form)
     if route is None or not request.may(route.permission):
         return show_open_form(request, callback)

@@ -1,6 +1,7 @@
-"""An answer made of several messages, as an album is: they gather in the draft.
+"""Form answers made of several messages (parts), such as a photo album.
 
-The messages of an album arrive separately, in any order, perhaps twice, and nothing marks the last.
+The messages of an album arrive separately, in any order and possibly twice, and nothing marks the
+last one. They are collected in the draft until the user presses "Done".
 """
 
 from __future__ import annotations
@@ -14,26 +15,33 @@ from bot.ui.forms.engine import Draft, Form, Question, Takes
 from bot.ui.parsing.rich_text import RichText
 
 PARTS = "parts"
+"""The entry of `Draft.answers` that holds {message id: `RichText` JSON}, itself as JSON."""
 
 
 def takes_messages(form: Form) -> bool:
-    """Tell whether it makes something of whole messages, which follows their changes by itself."""
+    """Return whether any question takes a formatted message (`InputKind.MESSAGE`).
+
+    The feature that owns such a form handles later edits of those messages itself.
+    """
     return any(question.takes is Takes.MESSAGE for question in form.questions)
 
 
 def gathered(draft: Draft) -> list[RichText]:
-    """Return the parts so far, in the order in which they were sent."""
+    """Return the messages collected for a multi-message answer, in the order they were sent."""
     kept: dict[str, str] = json.loads(draft.answers.get(PARTS, "{}"))
     return [RichText.from_kept(kept[number]) for number in sorted(kept, key=int)]
 
 
 def parts_kept(draft: Draft) -> dict[str, str]:
-    """Return the parts as they stand among the answers; nothing for a form that gathers none."""
+    """Return only the PARTS_KEY entry of the draft's answers, or {} if there is none."""
     return {PARTS: draft.answers[PARTS]} if PARTS in draft.answers else {}
 
 
 def messages_of(draft: Draft, key: str) -> dict[str, str]:
-    """Return the messages that gave an answer, as they are kept, by their ids."""
+    """Return {message id: `RichText` JSON} for the messages behind the answer to question `key`.
+
+    These are the collected parts, otherwise the latest message sent for the question, otherwise {}.
+    """
     if PARTS in draft.answers:
         return dict(json.loads(draft.answers[PARTS]))
     newest = max((int(number) for number, of in draft.messages.items() if of == key), default=0)
@@ -41,14 +49,18 @@ def messages_of(draft: Draft, key: str) -> dict[str, str]:
 
 
 def holding(draft: Draft, messages: Mapping[str, str]) -> Draft:
-    """Return a draft in which these messages have gathered, and no others."""
+    """Return the draft with exactly these collected messages ({message id: `RichText` JSON})."""
     answers = {**draft.answers, PARTS: json.dumps(dict(messages), ensure_ascii=False)}
     known = dict.fromkeys(messages, draft.step)
     return replace(draft, answers=answers, messages=known, version=draft.version + 1)
 
 
 def with_part(question: Question, draft: Draft, part: RichText, *, message_id: int) -> Draft:
-    """Add a message; raises Refusal when it does not fit the others."""
+    """Return the draft with a message added to its parts, replacing one with the same id.
+
+    Raises:
+        Refusal: If the question takes only one message, or the parts cannot be combined.
+    """
     if question.joins is None:
         raise Refusal("form-album")
     kept = json.loads(draft.answers.get(PARTS, "{}"))
@@ -58,7 +70,7 @@ def with_part(question: Question, draft: Draft, part: RichText, *, message_id: i
 
 
 def joined(question: Question, draft: Draft) -> RichText:
-    """Return the parts as one answer."""
+    """Combine the collected messages into one answer; raise Refusal if there are none."""
     parts = gathered(draft)
     if question.joins is None or not parts:
         raise Refusal("form-out-of-date")
@@ -66,5 +78,6 @@ def joined(question: Question, draft: Draft) -> RichText:
 
 
 def without_parts(draft: Draft) -> Draft:
+    """Return the draft without the messages collected for a multi-message answer."""
     answers = {key: value for key, value in draft.answers.items() if key != PARTS}
     return replace(draft, answers=answers, version=draft.version + 1)

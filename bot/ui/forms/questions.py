@@ -1,4 +1,4 @@
-"""Questions that many forms ask: a text, a choice among buttons, a day to come, a file."""
+"""Builders of common form questions: text, choice, future date and file."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bot.ui.screen import Text, dated
 Applies = Callable[[Mapping[str, str]], bool]
 
 FILE = re.compile(r"(?:document|photo):[A-Za-z0-9_-]{1,250}")
-"""How a file is named that somebody sent."""
+"""Matches the reference to an uploaded file."""
 
 
 def typed(
@@ -26,19 +26,22 @@ def typed(
     optional: bool = False,
     said_by: tuple[str, ...] = (),
 ) -> Question:
-    """Ask for a text whose meaning does not depend on other answers."""
+    """Build a free-text question whose parser does not need the other answers."""
     return Question(
         key, lambda text, _asked: parse(text), when=when, optional=optional, said_by=said_by
     )
 
 
 def one_question(name: str, parse: Callable[[str], str], *, is_final: bool = False) -> Form:
-    """Return a form of one text: a reason, a question, a reply."""
+    """Build a form with one free-text question, whose answer has the key "text"."""
     return Form(name, (typed("text", parse),), is_final=is_final)
 
 
 def choice(key: str, choices: tuple[str, ...], *, when: Applies = always) -> Question:
-    """Ask for one of the buttons; `legal_form` has labels like `legal-form-ooo`."""
+    """Build a question answered with one of several buttons.
+
+    The choice "ooo" of the key "legal_form" is labelled by the locale message `legal-form-ooo`.
+    """
     labels = key.replace("_", "-")
 
     def parse(chosen: str, _asked: Asked) -> str:
@@ -57,11 +60,12 @@ def choice(key: str, choices: tuple[str, ...], *, when: Applies = always) -> Que
 
 
 def day_ahead(key: str) -> Question:
-    """Ask for today or a later day."""
+    """Build a question that accepts today or a later date and stores it in ISO format."""
     return Question(key, read_day_ahead, shown=lambda value: dated(date.fromisoformat(value)))
 
 
 def read_day_ahead(text: str, asked: Asked) -> str:
+    """Parse text such as "tomorrow" to an ISO date; raise Refusal unless it is today or later."""
     zone = asked.now.tzinfo
     if not isinstance(zone, ZoneInfo):
         raise TypeError(zone)
@@ -70,13 +74,12 @@ def read_day_ahead(text: str, asked: Asked) -> str:
 
 SCANS = (".pdf", ".jpg", ".jpeg", ".png")
 PAPERS = (*SCANS, ".docx", ".doc", ".xlsx", ".xls", ".pptx", ".ppt", ".odt", ".ods", ".rtf")
-"""How the names of files end: scans, and whatever an office keeps its documents in."""
 
 
 def attachment(
     key: str, *, kinds: tuple[str, ...] = SCANS, when: Applies = always, optional: bool = True
 ) -> Question:
-    """Ask for a file; the answer is its kind and Telegram's id."""
+    """Build a question that asks for a file and stores "document:<id>" or "photo:<id>"."""
     return Question(
         key,
         _file,

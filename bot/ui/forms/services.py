@@ -1,4 +1,4 @@
-"""Filling a form in: drafts are loaded, moved by the engine and kept."""
+"""Form operations for features and the router: open, answer, submit, leave and resume."""
 
 from __future__ import annotations
 
@@ -27,12 +27,19 @@ def open_form(
     answers: Mapping[str, str] | None = None,
     given: Mapping[str, str] | None = None,
 ) -> Screen:
-    """Begin a form or go on with its draft; `answers` of the person replace an older draft.
+    """Start a form, or continue the user's draft of it, and return the screen to show.
 
-    So do those that are `given`, as the plan of a meeting that is to change: nothing waits for the
-    person until they have changed one. A draft that was left is offered: to go on with it, or to
-    start over. What the form is about stays on the screen, above the question. A single answer that
-    is given is there to be corrected: its question opens.
+    If a draft with answers was left earlier, the user is asked whether to resume it or start over.
+    Passing `answers` or `initial` replaces any such draft.
+
+    Args:
+        request: The current request.
+        form: The form to open.
+        subject_id: The id of the object that the form is about. If set, the question is sent as a
+            new message, so that the object's card stays visible.
+        answers: Answers that the user has already given.
+        initial: Current values to edit; they do not count as unsaved changes. A single-question
+            form still opens at its question.
     """
     begun = engine.started(form, subject=subject, answers=answers, given=given)
     if given and form.is_single and begun.step == engine.REVIEW:
@@ -53,9 +60,10 @@ def _opened(request: Request, form: Form, begun: Draft) -> Screen:
 
 
 def ask(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Screen:
-    """Keep a draft as the open one and show its step.
+    """Save the draft as the user's open one and show its step, with `refusal` above it.
 
-    Where it interrupts another form it comes below that one's question: people answer the newest.
+    If this interrupts another form, the step is sent as a new message, because people answer the
+    latest question in the chat.
     """
     interrupts = request.store.drafts.keep(request.actor.id, draft, request.now)
     shown = show_step(request, draft, refusal=refusal)
@@ -63,7 +71,7 @@ def ask(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Sc
 
 
 def show_step(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Screen:
-    """Show where a draft stands: its question, or the review."""
+    """Return the screen of the draft's current question or review, without saving anything."""
     route = request.app.forms[draft.form]
     question = engine.question_at(route.form, draft)
     if question is not None:
@@ -78,17 +86,21 @@ def _is_open(request: Request, draft: Draft) -> bool:
 
 
 def _first_version(request: Request) -> int:
-    """Begin above the versions of all earlier drafts, whose buttons may still be in the chat.
+    """Return a version above those of all earlier drafts, whose buttons may still be in the chat.
 
-    A version counts microseconds and grows by one with each answer, so it never reaches a later
-    form.
+    It starts as a timestamp in microseconds and grows by one per change, so it never reaches the
+    versions of a later draft.
     """
     versions = [draft.version for draft in request.store.drafts.list_of(request.actor.id)]
     return max([int(request.now.timestamp() * 1_000_000), *(v + 1 for v in versions)])
 
 
 def take_answer(request: Request, draft: Draft, text: str) -> Screen:
-    """Take an answer, or show the same question again with what is wrong."""
+    """Validate and save an answer, then show the next step or submit a form that has no review.
+
+    An invalid answer repeats the question with the reason. If the form's precondition fails, the
+    draft is deleted.
+    """
     route = request.app.forms[draft.form]
     if refusal := _gone(request, draft):
         return _given_up(request, draft, refusal)
@@ -103,13 +115,17 @@ def take_answer(request: Request, draft: Draft, text: str) -> Screen:
 
 
 def _changed(route: FormRoute, before: Draft, after: Draft) -> list[str]:
-    """Return the checked questions that were answered: one text may answer several."""
+    """Return the keys with a check that were just answered; one text may answer several."""
     new = {key for key, value in after.answers.items() if value != before.answers.get(key)}
     return [key for key in route.checks if key in new | {before.step}]
 
 
 def take_part(request: Request, draft: Draft, part: RichText, *, message_id: int) -> Screen:
-    """Keep one of several messages that make up an answer."""
+    """Save one message of a multi-message answer and show what has been collected so far.
+
+    Raises:
+        Refusal: If the current step cannot take the message.
+    """
     if refusal := _gone(request, draft):
         return _given_up(request, draft, refusal)
     form = request.app.forms[draft.form].form
@@ -123,7 +139,10 @@ def take_part(request: Request, draft: Draft, part: RichText, *, message_id: int
 def gather_more(
     request: Request, form: Form, messages: Mapping[str, str], *, subject: int
 ) -> Draft:
-    """Open a form of one question whose answer is made of these messages and of more to come."""
+    """Save and return a new open draft that already holds some messages and accepts more.
+
+    `messages` is {message id: `RichText` JSON}. The form must have one multi-message question.
+    """
     begun = replace(engine.started(form, subject=subject), version=_first_version(request))
     draft = holding(begun, messages)
     request.store.drafts.keep(request.actor.id, draft, request.now)
@@ -131,7 +150,7 @@ def gather_more(
 
 
 def take_gathered(request: Request, draft: Draft) -> Screen:
-    """Take the messages that have gathered as the answer."""
+    """Answer the current question with the collected messages; raise Refusal if there are none."""
     question = engine.question_at(request.app.forms[draft.form].form, draft)
     if question is None:
         raise Refusal("form-out-of-date")
@@ -139,7 +158,7 @@ def take_gathered(request: Request, draft: Draft) -> Screen:
 
 
 def take_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
-    """Understand the words of the buttons, such as Back and Cancel, where they are typed."""
+    """Act on a typed button label such as "Back", "Skip" or "Cancel"; None for any other text."""
     form = request.app.forms[draft.form].form
     word = button_meant(request, form, text)
     if word is None:
@@ -161,13 +180,13 @@ def _checked(request: Request, route: FormRoute, after: Draft, key: str) -> Scre
 
 
 def move(request: Request, draft: Draft, step: Callable[[Form, Draft], Draft]) -> Screen:
-    """Take a step of the engine, such as going back or skipping a question."""
+    """Apply an engine function such as `step_back` to the draft, then `continue_form`."""
     form = request.app.forms[draft.form].form
     return go_to(request, step(form, draft))
 
 
 def go_to(request: Request, draft: Draft) -> Screen:
-    """Keep the draft and show its question; a complete form without a review is sent."""
+    """Save the draft and show its step, or submit it if it is complete and needs no review."""
     route = request.app.forms[draft.form]
     if draft.step == engine.REVIEW and not route.form.reviewed:
         return _said_at_once(request, route, draft)
@@ -175,7 +194,11 @@ def go_to(request: Request, draft: Draft) -> Screen:
 
 
 def submitted(request: Request, route: FormRoute, draft: Draft) -> Screen:
-    """Send the form with the messages of its answers, unless a check has something to say first."""
+    """Run the form's submit handler, delete the draft and return the handler's screen.
+
+    If the form interrupted another one, a button to resume that one is added. Nothing is submitted
+    if the precondition fails (the draft is deleted) or a check returns a screen (it is shown).
+    """
     if refusal := _gone(request, draft):
         return _given_up(request, draft, refusal)
     answers = engine.relevant(route.form, draft.answers) | parts_kept(draft)
@@ -195,12 +218,12 @@ def submitted(request: Request, route: FormRoute, draft: Draft) -> Screen:
 
 
 def _with_interrupted(request: Request, shown: Screen) -> Screen:
-    """Offer the form that the one that has just ended interrupted; it takes the next answer."""
+    """Add a button to the draft that was reopened when the form interrupting it ended."""
     return _leading_back(shown, open_draft(request))
 
 
 def with_begun(request: Request, shown: Screen) -> Screen:
-    """Offer the form that is open, or else the one that was left last."""
+    """Add a button that resumes the user's open or latest unfinished draft, if there is one."""
     return _leading_back(shown, open_draft(request) or find_unfinished(request))
 
 
@@ -212,7 +235,7 @@ def _leading_back(shown: Screen, begun: Draft | None) -> Screen:
 
 
 def _said_at_once(request: Request, route: FormRoute, draft: Draft) -> Screen:
-    """Send a form without a review; where that is refused, a single answer is dropped."""
+    """Submit; on a refusal, roll back and show the reason. A one-step draft is then deleted."""
     try:
         with request.store.undoable():
             return submitted(request, route, draft)
@@ -224,7 +247,7 @@ def _said_at_once(request: Request, route: FormRoute, draft: Draft) -> Screen:
 
 
 def _given_up(request: Request, draft: Draft, why: Refusal) -> Screen:
-    """Drop a draft that can come to nothing any more; say why, above what it was about."""
+    """Delete a draft that cannot be submitted, and show the reason above the form's subject."""
     request.store.drafts.drop(request.actor.id, draft)
     shown = request.app.forms[draft.form].refresh(request, draft.subject)
     fresh = _with_interrupted(request, shown)
@@ -232,14 +255,13 @@ def _given_up(request: Request, draft: Draft, why: Refusal) -> Screen:
 
 
 def resumed(request: Request, draft: Draft) -> Screen:
-    """Open a draft that was left, and show where it stands."""
+    """Reopen a draft at its step; if its precondition now fails, delete it and say why."""
     if refusal := _gone(request, draft):
         return _given_up(request, draft, refusal)
     return ask(request, draft)
 
 
 def _gone(request: Request, draft: Draft) -> Refusal | None:
-    """Return why what a form is about does not take it any more, or None."""
     allows = request.app.forms[draft.form].precondition
     try:
         if allows and draft.subject:
@@ -250,31 +272,31 @@ def _gone(request: Request, draft: Draft) -> Refusal | None:
 
 
 def list_begun(request: Request) -> list[Draft]:
-    """Return the forms that were begun and may still be sent, the open or the latest first."""
+    """Return the user's drafts that may still be submitted: the open one, then latest first."""
     drafts = request.store.drafts.list_of(request.actor.id)
     return [d for d in drafts if if_allowed(request, d) and not _gone(request, d)]
 
 
 def open_draft(request: Request) -> Draft | None:
-    """Return the draft that is open, unless the right to its form was lost since it was begun."""
+    """Return the draft that the user is filling in; None if none, or if no longer permitted."""
     if request.actor.person_id is None:
         return None
     return if_allowed(request, request.store.drafts.find_open(request.actor.id))
 
 
 def if_allowed(request: Request, draft: Draft | None) -> Draft | None:
-    """Return a draft whose form its person may still fill in."""
+    """Return the draft if its form exists and the user has its permission, otherwise None."""
     route = request.app.forms.get(draft.form) if draft else None
     return draft if route and request.may(route.permission) else None
 
 
 def find_unfinished(request: Request) -> Draft | None:
-    """Return the open form, or else the one that was touched last, once it has an answer."""
+    """Return the open or else latest resumable draft in which the user entered something."""
     return next((draft for draft in list_begun(request) if draft.is_begun), None)
 
 
 def show_open_form(request: Request, _callback: Callback) -> Screen:
-    """Show the step of the open form, or the menu: what old buttons of a form lead to."""
+    """Show the open form's current step, or the home screen. Answers outdated form buttons."""
     draft = open_draft(request)
     if draft is None:
         return request.app.home(request, None)
@@ -282,6 +304,11 @@ def show_open_form(request: Request, _callback: Callback) -> Screen:
 
 
 def left(request: Request, draft: Draft) -> Screen:
+    """Close a form without submitting it.
+
+    A single-question draft is deleted and its subject is shown. For other forms the home screen is
+    shown, and the draft is saved for later if it has changes.
+    """
     route = request.app.forms[draft.form]
     if route.form.is_single:
         request.store.drafts.drop(request.actor.id, draft)

@@ -1,4 +1,4 @@
-"""What a typed text stands for: a choice, an answer that was offered, or a button of the form."""
+"""Recognises the label of a form button that the user typed instead of pressing it."""
 
 from __future__ import annotations
 
@@ -12,14 +12,17 @@ _BUTTONS = ("form-back", "form-keep", "form-remove", "form-skip", "form-cancel")
 
 
 def button_meant(request: Request, form: Form, text: str) -> str | None:
-    """Return which button of a form was typed by hand."""
+    """Return the locale key, such as "form-back", of the button whose label was typed, or None.
+
+    "Later" is reported as "form-cancel".
+    """
     later = ("form-later",) if form.takes_a_while else ()
     word = matches(text, {key: _said(request, Text(key)) for key in (*_BUTTONS, *later)})
     return "form-cancel" if word in later else word
 
 
 def answer_meant(request: Request, question: Question, draft: Draft, text: str) -> str:
-    """Return the choice or the offered answer whose label was typed, or the text itself."""
+    """Return the value of the choice or suggestion with this label or id, else the text itself."""
     choices = {c: _said(request, Text(f"{question.labels}-{c}")) for c in question.choices}
     offers = {id_: _said(request, label) for id_, label in offered(question, draft)}
     meant = matches(text, choices | offers) or text

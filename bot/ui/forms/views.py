@@ -1,4 +1,4 @@
-"""The screens of a form being filled, and the buttons they carry."""
+"""The screens and buttons shared by all forms: question, review and saved draft."""
 
 from __future__ import annotations
 
@@ -19,45 +19,40 @@ EXCERPT = 80
 
 
 class Answer(Callback, tag="fa"):
-    """A chosen answer, or a suggested correction."""
-
     version: int
     value: Annotated[str, LONGEST_ANSWER]
+    """A choice, a suggested correction, or "#<index>" of one of the question's suggestions."""
 
 
 class Back(Callback, tag="fb"):
-    """To the question before."""
-
     version: int
 
 
 class Skip(Callback, tag="fs"):
-    """Skip an optional question."""
+    """Skip an optional question or clear its answer."""
 
     version: int
 
 
 class Keep(Callback, tag="fk"):
-    """Keep the earlier answer."""
+    """Continue without changing the existing answer."""
 
     version: int
 
 
 class Leave(Callback, tag="fl"):
-    """Leave the form; its draft is kept."""
+    """Close the form without submitting it."""
 
     version: int
 
 
 class ChangeAnswer(Callback, tag="fc"):
-    """Change one answer, from the review."""
-
     version: int
     question: Annotated[str, 24]
 
 
 class ShowLines(Callback, tag="fi"):
-    """Choose which answer to change, where a form has too many for buttons of their own."""
+    """Ask which answer to edit, in a long form or at a confirmation step."""
 
     version: int
 
@@ -74,41 +69,35 @@ class Resume(Callback, tag="fr"):
 
 
 class StartOver(Callback, tag="fo"):
-    """Ask whether a draft may be dropped."""
-
     subject: int
     form: Annotated[str, 20]
 
 
 class ThrowAway(Callback, tag="fx"):
-    """Drop a draft and begin again."""
+    """Delete the draft and open an empty one."""
 
     subject: int
     form: Annotated[str, 20]
 
 
 class AskToDelete(Callback, tag="fe"):
-    """Ask whether a draft may be deleted."""
-
     subject: int
     form: Annotated[str, 20]
 
 
 class Delete(Callback, tag="fz"):
-    """Delete a draft for good."""
-
     subject: int
     form: Annotated[str, 20]
 
 
 class Complete(Callback, tag="fg"):
-    """All messages of the answer have been sent."""
+    """Use the collected messages as the answer."""
 
     version: int
 
 
 class GatherAgain(Callback, tag="fn"):
-    """Drop the gathered messages."""
+    """Discard the collected messages and ask the question again."""
 
     version: int
 
@@ -116,7 +105,10 @@ class GatherAgain(Callback, tag="fn"):
 def question_screen(
     form: Form, draft: Draft, question: Question, *, refusal: Refusal | None = None
 ) -> Screen:
-    """Return the question at which a draft stands; a refused answer is explained above it."""
+    """Show a question with its current answer and buttons, and `refusal` above it.
+
+    While a multi-message answer is being collected, show a summary of its parts instead.
+    """
     if parts := gathered(draft):
         return _gathering_screen(draft, parts, refusal, needs_words=question.needs_words)
     said = [refused(refusal)] if refusal else []
@@ -139,7 +131,6 @@ def question_screen(
 def _gathering_screen(
     draft: Draft, parts: Sequence[RichText], refusal: Refusal | None, *, needs_words: bool
 ) -> Screen:
-    """Say what has been sent so far, and ask whether that is all."""
     said = [refused(refusal)] if refusal else []
     files = sum(bool(part.file) for part in parts)
     missing = "form-parts-no-text" if needs_words else "form-parts-may-have-text"
@@ -154,19 +145,23 @@ def _gathering_screen(
 
 
 def leave_button(form: Form, draft: Draft) -> Button:
-    """Return the way out; "Cancel" would say the opposite under the question of a cancellation."""
+    """Return the button that closes the form: "Cancel", or "Later" for a long form.
+
+    An irreversible single-question form gets "Back": "Cancel" would be ambiguous where the form
+    itself cancels something.
+    """
     is_back = form.is_final and form.is_single
     label = "form-back" if is_back else "form-later" if form.takes_a_while else "form-cancel"
     return Button(Text(label), Leave(draft.version))
 
 
 def answer_lines(form: Form, answers: Mapping[str, str]) -> tuple[Text, ...]:
-    """Return one line for each question that is asked: its label and what was answered."""
+    """Return a "label: value" line for each question listed in the review."""
     return tuple(line_of(q, answers.get(q.key, "")) for q in engine.told(form, answers))
 
 
 def waiting_screen(form: Form, draft: Draft) -> Screen:
-    """Offer to go on with a draft that was left, and name what is in it."""
+    """Describe a draft that the user left, with buttons to resume, restart or delete it."""
     step, total = place_in(form, draft)
     text = Text.of("form-waiting", form=Text(f"form-name-{form.name}"), step=step, total=total)
     since = Text.of("form-waiting-since", at=draft.changed_at)
@@ -175,7 +170,6 @@ def waiting_screen(form: Form, draft: Draft) -> Screen:
 
 
 def _content(parts: Sequence[RichText]) -> list[Text]:
-    """Name an answer of several messages by its files and its first words."""
     if not parts:
         return []
     written = " ".join(words(" ".join(part.html for part in parts)).split())
@@ -186,6 +180,7 @@ def _content(parts: Sequence[RichText]) -> list[Text]:
 
 
 def sure_to_start_over(draft: Draft) -> Screen:
+    """Ask whether to discard the draft's answers and start the form again."""
     yes = Button(Text("form-yes-start-over"), ThrowAway(draft.subject, draft.form))
     return screen(Text("form-start-over-sure"), buttons=[[yes], [resume_button(draft)]])
 
@@ -209,6 +204,7 @@ def _start_over_button(draft: Draft) -> Button:
 
 
 def line_of(question: Question, value: str) -> Text:
+    """Return "label: value" for an answer, or "label: not given" if it is empty."""
     label = Text(f"label-{question.key}")
     if not value:
         return Text.of("form-line-empty", label=label)
@@ -216,7 +212,7 @@ def line_of(question: Question, value: str) -> Text:
 
 
 def present(question: Question, value: str) -> Text:
-    """Say what the answer is now; words that were typed can be copied, to change a few of them."""
+    """Return the "Now: …" paragraph of a question; free text is formatted for tap-to-copy."""
     if value in question.choices:
         return Text.of("form-now", value=Text(f"{question.labels}-{value}"))
     shown = question.shown(value)
@@ -242,7 +238,7 @@ def _question_buttons(
 
 
 def offered(question: Question, draft: Draft) -> list[tuple[str, Text]]:
-    """Return the labels of the answers that are offered, by what their buttons send."""
+    """Return (id, label) for each of the question's suggested answers; ids are "#0", "#1", …."""
     answers = question.offers(draft.answers).answers
     return [(f"#{number}", label) for number, (label, _) in enumerate(answers)]
 
@@ -258,7 +254,7 @@ def _choice(draft: Draft, question: Question, choice: str) -> Button:
 
 
 def _navigation(form: Form, draft: Draft, question: Question) -> list[list[Button]]:
-    """Return the ways on; what has a value is left as it is or deleted, never "skipped"."""
+    """Return the navigation rows; an existing answer can be left or deleted, but not skipped."""
     skip = [Button(_without(draft), Skip(draft.version))] if question.optional else []
     if _corrects(draft) and form.is_single:
         return [[Button(Text("form-keep"), Leave(draft.version)), *skip]]
@@ -272,7 +268,6 @@ def _navigation(form: Form, draft: Draft, question: Question) -> list[list[Butto
 
 
 def _corrects(draft: Draft) -> bool:
-    """Tell whether the question has an answer already."""
     return bool(draft.answers.get(draft.step))
 
 
@@ -283,7 +278,7 @@ def _without(draft: Draft) -> Text:
 def _contact_keys(
     form: Form, draft: Draft, question: Question, refusal: Refusal | None
 ) -> tuple[tuple[Key, ...], ...]:
-    """Return the reply keyboard; a key types its own label, so a suggestion stands there alone."""
+    """Return the reply keyboard. A key sends its label, so a suggestion is the bare value."""
     meant = refusal.suggestion if refusal else None
     keep = (Key(Text("form-keep")),) if _corrects(draft) else ()
     skip = (Key(_without(draft)),) if question.optional else ()
@@ -299,10 +294,10 @@ def _contact_keys(
 def review_screen(
     form: Form, draft: Draft, warning: Text | None, *, refusal: Refusal | None = None
 ) -> Screen:
-    """Return all answers, with buttons to send them and to change each.
+    """Show all answers before submission, with buttons to submit, edit and leave.
 
-    `warning` says what will happen to whom. A single answer stands in it, and is changed by writing
-    another.
+    `warning` replaces the default heading. A single-question form lists no answers: the warning
+    should quote the answer, and the user changes it by sending a new one.
     """
     said = [refused(refusal)] if refusal else []
     send = Button(Text(f"form-send-{form.name}"), Send(draft.version, draft.subject, form.name))
@@ -319,7 +314,7 @@ def review_screen(
 def confirmation(
     form: Form, draft: Draft, question: Question, *, refusal: Refusal | None = None
 ) -> Screen:
-    """Show answers that were read from one text, and ask whether they are right."""
+    """Show the answers extracted from one text (`question.confirms`) and ask if they are right."""
     said = [refused(refusal)] if refusal else []
     lines = tuple(line_of(q, draft.answers[q.key]) for q in _confirmed(form, draft, question))
     beside = question.offers(draft.answers).said
@@ -335,7 +330,7 @@ def confirmation(
 
 
 def lines_to_change(form: Form, draft: Draft) -> Screen:
-    """Ask which answer to change, of all that are shown."""
+    """Ask which answer of the current review or confirmation step to edit, one button each."""
     question = engine.question_at(form, draft)
     shown = known = engine.told(form, draft.answers)
     if question:

@@ -1,4 +1,4 @@
-"""Telephone numbers and e-mail addresses, read from what people type."""
+"""Parses and formats phone numbers and email addresses."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ _EXTENSION = re.compile(
     r"[\s.:=]*(?P<digits>[0-9]{1,7})[).]*$",
     re.IGNORECASE,
 )
-_PLUS_EIGHT = re.compile(r"\+8(?=[\s(-])")  # a slip for +7 or 8: taken for +84 it would be Vietnam
+_PLUS_EIGHT = re.compile(r"\+8(?=[\s(-])")  # a typo for +7 or 8; +84 would be Vietnam
 _NINE_DIGITS = re.compile(rf"(?:[78]{_PHONE_SIGNS}|(?=89)8|\+7)(?:{_PHONE_SIGNS}*[0-9]){{9}}")
-"""A Russian number without one of its digits; without its 8 or 7 it would be another number."""
+"""A Russian number with a digit missing, whose prefix 7 or 8 could be misread as part of it."""
 
 _PHONE_FAULTS = {
     ValidationResult.IS_POSSIBLE_LOCAL_ONLY: "answers-phone-no-code",
@@ -39,17 +39,19 @@ _AT_IN_WORDS = re.compile(r"[(\[](?:at|собака)[)\]]", re.IGNORECASE)
 _PART = re.compile("[^@.]+")
 _TWO_SCRIPTS = re.compile("(?=.*[a-z])(?=.*[а-яё])", re.IGNORECASE)
 _RUSSIAN_BEFORE_LATIN = re.compile(r"[^@а-яё]*[а-яё][^@]*@(?!.*xn--)[^а-яё]*", re.IGNORECASE)
-"""No post office gives such an address out: whoever typed it forgot to change the keyboard."""
+"""Providers do not issue such addresses: the user forgot to switch the keyboard layout."""
 
 _LATIN = str.maketrans("АВЕКМНОРСТУХаеорсухіѕ", "ABEKMHOPCTYXaeopcyxis")
 
 
 def phone(text: str, *, region: str = "RU") -> str:
-    """Read a telephone number into E.164, with ";ext=12" behind it if an extension was given.
+    """Parse a phone number to E.164, followed by ";ext=12" if it has an extension.
 
-    Numbers without "+" are read as dialled in `region` (8 383 … in Russia). Only the length is
-    checked, so that numbers reserved for examples pass. Raises Refusal; letters typed for digits
-    and +8 come back as a suggestion.
+    A number without "+" is read as dialled in `region`. Only the length is validated, so numbers
+    reserved for examples pass.
+
+    Raises:
+        Refusal: If the number is invalid. It suggests a correction for "+8" and look-alike letters.
     """
     cleaned = plain_digits(clean(text, limit=_LONGEST_PHONE))
     typed = _PHONE_LABEL.sub("", cleaned, count=1).rstrip(".,;")
@@ -64,7 +66,7 @@ def phone(text: str, *, region: str = "RU") -> str:
 
 
 def looks_like_phone(text: str) -> bool:
-    """Tell whether a text is nothing but a telephone number, right or wrong."""
+    """Return whether the whole text has the shape of a phone number, valid or not."""
     typed = _EXTENSION.sub("", _PHONE_LABEL.sub("", text.strip(), count=1))
     return bool(_PHONE.fullmatch(typed)) and len(re.findall("[0-9]", typed)) >= _FEWEST_DIGITS
 
@@ -102,7 +104,7 @@ def _parsed(number: str, *, region: str) -> PhoneNumber:
 
 
 def shown_phone(number: str) -> Text:
-    """Write a number that `phone` gave as people read it, with its extension in words."""
+    """Format the result of `parse_phone` for display: +7 383 000-00-01, with any extension."""
     said, _, extension = number.partition(";ext=")
     if not extension:
         return Text.of("as-is", text=_dialled(said))
@@ -110,16 +112,19 @@ def shown_phone(number: str) -> Text:
 
 
 def _dialled(number: str) -> str:
-    """Return +7 383 000-00-01, or 8 800 000-00-01, which is free of charge in Russia alone."""
+    """Use the international format, except for 8 800 numbers, which are free only in Russia."""
     said = phonenumbers.format_number(phonenumbers.parse(number), PhoneNumberFormat.INTERNATIONAL)
     return re.sub(r"^\+7 (?=80[04] )", "8 ", said)
 
 
 def email(text: str) -> str:
-    """Read an e-mail address, Cyrillic ones too, and write its domain in lower case; no look-up.
+    """Return a normalised email address with a lower-case domain; no DNS lookup is made.
 
-    Forgives mailto:, a name with angle brackets, a full stop or comma behind. Raises Refusal;
-    spaces, commas for dots and Russian letters among Latin ones come back as a suggestion.
+    Accepts Cyrillic addresses, "mailto:", "Name <address>" and trailing punctuation.
+
+    Raises:
+        Refusal: If the address is invalid. It suggests a correction for spaces, commas instead of
+            dots, and Cyrillic letters among Latin ones.
     """
     typed = _unwrapped(clean(text, limit=_LONGEST_EMAIL))
     address = _address(typed)
@@ -142,7 +147,7 @@ def _unwrapped(typed: str) -> str:
 
 
 def _address(typed: str) -> str | None:
-    """Return the normal form, or None; a word in two alphabets is a slip or a fraud."""
+    """Return None if the address is invalid or mixes alphabets, which is a typo or spoofing."""
     if _mixes_alphabets(typed):
         return None
     try:

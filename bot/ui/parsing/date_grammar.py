@@ -1,4 +1,4 @@
-"""The words of the calendar in both languages, and the sums that every date needs."""
+"""The Russian and English grammar of date and time phrases, used by `datetimes`."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ _AT = r"(?:(?:во?|ко?|до|на|at|by|for|@) ?)?"
 _IN = r"(?:во?|at|@) ?"
 _DAY = r"(?P<day>[0-9]{1,2})(?:-?(?:го|е|ое|му)|st|nd|rd|th)?"
 _HOUR = r"(?P<hour>[0-9]{1,2})"
-# After a hyphen only what is no hour: «10-12» is from ten to twelve more often than 10:12.
+# After a hyphen, accept only minutes that cannot be an hour: «10-12» is usually a range.
 _MINUTE = r"(?:[:.]|-(?=00|2[5-9]|[3-5]))(?P<minute>[0-9]{2})(?::00)?(?: ?ч(?:ас(?:а|ов)?)?)?"
 _YEAR = r"(?P<year>[0-9]{4}|[0-9]{2})(?: ?(?:года|год|г))?"
-# Behind a month in words two digits may as well be the hour, unless «г.» follows.
+# Two digits after a month name could be the hour, so they are a year only before «г.».
 _YEAR_AFTER_WORD = (
     r"(?:,? ?(?P<year>[0-9]{4}|[0-9]{2}(?= ?г))(?![:0-9])(?: ?(?:года|год|г)(?![а-я]))?)?"
 )
@@ -54,7 +54,7 @@ _WEEK = timedelta(days=7)
 
 _NOON = 12
 _MIDNIGHT = 24
-_LAST_DOUBTFUL = 7  # people say «в 3» of the afternoon and «в 7» of both; «в 8» is the morning
+_LAST_DOUBTFUL = 7  # «в 3» or «в 7» may mean p.m.; «в 8» is taken as a.m.
 
 
 def _by_word(meanings: Mapping[str, _Meaning]) -> dict[str, _Meaning]:
@@ -88,7 +88,7 @@ WEEKDAYS = _by_word(
         "воскресенье|воскресенья|воскресенью|вс|sunday|sun": 6,
     }
 )
-"""Monday is 0, as Python counts; ё is е in these tables and those below."""
+"""Monday is 0, as in `date.weekday`. All word tables spell ё as е."""
 
 WHICH = _by_word(
     {
@@ -143,21 +143,21 @@ PARTS_OF_DAY = _by_word(
         "pm": frozenset(range(12, 24)),
     }
 )
-"""The hours, of 24, that each of the words can stand beside."""
+"""The hours (0 to 23) that each word can refer to."""
 
 ZONES = _by_word({"нск|nsk": "Asia/Novosibirsk", "мск|msk": "Europe/Moscow"})
 
 
 def full_year(year: str, *, today: date) -> int:
-    """Read a year; one of two digits lies at most 30 years after `today`."""
-    if len(year) > 2:  # noqa: PLR2004 - four digits are a year already
+    """Convert a year to an int; two digits mean the latest such year at most 30 years ahead."""
+    if len(year) > 2:  # noqa: PLR2004 - more than two digits is a full year
         return int(year)
     latest = today.year + _SHORT_YEARS_AHEAD
     return latest - (latest - int(year)) % 100
 
 
 def existing_date(year: int, month: int, day: int) -> date:
-    """Return the date, or refuse with how many months or days there are."""
+    """Return the date; raise Refusal with an explanation if the month or day does not exist."""
     if not 1 <= month <= 12:  # noqa: PLR2004 - months of the year
         raise Refusal("answers-date-month", month=month)
     days = monthrange(year, month)[1]
@@ -207,13 +207,14 @@ _SHAPES = tuple(
         ("time", rf"{_AT}(?P<bare>[0-9]{{1,4}})"),
     )
 )
-"""The first that fits is tried first: a time is read as a date only where no «в» stands before."""
+"""(token kind, pattern), in order of preference: "5.07" is a date, but «в 5.07» is a time."""
 
 
 def read(text: str) -> dict[str, str]:
-    """Return the pieces of a phrase by name; empty when one of its words is unknown.
+    """Split a date or time phrase into named tokens; return {} if any part is not recognised.
 
-    Beside the named groups each kind (date, weekday, week, time, part, zone) is a key, too.
+    The keys are the token kinds (date, weekday, week, time, part, zone) and the named groups of
+    their patterns, such as "day" and "hour".
     """
     plain = text.casefold()
     for shape, instead in _REWRITTEN:
@@ -222,7 +223,7 @@ def read(text: str) -> dict[str, str]:
 
 
 def _cut(rest: str, said: Mapping[str, str]) -> dict[str, str] | None:
-    """Cut off one piece of each kind at most, trying other readings where one leads nowhere."""
+    """Match at most one token of each kind, backtracking until all text is consumed."""
     if not rest:
         return dict(said)
     for kind, shape in _SHAPES:
@@ -238,26 +239,28 @@ def _cut(rest: str, said: Mapping[str, str]) -> dict[str, str] | None:
 
 @dataclass(frozen=True)
 class Clock:
-    """A time of day; `doubt` is the sentence to refuse with, the time then being a likely guess."""
+    """A parsed time of day, which is only the likelier reading if `ambiguity_key` is set."""
 
     at: time
     doubt: str = ""
+    """The locale key of the refusal that asks to clarify the time; "" if it is unambiguous."""
 
     @property
     def is_midnight(self) -> bool:
-        """Whether the end of the day is the guess: 00:00 of the day after."""
+        """Whether the user probably meant the end of the day, that is 00:00 of the next one."""
         return self.doubt == "moments-midnight"
 
 
 @dataclass(frozen=True)
 class Phrase:
-    """What was typed, and where and when: everything on which its meaning depends."""
+    """A tokenised phrase with everything needed to interpret it."""
 
     said: Mapping[str, str]
     here: datetime
     zone: ZoneInfo
     clock: Clock | None = None
     whole_day: bool = False
+    """Whether a date without a time is expected."""
 
     @property
     def today(self) -> date:
@@ -265,7 +268,11 @@ class Phrase:
 
 
 def named_day(phrase: Phrase) -> date | None:
-    """Return the day that the words name, which may have passed; None where they name none."""
+    """Return the date that the phrase refers to, possibly a past one; None if it names no date.
+
+    Raises:
+        Refusal: If the date is impossible, ambiguous, too far ahead or contradicts the weekday.
+    """
     said = phrase.said
     if "date" not in said:
         return _on_weekday(phrase) if "weekday" in said else None
@@ -313,7 +320,7 @@ def _far(phrase: Phrase, named: date) -> Refusal:
 
 
 def _slashed(phrase: Phrase) -> date:
-    """Read 25/07, which can be only one date; refuse 05/07."""
+    """Accept 25/07, which has only one reading; refuse 05/07 as ambiguous."""
     first, second = int(phrase.said["first"]), int(phrase.said["second"])
     readings = {(d, m) for d, m in ((first, second), (second, first)) if 1 <= m <= 12}  # noqa: PLR2004
     if len(readings) == 1:
@@ -357,7 +364,10 @@ def _after_days(phrase: Phrase) -> date:
 
 
 def distance(said: Mapping[str, str]) -> tuple[str, int]:
-    """Return how far «через 2 недели» is, in minutes, days or months; an empty unit for nothing."""
+    """Return (unit, amount) of a phrase like "in 2 weeks": ("day", 14).
+
+    The unit is "minute", "day" or "month". Returns ("", 0) if the phrase has no duration.
+    """
     unit, size = UNITS.get(said.get("unit", ""), ("", 0))
     typed = said.get("count", "1")
     return unit, size * (COUNTS[typed] if typed in COUNTS else int(typed))
@@ -375,10 +385,10 @@ def _on_weekday(phrase: Phrase) -> date:
 
 
 def _weekdays(phrase: Phrase) -> tuple[date, ...]:
-    """Return what «в пятницу», «в следующую пятницу» can mean, the likelier day first.
+    """Return the dates that "on Friday" or "next Friday" can mean, the likelier one first.
 
-    The next Friday, said while this week's is still to come, is either; said on a Friday without
-    an hour, Friday may be today.
+    There are two for "next Friday" while this week's is still ahead, and for "Friday" typed on a
+    Friday without a time.
     """
     today, said = phrase.today, phrase.said
     this = today + (WEEKDAYS[said["weekday"]] - today.weekday()) * _DAY_DAYS
@@ -395,7 +405,7 @@ def _weekdays(phrase: Phrase) -> tuple[date, ...]:
 
 
 def _check_weekday(phrase: Phrase, named: date) -> None:
-    """Refuse a date that is not the day of the week named beside it."""
+    """Raise Refusal if the phrase also names a weekday and the date does not fall on it."""
     said = phrase.said
     if "weekday" not in said:
         return
@@ -411,7 +421,7 @@ def _weekday_as_typed(said: Mapping[str, str]) -> str:
 
 
 def next_such_day(phrase: Phrase, passed: date) -> date | None:
-    """Return the next day that the same words could mean, if there is a plausible one."""
+    """Return a later date that the phrase could mean instead of a past one, or None."""
     said = phrase.said
     if "date" not in said and "weekday" in said:
         return passed + _WEEK
@@ -426,7 +436,7 @@ def next_such_day(phrase: Phrase, passed: date) -> date | None:
 
 
 def clock(said: Mapping[str, str]) -> Clock | None:
-    """Return the time of a phrase that read() understood; None where it names none."""
+    """Return the time in the tokens, or None if there is none; raise Refusal if impossible."""
     if "time" not in said:
         return None
     if "noon" in said:
@@ -452,19 +462,19 @@ def _clock(said: Mapping[str, str], *, hour: int, minute: int) -> Clock:
 
 
 def _hour(hour: int, part: str) -> int:
-    """Return the hour of 24 that fits the part of the day; -1 when none does."""
+    """Return the hour (0 to 23) that fits the part of the day; -1 if none does."""
     possible = {hour, (hour + _NOON) % _MIDNIGHT} if hour <= _NOON else {hour}
     allowed = hours_of(part)
     return hour if allowed is None else next(iter(possible & allowed), -1)
 
 
 def hours_of(part: str) -> frozenset[int] | None:
-    """Return the hours that «утра» or "pm" can stand beside; None for no word."""
+    """Return the hours (0 to 23) that a word such as «утра» or "pm" covers; None for ""."""
     return PARTS_OF_DAY[part.replace(".", "")] if part else None
 
 
 def _doubted(said: Mapping[str, str], at: time) -> Clock:
-    """Doubt an hour that stands alone: «5 июля 16» may be a year, «в 3» the afternoon."""
+    """Flag a lone hour: in «5 июля 16» it may be a year, and «в 3» may be 15:00."""
     typed = said.get("bare", said.get("hour", ""))
     if "part" in said or "minute" in said:
         return Clock(at)
@@ -476,9 +486,12 @@ def _doubted(said: Mapping[str, str], at: time) -> Clock:
 
 
 def instant(phrase: Phrase, day: date, at: time) -> datetime:
-    """Return the only moment at which the clock of that day shows that time.
+    """Combine a date and a time into an aware datetime in `phrase.zone`.
 
-    Refuses an hour that a change of the clocks leaves out or repeats.
+    The time is read in the zone that the user typed, if any.
+
+    Raises:
+        Refusal: If a clock change skips or repeats that time.
     """
     zone = _stated_zone(phrase.said) or phrase.zone
     first, second = (datetime.combine(day, at.replace(fold=fold), zone) for fold in (0, 1))
@@ -508,7 +521,11 @@ def _offset(typed: str) -> timezone:
 
 
 def offered(phrase: Phrase, day: date | None) -> str | None:
-    """Write a suggestion for that day; None when it cannot mean a moment to come."""
+    """Format `day` with the phrase's time as a suggested answer: "05.07.2016 14:00".
+
+    A date-only phrase gives "05.07.2016". Returns None if the day or a required time is missing, or
+    the result is in the past.
+    """
     if day is None or day < phrase.today:
         return None
     if phrase.whole_day:
@@ -523,7 +540,7 @@ def offered(phrase: Phrase, day: date | None) -> str | None:
 
 
 def _written(phrase: Phrase, when: datetime) -> str | None:
-    """Write a moment so that it is read as itself, with its offset in an hour that comes twice."""
+    """Format a datetime so that it parses back to itself; None if it is not in the future."""
     local = when.astimezone(phrase.zone)
     if local.astimezone(UTC) <= phrase.here.astimezone(UTC):
         return None
@@ -532,5 +549,5 @@ def _written(phrase: Phrase, when: datetime) -> str | None:
 
 
 def refusal(key: str, offer: str | None, **details: object) -> Refusal:
-    """Make a refusal whose sentence depends on whether something is suggested."""
+    """Build a Refusal whose message gets the suggestion, or "none", as the variable `$offer`."""
     return Refusal(key, suggestion=offer, offer=offer or "none", **details)

@@ -1,4 +1,4 @@
-"""Dates in documents: 05.07.2016 or 5 July 2016, past ones too."""
+"""Parses complete dates as written in documents, past or future: 05.07.2016, 5 July 2016."""
 
 from __future__ import annotations
 
@@ -27,10 +27,13 @@ _YEARS_AHEAD = 100
 
 
 def calendar_date(text: str, today: date) -> date:
-    """Understand 05.07.2016, 5.7.16, 2016-07-05, 5 июля 2016 г., «5» июля 2016 and 5 July 2016.
+    """Parse 05.07.2016, 5.7.16, 2016-07-05, «5» июля 2016 г. or 5 July 2016.
 
-    A year of two digits lies at most 30 years after `today`. A date without a year is refused with
-    this year's date as the suggestion; 05/07/2016 is refused, for it means two dates.
+    A two-digit year is at most 30 years after `today`.
+
+    Raises:
+        Refusal: If the date is invalid, uses slashes (05/07/2016 is ambiguous) or has no year. For
+            "5 July", the current year is suggested.
     """
     typed = clean(text, limit=60)
     bare = _YEAR_WORD.sub("", re.sub("[«»\"“”„']", "", typed))
@@ -66,7 +69,11 @@ def _year_missing(day: int, month: int, *, today: date) -> Refusal:
 
 
 def checked_date(text: str, today: date, *, check: Callable[[date], None]) -> str:
-    """Read a day that passes the check; a guess that would not pass is not offered."""
+    """Parse a document date, run `check` on it and return it in ISO format.
+
+    Raises:
+        Refusal: From parsing or from `check`. A suggestion that would fail `check` is left out.
+    """
     try:
         day = calendar_date(text, today)
     except Refusal as refusal:

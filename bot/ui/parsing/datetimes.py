@@ -1,6 +1,6 @@
-"""Days and moments to come as people type them, in Russian and English.
+"""Parses future dates and times in everyday Russian and English, such as "tomorrow 10am".
 
-Nothing is guessed: what can mean two things is refused, and the likelier one is suggested.
+Ambiguous input is refused with the likelier reading as a suggestion, never guessed.
 """
 
 from __future__ import annotations
@@ -30,10 +30,14 @@ _USUAL_HOURS = (10, 14, 18, 22)
 
 
 def moment(text: str, now: datetime, zone: ZoneInfo) -> datetime:
-    """Understand «5 июля 14:00», "tomorrow 10am" and the like: aware, in `zone`, after `now`.
+    """Parse «5 июля 14:00» or "tomorrow 10am" to an aware datetime in `zone`, after `now`.
 
-    A time alone is today's, a weekday the nearest one, a date without a year the next one. `now`
-    is aware. Raises Refusal; a suggestion looks like 05.07.2016 14:00 and is understood.
+    A time alone means today; a weekday or a date without a year means the nearest one ahead. `now`
+    must be aware.
+
+    Raises:
+        Refusal: If the text is unrecognised, ambiguous, in the past or has no time. Any suggestion
+            is valid input, such as "05.07.2016 14:00".
     """
     typed = clean(text, limit=_LONGEST)
     said = read(typed)
@@ -51,9 +55,11 @@ def moment(text: str, now: datetime, zone: ZoneInfo) -> datetime:
 
 
 def day(text: str, now: datetime, zone: ZoneInfo) -> date:
-    """Understand a day of `zone`, today or later; one with a time is refused and suggested bare.
+    """Parse «5 июля» or "in two weeks" to a date that is today or later in `zone`.
 
-    Raises Refusal; a suggestion looks like 05.07.2016 and is understood.
+    Raises:
+        Refusal: If the text is unrecognised, ambiguous, in the past or includes a time. Any
+            suggestion is valid input, such as "05.07.2016".
     """
     typed = clean(text, limit=_LONGEST)
     said = read(typed)
@@ -83,7 +89,7 @@ def _after_minutes(phrase: Phrase, *, typed: str) -> datetime:
 
 
 def _time_missing(phrase: Phrase, named: date) -> Refusal:
-    """Ask for the hour; the first usual one of that part of the day is suggested."""
+    """Ask for the time, suggesting the first typical hour that fits and is still ahead."""
     allowed = hours_of(phrase.said.get("part", "")) or range(24)
     timed = (replace(phrase, clock=Clock(time(hour))) for hour in _USUAL_HOURS if hour in allowed)
     offers = (offered(each, named) for each in timed)
@@ -102,7 +108,7 @@ def _doubtful(phrase: Phrase, named: date, clock: Clock) -> Refusal:
 
 
 def _to_come(phrase: Phrase, named: date, when: datetime) -> datetime:
-    """Return the moment unless it has passed; moments of one zone compare by wall time, so UTC."""
+    """Refuse a past datetime. Compares in UTC, since those of one zone compare by wall time."""
     if when.astimezone(UTC) > phrase.here.astimezone(UTC):
         return when
     raise refusal("moments-passed", offered(phrase, next_such_day(phrase, named)), moment=when)

@@ -1,4 +1,4 @@
-"""The numbers that name an organisation (ИНН, ОГРН, КПП), read from what people type."""
+"""Parses and validates Russian tax and registration numbers: INN, OGRN and KPP."""
 
 from __future__ import annotations
 
@@ -35,17 +35,18 @@ _LOOKALIKES = str.maketrans(
         for letter in letters
     }
 )
-# In places 5 and 6 of a КПП О and З are digits far more often (01, 43) than letters.
+# In positions 5 and 6 of a KPP, О and З usually mean digits (01, 43), not letters.
 _LATIN = str.maketrans("АВЕКМНОРСТУХЗ", "ABEKMH0PCTYX3")
 _SPACING = re.compile("[\\s_\\-\u2010-\u2015\u2212]")
 _LABEL = re.compile("^(?:ИНН|INN|ОГРН(?:ИП)?|OGRN(?:IP)?|КПП|KPP)?[:=№#.]*", re.IGNORECASE)
 
 
 def inn(text: str) -> str:
-    """Read a taxpayer number (ИНН): 10 digits for an organisation, 12 for an entrepreneur.
+    """Return the digits of a taxpayer number (ИНН): 10, or 12 for an entrepreneur.
 
-    Refuses other lengths, control digits that do not match (checked by stdnum) and numbers of
-    zeros, which would match. Letters typed for digits come back as a suggestion.
+    Raises:
+        Refusal: If the length or checksum is wrong, or all digits are zero. If look-alike letters
+            were typed for digits, it suggests the corrected number.
     """
     number = _digits(text, field="inn", fits=is_inn)
     if len(number) in _OGRN_LENGTHS:
@@ -60,15 +61,16 @@ def inn(text: str) -> str:
 
 
 def is_inn(number: str) -> bool:
-    """Tell whether a number of digits can be an ИНН."""
+    """Return whether the number has 10 or 12 digits, a valid checksum and is not all zeros."""
     return len(number) in _INN_LENGTHS and checksum.is_valid(number) and bool(number.strip("0"))
 
 
 def ogrn(text: str) -> str:
-    """Read a registration number: ОГРН of 13 digits (organisation) or ОГРНИП of 15 (entrepreneur).
+    """Return the digits of a state registration number (ОГРН): 13, or 15 for an entrepreneur.
 
-    Refuses other lengths, other first digits than 1 and 5 (entrepreneurs: 3) and a control digit
-    that does not match. Letters typed for digits come back as a suggestion.
+    Raises:
+        Refusal: If the length, the first digit (1 or 5; 3 for an entrepreneur) or the check digit
+            is wrong. If look-alike letters were typed for digits, it suggests the corrected number.
     """
     number = _digits(text, field="ogrn", fits=is_ogrn)
     if len(number) in _INN_LENGTHS:
@@ -83,9 +85,11 @@ def ogrn(text: str) -> str:
 
 
 def is_ogrn(number: str) -> bool:
-    """Check by our own arithmetic: stdnum 2.2 refuses every ОГРНИП whose remainder has two digits.
+    """Return whether an OGRN has a valid length, first digit and check digit.
 
-    The control digit is the last digit of the remainder of the others modulo 11, entrepreneurs 13.
+    The check digit is the preceding digits modulo 11 (13 for an entrepreneur), then modulo 10.
+    stdnum 2.2 is not used because it rejects every entrepreneur's number with a two-digit
+    remainder.
     """
     if not _OGRN.fullmatch(number):
         return False
@@ -93,7 +97,7 @@ def is_ogrn(number: str) -> bool:
 
 
 def check_ogrn_fits(ogrn: str, inn: str) -> None:
-    """Refuse an entrepreneur's number beside an organisation's; both are clean already."""
+    """Raise Refusal if one parsed number is an entrepreneur's and the other an organisation's."""
     kinds = (len(ogrn), len(inn))
     if kinds == (_OGRN_LENGTHS[0], _INN_LENGTHS[1]):
         raise Refusal("answers-ogrn-needs-entrepreneur")
@@ -102,9 +106,11 @@ def check_ogrn_fits(ogrn: str, inn: str) -> None:
 
 
 def kpp(text: str) -> str:
-    """Read a tax registration reason code (КПП): 9 digits, or Latin letters in places 5 and 6.
+    """Return a tax registration reason code (КПП): 9 digits; the 5th and 6th may be A to Z.
 
-    It has no control digit; nine zeros are refused. Look-alike letters come back as a suggestion.
+    Raises:
+        Refusal: If the format is wrong or all digits are zero. If look-alike letters were typed, it
+            suggests the corrected code.
     """
     typed = _compact(text)
     number = typed.upper()
@@ -119,18 +125,18 @@ def kpp(text: str) -> str:
 
 
 def is_kpp(number: str) -> bool:
-    """Tell whether a number can be a КПП."""
+    """Return whether the code has the format of a KPP and is not all zeros; it has no checksum."""
     return bool(_KPP.fullmatch(number) and number.strip("0"))
 
 
 def _kpp_meant(typed: str) -> str:
-    """Guess digits, but in places 5 and 6 the Latin letters that Russian ones look like."""
+    """Replace look-alike letters with digits, or with Latin letters in positions 5 and 6."""
     letters = typed[4:6].upper().translate(_LATIN)
     return meant_digits(typed[:4]) + letters + meant_digits(typed[6:])
 
 
 def _digits(text: str, *, field: str, fits: Callable[[str], bool]) -> str:
-    """Give the digits, however many; or refuse and suggest the number that was meant if it fits."""
+    """Return the digits; refuse other characters, suggesting a valid correction if there is one."""
     typed = _compact(text)
     groups = re.findall("[0-9]+", typed)
     if [typed] == groups:
@@ -148,16 +154,16 @@ def _suggest(numbers: list[str], *, fits: Callable[[str], bool], field: str) -> 
 
 
 def _compact(text: str) -> str:
-    """Drop what people write around and between digits: «ИНН: 5499 000-018.» is 5499000018."""
+    """Turn «ИНН: 5499 000-018.» into 5499000018."""
     bare = _SPACING.sub("", plain_digits(tidy(text)))
     return _LABEL.sub("", bare, count=1).rstrip(".,;:")
 
 
 def plain_digits(text: str) -> str:
-    """Write the digits of every script as 0 to 9."""
+    """Replace the decimal digits of any script with 0 to 9, leaving other characters unchanged."""
     return "".join(str(unicodedata.decimal(character, character)) for character in text)
 
 
 def meant_digits(text: str) -> str:
-    """Guess the digits for which look-alike letters were typed; signs are dropped."""
+    """Replace letters that look like digits (O with 0, З with 3); drop punctuation and spaces."""
     return "".join(filter(str.isalnum, text.translate(_LOOKALIKES)))

@@ -1,4 +1,4 @@
-"""The legal form of an organisation as its name says it, in words or as an abbreviation."""
+"""Recognises, abbreviates and expands the legal form at the start of an organisation's name."""
 
 from __future__ import annotations
 
@@ -10,9 +10,10 @@ from bot.ui.parsing.text import tidy
 
 @dataclass(frozen=True)
 class LegalForm:
-    """A form that names begin with; `id` is empty where the name does not settle which it is."""
+    """The abbreviated and the full spelling of a legal form."""
 
     id: str
+    """The stored id of the legal form; "" if the spelling does not determine it."""
     short: str
     words: str
 
@@ -85,19 +86,19 @@ _PREFIXES = tuple(
 
 
 def legal_form(name: str) -> str:
-    """Return the id of the legal form that a name says, or nothing."""
+    """Return the id, such as "ooo", of the legal form that starts the name; "" if unclear."""
     found = _found(tidy(name))
     return found[0].id if found else ""
 
 
 def short_name(name: str) -> str:
-    """Abbreviate the legal form: Общество с ограниченной ответственностью «Х» is ООО «Х»."""
+    """Turn Акционерное общество «Х» into АО «Х»; a name without a known form is unchanged."""
     found = _found(name)
     return f"{found[0].short} {found[1]}".strip() if found else name
 
 
 def full_name(name: str) -> str:
-    """Write the legal form out: ООО «Х» is Общество с ограниченной ответственностью «Х»."""
+    """Turn АО «Х» into Акционерное общество «Х»; a name without a known form is unchanged."""
     found = _found(name)
     if found is None:
         return name
@@ -106,7 +107,7 @@ def full_name(name: str) -> str:
 
 
 def _found(name: str) -> tuple[LegalForm, str] | None:
-    """Return the form with which a name begins, and the rest of the name."""
+    """Return (the legal form that starts the name, the rest of the name), or None."""
     normalised = _even(name)
     for form, prefix in _PREFIXES:
         if match := prefix.match(normalised):

@@ -1,4 +1,4 @@
-"""The name of a person: with the position, with initials, and as others write it in a sentence."""
+"""Parses, abbreviates and matches people's names, mainly Russian ones."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from bot.ui.parsing.text import tidy
 
 LONGEST = 100
 HEAD = "Руководитель"
-"""Stands for a position that nobody named."""
+"""Used when the text does not give the position of the organisation's head."""
 
 _WORD = r"[А-ЯЁ][а-яё]+(?:-[А-ЯЁ][а-яё]+)?"
 _LETTER = r"[А-ЯЁ]\.\s?"
@@ -22,17 +22,18 @@ _PLAIN_NAME = re.compile(rf"{_WORD}(?:\s+{_WORD}){{1,2}}|[A-Z][a-z]+(?:\s+[A-Z][
 _BETWEEN = re.compile(r"[,;]\s*|(?<!\s)(?:\s*[,;\n]\s*|\s+[-–—]\s+)")
 _EDGES = " .,;:/|–—-()"
 GENERAL = re.compile("руководител|ф.?и.?о|должность|head", re.IGNORECASE)
+"""Labels that introduce the head of an organisation without naming a position."""
 
 
 @dataclass(frozen=True)
 class Person:
-    """A name and a position; what is not known is empty."""
+    """A person's name and job title; "" if unknown."""
 
     name: str = ""
     position: str = ""
 
     def __bool__(self) -> bool:
-        """Tell whether anybody is named."""
+        """Return whether there is a name."""
         return bool(self.name)
 
 
@@ -40,7 +41,11 @@ NOBODY = Person()
 
 
 def person_in(text: str, *, called: str) -> Person:
-    """Find somebody in the text behind a heading; the heading may be the position."""
+    """Find a name and position in the first paragraph of a text; NO_PERSON if there is no name.
+
+    `label` is what preceded the text, such as «Директор». It supplies the position if none is
+    written next to the name.
+    """
     first = text.partition("\n\n")[0]
     found = _NAME.search(first) or _PLAIN_NAME.match(first)
     if found is None:
@@ -53,12 +58,11 @@ def person_in(text: str, *, called: str) -> Person:
 
 
 def _is_position(text: str) -> bool:
-    """Tell whether it names a post: «генеральный директор», and no telephone beside it."""
     return bool(re.match(r"\W*[^\W\d_]{4}", text)) and not re.search(r"\d", text)
 
 
 def person(text: str) -> Person:
-    """Read «Иванова Анна Петровна, главный инженер»; a name alone has no position yet."""
+    """Split «Иванова Анна Петровна, главный инженер»; the position is "" for a name alone."""
     typed = text.strip(" ,;\n")
     found = _NAME.search(typed)
     if found and (rest := tidy(typed[: found.start()] + " " + typed[found.end() :]).strip(_EDGES)):
@@ -75,11 +79,14 @@ _DATIVE = (
     *(("ая", "ой"), ("яя", "ей"), ("а", "ой"), ("а", "е"), ("ия", "ии"), ("я", "е"), ("я", "ей")),
     *(("ь", "ю"), ("ь", "и"), ("ел", "лу"), ("ец", "цу"), ("ок", "ку"), ("ек", "ку")),
 )
-"""How the end of a name changes when something is given to its bearer: Иванова, Ивановой."""
+"""(nominative, dative) endings of Russian names, as in Иванова, Ивановой."""
 
 
 def initials(name: str) -> str:
-    """Write «Иванов И. И.»; without a patronymic nobody can tell which word is the surname."""
+    """Abbreviate a full name to «Иванов И. И.».
+
+    A name without a patronymic is returned unchanged, because the surname cannot be identified.
+    """
     match name.split():
         case [surname, first, last] if _PATRONYMIC.fullmatch(last):
             return f"{surname} {first[0]}. {last[0]}."
@@ -89,7 +96,11 @@ def initials(name: str) -> str:
 
 
 def is_meant(written: str, name: str) -> bool:
-    """Tell whether «Иванову», «Иванову И. И.» or «Анне Ивановой» is the bearer of a name."""
+    """Return whether a mention such as «Иванову И. И.» or «Анне Ивановой» fits a full name.
+
+    Each word must match a different word of the name exactly, in the dative case or as an initial.
+    Initials alone are not enough.
+    """
     words = _words(written)
     left = _words(name)
     for word in sorted(words, key=len, reverse=True):

@@ -1,4 +1,4 @@
-"""A power of attorney in one line: «№ 3/16 от 05.07.2016 до 31.12.2030»."""
+"""Parses the details of a power of attorney: «№ 3/16 от 05.07.2016 до 31.12.2030»."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _AROUND = re.compile(
 
 @dataclass(frozen=True)
 class Power:
-    """What was written of each; dates are left as they were typed."""
+    """The number and dates as typed, not validated; "" for a missing part."""
 
     number: str
     issued: str
@@ -28,7 +28,7 @@ class Power:
 
 
 def power_of_attorney(text: str) -> Power:
-    """Take a line apart; without a date all of it is the number."""
+    """Split a line into number, issue date and expiry date; without dates it is all the number."""
     found = list(_DATE.finditer(text))
     before = text[: found[0].start()] if found else text
     issued, until = [*(match[0] for match in found), "", ""][:2]

@@ -1,4 +1,4 @@
-"""The headings under which an organisation keeps its particulars, in Russian and in English."""
+"""Splits pasted organisation details at Russian and English labels such as «ИНН» or "Address"."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from itertools import pairwise
 
 
 class Heading(StrEnum):
-    """What stands behind a heading; NONE is the text before the first one."""
+    """The kind of value that a label introduces; NONE is the text before the first label."""
 
     NONE = "none"
     INN = "inn"
@@ -31,15 +31,14 @@ class Heading(StrEnum):
 
 @dataclass(frozen=True)
 class Part:
-    """A heading, as it is `called` there, with the text up to the next one.
-
-    A number behind the details of the bank may be the bank's own.
-    """
+    """A label and the text up to the next one."""
 
     heading: Heading
     called: str
+    """The label as it is written in the input."""
     text: str
     is_of_bank: bool
+    """True for bank details, and for an INN or KPP right after them, which may be the bank's."""
 
 
 _OF_WHOM = (
@@ -68,7 +67,7 @@ _NUMBERS: tuple[tuple[Heading, str], ...] = (
     (Heading.PHONE, r"Тел(?:ефон(?:ы)?)?(?:\.?\s*/\s*факс)?(?:\s+(?:руководителя|организации))?"),
     (Heading.PHONE, r"Phone(?:\s+number)?|Tel(?:ephone)?|Моб(?:ильный)?"),
 )
-"""These are headings wherever they stand."""
+"""These count as labels anywhere in the text."""
 
 _WORDS: tuple[tuple[Heading, str], ...] = (
     (Heading.BANK, rf"(?:(?:полное\s+)?{_NAMES}\s+)?банк(?:а)?(?:\s+(?:получателя|плательщика))?"),
@@ -112,7 +111,7 @@ _WORDS: tuple[tuple[Heading, str], ...] = (
     (Heading.HEAD, r"президент|председатель(?:\s+правления)?|министр|управляющий"),
     (Heading.HEAD, r"chief\s+executive(?:\s+officer)?|CEO|(?:general\s+)?director|head|president"),
 )
-"""These are words as well: headings only where a line or a cell begins, or before a colon."""
+"""Ordinary words, which count as labels only at the start of a line or cell, or before a colon."""
 
 
 def _any(headings: tuple[tuple[Heading, str], ...], mark: str) -> str:
@@ -126,13 +125,13 @@ _BEGINS = re.compile(r"(?:^|[\t|;,.»\"”)])\s*(?:[-•–—*]\s*)?(?:[0-9]{1,
 _GOES_ON = re.compile(r"\s*(?:[:\t\n|=№–—-]|$)|\s+[A-ZА-ЯЁ0-9«\"“„+(]")
 _SIGNS = " \t\n:;=|№,–—-"
 _NEXT_NUMBER = re.compile(r"\n[ \t]*[0-9]{1,2}(?:\.[0-9]+)*[.)]\s*$")
-"""Of a numbered list: it belongs to the heading that follows."""
+"""The item number of the next label in a numbered list."""
 
 _NUMBERS_OF_WHOM = frozenset({Heading.INN, Heading.KPP, Heading.INN_KPP})
 
 
 def parts_of(text: str) -> list[Part]:
-    """Cut a text at its headings."""
+    """Split organisation details at their labels; the first section is the text before any."""
     found = list(_headings(text))
     edges = [(0, 0, Heading.NONE), *found, (len(text), len(text), Heading.NONE)]
     parts: list[Part] = []
@@ -153,7 +152,7 @@ def _headings(text: str) -> Iterator[tuple[int, int, Heading]]:
 
 
 def _is_heading(text: str, found: re.Match[str]) -> bool:
-    """Tell whether a word begins a line or a cell and something follows it, or a colon does."""
+    """Return whether the word starts a line or cell and precedes a value, or precedes a colon."""
     line = text[text.rfind("\n", 0, found.start()) + 1 : found.start()]
     begins = any(match.end() == len(line) for match in _BEGINS.finditer(line)) or not line.strip()
     follows = _GOES_ON.match(text, found.end())

@@ -1,7 +1,7 @@
-"""The particulars of an organisation, read from the text in which it keeps them.
+"""Extracts an organisation's requisites (names, tax numbers, address, head) from pasted text.
 
-People paste a «карточка предприятия»: a table, a letterhead, the last page of a contract. What
-stands in it is known by its headings; the rest, such as the bank's own numbers, is left alone.
+The input is a «карточка предприятия»: a table, a letterhead or the last page of a contract. Values
+are recognised mainly by their labels; bank details are ignored.
 """
 
 from __future__ import annotations
@@ -36,12 +36,13 @@ _OPENING, _CLOSING = re.compile(r"(?:(?<=[ («])|^)\"(?=\w)"), re.compile(r"(?<=
 
 @dataclass(frozen=True)
 class Requisites:
-    """What was understood; what was not is empty.
+    """The details found in a text; missing ones are empty.
 
-    `inns` has more than one number when nothing tells which of them is the organisation's own.
+    The application form reads the fields by its stored question keys, so their names must match.
     """
 
     inns: tuple[str, ...] = ()
+    """Candidate taxpayer numbers; several if it is unclear which is the organisation's own."""
     ogrn: str = ""
     kpp: str = ""
     full_name: str = ""
@@ -49,22 +50,25 @@ class Requisites:
     legal_form: str = ""
     address: str = ""
     person: Person = NOBODY
+    """The head of the organisation, or the owner of the vCard."""
     phone: str = ""
     email: str = ""
 
     @property
     def has_words(self) -> bool:
-        """Whether more than numbers was understood, so that people should look at it."""
+        """Whether a name, an address or a person was found, which the user should confirm."""
         return bool(self.full_name or self.address or self.person.name)
 
     @property
     def has_numbers(self) -> bool:
-        """Whether another number stands beside the ИНН."""
         return bool(self.ogrn or self.kpp)
 
 
 def read(text: str, *, inn: str = "") -> Requisites:
-    """Read a pasted text or a visiting card; `inn` is the organisation's own where it is known."""
+    """Extract organisation details from pasted text or a vCard, leaving missing ones empty.
+
+    Pass `inn` if the organisation's taxpayer number is already known.
+    """
     if is_card(text):
         name, position = owner(text)
         fields = headed(text)[:LONGEST_MESSAGE]
@@ -89,7 +93,7 @@ def read(text: str, *, inn: str = "") -> Requisites:
 
 
 def _numbers(text: str) -> list[str]:
-    """Return the numbers of a text, each also without the spaces inside it."""
+    """Return the digit groups of a text; space-separated groups are also returned joined."""
     found = []
     for run in _NUMBER.findall(text):
         joined = re.sub(r"\s", "", run)
@@ -98,10 +102,7 @@ def _numbers(text: str) -> list[str]:
 
 
 def _own_inns(parts: Sequence[Part]) -> tuple[str, ...]:
-    """Return the numbers that may be the organisation's own.
-
-    One that stands with the bank is the bank's, unless there is no other.
-    """
+    """Return the candidate INNs; those among the bank details only if there is no other."""
     labelled = [part for part in parts if part.heading in {Heading.INN, Heading.INN_KPP}]
     places = labelled or [part for part in parts if part.heading in _WITHOUT_HEADING]
     found = [(n, part.is_of_bank) for part in places for n in _numbers(part.text) if is_inn(n)]
@@ -115,7 +116,7 @@ _WITHOUT_HEADING = frozenset(
 
 
 def _kpp(parts: Sequence[Part], inn: str) -> str:
-    """Return the КПП that stands with an ИНН, or the only one that has its heading."""
+    """Return the first valid KPP, searching from the INN's section; entrepreneurs have none."""
     if len(inn) not in {0, 10}:
         return ""
     after = next((n for n, part in enumerate(parts) if inn and inn in _numbers(part.text)), 0)
@@ -130,7 +131,7 @@ def _kpp(parts: Sequence[Part], inn: str) -> str:
 
 
 def _names(parts: Sequence[Part]) -> tuple[str, str]:
-    """Return the full name and the short one; where one is missing the other tells it."""
+    """Return (full name, short name), deriving a missing one from the other."""
     full = _first(parts, Heading.FULL_NAME, limit=LONGEST_NAME)
     short = _first(parts, Heading.SHORT_NAME, limit=LONGEST_NAME)
     first, *others = [name for name in (full, short) if name] or _mentioned(parts) or [""]
@@ -148,7 +149,7 @@ def _first(parts: Sequence[Part], heading: Heading, *, limit: int) -> str:
 
 
 def _mentioned(parts: Sequence[Part]) -> list[str]:
-    """Return names that stand without a heading: the first, and another of the same legal form."""
+    """Return the first name before any label, and a second one of the same legal form."""
     texts = (part.text for part in parts if part.heading is Heading.NONE and not part.is_of_bank)
     named = [name for text in texts for line in text.splitlines() if (name := _named(_neat(line)))]
     return [name for name in named if legal_form(name) == legal_form(named[0])][:2]
@@ -161,14 +162,14 @@ def _named(line: str) -> str:
 
 
 def _neat(text: str) -> str:
-    """Join lines and give a name its usual quotes: ООО "Ромашка" is ООО «Ромашка»."""
+    """Join lines and normalise quotes: ООО "Ромашка" becomes ООО «Ромашка»."""
     joined = tidy(text).partition(", в лице ")[0].strip(" ,;:|/–—-")
     quoted = _CLOSING.sub("»", _OPENING.sub("«", joined))
     return re.sub(r"(?<=[\w»)]{2})\.$", "", quoted)
 
 
 def _address(parts: Sequence[Part]) -> str:
-    """Return the registered address, or else another."""
+    """Return the registered address, falling back to any other."""
     for heading in (Heading.LEGAL_ADDRESS, Heading.ADDRESS, Heading.OTHER_ADDRESS):
         if found := _first(parts, heading, limit=LONGEST_ADDRESS):
             return found
@@ -177,7 +178,6 @@ def _address(parts: Sequence[Part]) -> str:
 
 
 def _head(parts: Sequence[Part], name: str) -> Person:
-    """Return who leads the organisation, with the position that the heading or the text says."""
     if legal_form(name) == "ip":
         return person_in(name.split(" ", 2)[-1], called="")
     for part in parts:
@@ -187,7 +187,7 @@ def _head(parts: Sequence[Part], name: str) -> Person:
 
 
 def _post(parts: Sequence[Part]) -> str:
-    """Return the position that stands under a heading of its own."""
+    """Return the position given in a separate section, or the default one."""
     alone = (p for p in parts if p.heading is Heading.HEAD and not person_in(p.text, called=""))
     posts = (p.text.partition("\n")[0] if GENERAL.match(p.called) else p.called for p in alone)
     return next(filter(None, map(tidy, posts)), HEAD)
@@ -201,7 +201,7 @@ def _phone(parts: Sequence[Part]) -> str:
 
 
 def _readable(parse: Callable[[str], str], texts: Iterable[str]) -> Iterator[str]:
-    """Return what the parser takes, cleaned."""
+    """Yield the parsed texts, skipping those that the parser refuses."""
     for text in texts:
         with suppress(Refusal):
             yield parse(text)

@@ -1,4 +1,4 @@
-"""Messages with their formatting, as people send them: kept with an answer, and cleaned."""
+"""Formatted user messages: serialisation, HTML sanitising and conversion to plain text."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bot.ui.parsing.text import tidy
 _TAG = re.compile(r"<(/?)([a-zA-Z][a-zA-Z0-9-]*)((?:\s+[a-zA-Z-]+(?:=\"[^\"]*\")?)*)\s*/?>")
 _LINK = re.compile(r'<a href="([^"]*)">(.*?)</a>', re.DOTALL)
 _TURNS = re.compile("[\u202a-\u202e\u2066-\u2069]")
-"""Signs that let a text be read backwards."""
+"""Characters that change the direction of text and can disguise it."""
 
 _ATTRIBUTE = re.compile(r"([a-zA-Z-]+)(?:=\"([^\"]*)\")?")
 _PLAIN_TAGS = frozenset({"b", "i", "u", "s", "code", "pre", "blockquote"})
@@ -22,26 +22,23 @@ _SCHEMES = ("http://", "https://", "tg://user?id=", "mailto:", "tel:")
 
 @dataclass(frozen=True)
 class RichText:
-    """A message as HTML; `file` is "document:<file id>", "photo:<file id>" or empty.
-
-    Of several messages that were joined it is all of them, with spaces between.
-    """
+    """A user's message as Telegram HTML, with its attachments. Field names are stored JSON keys."""
 
     html: str
     file: str = ""
+    """Space-separated "document:<file id>" or "photo:<file id>" references; "" if none."""
 
     @property
     def files(self) -> tuple[str, ...]:
-        """Return the files, each by its reference."""
+        """The individual attachment references."""
         return tuple(self.file.split())
 
     def kept(self) -> str:
-        """Return it as the text of an answer."""
         return json.dumps(asdict(self), ensure_ascii=False)
 
     @classmethod
     def from_kept(cls, text: str) -> RichText:
-        """Read what `kept` wrote; raises ValueError for anything else."""
+        """Parse the output of `to_json`; raise ValueError unless it is an object of strings."""
         fields = json.loads(text)
         if not isinstance(fields, dict) or not all(isinstance(v, str) for v in fields.values()):
             raise ValueError(text)
@@ -49,10 +46,10 @@ class RichText:
 
 
 def safe(markup: str) -> str:
-    """Return HTML in which only Telegram's own tags are left, each of them closed in its turn.
+    """Return well-nested HTML with only the tags and link schemes allowed in Telegram messages.
 
-    A tag that is not kept leaves its words behind, signs that turn the direction of reading leave
-    nothing; what is safe already comes back as it is.
+    Other tags are removed but their text stays. Bidirectional control characters are dropped.
+    Sanitising twice changes nothing.
     """
     found: list[str] = []
     opened: list[tuple[str, str]] = []
@@ -70,12 +67,12 @@ def safe(markup: str) -> str:
 
 
 def words(markup: str) -> str:
-    """Return the text without its formatting."""
+    """Remove all tags and unescape entities."""
     return html.unescape(_TAG.sub("", markup))
 
 
 def for_a_letter(markup: str) -> str:
-    """Return plain text in which the address of a link follows its words."""
+    """Convert HTML to plain text, writing each link as "label (URL)"."""
     return words(_LINK.sub(_with_address, markup))
 
 
@@ -85,7 +82,7 @@ def _with_address(link: re.Match[str]) -> str:
 
 
 def length(markup: str) -> int:
-    """Return how long a text is for Telegram, in UTF-16 units; signs nobody sees make no words."""
+    """Return the length without tags in UTF-16 units, as Telegram counts; 0 if all is invisible."""
     said = words(markup).strip() if tidy(words(markup)) else ""
     return len(said.encode("utf-16-le")) // 2
 
@@ -95,7 +92,7 @@ def _escaped(text: str) -> str:
 
 
 def _closed(opened: list[tuple[str, str]], until: str) -> list[str]:
-    """Close what is open, the last first, as far as the tag `until`; all of it for none."""
+    """Pop open tags up to and including `until` (all for "") and return their closing tags."""
     found = []
     while opened:
         name, opening = opened.pop()
@@ -106,7 +103,7 @@ def _closed(opened: list[tuple[str, str]], until: str) -> list[str]:
 
 
 def _opening(tag: str, attributes: str) -> str:
-    """Return the tag as Telegram reads it, or nothing for one that is not kept."""
+    """Return the tag in Telegram's form, or "" if it is not allowed."""
     given = {name.lower(): html.unescape(value) for name, value in _ATTRIBUTE.findall(attributes)}
     tag = _SAME.get(tag, tag)
     if tag == "a" and given.get("href", "").lower().startswith(_SCHEMES):

@@ -1,4 +1,4 @@
-"""What offices and Excel do to the cells of a table, undone before the cells are read."""
+"""Repairs spreadsheet cells before parsing: lost zeros, rounded numbers, several values in one."""
 
 from __future__ import annotations
 
@@ -17,18 +17,21 @@ _INN_AND_KPP = re.compile(r"\s*([0-9]{9,10})\s*[/\\,;]\s*([0-9A-Z]{8,9})\s*")
 
 
 def heading_words(cell: str) -> str:
-    """Return the words of a heading alone: «E-mail (рабочий)*» is "e mail рабочий"."""
+    """Reduce a column heading to lower-case words: «E-mail (рабочий)*» gives "e mail рабочий"."""
     text = tidy(cell).casefold().replace("ё", "е")
     return " ".join("".join(c if c.isalnum() else " " for c in text).split())
 
 
 def is_rounded(cell: str) -> bool:
-    """Tell whether Excel has made 1,1655E+12 of a long number: its digits are lost."""
+    """Return whether Excel has turned a long number into "1,1655E+12", losing digits."""
     return _ROUNDED.fullmatch(tidy(cell)) is not None
 
 
 def padded(cell: str, lengths: Sequence[int]) -> str:
-    """Give back the zero with which a number begins: Excel drops it from what it takes for one."""
+    """Prepend the zero that Excel dropped if the number is one digit short of any of `lengths`.
+
+    A result with the length of an INN must pass its checksum. Other cells are returned unchanged.
+    """
     number = "".join(cell.split())
     if not number.isdecimal() or len(number) + 1 not in lengths:
         return cell
@@ -37,13 +40,17 @@ def padded(cell: str, lengths: Sequence[int]) -> str:
 
 
 def split_inn(cell: str) -> tuple[str, str]:
-    """Return ИНН and КПП, which often share a column; the second one may be empty."""
+    """Split a cell such as "5499000018/549901001" into (INN, KPP); otherwise return (cell, "")."""
     both = _INN_AND_KPP.fullmatch(cell)
     return (both[1], both[2]) if both else (cell, "")
 
 
 def first_of_several(cell: str, parse: Callable[[str], str]) -> str:
-    """Take the first number or address where a cell holds several; refuse as the first does."""
+    """Return the first value that `parse` accepts from a cell that may list several.
+
+    Raises:
+        Refusal: That of the first value, if none is valid.
+    """
     refusals = []
     for part in filter(str.strip, _SEVERAL.split(cell)):
         try:

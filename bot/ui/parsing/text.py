@@ -1,4 +1,4 @@
-"""What people type, cleaned: a line, a paragraph, a name, or a refusal that says what is wrong."""
+"""Normalisation and validation of free text: lines, paragraphs, names and reasons."""
 
 from __future__ import annotations
 
@@ -10,28 +10,26 @@ from itertools import groupby, islice
 
 from bot.refusal import Refusal
 
-_MARKS_ON_ONE_LETTER = (
-    3  # real writing needs no more; a tower of accents covers the neighbours' lines
-)
+_MARKS_ON_ONE_LETTER = 3  # enough for real text; more would overlap the neighbouring lines
 _HIDDEN_CATEGORIES = frozenset({"Cc", "Cf", "Cs", "Co"})
-# Letters and signs that draw nothing but are in none of the categories above: fillers, variation
-# selectors, the blank Braille pattern, the plane of tags, code points that are no characters.
+# Invisible characters outside the categories above: fillers, variation selectors,
+# the blank Braille pattern, tag characters and noncharacters.
 _BLANK = re.compile(
     "[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2065\u2800\u3164\ufe00-\ufe0f\uffa0\ufdd0-\ufdef"
     "\ufff0-\ufff8\ufffe\uffff\U0001fffe-\U0001ffff\U0002fffe-\U0002ffff\U000e0000-\U0010ffff]"
 )
 _PLAIN = re.compile("[\\s -~А-яЁё«»„“”’№–—…]*")
-"""Nearly all that people write: nothing in it is hidden, composed or without a place of its own."""
+"""The fast path: common characters, none of them invisible or combining."""
 
 _SKIN_TONES = re.compile("[\U0001f3fb-\U0001f3ff]")
 _FLAG_LETTERS = re.compile("[\U0001f1e6-\U0001f1ff]")
 
 
 def tidy(text: str) -> str:
-    """Return one line of visible characters with single spaces; it may be empty.
+    """Return the text as one NFC-normalised line with single spaces; it may be empty.
 
-    Control, zero-width, private and other hidden characters are dropped, and so are more than three
-    accents on one letter.
+    Control, zero-width, private-use and other invisible characters are dropped, as are combining
+    marks beyond three on one character.
     """
     if _PLAIN.fullmatch(text):
         return " ".join(text.split())
@@ -48,7 +46,7 @@ def _visible(character: str) -> str:
 
 
 def _unpiled(word: str) -> str:
-    """Drop accents that stand on no letter, and those beyond three on one."""
+    """Drop combining marks at the start of a word and beyond the limit on one character."""
     kept = ""
     for accents, run in groupby(word, key=_is_accent):
         allowed = _MARKS_ON_ONE_LETTER if kept else 0
@@ -61,7 +59,7 @@ def _is_accent(character: str) -> bool:
 
 
 def characters(text: str) -> int:
-    """Count characters as people see them: accents and skin tones add none, a flag is one."""
+    """Count characters as people see them: accents and skin tones as none, a flag as one."""
     if _PLAIN.fullmatch(text):
         return len(text)
     accents = sum(map(_is_accent, text)) + len(_SKIN_TONES.findall(text))
@@ -70,11 +68,11 @@ def characters(text: str) -> int:
 
 _TYPED_SHOWN = 30
 LONGEST_MESSAGE = 4096
-"""Telegram's limit in UTF-16 units: its clients send more as further messages, which we leave."""
+"""Telegram's limit. Its clients split a longer text into several messages."""
 
 
 def clean(text: str, *, limit: int) -> str:
-    """Tidy one line of 1 to `limit` visible characters, or raise Refusal."""
+    """Normalise text to one line; raise Refusal if it is empty or over `limit` characters."""
     return _fitting(tidy(text), limit=limit, sent=text)
 
 
@@ -91,17 +89,17 @@ def _fitting(text: str, *, limit: int, sent: str) -> str:
 
 
 def _units(text: str) -> int:
-    """Count as Telegram does (an emoji is two), so that all answers fit the card of a form."""
+    """Count as Telegram does (an emoji is two), so that all answers fit on the review screen."""
     return len(text.encode("utf-16-le")) // 2
 
 
 def line(limit: int) -> Callable[[str], str]:
-    """Make a parser of one-line answers (line breaks become spaces)."""
+    """Return a parser of 1 to `limit` characters that turns line breaks into spaces."""
     return partial(clean, limit=limit)
 
 
 def paragraph(limit: int) -> Callable[[str], str]:
-    """Make a parser of longer answers: line breaks are kept, empty lines are not."""
+    """Return a parser of 1 to `limit` characters that keeps line breaks but drops empty lines."""
     return partial(_paragraph, limit=limit)
 
 
@@ -116,7 +114,7 @@ _LEAST_OF_A_ROW = 4
 
 
 def sensible(parse: Callable[[str], str]) -> Callable[[str], str]:
-    """Make a parser refuse what only gets past a question: «аааа», «фыва», a single letter."""
+    """Wrap a parser so that it also refuses filler: «аааа», "qwerty", one letter or none."""
 
     def parsed(text: str) -> str:
         typed = parse(text)
@@ -130,7 +128,7 @@ def sensible(parse: Callable[[str], str]) -> Callable[[str], str]:
 
 
 def name(limit: int) -> Callable[[str], str]:
-    """Make a parser of names (people, organisations, positions): a line with a letter in it."""
+    """Return a parser of one line of up to `limit` characters that must contain a letter."""
     return partial(_name, limit=limit)
 
 
@@ -145,7 +143,10 @@ _OF_COUNTS = re.compile(r"\b(?:за|против|возд\w*|for|against|abst\w*
 
 
 def reason(limit: int) -> Callable[[str], str]:
-    """Make a parser of reasons: votes that were counted, «9 2 1», are none."""
+    """Return a parser of an explanation of up to `limit` characters that must contain words.
+
+    A vote count typed by mistake, such as "9 2 1" or "for 9, against 2", is refused.
+    """
     parse = paragraph(limit)
 
     def parsed(text: str) -> str:

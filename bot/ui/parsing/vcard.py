@@ -1,4 +1,4 @@
-"""Visiting cards as telephones keep them (vCard 2.1 to 4.0), read as text under headings."""
+"""Reads names and contact details from vCards (versions 2.1 to 4.0)."""
 
 from __future__ import annotations
 
@@ -23,11 +23,15 @@ _HEADINGS = {
 
 
 def is_card(text: str) -> bool:
+    """Return whether "BEGIN:VCARD" occurs in the first 200 characters."""
     return _BEGIN.search(text[:200]) is not None
 
 
 def headed(card: str) -> str:
-    """Write the fields of a card under the headings that people use; empty for a broken card."""
+    """Return a vCard's notes, then organisation and contacts as «Телефон: …» lines.
+
+    The result is input for `extract_requisites`; it is "" for a malformed vCard.
+    """
     fields = list(_fields(card))
     said = [f"{_HEADINGS[name]}: {value}" for name, value in fields if _HEADINGS.get(name)]
     notes = [value for name, value in fields if name == "NOTE" or name.startswith("X-")]
@@ -35,7 +39,7 @@ def headed(card: str) -> str:
 
 
 def owner(card: str) -> tuple[str, str]:
-    """Return the name on a card and the position."""
+    """Return the (full name, job title) on a vCard; "" for a missing one."""
     fields = dict(reversed(list(_fields(card))))
     return fields.get("FN") or fields.get("N", ""), fields.get("TITLE", "")
 
