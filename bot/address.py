@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 TELEGRAM, EMAIL = "telegram", "email"
 
-MINI_APP = "/app/login"
+MINI_APP_PATH = "/app/login"
 """URL path at which the web interface opens as a Telegram Mini App."""
 
 
@@ -19,11 +19,11 @@ class Address(NamedTuple):
     """A Telegram user or chat id in decimal, or a lower-case email address."""
 
 
-def by_mail(email: str) -> Address:
+def email_address(email: str) -> Address:
     """Return the Address for an email, stripped and lower-cased but not validated."""
     return Address(EMAIL, email.strip().lower())
 
 
-def telegram_account(number: int) -> Address:
+def telegram_address(telegram_id: int) -> Address:
     """Return the Address for a Telegram user id or chat id."""
-    return Address(TELEGRAM, str(number))
+    return Address(TELEGRAM, str(telegram_id))

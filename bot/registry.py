@@ -23,11 +23,12 @@ from bot.ballots.overview.handlers import FEATURE as BALLOTS_OVERVIEW
 from bot.ballots.reminders.services import FEATURE as BALLOTS_REMINDERS
 from bot.ballots.results.handlers import FEATURE as RESULTS
 from bot.ballots.voting.handlers import FEATURE as VOTING
-from bot.core.delivery.outbox import OF_THE_HOUSE
+from bot.core.delivery.outbox import CORE_BEFORE_SEND
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.inquiries.handlers import FEATURE as INQUIRIES
 from bot.home.menu.handlers import FEATURE as MENU
-from bot.home.menu.handlers import commands_for, show_menu
+from bot.home.menu.handlers import show_menu
+from bot.home.menu.services import list_commands_for_roles
 from bot.meetings.action_items.handlers import FEATURE as ACTION_ITEMS
 from bot.meetings.agenda.handlers import FEATURE as AGENDA
 from bot.meetings.attendance.handlers import FEATURE as ATTENDANCE
@@ -45,7 +46,7 @@ from bot.people.directory.handlers import FEATURE as DIRECTORY
 from bot.people.membership.handlers import FEATURE as MEMBERSHIP
 from bot.people.non_responders.handlers import FEATURE as NON_RESPONDERS
 from bot.people.onboarding.handlers import FEATURE as ONBOARDING
-from bot.people.onboarding.handlers import come_in
+from bot.people.onboarding.handlers import show_start
 from bot.people.organisations.handlers import FEATURE as ORGANISATIONS
 from bot.people.powers_of_attorney.handlers import FEATURE as POWERS_OF_ATTORNEY
 from bot.people.privacy.handlers import FEATURE as PRIVACY
@@ -61,7 +62,7 @@ from bot.ui.app_context import AppContext, BotIdentity
 from bot.ui.callbacks import CallbackCodec
 from bot.ui.feature import Command, Feature, merge_features
 from bot.ui.forms.handlers import ROUTES
-from bot.ui.i18n import Language, Texts
+from bot.ui.i18n import Language, Translator
 from bot.ui.rendering import Renderer
 from bot.ui.screen import Text
 
@@ -121,7 +122,7 @@ FEATURES = (
     INQUIRIES,  # last: takes the messages that no other feature has handled
 )
 
-_BUILT_IN = Feature(routes=ROUTES, before_send=OF_THE_HOUSE)
+_BUILT_IN = Feature(routes=ROUTES, before_send=CORE_BEFORE_SEND)
 ALL_FEATURES = merge_features((_BUILT_IN, *FEATURES))
 
 
@@ -133,28 +134,28 @@ def build_app_context(settings: Settings) -> AppContext:
         operator_address=settings.operator_address,
         zone=settings.time_zone,
         default_language=Language(settings.default_language),
-        renderer=Renderer(Texts(settings.time_zone), _codec()),
+        renderer=Renderer(Translator(settings.time_zone), _build_codec()),
         features=ALL_FEATURES,
-        home=show_home,
+        show_home=show_home,
         new_ref=lambda: secrets.token_hex(8),
-        hash_address=partial(_keyed_hash, _key_of(settings)),
+        hash_address=partial(_hmac_sha256, _address_hash_key(settings)),
         identity=BotIdentity(),
-        channels=settings.doors,
+        channels=settings.channels,
         public_url=settings.public_url,
     )
 
 
-def _key_of(settings: Settings) -> str:
+def _address_hash_key(settings: Settings) -> str:
     """Return a secret held outside the database, so that a leak does not reveal addresses."""
     return settings.bot_token.get_secret_value() or settings.mail_url.get_secret_value()
 
 
-def _keyed_hash(key: str, address: str) -> str:
+def _hmac_sha256(key: str, address: str) -> str:
     return hmac.new(key.encode(), address.encode(), "sha256").hexdigest()
 
 
 @cache  # the sandbox builds the app twice
-def _codec() -> CallbackCodec:
+def _build_codec() -> CallbackCodec:
     routes = ALL_FEATURES.routes
     return CallbackCodec(route.trigger for route in routes if not isinstance(route.trigger, str))
 
@@ -162,7 +163,7 @@ def _codec() -> CallbackCodec:
 def show_home(request: Request, _trigger: object) -> Screen:
     """Show the main menu, or the welcome screen if the user is not registered."""
     if request.actor.person_id is None:
-        return come_in(request, Command("start"))
+        return show_start(request, Command("start"))
     return show_menu(request, None)
 
 
@@ -170,5 +171,8 @@ def list_commands(
     app_context: AppContext, roles: frozenset[Role], language: Language
 ) -> list[tuple[str, str]]:
     """Return (name, localised description) of each bot command available to these roles."""
-    say = app_context.renderer.texts.plain
-    return [(name, say(Text(f"command-{name}"), language)) for name in commands_for(roles)]
+    translate = app_context.renderer.translator.to_plain_text
+    return [
+        (name, translate(Text(f"command-{name}"), language))
+        for name in list_commands_for_roles(roles)
+    ]

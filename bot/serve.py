@@ -15,18 +15,18 @@ from starlette.applications import Starlette
 
 from bot.address import TELEGRAM
 from bot.admin import commands, startup
-from bot.admin.backup_worker import Keeper
-from bot.admin.errors import check_is_whole
-from bot.admin.organisers import way_of
-from bot.app import App, build, correspondence
-from bot.channels.telegram.client import connect
-from bot.channels.telegram.webhook import Update, webhook_route
-from bot.config.data_dir import kept_secret
-from bot.core.clock import clock
-from bot.core.http_server import health_routes, serve
+from bot.admin.backup_worker import BackupWorker
+from bot.admin.database_errors import check_database_integrity
+from bot.admin.organisers import organiser_code_instructions
+from bot.app import App, build_app, build_mailbox_poller
+from bot.channels.telegram.client import create_client
+from bot.channels.telegram.webhook import RawUpdate, webhook_route
+from bot.config.data_dir import read_or_create_secret
+from bot.core.clock import make_clock
+from bot.core.http_server import health_routes, start_http_server
 from bot.threads import run_in_thread
-from bot.web_app import page_routes
-from storage.database import Busy
+from bot.web_app import build_web_routes
+from storage.database import DatabaseUnavailableError
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from bot.core.worker import Worker
 
 
-NO_BOT = "0:none"
+NO_BOT_PLACEHOLDER = "0:none"
 """Used to build the client when Telegram is not configured; never sent anywhere."""
 
 
@@ -48,17 +48,22 @@ def run(settings: Settings) -> int:
 
 
 async def _run(settings: Settings) -> int:
-    stop, metrics = stop_signal(), CollectorRegistry()
-    now = clock(settings.test_clock_file)
-    app = await _opened(settings, metrics)
+    stop, metrics = create_stop_event(), CollectorRegistry()
+    now = make_clock(settings.test_clock_file)
+    app = await _open_app(settings, metrics)
     try:
-        server = await serve(_site(app, metrics, stop), settings.http_host, settings.http_port)
+        server = await start_http_server(
+            _build_http_app(app, metrics, stop), settings.http_host, settings.http_port
+        )
         try:
-            async with commands.served(app, now):
-                await _announce(app, now())
-                mailbox = correspondence(app, now)
-                beside = [Keeper(settings, app.database, now=now), *([mailbox] if mailbox else [])]
-                await _introduced_and_served(app, stop, *beside)
+            async with commands.serve_console_commands(app, now):
+                await _print_startup_messages(app, now())
+                poller = build_mailbox_poller(app, now)
+                extra_workers = [
+                    BackupWorker(settings, app.database, now=now),
+                    *([poller] if poller else []),
+                ]
+                await _serve_app(app, stop, *extra_workers)
         finally:
             await server.stop()
     finally:
@@ -66,111 +71,125 @@ async def _run(settings: Settings) -> int:
     return 0
 
 
-async def _opened(settings: Settings, metrics: CollectorRegistry) -> App:
+async def _open_app(settings: Settings, metrics: CollectorRegistry) -> App:
     token = settings.bot_token.get_secret_value()
     proxy = settings.proxy_url.get_secret_value()
-    client = connect(token or NO_BOT, api_url=settings.telegram_api_url, proxy_url=proxy)
-    await run_in_thread(check_is_whole, settings)
-    database = await startup.opened(settings)
-    now = clock(settings.test_clock_file)
+    client = create_client(
+        token or NO_BOT_PLACEHOLDER, api_url=settings.telegram_api_url, proxy_url=proxy
+    )
+    await run_in_thread(check_database_integrity, settings)
+    database = await startup.open_configured_database(settings)
+    now = make_clock(settings.test_clock_file)
     try:
-        app = build(settings, client, database, now=now, metrics=metrics)
-        app.alarms.extend(await startup.alarms(database))
+        app = build_app(settings, client, database, now=now, metrics=metrics)
+        app.alarms.extend(await startup.list_journal_alarms(database))
     except BaseException:
         await database.close()  # its threads would keep the process alive
         raise
     return app
 
 
-def stop_signal() -> asyncio.Event:
+def create_stop_event() -> asyncio.Event:
     """Install handlers for SIGTERM and SIGINT and return the event that they set."""
     stop = asyncio.Event()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        asyncio.get_running_loop().add_signal_handler(number, stop.set)
+    for signal_number in (signal.SIGTERM, signal.SIGINT):
+        asyncio.get_running_loop().add_signal_handler(signal_number, stop.set)
     return stop
 
 
-def _site(app: App, metrics: CollectorRegistry, stop: asyncio.Event) -> Starlette:
-    settings, routes = app.settings, health_routes(reasons=app.reasons, metrics=metrics)
+def _build_http_app(app: App, metrics: CollectorRegistry, stop: asyncio.Event) -> Starlette:
+    settings, routes = (
+        app.settings,
+        health_routes(readiness_check=app.readiness_problems, metrics=metrics),
+    )
     if settings.webhook_url:
         secret = settings.webhook_secret.get_secret_value()
         routes.append(
             webhook_route(
                 settings.webhook_path,
                 secret=secret,
-                accept=lambda update: _accept(app, update, stop),
+                accept=lambda update: _accept_webhook_update(app, update, stop),
             )
         )
-    pages = _pages(app) if settings.public_url else ()
-    return Starlette(routes=[*routes, *pages])
+    web_routes = _web_routes(app) if settings.public_url else ()
+    return Starlette(routes=[*routes, *web_routes])
 
 
-def _pages(app: App) -> Sequence[BaseRoute]:
+def _web_routes(app: App) -> Sequence[BaseRoute]:
     settings = app.settings
     path = settings.data_dir / "page_secret"
-    secret = kept_secret(path, make=lambda: secrets.token_urlsafe(32))
-    now, send = clock(settings.test_clock_file), app.office.send if app.office else None
+    secret = read_or_create_secret(path, generate=lambda: secrets.token_urlsafe(32))
+    now, send = make_clock(settings.test_clock_file), app.mailer.send if app.mailer else None
     token = settings.bot_token.get_secret_value()
-    return page_routes(
-        app, secret=secret, address=settings.public_url, send=send, now=now, token=token
+    return build_web_routes(
+        app,
+        secret=secret,
+        public_url=settings.public_url,
+        send_email=send,
+        now=now,
+        bot_token=token,
     )
 
 
-async def _accept(app: App, update: Update, stop: asyncio.Event) -> None:
+async def _accept_webhook_update(app: App, update: RawUpdate, stop: asyncio.Event) -> None:
     """Process an update; during shutdown, reject it so that Telegram sends it again."""
     if stop.is_set():
-        raise Busy
-    await app.intake.accept_json(update)
+        raise DatabaseUnavailableError
+    await app.update_receiver.accept_json(update)
 
 
-async def _introduced_and_served(app: App, stop: asyncio.Event, *beside: Worker) -> None:
+async def _serve_app(app: App, stop: asyncio.Event, *extra_workers: Worker) -> None:
     if TELEGRAM not in app.context.channels:
-        await app.serve(stop, polls=False, beside=beside)
+        await app.serve(stop, use_polling=False, extra_workers=extra_workers)
         return
-    introducing = asyncio.create_task(_introduced_or_ended(app, stop))
+    startup_task = asyncio.create_task(_start_telegram_or_stop(app, stop))
     try:
-        await app.serve(stop, polls=not app.settings.webhook_url, beside=beside)
+        await app.serve(stop, use_polling=not app.settings.webhook_url, extra_workers=extra_workers)
     finally:
-        introducing.cancel()  # a hanging call must not delay shutdown
+        startup_task.cancel()  # a hanging call must not delay shutdown
     with suppress(asyncio.CancelledError):
-        await introducing
+        await startup_task
 
 
-async def _introduced_or_ended(app: App, stop: asyncio.Event) -> None:
+async def _start_telegram_or_stop(app: App, stop: asyncio.Event) -> None:
     try:
-        await _introduced(app, stop)
+        await _start_telegram(app, stop)
     except BaseException:
         stop.set()
         raise
 
 
-async def _introduced(app: App, stop: asyncio.Event) -> None:
-    await app.introduction.keep_trying(stop)
+async def _start_telegram(app: App, stop: asyncio.Event) -> None:
+    await app.telegram_startup.connect_with_retries(stop)
     if stop.is_set():
         return
-    _say(f"The bot answers: {app.context.identity.link}")
-    await app.introduction.keep_describing(stop)
+    _print_line(f"The bot answers: {app.context.identity.link}")
+    await app.telegram_startup.publish_profile_with_retries(stop)
 
 
-async def _announce(app: App, now: datetime) -> None:
+async def _print_startup_messages(app: App, now: datetime) -> None:
     """Print URLs, warnings and, if there is no organiser yet, a sign-up code."""
     settings = app.settings
-    ready = f"http://{settings.http_host}:{settings.http_port}/readyz"
-    _say(f"Veche serves {settings.cluster_name}; {ready} tells whether it is ready.")
+    readiness_url = f"http://{settings.http_host}:{settings.http_port}/readyz"
+    _print_line(f"Veche serves {settings.cluster_name}; {readiness_url} tells whether it is ready.")
     for alarm in app.alarms:
-        _say(f"ALARM: {alarm}. Compare a copy; `check` says it again.")
+        _print_line(f"ALARM: {alarm}. Compare with a backup; `check` reports it too.")
     if not (settings.operator_name and settings.operator_address):
-        _say("OPERATOR_NAME and OPERATOR_ADDRESS: nobody can register until both are set.")
+        _print_line("OPERATOR_NAME and OPERATOR_ADDRESS: nobody can register until both are set.")
     if app.context.public_url:
-        _say(f"The members' pages: {app.context.public_url}")
-    code = await startup.seated(app.database, settings, now)
+        _print_line(f"The members' pages: {app.context.public_url}")
+    code = await startup.bootstrap_organisers(app.database, settings, now)
     if code:
-        way = way_of(app.context, code)
-        _say(f"No organiser yet. This code makes one, for 30 minutes and once: {code} ({way})")
-    if waiting := await app.database.read(lambda store: store.organisers.list_appointments()):
-        _say(f"Organisers who have not come yet: {', '.join(who.value for who in waiting)}")
+        instructions = organiser_code_instructions(app.context, code)
+        _print_line(
+            f"No organiser yet. This code makes one, for 30 minutes and once: {code} ({instructions})"
+        )
+    if pending := await app.database.read(lambda store: store.organisers.list_appointments()):
+        _print_line(
+            f"Organisers who have not come yet: {', '.join(address.value for address in pending)}"
+        )
 
 
-def _say(line: str) -> None:
+def _print_line(line: str) -> None:
     sys.stdout.write(f"{line}\n")
     sys.stdout.flush()

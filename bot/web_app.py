@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 from starlette.routing import Mount, Route
 
 from bot.channels.web.auth import Authenticator
-from bot.channels.web.embedding import Place
-from bot.channels.web.login import Entry, Login
-from bot.channels.web.mini_app import MiniApp, only_by_bot
-from bot.channels.web.rendering import Pages
-from bot.channels.web.routes import Site
-from bot.core.inbound.dispatch import Dispatch
+from bot.channels.web.embedding import Embedding
+from bot.channels.web.login import EmailLogin, SessionGuard
+from bot.channels.web.mini_app import MiniAppLogin, telegram_only_login_endpoint
+from bot.channels.web.rendering import PageRenderer
+from bot.channels.web.routes import WebRoutes
+from bot.core.inbound.dispatch import Dispatcher
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Sequence
@@ -23,23 +23,23 @@ if TYPE_CHECKING:
 
     from bot.address import Address
     from bot.app import App
-    from bot.channels.email.rendering import Letter
+    from bot.channels.email.rendering import OutgoingEmail
 
-TELEGRAM_ON_THE_WEB = "https://web.telegram.org"
+TELEGRAM_WEB_ORIGIN = "https://web.telegram.org"
 MAX_FORM_BYTES = 256 * 1024
-BY_BROWSER = 0
+WEB_BOT_ID = 0
 """Pseudo bot id under which web requests are recorded for deduplication."""
 
 
-def page_routes(
+def build_web_routes(
     app: App,
     *,
     secret: str,
-    address: str,
-    send: Callable[[Address, Letter], Awaitable[None]] | None,
+    public_url: str,
+    send_email: Callable[[Address, OutgoingEmail], Awaitable[None]] | None,
     now: Callable[[], datetime],
-    token: str = "",
-    framed_by: str = TELEGRAM_ON_THE_WEB,
+    bot_token: str = "",
+    frame_ancestors: str = TELEGRAM_WEB_ORIGIN,
     clock: Callable[[], float] = time.monotonic,
 ) -> Sequence[BaseRoute]:
     """Return the Starlette routes of the web interface.
@@ -48,38 +48,50 @@ def page_routes(
     `bot_token`, the pages are also served under /app as a Telegram Mini App, which the origins in
     `frame_ancestors` may embed.
     """
-    is_secure = address.startswith("https:")
-    dispatch = Dispatch(
-        app.database, app.context, app.open_forms, now=now, flood=app.flood, bot_id=BY_BROWSER
+    is_secure = public_url.startswith("https:")
+    dispatcher = Dispatcher(
+        app.database, app.context, app.open_forms, now=now, throttle=app.throttle, bot_id=WEB_BOT_ID
     )
 
-    def rooms(place: Place) -> tuple[Authenticator, Pages, Entry, Site]:
-        door = Authenticator(secret, is_secure=is_secure, is_framed=place.is_framed)
-        pages = Pages(dispatch, app.context, door, place, flood=app.flood)
-        entry = Entry(app.database, door, place, now=now)
-        site = Site(dispatch, app.database, pages, door, entry, app.shelf, committed=app.wake)
-        return door, pages, entry, site
+    def build_components(
+        embedding: Embedding,
+    ) -> tuple[Authenticator, PageRenderer, SessionGuard, WebRoutes]:
+        auth = Authenticator(secret, is_secure=is_secure, is_framed=embedding.is_framed)
+        pages = PageRenderer(dispatcher, app.context, auth, embedding, throttle=app.throttle)
+        sessions = SessionGuard(app.database, auth, embedding, now=now)
+        web = WebRoutes(
+            dispatcher,
+            app.database,
+            pages,
+            auth,
+            sessions,
+            app.file_store,
+            on_commit=app.wake_outboxes,
+        )
+        return auth, pages, sessions, web
 
-    inside: list[BaseRoute] = []
-    if token:
-        door, pages, entry, site = rooms(Place("/app", framed_by))
-        mini_app = MiniApp(app.database, pages, door, entry, token=token, now=now)
-        inside.append(Mount("/app", routes=[*mini_app.routes, *site.routes]))
-    door, pages, entry, site = rooms(Place())
-    if send is None:
-        return _limited([*inside, Route("/login", only_by_bot(pages)), *site.routes])
-    login = Login(
+    mini_app_routes: list[BaseRoute] = []
+    if bot_token:
+        auth, pages, sessions, web = build_components(Embedding("/app", frame_ancestors))
+        mini_app = MiniAppLogin(app.database, pages, auth, sessions, bot_token=bot_token, now=now)
+        mini_app_routes.append(Mount("/app", routes=[*mini_app.routes, *web.routes]))
+    auth, pages, sessions, web = build_components(Embedding())
+    if send_email is None:
+        return _with_body_limit(
+            [*mini_app_routes, Route("/login", telegram_only_login_endpoint(pages)), *web.routes]
+        )
+    login = EmailLogin(
         app.database,
         pages,
-        door,
-        entry,
-        send=send,
-        flood=app.flood,
+        auth,
+        sessions,
+        send_email=send_email,
+        throttle=app.throttle,
         clock=clock,
-        address=address,
+        public_url=public_url,
     )
-    return _limited([*inside, *login.routes, *site.routes])
+    return _with_body_limit([*mini_app_routes, *login.routes, *web.routes])
 
 
-def _limited(routes: Sequence[BaseRoute]) -> Sequence[BaseRoute]:
+def _with_body_limit(routes: Sequence[BaseRoute]) -> Sequence[BaseRoute]:
     return [Mount("", routes=routes, max_body_size=MAX_FORM_BYTES)]

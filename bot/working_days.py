@@ -11,26 +11,26 @@ _SATURDAY = 5
 
 
 @cache
-def is_day_off(day: date) -> bool:
+def is_weekday_holiday(day: date) -> bool:
     """Return whether `day` is a Monday to Friday that is an official day off in Russia."""
-    return day.weekday() < _SATURDAY and day in _calendar()
+    return day.weekday() < _SATURDAY and day in _russian_holidays()
 
 
-def working_days_after(day: date, count: int) -> date:
+def add_working_days(day: date, count: int) -> date:
     """Return the date `count` working days after `day`, skipping weekends and holidays."""
     for _ in range(count):
         day += timedelta(days=1)
-        while day.weekday() >= _SATURDAY or is_day_off(day):
+        while day.weekday() >= _SATURDAY or is_weekday_holiday(day):
             day += timedelta(days=1)
     return day
 
 
-def days_off(first: date, last: date) -> tuple[date, ...]:
+def list_weekday_holidays(first: date, last: date) -> tuple[date, ...]:
     """Return Russian official days off on Monday to Friday, `first` to `last` inclusive."""
-    days = (first + timedelta(n) for n in range((last - first).days + 1))
-    return tuple(day for day in days if is_day_off(day))
+    days = (first + timedelta(offset) for offset in range((last - first).days + 1))
+    return tuple(day for day in days if is_weekday_holiday(day))
 
 
 @cache
-def _calendar() -> HolidayBase:
+def _russian_holidays() -> HolidayBase:
     return country_holidays("RU")

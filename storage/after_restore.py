@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
-from storage.sql import Repository, instant, maybe_instant, record
+from storage.sql import Repository, from_micros, from_optional_micros, from_row
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -19,57 +19,57 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True)
-class Held:
+class HeldMessageGroup:
     """Held messages with the same kind and key."""
 
     kind: str
     about: str
     """The message key."""
-    people: int
+    recipient_count: int
 
 
-class Restoration(Repository):
+class HeldMessageRepository(Repository):
     """The times of the last restore, and the outbox messages held because of it."""
 
-    def begin(self, copied_at: datetime, now: datetime) -> None:
+    def start_hold(self, backup_at: datetime, now: datetime) -> None:
         """Hold all due messages and record the restore. Call once, right after restoring."""
-        self._sql.change("hold_everything_due", now=now)
-        self._sql.change("note_restoration", name="restored at", moment=now)
-        self._sql.change("note_restoration", name="restored from", moment=copied_at)
-        self._sql.change("note_restoration", name="restored until", moment=now)
+        self._sql.change("hold_due_deliveries", now=now)
+        self._sql.change("upsert_restore_time", name="restored at", moment=now)
+        self._sql.change("upsert_restore_time", name="restored from", moment=backup_at)
+        self._sql.change("upsert_restore_time", name="restored until", moment=now)
 
-    def find_moment(self) -> datetime | None:
+    def find_pending_restore_time(self) -> datetime | None:
         """Return when the backup was restored, or None if no decision is pending."""
-        return maybe_instant(self._sql.value("when_restored"))
+        return from_optional_micros(self._sql.value("find_pending_restore_time"))
 
-    def find_copied(self) -> datetime:
+    def get_backup_time(self) -> datetime:
         """Return when the most recently restored backup was made."""
-        return instant(self._sql.value("when_copied"))
+        return from_micros(self._sql.value("get_restored_backup_time"))
 
-    def has_lost(self, moment: datetime) -> bool:
+    def is_in_lost_period(self, shown_at: datetime) -> bool:
         """Return whether a time lies between the last restored backup and its restore.
 
         Buttons shown in that period may carry ids that have since been reused.
         """
-        return bool(self._sql.value("is_lost", moment=moment))
+        return bool(self._sql.value("is_in_lost_period", moment=shown_at))
 
     @contextmanager
-    def holding(self) -> Iterator[None]:
+    def hold_new_messages(self) -> Iterator[None]:
         """Hold every message that is queued inside the `with` block."""
-        last = self._sql.value("last_delivery") or 0
+        last_delivery_id = self._sql.value("get_last_delivery_id") or 0
         yield
-        self._sql.change("hold_newer", id=last)
+        self._sql.change("hold_deliveries_after", id=last_delivery_id)
 
-    def list_held(self) -> list[Held]:
+    def list_groups(self) -> list[HeldMessageGroup]:
         """Return the held messages grouped by kind and key, largest group first."""
-        return self._sql.list_of("list_held", partial(record, Held))
+        return self._sql.list_of("list_held_delivery_groups", partial(from_row, HeldMessageGroup))
 
-    def let_go(self) -> int:
+    def release_all(self) -> int:
         """End the hold, queue its messages as possible duplicates and return their count."""
-        self._sql.change("end_restoration")
-        return self._sql.change("let_go")
+        self._sql.change("delete_pending_restore")
+        return self._sql.change("release_held_deliveries")
 
-    def drop(self, now: datetime) -> int:
+    def discard_all(self, now: datetime) -> int:
         """End the hold, cancel its messages and return their count."""
-        self._sql.change("end_restoration")
-        return self._sql.change("drop_held", now=now)
+        self._sql.change("delete_pending_restore")
+        return self._sql.change("cancel_held_deliveries", now=now)

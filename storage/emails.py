@@ -8,18 +8,18 @@ from functools import partial
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from storage.outbox import State
-from storage.sql import Repository, record
+from storage.outbox import DeliveryState
+from storage.sql import Repository, from_row
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-_NAME = re.compile(r"(\d{1,15})\.[0-9a-f]{20}", re.ASCII)
-_SUBJECT = re.compile(r"(\d{1,15})(:.*)?", re.ASCII)
+_MESSAGE_ID_PATTERN = re.compile(r"(\d{1,15})\.[0-9a-f]{20}", re.ASCII)
+_KEY_PATTERN = re.compile(r"(\d{1,15})(:.*)?", re.ASCII)
 
 
 @dataclass(frozen=True)
-class Posted:
+class OutboxEmail:
     """An outbox message with the details of its recipient that an email needs."""
 
     id: int
@@ -34,59 +34,67 @@ class Posted:
     language: str
 
     @property
-    def name(self) -> str:
+    def message_id(self) -> str:
         """The local part of the Message-ID: the same for every attempt, and unguessable."""
         secret = sha256(f"{self.ref}:{self.id}".encode()).hexdigest()
         return f"{self.id}.{secret[:20]}"
 
 
-_posted = partial(record, Posted)
+_email_from_row = partial(from_row, OutboxEmail)
 
 
-class Letters(Repository):
+class EmailRepository(Repository):
     """Email-specific operations on the outbox."""
 
-    def find(self, notice: int) -> Posted | None:
+    def find(self, delivery_id: int) -> OutboxEmail | None:
         """Return an outbox message, whatever its state or channel, or None if it is unknown."""
-        return self._sql.find("get_posted", _posted, id=notice)
+        return self._sql.find("find_outbox_email", _email_from_row, id=delivery_id)
 
-    def find_by_name(self, name: str) -> Posted | None:
+    def find_by_message_id(self, message_id: str) -> OutboxEmail | None:
         """Return our email with this Message-ID local part; None if unknown or forged."""
-        looks = _NAME.fullmatch(name)
-        known = self.find(int(looks[1])) if looks else None
-        return known if known and known.name == name else None
+        match = _MESSAGE_ID_PATTERN.fullmatch(message_id)
+        email = self.find(int(match[1])) if match else None
+        return email if email and email.message_id == message_id else None
 
-    def find_before(self, posted: Posted) -> tuple[str, str]:
+    def find_thread_parent(self, email: OutboxEmail) -> tuple[str, str]:
         """Return (message id, subject) of the email that this one replies to, or ("", "").
 
         An answer to an emailed inquiry replies to that inquiry. Any other email replies to our
         first one to the same person about the same meeting, ballot or the like, with "" as the
         subject.
         """
-        subject = _SUBJECT.fullmatch(posted.about)
-        if subject is None:
+        key_match = _KEY_PATTERN.fullmatch(email.about)
+        if key_match is None:
             return "", ""
-        whose = {"person_id": posted.person_id}
-        matter = posted.kind.partition(" ")[0]
-        if matter == "inquiry" and (
-            asked := self._sql.one("find_letter_asked", **whose, id=int(subject[1]))
+        recipient = {"person_id": email.person_id}
+        kind_prefix = email.kind.partition(" ")[0]
+        if kind_prefix == "inquiry" and (
+            inquiry := self._sql.one("find_inquiry_email", **recipient, id=int(key_match[1]))
         ):
-            return asked["letter"], asked["letter_subject"]
-        about = {"matter": matter, "subject": subject[1], "id": posted.id}
-        first = self._sql.find("find_first_letter", _posted, **whose, **about)
-        return (first.name if first else ""), ""
+            return inquiry["letter"], inquiry["letter_subject"]
+        params = {"matter": kind_prefix, "subject": key_match[1], "id": email.id}
+        first = self._sql.find("find_first_email_in_thread", _email_from_row, **recipient, **params)
+        return (first.message_id if first else ""), ""
 
-    def prefer(self, person_id: int, kind: str, about: str) -> None:
+    def prefer_email(self, person_id: int, kind: str, key: str) -> None:
         """Route a queued message by email if possible, whatever the recipient's preference."""
-        self._sql.change("send_by_letter", person_id=person_id, kind=kind, about=about)
+        self._sql.change("route_delivery_by_email", person_id=person_id, kind=kind, about=key)
 
-    def take_back(self, posted: Posted, now: datetime, *, other: str, is_gone: bool) -> bool:
+    def mark_bounced(
+        self, email: OutboxEmail, now: datetime, *, fallback_channel: str, is_address_gone: bool
+    ) -> bool:
         """Requeue a bounced email for `fallback_channel`, or fail it if that is "".
 
         `is_address_gone` selects the stored reason. Returns False if the message is not recorded as
         sent by email, as after an earlier bounce.
         """
-        state = State.READY if other else State.FAILED
-        why = "unreachable" if is_gone else "came back"
-        known = {"id": posted.id, "state": state, "why": why, "door": other, "now": now}
-        return self._sql.change("take_letter_back", **known) > 0
+        state = DeliveryState.READY if fallback_channel else DeliveryState.FAILED
+        reason = "unreachable" if is_address_gone else "came back"
+        params = {
+            "id": email.id,
+            "state": state,
+            "why": reason,
+            "door": fallback_channel,
+            "now": now,
+        }
+        return self._sql.change("mark_email_bounced", **params) > 0

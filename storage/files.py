@@ -6,14 +6,14 @@ from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from functools import partial
 
-from storage.sql import Repository, record
+from storage.sql import Repository, from_row
 
-TRIED_FOR = timedelta(days=1)
-PAUSE = timedelta(minutes=5)
+DOWNLOAD_RETRY_PERIOD = timedelta(days=1)
+DOWNLOAD_RETRY_DELAY = timedelta(minutes=5)
 
 
 @dataclass(frozen=True)
-class Sent:
+class NewFile:
     """The metadata of a file to register; see `FileRecord` for the common fields."""
 
     reference: str
@@ -25,7 +25,7 @@ class Sent:
 
 
 @dataclass(frozen=True)
-class File:
+class FileRecord:
     """A registered file."""
 
     id: int
@@ -42,70 +42,70 @@ class File:
     """The channel's own id for the file after an earlier upload there; otherwise ""."""
 
 
-class Files(Repository):
+class FileRepository(Repository):
     """Registered files, their download state and their ids on each channel."""
 
-    def expect(self, sent: Sent) -> None:
+    def queue_download(self, new_file: NewFile) -> None:
         """Register a file to be downloaded from Telegram in the background.
 
         A known file stays as it is, except that it becomes shared if `new_file` has no owner.
         """
-        self._sql.change("expect_file", **asdict(sent))
+        self._sql.change("insert_pending_file", **asdict(new_file))
 
-    def note(self, reference: str, name: str, now: datetime) -> int:
+    def add_shared(self, reference: str, name: str, now: datetime) -> int:
         """Register a file without an owner, queue its download if new, and return its id."""
-        self.expect(Sent(reference, name, 0, now))
+        self.queue_download(NewFile(reference, name, 0, now))
         return int(self._sql.value("find_file_id", reference=reference))
 
     def get_name(self, reference: str) -> str:
         """Return the original file name; "" for a photo or an unknown reference."""
         return self._sql.value("find_file_name", reference=reference) or ""
 
-    def get_shared(self, file_id: int) -> str:
+    def get_shared_reference(self, file_id: int) -> str:
         """Return a file's reference. Raises Refusal if the file is unknown or has an owner."""
-        known = "papers-none-such"
+        refusal_key = "papers-none-such"
         return self._sql.get(
-            "get_shared_file", lambda row: str(row["reference"]), known, id=file_id
+            "get_shared_file", lambda row: str(row["reference"]), refusal_key, id=file_id
         )
 
-    def share(self, reference: str) -> None:
+    def mark_shared(self, reference: str) -> None:
         """Clear a file's owner, so that it survives the erasure of the person who sent it."""
-        self._sql.change("share_file", reference=reference)
+        self._sql.change("clear_file_owner", reference=reference)
 
-    def keep(self, sent: Sent, sha256: str) -> None:
+    def mark_stored(self, new_file: NewFile, sha256: str) -> None:
         """Record that the content is on disk under `sha256`, registering the file if new."""
-        self._sql.change("keep_file", **asdict(sent), sha256=sha256)
+        self._sql.change("upsert_stored_file", **asdict(new_file), sha256=sha256)
 
-    def list_awaited(self, now: datetime, *, many: int) -> list[File]:
+    def list_pending_downloads(self, now: datetime, *, limit: int) -> list[FileRecord]:
         """Return the files that are due for a download attempt, earliest first."""
-        return self._sql.list_of("list_awaited_files", _file, now=now, many=many)
+        return self._sql.list_of("list_pending_downloads", _file_from_row, now=now, many=limit)
 
-    def try_later(self, file: File, now: datetime) -> None:
+    def postpone_download(self, file: FileRecord, now: datetime) -> None:
         """Schedule a retry, or mark a file older than DOWNLOAD_RETRY_PERIOD as lost."""
-        if now - file.at > TRIED_FOR:
-            self.lose(file)
+        if now - file.at > DOWNLOAD_RETRY_PERIOD:
+            self.mark_lost(file)
         else:
-            self._sql.change("put_file_off", id=file.id, until=now + PAUSE)
+            self._sql.change("postpone_file_download", id=file.id, until=now + DOWNLOAD_RETRY_DELAY)
 
-    def lose(self, file: File) -> None:
+    def mark_lost(self, file: FileRecord) -> None:
         """Stop trying to download a file. It stays usable for as long as Telegram has it."""
-        self._sql.change("lose_file", id=file.id)
+        self._sql.change("mark_file_lost", id=file.id)
 
-    def find(self, reference: str, *, by: str) -> File | None:
+    def find(self, reference: str, *, channel: str) -> FileRecord | None:
         """Return a file with `ref` set to its id on `channel`, or None if it is unknown."""
-        return self._sql.find("find_file", _file, reference=reference, channel=by)
+        return self._sql.find("find_file", _file_from_row, reference=reference, channel=channel)
 
-    def know(self, file: File, ref: str, *, by: str) -> None:
+    def save_channel_ref(self, file: FileRecord, ref: str, *, channel: str) -> None:
         """Save the id that a channel gave an uploaded file, to avoid uploading it again."""
-        self._sql.change("keep_file_ref", file_id=file.id, channel=by, ref=ref)
+        self._sql.change("upsert_file_ref", file_id=file.id, channel=channel, ref=ref)
 
-    def count_bytes_of(self, person_id: int, since: datetime) -> int:
+    def count_owned_bytes(self, person_id: int, since: datetime) -> int:
         """Return the total size of the person's own files that were received after `since`."""
-        return int(self._sql.value("count_bytes_of", person_id=person_id, since=since))
+        return int(self._sql.value("sum_owned_file_sizes", person_id=person_id, since=since))
 
-    def is_needed(self, sha256: str) -> bool:
+    def is_content_referenced(self, sha256: str) -> bool:
         """Return whether any file record still refers to the content with this hash."""
-        return bool(self._sql.value("is_file_needed", sha256=sha256))
+        return bool(self._sql.value("is_file_content_referenced", sha256=sha256))
 
 
-_file = partial(record, File)
+_file_from_row = partial(from_row, FileRecord)

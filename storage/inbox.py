@@ -10,24 +10,26 @@ from storage.sql import Repository
 if TYPE_CHECKING:
     from datetime import datetime
 
-KEPT = timedelta(days=7)
+UPDATE_RETENTION = timedelta(days=7)
 
 
-class Inbox(Repository):
+class InboxRepository(Repository):
     """Stores every (bot id, update id), since ids can arrive out of order or restart."""
 
-    def take(self, bot_id: int, update_id: int, now: datetime, *, fault: str = "") -> bool:
+    def mark_handled(
+        self, bot_id: int, update_id: int, now: datetime, *, error_code: str = ""
+    ) -> bool:
         """Record an update as handled; return False if it already was.
 
         `error_code` identifies the logged error if handling failed.
         """
-        values = {"bot_id": bot_id, "update_id": update_id, "seen_at": now, "fault": fault}
-        return self._sql.change("take_update", **values) > 0
+        params = {"bot_id": bot_id, "update_id": update_id, "seen_at": now, "fault": error_code}
+        return self._sql.change("insert_handled_update", **params) > 0
 
-    def has(self, bot_id: int, update_id: int) -> bool:
+    def is_handled(self, bot_id: int, update_id: int) -> bool:
         """Return whether the update was recorded by `mark_handled` and not yet purged."""
-        return bool(self._sql.value("has_update", bot_id=bot_id, update_id=update_id))
+        return bool(self._sql.value("is_update_handled", bot_id=bot_id, update_id=update_id))
 
-    def forget_old(self, now: datetime) -> int:
+    def delete_expired(self, now: datetime) -> int:
         """Delete the records older than UPDATE_RETENTION and return how many there were."""
-        return self._sql.change("forget_updates", before=now - KEPT)
+        return self._sql.change("delete_old_updates", before=now - UPDATE_RETENTION)

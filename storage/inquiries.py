@@ -8,181 +8,213 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from bot.home.inquiries.rules import (
-    IS_KEPT,
-    LIMIT_COUNTS,
-    NO_LETTER,
-    Answer,
-    ByLetter,
+    ERASED_INQUIRY_LIMIT_PERIOD,
+    FREE_MESSAGE_TTL,
+    NO_EMAIL,
     Inquiry,
-    Kind,
-    Subject,
-    Unaddressed,
+    InquiryAnswer,
+    SavedFreeMessage,
+    SourceEmail,
+    Topic,
+    TopicKind,
 )
-from storage.sql import Repository, dated, instant, record
+from storage.sql import Repository, from_micros, from_row, row_to_dict
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
 
-class Questions(Repository):
+class InquiryRepository(Repository):
     """Inquiries, answers and the count behind the limit on unanswered inquiries."""
 
-    def has_got(self, announcement_id: int, person_id: int) -> bool:
+    def has_received_announcement(self, announcement_id: int, person_id: int) -> bool:
         """Return whether an announcement was, or may have been, delivered to a person."""
         values = {"about": str(announcement_id), "person_id": person_id}
-        return bool(self._sql.value("has_got_announcement", **values))
+        return bool(self._sql.value("has_received_announcement", **values))
 
-    def find_told(self, person_id: int, message_id: int) -> int | None:
+    def find_announcement_id_by_message(self, person_id: int, message_id: int) -> int | None:
         """Return the id of the announcement delivered to a person as this chat message.
 
         Returns 0 for any other outbox message, and None if it did not come through the outbox.
         """
-        found = self._sql.value("find_told", person_id=person_id, message_id=message_id)
-        return None if found is None else int(found)
+        announcement_id = self._sql.value(
+            "find_announcement_id_by_message", person_id=person_id, message_id=message_id
+        )
+        return None if announcement_id is None else int(announcement_id)
 
-    def count_unanswered_of(self, person_id: int, sender: str, now: datetime) -> int:
+    def count_unanswered(self, person_id: int, sender_hash: str, now: datetime) -> int:
         """Count a person's unanswered inquiries, including recent ones before an erasure.
 
         The latter are recognised by `sender_hash`, the hash of the person's address.
         """
-        values = {"person_id": person_id, "sender": sender, "now": now}
-        return int(self._sql.value("count_unanswered_of", **values))
+        values = {"person_id": person_id, "sender": sender_hash, "now": now}
+        return int(self._sql.value("count_unanswered_inquiries", **values))
 
-    def keep_count(self, person_id: int, sender: str, now: datetime) -> None:
+    def save_erased_counts(self, person_id: int, sender_hash: str, now: datetime) -> None:
         """Before an erasure, record the last day's unanswered inquiries by address hash.
 
         This prevents people from resetting the limit by erasing their data.
         """
-        since = now - LIMIT_COUNTS
-        for row in self._sql.all("list_unanswered_since", person_id=person_id, since=since):
-            until = instant(row["asked_at"]) + LIMIT_COUNTS
-            self._sql.change("keep_forgotten_inquiry", sender=sender, counts_until=until)
+        since = now - ERASED_INQUIRY_LIMIT_PERIOD
+        for row in self._sql.all("list_unanswered_inquiry_times", person_id=person_id, since=since):
+            counts_until = from_micros(row["asked_at"]) + ERASED_INQUIRY_LIMIT_PERIOD
+            self._sql.change(
+                "insert_erased_inquiry_count", sender=sender_hash, counts_until=counts_until
+            )
 
-    def forget_counts(self, now: datetime) -> None:
+    def delete_expired_counts(self, now: datetime) -> None:
         """Delete records of erased people's inquiries that no longer count for the limit."""
-        self._sql.change("forget_who_asked", now=now)
+        self._sql.change("delete_expired_inquiry_counts", now=now)
 
-    def ask(
+    def add(
         self,
-        subject: Subject,
+        topic: Topic,
         text: str,
         *,
-        by: int,
+        author_id: int,
         quoted: str,
         organisation: str,
         now: datetime,
-        by_letter: ByLetter = NO_LETTER,
+        email: SourceEmail = NO_EMAIL,
     ) -> int:
         """Save an inquiry and return its id."""
-        about = {"kind": subject.kind, "subject_id": subject.id, "quoted": quoted}
-        about |= {"letter": by_letter.name, "files": by_letter.files}
-        about |= {"letter_subject": by_letter.subject}
-        who = {"person_id": by, "organisation": organisation, "asked_at": now}
-        return int(self._sql.value("ask_organisers", **about, **who, text=text))
+        origin = {"kind": topic.kind, "subject_id": topic.id, "quoted": quoted}
+        origin |= {"letter": email.message_id, "files": email.files}
+        origin |= {"letter_subject": email.subject}
+        author = {"person_id": author_id, "organisation": organisation, "asked_at": now}
+        return int(self._sql.value("insert_inquiry", **origin, **author, text=text))
 
-    def speak_for(self, inquiry_id: int, organisation: str) -> None:
+    def update_organisation(self, inquiry_id: int, organisation_name: str) -> None:
         """Set the organisation on whose behalf an inquiry was sent."""
-        self._sql.change("speak_for", id=inquiry_id, organisation=organisation)
+        self._sql.change(
+            "update_inquiry_organisation", id=inquiry_id, organisation=organisation_name
+        )
 
     def get(self, inquiry_id: int) -> Inquiry:
         """Return an inquiry with its answers; raise Refusal if there is no such inquiry."""
-        inquiry = self._sql.get("get_inquiry", _inquiry, "questions-none-such", id=inquiry_id)
-        answer = partial(record, Answer)
-        answers = self._sql.list_of("list_inquiry_answers", answer, inquiry_id=inquiry_id)
+        inquiry = self._sql.get(
+            "get_inquiry", _inquiry_from_row, "questions-none-such", id=inquiry_id
+        )
+        answer_from_row = partial(from_row, InquiryAnswer)
+        answers = self._sql.list_of("list_inquiry_answers", answer_from_row, inquiry_id=inquiry_id)
         return replace(inquiry, answers=tuple(answers))
 
-    def list_own(self, person_id: int, *, many: int, skipped: int) -> list[Inquiry]:
+    def list_by_author(self, person_id: int, *, limit: int, offset: int) -> list[Inquiry]:
         """Return a person's inquiries with their answers, newest first."""
-        values = {"person_id": person_id, "many": many, "skipped": skipped}
-        found = self._sql.list_of("list_own_inquiries", _inquiry, **values)
-        return [self.get(inquiry.id) for inquiry in found]
+        values = {"person_id": person_id, "many": limit, "skipped": offset}
+        inquiries = self._sql.list_of("list_inquiries_by_author", _inquiry_from_row, **values)
+        return [self.get(inquiry.id) for inquiry in inquiries]
 
     def list_unanswered(self) -> list[Inquiry]:
         """Return up to 20 open inquiries, oldest first."""
-        return self._sql.list_of("list_unanswered_inquiries", _inquiry)
+        return self._sql.list_of("list_unanswered_inquiries", _inquiry_from_row)
 
-    def settle(self, inquiry_id: int, now: datetime) -> bool:
+    def close(self, inquiry_id: int, now: datetime) -> bool:
         """Mark an inquiry as answered or read; return False if it already was."""
-        return self._sql.change("settle_inquiry", id=inquiry_id, at=now) > 0
+        return self._sql.change("close_inquiry", id=inquiry_id, at=now) > 0
 
-    def answer(self, inquiry_id: int, text: str, *, by: int, now: datetime) -> int:
+    def add_answer(self, inquiry_id: int, text: str, *, author_id: int, now: datetime) -> int:
         """Save an answer and return its id. This does not close the inquiry."""
-        values = {"inquiry_id": inquiry_id, "answered_by": by, "text": text, "at": now}
-        return int(self._sql.value("answer_inquiry", **values))
+        values = {"inquiry_id": inquiry_id, "answered_by": author_id, "text": text, "at": now}
+        return int(self._sql.value("insert_inquiry_answer", **values))
 
-    def list_of(self, person_id: int) -> list[dict[str, object]]:
+    def list_personal_data(self, person_id: int) -> list[dict[str, object]]:
         """Return `{text, asked_at, answer}` for inquiries a person sent, then answered."""
-        asked = self._sql.list_of("list_inquiries_of", dated, person_id=person_id)
-        return asked + self._sql.list_of("list_answers_by", dated, person_id=person_id)
+        own_inquiries = self._sql.list_of(
+            "list_inquiry_personal_data", row_to_dict, person_id=person_id
+        )
+        return own_inquiries + self._sql.list_of(
+            "list_inquiry_answer_personal_data", row_to_dict, person_id=person_id
+        )
 
 
-def _inquiry(row: Any) -> Inquiry:  # noqa: ANN401 - untyped database row
-    subject = Subject(Kind(row["kind"]), row["subject_id"])
-    letter = ByLetter(row["letter"], row["letter_subject"], row["files"])
+def _inquiry_from_row(row: Any) -> Inquiry:  # noqa: ANN401 - untyped database row
+    topic = Topic(TopicKind(row["kind"]), row["subject_id"])
+    email = SourceEmail(row["letter"], row["letter_subject"], row["files"])
     is_erased = row["erased_at"] is not None
-    return record(Inquiry, row, subject=subject, is_erased=is_erased, by_letter=letter)
+    return from_row(Inquiry, row, topic=topic, is_erased=is_erased, email=email)
 
 
-class UnaddressedTexts(Repository):
+class FreeMessageRepository(Repository):
     """Texts sent outside any form, each merged from one or more chat messages."""
 
-    def find_fresh(self, person_id: int, since: datetime) -> Unaddressed | None:
+    def find_recent_unused(self, person_id: int, since: datetime) -> SavedFreeMessage | None:
         """Return a person's latest free message since a time, unless it has been used."""
         values = {"person_id": person_id, "since": since}
-        return self._sql.find("find_fresh_unaddressed", _unaddressed, **values)
+        return self._sql.find("find_recent_unused_free_message", _free_message_from_row, **values)
 
-    def find_of_message(self, person_id: int, message_id: int) -> Unaddressed | None:
+    def find_by_message_id(self, person_id: int, message_id: int) -> SavedFreeMessage | None:
         """Return the person's unused free message that includes this chat message."""
-        found = self._sql.list_of("list_loose", _unaddressed, person_id=person_id)
-        return next((each for each in found if str(message_id) in each.messages), None)
+        unused = self._sql.list_of(
+            "list_unused_free_messages", _free_message_from_row, person_id=person_id
+        )
+        return next((saved for saved in unused if str(message_id) in saved.messages), None)
 
-    def keep(
-        self, text: str, messages: Mapping[str, str], *, by: int, now: datetime
-    ) -> Unaddressed:
+    def add(
+        self, text: str, messages: Mapping[str, str], *, author_id: int, now: datetime
+    ) -> SavedFreeMessage:
         """Save a free message as plain `text` and as HTML `messages` by chat message id."""
-        values = {"text": text, "messages": _written(messages), "now": now}
-        return _unaddressed(self._sql.one("keep_unaddressed", person_id=by, **values))
+        values = {"text": text, "messages": _to_json(messages), "now": now}
+        return _free_message_from_row(
+            self._sql.one("insert_free_message", person_id=author_id, **values)
+        )
 
-    def rewrite(
-        self, id_: int, text: str, messages: Mapping[str, str], *, now: datetime
-    ) -> Unaddressed:
+    def update(
+        self, free_message_id: int, text: str, messages: Mapping[str, str], *, now: datetime
+    ) -> SavedFreeMessage:
         """Replace a free message's content and timestamp, and return the result."""
-        values = {"text": text, "messages": _written(messages), "now": now}
-        return _unaddressed(self._sql.one("rewrite_unaddressed", id=id_, **values))
+        values = {"text": text, "messages": _to_json(messages), "now": now}
+        return _free_message_from_row(
+            self._sql.one("update_free_message", id=free_message_id, **values)
+        )
 
-    def name_speakers(self, id_: int, speakers: Mapping[str, str]) -> None:
+    def update_forwarded_authors(self, free_message_id: int, authors: Mapping[str, str]) -> None:
         """Save the names of the original authors of forwarded parts, by chat message id."""
-        self._sql.change("name_speakers", id=id_, speakers=_written(speakers))
+        self._sql.change(
+            "update_free_message_authors", id=free_message_id, speakers=_to_json(authors)
+        )
 
-    def get(self, id_: int, person_id: int) -> Unaddressed:
+    def get(self, free_message_id: int, person_id: int) -> SavedFreeMessage:
         """Return a free message; raise Refusal if it is deleted or someone else's."""
-        refusal = "questions-offer-is-old"
-        return self._sql.get("get_unaddressed", _unaddressed, refusal, id=id_, person_id=person_id)
+        refusal_key = "questions-offer-is-old"
+        return self._sql.get(
+            "get_free_message",
+            _free_message_from_row,
+            refusal_key,
+            id=free_message_id,
+            person_id=person_id,
+        )
 
-    def settle(
-        self, id_: int, *, inquiry_id: int | None = None, announcement_id: int | None = None
+    def mark_used(
+        self,
+        free_message_id: int,
+        *,
+        inquiry_id: int | None = None,
+        announcement_id: int | None = None,
     ) -> None:
         """Link a free message to the inquiry or announcement it became; clear its text."""
-        became = {"inquiry_id": inquiry_id, "announcement_id": announcement_id}
-        self._sql.change("settle_unaddressed", id=id_, **became)
+        params = {"inquiry_id": inquiry_id, "announcement_id": announcement_id}
+        self._sql.change("mark_free_message_used", id=free_message_id, **params)
 
-    def drop(self, id_: int) -> None:
-        self._sql.change("drop_unaddressed", id=id_)
+    def delete(self, free_message_id: int) -> None:
+        self._sql.change("delete_free_message", id=free_message_id)
 
-    def forget_old(self, now: datetime) -> None:
+    def delete_expired(self, now: datetime) -> None:
         """Delete free messages older than FREE_MESSAGE_TTL, used or not."""
-        self._sql.change("forget_unaddressed", before=now - IS_KEPT)
+        self._sql.change("delete_expired_free_messages", before=now - FREE_MESSAGE_TTL)
 
-    def list_of(self, person_id: int) -> list[dict[str, object]]:
+    def list_personal_data(self, person_id: int) -> list[dict[str, object]]:
         """Return a person's unused free messages as `{text, asked_at, answer: ""}`."""
-        return self._sql.list_of("list_unaddressed", dated, person_id=person_id)
+        return self._sql.list_of(
+            "list_free_message_personal_data", row_to_dict, person_id=person_id
+        )
 
 
-def _written(messages: Mapping[str, str]) -> str:
+def _to_json(messages: Mapping[str, str]) -> str:
     return json.dumps(dict(messages), ensure_ascii=False)
 
 
-def _unaddressed(row: Any) -> Unaddressed:  # noqa: ANN401 - untyped database row
-    read = {name: json.loads(row[name]) for name in ("messages", "speakers")}
-    return record(Unaddressed, row, **read)
+def _free_message_from_row(row: Any) -> SavedFreeMessage:  # noqa: ANN401 - untyped database row
+    decoded = {name: json.loads(row[name]) for name in ("messages", "speakers")}
+    return from_row(SavedFreeMessage, row, **decoded)

@@ -7,18 +7,18 @@ from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
-from storage.sql import Repository, record
+from storage.sql import Repository, from_row
 
 if TYPE_CHECKING:
     from datetime import datetime
 
 
-FARTHEST = timedelta(days=8)
+MAX_RECURRENCE_INTERVAL = timedelta(days=8)
 """A recurring job scheduled further ahead than this means that the clock went back."""
 
 
 @dataclass(frozen=True)
-class Work:
+class Job:
     """A scheduled job."""
 
     id: int
@@ -31,39 +31,41 @@ class Work:
     """The number of failed runs."""
 
 
-class DueWork(Repository):
+class JobRepository(Repository):
     """The scheduler's queue, with one job per kind and key."""
 
-    def schedule(self, kind: str, about: str, due_at: datetime) -> None:
+    def schedule(self, kind: str, key: str, due_at: datetime) -> None:
         """Schedule a job. One with the same kind and key is rescheduled, even if it has run."""
-        self._sql.change("schedule_work", kind=kind, about=about, due_at=due_at)
+        self._sql.change("upsert_job", kind=kind, about=key, due_at=due_at)
 
-    def begin(self, kind: str, now: datetime) -> None:
+    def ensure_recurring(self, kind: str, now: datetime) -> None:
         """Schedule a self-rescheduling job for now, with an empty key, unless it is waiting.
 
         A job waiting more than MAX_RECURRENCE_INTERVAL ahead is reset too: the clock has gone back.
         """
-        self._sql.change("schedule_work_once", kind=kind, due_at=now, latest=now + FARTHEST)
+        self._sql.change(
+            "ensure_recurring_job", kind=kind, due_at=now, latest=now + MAX_RECURRENCE_INTERVAL
+        )
 
-    def drop(self, kind: str, about: str, now: datetime) -> bool:
+    def cancel(self, kind: str, key: str, now: datetime) -> bool:
         """Cancel a waiting job; return False if none with this kind and key is waiting."""
-        return self._sql.change("drop_work", kind=kind, about=about, at=now) > 0
+        return self._sql.change("cancel_job", kind=kind, about=key, at=now) > 0
 
-    def list_due(self, now: datetime, *, many: int) -> list[Work]:
+    def list_due(self, now: datetime, *, limit: int) -> list[Job]:
         """Return the waiting jobs whose time has come, earliest first."""
-        return self._sql.list_of("list_due_work", partial(record, Work), now=now, many=many)
+        return self._sql.list_of("list_due_jobs", partial(from_row, Job), now=now, many=limit)
 
-    def take(self, work: Work, now: datetime) -> bool:
+    def claim(self, job: Job, now: datetime) -> bool:
         """Mark a job as done, in the transaction that runs it; False if it is not waiting."""
-        return self._settle(work, "done", now)
+        return self._finish(job, "done", now)
 
-    def give_up(self, work: Work, now: datetime) -> bool:
+    def mark_failed(self, job: Job, now: datetime) -> bool:
         """Give up a job for good; return False if it is not waiting."""
-        return self._settle(work, "failed", now)
+        return self._finish(job, "failed", now)
 
-    def put_off(self, work: Work, until: datetime) -> None:
+    def retry_later(self, job: Job, not_before: datetime) -> None:
         """Count a failed run and postpone the job, leaving its `due_at` unchanged."""
-        self._sql.change("put_work_off", id=work.id, not_before=until)
+        self._sql.change("postpone_job", id=job.id, not_before=not_before)
 
-    def _settle(self, work: Work, state: str, now: datetime) -> bool:
-        return self._sql.change("settle_work", id=work.id, state=state, at=now) > 0
+    def _finish(self, job: Job, state: str, now: datetime) -> bool:
+        return self._sql.change("finish_job", id=job.id, state=state, at=now) > 0

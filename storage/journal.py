@@ -13,64 +13,80 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
-BEGINNING = "0" * 64
-_PAGE = 1000
+GENESIS_HASH = "0" * 64
+_VERIFY_BATCH_SIZE = 1000
 
 
 @dataclass(frozen=True)
-class Check:
+class JournalVerification:
     """The result of verifying the hash chain."""
 
-    entries: int
-    head: str
+    valid_entries: int
+    head_hash: str
     """The hash of the last valid entry."""
-    broken: int | None
+    first_broken: int | None
     """The number of the first invalid entry, from 1; None if the chain is intact."""
 
 
-class Journal(Repository):
+class JournalRepository(Repository):
     """Journal entries, each with hash = SHA-256(previous hash + canonical JSON)."""
 
-    def append(self, act: str, *, by: str, about: Mapping[str, str | int], now: datetime) -> str:
+    def append(
+        self, action: str, *, actor_ref: str, details: Mapping[str, str | int], now: datetime
+    ) -> str:
         """Append an entry and return its hash in hex.
 
         `actor_ref` is a person's pseudonymous ref, or "clock", "settings" or "console".
         """
-        last = self._sql.one("find_last_entry")
-        number, previous = (last["id"] + 1, last["hash"]) if last else (1, BEGINNING)
-        entry = canonical(
-            {"number": number, "at": now.isoformat(), "act": act, "by": by, "about": dict(about)}
+        last = self._sql.one("find_last_journal_entry")
+        number, previous_hash = (last["id"] + 1, last["hash"]) if last else (1, GENESIS_HASH)
+        entry = canonical_json(
+            {
+                "number": number,
+                "at": now.isoformat(),
+                "act": action,
+                "by": actor_ref,
+                "about": dict(details),
+            }
         )
-        link = chained(previous, entry)
-        self._sql.change("append_entry", id=number, entry=entry, previous=previous, hash=link)
-        return link
+        entry_hash = chain_hash(previous_hash, entry)
+        self._sql.change(
+            "insert_journal_entry", id=number, entry=entry, previous=previous_hash, hash=entry_hash
+        )
+        return entry_hash
 
-    def verify(self) -> Check:
+    def verify(self) -> JournalVerification:
         """Check the numbering and hashes of all entries, stopping at the first invalid one."""
-        number, previous = 0, BEGINNING
-        while rows := self._sql.all("list_entries", after=number, many=_PAGE):
+        number, previous_hash = 0, GENESIS_HASH
+        while rows := self._sql.all("list_journal_entries", after=number, many=_VERIFY_BATCH_SIZE):
             for row in rows:
-                if not _holds(
-                    row["id"], row["entry"], row["previous"], row["hash"], after=(number, previous)
+                if not _is_valid_entry(
+                    row["id"],
+                    row["entry"],
+                    row["previous"],
+                    row["hash"],
+                    predecessor=(number, previous_hash),
                 ):
-                    return Check(number, previous, number + 1)
-                number, previous = row["id"], row["hash"]
-        return Check(number, previous, None)
+                    return JournalVerification(number, previous_hash, number + 1)
+                number, previous_hash = row["id"], row["hash"]
+        return JournalVerification(number, previous_hash, None)
 
 
-def canonical(entry: dict[str, object]) -> str:
+def canonical_json(entry: dict[str, object]) -> str:
     """Serialise an entry compactly with sorted keys, so equal entries hash equally."""
     return json.dumps(entry, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
 
 
-def chained(previous: str, entry: str) -> str:
+def chain_hash(previous_hash: str, entry: str) -> str:
     """Return the hex SHA-256 of the previous hash followed by the entry's JSON."""
-    return sha256(previous.encode() + entry.encode()).hexdigest()
+    return sha256(previous_hash.encode() + entry.encode()).hexdigest()
 
 
-def _holds(number: int, entry: str, previous: str, link: str, *, after: tuple[int, str]) -> bool:
+def _is_valid_entry(
+    number: int, entry: str, previous_hash: str, entry_hash: str, *, predecessor: tuple[int, str]
+) -> bool:
     return (
-        (number - 1, previous) == after
-        and link == chained(previous, entry)
+        (number - 1, previous_hash) == predecessor
+        and entry_hash == chain_hash(previous_hash, entry)
         and json.loads(entry)["number"] == number
     )

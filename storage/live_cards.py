@@ -7,12 +7,12 @@ from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
-from storage.sql import Repository, record
+from storage.sql import Repository, from_row
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-SLEEPS_AT_MOST = timedelta(days=30)
+DORMANT_CARD_TTL = timedelta(days=30)
 
 
 @dataclass(frozen=True)
@@ -33,63 +33,67 @@ class LiveCard:
     opened_at: datetime
 
 
-class LiveCards(Repository):
+class LiveCardRepository(Repository):
     """Tracks which message shows which live card, until it shows something else."""
 
-    def open(
-        self, person_id: int, message_id: int, press: str, *, shown: str, now: datetime
+    def add(
+        self, person_id: int, message_id: int, callback_data: str, *, digest: str, now: datetime
     ) -> None:
         """Start refreshing a message as the card that `callback_data` renders.
 
         `digest` identifies its current content. The person's earlier message with the same card is
         no longer refreshed.
         """
-        self.leave(person_id, message_id)
-        self._sql.change("close_live_card_elsewhere", person_id=person_id, press=press)
-        what = {"message_id": message_id, "press": press, "shown": shown}
-        self._sql.change("open_live_card", person_id=person_id, **what, opened_at=now)
+        self.delete_by_message(person_id, message_id)
+        self._sql.change("delete_live_card_by_callback", person_id=person_id, press=callback_data)
+        params = {"message_id": message_id, "press": callback_data, "shown": digest}
+        self._sql.change("insert_live_card", person_id=person_id, **params, opened_at=now)
 
-    def lay_down(self, person_id: int, message_id: int, press: str, now: datetime) -> None:
+    def add_dormant(
+        self, person_id: int, message_id: int, callback_data: str, now: datetime
+    ) -> None:
         """Register a card sent through the outbox, to be refreshed only after `mark_stale`.
 
         The person's earlier message with the same card is no longer refreshed.
         """
-        self.open(person_id, message_id, press, shown="asleep", now=now)
-        self._sql.change("lay_live_card_down", person_id=person_id, message_id=message_id)
+        self.add(person_id, message_id, callback_data, digest="asleep", now=now)
+        self._sql.change("mark_live_card_dormant", person_id=person_id, message_id=message_id)
 
-    def wake(self, press: str, now: datetime) -> None:
+    def mark_stale(self, callback_data: str, now: datetime) -> None:
         """Request one refresh of every dormant card that this encoded callback renders."""
-        self._sql.change("wake_live_cards", press=press, now=now)
+        self._sql.change("mark_live_cards_stale", press=callback_data, now=now)
 
-    def forget_old(self, now: datetime) -> None:
+    def delete_expired(self, now: datetime) -> None:
         """Stop tracking dormant cards that have not changed for DORMANT_CARD_TTL."""
-        self._sql.change("forget_sleeping_cards", before=now - SLEEPS_AT_MOST)
+        self._sql.change("delete_old_dormant_cards", before=now - DORMANT_CARD_TTL)
 
-    def leave(self, person_id: int, message_id: int) -> None:
+    def delete_by_message(self, person_id: int, message_id: int) -> None:
         """Stop refreshing a message, because it now shows something else."""
-        self._sql.change("close_live_card_in", person_id=person_id, message_id=message_id)
+        self._sql.change("delete_live_card_by_message", person_id=person_id, message_id=message_id)
 
-    def strip(self, person_id: int) -> None:
+    def mark_buttons_removed(self, person_id: int) -> None:
         """Record that a person's cards, except dormant ones, have lost their buttons."""
-        self._sql.change("strip_live_cards", person_id=person_id)
+        self._sql.change("mark_live_card_buttons_removed", person_id=person_id)
 
-    def list_all(self, *, many: int) -> list[LiveCard]:
+    def list_to_refresh(self, *, limit: int) -> list[LiveCard]:
         """Return the active cards and the dormant ones marked as stale, oldest first."""
-        return self._sql.list_of("list_live_cards", partial(record, LiveCard), many=many)
+        return self._sql.list_of(
+            "list_live_cards_to_refresh", partial(from_row, LiveCard), many=limit
+        )
 
-    def is_open(self, card: LiveCard) -> bool:
+    def is_unchanged(self, card: LiveCard) -> bool:
         """Return whether the card's row still exists and is as it was when `card` was read."""
-        where = {"message_id": card.message_id, "is_bare": card.is_bare}
-        return bool(self._sql.value("is_live_card_open", **_same(card), **where))
+        params = {"message_id": card.message_id, "is_bare": card.is_bare}
+        return bool(self._sql.value("is_live_card_unchanged", **_version_params(card), **params))
 
-    def note(self, card: LiveCard, shown: str) -> None:
+    def update_digest(self, card: LiveCard, digest: str) -> None:
         """Save the digest of the new content, unless the row changed since `card` was read."""
-        self._sql.change("note_live_card", **_same(card), now_shown=shown)
+        self._sql.change("update_live_card_digest", **_version_params(card), now_shown=digest)
 
-    def close(self, card: LiveCard) -> None:
+    def delete(self, card: LiveCard) -> None:
         """Stop refreshing a card, unless it was reopened or updated since `card` was read."""
-        self._sql.change("close_live_card", **_same(card))
+        self._sql.change("delete_live_card", **_version_params(card))
 
 
-def _same(card: LiveCard) -> dict[str, object]:
+def _version_params(card: LiveCard) -> dict[str, object]:
     return {"id": card.id, "opened_at": card.opened_at, "shown": card.shown}

@@ -11,14 +11,14 @@ from functools import partial
 from typing import Any
 
 from bot.address import TELEGRAM, Address
-from storage.sql import Repository, instant, record
+from storage.sql import Repository, from_micros, from_row
 
-TEXTS_ARE_KEPT = timedelta(days=180)
-ATTEMPTS_ARE_KEPT = timedelta(days=90)
-DEATHS_OF_A_SUSPECT = 2
+BODY_RETENTION = timedelta(days=180)
+ATTEMPT_RETENTION = timedelta(days=90)
+CRASHES_BEFORE_SUSPECT = 2
 
 
-class State(StrEnum):
+class DeliveryState(StrEnum):
     """The state of an outbox message. The outbox works only on READY and SENDING."""
 
     READY = "ready"
@@ -36,13 +36,13 @@ class State(StrEnum):
 class Lane(IntEnum):
     """The priority of a message: lower lanes are sent first, and HELD is not sent at all."""
 
-    WAITED_FOR = 0
-    CAMPAIGN = 1
+    DIRECT = 0
+    BROADCAST = 1
     HELD = 2
 
 
 @dataclass(frozen=True)
-class Waiting:
+class QueuedMessage:
     """A due message as it was queued, before any `before_send` hook has run."""
 
     id: int
@@ -56,15 +56,15 @@ class Waiting:
 
 
 @dataclass(frozen=True)
-class Said:
+class PreparedMessage:
     """The up-to-date body to send for a queued message."""
 
     body: str
-    settles: tuple[int, ...] = ()
+    merged_ids: tuple[int, ...] = ()
     """Other queued messages that this one covers as a digest."""
 
 
-Words = Callable[[Waiting], Said | None]
+MessagePreparer = Callable[[QueuedMessage], PreparedMessage | None]
 """Returns what to send for a due message, or None to drop it."""
 
 
@@ -91,67 +91,67 @@ class Delivery:
     """Delete the message `edits`, if Telegram allows that."""
     has_moved: bool = False
     """It has already followed a migrated group to a new chat id."""
-    settles: tuple[int, ...] = ()
+    merged_ids: tuple[int, ...] = ()
     """Other queued messages that this digest covers; they get the same final state."""
     is_reworded: bool = False
     """Whether `body` differs from the one that was queued."""
 
     @property
-    def chat(self) -> int:
+    def chat_id(self) -> int:
         """The key for rate limiting: the Telegram chat id, or else the person's id."""
         return int(self.address.value) if self.address.channel == TELEGRAM else self.person_id
 
 
 @dataclass(frozen=True)
-class Way:
+class ChannelRouting:
     """Determines which messages the worker of one channel may claim."""
 
-    by: str = TELEGRAM
+    channel: str = TELEGRAM
     """The channel of the claiming worker."""
-    doors: Sequence[str] = (TELEGRAM,)
+    enabled_channels: Sequence[str] = (TELEGRAM,)
     """The worker of the first one also fails messages to people who have no address."""
-    down: Sequence[str] = ()
+    down_channels: Sequence[str] = ()
     """Channels with an outage, used only for people who have no other."""
 
 
 @dataclass(frozen=True)
-class Verdict:
+class AttemptResult:
     """The outcome of a send attempt and the resulting changes to its delivery."""
 
-    state: State
+    state: DeliveryState
     outcome: str
     detail: str = ""
     """The channel's own error text."""
-    why: str = ""
+    reason: str = ""
     """A short stored code for delivery reports, such as "payload"."""
     not_before: datetime | None = None
     """When to retry."""
-    maybe: int = 0
+    added_maybe_sent: int = 0
     """Added to `Delivery.maybe`."""
-    tries: int = 0
+    added_tries: int = 0
     """Added to `Delivery.tries`."""
     message_id: int | None = None
-    moved_to: int | None = None
+    new_chat_id: int | None = None
     """The new id of a Telegram group that has migrated."""
-    before: tuple[int, ...] = ()
+    part_ids: tuple[int, ...] = ()
     """The ids of chat messages that arrived ahead of the main one, such as its files."""
 
 
-class Deliveries(Repository):
+class DeliveryRepository(Repository):
     """The outbox queue, with one row per message and recipient."""
 
-    def plan(  # noqa: PLR0913 - one parameter per column
+    def enqueue(  # noqa: PLR0913 - one parameter per column
         self,
         person_id: int,
         *,
         kind: str,
-        about: str,
+        key: str,
         body: str,
         now: datetime,
         not_before: datetime | None = None,
         expires_at: datetime | None = None,
-        of: int | None = None,
-        lane: Lane = Lane.WAITED_FOR,
+        mentions_id: int | None = None,
+        lane: Lane = Lane.DIRECT,
     ) -> int | None:
         """Queue a message and return its id, or None if it is a duplicate.
 
@@ -160,11 +160,11 @@ class Deliveries(Repository):
         erased together with the person `mentions_id`, whom it names.
         """
         return self._sql.insert(
-            "plan_delivery",
-            of_person_id=of,
+            "insert_delivery",
+            of_person_id=mentions_id,
             person_id=person_id,
             kind=kind,
-            about=about,
+            about=key,
             body=body,
             created_at=now,
             due_at=not_before or now,
@@ -172,23 +172,25 @@ class Deliveries(Repository):
             lane=lane,
         )
 
-    def give_up_for_excluded(self, organisation_id: int, now: datetime) -> int:
+    def expire_for_excluded(self, organisation_id: int, now: datetime) -> int:
         """Drop queued announcements to an excluded organisation's people; return how many.
 
         People who still represent another participant keep theirs.
         """
-        return self._sql.change("give_up_for_excluded", organisation_id=organisation_id, now=now)
+        return self._sql.change(
+            "expire_deliveries_for_excluded", organisation_id=organisation_id, now=now
+        )
 
     def claim(
         self,
         now: datetime,
         *,
         lease: timedelta,
-        resting: Collection[int],
-        many: int,
-        is_alone: bool = True,
-        way: Way = Way(),
-        words: Words = lambda waiting: Said(waiting.body),
+        skip_chats: Collection[int],
+        limit: int,
+        is_idle: bool = True,
+        routing: ChannelRouting = ChannelRouting(),
+        prepare: MessagePreparer = lambda message: PreparedMessage(message.body),
     ) -> list[Delivery]:
         """Mark the next due messages as being sent, record an attempt each, and return them.
 
@@ -206,100 +208,116 @@ class Deliveries(Repository):
             prepare: Returns the current body of a message, or None to drop it.
         """
         self._sql.change("expire_deliveries", now=now)
-        taken: list[Delivery] = []
-        for lane in (Lane.WAITED_FOR, Lane.CAMPAIGN):
-            left_alone = {*resting, *(delivery.chat for delivery in taken)}
-            found = self._list_next(lane, left_alone, now, words, many=many - len(taken), way=way)
-            for row, said in found:
-                if row["deaths"] >= DEATHS_OF_A_SUSPECT:
-                    if is_alone and not taken:
-                        taken.append(self._lease(row, said, now, until=now + lease, by=way.by))
-                    return taken
-                taken.append(self._lease(row, said, now, until=now + lease, by=way.by))
-        return taken
+        claimed: list[Delivery] = []
+        for lane in (Lane.DIRECT, Lane.BROADCAST):
+            busy_chats = {*skip_chats, *(delivery.chat_id for delivery in claimed)}
+            candidates = self._list_sendable(
+                lane, busy_chats, now, prepare, limit=limit - len(claimed), routing=routing
+            )
+            for row, prepared in candidates:
+                if row["deaths"] >= CRASHES_BEFORE_SUSPECT:
+                    if is_idle and not claimed:
+                        claimed.append(
+                            self._lease(
+                                row, prepared, now, until=now + lease, channel=routing.channel
+                            )
+                        )
+                    return claimed
+                claimed.append(
+                    self._lease(row, prepared, now, until=now + lease, channel=routing.channel)
+                )
+        return claimed
 
-    def _list_next(
+    def _list_sendable(
         self,
         lane: Lane,
-        resting: Collection[int],
+        skip_chats: Collection[int],
         now: datetime,
-        words: Words,
+        prepare: MessagePreparer,
         *,
-        many: int,
-        way: Way,
-    ) -> list[tuple[Any, Said]]:
+        limit: int,
+        routing: ChannelRouting,
+    ) -> list[tuple[Any, PreparedMessage]]:
         """Return (row, what to send), querying again whenever a message was given up."""
-        values = {
+        params = {
             "lane": lane,
             "now": now,
-            "resting": json.dumps([str(chat) for chat in resting]),
-            "maybe": DEATHS_OF_A_SUSPECT,
-            "channel": way.by,
-            "doors": json.dumps(way.doors),
-            "is_first": way.by == way.doors[0],
-            "down": json.dumps(way.down),
+            "resting": json.dumps([str(chat_id) for chat_id in skip_chats]),
+            "maybe": CRASHES_BEFORE_SUSPECT,
+            "channel": routing.channel,
+            "doors": json.dumps(routing.enabled_channels),
+            "is_first": routing.channel == routing.enabled_channels[0],
+            "down": json.dumps(routing.down_channels),
         }
-        while rows := self._sql.all("next_deliveries", **values, many=many):
-            found = [(row, said) for row in rows if (said := self._said(row, words, now))]
-            if len(found) == len(rows):
-                return found
+        while rows := self._sql.all("list_next_deliveries", **params, many=limit):
+            sendable = [
+                (row, prepared)
+                for row in rows
+                if (prepared := self._prepare_or_drop(row, prepare, now))
+            ]
+            if len(sendable) == len(rows):
+                return sendable
         return []
 
-    def _said(self, row: Any, words: Words, now: datetime) -> Said | None:  # noqa: ANN401 - a database row
+    def _prepare_or_drop(
+        self, row: Any, prepare: MessagePreparer, now: datetime
+    ) -> PreparedMessage | None:
         if row["address"] is None or row["unreachable_since"] is not None:
-            self.fail_waiting(row["person_id"], now)
+            self.fail_queued(row["person_id"], now)
             return None
-        said = words(record(Waiting, row))
-        if said is None:
-            self._sql.change("drop_needless", id=row["id"], now=now)
-        return said
+        prepared = prepare(from_row(QueuedMessage, row))
+        if prepared is None:
+            self._sql.change("expire_obsolete_delivery", id=row["id"], now=now)
+        return prepared
 
-    def list_beside(self, waiting: Waiting, now: datetime) -> list[Waiting]:
+    def list_digest_candidates(self, message: QueuedMessage, now: datetime) -> list[QueuedMessage]:
         """Return the later messages of the same kind that are due for the same person."""
-        alike = {"id": waiting.id, "person_id": waiting.person_id, "kind": waiting.kind}
-        read = partial(record, Waiting, language=waiting.language)
-        return self._sql.list_of("list_beside", read, **alike, now=now)
+        params = {"id": message.id, "person_id": message.person_id, "kind": message.kind}
+        convert = partial(from_row, QueuedMessage, language=message.language)
+        return self._sql.list_of("list_digest_candidates", convert, **params, now=now)
 
-    def _lease(self, row: Any, said: Said, now: datetime, *, until: datetime, by: str) -> Delivery:  # noqa: ANN401 - a database row
-        self._sql.change("lease_delivery", id=row["id"], leased_until=until, channel=by)
-        attempt = self._sql.value("record_attempt", delivery_id=row["id"], now=now)
-        return as_delivery(
+    def _lease(
+        self, row: Any, prepared: PreparedMessage, now: datetime, *, until: datetime, channel: str
+    ) -> Delivery:
+        self._sql.change("lease_delivery", id=row["id"], leased_until=until, channel=channel)
+        attempt_id = self._sql.value("insert_attempt", delivery_id=row["id"], now=now)
+        return _delivery_from_row(
             row,
-            by,
-            attempt_id=attempt,
-            is_suspect=row["deaths"] >= DEATHS_OF_A_SUSPECT,
-            body=said.body,
-            settles=said.settles,
-            is_reworded=said.body != row["body"],
+            channel,
+            attempt_id=attempt_id,
+            is_suspect=row["deaths"] >= CRASHES_BEFORE_SUSPECT,
+            body=prepared.body,
+            merged_ids=prepared.merged_ids,
+            is_reworded=prepared.body != row["body"],
         )
 
-    def fail_waiting(self, person_id: int, now: datetime) -> int:
+    def fail_queued(self, person_id: int, now: datetime) -> int:
         """Mark all queued messages to an unreachable person as failed; return how many."""
-        return self._sql.change("fail_waiting", person_id=person_id, now=now)
+        return self._sql.change("fail_queued_deliveries", person_id=person_id, now=now)
 
-    def cancel_receipts(self, ids: Collection[int], now: datetime) -> int:
+    def cancel(self, delivery_ids: Collection[int], now: datetime) -> int:
         """Cancel those of the messages that are still queued, and return how many."""
-        return self._sql.change("cancel_deliveries", ids=json.dumps(list(ids)), now=now)
+        return self._sql.change("cancel_deliveries", ids=json.dumps(list(delivery_ids)), now=now)
 
-    def list_texts_to(self, person_id: int) -> list[tuple[datetime, str]]:
+    def list_sent_texts(self, person_id: int) -> list[tuple[datetime, str]]:
         """Return (time sent, HTML) for the messages that a person received, oldest first.
 
         A message that was later corrected or withdrawn has the text that the chat shows now.
         """
-        rows = self._sql.all("list_messages_to", person_id=person_id)
-        now_reads = {row["edits"]: row["body"] for row in rows if row["edits"] is not None}
+        rows = self._sql.all("list_sent_deliveries_for_person", person_id=person_id)
+        edited_bodies = {row["edits"]: row["body"] for row in rows if row["edits"] is not None}
         return [
             (
-                instant(row["settled_at"]),
-                json.loads(now_reads.get(row["message_id"], row["body"]))["html"],
+                from_micros(row["settled_at"]),
+                json.loads(edited_bodies.get(row["message_id"], row["body"]))["html"],
             )
             for row in rows
             if row["edits"] is None
         ]
 
-    def waiting(self, person_id: int) -> int:
+    def count_pending(self, person_id: int) -> int:
         """Return how many messages to a person are queued or being sent."""
-        return int(self._sql.value("count_waiting_deliveries", person_id=person_id))
+        return int(self._sql.value("count_pending_deliveries_for_person", person_id=person_id))
 
     def is_any_due(self, now: datetime) -> bool:
         """Return whether any message that is not held is due, ignoring rate limits."""
@@ -307,90 +325,92 @@ class Deliveries(Repository):
 
     def purge(self, now: datetime) -> None:
         """Erase message bodies after BODY_RETENTION and attempts after ATTEMPT_RETENTION."""
-        self._sql.change("purge_texts", before=now - TEXTS_ARE_KEPT)
-        self._sql.change("purge_attempts", before=now - ATTEMPTS_ARE_KEPT)
+        self._sql.change("erase_old_delivery_bodies", before=now - BODY_RETENTION)
+        self._sql.change("delete_old_attempts", before=now - ATTEMPT_RETENTION)
 
 
-def as_delivery(row: Any, channel: str, **given: object) -> Delivery:  # noqa: ANN401 - a database row
+def _delivery_from_row(row: Any, channel: str, **field_values: object) -> Delivery:  # noqa: ANN401 - a database row
     address, has_moved = Address(channel, row["address"] or "0"), row["why"] == "moved"
-    return record(Delivery, row, address=address, has_moved=has_moved, **given)
+    return from_row(Delivery, row, address=address, has_moved=has_moved, **field_values)
 
 
-class Attempts(Repository):
+class AttemptRepository(Repository):
     """Send attempts. Each is recorded before the channel is called."""
 
-    def conclude(self, delivery: Delivery, verdict: Verdict, now: datetime) -> bool:
+    def finish(self, delivery: Delivery, result: AttemptResult, now: datetime) -> bool:
         """Save an attempt's result and update its delivery; False if that was already done.
 
         A retry also postpones the recipient's later messages in the same lane. A message due for a
         retry is instead cancelled if its announcement was withdrawn or stopped meanwhile, or
         counted as sent if the recipient has acknowledged it.
         """
-        first = self._sql.change(
+        is_first_result = self._sql.change(
             "finish_attempt",
             attempt_id=delivery.attempt_id,
             now=now,
-            outcome=verdict.outcome,
-            detail=verdict.detail,
+            outcome=result.outcome,
+            detail=result.detail,
         )
-        moved = bool(first) and bool(self._move(delivery, verdict, now))
-        for message_id in verdict.before if first else ():
+        is_updated = bool(is_first_result) and bool(self._update_delivery(delivery, result, now))
+        for message_id in result.part_ids if is_first_result else ():
             part = {"delivery_id": delivery.id, "message_id": message_id, "now": now}
-            self._sql.change("keep_delivery_message", **part)
-        if moved and delivery.is_reworded:
-            self._settle_reworded(delivery, verdict, now)
-        if moved and verdict.not_before:
-            later = {"person_id": delivery.person_id, "not_before": verdict.not_before}
-            self._sql.change("put_later_ones_off", id=delivery.id, **later)
-        if moved and verdict.moved_to:
-            self._follow(delivery.person_id, verdict.moved_to)
-        if moved and verdict.state is State.READY:
-            self._sql.change("arrived_meanwhile", id=delivery.id, now=now)
-            self._sql.change("cancel_if_withdrawn", id=delivery.id, now=now)
-        return moved
+            self._sql.change("insert_delivery_message", **part)
+        if is_updated and delivery.is_reworded:
+            self._finish_reworded(delivery, result, now)
+        if is_updated and result.not_before:
+            params = {"person_id": delivery.person_id, "not_before": result.not_before}
+            self._sql.change("postpone_later_deliveries", id=delivery.id, **params)
+        if is_updated and result.new_chat_id:
+            self._migrate_chat(delivery.person_id, result.new_chat_id)
+        if is_updated and result.state is DeliveryState.READY:
+            self._sql.change("mark_delivery_sent_if_acknowledged", id=delivery.id, now=now)
+            self._sql.change("cancel_delivery_if_withdrawn", id=delivery.id, now=now)
+        return is_updated
 
-    def _settle_reworded(self, delivery: Delivery, verdict: Verdict, now: datetime) -> None:
-        if verdict.state is State.SENT:
-            self._sql.change("keep_words", id=delivery.id, body=delivery.body)
-        if verdict.state is not State.READY:
-            fate = {"state": verdict.state, "why": "said together", "now": now}
-            self._sql.change("settle_together", ids=json.dumps(delivery.settles), **fate)
+    def _finish_reworded(self, delivery: Delivery, result: AttemptResult, now: datetime) -> None:
+        if result.state is DeliveryState.SENT:
+            self._sql.change("update_delivery_body", id=delivery.id, body=delivery.body)
+        if result.state is not DeliveryState.READY:
+            params = {"state": result.state, "why": "said together", "now": now}
+            self._sql.change(
+                "finish_merged_deliveries", ids=json.dumps(delivery.merged_ids), **params
+            )
 
-    def _follow(self, chat_id: int, telegram_id: int) -> None:
+    def _migrate_chat(self, chat_id: int, telegram_id: int) -> None:
         """Save a group's new Telegram id. Earlier posts there can no longer be edited."""
-        if self._sql.change("move_chat", person_id=chat_id, address=str(telegram_id)):
-            self._sql.change("forget_copies_in_chat", person_id=chat_id)
+        if self._sql.change("update_chat_address", person_id=chat_id, address=str(telegram_id)):
+            self._sql.change("clear_chat_message_ids", person_id=chat_id)
 
-    def _move(self, delivery: Delivery, verdict: Verdict, now: datetime) -> int:
+    def _update_delivery(self, delivery: Delivery, result: AttemptResult, now: datetime) -> int:
         return self._sql.change(
-            "conclude_delivery",
+            "update_delivery_after_attempt",
             id=delivery.id,
-            state=verdict.state,
-            not_before=verdict.not_before,
-            maybe=verdict.maybe,
-            tries=verdict.tries,
-            message_id=verdict.message_id,
-            settled_at=None if verdict.state is State.READY else now,
-            why=verdict.why,
+            state=result.state,
+            not_before=result.not_before,
+            maybe=result.added_maybe_sent,
+            tries=result.added_tries,
+            message_id=result.message_id,
+            settled_at=None if result.state is DeliveryState.READY else now,
+            why=result.reason,
         )
 
-    def campaign_refused(self, delivery: Delivery, *, times: int) -> int | None:
+    def find_rejected_announcement_id(self, delivery: Delivery, *, threshold: int) -> int | None:
         """Return the id of the delivery's announcement if its text keeps being rejected.
 
         That is whenever the number of rejections of the same body is a multiple of `threshold`.
         Otherwise returns None.
         """
-        row = self._sql.one("count_refused_alike", id=delivery.id)
-        return int(row["campaign_id"]) if row and row["refused"] % times == 0 else None
+        row = self._sql.one("count_rejected_deliveries", id=delivery.id)
+        return int(row["campaign_id"]) if row and row["refused"] % threshold == 0 else None
 
-    def list_stranded(self, now: datetime, *, by: str = TELEGRAM) -> list[Delivery]:
+    def list_interrupted(self, now: datetime, *, channel: str = TELEGRAM) -> list[Delivery]:
         """Return the channel's deliveries that are still SENDING with an expired lease."""
-        read = partial(as_delivery, channel=by)
-        return self._sql.list_of("stranded_deliveries", read, now=now, channel=by)
+        convert = partial(_delivery_from_row, channel=channel)
+        return self._sql.list_of("list_interrupted_deliveries", convert, now=now, channel=channel)
 
-    def deaths(self, delivery: Delivery) -> int:
+    def count_crashes(self, delivery: Delivery) -> int:
         """Return how many attempts to send this message were cut off by a crash."""
-        return int(self._sql.value("count_deaths", delivery_id=delivery.id))
+        return int(self._sql.value("count_crashed_attempts", delivery_id=delivery.id))
 
 
 @dataclass(frozen=True)
@@ -407,26 +427,28 @@ class Notice:
     """The deduplication key given to `enqueue`."""
 
 
-class Notices(Repository):
+class NoticeRepository(Repository):
     """The outbox as recipients see it on the web page."""
 
-    def list_to(
-        self, person_id: int, now: datetime, *, many: int, skipped: int = 0
+    def list_for_person(
+        self, person_id: int, now: datetime, *, limit: int, offset: int = 0
     ) -> list[Notice]:
         """Return a page of a person's messages, newest first, with corrections applied.
 
         Unsent and failed messages are included; held, cancelled, expired and future ones are not.
         """
-        asked = {"person_id": person_id, "now": now, "many": many, "skipped": skipped}
-        return self._sql.list_of("list_notices", partial(record, Notice), **asked)
+        params = {"person_id": person_id, "now": now, "many": limit, "skipped": offset}
+        return self._sql.list_of("list_notices", partial(from_row, Notice), **params)
 
-    def relabel(self, notice_id: int, person_id: int, buttons: object) -> None:
+    def update_buttons(self, notice_id: int, person_id: int, buttons: object) -> None:
         """Replace the buttons in a stored message, unless it is erased or not this person's.
 
         `buttons` are the button rows of a rendered screen.
         """
-        whose = {"id": notice_id, "person_id": person_id}
-        row = self._sql.one("get_notice", **whose)
+        params = {"id": notice_id, "person_id": person_id}
+        row = self._sql.one("find_notice", **params)
         if row and row["body"]:
             body = json.loads(row["body"]) | {"buttons": buttons}
-            self._sql.change("reword_notice", **whose, body=json.dumps(body, ensure_ascii=False))
+            self._sql.change(
+                "update_notice_body", **params, body=json.dumps(body, ensure_ascii=False)
+            )

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from storage.database import load_queries
 from storage.migrations.migrate import check_schema
-from storage.people.people import People
+from storage.people.people import PersonRepository
 from storage.sql import EPOCH, Sql
 from storage.store import Store
 
@@ -18,65 +18,65 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
-_PAGES_AT_ONCE = 1000
+_BACKUP_STEP_PAGES = 1000
 
 
 @contextmanager
-def looking(path: Path) -> Iterator[sqlite3.Connection]:
+def connect_read_only(path: Path) -> Iterator[sqlite3.Connection]:
     """Yield a read-only connection, which is safe to use while the bot is running.
 
     A database without a write-ahead log has no writer and is opened as immutable. Otherwise SQLite
     would create a log and leave it behind.
     """
-    stands = "" if path.with_name(f"{path.name}-wal").exists() else "&immutable=1"
-    address = f"{path.absolute().as_uri()}?mode=ro{stands}"
-    with closing(sqlite3.connect(address, uri=True, isolation_level=None)) as connection:
+    immutable = "" if path.with_name(f"{path.name}-wal").exists() else "&immutable=1"
+    uri = f"{path.absolute().as_uri()}?mode=ro{immutable}"
+    with closing(sqlite3.connect(uri, uri=True, isolation_level=None)) as connection:
         connection.row_factory = sqlite3.Row
         yield connection
 
 
-def look(path: Path, unit: Callable[[Store], T]) -> T:
+def read_database(path: Path, unit: Callable[[Store], T]) -> T:
     """Open a database file read-only, run `unit` on it and return the result.
 
     Raises OlderSchemaError, NewerSchemaError or UnsupportedSchemaError unless the schema is
     current.
     """
-    with looking(path) as connection:
+    with connect_read_only(path) as connection:
         check_schema(connection)
         return unit(Store(Sql(connection, load_queries())))
 
 
-def list_erased(path: Path) -> list[str]:
+def list_erased_refs(path: Path) -> list[str]:
     """Return the pseudonymous refs of all erased people, whatever the schema version."""
-    with looking(path) as connection:
-        return People(Sql(connection, load_queries())).list_erased(EPOCH)
+    with connect_read_only(path) as connection:
+        return PersonRepository(Sql(connection, load_queries())).list_erased_refs(EPOCH)
 
 
-def copy_database(path: Path, copy: Path, tell: Callable[[int, int], None]) -> None:
+def copy_database(path: Path, destination: Path, on_progress: Callable[[int, int], None]) -> None:
     """Write a consistent snapshot to one self-contained file, even while the bot runs.
 
     Concurrent writes are not included and do not restart the copy. Calls `on_progress(pages copied,
     total pages)`.
     """
-    with looking(path) as source, closing(sqlite3.connect(copy)) as target:
+    with connect_read_only(path) as source, closing(sqlite3.connect(destination)) as target:
         source.execute("BEGIN")
         source.execute("SELECT COUNT(*) FROM sqlite_master").fetchone()
         source.backup(
             target,
-            pages=_PAGES_AT_ONCE,
-            progress=lambda _status, left, whole: tell(whole - left, whole),
+            pages=_BACKUP_STEP_PAGES,
+            progress=lambda _status, remaining, total: on_progress(total - remaining, total),
         )
         target.execute("PRAGMA journal_mode = DELETE")
 
 
-def find_damage(path: Path) -> str:
+def find_corruption(path: Path) -> str:
     """Check integrity and foreign keys; describe the first problem, or return "" if none."""
     try:
-        with looking(path) as connection:
-            verdict = connection.execute("PRAGMA integrity_check").fetchone()[0]
+        with connect_read_only(path) as connection:
+            integrity = connection.execute("PRAGMA integrity_check").fetchone()[0]
             orphans = connection.execute("PRAGMA foreign_key_check").fetchall()
     except sqlite3.DatabaseError as error:
         return str(error)
-    if verdict != "ok":
-        return str(verdict).splitlines()[0]
+    if integrity != "ok":
+        return str(integrity).splitlines()[0]
     return f"{len(orphans)} orphan rows" if orphans else ""

@@ -7,20 +7,26 @@ from dataclasses import asdict
 from typing import TYPE_CHECKING, Any
 
 from bot.refusal import Refusal
-from bot.roadmap.milestones.rules import Dossier, Milestone, MilestoneStatus, Phase, Report
-from bot.roadmap.reminders.rules import REMINDERS
-from storage.people.people import Reader, reader
-from storage.sql import Repository, record
+from bot.roadmap.milestones.rules import (
+    Milestone,
+    MilestoneDetails,
+    MilestoneReport,
+    MilestoneStatus,
+    Phase,
+)
+from bot.roadmap.reminders.rules import MILESTONE_REMINDERS_JOB
+from storage.people.people import MessageRecipient, recipient_from_row
+from storage.sql import Repository, from_row
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
     from datetime import date, datetime
 
 
-_PAGE = 500
+_RECIPIENT_BATCH_SIZE = 500
 
 
-class Roadmap(Repository):
+class RoadmapRepository(Repository):
     def add(  # noqa: PLR0913 - one parameter per milestone field
         self,
         phase: Phase,
@@ -38,8 +44,8 @@ class Roadmap(Repository):
 
         The arguments are fields of `Milestone`. With `done_on`, it is created as done.
         """
-        id_ = self._sql.insert(
-            "add_milestone",
+        milestone_id = self._sql.insert(
+            "insert_milestone",
             code=code,
             title=title,
             yields=yields,
@@ -50,124 +56,147 @@ class Roadmap(Repository):
             status=MilestoneStatus.DONE if done_on else MilestoneStatus.PLANNED,
             done_on=done_on,
         )
-        if id_ is None:
+        if milestone_id is None:
             return None
-        for needed in needs:
-            self._sql.change("add_need", milestone_id=id_, needs_id=needed)
-        return id_
+        for prerequisite_id in needs:
+            self._sql.change(
+                "insert_milestone_prerequisite", milestone_id=milestone_id, needs_id=prerequisite_id
+            )
+        return milestone_id
 
     def get(self, milestone_id: int) -> Milestone:
         row = self._sql.one("get_milestone", id=milestone_id)
         if row is None:
             raise Refusal("milestone-none-such")
-        return self._milestones([row])[0]
+        return self._milestones_from_rows([row])[0]
 
-    def get_dossier(self, milestone_id: int) -> Dossier:
+    def get_details(self, milestone_id: int) -> MilestoneDetails:
         """Return a milestone with its owner's name, prerequisites and reports."""
         milestone = self.get(milestone_id)
         organisation = self._sql.one("get_organisation", id=milestone.organisation_id)
-        needs = self.list_of(milestone.needs)
-        reports = self._sql.list_of("list_reports", _report, milestone_id=milestone_id)
-        return Dossier(milestone, organisation["short_name"], tuple(needs), tuple(reports))
+        prerequisites = self.list_by_ids(milestone.needs)
+        reports = self._sql.list_of(
+            "list_milestone_reports", _report_from_row, milestone_id=milestone_id
+        )
+        return MilestoneDetails(
+            milestone, organisation["short_name"], tuple(prerequisites), tuple(reports)
+        )
 
-    def list_reports_by(self, person_id: int) -> list[Report]:
+    def list_reports_by_author(self, person_id: int) -> list[MilestoneReport]:
         """Return all milestone reports and events recorded by a person, oldest first."""
-        return self._sql.list_of("list_reports_by", _report, person_id=person_id)
+        return self._sql.list_of(
+            "list_milestone_reports_by_author", _report_from_row, person_id=person_id
+        )
 
-    def list_all(self, *, many: int) -> list[Milestone]:
+    def list_all(self, *, limit: int) -> list[Milestone]:
         """Return the milestones that are not cancelled, by due date."""
-        return self._milestones(self._sql.all("list_milestones", many=many))
+        return self._milestones_from_rows(self._sql.all("list_milestones", many=limit))
 
-    def list_of(self, ids: Iterable[int]) -> list[Milestone]:
+    def list_by_ids(self, ids: Iterable[int]) -> list[Milestone]:
         """Return these milestones in id order, skipping unknown ids."""
-        return self._milestones(self._sql.all("list_milestones_of", ids=json.dumps(list(ids))))
+        return self._milestones_from_rows(
+            self._sql.all("list_milestones_by_ids", ids=json.dumps(list(ids)))
+        )
 
-    def count(self, *, many: int) -> int:
+    def count(self, *, limit: int) -> int:
         """Count the milestones that are not cancelled, up to `limit`."""
-        return int(self._sql.value("count_milestones", many=many))
+        return int(self._sql.value("count_milestones", many=limit))
 
-    def change_status(
+    def update_status(
         self,
         milestone_id: int,
         status: MilestoneStatus,
         *,
-        was: Iterable[MilestoneStatus],
+        from_statuses: Iterable[MilestoneStatus],
         done_on: date | None = None,
     ) -> bool:
         """Set the status and clear the reminder; False unless it was in `from_statuses`."""
-        values = {"status": status, "was": json.dumps(list(was)), "done_on": done_on}
-        return self._sql.change("change_milestone_status", id=milestone_id, **values) > 0
+        params = {"status": status, "was": json.dumps(list(from_statuses)), "done_on": done_on}
+        return self._sql.change("update_milestone_status", id=milestone_id, **params) > 0
 
-    def move(self, milestone_id: int, *, was_due: date, due: date) -> bool:
+    def reschedule(self, milestone_id: int, *, was_due: date, due: date) -> bool:
         """Set a due date and the status "postponed"; False unless open and due on `was_due`."""
-        return self._sql.change("move_milestone", id=milestone_id, was_due=was_due, due=due) > 0
+        return (
+            self._sql.change("update_milestone_due_date", id=milestone_id, was_due=was_due, due=due)
+            > 0
+        )
 
-    def assign(self, milestone_id: int, organisation_id: int) -> bool:
+    def reassign(self, milestone_id: int, organisation_id: int) -> bool:
         """Change the owner; False if it is the same or the milestone is done or cancelled."""
-        values = {"id": milestone_id, "organisation_id": organisation_id}
-        return self._sql.change("assign_milestone", **values) > 0
+        params = {"id": milestone_id, "organisation_id": organisation_id}
+        return self._sql.change("update_milestone_owner", **params) > 0
 
-    def remind(self, milestone_id: int, at: datetime | None) -> None:
+    def schedule_reminder(self, milestone_id: int, at: datetime | None) -> None:
         """Set or clear a milestone's reminder time, and move the shared job to the earliest."""
-        self._sql.change("set_reminder", id=milestone_id, remind_at=at)
-        nearest = self._sql.value("find_next_reminder")
-        if nearest is not None:
-            self._sql.change("schedule_work", kind=REMINDERS, about="", due_at=nearest)
+        self._sql.change("update_milestone_reminder", id=milestone_id, remind_at=at)
+        earliest = self._sql.value("find_next_milestone_reminder")
+        if earliest is not None:
+            self._sql.change("upsert_job", kind=MILESTONE_REMINDERS_JOB, about="", due_at=earliest)
 
-    def list_to_remind(self, now: datetime) -> list[Milestone]:
+    def list_with_reminder_due(self, now: datetime) -> list[Milestone]:
         """Return the milestones whose reminder time has come, earliest first."""
-        return self._milestones(self._sql.all("list_to_remind", now=now))
+        return self._milestones_from_rows(
+            self._sql.all("list_milestones_with_reminder_due", now=now)
+        )
 
-    def list_due_for(self, person_id: int, *, until: date) -> list[Milestone]:
+    def list_due_for_person(self, person_id: int, *, until: date) -> list[Milestone]:
         """Return up to 20 open milestones of the person's organisations due by `until`."""
-        rows = self._sql.all("list_milestones_due_for", person_id=person_id, until=until)
-        return self._milestones(rows)
+        rows = self._sql.all("list_milestones_due_for_person", person_id=person_id, until=until)
+        return self._milestones_from_rows(rows)
 
-    def list_open_of(self, organisation_id: int) -> list[Milestone]:
+    def list_open_for_organisation(self, organisation_id: int) -> list[Milestone]:
         """Return the organisation's milestones not yet reported, done or cancelled, by due date."""
-        rows = self._sql.all("list_open_milestones_of", organisation_id=organisation_id)
-        return self._milestones(rows)
+        rows = self._sql.all(
+            "list_open_milestones_for_organisation", organisation_id=organisation_id
+        )
+        return self._milestones_from_rows(rows)
 
-    def record(self, report: Report) -> int | None:
+    def add_report(self, report: MilestoneReport) -> int | None:
         """Save a report and return its id; None if one of the same kind is pending."""
         settled_by = report.by if report.settled_at else None
-        return self._sql.insert("record_report", **asdict(report), settled_by=settled_by)
+        return self._sql.insert("insert_milestone_report", **asdict(report), settled_by=settled_by)
 
-    def settle(
-        self, report_id: int, *, is_accepted: bool, by: int, now: datetime, answer: str = ""
+    def resolve_report(
+        self, report_id: int, *, is_accepted: bool, actor_id: int, now: datetime, answer: str = ""
     ) -> bool:
         """Accept or reject a report; False if it has already been answered."""
-        values = {"is_accepted": is_accepted, "by": by, "at": now, "answer": answer}
-        return self._sql.change("settle_report", id=report_id, **values) > 0
+        params = {"is_accepted": is_accepted, "by": actor_id, "at": now, "answer": answer}
+        return self._sql.change("resolve_milestone_report", id=report_id, **params) > 0
 
-    def settle_all(self, milestone_id: int, *, by: int, now: datetime) -> None:
-        self._sql.change("settle_reports_of", milestone_id=milestone_id, by=by, at=now)
+    def reject_pending_reports(self, milestone_id: int, *, actor_id: int, now: datetime) -> None:
+        self._sql.change(
+            "reject_pending_milestone_reports", milestone_id=milestone_id, by=actor_id, at=now
+        )
 
-    def list_waiting(self, *, many: int) -> list[Report]:
+    def list_pending_reports(self, *, limit: int) -> list[MilestoneReport]:
         """Return unanswered completion reports and postponement requests, oldest first."""
-        return self._sql.list_of("list_waiting_reports", _report, many=many)
+        return self._sql.list_of("list_pending_milestone_reports", _report_from_row, many=limit)
 
-    def list_everybody(self) -> list[Reader]:
+    def list_recipients(self) -> list[MessageRecipient]:
         """Return the organisers and confirmed organisations' representatives who can sign in."""
-        found: list[Reader] = []
+        recipients: list[MessageRecipient] = []
         while rows := self._sql.all(
-            "list_everybody", after=found[-1].person_id if found else 0, many=_PAGE
+            "list_roadmap_recipients",
+            after=recipients[-1].person_id if recipients else 0,
+            many=_RECIPIENT_BATCH_SIZE,
         ):
-            found += map(reader, rows)
-        return found
+            recipients += map(recipient_from_row, rows)
+        return recipients
 
-    def _milestones(self, rows: Sequence[Any]) -> list[Milestone]:
+    def _milestones_from_rows(self, rows: Sequence[Any]) -> list[Milestone]:
         ids = json.dumps([row["id"] for row in rows])
-        needs: dict[int, list[int]] = {}
-        for link in self._sql.all("list_needs_of", ids=ids):
-            needs.setdefault(link["milestone_id"], []).append(link["needs_id"])
-        return [_milestone(row, tuple(needs.get(row["id"], ()))) for row in rows]
+        prerequisite_ids: dict[int, list[int]] = {}
+        for link in self._sql.all("list_milestone_prerequisites", ids=ids):
+            prerequisite_ids.setdefault(link["milestone_id"], []).append(link["needs_id"])
+        return [
+            _milestone_from_row(row, tuple(prerequisite_ids.get(row["id"], ()))) for row in rows
+        ]
 
 
-def _milestone(row: Any, needs: tuple[int, ...]) -> Milestone:  # noqa: ANN401 - untyped database row
+def _milestone_from_row(row: Any, needs: tuple[int, ...]) -> Milestone:  # noqa: ANN401 - untyped database row
     offsets = tuple(int(part) for part in row["offsets"].split(",") if part)
-    return record(Milestone, row, offsets=offsets, needs=needs)
+    return from_row(Milestone, row, offsets=offsets, needs=needs)
 
 
-def _report(row: Any) -> Report:  # noqa: ANN401 - untyped database row
-    return record(Report, row, by=row["by_person_id"])
+def _report_from_row(row: Any) -> MilestoneReport:  # noqa: ANN401 - untyped database row
+    return from_row(MilestoneReport, row, by=row["by_person_id"])

@@ -29,60 +29,62 @@ class Sql:
         connection: sqlite3.Connection,
         queries: Mapping[str, str],
         *,
-        only_reads: bool = False,
+        read_only: bool = False,
     ) -> None:
         """`queries` maps names to SQL. `read_only` informs repositories; it is not enforced."""
         self._connection = connection
         self._queries = queries
-        self.only_reads = only_reads
+        self.read_only = read_only
 
-    def _run(self, name: str, values: dict[str, object]) -> sqlite3.Cursor:
-        return self._connection.execute(self._queries[name], values)
+    def _execute(self, name: str, params: dict[str, object]) -> sqlite3.Cursor:
+        return self._connection.execute(self._queries[name], params)
 
-    def one(self, name: str, /, **values: object) -> Any:  # noqa: ANN401 - the columns depend on the query
+    def one(self, name: str, /, **params: object) -> Any:  # noqa: ANN401 - the columns depend on the query
         """Run the named query and return its first row, or None."""
-        return self._run(name, values).fetchone()
+        return self._execute(name, params).fetchone()
 
-    def find(self, name: str, made: Callable[[Any], T], /, **values: object) -> T | None:
+    def find(self, name: str, convert: Callable[[Any], T], /, **params: object) -> T | None:
         """Run the named query and return `convert(first row)`, or None if there is no row."""
-        row = self.one(name, **values)
-        return None if row is None else made(row)
+        row = self.one(name, **params)
+        return None if row is None else convert(row)
 
-    def get(self, name: str, made: Callable[[Any], T], refusal: str, /, **values: object) -> T:
+    def get(
+        self, name: str, convert: Callable[[Any], T], refusal_key: str, /, **params: object
+    ) -> T:
         """Run the named query and return `convert(first row)`.
 
         Raises:
             Refusal: With the locale key `refusal_key`, if there is no row.
         """
-        row = self.one(name, **values)
+        row = self.one(name, **params)
         if row is None:
-            raise Refusal(refusal)
-        return made(row)
+            raise Refusal(refusal_key)
+        return convert(row)
 
-    def all(self, name: str, /, **values: object) -> list[Any]:
+    def all(self, name: str, /, **params: object) -> list[Any]:
         """Run the named query and return all its rows."""
-        return self._run(name, values).fetchall()
+        return self._execute(name, params).fetchall()
 
-    def list_of(self, name: str, made: Callable[[Any], T], /, **values: object) -> list[T]:
+    def list_of(self, name: str, convert: Callable[[Any], T], /, **params: object) -> list[T]:
         """Run the named query and return `convert(row)` for each row."""
-        return [made(row) for row in self._run(name, values)]
+        return [convert(row) for row in self._execute(name, params)]
 
-    def value(self, name: str, /, **values: object) -> Any:  # noqa: ANN401 - the type depends on the query
+    def value(self, name: str, /, **params: object) -> Any:  # noqa: ANN401 - the type depends on the query
         """Run the named query and return the first column of its first row, or None."""
-        row = self._run(name, values).fetchone()
+        row = self._execute(name, params).fetchone()
         return row[0] if row else None
 
-    def insert(self, name: str, /, **values: object) -> int | None:
+    def insert(self, name: str, /, **params: object) -> int | None:
         """Run a named `INSERT … RETURNING id`; return the id, or None if nothing was added."""
-        id_: int | None = self.value(name, **values)
-        return id_
+        row_id: int | None = self.value(name, **params)
+        return row_id
 
-    def change(self, name: str, /, **values: object) -> int:
+    def change(self, name: str, /, **params: object) -> int:
         """Run a named INSERT, UPDATE or DELETE and return the number of affected rows."""
-        return self._run(name, values).rowcount
+        return self._execute(name, params).rowcount
 
     @contextmanager
-    def undoable(self) -> Iterator[None]:
+    def savepoint(self) -> Iterator[None]:
         """Roll back the block's changes if it raises, leaving the outer transaction open."""
         self._connection.execute("SAVEPOINT undoable")
         try:
@@ -102,55 +104,67 @@ class Repository:
         self._sql = sql
 
 
-def micros(instant: datetime) -> int:
+def to_micros(value: datetime) -> int:
     """Convert an aware datetime to its stored form, microseconds since the Unix epoch."""
-    return (instant - EPOCH) // _MICROSECOND
+    return (value - EPOCH) // _MICROSECOND
 
 
-def instant(micros_: int) -> datetime:
+def from_micros(microseconds: int) -> datetime:
     """Convert microseconds since the Unix epoch to an aware UTC datetime."""
-    return EPOCH + micros_ * _MICROSECOND
+    return EPOCH + microseconds * _MICROSECOND
 
 
-def maybe_instant(micros_: int | None) -> datetime | None:
+def from_optional_micros(microseconds: int | None) -> datetime | None:
     """Convert microseconds since the Unix epoch to a UTC datetime; None stays None."""
-    return None if micros_ is None else instant(micros_)
+    return None if microseconds is None else from_micros(microseconds)
 
 
-sqlite3.register_adapter(datetime, micros)
+sqlite3.register_adapter(datetime, to_micros)
 sqlite3.register_adapter(date, date.isoformat)
 
 
-def record(kind: Callable[..., T], row: Any, **given: object) -> T:  # noqa: ANN401 - a database row
+def from_row(cls: Callable[..., T], row: Any, **field_values: object) -> T:  # noqa: ANN401 - a database row
     """Build a dataclass from the columns that have the same names as its fields.
 
     Columns are converted by the field's annotation: int, str, bool, datetime, date, or a type such
     as an enum that the dataclass's module imports at run time. `field_values` supplies other fields
     and overrides columns. A field with neither silently takes its default.
     """
-    for name, read in _readers(kind, tuple(row.keys())):
-        if name not in given:
+    for name, convert in _column_converters(cls, tuple(row.keys())):
+        if name not in field_values:
             value = row[name]
-            given[name] = None if value is None else read(value)
-    return kind(**given)
+            field_values[name] = None if value is None else convert(value)
+    return cls(**field_values)
 
 
 @cache
-def _readers(kind: Any, columns: tuple[str, ...]) -> list[tuple[str, Callable[[Any], object]]]:  # noqa: ANN401 - any dataclass
+def _column_converters(
+    cls: Any, columns: tuple[str, ...]
+) -> list[tuple[str, Callable[[Any], object]]]:
     """Return (column, converter) for each column that matches a field of the dataclass."""
-    ours = {"int": int, "str": str, "bool": bool, "datetime": instant, "date": date.fromisoformat}
-    known = vars(sys.modules[kind.__module__]) | ours
-    written = {field.name: field.type.removesuffix(" | None") for field in fields(kind)}
-    return [(name, known.get(written[name], _refuse)) for name in columns if name in written]
+    basic_converters = {
+        "int": int,
+        "str": str,
+        "bool": bool,
+        "datetime": from_micros,
+        "date": date.fromisoformat,
+    }
+    converters = vars(sys.modules[cls.__module__]) | basic_converters
+    type_names = {field.name: field.type.removesuffix(" | None") for field in fields(cls)}
+    return [
+        (name, converters.get(type_names[name], _raise_unsupported_type))
+        for name in columns
+        if name in type_names
+    ]
 
 
-def _refuse(value: object) -> object:
+def _raise_unsupported_type(value: object) -> object:
     raise TypeError(f"a column cannot be read by its type: {type(value).__name__}")
 
 
-def dated(row: Any) -> dict[str, object]:  # noqa: ANN401 - a database row
+def row_to_dict(row: Any) -> dict[str, object]:  # noqa: ANN401 - a database row
     """Return a row as a dict, with the columns `at` and `*_at` converted to datetimes."""
     return {
-        name: instant(row[name]) if name == "at" or name.endswith("_at") else row[name]
+        name: from_micros(row[name]) if name == "at" or name.endswith("_at") else row[name]
         for name in row.keys()  # noqa: SIM118 - iterating over a row yields values
     }

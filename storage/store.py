@@ -5,44 +5,51 @@ from __future__ import annotations
 from functools import cached_property
 from typing import TYPE_CHECKING, TypeVar
 
-from storage.after_restore import Restoration
-from storage.announcements.announcements import Announcements, Manuscripts, Pauses
-from storage.announcements.corrections import Corrections, FollowUps
-from storage.announcements.delivery_status import Acknowledgements, Reports
-from storage.announcements.group_chats import Chats
-from storage.announcements.preferences import Preferences
-from storage.ballots.ballots import Ballots, Headcounts
-from storage.ballots.dissents import Dissents
-from storage.ballots.results import Decisions
-from storage.drafts import Drafts
-from storage.emails import Letters
-from storage.files import Files
-from storage.inbox import Inbox
-from storage.inquiries import Questions, UnaddressedTexts
-from storage.jobs import DueWork
-from storage.journal import Journal
-from storage.live_cards import LiveCards
-from storage.meetings.action_items import Duties
-from storage.meetings.agenda import Materials, Preparation
-from storage.meetings.attendance import Attendance, HallCodes
-from storage.meetings.meetings import MeetingRoles, Meetings
-from storage.meetings.minutes import Minutes
-from storage.meetings.rsvp import Replies
-from storage.outbox import Attempts, Deliveries, Notices
-from storage.people.accounts import Doors
-from storage.people.applications import Applications
-from storage.people.directory import Acquaintances, Directory, Searches
-from storage.people.non_responders import Silent
-from storage.people.onboarding import Invitations
-from storage.people.organisations import Amendments, Organisations
-from storage.people.people import OwnActs, People
-from storage.people.powers_of_attorney import Powers
-from storage.people.representatives import Handovers, Mandates
-from storage.people.second_approval import Proposals
-from storage.people.spreadsheets import Uploads
-from storage.people.staff import Organisers, Roles
-from storage.roadmap import Roadmap
-from storage.sessions import Sessions
+from storage.after_restore import HeldMessageRepository
+from storage.announcements.announcements import (
+    AnnouncementRepository,
+    BroadcastRepository,
+    SourceMessageRepository,
+)
+from storage.announcements.corrections import CorrectionRepository, WithdrawalRepository
+from storage.announcements.delivery_status import (
+    AcknowledgementRepository,
+    DeliveryReportRepository,
+)
+from storage.announcements.group_chats import GroupChatRepository
+from storage.announcements.preferences import PreferenceRepository
+from storage.ballots.ballots import BallotRepository, HeadcountRepository
+from storage.ballots.dissents import DissentRepository
+from storage.ballots.results import DecisionRepository
+from storage.drafts import DraftRepository
+from storage.emails import EmailRepository
+from storage.files import FileRepository
+from storage.inbox import InboxRepository
+from storage.inquiries import FreeMessageRepository, InquiryRepository
+from storage.jobs import JobRepository
+from storage.journal import JournalRepository
+from storage.live_cards import LiveCardRepository
+from storage.meetings.action_items import ActionItemRepository
+from storage.meetings.agenda import AgendaRepository, MaterialRepository
+from storage.meetings.attendance import AttendanceRepository, CheckInCodeRepository
+from storage.meetings.meetings import MeetingRepository, MeetingRoleRepository
+from storage.meetings.minutes import MinutesRepository
+from storage.meetings.rsvp import RsvpRepository
+from storage.outbox import AttemptRepository, DeliveryRepository, NoticeRepository
+from storage.people.accounts import AccountRepository
+from storage.people.applications import ApplicationRepository
+from storage.people.directory import ContactRequestRepository, DirectoryRepository, SearchRepository
+from storage.people.non_responders import NonResponderRepository
+from storage.people.onboarding import InvitationRepository
+from storage.people.organisations import AmendmentRepository, OrganisationRepository
+from storage.people.people import PersonalActivityRepository, PersonRepository
+from storage.people.powers_of_attorney import AuthorityClaimRepository
+from storage.people.representatives import HandoverRepository, MandateRepository
+from storage.people.second_approval import ProposalRepository
+from storage.people.spreadsheets import UploadRepository
+from storage.people.staff import OrganiserRepository, RoleRepository
+from storage.roadmap import RoadmapRepository
+from storage.sessions import SessionRepository
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -52,70 +59,70 @@ if TYPE_CHECKING:
 R = TypeVar("R")
 
 
-def _of(kind: Callable[[Sql], R]) -> cached_property[R]:
+def _repository(repository_class: Callable[[Sql], R]) -> cached_property[R]:
     """Return a property that creates the repository on first use."""
-    return cached_property(lambda store: kind(store.sql))
+    return cached_property(lambda store: repository_class(store.sql))
 
 
 class Store:
     """All repositories, bound to one database connection."""
 
-    acknowledgements = _of(Acknowledgements)
-    acquaintances = _of(Acquaintances)
-    amendments = _of(Amendments)
-    announcements = _of(Announcements)
-    applications = _of(Applications)
-    attempts = _of(Attempts)
-    attendance = _of(Attendance)
-    ballots = _of(Ballots)
-    chats = _of(Chats)
-    corrections = _of(Corrections)
-    decisions = _of(Decisions)
-    deliveries = _of(Deliveries)
-    directory = _of(Directory)
-    dissents = _of(Dissents)
-    doors = _of(Doors)
-    drafts = _of(Drafts)
-    jobs = _of(DueWork)
-    duties = _of(Duties)
-    files = _of(Files)
-    follow_ups = _of(FollowUps)
-    hall_codes = _of(HallCodes)
-    handovers = _of(Handovers)
-    headcounts = _of(Headcounts)
-    inbox = _of(Inbox)
-    invitations = _of(Invitations)
-    journal = _of(Journal)
-    letters = _of(Letters)
-    live_cards = _of(LiveCards)
-    mandates = _of(Mandates)
-    manuscripts = _of(Manuscripts)
-    materials = _of(Materials)
-    meeting_roles = _of(MeetingRoles)
-    meetings = _of(Meetings)
-    minutes = _of(Minutes)
-    notices = _of(Notices)
-    organisations = _of(Organisations)
-    organisers = _of(Organisers)
-    own_acts = _of(OwnActs)
-    pauses = _of(Pauses)
-    people = _of(People)
-    powers = _of(Powers)
-    preferences = _of(Preferences)
-    preparation = _of(Preparation)
-    proposals = _of(Proposals)
-    questions = _of(Questions)
-    replies = _of(Replies)
-    reports = _of(Reports)
-    restoration = _of(Restoration)
-    roadmap = _of(Roadmap)
-    roles = _of(Roles)
-    searches = _of(Searches)
-    sessions = _of(Sessions)
-    silent = _of(Silent)
-    unaddressed = _of(UnaddressedTexts)
-    uploads = _of(Uploads)
+    acknowledgements = _repository(AcknowledgementRepository)
+    contact_requests = _repository(ContactRequestRepository)
+    amendments = _repository(AmendmentRepository)
+    announcements = _repository(AnnouncementRepository)
+    applications = _repository(ApplicationRepository)
+    attempts = _repository(AttemptRepository)
+    attendance = _repository(AttendanceRepository)
+    ballots = _repository(BallotRepository)
+    group_chats = _repository(GroupChatRepository)
+    corrections = _repository(CorrectionRepository)
+    decisions = _repository(DecisionRepository)
+    deliveries = _repository(DeliveryRepository)
+    directory = _repository(DirectoryRepository)
+    dissents = _repository(DissentRepository)
+    accounts = _repository(AccountRepository)
+    drafts = _repository(DraftRepository)
+    jobs = _repository(JobRepository)
+    action_items = _repository(ActionItemRepository)
+    files = _repository(FileRepository)
+    withdrawals = _repository(WithdrawalRepository)
+    check_in_codes = _repository(CheckInCodeRepository)
+    handovers = _repository(HandoverRepository)
+    headcounts = _repository(HeadcountRepository)
+    inbox = _repository(InboxRepository)
+    invitations = _repository(InvitationRepository)
+    journal = _repository(JournalRepository)
+    emails = _repository(EmailRepository)
+    live_cards = _repository(LiveCardRepository)
+    mandates = _repository(MandateRepository)
+    source_messages = _repository(SourceMessageRepository)
+    materials = _repository(MaterialRepository)
+    meeting_roles = _repository(MeetingRoleRepository)
+    meetings = _repository(MeetingRepository)
+    minutes = _repository(MinutesRepository)
+    notices = _repository(NoticeRepository)
+    organisations = _repository(OrganisationRepository)
+    organisers = _repository(OrganiserRepository)
+    personal_activities = _repository(PersonalActivityRepository)
+    broadcasts = _repository(BroadcastRepository)
+    people = _repository(PersonRepository)
+    authority_claims = _repository(AuthorityClaimRepository)
+    preferences = _repository(PreferenceRepository)
+    agendas = _repository(AgendaRepository)
+    proposals = _repository(ProposalRepository)
+    inquiries = _repository(InquiryRepository)
+    rsvps = _repository(RsvpRepository)
+    delivery_reports = _repository(DeliveryReportRepository)
+    held_messages = _repository(HeldMessageRepository)
+    roadmap = _repository(RoadmapRepository)
+    roles = _repository(RoleRepository)
+    searches = _repository(SearchRepository)
+    sessions = _repository(SessionRepository)
+    non_responders = _repository(NonResponderRepository)
+    free_messages = _repository(FreeMessageRepository)
+    uploads = _repository(UploadRepository)
 
     def __init__(self, sql: Sql) -> None:
         self.sql = sql
-        self.undoable = sql.undoable
+        self.savepoint = sql.savepoint

@@ -7,8 +7,14 @@ from datetime import datetime, timedelta
 
 import structlog
 
-from bot.admin.backups import FILES, copies_of, delete_old, make_archive, new_copy
-from bot.admin.erasure_log import remember_erased
+from bot.admin.backups import (
+    FILES_DIR,
+    delete_expired_backups,
+    list_backups,
+    new_backup_path,
+    write_archive,
+)
+from bot.admin.erasure_log import append_erased_refs
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.worker import Worker
@@ -16,12 +22,12 @@ from bot.threads import run_in_thread
 from storage.database import Database
 from storage.sql import EPOCH
 
-BETWEEN_LOOKS = timedelta(hours=1)
+BACKUP_CHECK_INTERVAL = timedelta(hours=1)
 
 log = structlog.get_logger("veche.keeper")
 
 
-class Keeper(Worker):
+class BackupWorker(Worker):
     """Makes one backup a day, deletes old ones, and logs erasures as they happen."""
 
     name = "keeper"
@@ -33,34 +39,37 @@ class Keeper(Worker):
         self._settings = settings
         self._database = database
         self._now = now
-        self._erased_until = self._looks_at = EPOCH
-        self._is_log_clean = False
+        self._erasures_logged_until = self._next_backup_check = EPOCH
+        self._is_wal_clean = False
 
-    async def _turn(self) -> None:
-        await self._follow_erasures()
-        if self._now() >= self._looks_at:
-            self._looks_at = self._now() + BETWEEN_LOOKS
-            await run_in_thread(self._copy_daily)
+    async def _run_once(self) -> None:
+        await self._log_erasures()
+        if self._now() >= self._next_backup_check:
+            self._next_backup_check = self._now() + BACKUP_CHECK_INTERVAL
+            await run_in_thread(self._ensure_daily_backup)
 
-    async def _follow_erasures(self) -> None:
+    async def _log_erasures(self) -> None:
         """Log newly erased people, and truncate the WAL, which may still hold their data."""
-        since, self._erased_until = self._erased_until, self._now() - BETWEEN_LOOKS
-        refs = await self._database.read(lambda store: store.people.list_erased(since))
-        if remember_erased(self._settings.data_dir, refs):
-            self._is_log_clean = False
-        if not self._is_log_clean:
-            self._is_log_clean = await self._database.empty_log()
+        since, self._erasures_logged_until = (
+            self._erasures_logged_until,
+            self._now() - BACKUP_CHECK_INTERVAL,
+        )
+        refs = await self._database.read(lambda store: store.people.list_erased_refs(since))
+        if append_erased_refs(self._settings.data_dir, refs):
+            self._is_wal_clean = False
+        if not self._is_wal_clean:
+            self._is_wal_clean = await self._database.truncate_wal()
 
-    def _copy_daily(self) -> None:
+    def _ensure_daily_backup(self) -> None:
         now = self._now()
         today = now.astimezone(self._settings.time_zone).date()
-        if today in copies_of(self._settings).values():
+        if today in list_backups(self._settings).values():
             return
         try:
-            database, files = self._settings.database_path, self._settings.data_dir / FILES
-            copy = make_archive(database, files, new_copy(self._settings, now), now)
-        except FatalError as halt:
-            log.error("there is no copy of today yet", why=str(halt))  # noqa: TRY400 - the message needs no traceback
+            database, files_dir = self._settings.database_path, self._settings.data_dir / FILES_DIR
+            archive = write_archive(database, files_dir, new_backup_path(self._settings, now), now)
+        except FatalError as error:
+            log.error("there is no copy of today yet", why=str(error))  # noqa: TRY400 - the message needs no traceback
             return
-        delete_old(self._settings, now)
-        log.info("a copy was made", path=str(copy.path), sha256=copy.sha256)
+        delete_expired_backups(self._settings, now)
+        log.info("a copy was made", path=str(archive.path), sha256=archive.sha256)

@@ -21,25 +21,25 @@ from tempfile import TemporaryDirectory
 from typing import IO
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
 
-from bot.admin.progress_bar import UNSEEN, Progress, Told, shown
+from bot.admin.progress_bar import NO_PROGRESS_BAR, ProgressBar, ProgressCallback, show_progress_bar
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.core.clock import clock
-from storage.readonly import copy_database, find_damage
+from bot.core.clock import make_clock
+from storage.readonly import copy_database, find_corruption
 
-DATABASE = "veche.db"
-MANIFEST = "manifest.json"
-FILES = "files"
-OF_SQLITE = b"SQLite format 3\0"
-_PIECE = 1024 * 1024
+DATABASE_NAME = "veche.db"
+MANIFEST_NAME = "manifest.json"
+FILES_DIR = "files"
+SQLITE_MAGIC = b"SQLite format 3\0"
+_CHUNK_BYTES = 1024 * 1024
 
-FOLDER = "backups"
-DAILY = 7
-WEEKLY = 3
-LONGEST = timedelta(days=30)
+BACKUPS_DIR = "backups"
+DAILY_BACKUPS = 7
+WEEKLY_BACKUPS = 3
+MAX_BACKUP_AGE = timedelta(days=30)
 """The consent text promises that erased data is gone from all backups after this time."""
 
-_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}\.zip")
+_BACKUP_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}\.zip")
 
 
 @dataclass(frozen=True)
@@ -51,15 +51,19 @@ class Archive:
 
 
 @dataclass(frozen=True)
-class Copied:
+class UnpackedBackup:
     """The path of an extracted database, and when its backup was made."""
 
     path: Path
     made_at: datetime
 
 
-def make_archive(
-    database: Path, files: Path, target: Path, now: datetime, progress: Progress = UNSEEN
+def write_archive(
+    database: Path,
+    files_dir: Path,
+    target: Path,
+    now: datetime,
+    progress: ProgressBar = NO_PROGRESS_BAR,
 ) -> Archive:
     """Write the database and stored files to a new ZIP archive.
 
@@ -72,18 +76,20 @@ def make_archive(
         raise FatalError(f"{target} is there already: name another file")
     try:
         with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
-            copy, unfinished = Path(folder, DATABASE), Path(folder, "archive")
-            copy_database(database, copy, progress.part())
-            if damage := find_damage(copy):
+            snapshot, temp_archive = Path(folder, DATABASE_NAME), Path(folder, "archive")
+            copy_database(database, snapshot, progress.next_stage())
+            if damage := find_corruption(snapshot):
                 raise FatalError(f"{database} is damaged ({damage}), so no copy was made of it")
-            _pack(copy, files, unfinished, now, progress)
-            unfinished.rename(target)
+            _pack_and_verify(snapshot, files_dir, temp_archive, now, progress)
+            temp_archive.rename(target)
     except (OSError, sqlite3.Error) as error:
         raise FatalError(f"no copy could be made as {target} ({error})") from None
     return Archive(target, _sha256(target))
 
 
-def unpack(file: Path, folder: Path, progress: Progress = UNSEEN) -> Copied:
+def unpack_backup(
+    file: Path, folder: Path, progress: ProgressBar = NO_PROGRESS_BAR
+) -> UnpackedBackup:
     """Extract and verify a backup (a ZIP archive or a bare SQLite file) into `folder`.
 
     Uses one progress stage.
@@ -91,9 +97,9 @@ def unpack(file: Path, folder: Path, progress: Progress = UNSEEN) -> Copied:
     Raises:
         FatalError: If the file is unreadable, a checksum is wrong or the database is corrupt.
     """
-    copy = folder / DATABASE
+    snapshot = folder / DATABASE_NAME
     try:
-        made_at = _unpacked(file, copy, progress.part())
+        made_at = _extract(file, snapshot, progress.next_stage())
     except (
         OSError,
         EOFError,
@@ -104,129 +110,139 @@ def unpack(file: Path, folder: Path, progress: Progress = UNSEEN) -> Copied:
         sqlite3.Error,
     ) as error:
         raise FatalError(f"{file} cannot be read ({error}): take another copy") from None
-    if damage := find_damage(copy):
+    if damage := find_corruption(snapshot):
         raise FatalError(f"{file} is damaged ({damage}): take another copy")
-    return Copied(copy, made_at)
+    return UnpackedBackup(snapshot, made_at)
 
 
-def _pack(copy: Path, files: Path, unfinished: Path, now: datetime, progress: Progress) -> None:
-    manifest = {"made_at": now.isoformat(), "sha256": {DATABASE: _sha256(copy)}}
-    with ZipFile(unfinished, "w", ZIP_DEFLATED) as archive:
-        with copy.open("rb") as plain, archive.open(DATABASE, "w", force_zip64=True) as packed:
-            _pour(plain, packed, copy.stat().st_size, progress.part())
-        archive.writestr(MANIFEST, json.dumps(manifest, indent=1))
-        for file in sorted(files.glob("[0-9a-f]*")):
-            archive.write(file, f"{FILES}/{file.name}")
-    with unfinished.open("rb") as written:
-        os.fsync(written.fileno())
-    _unpacked(unfinished, copy, progress.part())
+def _pack_and_verify(
+    snapshot: Path, files_dir: Path, temp_archive: Path, now: datetime, progress: ProgressBar
+) -> None:
+    manifest = {"made_at": now.isoformat(), "sha256": {DATABASE_NAME: _sha256(snapshot)}}
+    with ZipFile(temp_archive, "w", ZIP_DEFLATED) as archive:
+        with (
+            snapshot.open("rb") as source,
+            archive.open(DATABASE_NAME, "w", force_zip64=True) as packed,
+        ):
+            _copy_stream(source, packed, snapshot.stat().st_size, progress.next_stage())
+        archive.writestr(MANIFEST_NAME, json.dumps(manifest, indent=1))
+        for file in sorted(files_dir.glob("[0-9a-f]*")):
+            archive.write(file, f"{FILES_DIR}/{file.name}")
+    with temp_archive.open("rb") as stream:
+        os.fsync(stream.fileno())
+    _extract(temp_archive, snapshot, progress.next_stage())
 
 
-def _unpacked(file: Path, copy: Path, tell: Told) -> datetime:
+def _extract(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datetime:
     """Write the database to `snapshot` and the files beside it; return the backup's time."""
     if not is_zipfile(file):
-        return _copied(file, copy, tell)
+        return _copy_bare_database(file, snapshot, on_progress)
     with ZipFile(file) as archive:
-        manifest = json.loads(archive.read(MANIFEST))
-        with archive.open(DATABASE) as packed, copy.open("wb") as unpacked:
-            _pour(packed, unpacked, archive.getinfo(DATABASE).file_size, tell)
+        manifest = json.loads(archive.read(MANIFEST_NAME))
+        with archive.open(DATABASE_NAME) as packed, snapshot.open("wb") as unpacked:
+            _copy_stream(packed, unpacked, archive.getinfo(DATABASE_NAME).file_size, on_progress)
         for name in archive.namelist():
-            if name.startswith(f"{FILES}/"):
-                _unpack_file(archive, name, copy.parent / FILES)
-    if _sha256(copy) != manifest["sha256"][DATABASE]:
+            if name.startswith(f"{FILES_DIR}/"):
+                _extract_stored_file(archive, name, snapshot.parent / FILES_DIR)
+    if _sha256(snapshot) != manifest["sha256"][DATABASE_NAME]:
         raise ValueError("its SHA-256 is another one")
     return datetime.fromisoformat(manifest["made_at"])
 
 
-def _unpack_file(archive: ZipFile, name: str, folder: Path) -> None:
+def _extract_stored_file(archive: ZipFile, name: str, folder: Path) -> None:
     """Extract a file and verify it against its name, which is its SHA-256."""
     folder.mkdir(mode=0o700, exist_ok=True)
-    place = folder / Path(name).name
-    with archive.open(name) as packed, place.open("wb") as unpacked:
+    target = folder / Path(name).name
+    with archive.open(name) as packed, target.open("wb") as unpacked:
         shutil.copyfileobj(packed, unpacked)
-    if _sha256(place) != place.name:
+    if _sha256(target) != target.name:
         raise ValueError(f"{name} is not what it was")
 
 
-def _copied(file: Path, copy: Path, tell: Told) -> datetime:
+def _copy_bare_database(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datetime:
     """Copy an SQLite file, such as a pre-migration backup; return its modification time."""
-    with file.open("rb") as opened:
-        if opened.read(len(OF_SQLITE)) != OF_SQLITE:
+    with file.open("rb") as stream:
+        if stream.read(len(SQLITE_MAGIC)) != SQLITE_MAGIC:
             raise ValueError("it is neither an archive nor a database")
-    copy_database(file, copy, tell)
+    copy_database(file, snapshot, on_progress)
     return datetime.fromtimestamp(file.stat().st_mtime, UTC)
 
 
-def _pour(source: IO[bytes], target: IO[bytes], size: int, tell: Told) -> None:
+def _copy_stream(
+    source: IO[bytes], target: IO[bytes], size: int, on_progress: ProgressCallback
+) -> None:
     done = 0
-    while piece := source.read(_PIECE):
-        target.write(piece)
-        done += len(piece)
-        tell(done, size)
+    while chunk := source.read(_CHUNK_BYTES):
+        target.write(chunk)
+        done += len(chunk)
+        on_progress(done, size)
 
 
 def _sha256(path: Path) -> str:
-    with path.open("rb") as opened:
-        return file_digest(opened, "sha256").hexdigest()
+    with path.open("rb") as stream:
+        return file_digest(stream, "sha256").hexdigest()
 
 
-def copies_of(settings: Settings) -> dict[Path, date]:
+def list_backups(settings: Settings) -> dict[Path, date]:
     """Return the archives in the backups folder with their local dates, newest first."""
-    found = (settings.data_dir / FOLDER).glob("veche-*.zip")
-    days = {path: _NAME.fullmatch(path.name) for path in sorted(found, reverse=True)}
-    return {path: date.fromisoformat(name[1]) for path, name in days.items() if name}
+    paths = (settings.data_dir / BACKUPS_DIR).glob("veche-*.zip")
+    matches = {path: _BACKUP_NAME.fullmatch(path.name) for path in sorted(paths, reverse=True)}
+    return {path: date.fromisoformat(match[1]) for path, match in matches.items() if match}
 
 
-def new_copy(settings: Settings, now: datetime) -> Path:
+def new_backup_path(settings: Settings, now: datetime) -> Path:
     """Return a timestamped path in the backups folder, creating the folder if needed."""
-    folder = settings.data_dir / FOLDER
+    folder = settings.data_dir / BACKUPS_DIR
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     return folder / f"veche-{now.astimezone(settings.time_zone):%Y-%m-%d-%H%M%S}.zip"
 
 
-def make_copy(settings: Settings, file: Path | None) -> Archive:
+def create_backup(settings: Settings, destination: Path | None) -> Archive:
     """Back up the database and stored files, showing a progress bar on a terminal.
 
     `destination` is a new file, an existing folder, or None for the backups folder. Raises
     FatalError if there is no database or the backup fails.
     """
-    database, now = settings.database_path, clock(settings.test_clock_file)()
+    database, now = settings.database_path, make_clock(settings.test_clock_file)()
     if not database.exists():
         raise FatalError(f"there is nothing to copy: no {database} yet")
-    target = file or new_copy(settings, now)
+    target = destination or new_backup_path(settings, now)
     if target.is_dir():
-        target /= new_copy(settings, now).name
-    with shown("Copying", parts=3) as progress:
-        return make_archive(database, settings.data_dir / FILES, target, now, progress)
+        target /= new_backup_path(settings, now).name
+    with show_progress_bar("Copying", stages=3) as progress:
+        return write_archive(database, settings.data_dir / FILES_DIR, target, now, progress)
 
 
-def delete_old(settings: Settings, now: datetime) -> None:
+def delete_expired_backups(settings: Settings, now: datetime) -> None:
     """Delete all backups except the newest of each day that `days_to_retain` selects.
 
     Also deletes databases left by migrations and restores once they exceed MAX_BACKUP_AGE.
     """
-    copies = copies_of(settings)
-    stay = days_that_stay(copies.values(), now.astimezone(settings.time_zone).date())
+    backups = list_backups(settings)
+    retained_days = days_to_retain(backups.values(), now.astimezone(settings.time_zone).date())
     seen: set[date] = set()
-    for path, day in copies.items():
-        if day not in stay or day in seen:
+    for path, day in backups.items():
+        if day not in retained_days or day in seen:
             path.unlink()
         seen.add(day)
     database = settings.database_path
-    for left in (*database.parent.glob(f"{database.name}.before-*"), *_replaced(database)):
-        if now.timestamp() - left.stat().st_mtime > LONGEST.total_seconds():
-            left.unlink()
+    for leftover in (
+        *database.parent.glob(f"{database.name}.before-*"),
+        *_list_replaced_databases(database),
+    ):
+        if now.timestamp() - leftover.stat().st_mtime > MAX_BACKUP_AGE.total_seconds():
+            leftover.unlink()
 
 
-def days_that_stay(days: Collection[date], today: date) -> set[date]:
+def days_to_retain(days: Collection[date], today: date) -> set[date]:
     """Select the seven latest backup days and, of the rest, the first of up to three weeks.
 
     Days older than MAX_BACKUP_AGE are never selected.
     """
-    fresh = sorted({day for day in days if today - day <= LONGEST}, reverse=True)
-    first_of_week = {day.isocalendar()[:2]: day for day in fresh[DAILY:]}
-    return {*fresh[:DAILY], *list(first_of_week.values())[:WEEKLY]}
+    recent = sorted({day for day in days if today - day <= MAX_BACKUP_AGE}, reverse=True)
+    first_of_week = {day.isocalendar()[:2]: day for day in recent[DAILY_BACKUPS:]}
+    return {*recent[:DAILY_BACKUPS], *list(first_of_week.values())[:WEEKLY_BACKUPS]}
 
 
-def _replaced(database: Path) -> list[Path]:
+def _list_replaced_databases(database: Path) -> list[Path]:
     return list(database.parent.glob(f"{database.name}.replaced-*"))

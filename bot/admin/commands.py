@@ -15,117 +15,130 @@ from typing import TYPE_CHECKING
 import structlog
 
 from bot.admin import import_export
-from bot.admin.checks import looked
-from bot.admin.control_socket import Json, hand_over, listening
-from bot.admin.organisers import ACTS
-from bot.admin.startup import opened
+from bot.admin.checks import read_database
+from bot.admin.control_socket import Json, send_command, serve_control_socket
+from bot.admin.organisers import ORGANISER_COMMANDS
+from bot.admin.startup import open_configured_database
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.core.clock import clock
-from bot.people.spreadsheets.rules import Listing
+from bot.core.clock import make_clock
+from bot.people.spreadsheets.rules import ParsedSheet
 from bot.refusal import Refusal
 from bot.registry import build_app_context
 from bot.ui.app_context import AppContext
-from bot.ui.i18n import Language, refused
+from bot.ui.i18n import Language, refusal_text
 from bot.ui.request import Context
-from storage.database import Busy, Database
+from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
 if TYPE_CHECKING:
     from bot.app import App
 
-LOAD = "participants load"
+IMPORT_COMMAND = "participants load"
 
 log = structlog.get_logger("veche.console")
 
 
-def change(settings: Settings, act: str, who: Sequence[str] = ()) -> Json:
+def run_organiser_command(settings: Settings, name: str, address: Sequence[str] = ()) -> Json:
     """Run one of ORGANISER_COMMANDS, in the running bot if there is one; return its result.
 
     `address` is the person's (channel, address), if the command needs one. Raises FatalError if the
     command is refused.
     """
-    return _done(settings, {"act": act, "who": who})
+    return _run_command(settings, {"act": name, "who": address})
 
 
-def load_list(settings: Settings, listing: Listing, *, renews: bool) -> Json:
+def run_import_command(
+    settings: Settings, spreadsheet: ParsedSheet, *, update_existing: bool
+) -> Json:
     """Import participants, in the running bot if there is one, and return the row counts.
 
     Raises FatalError if the import is refused.
     """
-    return _done(settings, {"act": LOAD, "listing": listing.kept(), "renews": renews})
+    return _run_command(
+        settings,
+        {"act": IMPORT_COMMAND, "listing": spreadsheet.to_json(), "renews": update_existing},
+    )
 
 
-def _done(settings: Settings, asked: Json) -> Json:
-    answer = None
+def _run_command(settings: Settings, command: Json) -> Json:
+    result = None
     if settings.data_dir.exists():
-        answer = hand_over(settings.data_dir, asked)
-    if answer is None:
-        answer = _changed_here(settings, asked)
-    if "refused" in answer:
-        raise FatalError(answer["refused"])
-    return answer
+        result = send_command(settings.data_dir, command)
+    if result is None:
+        result = _run_locally(settings, command)
+    if "refused" in result:
+        raise FatalError(result["refused"])
+    return result
 
 
-def served(app: App, now: Callable[[], datetime]) -> AbstractAsyncContextManager[None]:
+def serve_console_commands(
+    app: App, now: Callable[[], datetime]
+) -> AbstractAsyncContextManager[None]:
     """Return a context manager that executes commands arriving on the control socket."""
 
-    async def answer(asked: Json) -> Json:
-        done = await perform(app.database, app.context, asked, now=now)
-        app.postman.wake()
-        return done
+    async def handle(command: Json) -> Json:
+        result = await execute_command(app.database, app.context, command, now=now)
+        app.telegram_outbox.wake()
+        return result
 
-    return listening(app.settings.data_dir, answer)
+    return serve_control_socket(app.settings.data_dir, handle)
 
 
-def _changed_here(settings: Settings, asked: Json) -> Json:
+def _run_locally(settings: Settings, command: Json) -> Json:
     try:
-        with data_dir.opened(settings.data_dir):
+        with data_dir.exclusive_lock(settings.data_dir):
             if settings.database_path.exists():
-                looked(settings, lambda _: None)  # rejects an old schema: only start-up migrates
-            return asyncio.run(_changed(settings, asked))
-    except data_dir.Taken as taken:
+                read_database(
+                    settings, lambda _: None
+                )  # rejects an old schema: only start-up migrates
+            return asyncio.run(_open_and_execute(settings, command))
+    except data_dir.DataDirLockedError as error:
         raise FatalError(
-            f"the bot (process {taken.holder}) is starting or ending: type this again in a moment"
+            f"the bot (process {error.pid}) is starting or ending: type this again in a moment"
         ) from None
 
 
-async def _changed(settings: Settings, asked: Json) -> Json:
-    async with _open(settings) as database:
-        now = clock(settings.test_clock_file)
-        return await perform(database, build_app_context(settings), asked, now=now)
+async def _open_and_execute(settings: Settings, command: Json) -> Json:
+    async with _database_session(settings) as database:
+        now = make_clock(settings.test_clock_file)
+        return await execute_command(database, build_app_context(settings), command, now=now)
 
 
 @asynccontextmanager
-async def _open(settings: Settings) -> AsyncIterator[Database]:
-    database = await opened(settings)
+async def _database_session(settings: Settings) -> AsyncIterator[Database]:
+    database = await open_configured_database(settings)
     try:
         yield database
     finally:
         await database.close()
 
 
-async def perform(
-    database: Database, app_context: AppContext, asked: Json, *, now: Callable[[], datetime]
+async def execute_command(
+    database: Database, app_context: AppContext, command: Json, *, now: Callable[[], datetime]
 ) -> Json:
     """Execute the command named by `command["act"]` in one transaction; return its result.
 
     Any failure is returned as `{"refused": <English message>}` instead of being raised.
     """
 
-    def unit(store: Store) -> Json:
+    def run(store: Store) -> Json:
         context = Context(now(), store, app_context)
-        if asked["act"] == LOAD:
-            return import_export.load(context, asked)
-        return ACTS[asked["act"]](context, asked["who"])
+        if command["act"] == IMPORT_COMMAND:
+            return import_export.import_participants(context, command)
+        return ORGANISER_COMMANDS[command["act"]](context, command["who"])
 
     try:
-        return await database.transaction(unit)
+        return await database.transaction(run)
     except Refusal as refusal:
-        return {"refused": app_context.renderer.texts.plain(refused(refusal), Language.EN)}
-    except Busy as busy:
-        return {"refused": f"the database cannot be written to ({busy}): type this again later"}
+        return {
+            "refused": app_context.renderer.translator.to_plain_text(
+                refusal_text(refusal), Language.EN
+            )
+        }
+    except DatabaseUnavailableError as error:
+        return {"refused": f"the database cannot be written to ({error}): type this again later"}
     except Exception:
-        log.exception("a command of the console failed", act=asked.get("act"))
+        log.exception("a command of the console failed", act=command.get("act"))
         return {"refused": "the bot stumbled over this: its log says why"}

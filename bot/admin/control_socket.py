@@ -18,95 +18,95 @@ from typing import Any
 
 from bot.config.errors import FatalError
 
-SOCKET = "control"
-SECONDS_TO_ASK = 5.0
-SECONDS_TO_ANSWER = 30.0
+SOCKET_NAME = "control"
+REQUEST_TIMEOUT_SECONDS = 5.0
+RESPONSE_TIMEOUT_SECONDS = 30.0
 """Longer than a transaction waits for the database lock."""
 
-LONGEST_LINE = 64 * 1024 * 1024
+MAX_LINE_BYTES = 64 * 1024 * 1024
 """An import of thousands of participants arrives as a single line."""
 
-LONGEST_PATH = 100
+MAX_PATH_BYTES = 100
 """A Unix socket address is limited to 104-108 bytes, depending on the system."""
 
 Json = dict[str, Any]
-Answer = Callable[[Json], Awaitable[Json]]
+CommandHandler = Callable[[Json], Awaitable[Json]]
 
 
-def hand_over(folder: Path, asked: Json) -> Json | None:
+def send_command(folder: Path, command: Json) -> Json | None:
     """Send a command to the bot using this data folder, and return its response.
 
     Returns None if no bot is listening. Raises FatalError if access is denied or no response
     arrives; in the latter case the command may have been executed.
     """
-    with _address(folder) as address, socket.socket(socket.AF_UNIX) as line:
-        line.settimeout(SECONDS_TO_ANSWER)
+    with _socket_address(folder) as address, socket.socket(socket.AF_UNIX) as connection:
+        connection.settimeout(RESPONSE_TIMEOUT_SECONDS)
         try:
-            line.connect(address)
+            connection.connect(address)
         except (FileNotFoundError, ConnectionRefusedError):
             return None
         except PermissionError:
             raise FatalError(
                 f"{folder} belongs to the bot's user: type this as that user"
             ) from None
-        with suppress(OSError), line.makefile("rwb") as stream:
-            stream.write(_line(asked))
+        with suppress(OSError), connection.makefile("rwb") as stream:
+            stream.write(_encode_line(command))
             stream.flush()
-            if said := stream.readline():
-                return dict(json.loads(said))
+            if response := stream.readline():
+                return dict(json.loads(response))
     raise FatalError("the bot did not answer: look whether it was done, and type this again")
 
 
 @asynccontextmanager
-async def listening(folder: Path, answer: Answer) -> AsyncIterator[None]:
+async def serve_control_socket(folder: Path, handler: CommandHandler) -> AsyncIterator[None]:
     """Pass incoming commands to `handler` for the duration of the block.
 
     The caller must hold the data folder's lock. The socket file is removed on exit.
     """
-    with closing(_bound(folder)) as door:
+    with closing(_bind_socket(folder)) as listener:
         server = await asyncio.start_unix_server(
-            partial(_serve, answer), sock=door, limit=LONGEST_LINE
+            partial(_handle_connection, handler), sock=listener, limit=MAX_LINE_BYTES
         )
         try:
             yield
         finally:
-            (folder / SOCKET).unlink(missing_ok=True)
+            (folder / SOCKET_NAME).unlink(missing_ok=True)
             server.close()
 
 
-async def _serve(
-    answer: Answer, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
+async def _handle_connection(
+    handler: CommandHandler, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
 ) -> None:
     with suppress(TimeoutError, ValueError, OSError):  # drop malformed or slow requests
-        async with asyncio.timeout(SECONDS_TO_ASK):
-            asked = dict(json.loads(await reader.readline()))
-        writer.write(_line(await answer(asked)))
+        async with asyncio.timeout(REQUEST_TIMEOUT_SECONDS):
+            command = dict(json.loads(await reader.readline()))
+        writer.write(_encode_line(await handler(command)))
         await writer.drain()
     writer.close()
 
 
-def _line(said: Json) -> bytes:
-    return json.dumps(said).encode() + b"\n"
+def _encode_line(payload: Json) -> bytes:
+    return json.dumps(payload).encode() + b"\n"
 
 
-def _bound(folder: Path) -> socket.socket:
-    (folder / SOCKET).unlink(missing_ok=True)  # may be left over from a killed process
-    door = socket.socket(socket.AF_UNIX)
-    with _address(folder) as address:
-        door.bind(address)
-    (folder / SOCKET).chmod(0o600)
-    return door
+def _bind_socket(folder: Path) -> socket.socket:
+    (folder / SOCKET_NAME).unlink(missing_ok=True)  # may be left over from a killed process
+    listener = socket.socket(socket.AF_UNIX)
+    with _socket_address(folder) as address:
+        listener.bind(address)
+    (folder / SOCKET_NAME).chmod(0o600)
+    return listener
 
 
 @contextmanager
-def _address(folder: Path) -> Iterator[str]:
+def _socket_address(folder: Path) -> Iterator[str]:
     """Yield the socket's path, shortened through /proc/self/fd if it is too long."""
-    path = str(folder / SOCKET)
-    if len(os.fsencode(path)) <= LONGEST_PATH:
+    path = str(folder / SOCKET_NAME)
+    if len(os.fsencode(path)) <= MAX_PATH_BYTES:
         yield path
         return
-    handle = os.open(folder, os.O_RDONLY)
+    folder_fd = os.open(folder, os.O_RDONLY)
     try:
-        yield f"/proc/self/fd/{handle}/{SOCKET}"
+        yield f"/proc/self/fd/{folder_fd}/{SOCKET_NAME}"
     finally:
-        os.close(handle)
+        os.close(folder_fd)

@@ -10,24 +10,24 @@ from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
-FILE = "erased"
+LOG_NAME = "erased"
 
 
-def erased_in(folder: Path) -> frozenset[str]:
+def read_erased_refs(folder: Path) -> frozenset[str]:
     """Return the pseudonyms in the data folder's erasure log; empty if there is no log."""
     with suppress(FileNotFoundError):
-        return frozenset((folder / FILE).read_text(encoding="ascii").split())
+        return frozenset((folder / LOG_NAME).read_text(encoding="ascii").split())
     return frozenset()
 
 
-def remember_erased(folder: Path, refs: Iterable[str]) -> bool:
+def append_erased_refs(folder: Path, refs: Iterable[str]) -> bool:
     """Durably add pseudonyms to the erasure log; return False if none were new."""
-    found = set(refs)
-    new = sorted(found - erased_in(folder)) if found else []
-    if not new:
+    unique_refs = set(refs)
+    new_refs = sorted(unique_refs - read_erased_refs(folder)) if unique_refs else []
+    if not new_refs:
         return False
-    with (folder / FILE).open("a", encoding="ascii") as file:
-        file.write("".join(f"{ref}\n" for ref in new))
+    with (folder / LOG_NAME).open("a", encoding="ascii") as file:
+        file.write("".join(f"{ref}\n" for ref in new_refs))
         file.flush()
         os.fsync(file.fileno())
     return True

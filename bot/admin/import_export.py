@@ -7,105 +7,122 @@ from collections.abc import Callable
 from datetime import UTC, datetime
 from pathlib import Path
 
-from bot.admin.checks import looked
+from bot.admin.checks import read_database
 from bot.admin.control_socket import Json
-from bot.admin.organisers import CONSOLE
+from bot.admin.organisers import CONSOLE_ACTOR
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.core.workers.spreadsheet_process import read_apart
+from bot.core.workers.spreadsheet_process import parse_in_subprocess
 from bot.people.spreadsheets import services, views
-from bot.people.spreadsheets.rules import Listing, Plan, planned
+from bot.people.spreadsheets.rules import ImportPlan, ParsedSheet, build_import_plan
 from bot.registry import build_app_context
-from bot.reports.spreadsheet_writer import Table, separated, workbook
+from bot.reports.spreadsheet_writer import Table, render_csv, render_xlsx
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
 from bot.ui.request import Context
 from bot.ui.screen import Text
 from storage.store import Store
 
-LARGEST = 20 * 1024 * 1024
-WOULD_LOAD = "New: {new}, different: {renewed}, unchanged: {same}. Nothing was changed."
-LOADED = (
+MAX_FILE_BYTES = 20 * 1024 * 1024
+DRY_RUN_TEMPLATE = "New: {new}, different: {renewed}, unchanged: {same}. Nothing was changed."
+IMPORTED_TEMPLATE = (
     "New: {new}, updated: {renewed}, different and left (see --update): {left}, unchanged: {same}."
 )
 
-Told = Callable[[int, int], None]
+ProgressCallback = Callable[[int, int], None]
 
 
-class AtConsole(Context):
+class ConsoleContext(Context):
     """A context whose journal entries are attributed to the console."""
 
     @property
     def actor_ref(self) -> str:
-        return CONSOLE
+        return CONSOLE_ACTOR
 
 
-def read_list(settings: Settings, file: Path, told: Told | None = None) -> Listing:
+def read_participants_file(
+    settings: Settings, file: Path, on_progress: ProgressCallback | None = None
+) -> ParsedSheet:
     """Parse a spreadsheet of participants, calling `on_progress(rows done, total)`.
 
     Raises:
         FatalError: If the file exceeds 20 MB, is unreadable or has invalid rows, which it lists.
     """
-    if file.stat().st_size > LARGEST:
+    if file.stat().st_size > MAX_FILE_BYTES:
         raise FatalError(f"{file} is larger than 20 MB: copy the rows into a new workbook")
-    listing = asyncio.run(read_apart(file.read_bytes(), told))
+    spreadsheet = asyncio.run(parse_in_subprocess(file.read_bytes(), on_progress))
     app_context = build_app_context(settings)
-    if listing.fault:
-        raise FatalError(_in_english(app_context, Text(f"list-fault-{listing.fault}")))
-    if listing.flaws:
-        rows = len({flaw.row for flaw in listing.flaws})
-        lines = [Text.of("list-flawed", rows=rows), *map(views.flaw_line, listing.flaws)]
+    if spreadsheet.fault:
+        raise FatalError(_in_english(app_context, Text(f"list-fault-{spreadsheet.fault}")))
+    if spreadsheet.flaws:
+        invalid_row_count = len({error.row for error in spreadsheet.flaws})
+        lines = [
+            Text.of("list-flawed", rows=invalid_row_count),
+            *map(views.cell_error_line, spreadsheet.flaws),
+        ]
         raise FatalError("\n".join(_in_english(app_context, line) for line in lines))
-    return listing
+    return spreadsheet
 
 
-def compare(settings: Settings, listing: Listing) -> Json:
+def preview_import(settings: Settings, spreadsheet: ParsedSheet) -> Json:
     """Count what an import would do, without changing anything.
 
     The keys are new, renewed (differing), same, out (former participants) and left (always 0).
     """
     if not settings.database_path.exists():
-        return _counted(planned(listing.entries, {}))
+        return _plan_counts(build_import_plan(spreadsheet.entries, {}))
     app_context = build_app_context(settings)
 
-    def unit(store: Store) -> Json:
-        return _counted(services.plan(Context(datetime.now(UTC), store, app_context), listing))
+    def query(store: Store) -> Json:
+        return _plan_counts(
+            services.plan_import(Context(datetime.now(UTC), store, app_context), spreadsheet)
+        )
 
-    return looked(settings, unit)
+    return read_database(settings, query)
 
 
-def load(context: Context, asked: Json) -> Json:
+def import_participants(context: Context, command: Json) -> Json:
     """Import a parsed spreadsheet and notify the organisers, who decide on voting rights.
 
     `command` has "listing" (the spreadsheet as JSON) and "renews" (whether to update existing
     organisations). Returns the counts of `preview_import`, with differing rows split into "renewed"
     (updated) and "left".
     """
-    listing, renews = Listing.from_kept(asked["listing"]), bool(asked["renews"])
-    by_console = AtConsole(context.now, context.store, context.app)
-    found = services.plan(by_console, listing)
-    source = context.app.plain(Text.of("list-source-console", day=context.today))
-    new = services.load(by_console, found, renews=renews, source=source)
-    renewed = len(found.renewed) if renews else 0
-    voting = services.voting(new)
-    upload = context.store.uploads.keep_of_console(voting, context.now)
-    if new or renewed:
-        said = views.of_console(upload, len(new), renewed, votes=bool(voting))
-        context.notify_organisers(said, kind="list of console", key=str(upload))
-    return _counted(found) | {"renewed": renewed, "left": len(found.renewed) - renewed}
-
-
-def _counted(found: Plan) -> Json:
-    return {
-        "new": len(found.new),
-        "renewed": len(found.renewed),
-        "same": found.same,
-        "left": 0,
-        "out": len(found.out),
+    spreadsheet, update_existing = (
+        ParsedSheet.from_json(command["listing"]),
+        bool(command["renews"]),
+    )
+    console_context = ConsoleContext(context.now, context.store, context.app)
+    plan = services.plan_import(console_context, spreadsheet)
+    source = context.app.in_default_language(Text.of("list-source-console", day=context.today))
+    added = services.apply_import(
+        console_context, plan, update_existing=update_existing, source=source
+    )
+    updated_count = len(plan.updates) if update_existing else 0
+    voting = services.list_voting_ids(added)
+    upload_id = context.store.uploads.add_console_import(voting, context.now)
+    if added or updated_count:
+        notice = views.console_import_notice(
+            upload_id, len(added), updated_count, ask_about_votes=bool(voting)
+        )
+        context.notify_organisers(notice, kind="list of console", key=str(upload_id))
+    return _plan_counts(plan) | {
+        "renewed": updated_count,
+        "left": len(plan.updates) - updated_count,
     }
 
 
-def write_table(settings: Settings, name: str, file: Path) -> int:
+def _plan_counts(plan: ImportPlan) -> Json:
+    return {
+        "new": len(plan.new),
+        "renewed": len(plan.updates),
+        "same": plan.unchanged_count,
+        "left": 0,
+        "out": len(plan.inactive_names),
+    }
+
+
+def export_table(settings: Settings, name: str, file: Path) -> int:
     """Write the export `name` to a file and return its number of rows.
 
     The format is CSV for a .csv file, otherwise XLSX. Raises FatalError if the database cannot be
@@ -113,18 +130,18 @@ def write_table(settings: Settings, name: str, file: Path) -> int:
     """
     app_context = build_app_context(settings)
 
-    def unit(store: Store) -> Table:
+    def query(store: Store) -> Table:
         context = Context(datetime.now(UTC), store, app_context)
         return app_context.features.exports[name](context, app_context.default_language)
 
-    table = looked(settings, unit)
-    drawn = separated(table) if file.suffix.lower() == ".csv" else workbook(table)
+    table = read_database(settings, query)
+    content = render_csv(table) if file.suffix.lower() == ".csv" else render_xlsx(table)
     try:
-        file.write_bytes(drawn)
-    except OSError as trouble:
-        raise FatalError(f"{file} cannot be written: {trouble.strerror}") from None
+        file.write_bytes(content)
+    except OSError as error:
+        raise FatalError(f"{file} cannot be written: {error.strerror}") from None
     return len(table.rows)
 
 
 def _in_english(app_context: AppContext, text: Text) -> str:
-    return app_context.renderer.texts.plain(text, Language.EN)
+    return app_context.renderer.translator.to_plain_text(text, Language.EN)

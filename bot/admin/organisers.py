@@ -6,69 +6,113 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 
 from bot.address import EMAIL, TELEGRAM, Address
-from bot.people.onboarding.views import appointed
-from bot.people.privacy.rules import Person
-from bot.people.staff.rules import CODE_LIVES, check_may_leave, new_code
-from bot.people.staff.views import stepped_down
+from bot.admin.checks import read_database
+from bot.config.settings import Settings
+from bot.people.accounts.rules import Identity, Person
+from bot.people.onboarding.views import organiser_appointed_notice
+from bot.people.staff.rules import SETUP_CODE_TTL, check_not_last_organiser, generate_link_code
+from bot.people.staff.views import stepped_down_receipt
 from bot.refusal import Refusal
 from bot.ui.app_context import AppContext
 from bot.ui.request import Context
 from bot.ui.screen import Screen
 from storage.store import Store
 
-CONSOLE = "console"
-Act = Callable[[Context, Sequence[str]], dict[str, str]]
+CONSOLE_ACTOR = "console"
+OrganiserCommand = Callable[[Context, Sequence[str]], dict[str, str]]
 """Takes the person's (channel, address), if any, and returns the values to print."""
 
 
-def appoint(store: Store, address: Address, *, by: str, now: datetime) -> bool:
+def list_organisers(settings: Settings) -> list[dict[str, object]]:
+    """Return the organisers, then those appointed who have not signed in yet.
+
+    Each row has the keys who (their addresses), telegram_id, email, name and since.
+    """
+    return read_database(settings, _organiser_rows)
+
+
+def _organiser_rows(store: Store) -> list[dict[str, object]]:
+    rows = [
+        _organiser_row(
+            store.people.list_identities(organiser.person_id),
+            organiser.name,
+            organiser.since.date().isoformat(),
+        )
+        for organiser in store.organisers.list_all()
+    ]
+    pending = [
+        _organiser_row([Identity(*address, None, None)], "(has not logged in yet)", "-")
+        for address in store.organisers.list_appointments()
+    ]
+    return [*rows, *pending]
+
+
+def _organiser_row(identities: Sequence[Identity], name: str, since: str) -> dict[str, object]:
+    """Return one row; `who` holds the addresses that `organisers remove` accepts."""
+    addresses = {identity.channel: identity.address for identity in identities}
+    telegram_id = int(addresses[TELEGRAM]) if TELEGRAM in addresses else None
+    who = ", ".join(addresses.values())
+    return {
+        "who": who,
+        "telegram_id": telegram_id,
+        "email": addresses.get(EMAIL),
+        "name": name,
+        "since": since,
+    }
+
+
+def appoint_organiser(store: Store, address: Address, *, actor_ref: str, now: datetime) -> bool:
     """Make the owner of an address an organiser: now, or when they first sign in and consent.
 
     Returns False if they already are an organiser or are already appointed.
     """
-    person = _find(store, address)
+    person = _find_verified_owner(store, address)
     if person is None:
         return store.organisers.appoint(address, now)
     if not store.organisers.add(person.id, now):
         return False
-    store.journal.append("organiser added", by=by, about={"organiser": person.ref}, now=now)
+    store.journal.append(
+        "organiser added", actor_ref=actor_ref, details={"organiser": person.ref}, now=now
+    )
     return True
 
 
-def add(context: Context, who: Sequence[str]) -> dict[str, str]:
+def add_organiser(context: Context, address_parts: Sequence[str]) -> dict[str, str]:
     """Appoint the person at (channel, address), and notify them if they are registered.
 
     Returns `{"name": ...}`, with "" for somebody not yet registered. Raises Refusal if they are
     already appointed.
     """
-    address = Address(*who)
-    if not appoint(context.store, address, by=CONSOLE, now=context.now):
+    address = Address(*address_parts)
+    if not appoint_organiser(context.store, address, actor_ref=CONSOLE_ACTOR, now=context.now):
         raise Refusal("organisers-already")
-    person = _find(context.store, address)
+    person = _find_verified_owner(context.store, address)
     if person:
-        _tell(context, person, appointed())
+        _notify(context, person, organiser_appointed_notice())
     return {"name": person.name if person else ""}
 
 
-def remove(context: Context, who: Sequence[str]) -> dict[str, str]:
+def remove_organiser(context: Context, address_parts: Sequence[str]) -> dict[str, str]:
     """Remove and notify the organiser at (channel, address), or cancel their appointment.
 
     Returns an empty dict. Raises Refusal if they are not an organiser or are the last one.
     """
-    store, now, address = context.store, context.now, Address(*who)
-    if store.organisers.withdraw_appointment(address):
+    store, now, address = context.store, context.now, Address(*address_parts)
+    if store.organisers.delete_appointment(address):
         return {}
-    organisers, person = store.organisers.list_all(), _find(store, address)
-    if person is None or person.id not in {each.person_id for each in organisers}:
+    organisers, person = store.organisers.list_all(), _find_verified_owner(store, address)
+    if person is None or person.id not in {organiser.person_id for organiser in organisers}:
         raise Refusal("organisers-none-such")
-    check_may_leave(organisers, person.id)
+    check_not_last_organiser(organisers, person.id)
     store.organisers.remove(person.id, now)
-    _tell(context, person, stepped_down())
-    store.journal.append("organiser removed", by=CONSOLE, about={"organiser": person.ref}, now=now)
+    _notify(context, person, stepped_down_receipt())
+    store.journal.append(
+        "organiser removed", actor_ref=CONSOLE_ACTOR, details={"organiser": person.ref}, now=now
+    )
     return {}
 
 
-def make_code(context: Context, _who: Sequence[str]) -> dict[str, str]:
+def issue_first_organiser_code(context: Context, _address_parts: Sequence[str]) -> dict[str, str]:
     """Save a new one-time code whose user becomes the first organiser.
 
     Returns the keys code, link (how to use it) and valid_until. Raises Refusal if an organiser
@@ -76,31 +120,38 @@ def make_code(context: Context, _who: Sequence[str]) -> dict[str, str]:
     """
     if context.store.organisers.has_any():
         raise Refusal("organisers-exist")
-    code = new_code()
-    context.store.organisers.keep_code(code, context.now)
-    until = (context.now + CODE_LIVES).astimezone(context.app.zone)
-    shown = f"{until:%d.%m.%Y %H:%M} {context.app.zone.key}"
-    return {"code": code, "link": way_of(context.app, code), "valid_until": shown}
+    code = generate_link_code()
+    context.store.organisers.save_setup_code(code, context.now)
+    expires_at = (context.now + SETUP_CODE_TTL).astimezone(context.app.zone)
+    expiry_text = f"{expires_at:%d.%m.%Y %H:%M} {context.app.zone.key}"
+    return {
+        "code": code,
+        "link": organiser_code_instructions(context.app, code),
+        "valid_until": expiry_text,
+    }
 
 
-def way_of(app_context: AppContext, code: str) -> str:
+def organiser_code_instructions(app_context: AppContext, code: str) -> str:
     """Return an English phrase on how to use the first organiser's code in each channel."""
-    ways = {TELEGRAM: "send it to the bot", EMAIL: f"open {app_context.page_with(code)}"}
-    return " or ".join(ways[door] for door in app_context.channels)
+    instructions = {
+        TELEGRAM: "send it to the bot",
+        EMAIL: f"open {app_context.web_start_link(code)}",
+    }
+    return " or ".join(instructions[channel] for channel in app_context.channels)
 
 
-def _find(store: Store, address: Address) -> Person | None:
+def _find_verified_owner(store: Store, address: Address) -> Person | None:
     """Return who has signed in with the address; an unverified claim does not count."""
-    return store.people.find_by_address(address) if store.doors.is_open(address) else None
+    return store.people.find_by_address(address) if store.accounts.is_verified(address) else None
 
 
-def _tell(context: Context, person: Person, said: Screen) -> None:
-    about = f"{person.ref}:{context.now.isoformat()}"
-    context.notify(person, said, kind="organiser", key=about)
+def _notify(context: Context, person: Person, notice: Screen) -> None:
+    key = f"{person.ref}:{context.now.isoformat()}"
+    context.notify(person, notice, kind="organiser", key=key)
 
 
-ACTS: Mapping[str, Act] = {
-    "organisers add": add,
-    "organisers remove": remove,
-    "organisers code": make_code,
+ORGANISER_COMMANDS: Mapping[str, OrganiserCommand] = {
+    "organisers add": add_organiser,
+    "organisers remove": remove_organiser,
+    "organisers code": issue_first_organiser_code,
 }

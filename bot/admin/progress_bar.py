@@ -9,39 +9,39 @@ from dataclasses import dataclass
 
 import click
 
-Told = Callable[[int, int], None]
+ProgressCallback = Callable[[int, int], None]
 """Called with (done, total) for one stage, in any unit."""
 
-_OF_PART = 100
+_STEPS_PER_STAGE = 100
 
 
 @dataclass(frozen=True)
-class Progress:
+class ProgressBar:
     """A bar divided into stages of equal length; `advance` moves it by a number of steps."""
 
     advance: Callable[[int], object]
 
-    def part(self) -> Told:
+    def next_stage(self) -> ProgressCallback:
         """Return a (done, total) callback that moves the bar through one more stage."""
-        shown = 0
+        previous_steps = 0
 
-        def tell(done: int, whole: int) -> None:
-            nonlocal shown
-            now = _OF_PART * done // whole if whole else _OF_PART
-            self.advance(now - shown)
-            shown = now
+        def on_progress(done: int, total: int) -> None:
+            nonlocal previous_steps
+            steps = _STEPS_PER_STAGE * done // total if total else _STEPS_PER_STAGE
+            self.advance(steps - previous_steps)
+            previous_steps = steps
 
-        return tell
+        return on_progress
 
 
-UNSEEN = Progress(lambda _steps: None)
+NO_PROGRESS_BAR = ProgressBar(lambda _steps: None)
 
 
 @contextmanager
-def shown(label: str, *, parts: int) -> Iterator[Progress]:
+def show_progress_bar(label: str, *, stages: int) -> Iterator[ProgressBar]:
     """Show a bar on stderr during the block; show nothing if stderr is not a terminal."""
     if not sys.stderr.isatty():
-        yield UNSEEN
+        yield NO_PROGRESS_BAR
         return
-    with click.progressbar(length=parts * _OF_PART, label=label, file=sys.stderr) as bar:
-        yield Progress(bar.update)
+    with click.progressbar(length=stages * _STEPS_PER_STAGE, label=label, file=sys.stderr) as bar:
+        yield ProgressBar(bar.update)

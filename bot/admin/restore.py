@@ -12,30 +12,30 @@ from datetime import datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from bot.admin.backups import FILES, Copied, unpack
-from bot.admin.erasure_log import erased_in, remember_erased
-from bot.admin.organisers import CONSOLE
-from bot.admin.progress_bar import shown
+from bot.admin.backups import FILES_DIR, UnpackedBackup, unpack_backup
+from bot.admin.erasure_log import append_erased_refs, read_erased_refs
+from bot.admin.organisers import CONSOLE_ACTOR
+from bot.admin.progress_bar import show_progress_bar
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.core.clock import clock
-from bot.home.after_restore.rules import ASKS_AFTER
-from bot.home.after_restore.services import ASK
-from bot.people.privacy.services import erase
+from bot.core.clock import make_clock
+from bot.home.after_restore.rules import RESTORE_NOTICE_DELAY
+from bot.home.after_restore.services import RESTORE_NOTICE_JOB
+from bot.people.privacy.services import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import open_database
-from storage.migrations.migrate import BASELINE_RELEASE, NewerSchema, UnsupportedSchemaError
-from storage.readonly import list_erased
+from storage.migrations.migrate import BASELINE_RELEASE, NewerSchemaError, UnsupportedSchemaError
+from storage.readonly import list_erased_refs
 from storage.store import Store
 
-BESIDE = ("", "-wal", "-shm")
+DATABASE_SUFFIXES = ("", "-wal", "-shm")
 """The name suffixes of the files that make up an SQLite database."""
 
 
 @dataclass(frozen=True)
-class Restored:
+class RestoreResult:
     """The outcome of a restore. Field names appear in `--json` output."""
 
     made_at: datetime
@@ -44,7 +44,7 @@ class Restored:
     """Where the replaced database was saved; None if there was none."""
 
 
-def restore(settings: Settings, file: Path) -> Restored:
+def restore_backup(settings: Settings, file: Path) -> RestoreResult:
     """Replace the database with a backup, saving the current one under another name.
 
     Also restores stored files, repeats later erasures, and holds overdue messages until an
@@ -54,57 +54,61 @@ def restore(settings: Settings, file: Path) -> Restored:
         FatalError: If the bot is running, or the backup is corrupt or of an unsupported version.
     """
     try:
-        with data_dir.opened(settings.data_dir):
-            return _restored(settings, file, clock(settings.test_clock_file)())
-    except data_dir.Taken as taken:
+        with data_dir.exclusive_lock(settings.data_dir):
+            return _restore_locked(settings, file, make_clock(settings.test_clock_file)())
+    except data_dir.DataDirLockedError as error:
         raise FatalError(
-            f'the bot works (process {taken.holder}): stop it, for example by "systemctl stop '
+            f'the bot works (process {error.pid}): stop it, for example by "systemctl stop '
             f'veche", then type "python -m bot restore {file}" again'
         ) from None
 
 
-def _restored(settings: Settings, file: Path, now: datetime) -> Restored:
+def _restore_locked(settings: Settings, file: Path, now: datetime) -> RestoreResult:
     database = settings.database_path
-    _remember_those_of(database, settings.data_dir)
+    _save_erasures(database, settings.data_dir)
     with TemporaryDirectory(dir=database.parent, prefix=".restoring-") as folder:
-        with shown("Reading the copy", parts=1) as progress:
-            copied = unpack(file, Path(folder), progress)
-        asyncio.run(_prepared(copied, settings, now))
-        kept = _put_aside(database, f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}")
-        copied.path.replace(database)
-        _put_back(Path(folder) / FILES, settings.data_dir / FILES)
-    return Restored(copied.made_at.astimezone(settings.time_zone), kept)
+        with show_progress_bar("Reading the copy", stages=1) as progress:
+            backup = unpack_backup(file, Path(folder), progress)
+        asyncio.run(_prepare_database(backup, settings, now))
+        previous_database = _preserve_database(
+            database, f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}"
+        )
+        backup.path.replace(database)
+        _merge_stored_files(Path(folder) / FILES_DIR, settings.data_dir / FILES_DIR)
+    return RestoreResult(backup.made_at.astimezone(settings.time_zone), previous_database)
 
 
-def _put_back(files: Path, place: Path) -> None:
+def _merge_stored_files(source_dir: Path, target_dir: Path) -> None:
     """Move the files in. They are named by content hash, so overwriting is harmless."""
-    for file in files.glob("*"):
-        place.mkdir(mode=0o700, exist_ok=True)
-        shutil.move(file, place / file.name)
+    for file in source_dir.glob("*"):
+        target_dir.mkdir(mode=0o700, exist_ok=True)
+        shutil.move(file, target_dir / file.name)
 
 
-def _remember_those_of(database: Path, folder: Path) -> None:
+def _save_erasures(database: Path, folder: Path) -> None:
     """Log the erasures of the database that is being replaced, if it is still readable."""
     with suppress(sqlite3.Error):
-        remember_erased(folder, list_erased(database))
+        append_erased_refs(folder, list_erased_refs(database))
 
 
-async def _prepared(copied: Copied, settings: Settings, now: datetime) -> None:
+async def _prepare_database(backup: UnpackedBackup, settings: Settings, now: datetime) -> None:
     """Migrate, repeat erasures, hold overdue work and schedule the question to organisers."""
-    app_context, gone = build_app_context(settings), erased_in(settings.data_dir)
+    app_context, erased_refs = build_app_context(settings), read_erased_refs(settings.data_dir)
 
-    def unit(store: Store) -> None:
+    def prepare(store: Store) -> None:
         context = Context(now, store, app_context)
-        for person in filter(None, map(store.people.find_by_ref, sorted(gone))):
-            erase(context, person.id, person.ref)
-        store.restoration.begin(copied.made_at, now)
-        about = {"copied": copied.made_at.isoformat()}
-        link = store.journal.append("database restored", by=CONSOLE, about=about, now=now)
-        store.jobs.schedule(ASK, link, now + ASKS_AFTER)
+        for person in filter(None, map(store.people.find_by_ref, sorted(erased_refs))):
+            erase_person(context, person.id, person.ref)
+        store.held_messages.start_hold(backup.made_at, now)
+        details = {"copied": backup.made_at.isoformat()}
+        entry_hash = store.journal.append(
+            "database restored", actor_ref=CONSOLE_ACTOR, details=details, now=now
+        )
+        store.jobs.schedule(RESTORE_NOTICE_JOB, entry_hash, now + RESTORE_NOTICE_DELAY)
 
     try:
-        database = await open_database(copied.path)
-    except NewerSchema:
+        database = await open_database(backup.path)
+    except NewerSchemaError:
         raise FatalError("the copy is of a newer version: install that version or newer") from None
     except UnsupportedSchemaError:
         raise FatalError(
@@ -112,12 +116,12 @@ async def _prepared(copied: Copied, settings: Settings, now: datetime) -> None:
             "then start this version"
         ) from None
     try:
-        await database.transaction(unit)
+        await database.transaction(prepare)
     finally:
         await database.close()
 
 
-def _put_aside(database: Path, name: str) -> Path | None:
+def _preserve_database(database: Path, name: str) -> Path | None:
     """Save the current database as `name` and return its path; None if there is none.
 
     The WAL is moved first, or SQLite would apply it to the restored file. The main file stays until
@@ -125,13 +129,15 @@ def _put_aside(database: Path, name: str) -> Path | None:
     """
     if not database.exists():
         return None
-    kept = database.with_name(name)
-    for end in BESIDE[:0:-1]:
+    previous_database = database.with_name(name)
+    for suffix in DATABASE_SUFFIXES[:0:-1]:
         with suppress(FileNotFoundError):
-            database.with_name(f"{database.name}{end}").rename(kept.with_name(f"{name}{end}"))
+            database.with_name(f"{database.name}{suffix}").rename(
+                previous_database.with_name(f"{name}{suffix}")
+            )
     try:
-        os.link(database, kept)
+        os.link(database, previous_database)
     except OSError:  # the file system has no hard links
-        shutil.copy2(database, kept)
-    kept.touch()
-    return kept
+        shutil.copy2(database, previous_database)
+    previous_database.touch()
+    return previous_database

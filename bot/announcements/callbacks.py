@@ -9,324 +9,324 @@ from enum import StrEnum
 from typing import Annotated
 
 from bot.announcements.composing.rules import Importance, Topic
-from bot.announcements.delivery_status.rules import How
+from bot.announcements.delivery_status.rules import LegacyContactMethod
 from bot.ui.callbacks import Callback
 
 
-class OfAnnouncement(Callback):
+class AnnouncementCallback(Callback):
     """Base of the callbacks that refer to one announcement."""
 
     announcement_id: int
 
 
-class OpenList(Callback, tag="nl"):
+class ShowAnnouncements(Callback, tag="nl"):
     """Show a page of the list of announcements."""
 
     page: int
 
 
-class OpenCard(OfAnnouncement, tag="no"):
+class ShowAnnouncement(AnnouncementCallback, tag="no"):
     """Show or refresh the staff's card of an announcement."""
 
 
-class Compose(Callback, tag="nw"):
+class StartAnnouncement(Callback, tag="nw"):
     """Open the form for a new announcement."""
 
 
-class Preview(OfAnnouncement, tag="np"):
+class ShowPreview(AnnouncementCallback, tag="np"):
     """Show the announcement as its recipients see it."""
 
 
-class Rewrite(OfAnnouncement, tag="ne"):
+class EditText(AnnouncementCallback, tag="ne"):
     """Open the form that replaces the text of an unsent announcement."""
 
 
-class Attach(OfAnnouncement, tag="wf"):
+class AttachFiles(AnnouncementCallback, tag="wf"):
     """Start adding files or more text to an unsent announcement."""
 
 
-class Drop(OfAnnouncement, tag="nd"):
+class AskToDiscardAnnouncement(AnnouncementCallback, tag="nd"):
     """Ask for confirmation before discarding a draft announcement."""
 
 
-class DropForGood(OfAnnouncement, tag="nb"):
+class DiscardAnnouncement(AnnouncementCallback, tag="nb"):
     """Discard a draft announcement after confirmation."""
 
 
-class GoOn(OfAnnouncement, tag="nk"):
+class ContinueToAudience(AnnouncementCallback, tag="nk"):
     """Show the audience menu in a new message below the preview."""
 
 
-class TryOut(OfAnnouncement, tag="tt"):
+class SendTestCopy(AnnouncementCallback, tag="tt"):
     """Send the announcement to the current user only."""
 
 
-class TakeLast(Callback, tag="nn"):
+class ReplaceWithLastText(Callback, tag="nn"):
     """Replace the announcement's text with the author's latest message."""
 
     version: int
     """Version of the form draft when the button was shown."""
 
 
-class Acknowledge(OfAnnouncement, tag="wk"):
+class Acknowledge(AnnouncementCallback, tag="wk"):
     """Confirm having read the announcement, from the message itself or a reminder."""
 
 
-class Wanted(StrEnum):
+class Selection(StrEnum):
     """The state that a checkbox button sets."""
 
-    IN = "i"
-    OUT = "o"
+    ON = "i"
+    OFF = "o"
 
 
-class AskAudience(OfAnnouncement, tag="na"):
+class ShowAudienceMenu(AnnouncementCallback, tag="na"):
     """Show the ways to choose the recipients."""
 
 
-class TakeEverybody(OfAnnouncement, tag="ny"):
+class AddressToEverybody(AnnouncementCallback, tag="ny"):
     """Address the announcement to all participants."""
 
 
-class AskRole(OfAnnouncement, tag="nr"):
+class ShowRolePicker(AnnouncementCallback, tag="nr"):
     """List the cluster roles that can be the audience."""
 
 
-class TakeRole(OfAnnouncement, tag="ns"):
+class AddressToRole(AnnouncementCallback, tag="ns"):
     """Address the announcement to the participants with one cluster role."""
 
     role: Annotated[str, 20]
 
 
-class OpenChoice(OfAnnouncement, tag="nc"):
+class ShowOrganisationPicker(AnnouncementCallback, tag="nc"):
     """Show a page of organisations to select as recipients."""
 
     page: int
 
 
-class Choose(OfAnnouncement, tag="nt"):
+class ToggleOrganisation(AnnouncementCallback, tag="nt"):
     """Select or deselect an organisation as a recipient."""
 
     organisation_id: int
     page: int
-    wanted: Wanted
+    selection: Selection
 
 
-class TakeChosen(OfAnnouncement, tag="nf"):
+class AddressToSelected(AnnouncementCallback, tag="nf"):
     """Address the announcement to the selected organisations."""
 
 
-class AskCompetence(OfAnnouncement, tag="ni"):
+class StartCompetenceSearch(AnnouncementCallback, tag="ni"):
     """Open the form that selects organisations by competence."""
 
 
-class AskOption(OfAnnouncement, tag="nh"):
+class ShowAudienceOptions(AnnouncementCallback, tag="nh"):
     """List the meetings or announcements on which the `Audience` with `key` can be based."""
 
     key: Annotated[str, 20]
 
 
-class TakeOption(OfAnnouncement, tag="nj"):
+class SelectAudienceOption(AnnouncementCallback, tag="nj"):
     """Select the organisations that the `Audience` with `key` returns for `option`."""
 
     option: int
     key: Annotated[str, 20]
 
 
-class Narrow(OfAnnouncement, tag="nv"):
+class SetVotingOnly(AnnouncementCallback, tag="nv"):
     """Limit the recipients to voting representatives, or lift the limit."""
 
-    wanted: Wanted
+    selection: Selection
 
 
-class Rank(OfAnnouncement, tag="iu"):
+class SetImportance(AnnouncementCallback, tag="iu"):
     """Make the announcement urgent or normal."""
 
     importance: Importance
 
 
-class AskTopic(OfAnnouncement, tag="ik"):
+class ShowTopicPicker(AnnouncementCallback, tag="ik"):
     """List the topics that the announcement can have."""
 
 
-class FileUnder(OfAnnouncement, tag="it"):
+class SetTopic(AnnouncementCallback, tag="it"):
     """Set the topic of the announcement."""
 
     topic: Topic
 
 
-class SendUrgent(OfAnnouncement, tag="is"):
+class ConfirmUrgentSend(AnnouncementCallback, tag="is"):
     """Send an urgent announcement after the warning, if it is still at `version`."""
 
     version: int
 
 
-class SendNow(OfAnnouncement, tag="ng"):
+class SendNow(AnnouncementCallback, tag="ng"):
     """Send the announcement, if it is still at `version`."""
 
     version: int
 
 
-class AskTime(OfAnnouncement, tag="nm"):
+class StartScheduling(AnnouncementCallback, tag="nm"):
     """Open the form that asks when to send the announcement."""
 
 
-class Unplan(OfAnnouncement, tag="nz"):
+class UnscheduleAnnouncement(AnnouncementCallback, tag="nz"):
     """Turn a scheduled announcement back into a draft."""
 
 
-class AskToStop(OfAnnouncement, tag="wq"):
+class AskToStopSending(AnnouncementCallback, tag="wq"):
     """Ask for confirmation before cancelling the queued messages."""
 
 
-class Stop(OfAnnouncement, tag="wx"):
+class StopSending(AnnouncementCallback, tag="wx"):
     """Cancel the queued messages; delivered ones stay."""
 
 
-class OpenReport(OfAnnouncement, tag="nu"):
+class ShowDeliveryReport(AnnouncementCallback, tag="nu"):
     """Show a page of delivery counts by organisation."""
 
     page: int
 
 
-class OpenUnreached(OfAnnouncement, tag="wu"):
+class LegacyShowUnreached(AnnouncementCallback, tag="wu"):
     """Found only in old messages; now shows the non-responders."""
 
     page: int
 
 
-class OpenHolders(OfAnnouncement, tag="wh"):
+class ShowStaleCopies(AnnouncementCallback, tag="wh"):
     """List the recipients whose copy could not be corrected or withdrawn."""
 
     page: int
 
 
-class OpenTelling(OfAnnouncement, tag="wt"):
+class LegacyShowUnreachedOrganisation(AnnouncementCallback, tag="wt"):
     """Found only in old messages; now shows the non-responders."""
 
     organisation_id: int
 
 
-class NoteTold(OfAnnouncement, tag="wn"):
+class LegacyMarkNotified(AnnouncementCallback, tag="wn"):
     """Found only in old messages; now shows the non-responders."""
 
     organisation_id: int
-    how: How
+    method: LegacyContactMethod
 
 
-class TakeTable(OfAnnouncement, tag="wb"):
+class DownloadDeliveryReport(AnnouncementCallback, tag="wb"):
     """Download the delivery status of every recipient as a spreadsheet."""
 
 
-class TakeLetter(OfAnnouncement, tag="wl"):
+class DownloadEmailText(AnnouncementCallback, tag="wl"):
     """Get the announcement as plain text to email by hand."""
 
 
-class OpenCopy(OfAnnouncement, tag="wo"):
+class ResendCopy(AnnouncementCallback, tag="wo"):
     """Send the announcement again to the recipient who pressed the button."""
 
 
-class AcknowledgeHere(OfAnnouncement, tag="wc"):
+class AcknowledgeFromTasks(AnnouncementCallback, tag="wc"):
     """Confirm having read the announcement, from the task list."""
 
 
-class ShowAgain(OfAnnouncement, tag="wd"):
+class ResendCopyFromTasks(AnnouncementCallback, tag="wd"):
     """Request the announcement again, from the task list."""
 
 
-class AskToAcknowledge(OfAnnouncement, tag="wa"):
+class SetAcknowledgementRequired(AnnouncementCallback, tag="wa"):
     """Add the "I have read it" button to a draft (1) or remove it (0)."""
 
-    wanted: int
+    required: int
 
 
-class OpenSilent(OfAnnouncement, tag="ws"):
+class LegacyShowUnacknowledged(AnnouncementCallback, tag="ws"):
     """Found only in old messages; now shows the non-responders."""
 
     page: int
 
 
-class Remind(OfAnnouncement, tag="wr"):
+class LegacyRemind(AnnouncementCallback, tag="wr"):
     """Found only in old messages; now shows the non-responders."""
 
 
-class Link(Callback, tag="cl"):
+class LinkChat(Callback, tag="cl"):
     """Allow announcements to be posted in a group or channel."""
 
     chat_id: int
 
 
-class Decline(Callback, tag="cd"):
+class DeclineChat(Callback, tag="cd"):
     """Reject an offered chat or unlink a linked one."""
 
     chat_id: int
 
 
-class OpenChat(Callback, tag="co"):
+class ShowChat(Callback, tag="co"):
     """Show the status of a group or channel."""
 
     chat_id: int
 
 
-class OpenChats(Callback, tag="cs"):
+class ShowChats(Callback, tag="cs"):
     """List the linked chats and those awaiting a decision."""
 
 
-class OpenPosts(OfAnnouncement, tag="cp"):
+class ShowChatPosts(AnnouncementCallback, tag="cp"):
     """Show the chats in which the announcement is or will be posted."""
 
 
-class ChooseChats(OfAnnouncement, tag="cc"):
+class SelectChat(AnnouncementCallback, tag="cc"):
     """Add a chat to those in which the announcement will be posted."""
 
     chat_id: int
 
 
-class LeaveOut(OfAnnouncement, tag="cx"):
+class DeselectChat(AnnouncementCallback, tag="cx"):
     """Remove a chat from those in which the announcement will be posted."""
 
     chat_id: int
 
 
-class AskText(OfAnnouncement, tag="ct"):
+class StartCorrection(AnnouncementCallback, tag="ct"):
     """Open the form for the corrected text of a sent announcement."""
 
 
-class AskToMake(Callback, tag="cq"):
+class AskToApplyCorrection(Callback, tag="cq"):
     """Ask for confirmation before applying a correction."""
 
     correction_id: int
 
 
-class Make(Callback, tag="cm"):
+class ApplyCorrection(Callback, tag="cm"):
     """Replace the announcement's text for all recipients."""
 
     correction_id: int
 
 
-class AskToWithdraw(OfAnnouncement, tag="nq"):
+class AskToWithdrawAnnouncement(AnnouncementCallback, tag="nq"):
     """Ask for confirmation before withdrawing a sent announcement."""
 
 
-class Withdraw(OfAnnouncement, tag="nx"):
+class WithdrawAnnouncement(AnnouncementCallback, tag="nx"):
     """Withdraw a sent announcement after confirmation."""
 
 
-class OpenNotifications(Callback, tag="io"):
+class ShowPreferences(Callback, tag="io"):
     """Show the user's quiet hours setting and muted topics."""
 
 
-class OpenBelow(Callback, tag="ib"):
+class ShowPreferencesBelow(Callback, tag="ib"):
     """Show the preferences in a new message, leaving the announcement intact."""
 
 
-class KeepQuiet(Callback, tag="iq"):
+class SetQuietHours(Callback, tag="iq"):
     """Hold normal announcements during quiet hours (1) or deliver them any time (0)."""
 
-    wanted: int
+    enabled: int
 
 
-class Mute(Callback, tag="im"):
+class SetTopicMuted(Callback, tag="im"):
     """Mute (1) or unmute (0) a topic."""
 
     topic: Topic
-    wanted: int
+    muted: int

@@ -4,137 +4,137 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from bot.ballots.voting.rules import Ground
-from bot.meetings.callbacks import OfMeeting
+from bot.ballots.voting.rules import VoteSource
+from bot.meetings.callbacks import MeetingCallback
 from bot.ui.callbacks import Callback
 
 
-class OpenBallots(Callback, tag="bl"):
+class ShowBallots(Callback, tag="bl"):
     page: int
 
 
-class OfBallot(Callback):
+class BallotCallback(Callback):
     """Base class of the callbacks that refer to one ballot."""
 
     ballot_id: int
 
 
-class BackToBallots(OfBallot, tag="bb"):
+class BackToBallots(BallotCallback, tag="bb"):
     """Show the page of the ballot list that contains this ballot."""
 
 
-class Prepare(Callback, tag="kn"):
+class CreateBallot(Callback, tag="kn"):
     """Open the form for a new ballot."""
 
 
-class OpenPrepared(OfBallot, tag="kp"):
+class ManageBallot(BallotCallback, tag="kp"):
     """Show a ballot to an organiser, even if it is not published yet."""
 
 
-class AskToCloseBallot(OfBallot, tag="kc"):
+class AskToCloseBallot(BallotCallback, tag="kc"):
     """Ask for confirmation before closing a ballot manually."""
 
 
-class AskToTakeBack(OfBallot, tag="ky"):
+class AskToWithdrawBallot(BallotCallback, tag="ky"):
     """Ask for confirmation before withdrawing an open ballot that has no votes."""
 
 
-class OpenHands(OfBallot, tag="kh"):
+class ShowVoteEntry(BallotCallback, tag="kh"):
     """Show the screen for entering votes that were cast outside the bot."""
 
 
-class AskToExtend(OfBallot, tag="ks"):
+class AskToExtendBallot(BallotCallback, tag="ks"):
     """Offer later closing dates for a ballot that lacks a quorum."""
 
 
-class CallOff(OfBallot, tag="ku"):
+class CancelOpening(BallotCallback, tag="ku"):
     """Unpublish a ballot that has not opened yet."""
 
 
-class OpenBallot(OfBallot, tag="bo"):
+class ShowBallot(BallotCallback, tag="bo"):
     """Show the ballot's card, or its result once it is counted."""
 
 
-class OpenRules(OfBallot, tag="bd"):
+class ShowBallotRules(BallotCallback, tag="bd"):
     """Show the quorum, the required majority and who may vote."""
 
 
-class CheckRoll(OfBallot, tag="bc"):
+class VerifyBallot(BallotCallback, tag="bc"):
     """Check that the question, terms and roll have not changed since the opening."""
 
 
-class OpenSeat(OfBallot, tag="bs"):
+class ShowChoices(BallotCallback, tag="bs"):
     """Show the ballot's card with the voting buttons for one organisation."""
 
     organisation_id: int
 
 
-class Choose(OfBallot, tag="bq"):
+class AskToCastVote(BallotCallback, tag="bq"):
     """Ask the voter to confirm a choice."""
 
     organisation_id: int
     choice: Annotated[str, 16]
 
 
-class Cast(OfBallot, tag="bv"):
+class CastVote(BallotCallback, tag="bv"):
     """Cast or change an organisation's vote."""
 
     organisation_id: int
-    seen: int
+    seen_vote_id: int
     """The organisation's current vote when the button was shown; 0 if it had none."""
     choice: Annotated[str, 16]
 
 
-class TakeLetter(OfBallot, tag="zb"):
+class DownloadBallotText(BallotCallback, tag="zb"):
     """Download the ballot's notice or result as plain text."""
 
 
-class CallBallot(OfBallot, tag="ko"):
+class PublishBallot(BallotCallback, tag="ko"):
     """Publish a ballot held without a meeting; it opens now or at its opening time."""
 
 
-class PutToVote(OfBallot, tag="kv"):
+class PutToVote(BallotCallback, tag="kv"):
     """Open a ballot at this meeting; refused if it no longer belongs to the meeting."""
 
     meeting_id: int
 
 
-class PutWithoutQuorum(OfBallot, tag="ka"):
+class PutToVoteWithoutQuorum(BallotCallback, tag="ka"):
     """Open a ballot at this meeting although too few organisations have checked in."""
 
     meeting_id: int
 
 
-class ChangePrepared(OfBallot, tag="ke"):
+class EditBallot(BallotCallback, tag="ke"):
     """Reopen the form of an unpublished ballot."""
 
 
-class AskToDiscard(OfBallot, tag="kq"):
+class AskToDiscardBallot(BallotCallback, tag="kq"):
     """Ask for confirmation before discarding an unpublished ballot."""
 
 
-class Discard(OfBallot, tag="kd"):
+class DiscardBallot(BallotCallback, tag="kd"):
     """Discard an unpublished ballot."""
 
 
-class Move(OfMeeting, tag="kf"):
+class ChooseMotionItem(MeetingCallback, tag="kf"):
     """Choose the agenda item for a motion raised during the meeting."""
 
 
-class MoveAt(OfMeeting, tag="kg"):
+class StartMotion(MeetingCallback, tag="kg"):
     """Ask for the text of a motion under the agenda item with this number."""
 
     item: int
 
 
-class PickHands(OfBallot, tag="kj"):
+class ShowHandEntry(BallotCallback, tag="kj"):
     """List the organisations present, to mark those that raised a hand for this choice."""
 
     page: int
     choice: Annotated[str, 16]
 
 
-class EnterHand(OfBallot, tag="kl"):
+class EnterHandVote(BallotCallback, tag="kl"):
     """Enter one organisation's vote from a show of hands."""
 
     page: int
@@ -142,103 +142,103 @@ class EnterHand(OfBallot, tag="kl"):
     choice: Annotated[str, 16]
 
 
-class EnterRest(OfBallot, tag="kka"):
+class EnterRemainingVotes(BallotCallback, tag="kka"):
     """Enter the same choice for every checked-in organisation that has no vote yet."""
 
     attendance_checksum: int
     choice: Annotated[str, 16]
 
 
-class PickVoter(OfBallot, tag="ki"):
+class ChooseRemoteVoter(BallotCallback, tag="ki"):
     """Choose the organisation that voted on paper or by telephone."""
 
     page: int
-    ground: Ground
+    source: VoteSource
 
 
-class PickVote(OfBallot, tag="km"):
+class ChooseRemoteVote(BallotCallback, tag="km"):
     """Ask how the organisation voted on paper or by telephone."""
 
     organisation_id: int
-    ground: Ground
+    source: VoteSource
 
 
-class EnterVote(OfBallot, tag="kr"):
+class EnterRemoteVote(BallotCallback, tag="kr"):
     """Enter a vote received on paper or by telephone."""
 
     organisation_id: int
-    ground: Ground
+    source: VoteSource
     choice: Annotated[str, 16]
 
 
-class Extend(OfBallot, tag="kt"):
+class ExtendBallot(BallotCallback, tag="kt"):
     """Postpone the closing by `days` working days."""
 
     days: int
 
 
-class Repeat(OfBallot, tag="kw"):
+class RepeatBallot(BallotCallback, tag="kw"):
     """Create an unpublished copy of a ballot that ended without a decision."""
 
 
-class CloseBallot(OfBallot, tag="kx"):
+class CloseBallot(BallotCallback, tag="kx"):
     """Close an open ballot manually."""
 
 
-class TakeBack(OfBallot, tag="kz"):
+class WithdrawBallot(BallotCallback, tag="kz"):
     """Unpublish an open ballot that has no votes."""
 
 
-class Object(OfBallot, tag="bh"):
+class StartDissent(BallotCallback, tag="bh"):
     """Ask for the dissenting opinion of an organisation that voted against."""
 
     organisation_id: int
 
 
-class ChooseObjector(OfBallot, tag="xf"):
+class ChooseDissenter(BallotCallback, tag="xf"):
     """Choose the organisation whose dissenting opinion an organiser is entering."""
 
     page: int
 
 
-class OpenRegister(Callback, tag="br"):
+class ShowDecisions(Callback, tag="br"):
     page: int
 
 
-class OpenVotes(OfBallot, tag="bn"):
+class ShowVotes(BallotCallback, tag="bn"):
     page: int
 
 
-class OpenDecision(OfBallot, tag="ma"):
+class ShowDecision(BallotCallback, tag="ma"):
     """Show the ballot's decision with the organiser's actions."""
 
 
-class Entrust(OfBallot, tag="mc"):
+class AddDecisionActionItems(BallotCallback, tag="mc"):
     """Assign action items that follow from the ballot's decision."""
 
 
-class Word(OfBallot, tag="mb"):
+class RewordDecision(BallotCallback, tag="mb"):
     """Ask for a new wording of the ballot's decision."""
 
 
-class OpenGuide(Callback, tag="lg"):
+class ShowGuide(Callback, tag="lg"):
     """Show the guide to legal forms."""
 
 
-class OpenForm(Callback, tag="lf"):
+class ShowLegalForm(Callback, tag="lf"):
     """Show the legal form at this index of `Guide.forms`."""
 
-    place: int
+    index: int
 
 
-class OpenGuideFor(Callback, tag="lb"):
+class ShowGuideFromBallot(Callback, tag="lb"):
     """Show the guide to legal forms with a button back to the ballot."""
 
     ballot_id: int
 
 
-class OpenFormFor(Callback, tag="lp"):
+class ShowLegalFormFromBallot(Callback, tag="lp"):
     """Show one legal form with a button back to the ballot."""
 
     ballot_id: int
-    place: int
+    index: int

@@ -11,24 +11,26 @@ from pathlib import Path
 
 from bot.config.errors import FatalError
 
-ROOM_NEEDED = 200 * 1024 * 1024
-NETWORK_DISKS = frozenset({"nfs", "nfs4", "cifs", "smb3", "smbfs", "fuse.sshfs", "fuse.glusterfs"})
-LOCK = "lock"
+MIN_FREE_BYTES = 200 * 1024 * 1024
+NETWORK_FILESYSTEMS = frozenset(
+    {"nfs", "nfs4", "cifs", "smb3", "smbfs", "fuse.sshfs", "fuse.glusterfs"}
+)
+LOCK_NAME = "lock"
 MOUNTS = Path("/proc/mounts")
 
 
-class Taken(FatalError):
+class DataDirLockedError(FatalError):
     """Another process holds the data folder's lock; `pid` is its id or "unknown"."""
 
-    def __init__(self, folder: Path, holder: str) -> None:
+    def __init__(self, folder: Path, pid: str) -> None:
         super().__init__(
-            f"another Veche (process {holder}) works in {folder}: stop it first, or {elsewhere()}"
+            f"another Veche (process {pid}) works in {folder}: stop it first, or {other_folder_hint()}"
         )
-        self.holder = holder
+        self.pid = pid
 
 
 @contextmanager
-def opened(folder: Path) -> Iterator[None]:
+def exclusive_lock(folder: Path) -> Iterator[None]:
     """Lock the data folder for the duration of the block, creating it if needed.
 
     Raises:
@@ -36,60 +38,62 @@ def opened(folder: Path) -> Iterator[None]:
         FatalError: If the folder is not writable, or is on a network file system, where SQLite's
             locking is unreliable.
     """
-    make_private(folder)
-    if disk_kind(folder) in NETWORK_DISKS:
+    ensure_private_dir(folder)
+    if filesystem_type(folder) in NETWORK_FILESYSTEMS:
         raise FatalError(
-            f"{folder} lies on a network disk, which cannot hold the database: {elsewhere()}"
+            f"{folder} lies on a network disk, which cannot hold the database: {other_folder_hint()}"
         )
-    lock = _open_lock(folder)
+    lock_fd = _open_lock_file(folder)
     try:
-        _take(lock, folder)
+        _acquire_lock(lock_fd, folder)
         yield
     finally:
-        os.close(lock)
+        os.close(lock_fd)
 
 
-def make_private(folder: Path) -> None:
+def ensure_private_dir(folder: Path) -> None:
     """Create the folder if needed and try to set mode 700; raise FatalError if not created."""
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as error:
-        raise FatalError(f"{folder} cannot be made ({error.strerror}): {elsewhere()}") from None
+        raise FatalError(
+            f"{folder} cannot be made ({error.strerror}): {other_folder_hint()}"
+        ) from None
     with suppress(OSError):  # another owner, or no permission bits: it may still be writable
         folder.chmod(0o700)
 
 
-def elsewhere() -> str:
+def other_folder_hint() -> str:
     """Return the advice to set another DATA_DIR, for the end of an error message."""
     return "name another folder, for example DATA_DIR=~/veche-data make run"
 
 
-def disk_kind(folder: Path, *, mounts: Path = MOUNTS) -> str:
+def filesystem_type(folder: Path, *, mounts: Path = MOUNTS) -> str:
     """Return the type of the folder's file system, such as "ext4", or "" if unknown."""
     try:
         lines = mounts.read_text(encoding="utf-8", errors="replace").splitlines()
     except OSError:
         return ""
-    place = folder.resolve()
-    kinds = {line.split()[1].replace("\\040", " "): line.split()[2] for line in lines}
-    holders = [mount for mount in kinds if place.is_relative_to(mount)]
-    return kinds[max(holders, key=len)] if holders else ""
+    path = folder.resolve()
+    type_by_mount = {line.split()[1].replace("\\040", " "): line.split()[2] for line in lines}
+    parent_mounts = [mount for mount in type_by_mount if path.is_relative_to(mount)]
+    return type_by_mount[max(parent_mounts, key=len)] if parent_mounts else ""
 
 
-def has_room(folder: Path) -> bool:
+def has_free_space(folder: Path) -> bool:
     """Return whether at least 200 MB are free on the folder's disk."""
-    return shutil.disk_usage(folder).free >= ROOM_NEEDED
+    return shutil.disk_usage(folder).free >= MIN_FREE_BYTES
 
 
-def kept_secret(path: Path, *, make: Callable[[], str]) -> str:
+def read_or_create_secret(path: Path, *, generate: Callable[[], str]) -> str:
     """Return the secret in the file; if it is missing, generate it and save it with mode 600."""
     with suppress(FileNotFoundError):
         return path.read_text(encoding="ascii").strip()
-    secret = make()
-    unfinished = path.with_suffix(".new")
-    unfinished.touch(mode=0o600)
-    unfinished.write_text(f"{secret}\n", encoding="ascii")
-    unfinished.replace(path)
+    secret = generate()
+    temp_path = path.with_suffix(".new")
+    temp_path.touch(mode=0o600)
+    temp_path.write_text(f"{secret}\n", encoding="ascii")
+    temp_path.replace(path)
     return secret
 
 
@@ -98,24 +102,24 @@ def clear(folder: Path) -> None:
     for path in folder.iterdir():
         if path.is_dir() and not path.is_symlink():
             shutil.rmtree(path)
-        elif path.name != LOCK:
+        elif path.name != LOCK_NAME:
             path.unlink()
 
 
-def _open_lock(folder: Path) -> int:
+def _open_lock_file(folder: Path) -> int:
     try:
-        return os.open(folder / LOCK, os.O_RDWR | os.O_CREAT, 0o600)
+        return os.open(folder / LOCK_NAME, os.O_RDWR | os.O_CREAT, 0o600)
     except OSError as error:
         raise FatalError(
-            f"{folder} cannot be written in ({error.strerror}): {elsewhere()}"
+            f"{folder} cannot be written in ({error.strerror}): {other_folder_hint()}"
         ) from None
 
 
-def _take(lock: int, folder: Path) -> None:
+def _acquire_lock(lock_fd: int, folder: Path) -> None:
     try:
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        fcntl.flock(lock_fd, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except OSError:
-        holder = os.read(lock, 20).decode("ascii", "replace").strip() or "unknown"
-        raise Taken(folder, holder) from None
-    os.ftruncate(lock, 0)
-    os.write(lock, f"{os.getpid()}\n".encode())
+        pid = os.read(lock_fd, 20).decode("ascii", "replace").strip() or "unknown"
+        raise DataDirLockedError(folder, pid) from None
+    os.ftruncate(lock_fd, 0)
+    os.write(lock_fd, f"{os.getpid()}\n".encode())

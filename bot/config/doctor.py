@@ -21,24 +21,28 @@ class Finding:
     """False if the check failed."""
 
 
-def examine_place(settings: Settings) -> list[Finding]:
+def diagnose_environment(settings: Settings) -> list[Finding]:
     """Check the settings, SQLite version, data folder and disk, without changing anything."""
-    findings = [Finding("settings", _mode(settings)), _sqlite(), _folder(settings)]
+    findings = [
+        Finding("settings", _describe_settings(settings)),
+        _sqlite_finding(),
+        _folder_finding(settings),
+    ]
     if settings.data_dir.exists():
-        findings += [_disk(settings), _room(settings)]
-    if settings.is_real:
-        findings.append(_operator(settings))
+        findings += [_filesystem_finding(settings), _free_space_finding(settings)]
+    if settings.has_bot_token:
+        findings.append(_operator_finding(settings))
     return findings
 
 
-def _mode(settings: Settings) -> str:
-    if not settings.is_real:
+def _describe_settings(settings: Settings) -> str:
+    if not settings.has_bot_token:
         return "read; no BOT_TOKEN"
     return f"read; Telegram by {'webhook' if settings.webhook_url else 'long polling'}"
 
 
-def _sqlite() -> Finding:
-    if is_mended(sqlite3.sqlite_version_info[:3]):
+def _sqlite_finding() -> Finding:
+    if has_wal_reset_fix(sqlite3.sqlite_version_info[:3]):
         return Finding("sqlite", sqlite3.sqlite_version)
     return Finding(
         "sqlite",
@@ -47,20 +51,22 @@ def _sqlite() -> Finding:
     )
 
 
-def is_mended(version: tuple[int, int, int]) -> bool:
+def has_wal_reset_fix(version: tuple[int, int, int]) -> bool:
     """Return whether this SQLite version fixes the corruption by concurrent WAL writers."""
-    first_mended = {(3, 44): 6, (3, 50): 7}.get((version[0], version[1]))
-    return version >= (3, 51, 3) or (first_mended is not None and version[2] >= first_mended)
+    first_fixed_patch = {(3, 44): 6, (3, 50): 7}.get((version[0], version[1]))
+    return version >= (3, 51, 3) or (
+        first_fixed_patch is not None and version[2] >= first_fixed_patch
+    )
 
 
-def _folder(settings: Settings) -> Finding:
+def _folder_finding(settings: Settings) -> Finding:
     folder = settings.data_dir
     if not folder.exists():
         return Finding("folder", f"{folder} will be made at the first start")
     if not os.access(folder, os.R_OK | os.W_OK | os.X_OK):
         return Finding(
             "folder",
-            f"{folder} cannot be written in: {data_dir.elsewhere()}",
+            f"{folder} cannot be written in: {data_dir.other_folder_hint()}",
             is_well=False,
         )
     if folder.stat().st_mode & 0o077:
@@ -72,21 +78,25 @@ def _folder(settings: Settings) -> Finding:
     return Finding("folder", f"{folder} is ours alone")
 
 
-def _disk(settings: Settings) -> Finding:
-    kind = data_dir.disk_kind(settings.data_dir) or "unknown"
-    fit = kind not in data_dir.NETWORK_DISKS
-    words = kind if fit else f"{kind} is a network disk, which cannot hold the database"
-    return Finding("disk", words, is_well=fit)
+def _filesystem_finding(settings: Settings) -> Finding:
+    filesystem = data_dir.filesystem_type(settings.data_dir) or "unknown"
+    is_local = filesystem not in data_dir.NETWORK_FILESYSTEMS
+    message = (
+        filesystem
+        if is_local
+        else f"{filesystem} is a network disk, which cannot hold the database"
+    )
+    return Finding("disk", message, is_well=is_local)
 
 
-def _room(settings: Settings) -> Finding:
-    enough = data_dir.has_room(settings.data_dir)
-    words = f"{'more' if enough else 'less'} than 200 MB are free"
-    return Finding("room", words, is_well=enough)
+def _free_space_finding(settings: Settings) -> Finding:
+    has_enough = data_dir.has_free_space(settings.data_dir)
+    message = f"{'more' if has_enough else 'less'} than 200 MB are free"
+    return Finding("room", message, is_well=has_enough)
 
 
-def _operator(settings: Settings) -> Finding:
+def _operator_finding(settings: Settings) -> Finding:
     if settings.operator_name and settings.operator_address:
         return Finding("operator", "the operator of personal data is named")
-    words = "nobody can register: set OPERATOR_NAME and OPERATOR_ADDRESS"
-    return Finding("operator", words, is_well=False)
+    message = "nobody can register: set OPERATOR_NAME and OPERATOR_ADDRESS"
+    return Finding("operator", message, is_well=False)

@@ -16,71 +16,73 @@ from structlog.typing import Processor
 
 from bot.config.settings import Settings
 
-HIDDEN = "«hidden»"
-TOKEN_SHAPED = re.compile(r"(?<!\d)\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
-SHORTEST_SECRET = 6  # shorter secrets would match ordinary words
-TALKATIVE = frozenset(
+REDACTED = "«hidden»"
+BOT_TOKEN_PATTERN = re.compile(r"(?<!\d)\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
+MIN_SECRET_CHARS = 6  # shorter secrets would match ordinary words
+NOISY_LOGGERS = frozenset(
     {"aiohttp", "aiosqlite", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"},
 )
-SILENT = "telegram.request"
+MUTED_LOGGER = "telegram.request"
 """It logs the body of every unexpected response; the bot logs a summary instead."""
 
 
-class Redaction:
+class Redactor:
     """Replaces known secrets, and anything that looks like a bot token, in a text."""
 
     def __init__(self, secrets: Iterable[str] = ()) -> None:
         self._secrets: list[str] = []
         for secret in secrets:
-            self.hide(secret)
+            self.add_secret(secret)
 
-    def hide(self, secret: str) -> None:
+    def add_secret(self, secret: str) -> None:
         """Redact this secret and its URL-encoded form from now on, unless it is very short."""
-        if len(secret) >= SHORTEST_SECRET:
+        if len(secret) >= MIN_SECRET_CHARS:
             self._secrets += dict.fromkeys([secret, quote(secret, safe="")])
 
     def __call__(self, text: str) -> str:
         for secret in self._secrets:
-            text = text.replace(secret, HIDDEN)
-        return TOKEN_SHAPED.sub(HIDDEN, text)
+            text = text.replace(secret, REDACTED)
+        return BOT_TOKEN_PATTERN.sub(REDACTED, text)
 
 
-class Quiet(logging.Filter):
+class LibraryLogFilter(logging.Filter):
     """Drops records below WARNING from libraries that log URLs, which may contain tokens."""
 
     def filter(self, record: logging.LogRecord) -> bool:
-        if record.name.startswith(SILENT):
+        if record.name.startswith(MUTED_LOGGER):
             return False
-        return record.levelno >= logging.WARNING or record.name.split(".")[0] not in TALKATIVE
+        return record.levelno >= logging.WARNING or record.name.split(".")[0] not in NOISY_LOGGERS
 
 
-class Redacting(structlog.stdlib.ProcessorFormatter):
+class RedactingFormatter(structlog.stdlib.ProcessorFormatter):
     """Redacts secrets from the fully formatted line."""
 
-    def __init__(self, redaction: Redaction, processors: list[Processor]) -> None:
-        super().__init__(processors=processors, foreign_pre_chain=_facts())
-        self._redaction = redaction
+    def __init__(self, redactor: Redactor, processors: list[Processor]) -> None:
+        super().__init__(processors=processors, foreign_pre_chain=_shared_processors())
+        self._redaction = redactor
 
     def format(self, record: logging.LogRecord) -> str:
         return self._redaction(super().format(record))
 
 
-def open_log(settings: Settings, *, stream: TextIO = sys.stderr) -> Redaction:
+def configure_logging(settings: Settings, *, stream: TextIO = sys.stderr) -> Redactor:
     """Send logs, warnings and uncaught exceptions to `stream`, with secrets redacted.
 
     Returns the redactor, to which secrets generated later can be added.
     """
-    redaction = Redaction(secrets_of(settings))
-    writer = logging.StreamHandler(stream)
-    writer.addFilter(Quiet())
-    writer.setFormatter(Redacting(redaction, _form(settings, colours=stream.isatty())))
-    logging.root.handlers = [writer]
+    redactor = Redactor(list_secret_values(settings))
+    handler = logging.StreamHandler(stream)
+    handler.addFilter(LibraryLogFilter())
+    handler.setFormatter(
+        RedactingFormatter(redactor, _output_processors(settings, colours=stream.isatty()))
+    )
+    logging.root.handlers = [handler]
     logging.root.setLevel(settings.log_level)
     logging.captureWarnings(capture=True)
     structlog.configure(
         processors=[
             structlog.stdlib.filter_by_level,
-            *_facts(),
+            *_shared_processors(),
             structlog.stdlib.ProcessorFormatter.wrap_for_formatter,
         ],
         logger_factory=structlog.stdlib.LoggerFactory(),
@@ -88,41 +90,43 @@ def open_log(settings: Settings, *, stream: TextIO = sys.stderr) -> Redaction:
     )
     sys.excepthook = log_uncaught
     sys.unraisablehook = _log_unraisable
-    threading.excepthook = _log_thread
-    return redaction
+    threading.excepthook = _log_thread_exception
+    return redactor
 
 
-def secrets_of(settings: Settings) -> list[str]:
+def list_secret_values(settings: Settings) -> list[str]:
     """Return the token, webhook secret and URL passwords (raw and decoded); "" where unset."""
     urls = (settings.proxy_url, settings.mail_url, settings.mailbox_url)
-    written = [urlsplit(url.get_secret_value()).password or "" for url in urls]
+    passwords = [urlsplit(url.get_secret_value()).password or "" for url in urls]
     token = settings.bot_token.get_secret_value()
     secret = settings.webhook_secret.get_secret_value()
-    return [token, secret, *written, *map(unquote, written)]
+    return [token, secret, *passwords, *map(unquote, passwords)]
 
 
 def log_uncaught(
-    kind: type[BaseException],
+    error_type: type[BaseException],
     error: BaseException,
-    trace: TracebackType | None,
+    traceback: TracebackType | None,
 ) -> None:
     """Log an uncaught exception, except Ctrl-C. The default hook would not redact secrets."""
-    if issubclass(kind, KeyboardInterrupt):
+    if issubclass(error_type, KeyboardInterrupt):
         return
-    logging.getLogger("veche").critical("ended by an error", exc_info=(kind, error, trace))
+    logging.getLogger("veche").critical(
+        "ended by an error", exc_info=(error_type, error, traceback)
+    )
 
 
-def _log_unraisable(lost: sys.UnraisableHookArgs) -> None:
-    error = lost.exc_value or lost.exc_type()
-    log_uncaught(lost.exc_type, error, lost.exc_traceback)
+def _log_unraisable(args: sys.UnraisableHookArgs) -> None:
+    error = args.exc_value or args.exc_type()
+    log_uncaught(args.exc_type, error, args.exc_traceback)
 
 
-def _log_thread(lost: threading.ExceptHookArgs) -> None:
-    error = lost.exc_value or lost.exc_type()
-    log_uncaught(lost.exc_type, error, lost.exc_traceback)
+def _log_thread_exception(args: threading.ExceptHookArgs) -> None:
+    error = args.exc_value or args.exc_type()
+    log_uncaught(args.exc_type, error, args.exc_traceback)
 
 
-def _facts() -> list[Processor]:
+def _shared_processors() -> list[Processor]:
     return [
         structlog.contextvars.merge_contextvars,
         structlog.stdlib.add_logger_name,
@@ -133,11 +137,11 @@ def _facts() -> list[Processor]:
     ]
 
 
-def _form(settings: Settings, *, colours: bool) -> list[Processor]:
+def _output_processors(settings: Settings, *, colours: bool) -> list[Processor]:
     """Use plain tracebacks: rich ones print locals and may wrap a secret across lines."""
-    first = structlog.stdlib.ProcessorFormatter.remove_processors_meta
+    remove_meta = structlog.stdlib.ProcessorFormatter.remove_processors_meta
     if settings.log_format == "json":
-        last = structlog.processors.JSONRenderer(ensure_ascii=False, default=str)
-        return [first, structlog.processors.format_exc_info, last]
+        renderer = structlog.processors.JSONRenderer(ensure_ascii=False, default=str)
+        return [remove_meta, structlog.processors.format_exc_info, renderer]
     plain = structlog.dev.plain_traceback
-    return [first, structlog.dev.ConsoleRenderer(colors=colours, exception_formatter=plain)]
+    return [remove_meta, structlog.dev.ConsoleRenderer(colors=colours, exception_formatter=plain)]

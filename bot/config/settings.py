@@ -25,10 +25,10 @@ from pydantic_settings import (
 
 from bot.address import EMAIL, TELEGRAM
 from bot.config import validators
-from bot.config.env_file import check_env_file, with_secret_files
+from bot.config.env_file import check_env_file, resolve_secret_files
 from bot.config.errors import SettingsError
 
-WRONG = {
+MESSAGE_BY_ERROR_TYPE = {
     "int_parsing": "this is not a whole number",
     "greater_than_equal": "the number is too small",
     "less_than_equal": "the number is too large",
@@ -36,7 +36,7 @@ WRONG = {
     "literal_error": "this is not one of the words we know",
 }
 
-TOGETHER = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or none of them"
+EMAIL_SETTINGS_HINT = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or none of them"
 
 
 class Settings(BaseSettings):
@@ -53,15 +53,15 @@ class Settings(BaseSettings):
         env_file_encoding="utf-8-sig",
     )
 
-    bot_token: validators.Token = Field(
+    bot_token: validators.BotToken = Field(
         SecretStr(""),
         description="what BotFather gave: digits, a colon and letters",
     )
-    telegram_api_url: validators.ApiAddress = Field(
+    telegram_api_url: validators.ApiUrl = Field(
         "https://api.telegram.org",
         description="an address that starts with https:// or http://",
     )
-    proxy_url: validators.ProxyAddress = Field(
+    proxy_url: validators.ProxyUrl = Field(
         SecretStr(""),
         description="http://, https://, socks5:// or socks5h:// with host and port, or nothing",
     )
@@ -69,37 +69,37 @@ class Settings(BaseSettings):
         Path("data"),
         description="a folder that we may write in",
     )
-    database_url: validators.DatabaseAddress = Field(
+    database_url: validators.DatabaseUrl = Field(
         "",
         description="sqlite:/// and the path of a file, or nothing",
     )
-    organisers: validators.People = Field(
+    organisers: validators.AddressList = Field(
         (), description="Telegram user ids and e-mail addresses with commas between, or nothing"
     )
     cluster_name: str = Field("Кластер", max_length=100, description="up to 100 characters")
-    time_zone: validators.Zone = Field(
+    time_zone: validators.TimeZone = Field(
         ZoneInfo("Asia/Novosibirsk"),
         description="a name of the tz database such as Europe/Moscow",
     )
     default_language: Literal["ru", "en"] = Field("ru", description="ru or en")
     operator_name: str = Field("", max_length=300, description="up to 300 characters")
     operator_address: str = Field("", max_length=300, description="up to 300 characters")
-    public_url: validators.PublicAddress = Field(
+    public_url: validators.PublicUrl = Field(
         "",
         description="the https:// address of the members' pages, without a path, or nothing",
     )
-    mail_url: validators.MailServer = Field(
+    mail_url: validators.SmtpUrl = Field(
         SecretStr(""),
         description="smtps://user:password@host:465 or smtp://host:587, or nothing",
     )
-    mail_from: validators.Mailbox = Field(
+    mail_from: validators.FromAddress = Field(
         "", description="an e-mail address, also as «Name <address>», or nothing"
     )
-    mailbox_url: validators.Mailboxes = Field(
+    mailbox_url: validators.ImapUrl = Field(
         SecretStr(""),
         description="imaps://user:password@host:993 or imap://user:password@host:143, or nothing",
     )
-    webhook_url: validators.WebhookAddress = Field(
+    webhook_url: validators.WebhookUrl = Field(
         "",
         description="a public https:// address on port 443, 80, 88 or 8443, or nothing",
     )
@@ -115,7 +115,7 @@ class Settings(BaseSettings):
         le=10_000,
         description="a whole number from 1 to 10000",
     )
-    log_level: validators.Level = Field("INFO", description="DEBUG, INFO, WARNING or ERROR")
+    log_level: validators.LogLevel = Field("INFO", description="DEBUG, INFO, WARNING or ERROR")
     log_format: Literal["console", "json"] = Field("console", description="console or json")
     veche_env: Literal["production", "test"] = Field("production", description="production or test")
     test_clock_file: Path | None = Field(None, description="the path of a file, or nothing")
@@ -129,23 +129,25 @@ class Settings(BaseSettings):
         return value.strip() or cls.model_fields[str(field.field_name)].default
 
     @model_validator(mode="after")
-    def _tests_say_so(self) -> Self:
+    def _check_test_only_settings(self) -> Self:
         for name in ("test_clock_file", "fail_point"):
             if getattr(self, name) and self.veche_env != "test":
                 raise ValueError(f"{name.upper()}: serves tests only; allowed: with VECHE_ENV=test")
         return self
 
     @model_validator(mode="after")
-    def _letters_are_whole(self) -> Self:
+    def _check_email_settings(self) -> Self:
         """Email needs a server, a sender address and the web pages that its links lead to."""
-        given = {
+        is_set_by_name = {
             "MAIL_URL": bool(self.mail_url.get_secret_value()),
             "MAIL_FROM": bool(self.mail_from),
             "PUBLIC_URL": bool(self.public_url),
         }
-        missing = [name for name, is_given in given.items() if not is_given]
-        if missing and (given["MAIL_URL"] or given["MAIL_FROM"]):
-            raise ValueError(f"{missing[0]}: it is empty, and e-mail needs it; {TOGETHER}")
+        missing = [name for name, is_set in is_set_by_name.items() if not is_set]
+        if missing and (is_set_by_name["MAIL_URL"] or is_set_by_name["MAIL_FROM"]):
+            raise ValueError(
+                f"{missing[0]}: it is empty, and e-mail needs it; {EMAIL_SETTINGS_HINT}"
+            )
         if self.has_mailbox and missing:
             raise ValueError("MAILBOX_URL: there is no e-mail to answer; allowed: with MAIL_URL")
         return self
@@ -154,32 +156,34 @@ class Settings(BaseSettings):
     def settings_customise_sources(
         cls,
         settings_cls: type[BaseSettings],
-        *more: PydanticBaseSettingsSource,
+        *args: PydanticBaseSettingsSource,
         **sources: PydanticBaseSettingsSource,
     ) -> tuple[PydanticBaseSettingsSource, ...]:
         """Extend the environment and `.env` sources to read secrets from `<NAME>_FILE`."""
-        written = super().settings_customise_sources(settings_cls, *more, **sources)
-        for source in written:
+        default_sources = super().settings_customise_sources(settings_cls, *args, **sources)
+        for source in default_sources:
             if isinstance(source, EnvSettingsSource):
-                source.env_vars = with_secret_files(source.env_vars, secrets=secret_names())
-        return written
+                source.env_vars = resolve_secret_files(
+                    source.env_vars, secrets=secret_field_names()
+                )
+        return default_sources
 
     @property
     def database_path(self) -> Path:
         """The file named by DATABASE_URL, or `veche.db` in the data folder."""
-        written = self.database_url.removeprefix("sqlite:///")
-        return Path(written) if written else self.data_dir / "veche.db"
+        path = self.database_url.removeprefix("sqlite:///")
+        return Path(path) if path else self.data_dir / "veche.db"
 
     @property
     def webhook_path(self) -> str:
         return urlsplit(self.webhook_url).path or "/"
 
     @property
-    def is_real(self) -> bool:
+    def has_bot_token(self) -> bool:
         return bool(self.bot_token.get_secret_value())
 
     @property
-    def has_letters(self) -> bool:
+    def has_email(self) -> bool:
         """Whether outgoing email, and with it sign-in by email, is configured."""
         return bool(self.mail_url.get_secret_value())
 
@@ -189,22 +193,22 @@ class Settings(BaseSettings):
         return bool(self.mailbox_url.get_secret_value())
 
     @property
-    def doors(self) -> tuple[str, ...]:
+    def channels(self) -> tuple[str, ...]:
         """The enabled channels. Telegram is left out only if there is email and no bot token."""
-        letters = (EMAIL,) if self.has_letters else ()
-        return letters if letters and not self.is_real else (TELEGRAM, *letters)
+        email = (EMAIL,) if self.has_email else ()
+        return email if email and not self.has_bot_token else (TELEGRAM, *email)
 
 
 def read_settings(env_file: Path = Path(".env")) -> Settings:
     """Read the environment and `.env`; raise SettingsError with a line per invalid value."""
-    check_env_file(env_file, names=known_names())
+    check_env_file(env_file, allowed_names=allowed_env_names())
     try:
         return Settings(_env_file=env_file)
     except ValidationError as error:
-        raise SettingsError("\n".join(map(_complaint, error.errors()))) from None
+        raise SettingsError("\n".join(map(_format_validation_error, error.errors()))) from None
 
 
-def check_may_play(settings: Settings) -> None:
+def check_sandbox_fallback_allowed(settings: Settings) -> None:
     """Raise SettingsError if PUBLIC_URL or an existing database suggests a real deployment.
 
     Called when no channel is configured, so that a lost token does not silently start the demo.
@@ -221,7 +225,7 @@ def check_may_play(settings: Settings) -> None:
         )
 
 
-def sandboxed(settings: Settings, *, port: int | None = None) -> Settings:
+def sandbox_settings(settings: Settings, *, port: int | None = None) -> Settings:
     """Return a copy isolated from real data: its own folder, no Telegram, proxy or email.
 
     Raises:
@@ -232,33 +236,35 @@ def sandboxed(settings: Settings, *, port: int | None = None) -> Settings:
             "HTTP_HOST: the sandbox has no login and opens on this computer only; "
             "allowed: 127.0.0.1, ::1 or localhost",
         )
-    chosen = port or settings.http_port
-    alone = {
+    http_port = port or settings.http_port
+    overrides = {
         "data_dir": settings.data_dir / "sandbox",
-        "http_port": chosen,
-        "public_url": f"http://localhost:{chosen}",
+        "http_port": http_port,
+        "public_url": f"http://localhost:{http_port}",
     }
-    ours = ("bot_token", "database_url", "webhook_url", "webhook_secret", "proxy_url")
-    names = (*ours, "mail_url", "mail_from", "mailbox_url")
+    connection_names = ("bot_token", "database_url", "webhook_url", "webhook_secret", "proxy_url")
+    names = (*connection_names, "mail_url", "mail_from", "mailbox_url")
     defaults = {name: Settings.model_fields[name].default for name in names}
-    return settings.model_copy(update=defaults | alone)
+    return settings.model_copy(update=defaults | overrides)
 
 
-def secret_names() -> list[str]:
+def secret_field_names() -> list[str]:
     """Return the lower-case names of the settings that hold secrets."""
     return [name for name, field in Settings.model_fields.items() if field.annotation is SecretStr]
 
 
-def known_names() -> list[str]:
+def allowed_env_names() -> list[str]:
     """Return the upper-case names allowed in `.env`, including `<SECRET>_FILE` variants."""
-    names = [*Settings.model_fields, *(f"{name}_file" for name in secret_names())]
+    names = [*Settings.model_fields, *(f"{name}_file" for name in secret_field_names())]
     return [name.upper() for name in names]
 
 
-def _complaint(error: ErrorDetails) -> str:
+def _format_validation_error(error: ErrorDetails) -> str:
     if not error["loc"]:
         return str(error["ctx"]["error"])
     name = str(error["loc"][0])
-    own_words = error.get("ctx", {}).get("error")
-    wrong = own_words or WRONG.get(error["type"], "this cannot be understood")
-    return f"{name.upper()}: {wrong}; allowed: {Settings.model_fields[name].description}"
+    validator_message = error.get("ctx", {}).get("error")
+    problem = validator_message or MESSAGE_BY_ERROR_TYPE.get(
+        error["type"], "this cannot be understood"
+    )
+    return f"{name.upper()}: {problem}; allowed: {Settings.model_fields[name].description}"

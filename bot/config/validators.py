@@ -19,64 +19,64 @@ from pydantic_settings import NoDecode
 
 from bot.address import EMAIL, TELEGRAM, Address
 
-OUR_PATHS = frozenset({"/healthz", "/readyz", "/metrics"})
-TELEGRAM_CALLS_PORTS = frozenset({None, 443, 80, 88, 8443})
+RESERVED_PATHS = frozenset({"/healthz", "/readyz", "/metrics"})
+WEBHOOK_PORTS = frozenset({None, 443, 80, 88, 8443})
 
 
-def _secret_like(pattern: str, wrong: str) -> AfterValidator:
+def _secret_validator(pattern: str, error_message: str) -> AfterValidator:
     """Accept a secret that matches the pattern or is empty."""
 
     def check(value: SecretStr) -> SecretStr:
         if not re.fullmatch(f"({pattern})?", value.get_secret_value()):
-            raise ValueError(wrong)
+            raise ValueError(error_message)
         return value
 
     return AfterValidator(check)
 
 
-def read_person(written: str) -> Address:
+def parse_person_address(text: str) -> Address:
     """Parse a Telegram user id or an email address (lower-cased); else raise ValueError."""
-    if re.fullmatch(r"[1-9][0-9]{0,15}", written):
-        return Address(TELEGRAM, written)
+    if re.fullmatch(r"[1-9][0-9]{0,15}", text):
+        return Address(TELEGRAM, text)
     try:
-        known = validate_email(written, check_deliverability=False)
+        email = validate_email(text, check_deliverability=False)
     except EmailNotValidError:
         raise ValueError("this is neither a Telegram user id nor an e-mail address") from None
-    return Address(EMAIL, known.normalized.lower())
+    return Address(EMAIL, email.normalized.lower())
 
 
-def _people(value: str | tuple[Address, ...]) -> tuple[Address, ...]:
+def _parse_address_list(value: str | tuple[Address, ...]) -> tuple[Address, ...]:
     """Parse a list such as `1, a@example.org`, dropping duplicates."""
     if not isinstance(value, str):
         return value
-    written = [part for part in re.split(r"[,;\s]+", value) if part]
-    return tuple(dict.fromkeys(map(read_person, written)))
+    parts = [part for part in re.split(r"[,;\s]+", value) if part]
+    return tuple(dict.fromkeys(map(parse_person_address, parts)))
 
 
-def _time_zone(value: str | ZoneInfo) -> ZoneInfo:
+def _parse_time_zone(value: str | ZoneInfo) -> ZoneInfo:
     try:
         return ZoneInfo(str(value))
     except (ZoneInfoNotFoundError, ValueError, OSError):  # OSError: a directory name
         raise ValueError("there is no such time zone") from None
 
 
-def _api_address(value: str) -> str:
+def _validate_api_url(value: str) -> str:
     """Also strip the trailing slash, because `/bot<token>/…` is appended."""
-    parts = _address(value)
+    parts = _split_url(value)
     if parts.scheme not in {"http", "https"} or not parts.hostname or parts.query:
         raise ValueError("this is not the address of a Bot API server")
     return value.rstrip("/")
 
 
-def _proxy_address(value: SecretStr) -> SecretStr:
-    parts = _address(value.get_secret_value())
-    known = parts.scheme in {"http", "https", "socks5", "socks5h"}
-    if value.get_secret_value() and not (known and parts.hostname and parts.port):
+def _validate_proxy_url(value: SecretStr) -> SecretStr:
+    parts = _split_url(value.get_secret_value())
+    is_supported = parts.scheme in {"http", "https", "socks5", "socks5h"}
+    if value.get_secret_value() and not (is_supported and parts.hostname and parts.port):
         raise ValueError("this is not the address of a proxy")
     return value
 
 
-def _database_address(value: str) -> str:
+def _validate_database_url(value: str) -> str:
     if value.startswith(("postgresql://", "postgres://")):
         raise ValueError("PostgreSQL is not yet served by this version")
     if value and not re.fullmatch(r"sqlite:///[^:?#]*[^:?#/]", value):
@@ -84,54 +84,54 @@ def _database_address(value: str) -> str:
     return value
 
 
-def _webhook_address(value: str) -> str:
+def _validate_webhook_url(value: str) -> str:
     """Accept a URL that Telegram can call, or loopback HTTP for a local Bot API server."""
     if not value:
         return value
-    parts = _address(value)
-    public = parts.scheme == "https" and parts.port in TELEGRAM_CALLS_PORTS
-    here = parts.scheme == "http" and is_loopback(parts.hostname or "")
-    if not parts.hostname or not (public or here):
+    parts = _split_url(value)
+    is_public = parts.scheme == "https" and parts.port in WEBHOOK_PORTS
+    is_local = parts.scheme == "http" and is_loopback(parts.hostname or "")
+    if not parts.hostname or not (is_public or is_local):
         raise ValueError("Telegram cannot call this address")
-    if parts.path in OUR_PATHS or parts.query or parts.fragment:
+    if parts.path in RESERVED_PATHS or parts.query or parts.fragment:
         raise ValueError("its path is one of ours already, or it holds ? or #")
     return value
 
 
-def _public_address(value: str) -> str:
+def _validate_public_url(value: str) -> str:
     """Accept HTTPS or loopback HTTP, without a path."""
     if not value:
         return value
-    parts = _address(value)
-    is_here = parts.scheme == "http" and is_loopback(parts.hostname or "")
-    if not parts.hostname or not (parts.scheme == "https" or is_here):
+    parts = _split_url(value)
+    is_local = parts.scheme == "http" and is_loopback(parts.hostname or "")
+    if not parts.hostname or not (parts.scheme == "https" or is_local):
         raise ValueError("this is not an https address")
     if parts.path.strip("/") or parts.query or parts.fragment:
         raise ValueError("the pages stand at the root of their address")
     return value.rstrip("/")
 
 
-def _mail_server(value: SecretStr) -> SecretStr:
-    return _server_of_mail(value, "smtp")
+def _validate_smtp_url(value: SecretStr) -> SecretStr:
+    return _validate_mail_url(value, "smtp")
 
 
-def _mailbox_address(value: SecretStr) -> SecretStr:
-    return _server_of_mail(value, "imap", has_user=True)
+def _validate_imap_url(value: SecretStr) -> SecretStr:
+    return _validate_mail_url(value, "imap", requires_user=True)
 
 
-def _server_of_mail(value: SecretStr, speaks: str, *, has_user: bool = False) -> SecretStr:
+def _validate_mail_url(value: SecretStr, scheme: str, *, requires_user: bool = False) -> SecretStr:
     if not value.get_secret_value():
         return value
     if re.search(r"[#/?\s]", value.get_secret_value().partition("://")[2].rstrip("/")):
         raise ValueError("in a password # is written as %23, / as %2F, ? as %3F, % as %25")
-    parts = _address(value.get_secret_value())
-    is_whole = parts.hostname and (parts.username or not has_user)
-    if parts.scheme not in {speaks, f"{speaks}s"} or not is_whole:
+    parts = _split_url(value.get_secret_value())
+    is_complete = parts.hostname and (parts.username or not requires_user)
+    if parts.scheme not in {scheme, f"{scheme}s"} or not is_complete:
         raise ValueError("this is not the address of a mail server")
     return value
 
 
-def _mailbox(value: str) -> str:
+def _validate_from_address(value: str) -> str:
     name, address = parseaddr(value)
     if value and not re.fullmatch(r"[^@\s<>]+@[^@\s<>]+", address):
         raise ValueError("this is not an e-mail address")
@@ -147,7 +147,7 @@ def is_loopback(host: str) -> bool:
         return False
 
 
-def _address(value: str) -> SplitResult:
+def _split_url(value: str) -> SplitResult:
     """Split a URL, replacing urllib's error, which would include the value."""
     try:
         parts = urlsplit(value)
@@ -157,22 +157,24 @@ def _address(value: str) -> SplitResult:
     return parts
 
 
-Token = Annotated[
-    SecretStr, _secret_like(r"[0-9]+:[A-Za-z0-9_-]+", "this does not look like a token")
+BotToken = Annotated[
+    SecretStr, _secret_validator(r"[0-9]+:[A-Za-z0-9_-]+", "this does not look like a token")
 ]
 WebhookSecret = Annotated[
     SecretStr,
-    _secret_like(r"[A-Za-z0-9_-]{16,256}", "it is too short, too long or has other characters"),
+    _secret_validator(
+        r"[A-Za-z0-9_-]{16,256}", "it is too short, too long or has other characters"
+    ),
 ]
-ApiAddress = Annotated[str, AfterValidator(_api_address)]
-ProxyAddress = Annotated[SecretStr, AfterValidator(_proxy_address)]
-PublicAddress = Annotated[str, AfterValidator(_public_address)]
-MailServer = Annotated[SecretStr, AfterValidator(_mail_server)]
-Mailboxes = Annotated[SecretStr, AfterValidator(_mailbox_address)]
-Mailbox = Annotated[str, AfterValidator(_mailbox)]
-DatabaseAddress = Annotated[str, AfterValidator(_database_address)]
-WebhookAddress = Annotated[str, AfterValidator(_webhook_address)]
+ApiUrl = Annotated[str, AfterValidator(_validate_api_url)]
+ProxyUrl = Annotated[SecretStr, AfterValidator(_validate_proxy_url)]
+PublicUrl = Annotated[str, AfterValidator(_validate_public_url)]
+SmtpUrl = Annotated[SecretStr, AfterValidator(_validate_smtp_url)]
+ImapUrl = Annotated[SecretStr, AfterValidator(_validate_imap_url)]
+FromAddress = Annotated[str, AfterValidator(_validate_from_address)]
+DatabaseUrl = Annotated[str, AfterValidator(_validate_database_url)]
+WebhookUrl = Annotated[str, AfterValidator(_validate_webhook_url)]
 Folder = Annotated[Path, AfterValidator(Path.expanduser)]
-People = Annotated[tuple[Address, ...], NoDecode, BeforeValidator(_people)]
-Zone = Annotated[ZoneInfo, BeforeValidator(_time_zone)]
-Level = Annotated[Literal["DEBUG", "INFO", "WARNING", "ERROR"], BeforeValidator(str.upper)]
+AddressList = Annotated[tuple[Address, ...], NoDecode, BeforeValidator(_parse_address_list)]
+TimeZone = Annotated[ZoneInfo, BeforeValidator(_parse_time_zone)]
+LogLevel = Annotated[Literal["DEBUG", "INFO", "WARNING", "ERROR"], BeforeValidator(str.upper)]

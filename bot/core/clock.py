@@ -13,33 +13,33 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 
-def clock(test_file: Path | None) -> Callable[[], datetime]:
+def make_clock(test_file: Path | None) -> Callable[[], datetime]:
     """Return a function that gives the current time as an aware UTC datetime.
 
     With `test_file`, each call reads an ISO 8601 time from that file instead of the system clock,
     and raises SettingsError if no valid time has been read from it yet.
     """
-    return (lambda: datetime.now(UTC)) if test_file is None else _Written(test_file).now
+    return (lambda: datetime.now(UTC)) if test_file is None else _FileClock(test_file).now
 
 
-class _Written:
+class _FileClock:
     """Reads the time from a file, and uses the last valid value while it is rewritten."""
 
     def __init__(self, file: Path) -> None:
         self._file = file
-        self._last: datetime | None = None
+        self._last_time: datetime | None = None
 
     def now(self) -> datetime:
         with suppress(OSError, ValueError):
-            self._last = _instant(self._file.read_text(encoding="utf-8").strip())
-        if self._last is None:
+            self._last_time = _parse_utc(self._file.read_text(encoding="utf-8").strip())
+        if self._last_time is None:
             raise SettingsError(
                 "TEST_CLOCK_FILE: no such file, or no time in it; "
                 "allowed: a file with an instant such as 2026-03-02T10:00:00+07:00"
             )
-        return self._last
+        return self._last_time
 
 
-def _instant(text: str) -> datetime:
-    instant = datetime.fromisoformat(text)
-    return instant.astimezone(UTC) if instant.tzinfo else instant.replace(tzinfo=UTC)
+def _parse_utc(text: str) -> datetime:
+    parsed = datetime.fromisoformat(text)
+    return parsed.astimezone(UTC) if parsed.tzinfo else parsed.replace(tzinfo=UTC)

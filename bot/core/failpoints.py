@@ -5,28 +5,28 @@ from __future__ import annotations
 import os
 
 FAIL_POINTS = {
-    "before-commit": "an update has come and nothing of it is decided",
-    "committed-not-answered": "an update is committed and its person is not yet answered",
-    "due-before-commit": "due work is served and nothing of it is committed",
-    "due-committed": "due work is committed and the outbox has not yet heard of it",
+    "before-commit": "an update is received but not handled",
+    "committed-not-answered": "an update is committed but the reply is not sent",
+    "due-before-commit": "jobs have run but are not committed",
+    "due-committed": "jobs are committed but the outbox is not woken",
     "attempt-recorded": "the outbox has recorded an attempt and has not yet sent the message",
     "sent-not-recorded": "a message is sent and the outbox has not yet recorded it",
 }
 """The valid names, each with a description of the state at that point."""
-KILLED = 137
+SIGKILL_EXIT_CODE = 137
 
 
 class FailPoints:
     """Kills the process when execution reaches the armed fail point."""
 
-    def __init__(self, named: str = "") -> None:
+    def __init__(self, armed_name: str = "") -> None:
         """Arm one fail point, or none for "". Raises ValueError for an unknown name."""
-        if named and named not in FAIL_POINTS:
+        if armed_name and armed_name not in FAIL_POINTS:
             message = f"no such fail point, choose one of: {', '.join(FAIL_POINTS)}"
             raise ValueError(message)
-        self._named = named
+        self._armed_name = armed_name
 
     def reach(self, name: str) -> None:
         """Exit without any cleanup, as after `kill -9`, if this fail point is armed."""
-        if name == self._named:
-            os._exit(KILLED)
+        if name == self._armed_name:
+            os._exit(SIGKILL_EXIT_CODE)

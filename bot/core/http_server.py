@@ -20,15 +20,15 @@ from uvicorn.protocols.http.h11_impl import H11Protocol
 
 from bot.config.errors import FatalError
 
-SECONDS_TO_FINISH = 1
-SECONDS_FOR_HEADERS = 10.0
-MOST_SILENT = 100
-LAST_PORT = 65535
-Reasons = Callable[[], list[str]]
+SHUTDOWN_TIMEOUT_SECONDS = 1
+HEADERS_TIMEOUT_SECONDS = 10.0
+MAX_IDLE_CONNECTIONS = 100
+MAX_PORT = 65535
+ReadinessCheck = Callable[[], list[str]]
 """Returns the reasons why the bot is not ready; an empty list means ready."""
 
 
-def health_routes(*, reasons: Reasons, metrics: CollectorRegistry) -> list[Route]:
+def health_routes(*, readiness_check: ReadinessCheck, metrics: CollectorRegistry) -> list[Route]:
     """Return the routes `/healthz`, `/readyz` and `/metrics` (Prometheus format).
 
     `/healthz` always answers 200. `/readyz` answers with the JSON list of problems from
@@ -39,16 +39,16 @@ def health_routes(*, reasons: Reasons, metrics: CollectorRegistry) -> list[Route
         return PlainTextResponse("ok\n")
 
     async def readyz(_: Request) -> Response:
-        missing = reasons()
-        return JSONResponse(missing, status_code=503 if missing else 200)
+        problems = readiness_check()
+        return JSONResponse(problems, status_code=503 if problems else 200)
 
-    async def numbers(_: Request) -> Response:
+    async def export_metrics(_: Request) -> Response:
         return Response(generate_latest(metrics), media_type=CONTENT_TYPE_LATEST)
 
-    return [Route("/healthz", healthz), Route("/readyz", readyz), Route("/metrics", numbers)]
+    return [Route("/healthz", healthz), Route("/readyz", readyz), Route("/metrics", export_metrics)]
 
 
-class Connection(H11Protocol):
+class HeaderTimeoutProtocol(H11Protocol):
     """Drops connections that send no request headers, so they cannot crowd out others.
 
     Uvicorn itself waits for headers indefinitely.
@@ -57,28 +57,32 @@ class Connection(H11Protocol):
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
         self.opened_at = self.loop.time()
-        self._look_later()
-        connections = (each for each in self.connections if isinstance(each, Connection))
-        silent = [each for each in connections if each.is_silent()]
-        if len(silent) > MOST_SILENT:
-            min(silent, key=attrgetter("opened_at")).transport.abort()
+        self._schedule_idle_check()
+        connections = (
+            connection
+            for connection in self.connections
+            if isinstance(connection, HeaderTimeoutProtocol)
+        )
+        idle = [connection for connection in connections if connection.is_awaiting_headers()]
+        if len(idle) > MAX_IDLE_CONNECTIONS:
+            min(idle, key=attrgetter("opened_at")).transport.abort()
 
     def connection_lost(self, exc: Exception | None) -> None:
         super().connection_lost(exc)
-        self._looking.cancel()
+        self._idle_timer.cancel()
 
-    def is_silent(self) -> bool:
+    def is_awaiting_headers(self) -> bool:
         """Return whether headers are outstanding and Uvicorn's keep-alive timer is off."""
         return self.conn.their_state is h11.IDLE and self.timeout_keep_alive_task is None
 
-    def _look_later(self) -> None:
-        self._looking = self.loop.call_later(SECONDS_FOR_HEADERS, self._look)
+    def _schedule_idle_check(self) -> None:
+        self._idle_timer = self.loop.call_later(HEADERS_TIMEOUT_SECONDS, self._abort_if_idle)
 
-    def _look(self) -> None:
-        if self.is_silent():
+    def _abort_if_idle(self) -> None:
+        if self.is_awaiting_headers():
             self.transport.abort()
         else:
-            self._look_later()
+            self._schedule_idle_check()
 
 
 class Server(uvicorn.Server):
@@ -102,42 +106,42 @@ class Server(uvicorn.Server):
 
     async def start(self, listener: socket.socket) -> None:
         """Serve in a background task and return once ready. Raises FatalError on failure."""
-        self._serving = asyncio.create_task(self.serve(sockets=[listener]))
-        waiting = asyncio.create_task(self._ready.wait())
-        await asyncio.wait([self._serving, waiting], return_when=asyncio.FIRST_COMPLETED)
-        waiting.cancel()
+        self._serve_task = asyncio.create_task(self.serve(sockets=[listener]))
+        ready_task = asyncio.create_task(self._ready.wait())
+        await asyncio.wait([self._serve_task, ready_task], return_when=asyncio.FIRST_COMPLETED)
+        ready_task.cancel()
         if not self.started:
             raise FatalError("the web server could not start: the log says why")
 
     async def stop(self) -> None:
         """Stop accepting requests and give running ones SHUTDOWN_TIMEOUT_SECONDS to finish."""
         self.should_exit = True
-        await self._serving
+        await self._serve_task
 
 
-async def serve(app: ASGIApp, host: str, port: int) -> Server:
+async def start_http_server(app: ASGIApp, host: str, port: int) -> Server:
     """Serve `app` in the background and return once the server accepts requests.
 
     Raises:
         FatalError: If the port cannot be bound or the server fails to start.
     """
-    listener = listen(host, port)
+    listener = bind_socket(host, port)
     config = uvicorn.Config(
         app,
         log_config=None,
         log_level="warning",
         access_log=False,
-        http=Connection,
+        http=HeaderTimeoutProtocol,
         ws="none",
         server_header=False,
-        timeout_graceful_shutdown=SECONDS_TO_FINISH,
+        timeout_graceful_shutdown=SHUTDOWN_TIMEOUT_SECONDS,
     )
     server = Server(config)
     await server.start(listener)
     return server
 
 
-def listen(host: str, port: int) -> socket.socket:
+def bind_socket(host: str, port: int) -> socket.socket:
     """Return a listening TCP socket, or raise FatalError with advice for the operator."""
     family = socket.AF_INET6 if ":" in host else socket.AF_INET
     listener = socket.socket(family, socket.SOCK_STREAM)
@@ -147,11 +151,11 @@ def listen(host: str, port: int) -> socket.socket:
         listener.listen(1024)
     except OSError as error:
         listener.close()
-        raise FatalError(_cannot_listen(error, host=host, port=port)) from None
+        raise FatalError(_bind_error_message(error, host=host, port=port)) from None
     return listener
 
 
-def _cannot_listen(error: OSError, *, host: str, port: int) -> str:
+def _bind_error_message(error: OSError, *, host: str, port: int) -> str:
     if error.errno == errno.EADDRINUSE:
-        return f'port {port} is taken: type "make run HTTP_PORT={port % LAST_PORT + 1}"'
+        return f'port {port} is taken: type "make run HTTP_PORT={port % MAX_PORT + 1}"'
     return f"HTTP_HOST or HTTP_PORT: {host} port {port} cannot be listened on ({error.strerror})"

@@ -7,9 +7,9 @@ from contextlib import suppress
 
 import structlog
 
-from storage.database import Busy
+from storage.database import DatabaseUnavailableError
 
-LOOKS_EVERY = 1.0
+POLL_INTERVAL_SECONDS = 1.0
 
 log = structlog.get_logger("veche.loop")
 
@@ -24,48 +24,48 @@ class Worker:
     """Identifies the worker in the log."""
 
     def __init__(self) -> None:
-        self._awake = asyncio.Event()
-        self.is_stuck = False
+        self._wakeup = asyncio.Event()
+        self.is_failing = False
 
     def wake(self) -> None:
         """End the current wait, so that the worker notices new work or a stop request."""
-        self._awake.set()
+        self._wakeup.set()
 
     async def run(self, stop: asyncio.Event) -> None:
         """Work until `stop` is set, by default once a second and whenever woken."""
         try:
             while not stop.is_set():
-                self._awake.clear()
-                await self._try_turn()
-                await self._rest()
+                self._wakeup.clear()
+                await self._run_once_logging_errors()
+                await self._wait_for_work()
         finally:
-            await self._finish()
+            await self._shut_down()
 
-    async def _try_turn(self) -> None:
+    async def _run_once_logging_errors(self) -> None:
         try:
-            await self._turn()
-        except Busy as busy:
-            self.is_stuck = True
-            log.warning("put off", loop=self.name, why=str(busy))
+            await self._run_once()
+        except DatabaseUnavailableError as error:
+            self.is_failing = True
+            log.warning("put off", loop=self.name, why=str(error))
         except Exception:
-            self.is_stuck = True
+            self.is_failing = True
             log.exception("the %s stumbled", self.name)
         else:
-            self.is_stuck = False
+            self.is_failing = False
 
-    async def _turn(self) -> None:
+    async def _run_once(self) -> None:
         """Do the work that is pending now."""
         raise NotImplementedError
 
-    async def _rest(self) -> None:
-        await pause(self._awake, LOOKS_EVERY)
+    async def _wait_for_work(self) -> None:
+        await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)
 
-    async def _finish(self) -> None:
+    async def _shut_down(self) -> None:
         """Finish work in progress after the loop ends. Does nothing by default."""
 
 
-async def pause(until: asyncio.Event, seconds: float) -> None:
+async def wait_for_event(event: asyncio.Event, timeout_seconds: float) -> None:
     """Return when the event is set or the timeout passes; a timeout does not raise."""
     with suppress(TimeoutError):
-        async with asyncio.timeout(seconds):
-            await until.wait()
+        async with asyncio.timeout(timeout_seconds):
+            await event.wait()

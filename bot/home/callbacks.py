@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from bot.home.inquiries.rules import Kind
+from bot.home.inquiries.rules import TopicKind
 from bot.ui.callbacks import Callback
 from bot.ui.i18n import Language
 
 
-class OpenMenu(Callback, tag="mm"):
+class ShowMenu(Callback, tag="mm"):
     """Show the main menu."""
 
 
-class OpenHelp(Callback, tag="mh"):
+class ShowHelp(Callback, tag="mh"):
     """Show the help and the user's commands."""
 
 
-class OpenLanguages(Callback, tag="ml"):
+class ShowLanguages(Callback, tag="ml"):
     """Show the choice of interface language."""
 
 
@@ -23,56 +23,56 @@ class SwitchLanguage(Callback, tag="ms"):
     language: Language
 
 
-class OpenDesk(Callback, tag="dd"):
+class ShowTasks(Callback, tag="dd"):
     """Show "My tasks"."""
 
 
-class OpenRestoration(Callback, tag="yo"):
+class ShowHeldMessages(Callback, tag="yo"):
     """Show the outgoing messages held since a backup was restored."""
 
 
-class SendHeld(Callback, tag="ys"):
-    at: int
+class SendHeldMessages(Callback, tag="ys"):
+    restore_timestamp: int
     """Unix time of the restore, so that an old button cannot act on a later one."""
 
 
-class DropHeld(Callback, tag="yd"):
-    at: int
+class DiscardHeldMessages(Callback, tag="yd"):
+    restore_timestamp: int
 
 
-class Ask(Callback, tag="qn"):
+class StartInquiry(Callback, tag="qn"):
     """Open the form for writing to the organisers, optionally about a topic."""
 
-    kind: Kind
+    kind: TopicKind
     subject_id: int
 
 
-class AskAboutAnnouncement(Callback, tag="qa"):
+class StartAnnouncementInquiry(Callback, tag="qa"):
     """The form of `StartInquiry` found under announcements sent by version 0.3.0."""
 
     announcement_id: int
 
 
-class AskFor(Callback, tag="qf"):
+class SetInquiryOrganisation(Callback, tag="qf"):
     """Choose for which of the user's organisations an inquiry was sent."""
 
     inquiry_id: int
     organisation_id: int
 
 
-class OpenWritten(Callback, tag="ql"):
+class ShowOwnInquiries(Callback, tag="ql"):
     """Show a page of the inquiries that the user has sent."""
 
     page: int
 
 
-class OpenOwn(Callback, tag="qi"):
+class ShowOwnInquiry(Callback, tag="qi"):
     """Show an inquiry and its answers to its author."""
 
     inquiry_id: int
 
 
-class OpenInquiry(Callback, tag="qo"):
+class ShowInquiry(Callback, tag="qo"):
     """Show an inquiry to staff."""
 
     inquiry_id: int
@@ -84,35 +84,35 @@ class AnswerInquiry(Callback, tag="qr"):
     inquiry_id: int
 
 
-class TakeFiles(Callback, tag="qt"):
+class DownloadInquiryAttachments(Callback, tag="qt"):
     inquiry_id: int
 
 
-class Supplement(Callback, tag="qs"):
+class AddFollowUpAnswer(Callback, tag="qs"):
     """Open the form for a further answer to an inquiry."""
 
     inquiry_id: int
 
 
-class NoteRead(Callback, tag="qd"):
+class MarkInquiryRead(Callback, tag="qd"):
     """Close an inquiry without an answer."""
 
     inquiry_id: int
 
 
-class PassOn(Callback, tag="qp"):
+class SendAsInquiry(Callback, tag="qp"):
     """Send a saved free message to the organisers."""
 
-    unaddressed_id: int
+    free_message_id: int
 
 
-class PassOnLast(Callback, tag="qb"):
+class SendLastPartAsInquiry(Callback, tag="qb"):
     """Send only the last of several merged free messages to the organisers."""
 
-    unaddressed_id: int
+    free_message_id: int
 
 
-class Announce(Callback, tag="qm"):
+class UseAsAnnouncement(Callback, tag="qm"):
     """Turn a saved free message into an announcement."""
 
-    unaddressed_id: int
+    free_message_id: int

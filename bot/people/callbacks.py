@@ -5,52 +5,52 @@ from __future__ import annotations
 from enum import StrEnum
 from typing import Annotated
 
-from bot.people.organisations.rules import Detail, Field
+from bot.people.organisations.rules import OrganisationField, RepresentativeField
 from bot.ui.callbacks import Callback
 from bot.ui.i18n import Language
-from bot.ui.pending_responses import Matter
+from bot.ui.pending_responses import ResponseKind
 
-CODE_LENGTH = 22
+MAX_CODE_CHARS = 22
 
 
-class ChooseLanguage(Callback, tag="el"):
+class ShowConsent(Callback, tag="el"):
     """Show the greeting and the consent request in a language."""
 
     language: Language
-    code: Annotated[str, CODE_LENGTH]
+    code: Annotated[str, MAX_CODE_CHARS]
     """The /start code, or "". The button carries it because nothing is stored before consent."""
 
 
-class Agree(Callback, tag="ea"):
+class GiveConsent(Callback, tag="ea"):
     """Consent to the processing of personal data."""
 
     language: Language
-    code: Annotated[str, CODE_LENGTH]
+    code: Annotated[str, MAX_CODE_CHARS]
 
 
-class NotMe(Callback, tag="ew"):
+class DenyIdentity(Callback, tag="ew"):
     """Deny being the person with whom the sender's address is associated."""
 
     language: Language
 
 
-class Decline(Callback, tag="ed"):
+class DeclineConsent(Callback, tag="ed"):
     language: Language
-    code: Annotated[str, CODE_LENGTH]
+    code: Annotated[str, MAX_CODE_CHARS]
 
 
-class OpenInvitations(Callback, tag="jl"):
+class ShowInvitations(Callback, tag="jl"):
     organisation_id: int
     page: int
 
 
-class Invite(Callback, tag="jn"):
+class InviteRepresentative(Callback, tag="jn"):
     organisation_id: int
     contact_id: int
     """Representative id of the contact to invite; 0 for anyone from the organisation."""
 
 
-class InviteAll(Callback, tag="ja"):
+class InviteUnrepresented(Callback, tag="ja"):
     """Create an invitation link for every participant that has no representative."""
 
 
@@ -58,11 +58,11 @@ class InviteOrganiser(Callback, tag="jg"):
     """Create an invitation link for a new organiser."""
 
 
-class OpenInvitation(Callback, tag="jo"):
+class ShowInvitation(Callback, tag="jo"):
     invitation_id: int
 
 
-class Revoke(Callback, tag="jr"):
+class RevokeInvitation(Callback, tag="jr"):
     invitation_id: int
 
 
@@ -78,363 +78,363 @@ class DeclineOrganiser(Callback, tag="jz"):
     invitation_id: int
 
 
-class Accept(Callback, tag="jc"):
+class AcceptInvitation(Callback, tag="jc"):
     """Accept an invitation, as the contact that it names if it names one."""
 
-    code: Annotated[str, CODE_LENGTH]
+    code: Annotated[str, MAX_CODE_CHARS]
 
 
-class AcceptAsAnother(Callback, tag="jb"):
+class AcceptColleagueInvitation(Callback, tag="jb"):
     """Accept an invitation that was addressed to a colleague."""
 
-    code: Annotated[str, CODE_LENGTH]
+    code: Annotated[str, MAX_CODE_CHARS]
 
 
-class AskToErase(Callback, tag="jq"):
-    code: Annotated[str, CODE_LENGTH]
+class AskToEraseContact(Callback, tag="jq"):
+    code: Annotated[str, MAX_CODE_CHARS]
 
 
-class Erase(Callback, tag="je"):
+class EraseContact(Callback, tag="je"):
     """Erase the personal data of the contact that an invitation names."""
 
-    code: Annotated[str, CODE_LENGTH]
+    code: Annotated[str, MAX_CODE_CHARS]
 
 
-class OpenMine(Callback, tag="go"):
+class ShowMyOrganisation(Callback, tag="go"):
     """Show the user's organisation, or their application if they have none."""
 
 
-class OpenCard(Callback, tag="gc"):
+class ShowOrganisation(Callback, tag="gc"):
     """Show an organisation's card to one of its own people."""
 
     organisation_id: int
 
 
-class OpenRepresentatives(Callback, tag="gr"):
+class ShowRepresentatives(Callback, tag="gr"):
     organisation_id: int
 
 
-class OpenMandate(Callback, tag="gm"):
+class ShowMandate(Callback, tag="gm"):
     """Show one representative and the actions available for their mandate."""
 
     organisation_id: int
     representative_id: int
 
 
-class OpenHistory(Callback, tag="gh"):
+class ShowOrganisationHistory(Callback, tag="gh"):
     organisation_id: int
 
 
-class AskToHandOver(Callback, tag="gq"):
-    organisation_id: int
-    representative_id: int
-
-
-class HandOver(Callback, tag="gv"):
+class AskToHandOverVote(Callback, tag="gq"):
     organisation_id: int
     representative_id: int
 
 
-class TellNeeds(Callback, tag="gn"):
+class HandOverVote(Callback, tag="gv"):
+    organisation_id: int
+    representative_id: int
+
+
+class EditNeeds(Callback, tag="gn"):
     """Edit what an organisation needs from other participants."""
 
     organisation_id: int
 
 
-class CorrectCard(Callback, tag="za"):
+class ChooseOrganisationField(Callback, tag="za"):
     organisation_id: int
 
 
-class CorrectLine(Callback, tag="zl"):
+class EditOrganisationField(Callback, tag="zl"):
     organisation_id: int
-    field: Field
+    field: OrganisationField
 
 
-class SetLine(Callback, tag="zs"):
+class SetOrganisationField(Callback, tag="zs"):
     """Set a field that has a fixed list of values."""
 
     organisation_id: int
-    field: Field
+    field: OrganisationField
     value: Annotated[str, 17]
 
 
-class PutBack(Callback, tag="zr"):
+class UndoAmendment(Callback, tag="zr"):
     amendment_id: int
 
 
-class OpenAmendment(Callback, tag="zo"):
+class ShowAmendment(Callback, tag="zo"):
     amendment_id: int
 
 
-class AcceptAmendments(Callback, tag="zy"):
+class AcceptAmendment(Callback, tag="zy"):
     amendment_id: int
 
 
-class Refuse(Callback, tag="zn"):
+class RefuseAmendment(Callback, tag="zn"):
     amendment_id: int
 
 
-class OpenList(Callback, tag="pl"):
+class ShowDirectory(Callback, tag="pl"):
     """Show a page of the directory of participants."""
 
     page: int
 
 
-class OpenParticipant(Callback, tag="pc"):
+class ShowParticipant(Callback, tag="pc"):
     organisation_id: int
 
 
-class OpenSearch(Callback, tag="ps"):
+class ShowSearchResults(Callback, tag="ps"):
     """Show a page of a saved directory search; `search_id` 0 lists all participants."""
 
     search_id: int
     page: int
 
 
-class ChooseRole(Callback, tag="pr"):
+class ShowClusterRoleFilter(Callback, tag="pr"):
     """Show the cluster roles by which a search can be narrowed."""
 
     search_id: int
 
 
-class OfRole(Callback, tag="po"):
+class FilterByClusterRole(Callback, tag="po"):
     """Repeat a search within one cluster role; an empty role removes the filter."""
 
     search_id: int
     cluster_role: Annotated[str, 17]
 
 
-class WhoNeeds(Callback, tag="pw"):
+class FindCustomers(Callback, tag="pw"):
     """Find participants that need what the user's organisation offers."""
 
     organisation_id: int
 
 
-class WhoOffers(Callback, tag="pt"):
+class FindSuppliers(Callback, tag="pt"):
     """Find participants that offer what the user's organisation needs."""
 
     organisation_id: int
 
 
-class AskForContact(Callback, tag="ya"):
+class StartContactRequest(Callback, tag="ya"):
     """Open the form that asks a participant for contact details."""
 
     organisation_id: int
 
 
-class OpenRequest(Callback, tag="yr"):
+class ShowContactRequest(Callback, tag="yr"):
     """Show a contact request sent to the user's organisation."""
 
-    acquaintance_id: int
+    contact_request_id: int
 
 
-class GiveContact(Callback, tag="yg"):
+class AcceptContactRequest(Callback, tag="yg"):
     """Share the user's name, position, phone and email with the requester."""
 
-    acquaintance_id: int
+    contact_request_id: int
 
 
-class NotNow(Callback, tag="yn"):
-    acquaintance_id: int
+class DeclineContactRequest(Callback, tag="yn"):
+    contact_request_id: int
 
 
-class SendList(Callback, tag="va"):
+class StartSpreadsheetUpload(Callback, tag="va"):
     """Open the form for uploading a spreadsheet of participants."""
 
 
-class TakeTemplate(Callback, tag="vb"):
+class DownloadImportTemplate(Callback, tag="vb"):
     """Download a blank participants spreadsheet with one example row."""
 
 
-class OfUpload(Callback):
+class UploadCallback(Callback):
     upload_id: int
 
 
-class OpenUpload(OfUpload, tag="vc"):
+class ShowUpload(UploadCallback, tag="vc"):
     """Show the errors, import preview or outcome of an uploaded spreadsheet."""
 
 
-class TakeCheck(OfUpload, tag="vd"):
+class DownloadImportReport(UploadCallback, tag="vd"):
     """Download all errors and planned changes of an upload as a spreadsheet."""
 
 
-class KeepList(OfUpload, tag="ve"):
+class ConfirmImport(UploadCallback, tag="ve"):
     """Import an uploaded spreadsheet as previewed."""
 
-    renews: int
+    update_existing: int
     """1 to update existing organisations as well, 0 to only add new ones."""
-    mark: Annotated[str, 12]
+    fingerprint: Annotated[str, 12]
     """`ImportPlan.fingerprint` of the preview that the user saw."""
 
 
-class DropList(OfUpload, tag="vf"):
+class DiscardUpload(UploadCallback, tag="vf"):
     """Discard an uploaded spreadsheet without importing it."""
 
 
-class OpenRest(OfUpload, tag="vk"):
+class PreviewValidRows(UploadCallback, tag="vk"):
     """Preview an import that skips the rows with errors."""
 
 
-class ProposeVotes(OfUpload, tag="vg"):
+class ProposeVotesForImported(UploadCallback, tag="vg"):
     """Propose voting rights for organisations imported from the command line."""
 
 
-class LeaveObservers(OfUpload, tag="vh"):
+class LeaveImportedAsObservers(UploadCallback, tag="vh"):
     """Leave organisations imported from the command line without voting rights."""
 
 
-class OpenTables(Callback, tag="vi"):
+class ShowExports(Callback, tag="vi"):
     """List the available spreadsheet exports."""
 
 
-class TakeTable(Callback, tag="vj"):
+class DownloadExport(Callback, tag="vj"):
     name: Annotated[str, 20]
 
 
-class StatePower(Callback, tag="ha"):
+class StartAuthorityClaim(Callback, tag="ha"):
     """Open the form for declaring oneself the head or submitting a power of attorney."""
 
     organisation_id: int
 
 
-class OpenPower(Callback, tag="ho"):
+class ShowAuthorityClaim(Callback, tag="ho"):
     """Show an authority claim to a reviewer."""
 
-    power_id: int
+    claim_id: int
 
 
-class OpenPowerScan(Callback, tag="hs"):
-    power_id: int
+class DownloadAuthorityScan(Callback, tag="hs"):
+    claim_id: int
 
 
-class AcceptPower(Callback, tag="hy"):
-    power_id: int
+class AcceptAuthorityClaim(Callback, tag="hy"):
+    claim_id: int
 
 
-class RefusePower(Callback, tag="hn"):
+class StartAuthorityRejection(Callback, tag="hn"):
     """Ask for the reason for rejecting an authority claim."""
 
-    power_id: int
+    claim_id: int
 
 
-class OpenEnding(Callback, tag="he"):
+class ShowExpiringPowersOfAttorney(Callback, tag="he"):
     """List powers of attorney that have expired or expire soon."""
 
 
-class CorrectDetails(Callback, tag="zd"):
+class ChoosePersonalDetail(Callback, tag="zd"):
     """Ask which of a representative's personal details to edit."""
 
     representative_id: int
 
 
-class CorrectDetail(Callback, tag="zt"):
+class EditPersonalDetail(Callback, tag="zt"):
     representative_id: int
-    detail: Detail
+    detail: RepresentativeField
 
 
-class EndMandate(Callback, tag="ge"):
+class StartEndingMandate(Callback, tag="ge"):
     """Ask for the reason for ending a representative's mandate."""
 
     organisation_id: int
     representative_id: int
 
 
-class GiveBack(Callback, tag="gb"):
+class RestoreMandate(Callback, tag="gb"):
     """Undo the ending of a mandate."""
 
-    ended_id: int
+    ended_mandate_id: int
 
 
-class OpenOffer(Callback, tag="gi"):
+class ShowHandover(Callback, tag="gi"):
     handover_id: int
 
 
-class TakeVote(Callback, tag="gt"):
+class AcceptHandover(Callback, tag="gt"):
     handover_id: int
 
 
-class DeclineVote(Callback, tag="gw"):
+class DeclineHandover(Callback, tag="gw"):
     handover_id: int
 
 
-class TakeOfferBack(Callback, tag="gk"):
+class WithdrawHandover(Callback, tag="gk"):
     handover_id: int
 
 
-class Confirm(Callback, tag="py"):
+class ConfirmProposal(Callback, tag="py"):
     organisation_id: int
     proposal_id: int
 
 
-class Drop(Callback, tag="pn"):
+class DropProposal(Callback, tag="pn"):
     organisation_id: int
     proposal_id: int
 
 
-class OpenVotes(Callback, tag="pv"):
+class ShowVotingRightProposals(Callback, tag="pv"):
     """List the voting rights that await the user's second approval."""
 
 
-class ConfirmVotes(Callback, tag="pa"):
+class ConfirmVotingRightProposals(Callback, tag="pa"):
     """Confirm the listed proposals, but none that was made after the list was shown."""
 
-    last: int
+    last_proposal_id: int
 
 
-class ProposeVote(Callback, tag="pg"):
+class ProposeVotingRight(Callback, tag="pg"):
     organisation_id: int
 
 
-class OnMatter(Callback):
+class PendingResponsesCallback(Callback):
     """Base of the callbacks about responses still expected from organisations."""
 
-    matter: Matter
-    subject: int
+    kind: ResponseKind
+    subject_id: int
     """Id of the meeting, ballot or other subject of that kind."""
 
 
-class OpenSilent(OnMatter, tag="so"):
+class ShowNonResponders(PendingResponsesCallback, tag="so"):
     """List the organisations that have not responded."""
 
     page: int
 
 
-class RemindSilent(OnMatter, tag="sr"):
+class RemindNonResponders(PendingResponsesCallback, tag="sr"):
     """Send a reminder to those who have not responded."""
 
 
-class ChooseOwed(OnMatter, tag="sc"):
+class ChooseRespondent(PendingResponsesCallback, tag="sc"):
     """Ask on whose behalf a response is to be recorded."""
 
     page: int
 
 
-class ChooseAnswer(OnMatter, tag="sp"):
+class ChooseResponse(PendingResponsesCallback, tag="sp"):
     """Ask which response an organisation gave outside the bot."""
 
-    owed_id: int
+    pending_id: int
 
 
-class EnterAnswer(OnMatter, tag="sa"):
+class RecordResponse(PendingResponsesCallback, tag="sa"):
     """Ask how a response was received; submitting that form records it."""
 
-    owed_id: int
+    pending_id: int
     answer: Annotated[str, 11]
 
 
-class Exclude(Callback, tag="px"):
+class ProposeExclusion(Callback, tag="px"):
     organisation_id: int
 
 
-class Suspend(Callback, tag="xs"):
+class SuspendMembership(Callback, tag="xs"):
     organisation_id: int
 
 
-class Resume(Callback, tag="xr"):
+class ResumeMembership(Callback, tag="xr"):
     organisation_id: int
 
 
-class AskToLeave(Callback, tag="xq"):
+class AskToLeaveCluster(Callback, tag="xq"):
     organisation_id: int
 
 
@@ -442,135 +442,135 @@ class LeaveCluster(Callback, tag="xl"):
     organisation_id: int
 
 
-class ProposeReturn(Callback, tag="xb"):
+class ProposeReadmission(Callback, tag="xb"):
     organisation_id: int
 
 
-class OpenAbsent(Callback, tag="xa"):
+class ShowInactiveOrganisations(Callback, tag="xa"):
     page: int
 
 
-class OpenDoors(Callback, tag="wdd"):
+class ShowSignInMethods(Callback, tag="wdd"):
     """Show the user's sign-in methods and where notifications go."""
 
 
-class AllowMail(Callback, tag="wda"):
+class EnableEmailSignIn(Callback, tag="wda"):
     """Allow signing in with the email address from the user's representative details."""
 
 
-class NotMine(Callback, tag="wdn"):
+class DenyEmailSignIn(Callback, tag="wdn"):
     """Report that an email sign-in request came from someone else."""
 
 
-class AskInChat(Callback, tag="wdc"):
+class RequestEmailSignIn(Callback, tag="wdc"):
     """Ask for an email sign-in to be approved from the existing Telegram account."""
 
 
-class ComeBack(Callback, tag="wdk"):
+class ContinueSignIn(Callback, tag="wdk"):
     """Continue an email sign-in after approving it in Telegram."""
 
 
-class SayName(Callback, tag="wds"):
+class ChangeOwnName(Callback, tag="wds"):
     """Open the form for the user's display name."""
 
 
-class Prefer(Callback, tag="wdp"):
+class SetPreferredChannel(Callback, tag="wdp"):
     channel: Annotated[str, 10]
 
 
-class MakeCode(Callback, tag="wdm"):
+class LinkTelegram(Callback, tag="wdm"):
     """Create a single-use link that connects a Telegram account."""
 
 
-class Join(Callback, tag="wdj"):
+class MergeAccounts(Callback, tag="wdj"):
     """Merge the user's account with the one that created the link code."""
 
-    code: Annotated[str, CODE_LENGTH]
+    code: Annotated[str, MAX_CODE_CHARS]
 
 
-class LogOut(Callback, tag="wdl"):
+class SignOutEverywhere(Callback, tag="wdl"):
     """End all of the user's web sessions."""
 
 
-class Apply(Callback, tag="aa"):
+class StartApplication(Callback, tag="aa"):
     """Open or resume the form that registers an organisation."""
 
 
-class ApplyForAnother(Callback, tag="an"):
+class StartAnotherApplication(Callback, tag="an"):
     """Open that form even if the user already has an organisation or an application."""
 
 
-class AskToJoin(Callback, tag="aj"):
+class JoinOrganisation(Callback, tag="aj"):
     """Apply to become another representative of a registered organisation."""
 
     organisation_id: int
 
 
-class Claim(Callback, tag="ax"):
+class ClaimOrganisation(Callback, tag="ax"):
     """Apply to replace the representatives of a registered organisation."""
 
     organisation_id: int
 
 
-class OpenApplication(Callback, tag="ao"):
+class ShowOwnApplication(Callback, tag="ao"):
     application_id: int
 
 
-class Correct(Callback, tag="ac"):
+class CorrectApplication(Callback, tag="ac"):
     application_id: int
 
 
-class AskToWithdraw(Callback, tag="aq"):
+class AskToWithdrawApplication(Callback, tag="aq"):
     application_id: int
 
 
-class Withdraw(Callback, tag="aw"):
+class WithdrawApplication(Callback, tag="aw"):
     application_id: int
 
 
-class WithdrawToCorrect(Callback, tag="ay"):
+class WithdrawAndCorrectApplication(Callback, tag="ay"):
     application_id: int
 
 
-class GiveReply(Callback, tag="ar"):
+class ReplyToReviewer(Callback, tag="ar"):
     application_id: int
 
 
-class OpenQueue(Callback, tag="dq"):
+class ShowApplicationQueue(Callback, tag="dq"):
     page: int
 
 
-class Open(Callback, tag="do"):
+class ReviewApplication(Callback, tag="do"):
     application_id: int
 
 
-class AcceptDeciding(Callback, tag="da"):
+class AcceptApplication(Callback, tag="da"):
     application_id: int
 
 
-class AcceptObserving(Callback, tag="dv"):
+class AcceptAsObserver(Callback, tag="dv"):
     """Accept a new organisation without proposing a voting right."""
 
     application_id: int
 
 
-class Ask(Callback, tag="dk"):
+class AskApplicant(Callback, tag="dk"):
     application_id: int
 
 
-class Return(Callback, tag="dr"):
+class ReturnApplication(Callback, tag="dr"):
     application_id: int
 
 
-class RefuseDeciding(Callback, tag="dx"):
+class RefuseApplication(Callback, tag="dx"):
     application_id: int
 
 
-class OpenScan(Callback, tag="ds"):
+class ShowApplicationScan(Callback, tag="ds"):
     application_id: int
 
 
-class ListOrganisers(Callback, tag="ol"):
+class ShowOrganisers(Callback, tag="ol"):
     """List the organisers."""
 
 
@@ -582,38 +582,38 @@ class StepDown(Callback, tag="od"):
     """Give up the organiser role."""
 
 
-class Given(StrEnum):
+class GrantableRole(StrEnum):
     """A cluster-wide role that organisers can grant and revoke."""
 
     SECRETARY = "secretary"
     GUEST = "guest"
 
 
-class ListRoles(Callback, tag="oo"):
+class ShowRoleHolders(Callback, tag="oo"):
     """List the secretaries and guests."""
 
 
-class GiveRole(Callback, tag="oa"):
+class StartGrantingRole(Callback, tag="oa"):
     """Ask who is to get a role."""
 
-    role: Given
+    role: GrantableRole
 
 
-class OpenHolder(Callback, tag="oh"):
+class ShowRoleHolder(Callback, tag="oh"):
     """Show a secretary or guest, with a button that revokes the role."""
 
     person_id: int
-    role: Given
+    role: GrantableRole
 
 
-class TakeRole(Callback, tag="ot"):
+class RevokeRole(Callback, tag="ot"):
     person_id: int
-    role: Given
+    role: GrantableRole
 
 
-class AskToForget(Callback, tag="pf"):
+class AskToEraseMyData(Callback, tag="pf"):
     """Ask for confirmation before erasing the user's personal data."""
 
 
-class Forget(Callback, tag="pe"):
+class EraseMyData(Callback, tag="pe"):
     """Withdraw consent and erase the user's personal data."""

@@ -6,83 +6,101 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.reports import docx_process
-from bot.reports.docx_model import Column, Document, Part, Strong, Style, paragraph, table
-from bot.reports.layout import assignments, due
-from bot.reports.models import Assignment, Phase, Say, Summary
+from bot.reports.docx_model import Block, Column, Document, Strong, Style, paragraph, table
+from bot.reports.layout import due_date_text, tasks_table
+from bot.reports.models import Briefing, PhaseProgress, ReportTask, Translate
 
-DECISIONS, TASKS, PHASES = 3, 3, 6
+MAX_DECISIONS, MAX_TASKS, MAX_PHASES = 3, 3, 6
 """How many entries of each section fit on the page."""
 
-TEXT, TASK, NAME = 140, 60, 34
+MAX_TEXT_CHARS, MAX_TASK_CHARS, MAX_NAME_CHARS = 140, 60, 34
 """Longer texts are truncated."""
 
 
-def summary(told: Summary, say: Say) -> bytes:
+def render_briefing(briefing: Briefing, translate: Translate) -> bytes:
     """Return the briefing as a DOCX file, with lists and texts truncated to fit one page."""
-    title = say("paper-summary", day=told.made_on)
-    parts = (
-        paragraph(_cut(told.cluster), style=Style.SUBTITLE),
+    title = translate("paper-summary", day=briefing.created_on)
+    blocks = (
+        paragraph(_truncate(briefing.cluster), style=Style.SUBTITLE),
         paragraph(title, style=Style.TITLE),
-        *_facts(told, say),
-        *_decisions(told, say),
-        *_phases(told.phases, say),
-        *_tasks("paper-overdue", told.overdue, say),
-        *_tasks("paper-open-assignments", told.assignments, say),
+        *_overview_section(briefing, translate),
+        *_decisions_section(briefing, translate),
+        *_roadmap_section(briefing.phases, translate),
+        *_tasks_section("paper-overdue", briefing.overdue_milestones, translate),
+        *_tasks_section("paper-open-assignments", briefing.open_action_items, translate),
     )
-    language = say("paper-language")
-    return docx_process.write(Document(parts, title, told.cluster, language, told.made_on))
+    language = translate("paper-language")
+    return docx_process.render_docx(
+        Document(blocks, title, briefing.cluster, language, briefing.created_on)
+    )
 
 
-def _facts(told: Summary, say: Say) -> Iterator[Part]:
-    numbers = ", ".join(f"{what} — {count}" for what, count in told.participants)
-    for key, fact in (("paper-participants", numbers), ("paper-next-meeting", told.meeting)):
+def _overview_section(briefing: Briefing, translate: Translate) -> Iterator[Block]:
+    counts = ", ".join(f"{label} — {count}" for label, count in briefing.participant_counts)
+    for key, fact in (
+        ("paper-participants", counts),
+        ("paper-next-meeting", briefing.next_meeting),
+    ):
         if fact:
-            yield paragraph(Strong(say(key)), f"\t{_cut(fact)}", style=Style.FACT)
+            yield paragraph(Strong(translate(key)), f"\t{_truncate(fact)}", style=Style.FACT)
 
 
-def _decisions(told: Summary, say: Say) -> Iterator[Part]:
-    if told.decisions:
-        yield paragraph(say("paper-last-decisions"), style=Style.PART)
-    for one in told.decisions[:DECISIONS]:
-        yield paragraph(say("paper-decided", source=one.source, text=_cut(one.text)))
+def _decisions_section(briefing: Briefing, translate: Translate) -> Iterator[Block]:
+    if briefing.decisions:
+        yield paragraph(translate("paper-last-decisions"), style=Style.SECTION)
+    for decision in briefing.decisions[:MAX_DECISIONS]:
+        yield paragraph(
+            translate("paper-decided", source=decision.source, text=_truncate(decision.text))
+        )
 
 
-def _phases(phases: Sequence[Phase], say: Say) -> Iterator[Part]:
+def _roadmap_section(phases: Sequence[PhaseProgress], translate: Translate) -> Iterator[Block]:
     if not phases:
         return
     columns = (
-        Column(say("paper-column-phase"), 31),
-        Column(say("paper-column-done"), 17),
-        Column(say("paper-column-following"), 31),
-        Column(say("paper-column-due"), 21),
+        Column(translate("paper-column-phase"), 31),
+        Column(translate("paper-column-done"), 17),
+        Column(translate("paper-column-following"), 31),
+        Column(translate("paper-column-due"), 21),
     )
-    yield paragraph(say("paper-road-map"), style=Style.PART)
-    yield table(columns, [_phase(phase, say) for phase in phases[:PHASES]])
+    yield paragraph(translate("paper-road-map"), style=Style.SECTION)
+    yield table(columns, [_phase_row(phase, translate) for phase in phases[:MAX_PHASES]])
 
 
-def _phase(phase: Phase, say: Say) -> tuple[str, str, str, str]:
-    done = say("paper-done-of", done=phase.done, planned=phase.planned)
-    name, following = _cut(phase.name, NAME), phase.following
-    if not following:
+def _phase_row(phase: PhaseProgress, translate: Translate) -> tuple[str, str, str, str]:
+    done = translate("paper-done-of", done=phase.done, planned=phase.planned)
+    name, next_milestone = _truncate(phase.name, MAX_NAME_CHARS), phase.next_milestone
+    if not next_milestone:
         return name, done, "", ""
-    return name, done, _cut(following.text, TASK), due(following, say)
+    return (
+        name,
+        done,
+        _truncate(next_milestone.text, MAX_TASK_CHARS),
+        due_date_text(next_milestone, translate),
+    )
 
 
-def _tasks(key: str, found: Sequence[Assignment], say: Say) -> Iterator[Part]:
-    if found:
-        yield paragraph(say(key, count=len(found)), style=Style.PART)
-        yield assignments([_short(one) for one in found[:TASKS]], say)
-    if len(found) > TASKS:
-        yield paragraph(say("paper-more", count=len(found) - TASKS))
+def _tasks_section(
+    heading_key: str, tasks: Sequence[ReportTask], translate: Translate
+) -> Iterator[Block]:
+    if tasks:
+        yield paragraph(translate(heading_key, count=len(tasks)), style=Style.SECTION)
+        yield tasks_table([_truncate_task(task) for task in tasks[:MAX_TASKS]], translate)
+    if len(tasks) > MAX_TASKS:
+        yield paragraph(translate("paper-more", count=len(tasks) - MAX_TASKS))
 
 
-def _short(one: Assignment) -> Assignment:
-    return replace(one, text=_cut(one.text, TASK), who=_cut(one.who, NAME))
+def _truncate_task(task: ReportTask) -> ReportTask:
+    return replace(
+        task,
+        text=_truncate(task.text, MAX_TASK_CHARS),
+        assignee=_truncate(task.assignee, MAX_NAME_CHARS),
+    )
 
 
-def _cut(text: str, longest: int = TEXT) -> str:
+def _truncate(text: str, max_chars: int = MAX_TEXT_CHARS) -> str:
     """Shorten a text with an ellipsis, at a word boundary if possible."""
-    if len(text) <= longest:
+    if len(text) <= max_chars:
         return text
-    whole = text[:longest].rpartition(" ")[0].rstrip(" ,;:—")
-    return f"{whole or text[: longest - 1]}…"
+    whole_words = text[:max_chars].rpartition(" ")[0].rstrip(" ,;:—")
+    return f"{whole_words or text[: max_chars - 1]}…"

@@ -8,7 +8,7 @@ import zlib
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-_DIGITS = (
+_DIGIT_BITMAPS = (
     "01110 10001 10011 10101 11001 10001 01110",
     "00100 01100 00100 00100 00100 00100 01110",
     "01110 10001 00001 00010 00100 01000 11111",
@@ -20,9 +20,9 @@ _DIGITS = (
     "01110 10001 10001 01110 10001 10001 01110",
     "01110 10001 10001 01111 00001 00010 01100",
 )
-_DIGIT, _MODULE, _MARGIN = 30, 18, 72
+_DIGIT_DOT_PIXELS, _QR_MODULE_PIXELS, _MARGIN_PIXELS = 30, 18, 72
 
-_LOOK = """
+_CSS = """
 @page { size: A4; margin: 12mm }
 body { margin: 0 auto; max-width: 186mm; text-align: center; font: 14pt/1.4 system-ui, sans-serif;
   color: #000; background: #fff }
@@ -34,65 +34,72 @@ small { overflow-wrap: anywhere }
 
 
 @dataclass(frozen=True)
-class Entrance:
+class CheckinPoster:
     """The digits that attendees type, and the link that they scan, to check in."""
 
     code: str
     link: str
 
 
-def picture(entrance: Entrance) -> bytes:
+def render_poster_png(poster: CheckinPoster) -> bytes:
     """Return a PNG of the digits above the QR code, for a screen or projector."""
     import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
-    modules = segno.make(entrance.link, error="m").matrix
-    return _png([*_scaled(_written(entrance.code), _DIGIT), *_scaled(modules, _MODULE)])
+    modules = segno.make(poster.link, error="m").matrix
+    return _encode_png(
+        [
+            *_scale_bitmap(_code_bitmap(poster.code), _DIGIT_DOT_PIXELS),
+            *_scale_bitmap(modules, _QR_MODULE_PIXELS),
+        ]
+    )
 
 
-def _written(code: str) -> list[list[int]]:
+def _code_bitmap(code: str) -> list[list[int]]:
     """Return rows of dots (1 is black), with a gap between digits and a blank row below."""
-    drawn = [_DIGITS[int(digit)].split() for digit in code]
-    rows = ["0".join(digit[row] for digit in drawn) for row in range(len(drawn[0]))]
+    glyphs = [_DIGIT_BITMAPS[int(digit)].split() for digit in code]
+    rows = ["0".join(digit[row] for digit in glyphs) for row in range(len(glyphs[0]))]
     return [[int(dot) for dot in row] for row in [*rows, "0" * len(rows[0])]]
 
 
-def _scaled(rows: Sequence[Sequence[int]], size: int) -> list[bytes]:
+def _scale_bitmap(rows: Sequence[Sequence[int]], size: int) -> list[bytes]:
     """Return greyscale pixel rows in which each dot is a square of `size` pixels."""
     lines = [b"".join((b"\0" if dot else b"\xff") * size for dot in row) for row in rows]
     return [line for line in lines for _ in range(size)]
 
 
-def _png(lines: Sequence[bytes]) -> bytes:
+def _encode_png(lines: Sequence[bytes]) -> bytes:
     """Encode greyscale rows as a PNG, centring each row and adding a margin."""
-    width = max(map(len, lines)) + 2 * _MARGIN
-    blank = [b"\xff" * width] * _MARGIN
+    width = max(map(len, lines)) + 2 * _MARGIN_PIXELS
+    blank = [b"\xff" * width] * _MARGIN_PIXELS
     rows = [*blank, *(line.center(width, b"\xff") for line in lines), *blank]
-    head = struct.pack(">IIBBBBB", width, len(rows), 8, 0, 0, 0, 0)
+    header = struct.pack(">IIBBBBB", width, len(rows), 8, 0, 0, 0, 0)
     pixels = zlib.compress(b"".join(b"\0" + row for row in rows), 9)
-    chunks = ((b"IHDR", head), (b"IDAT", pixels), (b"IEND", b""))
-    return b"\x89PNG\r\n\x1a\n" + b"".join(_chunk(kind, content) for kind, content in chunks)
+    chunks = ((b"IHDR", header), (b"IDAT", pixels), (b"IEND", b""))
+    return b"\x89PNG\r\n\x1a\n" + b"".join(_png_chunk(kind, content) for kind, content in chunks)
 
 
-def _chunk(kind: bytes, content: bytes) -> bytes:
-    checked = kind + content
-    return struct.pack(">I", len(content)) + checked + struct.pack(">I", zlib.crc32(checked))
+def _png_chunk(kind: bytes, content: bytes) -> bytes:
+    payload = kind + content
+    return struct.pack(">I", len(content)) + payload + struct.pack(">I", zlib.crc32(payload))
 
 
-def sheet(entrance: Entrance, title: str, steps: Sequence[str], *, language: str) -> bytes:
+def render_poster_html(
+    poster: CheckinPoster, title: str, instructions: Sequence[str], *, language: str
+) -> bytes:
     """Return a UTF-8 HTML page that prints on one A4 sheet.
 
     `instructions` has two texts: one goes above the QR code and one above the digits.
     """
     import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
-    code = segno.make(entrance.link, error="m").svg_inline(border=4, omitsize=True)
-    named, (scan, type_) = html.escape(title), map(html.escape, steps)
+    qr_svg = segno.make(poster.link, error="m").svg_inline(border=4, omitsize=True)
+    heading, (scan_hint, type_hint) = html.escape(title), map(html.escape, instructions)
     return "\n".join(
         [
             f'<!doctype html>\n<html lang="{language}">\n<meta charset="utf-8">',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
-            f"<title>{named}</title>\n<style>{_LOOK}</style>\n<h1>{named}</h1>",
-            f"<p>{scan}</p>\n{code}\n<p>{type_}</p>\n<strong>{entrance.code}</strong>",
-            f"<small>{html.escape(entrance.link)}</small>\n</html>",
+            f"<title>{heading}</title>\n<style>{_CSS}</style>\n<h1>{heading}</h1>",
+            f"<p>{scan_hint}</p>\n{qr_svg}\n<p>{type_hint}</p>\n<strong>{poster.code}</strong>",
+            f"<small>{html.escape(poster.link)}</small>\n</html>",
         ]
     ).encode()

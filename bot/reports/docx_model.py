@@ -13,7 +13,7 @@ class Style(StrEnum):
 
     TITLE = "Title"
     SUBTITLE = "Subtitle"
-    PART = "Heading1"
+    SECTION = "Heading1"
     ITEM = "Heading2"
     ANNEX = "Annex"
     TEXT = "BodyText"
@@ -32,23 +32,23 @@ class Strong:
     text: str
 
 
-Words = str | Strong
+Span = str | Strong
 
 
 @dataclass(frozen=True)
 class Paragraph:
-    words: tuple[Words, ...]
+    spans: tuple[Span, ...]
     style: Style = Style.TEXT
     is_numbered: bool = True
     """False turns off the automatic numbering of a list or agenda item style."""
-    is_bound: bool = False
+    keep_with_next: bool = False
     """Whether it stays on the same page as the next block."""
 
 
 @dataclass(frozen=True)
 class Column:
-    head: str
-    share: int
+    header: str
+    relative_width: int
     is_filled_by_hand: bool = False
     """Whether to show the column even if empty, and leave room for handwriting."""
 
@@ -60,32 +60,32 @@ class Table:
     columns: tuple[Column, ...]
     rows: tuple[tuple[str, ...], ...]
 
-    def shown(self) -> list[int]:
+    def visible_column_indexes(self) -> list[int]:
         """Return the columns that have any content or are to be filled in by hand."""
         return [
-            at
-            for at, column in enumerate(self.columns)
-            if column.is_filled_by_hand or any(row[at] for row in self.rows)
+            index
+            for index, column in enumerate(self.columns)
+            if column.is_filled_by_hand or any(row[index] for row in self.rows)
         ]
 
 
-Part = Paragraph | Table
+Block = Paragraph | Table
 
 
 @dataclass(frozen=True)
 class Document:
-    parts: tuple[Part, ...]
+    blocks: tuple[Block, ...]
     title: str
     author: str
     language: str
     """A tag such as "ru-RU", which Word uses for spell checking."""
-    day: date
+    created_on: date
 
 
 def paragraph(
-    *words: Words, style: Style = Style.TEXT, is_numbered: bool = True, is_bound: bool = False
+    *spans: Span, style: Style = Style.TEXT, is_numbered: bool = True, keep_with_next: bool = False
 ) -> Paragraph:
-    return Paragraph(words, style, is_numbered, is_bound)
+    return Paragraph(spans, style, is_numbered, keep_with_next)
 
 
 def table(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> Table:

@@ -15,12 +15,12 @@ from threading import Lock, Thread, Timer
 import structlog
 
 from bot.reports.docx_model import Document
-from bot.reports.process_limits import surroundings
+from bot.reports.process_limits import child_environment
 
-PATIENCE = 10
+DOCX_TIMEOUT_SECONDS = 10
 """The limit per attempt. A busy machine needs about one second, and a user is waiting."""
 
-TRIES = 2
+MAX_ATTEMPTS = 2
 
 log = structlog.get_logger("veche.papers")
 
@@ -30,74 +30,74 @@ class DocxError(Exception):
 
 
 @dataclass(frozen=True)
-class Writer:
+class WorkerProcess:
     """A running `docx_writer` process, which exits by itself when idle."""
 
     process: subprocess.Popen[bytes]
-    line: Connection
+    connection: Connection
 
     @classmethod
-    def begin(cls) -> Writer:
-        ours, theirs = Pipe()
-        with theirs:
-            number = theirs.fileno()
+    def spawn(cls) -> WorkerProcess:
+        parent_end, child_end = Pipe()
+        with child_end:
+            child_fd = child_end.fileno()
             process = subprocess.Popen(  # noqa: S603 - the command has no user input
-                [sys.executable, "-m", "bot.reports.docx_writer", str(number)],
+                [sys.executable, "-m", "bot.reports.docx_writer", str(child_fd)],
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.DEVNULL,
-                env=surroundings(),
-                pass_fds=[number],
+                env=child_environment(),
+                pass_fds=[child_fd],
                 start_new_session=True,  # Ctrl-C must reach only the bot
             )
         Thread(target=process.wait, daemon=True).start()  # reap the child when it exits
-        return cls(process, ours)
+        return cls(process, parent_end)
 
-    def write(self, told: Document) -> bytes:
+    def render(self, document: Document) -> bytes:
         """Return the DOCX bytes, killing the process after DOCX_TIMEOUT_SECONDS.
 
         Raises OSError or EOFError if the process dies or is killed.
         """
-        late = Timer(PATIENCE, self.process.kill)
-        late.start()
+        kill_timer = Timer(DOCX_TIMEOUT_SECONDS, self.process.kill)
+        kill_timer.start()
         try:
-            self.line.send(told)
-            return self.line.recv_bytes()
+            self.connection.send(document)
+            return self.connection.recv_bytes()
         finally:
-            late.cancel()
+            kill_timer.cancel()
 
-    def end(self) -> None:
+    def kill(self) -> None:
         self.process.kill()
-        self.line.close()
+        self.connection.close()
 
 
 class DocxProcess:
     """Renders one document at a time in a worker process that it starts on demand."""
 
     def __init__(self) -> None:
-        self._turn = Lock()
-        self._writer: Writer | None = None
+        self._lock = Lock()
+        self._worker: WorkerProcess | None = None
 
-    def write(self, told: Document) -> bytes:
+    def render(self, document: Document) -> bytes:
         """Render a DOCX file in the worker process. Blocks: call it from a thread.
 
         Raises:
             DocxError: After two attempts that crash or exceed DOCX_TIMEOUT_SECONDS.
         """
-        with self._turn:
-            for _ in range(TRIES):
-                writer = self._at_work()
+        with self._lock:
+            for _ in range(MAX_ATTEMPTS):
+                worker = self._ensure_worker()
                 try:
-                    return writer.write(told)
+                    return worker.render(document)
                 except (OSError, EOFError):
                     log.warning("a Word file was not finished")  # the child prints its traceback
-                    writer.end()
-                    self._writer = None
-        raise DocxError(told.title)
+                    worker.kill()
+                    self._worker = None
+        raise DocxError(document.title)
 
-    def _at_work(self) -> Writer:
-        if self._writer is None or self._writer.process.poll() is not None:
-            self._writer = Writer.begin()
-        return self._writer
+    def _ensure_worker(self) -> WorkerProcess:
+        if self._worker is None or self._worker.process.poll() is not None:
+            self._worker = WorkerProcess.spawn()
+        return self._worker
 
 
-write = DocxProcess().write
+render_docx = DocxProcess().render

@@ -17,104 +17,110 @@ from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 import docx
-from docx.document import Document as File
+from docx.document import Document as DocxFile
 from docx.oxml.ns import qn
 from docx.shared import Mm
 from docx.styles.style import ParagraphStyle
-from docx.text.paragraph import Paragraph as Written
+from docx.text.paragraph import Paragraph as DocxParagraph
 from docx.text.run import Run
 from lxml.etree import Element, SubElement
 
-from bot.reports.docx_model import Document, Paragraph, Strong, Style, Table, Words, paragraph
-from bot.reports.process_limits import keep_within_limits
+from bot.reports.docx_model import Document, Paragraph, Span, Strong, Style, Table, paragraph
+from bot.reports.process_limits import apply_resource_limits
 
-BLANK = Path(__file__).parent / "blank.docx"
+TEMPLATE_PATH = Path(__file__).parent / "blank.docx"
 
-WIDTH = Mm(165)
+TEXT_WIDTH = Mm(165)
 """The page width between the margins."""
 
-LONGEST_WHOLE = 1_000
+MAX_UNSPLIT_ROW_CHARS = 1_000
 """A longer table row may break across pages."""
 
-LONGEST_PROPERTY = 255
+MAX_PROPERTY_CHARS = 255
 """Word's limit for the title and author properties."""
 
-IDLE = 60
+IDLE_TIMEOUT_SECONDS = 60
 
-ROOM_TO_SIGN = Mm(9)
+HANDWRITING_ROW_HEIGHT = Mm(9)
 
-_NOT_IN_XML = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
-_NO_BREAK = re.compile(r"(?<=№) (?=\d)| (?=[—–] )|(?<=\d) (?=\w+ \d{4}\b)|(?<=\d) (?=г\.|%)")
+_INVALID_XML_CHARS = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
+_UNBREAKABLE_SPACES = re.compile(
+    r"(?<=№) (?=\d)| (?=[—–] )|(?<=\d) (?=\w+ \d{4}\b)|(?<=\d) (?=г\.|%)"
+)
 """Spaces inside a date, between a number and its sign, and before a dash."""
 
 
-def write(told: Document) -> bytes:
+def build_docx(document: Document) -> bytes:
     """Return the DOCX file, built in this process. Equal documents give identical bytes."""
-    file, content = docx.Document(str(BLANK)), BytesIO()
-    _describe(file, told)
+    file, content = docx.Document(str(TEMPLATE_PATH)), BytesIO()
+    _set_properties(file, document)
     styles = {style.style_id: style for style in file.styles if isinstance(style, ParagraphStyle)}
-    for part, following in zip(told.parts, (*told.parts[1:], None), strict=True):
-        is_signed = isinstance(following, Paragraph) and following.style is Style.SIGNATURE
-        if isinstance(part, Paragraph):
-            bound = replace(part, is_bound=part.is_bound or is_signed)
-            _add_paragraph(file, bound, styles[part.style])
+    for block, next_block in zip(document.blocks, (*document.blocks[1:], None), strict=True):
+        precedes_signature = (
+            isinstance(next_block, Paragraph) and next_block.style is Style.SIGNATURE
+        )
+        if isinstance(block, Paragraph):
+            adjusted = replace(block, keep_with_next=block.keep_with_next or precedes_signature)
+            _add_paragraph(file, adjusted, styles[block.style])
         else:
-            _add_table(file, part, styles[Style.CELL], is_signed=is_signed)
-            gap = paragraph(style=Style.GAP, is_bound=is_signed)
+            _add_table(file, block, styles[Style.CELL], precedes_signature=precedes_signature)
+            gap = paragraph(style=Style.GAP, keep_with_next=precedes_signature)
             _add_paragraph(file, gap, styles[gap.style])  # Word merges adjacent tables
     file.save(content)
-    return _undated(content)
+    return _reset_zip_timestamps(content)
 
 
-def _describe(file: File, told: Document) -> None:
-    about = file.core_properties
-    about.title = clean(told.title)[:LONGEST_PROPERTY]
-    about.author = clean(told.author)[:LONGEST_PROPERTY]
-    about.language = told.language
-    about.created = datetime.combine(told.day, time(), UTC)
+def _set_properties(file: DocxFile, document: Document) -> None:
+    properties = file.core_properties
+    properties.title = normalise_text(document.title)[:MAX_PROPERTY_CHARS]
+    properties.author = normalise_text(document.author)[:MAX_PROPERTY_CHARS]
+    properties.language = document.language
+    properties.created = datetime.combine(document.created_on, time(), UTC)
     for language in file.styles.element.iter(qn("w:lang")):
-        language.set(qn("w:val"), told.language)
+        language.set(qn("w:val"), document.language)
 
 
-def _add_paragraph(file: File, told: Paragraph, style: ParagraphStyle) -> None:
-    written = file.add_paragraph(style=style)
-    if told.is_bound:
-        written.paragraph_format.keep_with_next = True
-    if not told.is_numbered:
+def _add_paragraph(file: DocxFile, block: Paragraph, style: ParagraphStyle) -> None:
+    docx_paragraph = file.add_paragraph(style=style)
+    if block.keep_with_next:
+        docx_paragraph.paragraph_format.keep_with_next = True
+    if not block.is_numbered:
         _unnumber_last_paragraph(file)
-    for words in told.words:
-        _add_run(written, words)
+    for span in block.spans:
+        _add_run(docx_paragraph, span)
 
 
-def _add_run(written: Written, words: Words) -> None:
-    if isinstance(words, Strong):
-        written.add_run(clean(words.text), style="Strong")
+def _add_run(docx_paragraph: DocxParagraph, span: Span) -> None:
+    if isinstance(span, Strong):
+        docx_paragraph.add_run(normalise_text(span.text), style="Strong")
     else:
-        written.add_run(clean(words))
+        docx_paragraph.add_run(normalise_text(span))
 
 
-def _add_table(file: File, told: Table, cell_style: ParagraphStyle, *, is_signed: bool) -> None:
+def _add_table(
+    file: DocxFile, block: Table, cell_style: ParagraphStyle, *, precedes_signature: bool
+) -> None:
     """Add a table, keeping its last row on the same page as a signature that follows."""
-    shown = told.shown()
-    shares = sum(told.columns[at].share for at in shown)
+    visible = block.visible_column_indexes()
+    total_width = sum(block.columns[index].relative_width for index in visible)
     table = file.add_table(1, 0, "Table Grid")
     table.autofit = False
-    for at in shown:
-        table.add_column(Mm(WIDTH.mm * told.columns[at].share / shares))
+    for index in visible:
+        table.add_column(Mm(TEXT_WIDTH.mm * block.columns[index].relative_width / total_width))
     for cell in table.rows[0].cells:
         cell.paragraphs[0].style = cell_style
         cell.paragraphs[0].add_run()
-    header = [column.head for column in told.columns]
-    _fill_last_table(file, [[row[at] for at in shown] for row in (header, *told.rows)])
-    if any(told.columns[at].is_filled_by_hand for at in shown):
+    header = [column.header for column in block.columns]
+    _fill_last_table(file, [[row[index] for index in visible] for row in (header, *block.rows)])
+    if any(block.columns[index].is_filled_by_hand for index in visible):
         for row in table.rows[1:]:
-            row.height = ROOM_TO_SIGN
-    for at in {0, len(told.rows)} if is_signed else {0}:
-        for cell in table.rows[at].cells:
+            row.height = HANDWRITING_ROW_HEIGHT
+    for index in {0, len(block.rows)} if precedes_signature else {0}:
+        for cell in table.rows[index].cells:
             cell.paragraphs[0].paragraph_format.keep_with_next = True
 
 
-def _fill_last_table(file: File, rows: list[list[str]]) -> None:
+def _fill_last_table(file: DocxFile, rows: list[list[str]]) -> None:
     """Replace the table's only row with filled copies; the first copy is the header.
 
     This edits the XML: python-docx cannot repeat a header or keep a row on one page, and
@@ -124,9 +130,9 @@ def _fill_last_table(file: File, rows: list[list[str]]) -> None:
     for index, texts in enumerate(rows):
         row = deepcopy(template)
         for run, text in zip(row.iter(qn("w:r")), texts, strict=True):
-            Run(run, file).text = clean(text)
+            Run(run, file).text = normalise_text(text)
         properties = Element(qn("w:trPr"))
-        if sum(map(len, texts)) <= LONGEST_WHOLE:
+        if sum(map(len, texts)) <= MAX_UNSPLIT_ROW_CHARS:
             SubElement(properties, qn("w:cantSplit"))
         if index == 0:
             SubElement(properties, qn("w:tblHeader"))
@@ -135,34 +141,34 @@ def _fill_last_table(file: File, rows: list[list[str]]) -> None:
     template.getparent().remove(template)
 
 
-def _unnumber_last_paragraph(file: File) -> None:
+def _unnumber_last_paragraph(file: DocxFile) -> None:
     """Turn off the style's numbering in the XML; python-docx has no API for it."""
     [properties] = file.element.xpath("w:body/w:p[last()]/w:pPr")
     numbering = SubElement(properties, qn("w:numPr"))
     SubElement(numbering, qn("w:numId"), {qn("w:val"): "0"})
 
 
-def clean(text: str) -> str:
+def normalise_text(text: str) -> str:
     """Unify line ends, drop characters that XML forbids and insert non-breaking spaces."""
     lines = text.replace("\r\n", "\n").replace("\r", "\n")
-    return _NO_BREAK.sub("\xa0", _NOT_IN_XML.sub("", lines))
+    return _UNBREAKABLE_SPACES.sub("\xa0", _INVALID_XML_CHARS.sub("", lines))
 
 
-def _undated(file: BytesIO) -> bytes:
+def _reset_zip_timestamps(file: BytesIO) -> bytes:
     """Date every entry 1 January 1980, to make the file reproducible."""
     content = BytesIO()
-    with ZipFile(file) as dated, ZipFile(content, "w") as package:
-        for part in dated.infolist():
-            package.writestr(ZipInfo(part.filename), dated.read(part), ZIP_DEFLATED)
+    with ZipFile(file) as original, ZipFile(content, "w") as package:
+        for part in original.infolist():
+            package.writestr(ZipInfo(part.filename), original.read(part), ZIP_DEFLATED)
     return content.getvalue()
 
 
 def main() -> None:
     """Render documents from the pipe (descriptor in argv[1]) until it closes or goes idle."""
-    with Connection(int(sys.argv[1])) as line, suppress(EOFError, ConnectionError):
-        while line.poll(IDLE):
-            keep_within_limits()
-            line.send_bytes(write(line.recv()))
+    with Connection(int(sys.argv[1])) as connection, suppress(EOFError, ConnectionError):
+        while connection.poll(IDLE_TIMEOUT_SECONDS):
+            apply_resource_limits()
+            connection.send_bytes(build_docx(connection.recv()))
 
 
 if __name__ == "__main__":

@@ -6,7 +6,7 @@ import html
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-_LOOK = """
+_CSS = """
 :root { color-scheme: light dark; font: 1.05rem/1.5 system-ui, sans-serif }
 body { max-width: 42rem; margin: 0 auto; padding: 1rem }
 h1 { font-size: 1.5rem } h2 { font-size: 1.2rem; margin-top: 2rem }
@@ -15,28 +15,28 @@ p { white-space: pre-line; overflow-wrap: anywhere; margin: 0 0 1rem }
 
 
 @dataclass(frozen=True)
-class Chapter:
+class PageSection:
     """A plain-text heading and paragraphs of trusted HTML, which are not escaped."""
 
     heading: str
     paragraphs: tuple[str, ...]
 
 
-def page(title: str, chapters: Sequence[Chapter], *, language: str) -> str:
+def render_html_page(title: str, sections: Sequence[PageSection], *, language: str) -> str:
     """Return a complete HTML document, omitting sections without paragraphs."""
-    told = [chapter for chapter in chapters if chapter.paragraphs]
+    non_empty = [section for section in sections if section.paragraphs]
     return "\n".join(
         [
             f'<!doctype html>\n<html lang="{language}">\n<meta charset="utf-8">',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
-            f"<title>{html.escape(title)}</title>\n<style>{_LOOK}</style>",
+            f"<title>{html.escape(title)}</title>\n<style>{_CSS}</style>",
             f"<h1>{html.escape(title)}</h1>",
-            *(line for chapter in told for line in _drawn(chapter)),
+            *(line for section in non_empty for line in _section_lines(section)),
             "</html>",
         ]
     )
 
 
-def _drawn(chapter: Chapter) -> list[str]:
-    heading = f"<h2>{html.escape(chapter.heading)}</h2>"
-    return [heading, *(f"<p>{paragraph}</p>" for paragraph in chapter.paragraphs)]
+def _section_lines(section: PageSection) -> list[str]:
+    heading = f"<h2>{html.escape(section.heading)}</h2>"
+    return [heading, *(f"<p>{paragraph}</p>" for paragraph in section.paragraphs)]

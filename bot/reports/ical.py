@@ -7,35 +7,35 @@ from datetime import UTC, datetime
 
 
 @dataclass(frozen=True)
-class Event:
+class CalendarEvent:
     """A calendar entry. All datetimes are timezone-aware."""
 
     uid: str
-    edition: int
+    version: int
     """A higher version replaces the entry with the same `uid` in the user's calendar."""
-    starts: datetime
-    ends: datetime
-    written_at: datetime
+    starts_at: datetime
+    ends_at: datetime
+    created_at: datetime
     title: str
     place: str
     link: str
     description: str
-    organiser: str
-    organiser_address: str
+    organiser_name: str
+    organiser_uri: str
     is_cancelled: bool = False
 
 
-def calendar(event: Event) -> str:
+def render_ical(event: CalendarEvent) -> str:
     """Return the text of an .ics file: CRLF line ends, lines up to 75 octets, times in UTC."""
     import icalendar  # noqa: PLC0415 - slow to import and rarely needed
 
     entry = icalendar.Event()
     entry.add("uid", event.uid)
-    entry.add("sequence", event.edition)
-    entry.add("dtstamp", event.written_at.astimezone(UTC))
-    entry.add("dtstart", event.starts.astimezone(UTC))
-    entry.add("dtend", event.ends.astimezone(UTC))
-    entry.add("organizer", event.organiser_address, {"CN": _plain_name(event.organiser)})
+    entry.add("sequence", event.version)
+    entry.add("dtstamp", event.created_at.astimezone(UTC))
+    entry.add("dtstart", event.starts_at.astimezone(UTC))
+    entry.add("dtend", event.ends_at.astimezone(UTC))
+    entry.add("organizer", event.organiser_uri, {"CN": _plain_name(event.organiser_name)})
     entry.add("summary", event.title)
     entry.add("status", "CANCELLED" if event.is_cancelled else "CONFIRMED")
     if event.place or event.link:

@@ -5,50 +5,71 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from bot.reports import docx_process
-from bot.reports.docx_model import Column, Document, Paragraph, Part, Style, Table, paragraph, table
-from bot.reports.models import Assignment, Minutes, Person, Present, Say
+from bot.reports.docx_model import (
+    Block,
+    Column,
+    Document,
+    Paragraph,
+    Style,
+    Table,
+    paragraph,
+    table,
+)
+from bot.reports.models import Attendee, MinutesReport, ReportTask, Signatory, Translate
 
 
-def file(told: Minutes, title: str, parts: Iterable[Part], say: Say) -> bytes:
+def render_meeting_document(
+    minutes: MinutesReport, title: str, blocks: Iterable[Block], translate: Translate
+) -> bytes:
     """Return a DOCX file: the names of the cluster and meeting body, the title, the blocks."""
-    names = [paragraph(name, style=Style.SUBTITLE) for name in (told.cluster, told.body) if name]
-    said = (*names, paragraph(title, style=Style.TITLE), *parts)
-    return docx_process.write(
-        Document(said, title, told.cluster, say("paper-language"), told.held_on)
+    names = [
+        paragraph(name, style=Style.SUBTITLE) for name in (minutes.cluster, minutes.body) if name
+    ]
+    all_blocks = (*names, paragraph(title, style=Style.TITLE), *blocks)
+    return docx_process.render_docx(
+        Document(all_blocks, title, minutes.cluster, translate("paper-language"), minutes.held_on)
     )
 
 
-def held(told: Minutes, say: Say) -> str:
+def meeting_date_text(minutes: MinutesReport, translate: Translate) -> str:
     """Return the date of the meeting, with its hours if they are known."""
-    if told.hours:
-        return say("paper-when-held", day=told.held_on, hours=told.hours)
-    return say("paper-day", day=told.held_on)
+    if minutes.hours:
+        return translate("paper-when-held", day=minutes.held_on, hours=minutes.hours)
+    return translate("paper-day", day=minutes.held_on)
 
 
-def signature(part: str, person: Person | None) -> Paragraph:
+def signature_line(role: str, person: Signatory | None) -> Paragraph:
     """Return the role, a space to sign in, and the person's name if there is one."""
-    return paragraph(f"{part}\t\t\t{person.name if person else ''}", style=Style.SIGNATURE)
+    return paragraph(f"{role}\t\t\t{person.name if person else ''}", style=Style.SIGNATURE)
 
 
-def present_row(place: int, one: Present, say: Say) -> tuple[str, str, str, str]:
+def attendee_row(
+    number: int, attendee: Attendee, translate: Translate
+) -> tuple[str, str, str, str]:
     """Return the cells (number, organisation and remarks, person and position, authority)."""
-    how = (say("paper-online") if one.is_online else "", one.remark)
-    organisation = "\n".join(filter(None, (one.organisation, *how)))
-    person = "\n".join(filter(None, (one.person, one.position)))
-    return str(place), organisation, person, one.authority
+    remarks = (translate("paper-online") if attendee.is_online else "", attendee.remark)
+    organisation = "\n".join(filter(None, (attendee.organisation, *remarks)))
+    person = "\n".join(filter(None, (attendee.person, attendee.position)))
+    return str(number), organisation, person, attendee.authority
 
 
-def assignments(found: Sequence[Assignment], say: Say) -> Table:
+def tasks_table(tasks: Sequence[ReportTask], translate: Translate) -> Table:
     """Return a numbered table of tasks with their assignees and due dates."""
     columns = (
-        Column(say("paper-column-number"), 6),
-        Column(say("paper-column-task"), 43),
-        Column(say("paper-column-who"), 27),
-        Column(say("paper-column-due"), 24),
+        Column(translate("paper-column-number"), 6),
+        Column(translate("paper-column-task"), 43),
+        Column(translate("paper-column-who"), 27),
+        Column(translate("paper-column-due"), 24),
     )
-    return table(columns, [(str(at), o.text, o.who, due(o, say)) for at, o in enumerate(found, 1)])
+    return table(
+        columns,
+        [
+            (str(number), task.text, task.assignee, due_date_text(task, translate))
+            for number, task in enumerate(tasks, 1)
+        ],
+    )
 
 
-def due(one: Assignment, say: Say) -> str:
+def due_date_text(task: ReportTask, translate: Translate) -> str:
     """Return the formatted due date, or "" if there is none."""
-    return say("paper-day", day=one.due) if one.due else ""
+    return translate("paper-day", day=task.due) if task.due else ""

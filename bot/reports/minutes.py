@@ -5,88 +5,110 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
-from bot.reports.annexes import annexes
-from bot.reports.docx_model import Column, Paragraph, Part, Strong, Style, paragraph, table
-from bot.reports.layout import assignments, file, held, present_row, signature
-from bot.reports.models import Annex, Item, Minutes, Person, Present, Quorum, Resolution, Say
+from bot.reports.docx_model import Block, Column, Paragraph, Strong, Style, paragraph, table
+from bot.reports.layout import (
+    attendee_row,
+    meeting_date_text,
+    render_meeting_document,
+    signature_line,
+    tasks_table,
+)
+from bot.reports.minutes_annexes import annex_blocks
+from bot.reports.models import (
+    Annex,
+    Attendee,
+    MinutesItem,
+    MinutesReport,
+    Quorum,
+    Resolution,
+    Signatory,
+    Translate,
+)
 
-LONGEST_LIST = 15
+MAX_INLINE_ATTENDEES = 15
 """By custom, a longer list appears only in the attendance annex."""
 
 
-def minutes(told: Minutes, say: Say) -> bytes:
+def render_minutes(minutes: MinutesReport, translate: Translate) -> bytes:
     """Return the minutes and their annexes as a DOCX file to sign. A draft looks the same."""
-    parts = chain(
-        _facts(told, say),
-        _attendance(told, say),
-        _agenda(told.items, say),
-        *(_item(item, place, say) for place, item in enumerate(told.items, 1)),
-        _assignments(told, say),
-        _remarks(told.remarks),
-        _annexes(told.annexes, say),
-        _signatures(told, say),
-        annexes(told, say),
+    blocks = chain(
+        _details_section(minutes, translate),
+        _attendance_section(minutes, translate),
+        _agenda_section(minutes.items, translate),
+        *(
+            _item_section(item, position, translate)
+            for position, item in enumerate(minutes.items, 1)
+        ),
+        _action_items_section(minutes, translate),
+        _remarks_section(minutes.remarks),
+        _annex_list(minutes.annexes, translate),
+        _signature_lines(minutes, translate),
+        annex_blocks(minutes, translate),
     )
-    title = say("paper-minutes", number=told.number or 0, day=told.held_on)
-    return file(told, title, parts, say)
+    title = translate("paper-minutes", number=minutes.number or 0, day=minutes.held_on)
+    return render_meeting_document(minutes, title, blocks, translate)
 
 
-def extract(told: Minutes, number: int, say: Say) -> bytes:
+def render_minutes_extract(minutes: MinutesReport, item_number: int, translate: Translate) -> bytes:
     """Return a DOCX extract with one agenda item, for the secretary to certify."""
-    key = "paper-extract-draft" if told.is_draft else "paper-extract"
-    title = say(key, number=told.number or 0, day=told.held_on)
-    parts = chain(
-        _facts(told, say),
-        _presence(told, say),
-        *(_item(item, 0, say) for item in told.items if item.number == number),
-        [paragraph(say("paper-extract-true"))],
-        [signature(say("paper-secretary"), told.secretary)],
+    key = "paper-extract-draft" if minutes.is_draft else "paper-extract"
+    title = translate(key, number=minutes.number or 0, day=minutes.held_on)
+    blocks = chain(
+        _details_section(minutes, translate),
+        _quorum_section(minutes, translate),
+        *(
+            _item_section(item, 0, translate)
+            for item in minutes.items
+            if item.number == item_number
+        ),
+        [paragraph(translate("paper-extract-true"))],
+        [signature_line(translate("paper-secretary"), minutes.secretary)],
     )
-    return file(told, title, parts, say)
+    return render_meeting_document(minutes, title, blocks, translate)
 
 
-def _facts(told: Minutes, say: Say) -> Iterator[Part]:
+def _details_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     facts = {
-        "paper-when": held(told, say),
-        "paper-where": told.place,
-        "paper-form": told.form,
-        "paper-chair": _named(told.chair),
-        "paper-secretary": _named(told.secretary),
-        "paper-counting": "\n".join(map(_named, told.counting)),
+        "paper-when": meeting_date_text(minutes, translate),
+        "paper-where": minutes.place,
+        "paper-form": minutes.form,
+        "paper-chair": _name_and_position(minutes.chair),
+        "paper-secretary": _name_and_position(minutes.secretary),
+        "paper-counting": "\n".join(map(_name_and_position, minutes.vote_counters)),
     }
     for key, fact in facts.items():
         if fact:
-            yield paragraph(Strong(say(key)), f"\t{fact}", style=Style.FACT)
+            yield paragraph(Strong(translate(key)), f"\t{fact}", style=Style.FACT)
 
 
-def _named(person: Person | None) -> str:
+def _name_and_position(person: Signatory | None) -> str:
     return ", ".join(filter(None, (person.name, person.position))) if person else ""
 
 
-def _attendance(told: Minutes, say: Say) -> Iterator[Part]:
-    voting = [one for one in told.present if one.votes]
-    others = [one for one in told.present if not one.votes]
-    yield from _presence(told, say)
+def _attendance_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
+    voting = [attendee for attendee in minutes.attendees if attendee.has_vote]
+    non_voting = [attendee for attendee in minutes.attendees if not attendee.has_vote]
+    yield from _quorum_section(minutes, translate)
     if voting:
-        yield _present(voting, told, say)
-    if others:
-        yield paragraph(say("paper-invited"), style=Style.PART)
-        yield _present(others, told, say)
-    if told.apologies:
-        yield paragraph(told.apologies)
+        yield _attendee_table_or_reference(voting, minutes, translate)
+    if non_voting:
+        yield paragraph(translate("paper-invited"), style=Style.SECTION)
+        yield _attendee_table_or_reference(non_voting, minutes, translate)
+    if minutes.apologies:
+        yield paragraph(minutes.apologies)
 
 
-def _presence(told: Minutes, say: Say) -> Iterator[Part]:
-    if told.quorum or any(one.votes for one in told.present):
-        yield paragraph(say("paper-present"), style=Style.PART)
-    if told.quorum:
-        yield paragraph(_quorum(told.quorum, told.present, say))
+def _quorum_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
+    if minutes.quorum or any(attendee.has_vote for attendee in minutes.attendees):
+        yield paragraph(translate("paper-present"), style=Style.SECTION)
+    if minutes.quorum:
+        yield paragraph(_quorum_text(minutes.quorum, minutes.attendees, translate))
 
 
-def _quorum(quorum: Quorum, present: Sequence[Present], say: Say) -> str:
-    online = sum(one.is_online and one.votes for one in present)
-    return say(
-        "paper-quorum" if quorum.is_there else "paper-no-quorum",
+def _quorum_text(quorum: Quorum, attendees: Sequence[Attendee], translate: Translate) -> str:
+    online = sum(attendee.is_online and attendee.has_vote for attendee in attendees)
+    return translate(
+        "paper-quorum" if quorum.is_met else "paper-no-quorum",
         registered=quorum.registered,
         eligible=quorum.eligible,
         percent=100 * quorum.registered // (quorum.eligible or 1),
@@ -95,90 +117,114 @@ def _quorum(quorum: Quorum, present: Sequence[Present], say: Say) -> str:
     )
 
 
-def _present(found: Sequence[Present], told: Minutes, say: Say) -> Part:
-    if len(found) > LONGEST_LIST and Annex.ATTENDANCE in told.annexes:
-        number = told.annexes.index(Annex.ATTENDANCE) + 1
-        return paragraph(say("paper-present-in-annex", count=len(found), number=number))
+def _attendee_table_or_reference(
+    attendees: Sequence[Attendee], minutes: MinutesReport, translate: Translate
+) -> Block:
+    if len(attendees) > MAX_INLINE_ATTENDEES and Annex.ATTENDANCE in minutes.annexes:
+        number = minutes.annexes.index(Annex.ATTENDANCE) + 1
+        return paragraph(translate("paper-present-in-annex", count=len(attendees), number=number))
     columns = (
-        Column(say("paper-column-number"), 7),
-        Column(say("paper-column-organisation"), 38),
-        Column(say("paper-column-person"), 30),
-        Column(say("paper-column-authority"), 25),
+        Column(translate("paper-column-number"), 7),
+        Column(translate("paper-column-organisation"), 38),
+        Column(translate("paper-column-person"), 30),
+        Column(translate("paper-column-authority"), 25),
     )
-    return table(columns, [present_row(place, one, say) for place, one in enumerate(found, 1)])
+    return table(
+        columns,
+        [
+            attendee_row(position, attendee, translate)
+            for position, attendee in enumerate(attendees, 1)
+        ],
+    )
 
 
-def _agenda(items: Sequence[Item], say: Say) -> Iterator[Part]:
+def _agenda_section(items: Sequence[MinutesItem], translate: Translate) -> Iterator[Block]:
     if items:
-        yield paragraph(say("paper-agenda"), style=Style.PART)
-    for place, item in enumerate(items, 1):
+        yield paragraph(translate("paper-agenda"), style=Style.SECTION)
+    for position, item in enumerate(items, 1):
         speaker = f" — {item.speaker}" if item.speaker else ""
-        late = say("paper-reworded", was=item.noticed) if item.noticed else say("paper-added")
-        added = f" ({late})" if item.is_added or item.added else ""
-        yield _counted(item, place, f"{item.title}{speaker}{added}", Style.LIST)
+        change_note = (
+            translate("paper-reworded", was=item.original_title)
+            if item.original_title
+            else translate("paper-added")
+        )
+        suffix = f" ({change_note})" if item.is_added or item.change_reason else ""
+        yield _numbered_paragraph(item, position, f"{item.title}{speaker}{suffix}", Style.LIST)
 
 
-def _counted(item: Item, place: int, text: str, style: Style) -> Paragraph:
+def _numbered_paragraph(item: MinutesItem, position: int, text: str, style: Style) -> Paragraph:
     """Use automatic numbering, unless the item's number differs from its position."""
-    if item.number == place:
+    if item.number == position:
         return paragraph(text, style=style)
     return paragraph(f"{item.number}. {text}", style=style, is_numbered=False)
 
 
-def _item(item: Item, place: int, say: Say) -> Iterator[Part]:
-    yield _counted(item, place, say("paper-heard", title=item.title), Style.ITEM)
+def _item_section(item: MinutesItem, position: int, translate: Translate) -> Iterator[Block]:
+    yield _numbered_paragraph(
+        item, position, translate("paper-heard", title=item.title), Style.ITEM
+    )
     if item.speaker:
-        is_bound = bool(item.heard or item.spoke or item.resolved or item.undecided)
-        yield paragraph(say("paper-speaker", name=item.speaker), is_bound=is_bound)
-    if item.added:
-        key = "paper-reworded-for" if item.noticed else "paper-added-for"
-        yield paragraph(say(key, reason=item.added))
-    if item.heard:
-        yield paragraph(item.heard)
-    if item.spoke:
-        yield paragraph(Strong(say("paper-spoke")), is_bound=True)
-        yield from map(paragraph, item.spoke)
-    for resolution in item.resolved:
-        yield from _resolved(resolution, say)
-    if item.undecided:
-        yield paragraph(item.undecided)
-    for opinion in item.opinions:
-        yield paragraph(Strong(say("paper-opinion", whose=opinion.whose)), f" {opinion.text}")
+        keep_with_next = bool(
+            item.report or item.discussion or item.resolutions or item.no_decision_text
+        )
+        yield paragraph(
+            translate("paper-speaker", name=item.speaker), keep_with_next=keep_with_next
+        )
+    if item.change_reason:
+        key = "paper-reworded-for" if item.original_title else "paper-added-for"
+        yield paragraph(translate(key, reason=item.change_reason))
+    if item.report:
+        yield paragraph(item.report)
+    if item.discussion:
+        yield paragraph(Strong(translate("paper-spoke")), keep_with_next=True)
+        yield from map(paragraph, item.discussion)
+    for resolution in item.resolutions:
+        yield from _resolution_blocks(resolution, translate)
+    if item.no_decision_text:
+        yield paragraph(item.no_decision_text)
+    for dissent in item.dissents:
+        yield paragraph(
+            Strong(translate("paper-opinion", whose=dissent.author)), f" {dissent.text}"
+        )
 
 
-def _resolved(one: Resolution, say: Say) -> Iterator[Part]:
-    begins = say("paper-resolved" if one.is_adopted else "paper-proposed")
-    yield paragraph(Strong(begins), f" {one.text}")
-    votes = ", ".join(f"«{choice}» — {count}" for choice, count in one.tallies)
-    voted = say("paper-votes", votes=votes) if votes else ""
-    if voted or one.outcome:
-        yield paragraph(" ".join(filter(None, (voted, one.outcome))))
-    if one.against:
-        yield paragraph(say("paper-against", names="; ".join(one.against)))
-    if one.entered:
-        yield paragraph(say("paper-entered", votes=one.entered))
+def _resolution_blocks(resolution: Resolution, translate: Translate) -> Iterator[Block]:
+    label = translate("paper-resolved" if resolution.is_adopted else "paper-proposed")
+    yield paragraph(Strong(label), f" {resolution.text}")
+    votes = ", ".join(f"«{choice}» — {count}" for choice, count in resolution.tallies)
+    votes_text = translate("paper-votes", votes=votes) if votes else ""
+    if votes_text or resolution.outcome:
+        yield paragraph(" ".join(filter(None, (votes_text, resolution.outcome))))
+    if resolution.against:
+        yield paragraph(translate("paper-against", names="; ".join(resolution.against)))
+    if resolution.manual_votes_text:
+        yield paragraph(translate("paper-entered", votes=resolution.manual_votes_text))
 
 
-def _assignments(told: Minutes, say: Say) -> Iterator[Part]:
-    if told.assignments and Annex.DUTIES not in told.annexes:
-        yield paragraph(say("paper-assignments"), style=Style.PART)
-        yield assignments(told.assignments, say)
+def _action_items_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
+    if minutes.action_items and Annex.ACTION_ITEMS not in minutes.annexes:
+        yield paragraph(translate("paper-assignments"), style=Style.SECTION)
+        yield tasks_table(minutes.action_items, translate)
 
 
-def _remarks(found: Sequence[str]) -> Iterator[Part]:
-    if found:
+def _remarks_section(remarks: Sequence[str]) -> Iterator[Block]:
+    if remarks:
         yield paragraph(style=Style.GAP)  # separates the remarks from the last agenda item
-    yield from (paragraph(remark, is_bound=True) for remark in found)
+    yield from (paragraph(remark, keep_with_next=True) for remark in remarks)
 
 
-def _annexes(found: Sequence[Annex], say: Say) -> Iterator[Part]:
-    if found:
-        yield paragraph(say("paper-annexes"), style=Style.PART)
-    for annex in found:
-        yield paragraph(say(f"minutes-annex-{annex}"), style=Style.ANNEXES, is_bound=True)
+def _annex_list(annexes: Sequence[Annex], translate: Translate) -> Iterator[Block]:
+    if annexes:
+        yield paragraph(translate("paper-annexes"), style=Style.SECTION)
+    for annex in annexes:
+        yield paragraph(
+            translate(f"minutes-annex-{annex}"), style=Style.ANNEXES, keep_with_next=True
+        )
 
 
-def _signatures(told: Minutes, say: Say) -> Iterator[Part]:
-    yield signature(say("paper-chair"), told.chair)
-    yield signature(say("paper-secretary"), told.secretary)
-    yield from (signature(say("paper-counts"), person) for person in told.counting)
+def _signature_lines(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
+    yield signature_line(translate("paper-chair"), minutes.chair)
+    yield signature_line(translate("paper-secretary"), minutes.secretary)
+    yield from (
+        signature_line(translate("paper-counts"), person) for person in minutes.vote_counters
+    )

@@ -12,7 +12,7 @@ from enum import StrEnum
 from typing import Protocol
 
 
-class Say(Protocol):
+class Translate(Protocol):
     """Formats locale messages as plain text in the report's language."""
 
     def __call__(self, key: str, /, **values: object) -> str:
@@ -20,7 +20,7 @@ class Say(Protocol):
 
 
 @dataclass(frozen=True)
-class Person:
+class Signatory:
     """A chair, secretary or vote counter who signs the minutes."""
 
     name: str
@@ -28,7 +28,7 @@ class Person:
 
 
 @dataclass(frozen=True)
-class Present:
+class Attendee:
     """An organisation that attended, and its representative."""
 
     organisation: str
@@ -36,7 +36,7 @@ class Present:
     position: str = ""
     authority: str = ""
     """The basis on which the person acts, such as the charter or a power of attorney."""
-    votes: bool = True
+    has_vote: bool = True
     is_online: bool = False
     remark: str = ""
     """An extra note, for example that the entry was made after the meeting."""
@@ -48,19 +48,19 @@ class Quorum:
 
     registered: int
     eligible: int
-    is_there: bool
+    is_met: bool
 
 
 @dataclass(frozen=True)
-class NamedVote:
+class RollCallVote:
     """One organisation's vote in a non-secret ballot."""
 
     organisation: str
     choice: str
     """Empty if it did not vote."""
-    ground: str = ""
+    manual_basis: str = ""
     """The basis on which staff entered the vote, such as a show of hands; otherwise empty."""
-    was_there: bool = True
+    was_present: bool = True
 
 
 @dataclass(frozen=True)
@@ -75,24 +75,26 @@ class Resolution:
     """A complete sentence such as «Решение принято.»"""
     against: tuple[str, ...] = ()
     """Names of those who voted against and asked for that to be recorded."""
-    by_name: tuple[NamedVote, ...] = ()
+    roll_call: tuple[RollCallVote, ...] = ()
     """Empty for a secret ballot."""
 
     @property
-    def entered(self) -> str:
+    def manual_votes_text(self) -> str:
         """The votes that staff entered, as "organisation — «choice» (basis); …"."""
-        entered = (v for v in self.by_name if v.ground)
-        return "; ".join(f"{v.organisation} — «{v.choice}» ({v.ground})" for v in entered)
+        manual_votes = (v for v in self.roll_call if v.manual_basis)
+        return "; ".join(
+            f"{v.organisation} — «{v.choice}» ({v.manual_basis})" for v in manual_votes
+        )
 
 
 @dataclass(frozen=True)
-class Opinion:
-    whose: str
+class DissentingOpinion:
+    author: str
     text: str
 
 
 @dataclass(frozen=True)
-class Item:
+class MinutesItem:
     """An agenda item with its discussion and resolutions."""
 
     number: int
@@ -100,39 +102,39 @@ class Item:
     speaker: str = ""
     is_added: bool = False
     """Whether it was added or reworded after the meeting notice went out."""
-    added: str = ""
+    change_reason: str = ""
     """Why it was added or reworded; may be empty."""
-    noticed: str = ""
+    original_title: str = ""
     """Its title in the meeting notice, if that was different."""
-    heard: str = ""
+    report: str = ""
     """Summary of the speaker's report («Слушали»); may be empty."""
-    spoke: tuple[str, ...] = ()
+    discussion: tuple[str, ...] = ()
     """Contributions to the discussion («Выступили»), one paragraph each."""
-    resolved: tuple[Resolution, ...] = ()
-    opinions: tuple[Opinion, ...] = ()
-    undecided: str = ""
+    resolutions: tuple[Resolution, ...] = ()
+    dissents: tuple[DissentingOpinion, ...] = ()
+    no_decision_text: str = ""
     """The sentence printed if nothing was resolved."""
 
 
 @dataclass(frozen=True)
-class Assignment:
+class ReportTask:
     """An action item or a milestone, as printed in a report."""
 
     text: str
-    who: str
+    assignee: str
     due: date | None = None
 
 
 class Annex(StrEnum):
     """The kinds of annex that can follow the minutes."""
 
-    DUTIES = "duties"
+    ACTION_ITEMS = "duties"
     ATTENDANCE = "attendance"
     VOTES = "votes"
 
 
 @dataclass(frozen=True)
-class Minutes:
+class MinutesReport:
     """Everything that is printed in the minutes of a meeting."""
 
     cluster: str
@@ -147,48 +149,48 @@ class Minutes:
     place: str = ""
     form: str = ""
     """How the meeting was held, for example in person."""
-    chair: Person | None = None
-    secretary: Person | None = None
-    counting: tuple[Person, ...] = ()
-    present: tuple[Present, ...] = ()
+    chair: Signatory | None = None
+    secretary: Signatory | None = None
+    vote_counters: tuple[Signatory, ...] = ()
+    attendees: tuple[Attendee, ...] = ()
     apologies: str = ""
     """A sentence about those who said that they would not attend."""
     quorum: Quorum | None = None
-    items: tuple[Item, ...] = ()
-    assignments: tuple[Assignment, ...] = ()
+    items: tuple[MinutesItem, ...] = ()
+    action_items: tuple[ReportTask, ...] = ()
     annexes: tuple[Annex, ...] = ()
     remarks: tuple[str, ...] = ()
     """Paragraphs after the agenda items, for example on the legal force of the decisions."""
 
 
 @dataclass(frozen=True)
-class Decided:
+class BriefingDecision:
     source: str
     """Where it is recorded, such as «№ 4 от 30 декабря 2026 г.»."""
     text: str
 
 
 @dataclass(frozen=True)
-class Phase:
+class PhaseProgress:
     """A roadmap phase with the numbers of its completed and planned milestones."""
 
     name: str
     done: int
     planned: int
-    following: Assignment | None = None
+    next_milestone: ReportTask | None = None
 
 
 @dataclass(frozen=True)
-class Summary:
+class Briefing:
     """The state of the cluster on one day, for its leadership."""
 
     cluster: str
-    made_on: date
-    participants: tuple[tuple[str, int], ...] = ()
+    created_on: date
+    participant_counts: tuple[tuple[str, int], ...] = ()
     """Pairs of (label, number), such as («с правом голоса», 20)."""
-    decisions: tuple[Decided, ...] = ()
-    meeting: str = ""
+    decisions: tuple[BriefingDecision, ...] = ()
+    next_meeting: str = ""
     """Its title, time and place in one sentence."""
-    phases: tuple[Phase, ...] = ()
-    overdue: tuple[Assignment, ...] = ()
-    assignments: tuple[Assignment, ...] = ()
+    phases: tuple[PhaseProgress, ...] = ()
+    overdue_milestones: tuple[ReportTask, ...] = ()
+    open_action_items: tuple[ReportTask, ...] = ()

@@ -7,29 +7,29 @@ import resource
 import time
 from pathlib import Path
 
-MEMORY = 1024**3
-SECONDS_OF_WORK = 30
+MAX_MEMORY_BYTES = 1024**3
+MAX_CPU_SECONDS = 30
 
-_KNOWN = ("PATH", "LANG", "LC_ALL", "TMPDIR")
-_MODEST = 5
+_INHERITED_VARIABLES = ("PATH", "LANG", "LC_ALL", "TMPDIR")
+_NICENESS = 5
 """A lower priority than the bot's, so that replies to users come first."""
 
 
-def surroundings() -> dict[str, str]:
+def child_environment() -> dict[str, str]:
     """Return a minimal environment for a child process, without any secrets."""
-    known = {name: os.environ[name] for name in _KNOWN if name in os.environ}
+    inherited = {name: os.environ[name] for name in _INHERITED_VARIABLES if name in os.environ}
     root = str(Path(__file__).parents[2])
-    return known | {"PYTHONPATH": root, "PYTHONDONTWRITEBYTECODE": "1"}
+    return inherited | {"PYTHONPATH": root, "PYTHONDONTWRITEBYTECODE": "1"}
 
 
-def keep_within_limits() -> None:
+def apply_resource_limits() -> None:
     """Limit this process to 1 GiB of memory and 30 more CPU seconds; call before each task.
 
     Also disables core dumps and lowers the priority.
     """
-    _, most = resource.getrlimit(resource.RLIMIT_CPU)
-    until = int(time.process_time()) + SECONDS_OF_WORK
-    resource.setrlimit(resource.RLIMIT_CPU, (until, most))
-    resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_CPU)
+    soft_limit = int(time.process_time()) + MAX_CPU_SECONDS
+    resource.setrlimit(resource.RLIMIT_CPU, (soft_limit, hard_limit))
+    resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    os.setpriority(os.PRIO_PROCESS, 0, max(os.getpriority(os.PRIO_PROCESS, 0), _MODEST))
+    os.setpriority(os.PRIO_PROCESS, 0, max(os.getpriority(os.PRIO_PROCESS, 0), _NICENESS))

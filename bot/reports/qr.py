@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from io import BytesIO
 
-_LOOK = """
+_CSS = """
 @page { size: A4; margin: 10mm }
 * { box-sizing: border-box }
 body { margin: 0 auto; max-width: 190mm; font: 11pt/1.3 system-ui, sans-serif; color: #000 }
@@ -21,46 +21,48 @@ li b { font-size: 10pt; max-height: 3.9em; overflow: hidden }
 li small { font-size: 7pt }
 @media screen { body { padding: 1rem } }
 """
-_MODULE, _MARGIN = 10, 4
+_MODULE_PIXELS, _BORDER_MODULES = 10, 4
 _MASK = 2
 """Fixed, because cameras read any mask and finding the best takes five times as long."""
 
 
 @dataclass(frozen=True)
-class Ticket:
+class QrCard:
     """One card of a sheet: a link, and the text that says whom it is for."""
 
     link: str
     heading: str
-    line: str
+    caption: str
 
 
-def picture(link: str) -> bytes:
+def render_qr_png(link: str) -> bytes:
     import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
-    drawn = BytesIO()
-    segno.make(link, error="m").save(drawn, kind="png", scale=_MODULE, border=_MARGIN)
-    return drawn.getvalue()
+    buffer = BytesIO()
+    segno.make(link, error="m").save(
+        buffer, kind="png", scale=_MODULE_PIXELS, border=_BORDER_MODULES
+    )
+    return buffer.getvalue()
 
 
-def sheet(title: str, tickets: Sequence[Ticket], *, language: str) -> bytes:
+def render_qr_sheet(title: str, cards: Sequence[QrCard], *, language: str) -> bytes:
     """Return a UTF-8 HTML page that prints eight cards per A4 sheet."""
     head = f'<!doctype html>\n<html lang="{language}">\n<meta charset="utf-8">'
-    said = html.escape(title)
+    heading = html.escape(title)
     lines = [
         head,
         '<meta name="viewport" content="width=device-width, initial-scale=1">',
-        f"<title>{said}</title>\n<style>{_LOOK}</style>\n<h1>{said}</h1>\n<ul>",
-        *map(_drawn, tickets),
+        f"<title>{heading}</title>\n<style>{_CSS}</style>\n<h1>{heading}</h1>\n<ul>",
+        *map(_card_html, cards),
         "</ul>\n</html>",
     ]
     return "\n".join(lines).encode()
 
 
-def _drawn(ticket: Ticket) -> str:
+def _card_html(card: QrCard) -> str:
     import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
-    made = segno.make(ticket.link, error="m", mask=_MASK)
-    code = made.svg_inline(border=_MARGIN, omitsize=True)
-    heading, line, link = map(html.escape, (ticket.heading, ticket.line, ticket.link))
-    return f"<li>{code}<b>{heading}</b><span>{line}</span><small>{link}</small></li>"
+    qr_code = segno.make(card.link, error="m", mask=_MASK)
+    svg = qr_code.svg_inline(border=_BORDER_MODULES, omitsize=True)
+    heading, caption, link = map(html.escape, (card.heading, card.caption, card.link))
+    return f"<li>{svg}<b>{heading}</b><span>{caption}</span><small>{link}</small></li>"

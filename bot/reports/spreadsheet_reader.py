@@ -13,37 +13,37 @@ from collections.abc import Iterable, Iterator
 from datetime import date, datetime
 from enum import StrEnum
 
-LARGEST = 256 * 1024 * 1024
+MAX_UNPACKED_BYTES = 256 * 1024 * 1024
 
-_ZIP, _OLD_OFFICE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
-_ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
-_MARKS = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
+_ZIP_MAGIC, _OLE_MAGIC = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
+_ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")
+_ENCODING_BY_BOM = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 _SEPARATORS = ";\t,"
-_QUOTED = re.compile("^'(?=[=+@-])")
+_FORMULA_ESCAPE = re.compile("^'(?=[=+@-])")
 """The apostrophe that stops a CSV cell from being treated as a formula."""
 
-_EXACT = 10**15
+_EXACT_INTEGER_LIMIT = 10**15
 """Excel stores integers below this without losing digits."""
 
-_LONGEST_CELL = 32_767
+_MAX_CELL_CHARS = 32_767
 """Excel's limit."""
 
 Row = tuple[int, tuple[str, ...]]
 """The 1-based row number and the row's cells."""
 
 
-class Fault(StrEnum):
+class UnreadableReason(StrEnum):
     BROKEN = "broken"
     PROTECTED = "protected"
     TOO_LARGE = "too_large"
 
 
-class Unreadable(Exception):  # noqa: N818 - an answer with a reason, not a bug
+class UnreadableSpreadsheetError(Exception):
     """The file is corrupt, password-protected or too large."""
 
-    def __init__(self, fault: Fault) -> None:
-        super().__init__(fault)
-        self.fault = fault
+    def __init__(self, reason: UnreadableReason) -> None:
+        super().__init__(reason)
+        self.reason = reason
 
 
 def read_sheets(content: bytes) -> Iterator[list[Row]]:
@@ -54,13 +54,13 @@ def read_sheets(content: bytes) -> Iterator[list[Row]]:
     Raises:
         UnreadableSpreadsheetError: If the file is corrupt, password-protected or too large.
     """
-    if content.startswith((_ZIP, _OLD_OFFICE)):
-        yield from _workbook(content)
+    if content.startswith((_ZIP_MAGIC, _OLE_MAGIC)):
+        yield from _read_workbook(content)
     else:
-        yield list(_filled(_separated(content)))
+        yield list(_non_empty_rows(_read_csv(content)))
 
 
-def _workbook(content: bytes) -> Iterator[list[Row]]:
+def _read_workbook(content: bytes) -> Iterator[list[Row]]:
     from python_calamine import (  # noqa: PLC0415 - imported lazily to keep start-up fast
         CalamineError,
         CalamineWorkbook,
@@ -68,75 +68,79 @@ def _workbook(content: bytes) -> Iterator[list[Row]]:
         SheetVisibleEnum,
     )
 
-    _check_size(content)
+    _check_unpacked_size(content)
     try:
         book = CalamineWorkbook.from_filelike(io.BytesIO(content))
         for sheet in book.sheets_metadata:
             if sheet.visible is SheetVisibleEnum.Visible:
-                yield list(_filled(book.get_sheet_by_name(sheet.name).iter_rows()))
+                yield list(_non_empty_rows(book.get_sheet_by_name(sheet.name).iter_rows()))
     except PasswordError:
-        raise Unreadable(Fault.PROTECTED) from None
+        raise UnreadableSpreadsheetError(UnreadableReason.PROTECTED) from None
     except CalamineError:
-        is_protected = _ENCRYPTED in content
-        raise Unreadable(Fault.PROTECTED if is_protected else Fault.BROKEN) from None
+        is_protected = _ENCRYPTION_MARKER in content
+        raise UnreadableSpreadsheetError(
+            UnreadableReason.PROTECTED if is_protected else UnreadableReason.BROKEN
+        ) from None
 
 
-def _check_size(content: bytes) -> None:
-    if not content.startswith(_ZIP):
+def _check_unpacked_size(content: bytes) -> None:
+    if not content.startswith(_ZIP_MAGIC):
         return
     try:
-        with zipfile.ZipFile(io.BytesIO(content)) as parts:
-            size = sum(part.file_size for part in parts.infolist())
+        with zipfile.ZipFile(io.BytesIO(content)) as archive:
+            size = sum(entry.file_size for entry in archive.infolist())
     except (zipfile.BadZipFile, ValueError):
-        raise Unreadable(Fault.BROKEN) from None
-    if size > LARGEST:
-        raise Unreadable(Fault.TOO_LARGE)
+        raise UnreadableSpreadsheetError(UnreadableReason.BROKEN) from None
+    if size > MAX_UNPACKED_BYTES:
+        raise UnreadableSpreadsheetError(UnreadableReason.TOO_LARGE)
 
 
-def _filled(rows: Iterable[Iterable[object]]) -> Iterator[Row]:
+def _non_empty_rows(rows: Iterable[Iterable[object]]) -> Iterator[Row]:
     for number, row in enumerate(rows, start=1):
-        cells = tuple(map(_text, row))
+        cells = tuple(map(_cell_text, row))
         if any(map(str.strip, cells)):
             yield number, cells
 
 
-def _text(cell: object) -> str:
+def _cell_text(cell: object) -> str:
     """Format a cell as Excel displays it; calamine returns every number as a float."""
-    if isinstance(cell, float) and cell.is_integer() and abs(cell) < _EXACT:
+    if isinstance(cell, float) and cell.is_integer() and abs(cell) < _EXACT_INTEGER_LIMIT:
         return str(int(cell))
     if isinstance(cell, date):
         has_time = isinstance(cell, datetime) and (cell.hour or cell.minute)
         return f"{cell:%d.%m.%Y %H:%M}" if has_time else f"{cell:%d.%m.%Y}"
-    return _QUOTED.sub("", str(cell)[:_LONGEST_CELL])
+    return _FORMULA_ESCAPE.sub("", str(cell)[:_MAX_CELL_CHARS])
 
 
-def _separated(content: bytes) -> Iterator[list[str]]:
+def _read_csv(content: bytes) -> Iterator[list[str]]:
     """Detect the encoding and separator: Russian Excel writes cp1251 and semicolons."""
-    text = _decoded(content)
+    text = _decode(content)
     if "\0" in text:
-        raise Unreadable(Fault.BROKEN)
-    first, _, rest = text.partition("\n")
-    if first.strip().strip('"').lower().startswith("sep="):
-        separator = first.strip().strip('"')[4:5] or ";"
+        raise UnreadableSpreadsheetError(UnreadableReason.BROKEN)
+    first_line, _, rest = text.partition("\n")
+    if first_line.strip().strip('"').lower().startswith("sep="):
+        separator = first_line.strip().strip('"')[4:5] or ";"
         yield []  # keeps the row numbers aligned with the file
         text = rest
     else:
-        separator = max(_SEPARATORS, key=_beginning(text).count)
+        separator = max(_SEPARATORS, key=_first_lines(text).count)
     try:
         yield from csv.reader(io.StringIO(text, newline=""), delimiter=separator)
     except csv.Error:
-        raise Unreadable(Fault.BROKEN) from None
+        raise UnreadableSpreadsheetError(UnreadableReason.BROKEN) from None
 
 
-def _decoded(content: bytes) -> str:
-    marked = next((how for mark, how in _MARKS.items() if content.startswith(mark)), "")
-    for encoding in (marked or "utf-8", "cp1251"):
+def _decode(content: bytes) -> str:
+    bom_encoding = next(
+        (name for bom, name in _ENCODING_BY_BOM.items() if content.startswith(bom)), ""
+    )
+    for encoding in (bom_encoding or "utf-8", "cp1251"):
         try:
             return content.decode(encoding)
         except UnicodeDecodeError:
             continue
-    raise Unreadable(Fault.BROKEN)
+    raise UnreadableSpreadsheetError(UnreadableReason.BROKEN)
 
 
-def _beginning(text: str) -> str:
+def _first_lines(text: str) -> str:
     return "\n".join(text[:5000].splitlines()[:10])

@@ -11,18 +11,18 @@ from math import ceil
 from typing import Any
 
 Cell = str | date | datetime | None
-NARROWEST, WIDEST = 10, 60
-MOMENT, DAY = "dd.mm.yyyy hh:mm", "dd.mm.yyyy"
-LONGEST_TITLE = 31
+MIN_COLUMN_CHARS, MAX_COLUMN_CHARS = 10, 60
+DATETIME_FORMAT, DATE_FORMAT = "dd.mm.yyyy hh:mm", "dd.mm.yyyy"
+MAX_SHEET_NAME_CHARS = 31
 """Excel's limit."""
 
-LINE, HIGHEST = 15, 409
+LINE_HEIGHT_POINTS, MAX_ROW_HEIGHT_POINTS = 15, 409
 
-EMPTY_ROWS = 1_000
+SPARE_ROWS = 1_000
 """Drop-down lists extend this far below the data, for rows that people add."""
 
-_FORMULA_BEGINS = ("=", "+", "-", "@")
-_EXACT_DIGITS = 11
+_FORMULA_PREFIXES = ("=", "+", "-", "@")
+_MAX_PLAIN_DIGITS = 11
 """Excel shows longer numbers from a CSV file in scientific notation."""
 
 
@@ -31,65 +31,69 @@ class Table:
     """Data for a spreadsheet or a web table. Datetimes must be in the reader's time zone."""
 
     title: str
-    head: tuple[str, ...]
+    header: tuple[str, ...]
     rows: tuple[tuple[Cell, ...], ...]
-    made_at: datetime
+    created_at: datetime
     choices: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
     """The values of drop-down lists, by column index."""
     choices_title: str = ""
     """The name of the extra sheet that holds `choices`."""
-    opens: tuple[object, ...] = ()
+    row_callbacks: tuple[object, ...] = ()
     """On the web page, the callback that opens each row."""
-    late: frozenset[str] = frozenset()
+    highlighted: frozenset[str] = frozenset()
     """On the web page, rows whose first cell is in this set are marked as needing attention."""
 
 
-def workbook(table: Table) -> bytes:
+def render_xlsx(table: Table) -> bytes:
     """Return an XLSX file with a frozen, filterable header. Text never becomes a formula."""
     from xlsxwriter import Workbook  # noqa: PLC0415 - imported lazily to keep start-up fast
 
-    drawn = BytesIO()
-    with Workbook(drawn, {"in_memory": True}) as book:
-        book.set_properties({"title": table.title, "created": _naive(table.made_at)})
-        sheet = book.add_worksheet(table.title[:LONGEST_TITLE])
-        _write_head(book, sheet, table)
+    buffer = BytesIO()
+    with Workbook(buffer, {"in_memory": True}) as book:
+        book.set_properties({"title": table.title, "created": _naive(table.created_at)})
+        sheet = book.add_worksheet(table.title[:MAX_SHEET_NAME_CHARS])
+        _write_header(book, sheet, table)
         _write_rows(book, sheet, table)
-        _set_pages(sheet)
+        _set_print_layout(sheet)
         if table.choices:
-            _write_choices(book, sheet, table)
-    return drawn.getvalue()
+            _add_dropdowns(book, sheet, table)
+    return buffer.getvalue()
 
 
-def _write_head(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
-    head, text = book.add_format({"bold": True, "bottom": 1}), book.add_format({"num_format": "@"})
+def _write_header(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
+    header_format, text_format = (
+        book.add_format({"bold": True, "bottom": 1}),
+        book.add_format({"num_format": "@"}),
+    )
     sheet.freeze_panes(1, 0)
-    sheet.autofilter(0, 0, len(table.rows), len(table.head) - 1)
+    sheet.autofilter(0, 0, len(table.rows), len(table.header) - 1)
     sheet.ignore_errors({"number_stored_as_text": "A1:XFD1048576"})
-    for column, words in enumerate(table.head):
-        sheet.write_string(0, column, words, head)
-        sheet.set_column(column, column, _width(table, column), text)
+    for column, heading in enumerate(table.header):
+        sheet.write_string(0, column, heading, header_format)
+        sheet.set_column(column, column, _column_width(table, column), text_format)
 
 
 def _write_rows(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
-    moment, day = (
-        book.add_format({"num_format": f, "align": "left", "valign": "top"}) for f in (MOMENT, DAY)
+    datetime_format, date_format = (
+        book.add_format({"num_format": pattern, "align": "left", "valign": "top"})
+        for pattern in (DATETIME_FORMAT, DATE_FORMAT)
     )
-    text = book.add_format({"num_format": "@", "text_wrap": True, "valign": "top"})
-    widths = [_width(table, column) for column in range(len(table.head))]
+    text_format = book.add_format({"num_format": "@", "text_wrap": True, "valign": "top"})
+    widths = [_column_width(table, column) for column in range(len(table.header))]
     for number, row in enumerate(table.rows, start=1):
-        lines = max(map(_lines, row, widths))
+        lines = max(map(_estimate_line_count, row, widths))
         if lines > 1:
-            sheet.set_row(number, min(lines * LINE, HIGHEST))
+            sheet.set_row(number, min(lines * LINE_HEIGHT_POINTS, MAX_ROW_HEIGHT_POINTS))
         for column, cell in enumerate(row):
             if isinstance(cell, datetime):
-                sheet.write_datetime(number, column, _naive(cell), moment)
+                sheet.write_datetime(number, column, _naive(cell), datetime_format)
             elif isinstance(cell, date):
-                sheet.write_datetime(number, column, cell, day)
+                sheet.write_datetime(number, column, cell, date_format)
             elif cell:
-                sheet.write_string(number, column, cell, text)
+                sheet.write_string(number, column, cell, text_format)
 
 
-def _set_pages(sheet: Any) -> None:  # noqa: ANN401 - xlsxwriter has no types
+def _set_print_layout(sheet: Any) -> None:  # noqa: ANN401 - xlsxwriter has no types
     """Fit all columns on landscape A4, with the header and a number on each page."""
     sheet.set_paper(9)
     sheet.set_landscape()
@@ -98,53 +102,53 @@ def _set_pages(sheet: Any) -> None:  # noqa: ANN401 - xlsxwriter has no types
     sheet.set_footer("&C&P / &N")
 
 
-def _write_choices(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
-    values = book.add_worksheet(table.choices_title)
-    head = book.add_format({"bold": True, "bottom": 1})
-    for place, (column, choices) in enumerate(table.choices.items()):
-        values.write_string(0, place, table.head[column], head)
-        values.set_column(place, place, max(map(len, (table.head[column], *choices))) + 2)
-        values.write_column(1, place, choices)
-        letter = chr(ord("A") + place)
-        source = f"='{table.choices_title}'!${letter}$2:${letter}${len(choices) + 1}"
-        offered = {"validate": "list", "source": source, "error_type": "warning"}
-        sheet.data_validation(1, column, len(table.rows) + EMPTY_ROWS, column, offered)
+def _add_dropdowns(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
+    choices_sheet = book.add_worksheet(table.choices_title)
+    header_format = book.add_format({"bold": True, "bottom": 1})
+    for index, (column, choices) in enumerate(table.choices.items()):
+        choices_sheet.write_string(0, index, table.header[column], header_format)
+        choices_sheet.set_column(index, index, max(map(len, (table.header[column], *choices))) + 2)
+        choices_sheet.write_column(1, index, choices)
+        column_name = chr(ord("A") + index)
+        source = f"='{table.choices_title}'!${column_name}$2:${column_name}${len(choices) + 1}"
+        validation = {"validate": "list", "source": source, "error_type": "warning"}
+        sheet.data_validation(1, column, len(table.rows) + SPARE_ROWS, column, validation)
 
 
-def separated(table: Table) -> bytes:
+def render_csv(table: Table) -> bytes:
     """Return a CSV file that Russian Excel opens directly: UTF-8 with a BOM, semicolons."""
-    written = StringIO()
-    lines = csv.writer(written, delimiter=";", lineterminator="\r\n")
-    lines.writerow(table.head)
-    lines.writerows(tuple(map(_as_text, row)) for row in table.rows)
-    return written.getvalue().encode("utf-8-sig")
+    buffer = StringIO()
+    writer = csv.writer(buffer, delimiter=";", lineterminator="\r\n")
+    writer.writerow(table.header)
+    writer.writerows(tuple(map(_csv_cell, row)) for row in table.rows)
+    return buffer.getvalue().encode("utf-8-sig")
 
 
-def _as_text(cell: Cell) -> str:
+def _csv_cell(cell: Cell) -> str:
     """Escape a cell so that Excel neither runs it as a formula nor reformats its digits."""
     if isinstance(cell, datetime):
         return f"{cell:%d.%m.%Y %H:%M}"
     if isinstance(cell, date):
         return f"{cell:%d.%m.%Y}"
     text = cell or ""
-    if text.startswith(_FORMULA_BEGINS):
+    if text.startswith(_FORMULA_PREFIXES):
         return f"'{text}"
-    is_changed = text.isdecimal() and (text.startswith("0") or len(text) > _EXACT_DIGITS)
-    return f"\t{text}" if is_changed else text
+    needs_escape = text.isdecimal() and (text.startswith("0") or len(text) > _MAX_PLAIN_DIGITS)
+    return f"\t{text}" if needs_escape else text
 
 
-def _naive(moment: datetime) -> datetime:
+def _naive(value: datetime) -> datetime:
     """Drop the time zone, which Excel does not support."""
-    return moment.replace(tzinfo=None)
+    return value.replace(tzinfo=None)
 
 
-def _width(table: Table, column: int) -> int:
-    cells = (table.head[column], *(row[column] for row in table.rows))
-    longest = max(len(MOMENT if isinstance(c, date) else c or "") for c in cells)
-    return min(max(longest + 2, NARROWEST), WIDEST)
+def _column_width(table: Table, column: int) -> int:
+    cells = (table.header[column], *(row[column] for row in table.rows))
+    longest = max(len(DATETIME_FORMAT if isinstance(cell, date) else cell or "") for cell in cells)
+    return min(max(longest + 2, MIN_COLUMN_CHARS), MAX_COLUMN_CHARS)
 
 
-def _lines(cell: Cell, width: int) -> int:
+def _estimate_line_count(cell: Cell, width: int) -> int:
     """Estimate the wrapped lines of a cell: only Excel itself fits row heights on opening."""
     if isinstance(cell, date):
         return 1

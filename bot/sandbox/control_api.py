@@ -16,7 +16,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, RedirectResponse, Response
 from starlette.routing import Route
 
-from bot.address import MINI_APP
+from bot.address import MINI_APP_PATH
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.hints import Hint
 from bot.sandbox.event_stream import Streams
@@ -138,7 +138,7 @@ class Control:
         person = self.telegram.person(request.path_params["person"])
         data = signed_opening(person, token=self.telegram.token, now=self.clock.now())
         host = f"p{person.id}.localhost:{request.url.port or 80}"
-        return RedirectResponse(opened(f"http://{host}{MINI_APP}", data), 303)
+        return RedirectResponse(opened(f"http://{host}{MINI_APP_PATH}", data), 303)
 
     async def write_transcript(self, request: Request) -> Response:
         """Return a chat as a text file."""

@@ -15,13 +15,13 @@ from prometheus_client import CollectorRegistry
 from pydantic import SecretStr
 from starlette.applications import Starlette
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.admin import commands, startup
-from bot.app import App, build, intake
-from bot.channels.telegram.client import connect
+from bot.app import App, build_app, build_email_receiver
+from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
 from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.http_server import health_routes, serve
+from bot.core.http_server import health_routes, start_http_server
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import Legend
 from bot.sandbox.demo import cluster as demo
@@ -34,15 +34,15 @@ from bot.sandbox.telegram.fake import Telegram
 from bot.sandbox.telegram.in_process import WithoutSockets
 from bot.sandbox.telegram.persistence import Kept
 from bot.sandbox.web_and_email import ByHost, Mailboxes
-from bot.serve import stop_signal
-from bot.web_app import page_routes
+from bot.serve import create_stop_event
+from bot.web_app import build_web_routes
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from starlette.routing import BaseRoute
 
-    from bot.channels.email.parser import Received
+    from bot.channels.email.parser import IncomingEmail
 
 BOT_ID = 4200000000
 ANSWERED = SecretStr("imap://sandbox")
@@ -64,7 +64,7 @@ class Sandbox:
     """One demo; it can start again from the beginning while the page stays open."""
 
     def __init__(self, settings: Settings, *, is_empty: bool) -> None:
-        organisers = settings.organisers or tuple(map(telegram_account, demo.ORGANISERS))
+        organisers = settings.organisers or tuple(map(telegram_address, demo.ORGANISERS))
         known = {"organisers": organisers, "mailbox_url": ANSWERED}
         self._settings = settings.model_copy(update=_named(settings) | known)
         self._folder = settings.data_dir
@@ -83,7 +83,7 @@ class Sandbox:
 
     async def serve(self) -> int:
         """Open the page, prepare the demo, and run the bot until the process is told to stop."""
-        stop = stop_signal()
+        stop = create_stop_event()
         streams, bot_api = Streams(self._telegram), BotApi(self._telegram)
         doors = ByHost(
             self._site(streams, bot_api),
@@ -93,7 +93,7 @@ class Sandbox:
             pages=self._settings.public_url,
             take=self._take_letter,
         )
-        server = await serve(doors, self._settings.http_host, self._settings.http_port)
+        server = await start_http_server(doors, self._settings.http_host, self._settings.http_port)
         try:
             await self._open()
             saving = asyncio.create_task(self._kept.keep_saving())
@@ -110,7 +110,7 @@ class Sandbox:
 
     def _site(self, streams: Streams, bot_api: BotApi) -> Starlette:
         notes = demo.notes()
-        health = health_routes(reasons=self._reasons, metrics=self._metrics)
+        health = health_routes(readiness_check=self._reasons, metrics=self._metrics)
         return site(
             self._telegram,
             self._clock,
@@ -122,42 +122,46 @@ class Sandbox:
             more_routes=health,
         )
 
-    async def _take_letter(self, letter: Received) -> None:
+    async def _take_letter(self, letter: IncomingEmail) -> None:
         if self._app:
-            await intake(self._app, self._mailboxes, self._clock.now).take(letter)
-            self._app.wake()
+            await build_email_receiver(self._app, self._mailboxes, self._clock.now).receive(letter)
+            self._app.wake_outboxes()
 
     def _reasons(self) -> list[str]:
-        return self._app.reasons() if self._app and self._serving else ["the scene is being set"]
+        return (
+            self._app.readiness_problems()
+            if self._app and self._serving
+            else ["the scene is being set"]
+        )
 
     async def _open(self) -> None:
         if not (self._folder / "ready").exists() or not self._kept.load():
             await self._set_scene()
         self._app = await self._built()
         self._stop = asyncio.Event()
-        await self._app.introduction.make()
+        await self._app.telegram_startup.run_once()
         port = self._settings.http_port
-        self._pages = page_routes(
+        self._pages = build_web_routes(
             self._app,
             secret=self._token,
-            address=self._settings.public_url,
-            send=self._mailboxes.send,
+            public_url=self._settings.public_url,
+            send_email=self._mailboxes.send,
             now=self._clock.now,
-            token=self._token,
-            framed_by=f"http://localhost:{port} http://127.0.0.1:{port}",
+            bot_token=self._token,
+            frame_ancestors=f"http://localhost:{port} http://127.0.0.1:{port}",
         )
         self._serving = asyncio.create_task(self._served(self._app))
 
     async def _served(self, app: App) -> None:
-        async with commands.served(app, self._clock.now):
-            await app.serve(self._stop, polls=True)
+        async with commands.serve_console_commands(app, self._clock.now):
+            await app.serve(self._stop, use_polling=True)
 
     async def _close(self) -> None:
         if self._app and self._serving:
             self._stop.set()
             await self._serving
             self._serving = None
-            self._metrics.unregister(self._app.updates)
+            self._metrics.unregister(self._app.update_counter)
             await self._app.close()
 
     async def _reset(self) -> None:
@@ -174,9 +178,9 @@ class Sandbox:
         self._telegram.clear()
         quick = QuickTime()
         app = await self._built(pacing=RateLimiter(1000, clock=quick.clock, sleep=quick.sleep))
-        await app.database.risk_power_cuts()
+        await app.database.disable_fsync()
         stage = Stage(app, self._telegram)
-        await app.introduction.make()
+        await app.telegram_startup.run_once()
         demo.set_people(stage)
         if not self._is_empty:
             await demo.play(stage, self._clock)
@@ -187,21 +191,21 @@ class Sandbox:
 
     async def _built(self, pacing: RateLimiter | None = None) -> App:
         request = WithoutSockets(self._telegram)
-        client = connect(self._token, api_url="http://sandbox", request=request)
-        database = await startup.opened(self._settings)
+        client = create_client(self._token, api_url="http://sandbox", request=request)
+        database = await startup.open_configured_database(self._settings)
         metrics = None if pacing else self._metrics
-        app = build(
+        app = build_app(
             self._settings,
             client,
             database,
             now=self._clock.now,
-            pacing=pacing,
+            rate_limiter=pacing,
             metrics=metrics,
-            office=self._mailboxes,
+            mailer=self._mailboxes,
         )
         now = self._clock.now()
         await database.transaction(
-            lambda store: startup.seat_first_organisers(store, self._settings.organisers, now)
+            lambda store: startup.appoint_first_organisers(store, self._settings.organisers, now)
         )
         return app
 

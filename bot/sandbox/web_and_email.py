@@ -18,16 +18,16 @@ from starlette.responses import HTMLResponse, PlainTextResponse, RedirectRespons
 from starlette.routing import BaseRoute, Route
 
 from bot.address import EMAIL, Address
-from bot.channels.email.parser import Received
-from bot.channels.email.reply_text import answer_in
-from bot.ui.parsing.rich_text import safe
+from bot.channels.email.parser import IncomingEmail
+from bot.channels.email.reply_text import extract_reply
+from bot.ui.parsing.rich_text import sanitise_html
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 
     from starlette.types import ASGIApp, Receive, Scope, Send
 
-    from bot.channels.email.rendering import Letter
+    from bot.channels.email.rendering import OutgoingEmail
 
 HOST = re.compile(r"p(\d{1,15})\.localhost(:\d{1,5})?", re.ASCII | re.IGNORECASE)
 _LINK = re.compile(r"https?://[^\s<]+")
@@ -39,9 +39,9 @@ class Mailboxes:
 
     def __init__(self) -> None:
         """Begin with empty mailboxes."""
-        self._letters: dict[str, list[Letter]] = defaultdict(list)
+        self._letters: dict[str, list[OutgoingEmail]] = defaultdict(list)
 
-    async def send(self, to: Address, letter: Letter) -> None:
+    async def send(self, to: Address, letter: OutgoingEmail) -> None:
         self._letters[to.value].append(letter)
 
     def clear(self) -> None:
@@ -67,19 +67,21 @@ class Mailboxes:
         return HTMLResponse(page, headers={"Content-Security-Policy": _RULES})
 
 
-def _drawn(letter: Letter, pages: str, host: str) -> str:
+def _drawn(letter: OutgoingEmail, pages: str, host: str) -> str:
     text = letter.text.replace(pages, f"http://{host}")
-    said = _LINK.sub(lambda link: f'<a href="{link[0]}">{link[0]}</a>', safe(html.escape(text)))
-    files = ", ".join(html.escape(file.name) for file in letter.files)
+    said = _LINK.sub(
+        lambda link: f'<a href="{link[0]}">{link[0]}</a>', sanitise_html(html.escape(text))
+    )
+    files = ", ".join(html.escape(file.name) for file in letter.attachments)
     return (
         f'<section class="notice"><h2>{html.escape(letter.subject)}</h2>'
         f'<div class="words">{said}</div>{f"<p>📎 {files}</p>" if files else ""}'
-        f"{_reply_form(letter) if letter.name or letter.follows else ''}</section>"
+        f"{_reply_form(letter) if letter.message_id or letter.in_reply_to else ''}</section>"
     )
 
 
-def _reply_form(letter: Letter) -> str:
-    name, subject = html.escape(letter.name), html.escape(letter.subject)
+def _reply_form(letter: OutgoingEmail) -> str:
+    name, subject = html.escape(letter.message_id), html.escape(letter.subject)
     return (
         f'<form method="post"><input type="hidden" name="letter" value="{name}">'
         f'<input type="hidden" name="subject" value="{subject}">'
@@ -88,14 +90,14 @@ def _reply_form(letter: Letter) -> str:
     )
 
 
-async def _written(request: Request, email: str) -> Received:
+async def _written(request: Request, email: str) -> IncomingEmail:
     """Return what somebody of the demo answers to a letter."""
     form = await request.form()
     subject, text = (str(form.get(name, "")) for name in ("subject", "text"))
     known = (str(form.get("letter", "")),)
     name = f"<{secrets.token_hex(8)}@sandbox>"
-    return Received(
-        Address(EMAIL, email), name, subject.removeprefix("Re: "), answer_in(text), known
+    return IncomingEmail(
+        Address(EMAIL, email), name, subject.removeprefix("Re: "), extract_reply(text), known
     )
 
 
@@ -110,7 +112,7 @@ class ByHost:
         routes: Callable[[], Sequence[BaseRoute]],
         emails: Mapping[int, str],
         pages: str,
-        take: Callable[[Received], Awaitable[None]],
+        take: Callable[[IncomingEmail], Awaitable[None]],
     ) -> None:
         """`routes` are the members' pages of now: the demo may have begun again.
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from zoneinfo import ZoneInfo
 
-from bot.address import MINI_APP, TELEGRAM
+from bot.address import MINI_APP_PATH, TELEGRAM
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, FormRoute, Handler, MenuEntry, Route
 from bot.ui.i18n import Language
@@ -36,7 +36,7 @@ class AppContext:
     renderer: Renderer
     features: Feature
     """All features, merged into one."""
-    home: Handler
+    show_home: Handler
     """The handler that shows the user's home screen."""
     new_ref: Callable[[], str]
     """Generates a random opaque reference, such as a person's in the journal."""
@@ -59,46 +59,54 @@ class AppContext:
         return {route.form.name: route for route in self.features.forms}
 
     @property
-    def address(self) -> str:
+    def entry_url(self) -> str:
         """The link to the Telegram bot, or to the web interface if there is no bot."""
         return self.identity.link or self.public_url
 
-    def link_with(self, code: str) -> str:
+    def start_link(self, code: str) -> str:
         """Return a link that runs `/start <code>` in the bot, or on the web if there is no bot."""
-        return f"{self.identity.link}?start={code}" if self.identity.link else self.page_with(code)
+        return (
+            f"{self.identity.link}?start={code}"
+            if self.identity.link
+            else self.web_start_link(code)
+        )
 
-    def page_with(self, code: str) -> str:
+    def web_start_link(self, code: str) -> str:
         """Return a link that runs `/start <code>` in the web interface."""
         return f"{self.public_url}/c/start/{code}"
 
     @property
-    def mini_app(self) -> str:
+    def mini_app_url(self) -> str:
         """The URL of the Telegram Mini App; "" unless both Telegram and the web are configured."""
         return (
-            f"{self.public_url}{MINI_APP}" if self.public_url and TELEGRAM in self.channels else ""
+            f"{self.public_url}{MINI_APP_PATH}"
+            if self.public_url and TELEGRAM in self.channels
+            else ""
         )
 
     @property
-    def entries(self) -> list[MenuEntry]:
+    def menu_entries(self) -> list[MenuEntry]:
         """All menu entries except those that need a channel which is not configured."""
         return [
-            entry for entry in self.features.menu if not entry.door or entry.door in self.channels
+            entry
+            for entry in self.features.menu
+            if not entry.required_channel or entry.required_channel in self.channels
         ]
 
-    def find_entry(self, words: str, language: Language) -> MenuEntry | None:
+    def find_menu_entry(self, text: str, language: Language) -> MenuEntry | None:
         """Return the menu entry whose label the user typed, or None.
 
         Case, final punctuation and the word ending are ignored: «собрание?» finds «Собрания».
         Permissions are not checked.
         """
-        said, say = _without_ending(words), self.renderer.texts.plain
-        labels = ((entry, say(Text(entry.label), language)) for entry in self.entries)
-        return next((entry for entry, label in labels if _without_ending(label) == said), None)
+        stem, translate = _stem(text), self.renderer.translator.to_plain_text
+        labels = ((entry, translate(Text(entry.label), language)) for entry in self.menu_entries)
+        return next((entry for entry, label in labels if _stem(label) == stem), None)
 
-    def plain(self, text: Text) -> str:
+    def in_default_language(self, text: Text) -> str:
         """Translate to plain text in the cluster's language, for titles stored for everybody."""
-        return self.renderer.texts.plain(text, self.default_language)
+        return self.renderer.translator.to_plain_text(text, self.default_language)
 
 
-def _without_ending(words: str) -> str:
-    return words.strip(" .!?").lower().rstrip("аеийоыяs")
+def _stem(text: str) -> str:
+    return text.strip(" .!?").lower().rstrip("аеийоыяs")

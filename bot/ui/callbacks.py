@@ -18,10 +18,10 @@ from typing import (
     get_type_hints,
 )
 
-TELEGRAM_LIMIT = 64
-_LASTING = "="
-_DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz"
-_LARGEST_INT = 2**63 - 1
+MAX_CALLBACK_BYTES = 64
+_PERMANENT_PREFIX = "="
+_BASE36_DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz"
+_MAX_INT = 2**63 - 1
 
 
 @dataclass_transform(frozen_default=True)
@@ -56,14 +56,19 @@ class CallbackCodec:
         """
         self._types: dict[str, type[Callback]] = {}
         self._hints: dict[type[Callback], dict[str, Any]] = {}
-        for kind in types:
-            if self._types.setdefault(kind.TAG, kind) is not kind or not kind.TAG:
-                message = f"press tag {kind.TAG!r} of {kind.__name__} is empty or already taken"
+        for callback_type in types:
+            if (
+                self._types.setdefault(callback_type.TAG, callback_type) is not callback_type
+                or not callback_type.TAG
+            ):
+                message = f"callback tag {callback_type.TAG!r} of {callback_type.__name__} is empty or already taken"
                 raise ValueError(message)
-            if largest(kind) > TELEGRAM_LIMIT - len(_LASTING):
-                message = f"{kind.__name__} may take {largest(kind)} bytes"
+            if max_encoded_bytes(callback_type) > MAX_CALLBACK_BYTES - len(_PERMANENT_PREFIX):
+                message = (
+                    f"{callback_type.__name__} may take {max_encoded_bytes(callback_type)} bytes"
+                )
                 raise ValueError(message)
-            self._hints[kind] = _hints(kind)
+            self._hints[callback_type] = _field_hints(callback_type)
 
     def encode(self, callback: Callback) -> str:
         """Return the button data; raise ValueError for an unregistered type or invalid value."""
@@ -71,96 +76,98 @@ class CallbackCodec:
             message = f"{type(callback).__name__} is not routed"
             raise ValueError(message)
         hints = self._hints[type(callback)]
-        parts = (_written(getattr(callback, name), hint) for name, hint in hints.items())
+        parts = (_encode_field(getattr(callback, name), hint) for name, hint in hints.items())
         return ":".join([callback.TAG, *parts])
 
     def decode(self, data: str) -> Callback:
         """Parse button data, ignoring the permanent mark; raise UnknownCallbackError if invalid."""
-        data = data.removeprefix(_LASTING)
+        data = data.removeprefix(_PERMANENT_PREFIX)
         tag, *_ = data.split(":", 1)
-        kind = self._types.get(tag)
-        if kind is None:
+        callback_type = self._types.get(tag)
+        if callback_type is None:
             raise UnknownCallbackError
-        hints = self._hints[kind]
+        hints = self._hints[callback_type]
         parts = data.split(":", len(hints) or 1)[1:]
         if len(parts) != len(hints):
             raise UnknownCallbackError
         try:
-            values = [_read(part, hint) for part, hint in zip(parts, hints.values(), strict=True)]
+            values = [
+                _decode_field(part, hint) for part, hint in zip(parts, hints.values(), strict=True)
+            ]
         except ValueError as error:
             raise UnknownCallbackError from error
-        return kind(*values)
+        return callback_type(*values)
 
 
-def lasting(data: str) -> str:
+def mark_permanent(data: str) -> str:
     """Prefix callback data so that pressing the button does not replace its message. Idempotent."""
-    return data if is_lasting(data) else _LASTING + data
+    return data if is_marked_permanent(data) else _PERMANENT_PREFIX + data
 
 
-def is_lasting(data: str) -> bool:
+def is_marked_permanent(data: str) -> bool:
     """Return whether the callback data belongs to a message that must not be replaced."""
-    return data.startswith(_LASTING)
+    return data.startswith(_PERMANENT_PREFIX)
 
 
-def largest(kind: type[Callback]) -> int:
+def max_encoded_bytes(callback_type: type[Callback]) -> int:
     """Return the greatest possible size of this type's callback data.
 
     Raises:
         ValueError: If a field type is unsupported or a str field is not the last.
     """
-    hints = list(_hints(kind).values())
-    if any(_bound(hint) is not None for hint in hints[:-1]):
-        message = f"only the last field of {kind.__name__} may be a str"
+    hints = list(_field_hints(callback_type).values())
+    if any(_str_byte_limit(hint) is not None for hint in hints[:-1]):
+        message = f"only the last field of {callback_type.__name__} may be a str"
         raise ValueError(message)
-    return len(kind.TAG) + sum(1 + _room(hint) for hint in hints)
+    return len(callback_type.TAG) + sum(1 + _max_field_bytes(hint) for hint in hints)
 
 
-def _hints(kind: type[Callback]) -> dict[str, Any]:
-    hints = get_type_hints(kind, include_extras=True)
-    return {f.name: hints[f.name] for f in fields(kind)}
+def _field_hints(callback_type: type[Callback]) -> dict[str, Any]:
+    hints = get_type_hints(callback_type, include_extras=True)
+    return {field.name: hints[field.name] for field in fields(callback_type)}
 
 
-def _bound(hint: Any) -> int | None:  # noqa: ANN401 - a type hint can be any object
+def _str_byte_limit(hint: Any) -> int | None:  # noqa: ANN401 - a type hint can be any object
     return int(get_args(hint)[1]) if get_origin(hint) is Annotated else None
 
 
-def _room(hint: Any) -> int:  # noqa: ANN401 - a type hint can be any object
-    bound = _bound(hint)
-    if bound is not None:
-        return bound
+def _max_field_bytes(hint: Any) -> int:  # noqa: ANN401 - a type hint can be any object
+    limit = _str_byte_limit(hint)
+    if limit is not None:
+        return limit
     if isinstance(hint, type) and issubclass(hint, StrEnum):
         return max(len(member.value.encode()) for member in hint)
     if hint is int:
-        return len(_in_base36(_LARGEST_INT))
-    message = f"a press cannot hold {hint!r}"
+        return len(_to_base36(_MAX_INT))
+    message = f"a callback cannot hold {hint!r}"
     raise ValueError(message)
 
 
-def _written(value: Any, hint: Any) -> str:  # noqa: ANN401 - int, StrEnum or str
-    if hint is int and not 0 <= value <= _LARGEST_INT:
+def _encode_field(value: Any, hint: Any) -> str:  # noqa: ANN401 - int, StrEnum or str
+    if hint is int and not 0 <= value <= _MAX_INT:
         raise ValueError(value)
-    part = _in_base36(value) if hint is int else str(value)
-    _read(part, hint)
+    part = _to_base36(value) if hint is int else str(value)
+    _decode_field(part, hint)
     return part
 
 
-def _read(part: str, hint: Any) -> object:  # noqa: ANN401 - a type hint can be any object
-    bound = _bound(hint)
-    if bound is not None:
-        if len(part.encode()) > bound:
+def _decode_field(part: str, hint: Any) -> object:  # noqa: ANN401 - a type hint can be any object
+    limit = _str_byte_limit(hint)
+    if limit is not None:
+        if len(part.encode()) > limit:
             raise ValueError(part)
         return part
     if hint is not int:
         return hint(part)
     number = int(part, 36)
-    if not 0 <= number <= _LARGEST_INT or _in_base36(number) != part:
+    if not 0 <= number <= _MAX_INT or _to_base36(number) != part:
         raise ValueError(part)
     return number
 
 
-def _in_base36(number: int) -> str:
+def _to_base36(number: int) -> str:
     digits = ""
-    while number >= len(_DIGITS):
-        number, rest = divmod(number, len(_DIGITS))
-        digits = _DIGITS[rest] + digits
-    return _DIGITS[number] + digits
+    while number >= len(_BASE36_DIGITS):
+        number, remainder = divmod(number, len(_BASE36_DIGITS))
+        digits = _BASE36_DIGITS[remainder] + digits
+    return _BASE36_DIGITS[number] + digits

@@ -13,7 +13,7 @@ from bot.ui.callbacks import Callback
 from bot.ui.forms.engine import Draft, Form
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import RichText
-from bot.ui.pending_responses import Awaits, Matter
+from bot.ui.pending_responses import PendingResponseHooks, ResponseKind
 from bot.ui.permissions import Actor, Permission, Role, is_allowed
 from bot.ui.request import Context, ForwardedFrom, JobContext, Request
 from bot.ui.screen import Button, Screen, Text
@@ -24,10 +24,10 @@ if TYPE_CHECKING:
 Handler = Callable[[Request, Any], Screen]
 """Answers a `Command` or a `Callback`; raises Refusal to reject it."""
 JobHandler = Callable[[JobContext], None]
-Submit = Callable[[Request, Draft], Screen]
-Fresh = Callable[[Request, int], Screen]
+SubmitHandler = Callable[[Request, Draft], Screen]
+SubjectHandler = Callable[[Request, int], Screen]
 """Shows the object that a form is about, given its id, without changing anything."""
-Check = Callable[[Request, Draft, str], Screen | None]
+AnswerCheck = Callable[[Request, Draft, str], Screen | None]
 """Checks one answer; returns None to accept it, or the screen to show instead."""
 BeforeSend = Callable[[Context, int, str], bool | Screen]
 """(context, recipient id, message key) -> whether to send, or a screen to send instead."""
@@ -41,9 +41,9 @@ def always_send(_context: Context, _person_id: int, _key: str) -> bool:
     return True
 
 
-def id_from_key(about: str) -> int:
+def id_from_key(key: str) -> int:
     """Return the id at the start of a message or job key: 5 for "5:2"."""
-    return int(about.partition(":")[0])
+    return int(key.partition(":")[0])
 
 
 @dataclass(frozen=True)
@@ -74,20 +74,20 @@ class FreeMessage:
 
     message_id: int
     """The id of the message in the chat; 0 for an email."""
-    written: RichText
-    album: str = ""
+    content: RichText
+    album_id: str = ""
     """The Telegram media group that the message belongs to, or ""."""
     file_name: str = ""
     is_edited: bool = False
-    letter: tuple[str, str] = ("", "")
+    email_headers: tuple[str, str] = ("", "")
     """(Message-ID, subject) of an email; empty strings for other channels."""
-    speaker: ForwardedFrom | None = None
-    is_sought: bool = False
+    forwarded_from: ForwardedFrom | None = None
+    is_search: bool = False
     """Whether the text was typed into a search field on the web."""
 
     @property
-    def is_letter(self) -> bool:
-        return bool(self.letter[0])
+    def is_email(self) -> bool:
+        return bool(self.email_headers[0])
 
 
 MessageHandler = Callable[[Request, FreeMessage], Screen | None]
@@ -98,27 +98,27 @@ DeepLinkHandler = Callable[[Request, str], Screen | None]
 
 
 @dataclass(frozen=True)
-class Quoted:
+class QuotedMessage:
     """The bot's message that a user replies to."""
 
     message_id: int
     text: str
-    presses: tuple[Callback, ...]
+    callbacks: tuple[Callback, ...]
     """The callbacks of its buttons, which identify what the message was about."""
 
 
-ReplyHandler = Callable[[Request, FreeMessage, Quoted], Screen | None]
-ReplyHinter = Callable[[Request, str, Quoted], Screen | None]
+ReplyHandler = Callable[[Request, FreeMessage, QuotedMessage], Screen | None]
+ReplyHinter = Callable[[Request, str, QuotedMessage], Screen | None]
 """Given the text of a reply that reads like a formal action, offers the buttons to perform it."""
 
 
 @dataclass(frozen=True)
-class Subject:
+class InquiryTopic:
     """A kind of object, such as a meeting, that people can ask the organisers about."""
 
-    named: Callable[[Request, int], Text]
+    describe: Callable[[Request, int], Text]
     """Returns the title of the object with this id; raises Refusal if the user may not see it."""
-    opens: Callable[[int], Callback]
+    show_callback: Callable[[int], Callback]
     """Returns the callback that shows the object with this id to an organiser."""
 
 
@@ -139,18 +139,18 @@ class Route:
     """Replace the pressed message even if it is permanent: the response is the same card."""
     remove_buttons: bool = False
     """Remove the buttons from the pressed message and keep its text."""
-    door: str = ""
+    required_channel: str = ""
     """Hide the route's buttons unless this channel is configured; "" always shows them."""
     has_side_effects: bool = False
     """The handler opens a form or sends something, so the web shows a button instead of a link."""
 
     @property
-    def shows(self) -> Handler:
+    def read_only_handler(self) -> Handler:
         """The handler that is safe to repeat: `refresh` if set, otherwise `handler`."""
         return self.refresh or self.handler
 
     @property
-    def only_shows(self) -> bool:
+    def is_read_only(self) -> bool:
         return self.refresh is None and not self.has_side_effects
 
 
@@ -160,11 +160,11 @@ class FormRoute:
 
     form: Form
     permission: Permission
-    submit: Submit
+    submit: SubmitHandler
     """Acts on the completed draft, which is deleted afterwards."""
-    refresh: Fresh
+    refresh: SubjectHandler
     """Shows the form's subject after a repeated submission or when the draft is discarded."""
-    checks: Mapping[str, Check] = field(default_factory=dict)
+    checks: Mapping[str, AnswerCheck] = field(default_factory=dict)
     """Checks that need the database, by question key.
 
     Each runs when its question is answered and again on submission. If it returns a screen, that
@@ -178,7 +178,7 @@ class FormRoute:
     For example, a cancelled meeting cannot be edited. The draft is then hidden, and deleted when
     the user next touches it. Not called for subject 0.
     """
-    is_aside: bool = False
+    offers_unfinished_draft: bool = False
     """After submission, offer to resume an unfinished draft even if the user had left it.
 
     For forms that people fill in while in the middle of another one.
@@ -193,18 +193,18 @@ class MenuEntry:
     """The locale key of the label."""
     callback: Callback
     permission: Permission
-    place: int
+    position: int
     """Sort order; lower values come first."""
-    needless_for: frozenset[Role] = frozenset()
+    hidden_for: frozenset[Role] = frozenset()
     """Roles that do not see the entry because they reach the screen another way."""
-    door: str = ""
+    required_channel: str = ""
     """Hide the entry unless this channel is configured; "" always shows it."""
 
-    def is_for(self, actor: Actor) -> bool:
-        return is_allowed(actor, self.permission) and not self.needless_for & actor.roles
+    def is_visible_to(self, actor: Actor) -> bool:
+        return is_allowed(actor, self.permission) and not self.hidden_for & actor.roles
 
 
-TODAY, IN_DANGER, USUAL_PLACE = 0, 1, 2
+PRIORITY_TODAY, PRIORITY_AT_RISK, PRIORITY_NORMAL = 0, 1, 2
 """Task priorities: what happens today, what fails unless somebody acts, everything else."""
 
 
@@ -212,17 +212,17 @@ TODAY, IN_DANGER, USUAL_PLACE = 0, 1, 2
 class Task:
     """An item of a user's "My tasks" list, with the button that deals with it."""
 
-    until: datetime | None
+    deadline: datetime | None
     text: Text
     button: Button
-    instead: Button | None = None
+    secondary_button: Button | None = None
     """Dismisses the task or offers an alternative action."""
-    place: int = USUAL_PLACE
+    priority: int = PRIORITY_NORMAL
     """Lower values come first; tasks of equal priority are sorted by deadline."""
 
     @property
     def buttons(self) -> tuple[Button, ...]:
-        return (self.button, self.instead) if self.instead else (self.button,)
+        return (self.button, self.secondary_button) if self.secondary_button else (self.button,)
 
 
 TaskProvider = Callable[[Request], list[Task]]
@@ -234,7 +234,7 @@ TasksByIdProvider = Callable[[Context, int], list[Task]]
 class PersonalData:
     """One section of `/mydata`: what a feature stores about the current user."""
 
-    key: str
+    heading_key: str
     """The locale key of the section's heading."""
     paragraphs: Sequence[Text]
     """One paragraph per stored record."""
@@ -251,9 +251,9 @@ class Audience:
 
     key: str
     """The unique name of the audience; also part of its locale keys."""
-    options: Callable[[Request], list[tuple[int, Text]]]
+    list_options: Callable[[Request], list[tuple[int, Text]]]
     """Returns the (option id, label) pairs that the author can choose from."""
-    organisations: Callable[[Context, int], list[int]]
+    list_organisation_ids: Callable[[Context, int], list[int]]
     """Returns the organisations that currently match the given option id."""
 
 
@@ -307,7 +307,7 @@ class Feature:
     on_chat_membership: tuple[ChatMembershipHandler, ...] = ()
     """Called when the bot's rights in a Telegram group or channel change."""
 
-    inquiry_topics: Mapping[str, Subject] = field(default_factory=dict)
+    inquiry_topics: Mapping[str, InquiryTopic] = field(default_factory=dict)
     """What people can ask the organisers about, by kind.
 
     A button with a field `<kind>_id` links its message to the topic of that kind.
@@ -322,7 +322,7 @@ class Feature:
     audiences: tuple[Audience, ...] = ()
     """Groups of organisations that can be chosen as recipients of an announcement."""
 
-    pending_responses: Mapping[Matter, Awaits] = field(default_factory=dict)
+    pending_responses: Mapping[ResponseKind, PendingResponseHooks] = field(default_factory=dict)
     """How to list and remind those who have not responded, by the kind of request."""
 
     exports: Mapping[str, ExportBuilder] = field(default_factory=dict)

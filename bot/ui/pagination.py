@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from bot.ui.callbacks import Callback
-from bot.ui.screen import PAGE_SIZE, Button, Text, in_rows
+from bot.ui.screen import PAGE_SIZE, Button, Text, button_rows
 
-LONGEST_LABEL = 40
+MAX_LABEL_CHARS = 40
 
 
 @dataclass(frozen=True)
@@ -18,50 +18,66 @@ class Page:
     number: int
     """Counted from 0."""
     ids: tuple[int, ...]
-    is_more: bool
+    has_next: bool
 
     @property
-    def first(self) -> int:
+    def first_item_number(self) -> int:
         """The position of the page's first item in the whole list, counted from 1."""
         return self.number * PAGE_SIZE + 1
 
 
-def page_at(order: Sequence[int], number: int) -> Page:
+def get_page(ids: Sequence[int], number: int) -> Page:
     """Return page `number` (from 0) of the ids; a page past the end is empty."""
     start, end = number * PAGE_SIZE, (number + 1) * PAGE_SIZE
-    return Page(number, tuple(order[start:end]), is_more=len(order) > end)
+    return Page(number, tuple(ids[start:end]), has_next=len(ids) > end)
 
 
-def page_with(order: Sequence[int], id_: int) -> Page:
+def page_containing(ids: Sequence[int], item_id: int) -> Page:
     """Return the page that contains an id, or the first page if it is not in the list."""
-    return page_at(order, order.index(id_) // PAGE_SIZE if id_ in order else 0)
+    return get_page(ids, ids.index(item_id) // PAGE_SIZE if item_id in ids else 0)
 
 
-def numbered(
-    lines: Sequence[Text], callbacks: Sequence[Callback], *, first: int
+def numbered_list(
+    lines: Sequence[Text], callbacks: Sequence[Callback], *, start: int
 ) -> tuple[Text, list[Sequence[Button]]]:
     """Return (the lines numbered from `start`, rows with one number button per line)."""
-    return with_numbers(lines, callbacks, range(first, first + len(lines)))
+    return list_with_numbers(lines, callbacks, range(start, start + len(lines)))
 
 
-def with_numbers(
+def list_with_numbers(
     lines: Sequence[Text], callbacks: Sequence[Callback], numbers: Sequence[int]
 ) -> tuple[Text, list[Sequence[Button]]]:
     """Return (the lines prefixed with the given numbers, rows with one number button per line)."""
-    said = (Text.of("list-line", number=n, what=t) for n, t in zip(numbers, lines, strict=True))
+    numbered_lines = (
+        Text.of("list-line", number=number, what=line)
+        for number, line in zip(numbers, lines, strict=True)
+    )
     buttons = [
-        Button(Text.of("as-is", text=str(n)), p) for n, p in zip(numbers, callbacks, strict=True)
+        Button(Text.of("as-is", text=str(number)), callback)
+        for number, callback in zip(numbers, callbacks, strict=True)
     ]
-    return Text.of("lines", lines=tuple(said)), in_rows(buttons, width=4)
+    return Text.of("lines", lines=tuple(numbered_lines)), button_rows(buttons, per_row=4)
 
 
-def short(title: str) -> str:
+def shorten_label(title: str) -> str:
     """Cut a title to MAX_LABEL_CHARS plus an ellipsis, so that it fits on a button.
 
     A short suffix in brackets, such as «(повторное)», is preserved.
     """
-    if len(title) <= LONGEST_LABEL:
+    if len(title) <= MAX_LABEL_CHARS:
         return title
-    name, bracket, end = title.rpartition(" (")
-    kept = f"{bracket}{end}" if name and len(end) <= LONGEST_LABEL // 2 else ""
-    return f"{title[: LONGEST_LABEL - len(kept)].rstrip()}…{kept}"
+    name, bracket, tail = title.rpartition(" (")
+    suffix = f"{bracket}{tail}" if name and len(tail) <= MAX_LABEL_CHARS // 2 else ""
+    return f"{title[: MAX_LABEL_CHARS - len(suffix)].rstrip()}…{suffix}"
+
+
+def pagination_buttons(
+    page: int, *, has_next: bool, page_callback: Callable[[int], Callback]
+) -> list[Button]:
+    """Return the buttons to the previous and the next page, for those that exist.
+
+    Pages count from 0. `page_callback` builds the callback that shows a given page.
+    """
+    previous_button = [Button(Text("page-earlier"), page_callback(page - 1))] if page else []
+    next_button = [Button(Text("page-later"), page_callback(page + 1))] if has_next else []
+    return [*previous_button, *next_button]

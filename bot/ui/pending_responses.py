@@ -12,10 +12,10 @@ from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Screen, Text
 
 if TYPE_CHECKING:
-    from bot.people.non_responders.rules import Contact
+    from bot.people.non_responders.rules import PhoneContact
 
 
-class Matter(StrEnum):
+class ResponseKind(StrEnum):
     """What a response is expected to. The values are stored in buttons and in the database."""
 
     MEETING = "m"
@@ -26,7 +26,7 @@ class Matter(StrEnum):
 
 
 @dataclass(frozen=True)
-class Owed:
+class PendingResponse:
     """One response that an organisation or applicant has not given itself."""
 
     id: int
@@ -35,33 +35,33 @@ class Owed:
     """0 for an applicant."""
     since: datetime | None
     """Since when the response is outstanding; None if it is not late yet."""
-    about: Text | None = None
+    description: Text | None = None
     """What the response is about, where the organisation's name is not enough."""
-    entered: Text | None = None
+    manual_response: Text | None = None
     """What staff have recorded on the organisation's behalf; it can still be corrected."""
-    contact: Contact | None = None
+    contact: PhoneContact | None = None
     """Whom to contact if the responder is not a participant."""
 
 
 @dataclass(frozen=True)
-class Awaited:
+class PendingResponseList:
     """The responses still missing for one subject, such as a meeting or a ballot."""
 
     title: Text
-    back: Button
-    owed: Sequence[Owed]
-    answers: Mapping[str, Text] = field(default_factory=dict)
+    back_button: Button
+    responses: Sequence[PendingResponse]
+    manual_options: Mapping[str, Text] = field(default_factory=dict)
     """The responses that staff may record on an organisation's behalf, as {value: label}."""
-    instead: Button | None = None
+    manual_entry_button: Button | None = None
     """Leads to the feature's own screen for recording responses, if it has one."""
 
 
 @dataclass(frozen=True)
-class Entered:
+class RecordedResponse:
     """The result of recording a response on an organisation's behalf."""
 
     organisation_id: int
-    told: Screen
+    notice: Screen
     """The message for the organisation's representatives."""
 
 
@@ -69,21 +69,21 @@ Reminders = Sequence[tuple[Recipient, Screen]]
 
 
 @dataclass(frozen=True)
-class Awaits:
+class PendingResponseHooks:
     """A feature's functions for tracking non-responders.
 
     The second argument of each is the id of the subject, such as a meeting or a ballot.
     """
 
-    may_see: Callable[[Request, int], bool]
+    can_view: Callable[[Request, int], bool]
     """Whether the user may see who has not responded."""
-    look: Callable[[Context, int], Awaited]
+    list_pending: Callable[[Context, int], PendingResponseList]
     """Raises Refusal if the subject does not expect responses."""
-    remind: Callable[[Context, int], Reminders]
+    build_reminders: Callable[[Context, int], Reminders]
     """Returns (recipient, message) pairs; the caller queues them."""
-    holds: Callable[[Context, int, int], bool]
+    is_pending_for: Callable[[Context, int, int], bool]
     """Whether a queued reminder still applies to the person whose id is the third argument."""
-    enter: Callable[[Request, int, int, str, str], Entered] | None = None
+    record_response: Callable[[Request, int, int, str, str], RecordedResponse] | None = None
     """Saves a response given (request, subject id, `PendingResponse.id`, value, source).
 
     Raises Refusal if the organisation has responded itself.

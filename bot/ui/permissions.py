@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.address import Address
 
 if TYPE_CHECKING:
-    from bot.people.privacy.rules import Standing
+    from bot.people.accounts.rules import Standing
     from storage.store import Store
 
 
@@ -41,93 +41,93 @@ class Role(StrEnum):
 class Permission(StrEnum):
     """What a route requires of the user; see ROLES_BY_PERMISSION."""
 
-    ENTER = "enter"
+    PUBLIC = "public"
     USE_OWN_DATA = "use_own_data"
     APPLY = "apply"
-    SEE_DESK = "see_desk"
+    SEE_TASKS = "see_tasks"
     SEE_OWN_ORGANISATION = "see_own_organisation"
     ADMIT_REPRESENTATIVES = "admit_representatives"
-    CORRECT_CARDS = "correct_cards"
+    EDIT_PROFILES = "edit_profiles"
     HAND_OVER = "hand_over"
     DECIDE_APPLICATIONS = "decide_applications"
     SEE_PARTICIPANTS = "see_participants"
-    GET_ACQUAINTED = "get_acquainted"
+    REQUEST_CONTACTS = "request_contacts"
     EXCLUDE = "exclude"
-    KEEP_REGISTER = "keep_register"
+    MANAGE_PARTICIPANTS = "manage_participants"
     SEE_ROADMAP = "see_roadmap"
-    KEEP_ROADMAP = "keep_roadmap"
+    MANAGE_ROADMAP = "manage_roadmap"
     MANAGE_ORGANISERS = "manage_organisers"
     ANNOUNCE = "announce"
     ACKNOWLEDGE = "acknowledge"
     SEE_BALLOTS = "see_ballots"
     VOTE = "vote"
-    CALL_BALLOTS = "call_ballots"
+    MANAGE_BALLOTS = "manage_ballots"
     READ_GUIDE = "read_guide"
     LIST_MEETINGS = "list_meetings"
     SEE_MEETINGS = "see_meetings"
-    REPLY_TO_MEETINGS = "reply_to_meetings"
-    CALL_MEETINGS = "call_meetings"
+    RSVP = "rsvp"
+    SCHEDULE_MEETINGS = "schedule_meetings"
     RUN_MEETINGS = "run_meetings"
-    SEE_SILENT = "see_silent"
+    SEE_NON_RESPONDERS = "see_non_responders"
     SEE_TURNOUT = "see_turnout"
-    ENTER_ANSWERS = "enter_answers"
-    ENTER_HANDS = "enter_hands"
-    GIVE_ROLES = "give_roles"
+    RECORD_RESPONSES = "record_responses"
+    RECORD_MANUAL_VOTES = "record_manual_votes"
+    ASSIGN_ROLES = "assign_roles"
     ASK_ORGANISERS = "ask_organisers"
     ANSWER_INQUIRIES = "answer_inquiries"
     SET_NOTIFICATIONS = "set_notifications"
-    SETTLE_RESTORATION = "settle_restoration"
+    REVIEW_RESTORE = "review_restore"
 
 
 _EVERYBODY = frozenset(Role)
 _CONSENTED = _EVERYBODY - {Role.STRANGER}
-MEMBERS = frozenset({Role.REPRESENTATIVE, Role.OBSERVER})
+MEMBER_ROLES = frozenset({Role.REPRESENTATIVE, Role.OBSERVER})
 _ORGANISERS = frozenset({Role.ORGANISER})
-_OFFICE = _ORGANISERS | {Role.SECRETARY}
+_STAFF = _ORGANISERS | {Role.SECRETARY}
 """Staff do the paperwork; only organisers change who takes part and who decides."""
 
-GUESTS = frozenset({Role.PERSON, Role.APPLICANT, Role.GUEST})
+GUEST_ROLES = frozenset({Role.PERSON, Role.APPLICANT, Role.GUEST})
 """A person with no other role sees only the meetings that they are invited to."""
 
-AT_MEETING = frozenset({Role.CHAIR, Role.MINUTE_TAKER, Role.TELLER, Role.INVITED})
+MEETING_ROLES = frozenset({Role.CHAIR, Role.MINUTE_TAKER, Role.TELLER, Role.INVITED})
 
-RIGHTS: dict[Permission, frozenset[Role]] = {
-    Permission.ENTER: _EVERYBODY,
+ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
+    Permission.PUBLIC: _EVERYBODY,
     Permission.USE_OWN_DATA: _CONSENTED,
     Permission.APPLY: _CONSENTED,
-    Permission.SEE_DESK: frozenset({Role.APPLICANT}) | MEMBERS | _OFFICE,
-    Permission.SEE_OWN_ORGANISATION: frozenset({Role.APPLICANT}) | MEMBERS,
-    Permission.ADMIT_REPRESENTATIVES: MEMBERS | _ORGANISERS,
-    Permission.CORRECT_CARDS: MEMBERS | _ORGANISERS,
-    Permission.HAND_OVER: MEMBERS,
+    Permission.SEE_TASKS: frozenset({Role.APPLICANT}) | MEMBER_ROLES | _STAFF,
+    Permission.SEE_OWN_ORGANISATION: frozenset({Role.APPLICANT}) | MEMBER_ROLES,
+    Permission.ADMIT_REPRESENTATIVES: MEMBER_ROLES | _ORGANISERS,
+    Permission.EDIT_PROFILES: MEMBER_ROLES | _ORGANISERS,
+    Permission.HAND_OVER: MEMBER_ROLES,
     Permission.DECIDE_APPLICATIONS: _ORGANISERS,
-    Permission.SEE_PARTICIPANTS: MEMBERS | _OFFICE,
-    Permission.GET_ACQUAINTED: MEMBERS,
+    Permission.SEE_PARTICIPANTS: MEMBER_ROLES | _STAFF,
+    Permission.REQUEST_CONTACTS: MEMBER_ROLES,
     Permission.EXCLUDE: _ORGANISERS,
-    Permission.KEEP_REGISTER: _ORGANISERS,
-    Permission.SEE_ROADMAP: MEMBERS | _OFFICE,
-    Permission.KEEP_ROADMAP: _ORGANISERS,
+    Permission.MANAGE_PARTICIPANTS: _ORGANISERS,
+    Permission.SEE_ROADMAP: MEMBER_ROLES | _STAFF,
+    Permission.MANAGE_ROADMAP: _ORGANISERS,
     Permission.MANAGE_ORGANISERS: _ORGANISERS,
-    Permission.ANNOUNCE: _OFFICE,
+    Permission.ANNOUNCE: _STAFF,
     Permission.ACKNOWLEDGE: _CONSENTED,  # any recipient, whatever their role is now
-    Permission.SEE_BALLOTS: MEMBERS | _OFFICE,
+    Permission.SEE_BALLOTS: MEMBER_ROLES | _STAFF,
     Permission.VOTE: _CONSENTED,  # the voting rules refuse with a specific reason
-    Permission.CALL_BALLOTS: _ORGANISERS,
+    Permission.MANAGE_BALLOTS: _ORGANISERS,
     Permission.READ_GUIDE: _CONSENTED,
-    Permission.LIST_MEETINGS: MEMBERS | _OFFICE | {Role.GUEST},
-    Permission.SEE_MEETINGS: MEMBERS | _OFFICE | AT_MEETING,
-    Permission.REPLY_TO_MEETINGS: MEMBERS,
-    Permission.CALL_MEETINGS: _OFFICE,
-    Permission.RUN_MEETINGS: _OFFICE | {Role.CHAIR, Role.MINUTE_TAKER},
-    Permission.SEE_SILENT: _CONSENTED,  # narrowed by PendingResponseHooks.can_view
-    Permission.SEE_TURNOUT: _OFFICE | {Role.CHAIR, Role.TELLER},
-    Permission.ENTER_ANSWERS: _OFFICE,
-    Permission.ENTER_HANDS: _OFFICE,
-    Permission.GIVE_ROLES: _ORGANISERS,
+    Permission.LIST_MEETINGS: MEMBER_ROLES | _STAFF | {Role.GUEST},
+    Permission.SEE_MEETINGS: MEMBER_ROLES | _STAFF | MEETING_ROLES,
+    Permission.RSVP: MEMBER_ROLES,
+    Permission.SCHEDULE_MEETINGS: _STAFF,
+    Permission.RUN_MEETINGS: _STAFF | {Role.CHAIR, Role.MINUTE_TAKER},
+    Permission.SEE_NON_RESPONDERS: _CONSENTED,  # narrowed by PendingResponseHooks.can_view
+    Permission.SEE_TURNOUT: _STAFF | {Role.CHAIR, Role.TELLER},
+    Permission.RECORD_RESPONSES: _STAFF,
+    Permission.RECORD_MANUAL_VOTES: _STAFF,
+    Permission.ASSIGN_ROLES: _ORGANISERS,
     Permission.ASK_ORGANISERS: _CONSENTED,
-    Permission.ANSWER_INQUIRIES: _OFFICE,
-    Permission.SET_NOTIFICATIONS: MEMBERS,
-    Permission.SETTLE_RESTORATION: _ORGANISERS,
+    Permission.ANSWER_INQUIRIES: _STAFF,
+    Permission.SET_NOTIFICATIONS: MEMBER_ROLES,
+    Permission.REVIEW_RESTORE: _ORGANISERS,
 }
 
 
@@ -142,7 +142,7 @@ class Actor:
     """The opaque reference that identifies the person in the journal."""
     name: str = ""
     roles: frozenset[Role] = field(default_factory=lambda: frozenset({Role.STRANGER}))
-    at_meetings: Mapping[int, frozenset[Role]] = field(default_factory=dict)
+    meeting_roles: Mapping[int, frozenset[Role]] = field(default_factory=dict)
     """Roles held at individual meetings, by meeting id."""
 
     @property
@@ -153,10 +153,10 @@ class Actor:
         return self.person_id
 
 
-def actor_of(store: Store, address: Address, standing: Standing) -> Actor:
+def load_actor(store: Store, address: Address, standing: Standing) -> Actor:
     """Build the actor for a known person, loading their meeting roles from the store."""
     person = standing.person
-    held = {
+    role_flags = {
         Role.PERSON: True,
         Role.ORGANISER: standing.is_organiser,
         Role.REPRESENTATIVE: standing.votes is True,
@@ -165,18 +165,20 @@ def actor_of(store: Store, address: Address, standing: Standing) -> Actor:
         Role.SECRETARY: standing.is_secretary,
         Role.GUEST: standing.is_guest or standing.serves_meetings,
     }
-    roles = frozenset(role for role, holds in held.items() if holds)
-    serves = store.meeting_roles.held_by(person.id) if standing.serves_meetings else {}
-    at_meetings = {meeting: frozenset(map(Role, parts)) for meeting, parts in serves.items()}
-    return Actor(address, person.id, person.ref, person.name, roles, at_meetings)
+    roles = frozenset(role for role, has_role in role_flags.items() if has_role)
+    role_names = store.meeting_roles.list_for_person(person.id) if standing.serves_meetings else {}
+    meeting_roles = {
+        meeting_id: frozenset(map(Role, names)) for meeting_id, names in role_names.items()
+    }
+    return Actor(address, person.id, person.ref, person.name, roles, meeting_roles)
 
 
-def has_part(actor: Actor) -> bool:
+def has_delegated_role(actor: Actor) -> bool:
     """Return whether the actor is a secretary or has a role at any meeting."""
-    return Role.SECRETARY in actor.roles or bool(actor.at_meetings)
+    return Role.SECRETARY in actor.roles or bool(actor.meeting_roles)
 
 
-def is_allowed(actor: Actor, action: Permission, *, meeting_id: int = 0) -> bool:
+def is_allowed(actor: Actor, permission: Permission, *, meeting_id: int = 0) -> bool:
     """Return whether any of the actor's roles, including those at `meeting_id`, grants it."""
-    held = actor.roles | actor.at_meetings.get(meeting_id, frozenset())
-    return bool(held & RIGHTS[action])
+    roles = actor.roles | actor.meeting_roles.get(meeting_id, frozenset())
+    return bool(roles & ROLES_BY_PERMISSION[permission])

@@ -8,10 +8,10 @@ from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Protocol
 
 from bot.address import Address
-from bot.ui.callbacks import Callback, lasting
+from bot.ui.callbacks import Callback, mark_permanent
 from bot.ui.i18n import Language
 from bot.ui.permissions import Actor, Permission, is_allowed
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from bot.ui.screen import Screen
 
 if TYPE_CHECKING:
@@ -19,8 +19,8 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 
-RECEIPT_WAITS = timedelta(seconds=20)
-CLOCK = "clock"
+RECEIPT_FALLBACK_DELAY = timedelta(seconds=20)
+SYSTEM_ACTOR_REF = "clock"
 """The actor recorded in the journal for actions that no person performed."""
 
 
@@ -65,7 +65,7 @@ class Context:
     @property
     def actor_ref(self) -> str:
         """The reference under which the journal records the actor."""
-        return CLOCK
+        return SYSTEM_ACTOR_REF
 
     @property
     def actor_id(self) -> int:
@@ -77,7 +77,9 @@ class Context:
 
         `action` and the keyword names in `details` are stored, so they must never be renamed.
         """
-        return self.store.journal.append(action, by=self.actor_ref, about=details, now=self.now)
+        return self.store.journal.append(
+            action, actor_ref=self.actor_ref, details=details, now=self.now
+        )
 
     @property
     def today(self) -> date:
@@ -89,11 +91,13 @@ class Context:
         """The current time in the cluster's time zone."""
         return self.now.astimezone(self.app.zone)
 
-    def refresh_live_cards(self, card: Callback) -> None:
+    def refresh_live_cards(self, callback: Callback) -> None:
         """Schedule an update of the notifications that were sent with `Screen.live == callback`."""
-        self.store.live_cards.wake(lasting(self.app.renderer.codec.encode(card)), self.now)
+        self.store.live_cards.mark_stale(
+            mark_permanent(self.app.renderer.codec.encode(callback)), self.now
+        )
 
-    def in_each_language(self, screen: Screen) -> dict[str, str]:
+    def render_in_each_language(self, screen: Screen) -> dict[str, str]:
         """Render a screen for a bulk insert into the outbox: {"russian": JSON, "english": JSON}."""
         render = self.app.renderer.render
         return {
@@ -103,7 +107,7 @@ class Context:
 
     def notify(
         self,
-        person: Recipient,
+        recipient: Recipient,
         screen: Screen,
         *,
         kind: str,
@@ -125,21 +129,21 @@ class Context:
             not_before: The earliest time to send; None means at once.
             expires_at: The message is dropped if it is still queued at this time.
         """
-        body = self.app.renderer.render(screen, Language(person.language)).to_json()
-        self.store.deliveries.plan(
-            person.person_id,
+        body = self.app.renderer.render(screen, Language(recipient.language)).to_json()
+        self.store.deliveries.enqueue(
+            recipient.person_id,
             kind=kind,
-            about=key,
+            key=key,
             body=body,
             now=self.now,
             not_before=not_before,
             expires_at=expires_at,
-            of=mentions_id,
+            mentions_id=mentions_id,
         )
 
     def notify_all(
         self,
-        people: Iterable[Recipient],
+        recipients: Iterable[Recipient],
         screen: Screen,
         *,
         kind: str,
@@ -149,10 +153,10 @@ class Context:
         expires_at: datetime | None = None,
     ) -> None:
         """Call `notify` for each recipient except the person `exclude_id`, usually the actor."""
-        for person in people:
-            if person.person_id != exclude_id:
+        for recipient in recipients:
+            if recipient.person_id != exclude_id:
                 self.notify(
-                    person,
+                    recipient,
                     screen,
                     kind=kind,
                     key=key,
@@ -178,9 +182,12 @@ class Context:
     def list_staff(self) -> list[Recipient]:
         """Return the organisers, then the secretaries, each person once."""
         organisers: list[Recipient] = [*self.store.organisers.list_all()]
-        known = {organiser.person_id for organiser in organisers}
+        organiser_ids = {organiser.person_id for organiser in organisers}
         secretaries = self.store.roles.list_secretaries()
-        return [*organisers, *(each for each in secretaries if each.person_id not in known)]
+        return [
+            *organisers,
+            *(secretary for secretary in secretaries if secretary.person_id not in organiser_ids),
+        ]
 
     def notify_staff(
         self,
@@ -208,8 +215,8 @@ class Context:
         self, organisation_id: int, screen: Screen, *, kind: str, key: str, exclude_id: int = 0
     ) -> None:
         """Queue a message for the organisation's representatives except the person `exclude_id`."""
-        people = self.store.organisations.list_representatives(organisation_id)
-        self.notify_all(people, screen, kind=kind, key=key, exclude_id=exclude_id)
+        representatives = self.store.organisations.list_representatives(organisation_id)
+        self.notify_all(representatives, screen, kind=kind, key=key, exclude_id=exclude_id)
 
     def notify_representatives_and_organisers(
         self,
@@ -221,10 +228,15 @@ class Context:
         mentions_id: int | None = None,
     ) -> None:
         """Notify the organisation's representatives and all organisers, except the actor."""
-        people = self.store.organisations.list_representatives(organisation_id)
-        everybody: list[Recipient] = [*people, *self.store.organisers.list_all()]
+        representatives = self.store.organisations.list_representatives(organisation_id)
+        recipients: list[Recipient] = [*representatives, *self.store.organisers.list_all()]
         self.notify_all(
-            everybody, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=self.actor_id
+            recipients,
+            screen,
+            kind=kind,
+            key=key,
+            mentions_id=mentions_id,
+            exclude_id=self.actor_id,
         )
 
 
@@ -245,11 +257,11 @@ class Request(Context):
     actor: Actor
     language: Language
     sender: Sender
-    pressed_at: datetime | None = None
+    last_action_at: datetime | None = None
     """When the user last pressed a button or sent a command; None if unknown to this process."""
-    receipts: list[int] = field(default_factory=list)
+    receipt_ids: list[int] = field(default_factory=list)
     """Outbox ids of the receipts queued by `queue_receipt` during this request."""
-    _given: list[tuple[Screen, Rendered]] = field(default_factory=list)
+    _rendered_receipts: list[tuple[Screen, RenderedScreen]] = field(default_factory=list)
 
     @property
     def actor_ref(self) -> str:
@@ -259,34 +271,34 @@ class Request(Context):
     def actor_id(self) -> int:
         return self.actor.id
 
-    def may(self, action: Permission, *, meeting_id: int = 0) -> bool:
+    def has_permission(self, permission: Permission, *, meeting_id: int = 0) -> bool:
         """Return whether the user has a permission, counting their roles at `meeting_id`."""
-        return is_allowed(self.actor, action, meeting_id=meeting_id)
+        return is_allowed(self.actor, permission, meeting_id=meeting_id)
 
-    def rendered(self, screen: Screen, language: Language) -> Rendered:
+    def render(self, screen: Screen, language: Language) -> RenderedScreen:
         """Render a screen, reusing the result if `queue_receipt` has already rendered it."""
         if language is self.language:
-            for given, rendered in self._given:
-                if given is screen:
+            for receipt, rendered in self._rendered_receipts:
+                if receipt is screen:
                     return rendered
         return self.app.renderer.render(screen, language)
 
-    def give_receipt(self, screen: Screen, *, key: str) -> Screen:
+    def queue_receipt(self, screen: Screen, *, key: str) -> Screen:
         """Queue a fallback copy of a receipt for the user, and return the screen unchanged.
 
         The outbox sends the copy after RECEIPT_FALLBACK_DELAY unless the direct reply was
         delivered. Only one copy is queued per user and `key`.
         """
         rendered = self.app.renderer.render(screen, self.language)
-        self._given.append((screen, rendered))
-        row = self.store.deliveries.plan(
+        self._rendered_receipts.append((screen, rendered))
+        delivery_id = self.store.deliveries.enqueue(
             self.actor.id,
             kind="receipt",
-            about=key,
+            key=key,
             body=rendered.to_json(),
             now=self.now,
-            not_before=self.now + RECEIPT_WAITS,
+            not_before=self.now + RECEIPT_FALLBACK_DELAY,
         )
-        if row is not None:
-            self.receipts.append(row)
+        if delivery_id is not None:
+            self.receipt_ids.append(delivery_id)
         return screen

@@ -32,7 +32,7 @@ class Text:
 
 
 @dataclass(frozen=True)
-class Tappable:
+class Linkified:
     """User input that is escaped but keeps clickable links: a requested URL, organisers' text."""
 
     text: str
@@ -55,11 +55,11 @@ class Button:
 
 
 @dataclass(frozen=True)
-class Key:
+class KeyboardButton:
     """A button of Telegram's reply keyboard; pressing it sends its label as a message."""
 
     label: Text
-    contact: bool = False
+    request_contact: bool = False
     """Send the user's own phone number instead of the label."""
 
 
@@ -75,22 +75,22 @@ class Screen:
     """The text. If empty, only the buttons of the pressed message change."""
     buttons: tuple[tuple[Button, ...], ...] = ()
     """Rows of inline buttons."""
-    keys: tuple[tuple[Key, ...], ...] = ()
+    reply_keyboard: tuple[tuple[KeyboardButton, ...], ...] = ()
     """Rows of a reply keyboard. Telegram does not allow it together with `buttons`."""
-    closing: Text | None = None
+    keyboard_removal_text: Text | None = None
     """A short message sent before this screen to remove the reply keyboard."""
     alert: Text | None = None
     """A pop-up shown in response to the button press."""
     send_as_new: bool = False
     """Send a new message and leave the previous one unchanged, with its buttons."""
-    document: str = ""
+    attachments: str = ""
     """Space-separated references to uploaded files: "document:<file id>" or "photo:<file id>".
 
     A single file gets the text as its caption; several are sent before the text.
     """
     file: TextFile | LazyFile | None = None
     """A generated file to send."""
-    refused: bool = False
+    is_refusal: bool = False
     """Whether the screen explains why the user's input was rejected."""
     language: str = ""
     """The language that the user has just switched to; "" keeps that of the request."""
@@ -123,7 +123,7 @@ class LazyFile:
     name: str
     render: Callable[[], bytes]
     """Returns the content. Runs in a thread and must not use the store."""
-    first: LazyFile | None = None
+    preceded_by: LazyFile | None = None
     """Another file to send before this one, without a caption."""
 
 
@@ -137,21 +137,11 @@ def screen(
     return Screen(paragraphs, rows, live=live)
 
 
-def in_rows(buttons: Sequence[Button], *, width: int = 2) -> list[Sequence[Button]]:
+def button_rows(buttons: Sequence[Button], *, per_row: int = 2) -> list[Sequence[Button]]:
     """Split buttons into rows of `per_row`; the last row may be shorter."""
-    return [buttons[start : start + width] for start in range(0, len(buttons), width)]
+    return [buttons[start : start + per_row] for start in range(0, len(buttons), per_row)]
 
 
-def pages(page: int, *, is_more: bool, to: Callable[[int], Callback]) -> list[Button]:
-    """Return the buttons to the previous and the next page, for those that exist.
-
-    Pages count from 0. `page_callback` builds the callback that shows a given page.
-    """
-    earlier = [Button(Text("page-earlier"), to(page - 1))] if page else []
-    later = [Button(Text("page-later"), to(page + 1))] if is_more else []
-    return [*earlier, *later]
-
-
-def dated(day: date) -> Text:
+def date_with_weekday(day: date) -> Text:
     """Return «5 июля 2016 г., вторник» or "5 July 2016, Tuesday"."""
     return Text.of("day-and-weekday", day=day, weekday=Text(f"weekday-{day.isoweekday()}"))

@@ -5,130 +5,180 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from bot.announcements.delivery_status.rules import Copy, Fate, Holder, Told, Unreached, fate
-from storage.people.people import Reader, reader
-from storage.sql import Repository, instant, maybe_instant, record
+from bot.announcements.delivery_status.rules import (
+    DeliveryStatus,
+    ManualNotification,
+    PendingOrganisation,
+    RecipientStatus,
+    StaleCopy,
+    classify_delivery,
+)
+from storage.people.people import MessageRecipient, recipient_from_row
+from storage.sql import Repository, from_micros, from_optional_micros, from_row
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.announcements.overview.rules import Announcement
 
-MOST = 1_000_000
+MAX_ROWS = 1_000_000
 
 
-class Reports(Repository):
+class DeliveryReportRepository(Repository):
     """Who received an announcement, and who was notified outside the bot."""
 
-    def list_copies(self, announcement: Announcement) -> list[Copy]:
+    def list_recipient_statuses(self, announcement: Announcement) -> list[RecipientStatus]:
         """Return each recipient's status, ordered by organisation name.
 
         An addressed organisation without any recipient gets one NO_RECIPIENT entry.
         """
-        copies = [
-            (row["folded_name"], row["organisation_id"], _copy(row))
-            for row in self._sql.all("list_copies", id=announcement.id)
+        entries = [
+            (row["folded_name"], row["organisation_id"], _recipient_status_from_row(row))
+            for row in self._sql.all("list_announcement_recipients", id=announcement.id)
         ]
-        copies += [
-            (row["folded_name"], row["id"], _missing(row))
-            for row in self._rows(announcement, many=MOST)
+        entries += [
+            (row["folded_name"], row["id"], _no_recipient_status_from_row(row))
+            for row in self._list_unreached_rows(announcement, limit=MAX_ROWS)
             if not row["was_written_to"]
         ]
-        return [copy for *_, copy in sorted(copies, key=lambda each: each[:2])]
+        return [status for *_, status in sorted(entries, key=lambda entry: entry[:2])]
 
     def list_unreached(
-        self, announcement: Announcement, *, many: int, skipped: int = 0
-    ) -> list[Unreached]:
+        self, announcement: Announcement, *, limit: int, offset: int = 0
+    ) -> list[PendingOrganisation]:
         """Return a page of addressed organisations with no delivered or queued copy, by name."""
-        rows = self._rows(announcement, many=many, skipped=skipped)
-        return [_unreached(row) for row in rows]
+        rows = self._list_unreached_rows(announcement, limit=limit, offset=offset)
+        return [_pending_organisation_from_row(row) for row in rows]
 
-    def list_holders(self, announcement_id: int, *, many: int, skipped: int = 0) -> list[Holder]:
+    def list_stale_copies(
+        self, announcement_id: int, *, limit: int, offset: int = 0
+    ) -> list[StaleCopy]:
         """Return a page of the recipients whose copy could not be corrected or withdrawn."""
-        page = {"id": announcement_id, "many": many, "skipped": skipped}
-        return self._sql.list_of("list_holders", partial(record, Holder), **page)
+        page = {"id": announcement_id, "many": limit, "skipped": offset}
+        return self._sql.list_of(
+            "list_stale_announcement_copies", partial(from_row, StaleCopy), **page
+        )
 
-    def _rows(self, announcement: Announcement, *, many: int, skipped: int = 0) -> list[Any]:
+    def _list_unreached_rows(
+        self, announcement: Announcement, *, limit: int, offset: int = 0
+    ) -> list[Any]:
         if announcement.sent_at is None:
             return []
-        values = {"id": announcement.id, "sent_at": announcement.sent_at}
-        return self._sql.all("list_unreached", **values, many=many, skipped=skipped)
+        params = {"id": announcement.id, "sent_at": announcement.sent_at}
+        return self._sql.all(
+            "list_announcement_unreached_organisations", **params, many=limit, skipped=offset
+        )
 
-    def note_told(
-        self, announcement_id: int, organisation_id: int, source: str, *, by: int, now: datetime
+    def add_manual_notification(
+        self,
+        announcement_id: int,
+        organisation_id: int,
+        source: str,
+        *,
+        actor_id: int,
+        now: datetime,
     ) -> bool:
         """Record how an organisation was notified outside the bot; False if already recorded."""
-        values = {"announcement_id": announcement_id, "organisation_id": organisation_id}
-        return self._sql.change("note_told", **values, source=source, at=now, by_person_id=by) > 0
+        params = {"announcement_id": announcement_id, "organisation_id": organisation_id}
+        return (
+            self._sql.change(
+                "insert_manual_notification", **params, source=source, at=now, by_person_id=actor_id
+            )
+            > 0
+        )
 
 
-def _copy(row: Any) -> Copy:  # noqa: ANN401 - database rows are untyped
-    return record(
-        Copy,
+def _recipient_status_from_row(row: Any) -> RecipientStatus:  # noqa: ANN401 - database rows are untyped
+    return from_row(
+        RecipientStatus,
         row,
         organisation=row["short_name"],
         person=row["name"],
-        fate=fate(row["state"], row["why"], maybe=row["maybe"]),
-        at=maybe_instant(row["settled_at"]),
-        told=_told(row),
+        status=classify_delivery(row["state"], row["why"], uncertain_attempts=row["maybe"]),
+        finished_at=from_optional_micros(row["settled_at"]),
+        manual_notification=_manual_notification_from_row(row),
     )
 
 
-def _missing(row: Any) -> Copy:  # noqa: ANN401 - database rows are untyped
-    return Copy(row["short_name"], "", Fate.NOBODY, told=_told(row))
+def _no_recipient_status_from_row(row: Any) -> RecipientStatus:  # noqa: ANN401 - database rows are untyped
+    return RecipientStatus(
+        row["short_name"],
+        "",
+        DeliveryStatus.NO_RECIPIENT,
+        manual_notification=_manual_notification_from_row(row),
+    )
 
 
-def _unreached(row: Any) -> Unreached:  # noqa: ANN401 - database rows are untyped
-    return Unreached(row["id"], row["short_name"], row["source"] or "")
+def _pending_organisation_from_row(row: Any) -> PendingOrganisation:  # noqa: ANN401 - database rows are untyped
+    return PendingOrganisation(row["id"], row["short_name"], row["source"] or "")
 
 
-def _told(row: Any) -> Told | None:  # noqa: ANN401 - database rows are untyped
-    return record(Told, row, at=instant(row["told_at"])) if row["source"] else None
+def _manual_notification_from_row(row: Any) -> ManualNotification | None:  # noqa: ANN401 - database rows are untyped
+    return (
+        from_row(ManualNotification, row, at=from_micros(row["notified_at"]))
+        if row["source"]
+        else None
+    )
 
 
-class Acknowledgements(Repository):
+class AcknowledgementRepository(Repository):
     """Read confirmations, at most one per person and announcement."""
 
-    def ask(self, announcement_id: int, *, asks: bool) -> bool:
+    def set_required(self, announcement_id: int, *, required: bool) -> bool:
         """Set whether recipients must acknowledge; return False if unchanged or not a draft."""
-        return self._sql.change("ask_to_acknowledge", id=announcement_id, asks=asks) > 0
+        return (
+            self._sql.change(
+                "update_announcement_asks_acknowledgement", id=announcement_id, asks=required
+            )
+            > 0
+        )
 
-    def was_for(self, announcement_id: int, person_id: int) -> bool:
+    def is_recipient(self, announcement_id: int, person_id: int) -> bool:
         """Return whether a copy was queued for the person and not cancelled before sending."""
-        values = {"about": str(announcement_id), "person_id": person_id}
-        return self._sql.value("was_addressed", **values) is not None
+        params = {"about": str(announcement_id), "person_id": person_id}
+        return self._sql.value("is_announcement_recipient", **params) is not None
 
-    def record(self, announcement_id: int, person_id: int, now: datetime) -> bool:
+    def add(self, announcement_id: int, person_id: int, now: datetime) -> bool:
         """Record that the person has read the announcement; return False if already recorded.
 
         A delivery with an unknown outcome is marked as sent, so that it is not repeated.
         """
-        values = {"announcement_id": announcement_id, "person_id": person_id}
-        if not self._sql.change("acknowledge", **values, at=now):
+        params = {"announcement_id": announcement_id, "person_id": person_id}
+        if not self._sql.change("insert_acknowledgement", **params, at=now):
             return False
-        self._sql.change("arrived_after_all", **values, now=now)
+        self._sql.change("mark_acknowledged_delivery_sent", **params, now=now)
         return True
 
-    def find(self, announcement_id: int, person_id: int) -> datetime | None:
+    def find_time(self, announcement_id: int, person_id: int) -> datetime | None:
         """Return when the person acknowledged the announcement, or None."""
-        values = {"announcement_id": announcement_id, "person_id": person_id}
-        return maybe_instant(self._sql.value("when_acknowledged", **values))
+        params = {"announcement_id": announcement_id, "person_id": person_id}
+        return from_optional_micros(self._sql.value("find_acknowledgement_time", **params))
 
-    def list_silent(self, announcement_id: int, *, many: int, skipped: int = 0) -> list[Unreached]:
+    def list_unacknowledged_organisations(
+        self, announcement_id: int, *, limit: int, offset: int = 0
+    ) -> list[PendingOrganisation]:
         """Return a page of recipient organisations in which nobody has acknowledged, by name."""
-        rows = self._sql.all("list_uninformed", id=announcement_id, many=many, skipped=skipped)
-        return [Unreached(row["id"], row["short_name"], row["source"]) for row in rows]
+        rows = self._sql.all(
+            "list_unacknowledged_organisations", id=announcement_id, many=limit, skipped=offset
+        )
+        return [PendingOrganisation(row["id"], row["short_name"], row["source"]) for row in rows]
 
-    def list_to_remind(self, announcement_id: int, *, person_id: int = 0) -> list[Reader]:
+    def list_people_to_remind(
+        self, announcement_id: int, *, person_id: int = 0
+    ) -> list[MessageRecipient]:
         """Return reachable recipients whose organisation has yet to acknowledge.
 
         Organisations notified outside the bot are skipped. A non-zero `person_id` limits the result
         to that person.
         """
-        which = {"id": announcement_id, "person_id": person_id}
-        return self._sql.list_of("list_to_acknowledge", reader, **which)
+        params = {"id": announcement_id, "person_id": person_id}
+        return self._sql.list_of(
+            "list_acknowledgement_reminder_recipients", recipient_from_row, **params
+        )
 
-    def list_owed(self, person_id: int) -> list[int]:
+    def list_pending_announcement_ids(self, person_id: int) -> list[int]:
         """Return announcements that the person got and their organisation must acknowledge."""
-        rows = self._sql.all("list_unacknowledged_by", person_id=person_id)
-        return [row["id"] for row in rows if self.list_to_remind(row["id"], person_id=person_id)]
+        rows = self._sql.all("list_unacknowledged_announcements", person_id=person_id)
+        return [
+            row["id"] for row in rows if self.list_people_to_remind(row["id"], person_id=person_id)
+        ]

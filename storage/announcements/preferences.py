@@ -7,17 +7,17 @@ from bot.announcements.preferences import rules
 from storage.sql import Repository
 
 
-class Preferences(Repository):
+class PreferenceRepository(Repository):
     """Each person's preferences, which apply when an announcement is queued."""
 
     def get(self, person_id: int) -> rules.Preferences:
-        keeps = self._sql.value("keeps_quiet_hours", id=person_id)
+        has_quiet_hours = self._sql.value("get_quiet_hours_preference", id=person_id)
         rows = self._sql.all("list_muted_topics", person_id=person_id)
-        return rules.Preferences(bool(keeps), tuple(Topic(row["topic"]) for row in rows))
+        return rules.Preferences(bool(has_quiet_hours), tuple(Topic(row["topic"]) for row in rows))
 
-    def keep_quiet_hours(self, person_id: int, *, keeps: bool) -> None:
+    def set_quiet_hours(self, person_id: int, *, enabled: bool) -> None:
         """Set whether the person's normal announcements wait for the end of quiet hours."""
-        self._sql.change("keep_quiet_hours", id=person_id, keeps=keeps)
+        self._sql.change("update_quiet_hours_preference", id=person_id, keeps=enabled)
 
     def mute(self, person_id: int, topic: Topic) -> None:
         self._sql.change("mute_topic", person_id=person_id, topic=topic)

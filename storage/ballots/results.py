@@ -7,7 +7,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from bot.ballots.results.rules import Decision
-from storage.sql import Repository, instant, maybe_instant, record
+from storage.sql import Repository, from_micros, from_optional_micros, from_row
 
 if TYPE_CHECKING:
     from datetime import tzinfo
@@ -15,57 +15,59 @@ if TYPE_CHECKING:
     from bot.ballots.overview.rules import Ballot, Option
 
 
-class Decisions(Repository):
+class DecisionRepository(Repository):
     """Adopted decisions: at most one per ballot, numbered within each year."""
 
-    def record(self, ballot: Ballot, winner: Option | None, *, on: date) -> Decision | None:
+    def add(self, ballot: Ballot, winner: Option | None, *, decided_on: date) -> Decision | None:
         """Register a decision under the year's next number; None if the ballot has one.
 
         `winner` is None for a motion, which has no options.
         """
-        number = self._sql.value("next_decision_number", year=on.year)
+        number = self._sql.value("next_decision_number", year=decided_on.year)
         is_new = self._sql.change(
-            "record_decision",
-            year=on.year,
+            "insert_decision",
+            year=decided_on.year,
             number=number,
             ballot_id=ballot.id,
-            decided_on=on,
+            decided_on=decided_on,
             title=ballot.title,
             text=ballot.question,
             option_key=winner.key if winner else "",
             option_title=winner.title if winner else "",
         )
-        return self.find_of(ballot.id) if is_new else None
+        return self.find_for_ballot(ballot.id) if is_new else None
 
-    def find_of(self, ballot_id: int) -> Decision | None:
-        return self._sql.find("find_decision_of", _decision, ballot_id=ballot_id)
+    def find_for_ballot(self, ballot_id: int) -> Decision | None:
+        return self._sql.find("find_ballot_decision", _decision_from_row, ballot_id=ballot_id)
 
-    def get_of(self, ballot_id: int) -> Decision:
+    def get_for_ballot(self, ballot_id: int) -> Decision:
         """Return the ballot's decision; raise Refusal if it adopted none."""
         return self._sql.get(
-            "find_decision_of", _decision, "decision-none-such", ballot_id=ballot_id
+            "find_ballot_decision", _decision_from_row, "decision-none-such", ballot_id=ballot_id
         )
 
-    def word(self, ballot_id: int, resolution: str) -> None:
+    def update_resolution(self, ballot_id: int, resolution: str) -> None:
         """Save an organiser's wording of the ballot's decision."""
-        self._sql.change("word_decision", ballot_id=ballot_id, resolution=resolution)
+        self._sql.change("update_decision_resolution", ballot_id=ballot_id, resolution=resolution)
 
-    def list_page(self, *, many: int, skipped: int = 0) -> list[Decision]:
+    def list_page(self, *, limit: int, offset: int = 0) -> list[Decision]:
         """Return a page of the decisions adopted by ballot, newest first."""
-        return self._sql.list_of("list_decisions", _decision, many=many, skipped=skipped)
+        return self._sql.list_of("list_decisions", _decision_from_row, many=limit, skipped=offset)
 
-    def list_in_minutes(self, zone: tzinfo, *, many: int) -> list[Decision]:
+    def list_without_ballot(self, zone: tzinfo, *, limit: int) -> list[Decision]:
         """Return the resolutions in approved minutes that had no ballot, newest first."""
-        made = partial(_minuted, zone=zone)
-        return self._sql.list_of("list_decisions_in_minutes", made, many=many)
+        from_row = partial(_decision_from_minutes_row, zone=zone)
+        return self._sql.list_of("list_decisions_without_ballot", from_row, many=limit)
 
 
-def _minuted(row: Any, *, zone: tzinfo) -> Decision:  # noqa: ANN401 - untyped database row
-    starts, text = instant(row["starts_at"]), " ".join(row["text"].split())
-    of = {"on": starts.astimezone(zone).date(), "meeting": starts, "resolution": text}
-    return record(Decision, row, number=0, ballot_id=0, option_key="", option_title="", **of)
+def _decision_from_minutes_row(row: Any, *, zone: tzinfo) -> Decision:  # noqa: ANN401 - untyped database row
+    starts_at, text = from_micros(row["starts_at"]), " ".join(row["text"].split())
+    fields = {"on": starts_at.astimezone(zone).date(), "meeting": starts_at, "resolution": text}
+    return from_row(Decision, row, number=0, ballot_id=0, option_key="", option_title="", **fields)
 
 
-def _decision(row: Any) -> Decision:  # noqa: ANN401 - untyped database row
+def _decision_from_row(row: Any) -> Decision:  # noqa: ANN401 - untyped database row
     day, item = date.fromisoformat(row["decided_on"]), row["agenda_item"] or 0
-    return record(Decision, row, on=day, meeting=maybe_instant(row["starts_at"]), item=item)
+    return from_row(
+        Decision, row, on=day, meeting=from_optional_micros(row["starts_at"]), item=item
+    )

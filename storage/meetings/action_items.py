@@ -5,59 +5,74 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.meetings.action_items.rules import Duty, DutyState
-from storage.sql import Repository, dated, record
+from bot.meetings.action_items.rules import ActionItem, ActionItemState
+from storage.sql import Repository, from_row, row_to_dict
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-_duty = partial(record, Duty)
+_action_item_from_row = partial(from_row, ActionItem)
 
 
-class Duties(Repository):
+class ActionItemRepository(Repository):
     """Action items. An item is published once its assignees have been notified."""
 
-    def give(self, duty: Duty, *, by: int, now: datetime) -> int:
+    def add(self, action_item: ActionItem, *, actor_id: int, now: datetime) -> int:
         """Insert an action item and return its id."""
         names = ("meeting_id", "item", "ballot_id", "organisation_id", "person_id", "text", "due")
-        values = {name: getattr(duty, name) for name in (*names, "told_at")}
-        return int(self._sql.value("give_assignment", **values, by=by, at=now))
+        values = {name: getattr(action_item, name) for name in (*names, "told_at")}
+        return int(self._sql.value("insert_action_item", **values, by=actor_id, at=now))
 
-    def get(self, duty_id: int) -> Duty:
-        return self._sql.get("get_assignment", _duty, "duties-none-such", id=duty_id)
+    def get(self, action_item_id: int) -> ActionItem:
+        return self._sql.get(
+            "get_action_item", _action_item_from_row, "duties-none-such", id=action_item_id
+        )
 
-    def list_of_meeting(self, meeting_id: int) -> list[Duty]:
+    def list_for_meeting(self, meeting_id: int) -> list[ActionItem]:
         """Return a meeting's action items in agenda order, except cancelled ones."""
-        return self._sql.list_of("list_assignments_of_meeting", _duty, meeting_id=meeting_id)
+        return self._sql.list_of(
+            "list_action_items_for_meeting", _action_item_from_row, meeting_id=meeting_id
+        )
 
-    def list_open(self) -> list[Duty]:
+    def list_open(self) -> list[ActionItem]:
         """Return all published, open action items, earliest due date first."""
-        return self._sql.list_of("list_open_assignments", _duty)
+        return self._sql.list_of("list_open_action_items", _action_item_from_row)
 
-    def list_awaited_of(self, organisation_id: int) -> list[Duty]:
+    def list_open_for_organisation(self, organisation_id: int) -> list[ActionItem]:
         """Return published, open items that name this organisation or no organisation.
 
         Includes items assigned to individual people.
         """
-        on = {"organisation_id": organisation_id}
-        return self._sql.list_of("list_assignments_awaiting", _duty, **on)
+        params = {"organisation_id": organisation_id}
+        return self._sql.list_of(
+            "list_open_action_items_for_organisation", _action_item_from_row, **params
+        )
 
-    def list_awaited_by(self, person_id: int) -> list[Duty]:
+    def list_open_for_person(self, person_id: int) -> list[ActionItem]:
         """Return published, open items originally assigned to a person, by due date."""
-        return self._sql.list_of("list_assignments_of_person", _duty, person_id=person_id)
+        return self._sql.list_of(
+            "list_open_action_items_for_person", _action_item_from_row, person_id=person_id
+        )
 
-    def list_given_to(self, person_id: int) -> list[dict[str, object]]:
+    def list_for_person(self, person_id: int) -> list[dict[str, object]]:
         """Return `text` and `at` of every item ever assigned to a person, for `/mydata`."""
-        return self._sql.list_of("list_assignments_given_to", dated, person_id=person_id)
+        return self._sql.list_of("list_action_items_for_person", row_to_dict, person_id=person_id)
 
-    def note_told(self, meeting_id: int, now: datetime) -> None:
+    def mark_published(self, meeting_id: int, now: datetime) -> None:
         """Record that the assignees of a meeting's open items have been notified."""
-        self._sql.change("note_assignments_told", meeting_id=meeting_id, at=now)
+        self._sql.change("mark_action_items_published", meeting_id=meeting_id, at=now)
 
-    def settle(self, duty_id: int, state: DutyState, *, by: int, now: datetime) -> bool:
+    def close(
+        self, action_item_id: int, state: ActionItemState, *, actor_id: int, now: datetime
+    ) -> bool:
         """Mark an action item as done or dropped; return False if it was not open."""
-        return self._sql.change("settle_assignment", id=duty_id, state=state, by=by, at=now) > 0
+        return (
+            self._sql.change(
+                "close_action_item", id=action_item_id, state=state, by=actor_id, at=now
+            )
+            > 0
+        )
 
-    def reopen(self, duty_id: int) -> bool:
+    def reopen(self, action_item_id: int) -> bool:
         """Reopen a done action item; return False if it was not done."""
-        return self._sql.change("reopen_assignment", id=duty_id) > 0
+        return self._sql.change("reopen_action_item", id=action_item_id) > 0

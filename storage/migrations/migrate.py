@@ -6,17 +6,17 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-HERE = Path(__file__).parent
+MIGRATIONS_DIR = Path(__file__).parent
 BASELINE_VERSION = 45
 BASELINE_RELEASE = "version 0.6.0 (commit 1d91b8a0)"
 """The last release with the migrations that lead up to the baseline."""
 
 
-class NewerSchema(Exception):  # noqa: N818
+class NewerSchemaError(Exception):
     """The database was written by a newer version of the product."""
 
 
-class OlderSchema(Exception):  # noqa: N818
+class OlderSchemaError(Exception):
     """The database has pending migrations, which starting the bot would apply."""
 
 
@@ -24,12 +24,12 @@ class UnsupportedSchemaError(Exception):
     """The database predates the baseline schema; `BASELINE_RELEASE` must upgrade it first."""
 
 
-def files(folder: Path = HERE) -> list[tuple[int, Path]]:
+def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
     """Return (schema version, path) for each migration file, oldest first."""
     return [(int(path.name[:4]), path) for path in sorted(folder.glob("[0-9]*.sql"))]
 
 
-def migrate(database: Path, folder: Path = HERE) -> list[int]:
+def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
     """Create or upgrade a database and return the versions that were applied.
 
     An existing database is first backed up to `<name>.before-<version>`. All migrations run in one
@@ -45,20 +45,20 @@ def migrate(database: Path, folder: Path = HERE) -> list[int]:
         _check_upgradable(database, folder)
     with closing(sqlite3.connect(database, isolation_level=None)) as connection:
         connection.execute("PRAGMA journal_mode = WAL")
-        if not _missing(connection, folder):
+        if not _pending_migrations(connection, folder):
             return []
         connection.execute("BEGIN IMMEDIATE")
         try:
-            missing = _missing(connection, folder)
-            if missing and _applied(connection):
-                _back_up(database, beside=f"{database.name}.before-{missing[0][0]:04}")
-            _apply(connection, missing)
+            pending = _pending_migrations(connection, folder)
+            if pending and _schema_version(connection):
+                _back_up(database, backup_name=f"{database.name}.before-{pending[0][0]:04}")
+            _apply(connection, pending)
         except BaseException:
             if connection.in_transaction:
                 connection.execute("ROLLBACK")
             raise
         connection.execute("COMMIT")
-        return [number for number, _ in missing]
+        return [version for version, _ in pending]
 
 
 def check_schema(connection: sqlite3.Connection) -> None:
@@ -69,8 +69,8 @@ def check_schema(connection: sqlite3.Connection) -> None:
         NewerSchemaError: If a newer release wrote the database.
         UnsupportedSchemaError: If the database is older than the baseline.
     """
-    if _missing(connection, HERE):
-        raise OlderSchema
+    if _pending_migrations(connection, MIGRATIONS_DIR):
+        raise OlderSchemaError
 
 
 def _check_upgradable(database: Path, folder: Path) -> None:
@@ -79,44 +79,44 @@ def _check_upgradable(database: Path, folder: Path) -> None:
     mode = "ro" if database.with_name(f"{database.name}-wal").exists() else "rw"
     uri = f"{database.absolute().as_uri()}?mode={mode}"
     with closing(sqlite3.connect(uri, uri=True)) as connection:
-        _missing(connection, folder)
+        _pending_migrations(connection, folder)
 
 
-def _missing(connection: sqlite3.Connection, folder: Path) -> list[tuple[int, Path]]:
-    done, known = _applied(connection), files(folder)
-    if done > max(number for number, _ in known):
-        raise NewerSchema
-    if 0 < done < BASELINE_VERSION:
+def _pending_migrations(connection: sqlite3.Connection, folder: Path) -> list[tuple[int, Path]]:
+    current_version, migrations = _schema_version(connection), list_migrations(folder)
+    if current_version > max(version for version, _ in migrations):
+        raise NewerSchemaError
+    if 0 < current_version < BASELINE_VERSION:
         raise UnsupportedSchemaError
-    return [(number, path) for number, path in known if number > done]
+    return [(version, path) for version, path in migrations if version > current_version]
 
 
-def _applied(connection: sqlite3.Connection) -> int:
+def _schema_version(connection: sqlite3.Connection) -> int:
     return int(connection.execute("PRAGMA user_version").fetchone()[0])
 
 
-def _apply(connection: sqlite3.Connection, missing: list[tuple[int, Path]]) -> None:
-    for number, path in missing:
-        for statement in _statements(path.read_text(encoding="utf-8")):
+def _apply(connection: sqlite3.Connection, pending: list[tuple[int, Path]]) -> None:
+    for version, path in pending:
+        for statement in _split_statements(path.read_text(encoding="utf-8")):
             connection.execute(statement)
-        connection.execute(f"PRAGMA user_version = {number}")
+        connection.execute(f"PRAGMA user_version = {version}")
 
 
-def _statements(script: str) -> list[str]:
+def _split_statements(script: str) -> list[str]:
     """Split a script by hand, because `executescript` would commit the open transaction."""
-    found, rest = [], ""
+    statements, buffer = [], ""
     for line in script.splitlines(keepends=True):
-        rest += line
-        if sqlite3.complete_statement(rest):
-            found.append(rest)
-            rest = ""
-    return [*found, rest] if rest.strip() else found
+        buffer += line
+        if sqlite3.complete_statement(buffer):
+            statements.append(buffer)
+            buffer = ""
+    return [*statements, buffer] if buffer.strip() else statements
 
 
-def _back_up(database: Path, *, beside: str) -> None:
+def _back_up(database: Path, *, backup_name: str) -> None:
     """Back up through a second connection: the one holding the write lock cannot do it."""
     with (
         closing(sqlite3.connect(database)) as reader,
-        closing(sqlite3.connect(database.with_name(beside))) as copy,
+        closing(sqlite3.connect(database.with_name(backup_name))) as backup,
     ):
-        reader.backup(copy)
+        reader.backup(backup)

@@ -5,59 +5,64 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.accounts.rules import CODE_LIVES
-from bot.people.privacy.rules import Person
-from bot.people.staff.rules import code_hash
-from storage.sql import Repository, record
+from bot.people.accounts.rules import LINK_CODE_TTL, Person
+from bot.people.staff.rules import hash_link_code
+from storage.sql import Repository, from_row
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.address import Address
 
-_person = partial(record, Person)
+_person_from_row = partial(from_row, Person)
 
 
-class Doors(Repository):
-    def find_owner(self, email: str) -> Person | None:
+class AccountRepository(Repository):
+    def find_email_owner(self, email: str) -> Person | None:
         """Return the one representative or contact who lists this lower-case address.
 
         Returns None if nobody or several people do.
         """
-        return self._sql.find("find_owner_of_email", _person, email=email)
+        return self._sql.find("find_person_by_listed_email", _person_from_row, email=email)
 
-    def own_email(self, person_id: int) -> str:
+    def get_listed_email(self, person_id: int) -> str:
         """Return the newest email address in a person's current mandates, or ""."""
-        return str(self._sql.value("find_own_email", person_id=person_id) or "")
+        return str(self._sql.value("find_listed_email", person_id=person_id) or "")
 
-    def is_open(self, address: Address) -> bool:
+    def is_verified(self, address: Address) -> bool:
         """Return whether the address is someone's verified sign-in method."""
-        return bool(self._sql.value("is_door_open", **address._asdict()))
+        return bool(self._sql.value("is_identity_verified", **address._asdict()))
 
-    def verify(self, address: Address, now: datetime) -> None:
+    def mark_verified(self, address: Address, now: datetime) -> None:
         """Mark an address as verified, provided its owner has given consent on that channel."""
-        self._sql.change("verify_address", **address._asdict(), now=now)
+        self._sql.change("mark_identity_verified", **address._asdict(), now=now)
 
-    def close(self, person_id: int, channel: str, now: datetime) -> bool:
+    def unlink_channel(self, person_id: int, channel: str, now: datetime) -> bool:
         """Delete a sign-in method and withdraw its consent.
 
         Returns False if it does not exist or the person has no other verified one.
         """
-        door = {"person_id": person_id, "channel": channel}
-        is_closed = self._sql.change("close_door", **door) > 0
-        if is_closed:
-            self._sql.change("replace_consent", **door, at=now)
-        return is_closed
+        params = {"person_id": person_id, "channel": channel}
+        is_removed = self._sql.change("delete_identity_unless_last", **params) > 0
+        if is_removed:
+            self._sql.change("withdraw_channel_consent", **params, at=now)
+        return is_removed
 
-    def keep_code(self, person_id: int, code: str, now: datetime) -> None:
+    def add_link_code(self, person_id: int, code: str, now: datetime) -> None:
         """Save the hash of a new account link code and invalidate the person's earlier ones."""
-        self._sql.change("use_door_codes_of", person_id=person_id, now=now)
-        kept = {"sha256": code_hash(code), "person_id": person_id, "expires_at": now + CODE_LIVES}
-        self._sql.change("keep_door_code", **kept)
+        self._sql.change("invalidate_link_codes", person_id=person_id, now=now)
+        params = {
+            "sha256": hash_link_code(code),
+            "person_id": person_id,
+            "expires_at": now + LINK_CODE_TTL,
+        }
+        self._sql.change("insert_link_code", **params)
 
-    def find_by_code(self, code: str, now: datetime) -> Person | None:
+    def find_link_code_owner(self, code: str, now: datetime) -> Person | None:
         """Return who created a link code; None if it is unknown, used or expired."""
-        return self._sql.find("find_by_door_code", _person, sha256=code_hash(code), now=now)
+        return self._sql.find(
+            "find_link_code_owner", _person_from_row, sha256=hash_link_code(code), now=now
+        )
 
-    def use_codes(self, person_id: int, now: datetime) -> None:
-        self._sql.change("use_door_codes_of", person_id=person_id, now=now)
+    def invalidate_link_codes(self, person_id: int, now: datetime) -> None:
+        self._sql.change("invalidate_link_codes", person_id=person_id, now=now)

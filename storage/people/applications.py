@@ -6,26 +6,26 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from bot.people.applications.rules import (
-    LIMIT_COUNTS,
-    TURNED_DOWN_KEPT,
+    RATE_LIMIT_WINDOW,
+    UNSUCCESSFUL_ANSWERS_TTL,
     Application,
+    ApplicationKind,
     ApplicationStatus,
-    Background,
-    Kind,
-    Unanswered,
+    RelatedRecords,
+    UnansweredApplication,
 )
-from bot.people.organisations.rules import folded
-from storage.sql import Repository, instant, record
+from bot.people.organisations.rules import normalise_name
+from storage.sql import Repository, from_micros, from_row
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
 
-class Applications(Repository):
-    def send(
+class ApplicationRepository(Repository):
+    def add(
         self,
-        kind: Kind,
+        kind: ApplicationKind,
         person_id: int,
         *,
         inn: str,
@@ -35,7 +35,7 @@ class Applications(Repository):
     ) -> int | None:
         """Save an application and return its id; None if the person has a pending one."""
         return self._sql.insert(
-            "send_application",
+            "insert_application",
             kind=kind,
             person_id=person_id,
             organisation_id=organisation_id,
@@ -45,69 +45,83 @@ class Applications(Repository):
         )
 
     def get(self, application_id: int) -> Application:
-        return self._sql.get("get_application", _application, "application-none", id=application_id)
+        return self._sql.get(
+            "get_application", _application_from_row, "application-none", id=application_id
+        )
 
-    def find_latest_of(self, person_id: int) -> Application | None:
-        return self._sql.find("find_latest_application_of", _application, person_id=person_id)
+    def find_latest_for_person(self, person_id: int) -> Application | None:
+        return self._sql.find(
+            "find_latest_application_for_person", _application_from_row, person_id=person_id
+        )
 
-    def list_of(self, person_id: int) -> list[Application]:
+    def list_for_person(self, person_id: int) -> list[Application]:
         """Return all of a person's applications, oldest first."""
-        return self._sql.list_of("list_applications_of", _application, person_id=person_id)
+        return self._sql.list_of(
+            "list_applications_for_person", _application_from_row, person_id=person_id
+        )
 
     def list_accepted(self, organisation_id: int) -> list[Application]:
         """Return an organisation's accepted membership applications, oldest first."""
-        which = {"organisation_id": organisation_id}
-        return self._sql.list_of("list_accepted_of", _application, **which)
+        params = {"organisation_id": organisation_id}
+        return self._sql.list_of("list_accepted_applications", _application_from_row, **params)
 
-    def get_background(self, application: Application) -> Background:
+    def get_related_records(self, application: Application) -> RelatedRecords:
         """Return earlier and competing applications and possible duplicates, five of each.
 
         A request to join gets only the earlier applications.
         """
         inn, answers = application.inn, application.answers
-        earlier = self._sql.list_of("list_earlier", _application, inn=inn, id=application.id)
-        if application.kind is Kind.JOINING:
-            return Background(tuple(earlier), ())
-        rivals = self._sql.list_of("list_rivals", _application, inn=inn, id=application.id)
-        name = folded(answers.get("short_name", ""))
+        earlier = self._sql.list_of(
+            "list_earlier_applications", _application_from_row, inn=inn, id=application.id
+        )
+        if application.kind is ApplicationKind.JOINING:
+            return RelatedRecords(tuple(earlier), ())
+        competing = self._sql.list_of(
+            "list_competing_applications", _application_from_row, inn=inn, id=application.id
+        )
+        name = normalise_name(answers.get("short_name", ""))
         ogrn = answers.get("ogrn", "")
-        doubles = self._sql.all("list_doubles", inn=inn, ogrn=ogrn, folded_name=name)
-        names = tuple(row["short_name"] for row in doubles)
-        return Background(tuple(earlier), names, tuple(rivals))
+        duplicates = self._sql.all(
+            "list_duplicate_organisations", inn=inn, ogrn=ogrn, folded_name=name
+        )
+        names = tuple(row["short_name"] for row in duplicates)
+        return RelatedRecords(tuple(earlier), names, tuple(competing))
 
-    def list_waiting(self, *, many: int, skipped: int = 0) -> list[Application]:
+    def list_pending(self, *, limit: int, offset: int = 0) -> list[Application]:
         """Return a page of undecided applications, oldest first."""
-        return self._sql.list_of("list_waiting", _application, many=many, skipped=skipped)
+        return self._sql.list_of(
+            "list_pending_applications", _application_from_row, many=limit, skipped=offset
+        )
 
-    def count_waiting(self) -> int:
-        return int(self._sql.value("count_waiting"))
+    def count_pending(self) -> int:
+        return int(self._sql.value("count_pending_applications"))
 
-    def list_joining(self, organisation_id: int) -> list[Application]:
-        which = {"organisation_id": organisation_id}
-        return self._sql.list_of("list_joining_waiting", _application, **which)
+    def list_pending_join_requests(self, organisation_id: int) -> list[Application]:
+        params = {"organisation_id": organisation_id}
+        return self._sql.list_of("list_pending_join_requests", _application_from_row, **params)
 
-    def count_of_day(self, person_id: int, sender: str, now: datetime) -> int:
+    def count_recent(self, person_id: int, sender_hash: str, now: datetime) -> int:
         """Count a person's applications in the last 24 hours.
 
         `sender_hash` finds those that were sent from the same address before an erasure.
         """
-        since = now - LIMIT_COUNTS
-        values = {"since": since, "sender": sender, "now": now}
-        return int(self._sql.value("count_sent_since", person_id=person_id, **values))
+        since = now - RATE_LIMIT_WINDOW
+        values = {"since": since, "sender": sender_hash, "now": now}
+        return int(self._sql.value("count_recent_applications", person_id=person_id, **values))
 
-    def keep_count(self, person_id: int, sender: str, now: datetime) -> None:
+    def preserve_rate_limit(self, person_id: int, sender_hash: str, now: datetime) -> None:
         """Record recent applications by address hash, so that erasure cannot reset the limit."""
-        since = now - LIMIT_COUNTS
-        for row in self._sql.all("list_sent_since", person_id=person_id, since=since):
-            until = instant(row["sent_at"]) + LIMIT_COUNTS
-            self._sql.change("keep_forgotten", sender=sender, counts_until=until)
+        since = now - RATE_LIMIT_WINDOW
+        for row in self._sql.all("list_recent_application_times", person_id=person_id, since=since):
+            until = from_micros(row["sent_at"]) + RATE_LIMIT_WINDOW
+            self._sql.change("insert_forgotten_application", sender=sender_hash, counts_until=until)
 
     def decide(
         self,
         application_id: int,
         status: ApplicationStatus,
         *,
-        by: int | None,
+        decided_by: int | None,
         now: datetime,
         reason: str = "",
         organisation_id: int | None = None,
@@ -118,32 +132,37 @@ class Applications(Repository):
             id=application_id,
             status=status,
             at=now,
-            by=by,
+            by=decided_by,
             reason=reason,
             organisation_id=organisation_id,
         )
-        self._sql.change("drop_proposals_of", application_id=application_id, at=now)
+        self._sql.change("drop_proposals_for_application", application_id=application_id, at=now)
         return changed > 0
 
-    def ask(self, application_id: int, question: str, now: datetime) -> bool:
+    def save_question(self, application_id: int, question: str, now: datetime) -> bool:
         """Save a reviewer's question and clear any earlier reply; False if no longer pending."""
-        asked = {"question": question, "at": now}
-        return self._sql.change("ask_applicant", id=application_id, **asked) > 0
+        params = {"question": question, "at": now}
+        return self._sql.change("update_application_question", id=application_id, **params) > 0
 
-    def list_awaiting(self) -> list[Unanswered]:
+    def list_unanswered(self) -> list[UnansweredApplication]:
         """Return applications that await the applicant's reply or correction, oldest first."""
-        rows = self._sql.all("list_awaiting_applicant")
-        return [record(Unanswered, row, application=_application(row)) for row in rows]
+        rows = self._sql.all("list_unanswered_applications")
+        return [
+            from_row(UnansweredApplication, row, application=_application_from_row(row))
+            for row in rows
+        ]
 
-    def forget_turned_down(self, now: datetime) -> int:
+    def erase_expired_answers(self, now: datetime) -> int:
         """Erase the answers of applications returned, refused or withdrawn over 30 days ago.
 
         Also deletes expired rate limit records. Returns the number of applications changed.
         """
-        self._sql.change("forget_senders", now=now)
-        return self._sql.change("forget_turned_down", before=now - TURNED_DOWN_KEPT)
+        self._sql.change("delete_expired_forgotten_applications", now=now)
+        return self._sql.change(
+            "erase_expired_application_answers", before=now - UNSUCCESSFUL_ANSWERS_TTL
+        )
 
-    def reply(
+    def save_reply(
         self,
         application_id: int,
         person_id: int,
@@ -156,9 +175,9 @@ class Applications(Repository):
         `answers`, if given, replaces the form answers, for example to add a scan.
         """
         values = {"id": application_id, "person_id": person_id, "reply": reply}
-        kept = json.dumps(dict(answers), ensure_ascii=False) if answers else None
-        return self._sql.change("reply_to_question", **values, answers=kept) > 0
+        answers_json = json.dumps(dict(answers), ensure_ascii=False) if answers else None
+        return self._sql.change("update_application_reply", **values, answers=answers_json) > 0
 
 
-def _application(row: Any) -> Application:  # noqa: ANN401 - untyped database row
-    return record(Application, row, answers=json.loads(row["answers"]))
+def _application_from_row(row: Any) -> Application:  # noqa: ANN401 - untyped database row
+    return from_row(Application, row, answers=json.loads(row["answers"]))

@@ -8,18 +8,18 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.people.directory.rules import (
-    Acquaintance,
-    Match,
-    Matches,
-    Part,
+    ContactRequest,
     Search,
-    slips,
-    stems,
-    stems_of,
-    telling,
+    SearchField,
+    SearchMatch,
+    SearchResults,
+    extract_distinctive_stems,
+    extract_stems,
+    stems_by_field,
+    typo_variants,
 )
-from storage.people.organisations import organisation
-from storage.sql import EPOCH, Repository, dated, record
+from storage.people.organisations import organisation_from_row
+from storage.sql import EPOCH, Repository, from_row, row_to_dict
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -27,181 +27,214 @@ if TYPE_CHECKING:
 
     from bot.people.organisations.rules import Organisation
 
-_AT_ONCE = 100
-_BEYOND = "\U0010ffff"
+_REINDEX_BATCH_SIZE = 100
+_MAX_CHAR = "\U0010ffff"
 """Sorts after every character, so `stem <= x < stem + _MAX_CHAR` is a prefix match."""
 
-_KEPT = timedelta(days=30)
-_search = partial(record, Search)
+_SEARCH_TTL = timedelta(days=30)
+_search_from_row = partial(from_row, Search)
 
 
-_EVERYBODY = Search(0, "", "", Part.ANY, 0, EPOCH)
+_UNFILTERED_SEARCH = Search(0, "", "", SearchField.ANY, 0, EPOCH)
 
 
-class Directory(Repository):
+class DirectoryRepository(Repository):
     """A search index of the word stems on organisations' cards.
 
     The database records every change to a card; a search reindexes changed cards first.
     """
 
-    def search(self, search: Search) -> Matches:
+    def search(self, search: Search) -> SearchResults:
         """Find confirmed organisations by word prefix, best match first.
 
         Tries all the words, then all the words with one typo allowed in each, then any of them
         (`is_partial`). A partner search matches any word, without typos. Updates the index first.
         """
-        self.read_changes()
-        typed = [[stem] for stem in (telling if search.part else stems)(search.words)]
-        if not typed or search.part:
-            return Matches(self._list_with(typed, 1, search))
-        if found := self._list_with(typed, len(typed), search):
-            return Matches(found)
-        meant = [self._list_meant(stem) for [stem] in typed]
-        if found := self._list_with(meant, len(meant), search):
-            return Matches(found)
-        return Matches(self._list_with(meant, 1, search), is_near=True)
+        self.reindex_changed()
+        terms = [
+            [stem]
+            for stem in (extract_distinctive_stems if search.part else extract_stems)(search.words)
+        ]
+        if not terms or search.part:
+            return SearchResults(self._list_matches(terms, 1, search))
+        if matches := self._list_matches(terms, len(terms), search):
+            return SearchResults(matches)
+        corrected_terms = [self._list_spellings(stem) for [stem] in terms]
+        if matches := self._list_matches(corrected_terms, len(corrected_terms), search):
+            return SearchResults(matches)
+        return SearchResults(self._list_matches(corrected_terms, 1, search), is_partial=True)
 
-    def read_changes(self, *, many: int = _AT_ONCE) -> int:
+    def reindex_changed(self, *, limit: int = _REINDEX_BATCH_SIZE) -> int:
         """Reindex up to `limit` changed cards and return how many were reindexed.
 
         The limit keeps the transaction short when all cards need it, as after an upgrade.
         """
-        changed = self._sql.list_of("list_changed_cards", organisation, many=many)
+        changed = self._sql.list_of("list_changed_cards", organisation_from_row, many=limit)
         for card in changed:
-            self._sql.change("forget_slips_of_card", organisation_id=card.id)
-            self._sql.change("forget_card", organisation_id=card.id)
-            self._read(card)
-            self._sql.change("note_card_as_read", organisation_id=card.id)
+            self._sql.change("delete_card_typo_variants", organisation_id=card.id)
+            self._sql.change("delete_card_stems", organisation_id=card.id)
+            self._index_card(card)
+            self._sql.change("mark_card_indexed", organisation_id=card.id)
         return len(changed)
 
-    def _read(self, card: Organisation) -> None:
-        words = stems_of(card.particulars)
-        for part, found in words.items():
+    def _index_card(self, card: Organisation) -> None:
+        field_stems = stems_by_field(card.details)
+        for field, stems in field_stems.items():
             self._sql.change(
-                "keep_card_words", organisation_id=card.id, part=part, stems=json.dumps(found)
+                "insert_card_stems", organisation_id=card.id, part=field, stems=json.dumps(stems)
             )
-        every = json.dumps(sorted({stem for found in words.values() for stem in found}))
-        for row in self._sql.all("list_new_stems", stems=every):
+        all_stems = json.dumps(sorted({stem for stems in field_stems.values() for stem in stems}))
+        for row in self._sql.all("list_stems_without_typo_variants", stems=all_stems):
             stem = row["stem"]
-            self._sql.change("keep_slips", stem=stem, slips=json.dumps(sorted(slips(stem))))
+            self._sql.change(
+                "insert_typo_variants", stem=stem, slips=json.dumps(sorted(typo_variants(stem)))
+            )
 
-    def _list_meant(self, stem: str) -> list[str]:
+    def _list_spellings(self, stem: str) -> list[str]:
         """Return the stem and, if no card has it, the indexed stems one typo away."""
-        if self._count_cards_with([stem]):
+        if self._count_occurrences([stem]):
             return [stem]
-        rows = self._sql.all("list_meant", slips=json.dumps(sorted(slips(stem))))
+        rows = self._sql.all("list_similar_stems", slips=json.dumps(sorted(typo_variants(stem))))
         return [stem, *(row["stem"] for row in rows if row["stem"] != stem)]
 
-    def _list_with(self, words: Sequence[list[str]], least: int, search: Search) -> list[Match]:
+    def _list_matches(
+        self, terms: Sequence[list[str]], min_terms: int, search: Search
+    ) -> list[SearchMatch]:
         """Return cards that match at least `min_terms` terms, each a list of spellings.
 
         Candidates are the cards with the rarest term, or with any term if one is enough.
         """
-        among = [stem for word in words for stem in word]
-        if least > 1:
-            among = min(words, key=self._count_cards_with)
+        candidate_stems = [stem for spellings in terms for stem in spellings]
+        if min_terms > 1:
+            candidate_stems = min(terms, key=self._count_occurrences)
         return self._sql.list_of(
-            "list_cards_with",
-            partial(record, Match),
-            among=json.dumps(among),
-            words=json.dumps({stem: place for place, word in enumerate(words) for stem in word}),
-            least=least,
+            "search_cards",
+            partial(from_row, SearchMatch),
+            among=json.dumps(candidate_stems),
+            words=json.dumps(
+                {stem: index for index, spellings in enumerate(terms) for stem in spellings}
+            ),
+            least=min_terms,
             part=search.part,
             cluster_role=search.cluster_role,
-            beyond=_BEYOND,
+            beyond=_MAX_CHAR,
         )
 
-    def _count_cards_with(self, word: list[str]) -> int:
-        return int(self._sql.value("count_cards_with", stems=json.dumps(word), beyond=_BEYOND))
+    def _count_occurrences(self, spellings: list[str]) -> int:
+        return int(
+            self._sql.value("count_stem_occurrences", stems=json.dumps(spellings), beyond=_MAX_CHAR)
+        )
 
 
-class Searches(Repository):
+class SearchRepository(Repository):
     """Each person's directory searches of the last 30 days.
 
     Browsing on a read-only connection saves nothing; the unfiltered search then has id 0.
     """
 
-    def begin(
+    def start(
         self,
         person_id: int,
-        words: str,
+        query: str,
         now: datetime,
         *,
         cluster_role: str = "",
-        part: Part = Part.ANY,
+        field: SearchField = SearchField.ANY,
     ) -> Search:
         """Save a search at its first page. Repeating a search reuses its id."""
-        if self._sql.only_reads and not words and not cluster_role:
-            return _EVERYBODY
-        known = {"words": words, "cluster_role": cluster_role, "part": part}
-        return _search(self._sql.one("begin_search", person_id=person_id, looked_at=now, **known))
+        if self._sql.read_only and not query and not cluster_role:
+            return _UNFILTERED_SEARCH
+        params = {"words": query, "cluster_role": cluster_role, "part": field}
+        return _search_from_row(
+            self._sql.one("upsert_search", person_id=person_id, looked_at=now, **params)
+        )
 
     def get(self, search_id: int, person_id: int) -> Search:
         """Return a person's search (id 0: all participants); raise Refusal if it is gone."""
         if not search_id:
-            return _EVERYBODY
+            return _UNFILTERED_SEARCH
         return self._sql.get(
-            "get_search", _search, "participants-search-gone", id=search_id, person_id=person_id
+            "get_search",
+            _search_from_row,
+            "participants-search-gone",
+            id=search_id,
+            person_id=person_id,
         )
 
     def find_latest(self, person_id: int) -> Search | None:
-        return self._sql.find("find_latest_search", _search, person_id=person_id)
+        return self._sql.find("find_latest_search", _search_from_row, person_id=person_id)
 
-    def look(self, search: Search, page: int, now: datetime) -> None:
+    def mark_viewed(self, search: Search, page: int, now: datetime) -> None:
         """Save the page and time of the last view, unless the connection is read-only."""
-        if not self._sql.only_reads:
-            self._sql.change("look_at_search", id=search.id, page=page, looked_at=now)
+        if not self._sql.read_only:
+            self._sql.change("mark_search_viewed", id=search.id, page=page, looked_at=now)
 
-    def list_of(self, person_id: int) -> list[dict[str, object]]:
+    def list_personal_data(self, person_id: int) -> list[dict[str, object]]:
         """Return a person's text searches as `{words, looked_at}`, oldest first."""
-        return self._sql.list_of("list_searches_of", dated, person_id=person_id)
+        return self._sql.list_of("list_searches_by_person", row_to_dict, person_id=person_id)
 
-    def forget_old(self, now: datetime) -> None:
-        self._sql.change("forget_old_searches", before=now - _KEPT)
+    def delete_expired(self, now: datetime) -> None:
+        self._sql.change("delete_expired_searches", before=now - _SEARCH_TTL)
 
 
-class Acquaintances(Repository):
+class ContactRequestRepository(Repository):
     """Contact requests and their outcomes. The shared details are not copied here."""
 
-    def ask(self, asker_id: int, words: str, now: datetime, *, of: int, to: int) -> Acquaintance:
+    def add(
+        self, requester_id: int, message: str, now: datetime, *, from_id: int, to_id: int
+    ) -> ContactRequest:
         """Save a person's request from organisation `from_id` to organisation `to_id`."""
-        pair = {"from_organisation_id": of, "organisation_id": to}
+        params = {"from_organisation_id": from_id, "organisation_id": to_id}
         return self.get(
-            self._sql.value("ask_for_contact", asker_id=asker_id, words=words, asked_at=now, **pair)
+            self._sql.value(
+                "insert_contact_request",
+                asker_id=requester_id,
+                words=message,
+                asked_at=now,
+                **params,
+            )
         )
 
-    def get(self, acquaintance_id: int) -> Acquaintance:
-        acquaintance = partial(record, Acquaintance)
+    def get(self, contact_request_id: int) -> ContactRequest:
+        from_row_ = partial(from_row, ContactRequest)
         return self._sql.get(
-            "get_acquaintance", acquaintance, "acquaintance-none", id=acquaintance_id
+            "get_contact_request", from_row_, "acquaintance-none", id=contact_request_id
         )
 
-    def find_latest(self, *, of: int, to: int) -> Acquaintance | None:
+    def find_latest(self, *, from_id: int, to_id: int) -> ContactRequest | None:
         """Return the latest request from organisation `from_id` to organisation `to_id`."""
-        pair = {"from_organisation_id": of, "organisation_id": to}
-        return next(iter(self._each(self._sql.all("find_latest_acquaintance", **pair))), None)
+        params = {"from_organisation_id": from_id, "organisation_id": to_id}
+        return next(
+            iter(self._get_all(self._sql.all("find_latest_contact_request", **params))), None
+        )
 
-    def list_waiting_for(self, person_id: int) -> list[Acquaintance]:
+    def list_pending_for_person(self, person_id: int) -> list[ContactRequest]:
         """Return pending requests to the organisations a person represents, oldest first."""
-        found = self._each(self._sql.all("list_contacts_asked_of", person_id=person_id))
-        return [each for each in found if each.waits]
+        requests = self._get_all(
+            self._sql.all("list_unanswered_contact_requests", person_id=person_id)
+        )
+        return [request for request in requests if request.is_pending]
 
-    def list_of(self, person_id: int) -> list[Acquaintance]:
+    def list_by_person(self, person_id: int) -> list[ContactRequest]:
         """Return the requests that a person sent or answered, oldest first."""
-        return self._each(self._sql.all("list_acquaintances_of", person_id=person_id))
+        return self._get_all(self._sql.all("list_contact_requests_by_person", person_id=person_id))
 
-    def answer(self, acquaintance_id: int, *, by: int, is_made: bool, now: datetime) -> bool:
+    def save_response(
+        self, contact_request_id: int, *, responder_id: int, is_accepted: bool, now: datetime
+    ) -> bool:
         """Record a person's response; return False if the request was already accepted."""
-        given = {"by": by, "at": now, "is_made": is_made}
-        return self._sql.change("answer_acquaintance", id=acquaintance_id, **given) > 0
+        params = {"by": responder_id, "at": now, "is_made": is_accepted}
+        return self._sql.change("answer_contact_request", id=contact_request_id, **params) > 0
 
-    def count(self) -> int:
+    def count_connected_pairs(self) -> int:
         """Count pairs of organisations with an accepted request in either direction."""
-        return int(self._sql.value("count_acquaintances"))
+        return int(self._sql.value("count_connected_pairs"))
 
-    def is_within_reach(self, organisation_id: int) -> bool:
+    def is_reachable(self, organisation_id: int) -> bool:
         """Return whether the bot can message any representative of an organisation."""
-        return bool(self._sql.value("count_within_reach", organisation_id=organisation_id))
+        return bool(
+            self._sql.value("count_reachable_representatives", organisation_id=organisation_id)
+        )
 
-    def _each(self, rows: Iterable[dict[str, int]]) -> list[Acquaintance]:
+    def _get_all(self, rows: Iterable[dict[str, int]]) -> list[ContactRequest]:
         return [self.get(row["id"]) for row in rows]

@@ -6,8 +6,8 @@ import json
 from functools import partial
 from typing import TYPE_CHECKING, TypeVar
 
-from bot.people.non_responders.rules import Contact
-from storage.sql import Repository, maybe_instant, record
+from bot.people.non_responders.rules import PhoneContact
+from storage.sql import Repository, from_optional_micros, from_row
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
@@ -15,37 +15,41 @@ if TYPE_CHECKING:
 
     from bot.ui.request import Recipient
 
-A = TypeVar("A", bound="Recipient")
+RecipientT = TypeVar("RecipientT", bound="Recipient")
 
 
-class Silent(Repository):
+class NonResponderRepository(Repository):
     """Data for following up with organisations that have not responded."""
 
-    def list_lost(self, among: Collection[int]) -> list[Contact]:
+    def list_unreachable(self, organisation_ids: Collection[int]) -> list[PhoneContact]:
         """Return phone contacts of the given participants that the bot cannot message."""
-        return [each for each in self.list_contacts(among) if each.is_lost]
+        return [
+            contact for contact in self.list_contacts(organisation_ids) if contact.is_unreachable
+        ]
 
-    def list_contacts(self, among: Collection[int]) -> list[Contact]:
+    def list_contacts(self, organisation_ids: Collection[int]) -> list[PhoneContact]:
         """Return one phone contact per given confirmed organisation, sorted by its name."""
-        found = self._sql.list_of("list_contacts", partial(record, Contact))
-        return [each for each in found if each.organisation_id in among]
+        contacts = self._sql.list_of("list_phone_contacts", partial(from_row, PhoneContact))
+        return [contact for contact in contacts if contact.organisation_id in organisation_ids]
 
-    def list_organisers(self) -> list[Contact]:
+    def list_organiser_contacts(self) -> list[PhoneContact]:
         """Return up to three phone contacts of organisers, longest-serving first."""
-        return self._sql.list_of("list_organisers_to_phone", partial(record, Contact))
+        return self._sql.list_of("list_organiser_phone_contacts", partial(from_row, PhoneContact))
 
-    def reached(self, people: Iterable[A]) -> list[A]:
+    def filter_reachable(self, people: Iterable[RecipientT]) -> list[RecipientT]:
         """Return those people whom the bot can message on some channel, in the same order."""
-        found = list(people)
-        ids = json.dumps([person.person_id for person in found])
-        known = {row["person_id"] for row in self._sql.all("list_reached", ids=ids)}
-        return [person for person in found if person.person_id in known]
+        recipients = list(people)
+        ids = json.dumps([person.person_id for person in recipients])
+        reachable_ids = {
+            row["person_id"] for row in self._sql.all("filter_reachable_people", ids=ids)
+        }
+        return [person for person in recipients if person.person_id in reachable_ids]
 
-    def reminded_at(self, matter: str, subject: int) -> datetime | None:
+    def find_last_reminder_time(self, kind: str, subject_id: int) -> datetime | None:
         """Return when staff last sent a manual reminder about a subject; None if never."""
-        which = {"matter": matter, "subject": subject}
-        return maybe_instant(self._sql.value("when_reminded_by_hand", **which))
+        params = {"matter": kind, "subject": subject_id}
+        return from_optional_micros(self._sql.value("find_manual_reminder_time", **params))
 
-    def note_reminder(self, matter: str, subject: int, now: datetime) -> None:
+    def mark_reminded(self, kind: str, subject_id: int, now: datetime) -> None:
         """Save the time of a manual reminder about a subject."""
-        self._sql.change("remind_by_hand", matter=matter, subject=subject, at=now)
+        self._sql.change("upsert_manual_reminder", matter=kind, subject=subject_id, at=now)

@@ -6,92 +6,107 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from bot.people.organisations.rules import Authority, Basis
-from bot.people.powers_of_attorney.rules import Power
-from storage.people.organisations import authority_of, columns_of
-from storage.sql import Repository, record
+from bot.people.powers_of_attorney.rules import AuthorityClaim
+from storage.people.organisations import authority_from_row, authority_to_columns
+from storage.sql import Repository, from_row
 
 if TYPE_CHECKING:
     from datetime import datetime
 
 
-class Powers(Repository):
+class AuthorityClaimRepository(Repository):
     """Claims to act as head or under a power of attorney, and their effect on mandates."""
 
-    def state(
+    def add(
         self,
         representative_id: int,
-        stated: Authority,
+        claimed: Authority,
         *,
         now: datetime,
-        holds_from: datetime | None,
-    ) -> Power:
+        effective_at: datetime | None,
+    ) -> AuthorityClaim:
         """Save a claim, superseding a pending one. This does not put it into effect."""
-        self._sql.change("replace_power", id=representative_id, at=now)
-        when = {"at": now, "holds_from": holds_from}
-        given = {**columns_of(stated), "proxy_scan": stated.scan}
-        return self.get(self._sql.insert("state_power", id=representative_id, **given, **when) or 0)
+        self._sql.change("supersede_authority_claim", id=representative_id, at=now)
+        times = {"at": now, "holds_from": effective_at}
+        columns = {**authority_to_columns(claimed), "proxy_scan": claimed.scan}
+        return self.get(
+            self._sql.insert("insert_authority_claim", id=representative_id, **columns, **times)
+            or 0
+        )
 
-    def get(self, power_id: int) -> Power:
-        return self._sql.get("get_power", _power, "power-none", id=power_id)
+    def get(self, claim_id: int) -> AuthorityClaim:
+        return self._sql.get("get_authority_claim", _claim_from_row, "power-none", id=claim_id)
 
-    def find_open(self, representative_id: int) -> Power | None:
+    def find_pending(self, representative_id: int) -> AuthorityClaim | None:
         """Return a representative's claim that awaits review, if any."""
-        return self._sql.find("find_open_power", _power, id=representative_id)
+        return self._sql.find("find_pending_authority_claim", _claim_from_row, id=representative_id)
 
-    def list_open(self) -> list[Power]:
+    def list_pending(self) -> list[AuthorityClaim]:
         """Return up to 200 unreviewed claims at current participants, oldest first."""
-        return self._sql.list_of("list_open_powers", _power)
+        return self._sql.list_of("list_pending_authority_claims", _claim_from_row)
 
-    def list_of(self, person_id: int) -> list[Power]:
+    def list_by_person(self, person_id: int) -> list[AuthorityClaim]:
         """Return all of a person's claims, oldest first."""
-        return self._sql.list_of("list_powers_of", _power, person_id=person_id)
+        return self._sql.list_of(
+            "list_authority_claims_by_person", _claim_from_row, person_id=person_id
+        )
 
-    def begin(self, power: Power, now: datetime) -> None:
+    def activate(self, claim: AuthorityClaim, now: datetime) -> None:
         """Copy the claimed authority to the mandate, unless already done or rejected."""
-        if self._sql.change("begin_power", id=power.id, at=now):
-            self._keep(power.representative_id, power.stated)
+        if self._sql.change("activate_authority_claim", id=claim.id, at=now):
+            self._set_authority(claim.representative_id, claim.claimed)
 
-    def settle(
-        self, power: Power, *, is_accepted: bool, by: int, now: datetime, reason: str = ""
+    def save_review(
+        self,
+        claim: AuthorityClaim,
+        *,
+        is_accepted: bool,
+        reviewer_id: int,
+        now: datetime,
+        reason: str = "",
     ) -> bool:
         """Accept or reject a claim; return False if it is no longer pending.
 
         Accepting activates it and marks the mandate as verified. Rejecting a claim that is already
         in effect restores the previous authority.
         """
-        how = {"is_accepted": is_accepted, "by": by, "at": now, "reason": reason}
-        if not self._sql.change("settle_power", id=power.id, **how):
+        params = {"is_accepted": is_accepted, "by": reviewer_id, "at": now, "reason": reason}
+        if not self._sql.change("review_authority_claim", id=claim.id, **params):
             return False
         if is_accepted:
-            self.begin(power, now)
-            self.note_verified(power.representative_id, by, now)
-        elif power.began_at is not None:
-            self._keep(power.representative_id, power.before)
+            self.activate(claim, now)
+            self.mark_verified(claim.representative_id, reviewer_id, now)
+        elif claim.began_at is not None:
+            self._set_authority(claim.representative_id, claim.previous)
         return True
 
-    def note_verified(self, representative_id: int, by: int, now: datetime) -> None:
+    def mark_verified(self, representative_id: int, reviewer_id: int, now: datetime) -> None:
         """Record who verified a representative's authority, and when."""
-        self._sql.change("note_verified", id=representative_id, by=by, at=now)
+        self._sql.change("mark_authority_verified", id=representative_id, by=reviewer_id, at=now)
 
-    def find_verifier(self, representative_id: int) -> str:
+    def find_verifier_name(self, representative_id: int) -> str:
         """Return who verified a representative's authority, or "" if nobody has."""
-        return self._sql.value("find_verifier", id=representative_id) or ""
+        return self._sql.value("find_authority_verifier_name", id=representative_id) or ""
 
-    def list_ending(self, day: date) -> list[int]:
+    def list_expiring_representative_ids(self, day: date) -> list[int]:
         """Return up to 200 whose power of attorney ends on or before `day`, earliest first."""
-        return [int(row["id"]) for row in self._sql.all("list_ending_powers", day=day)]
+        return [
+            int(row["id"]) for row in self._sql.all("list_expiring_powers_of_attorney", day=day)
+        ]
 
-    def _keep(self, representative_id: int, authority: Authority) -> None:
-        given = {**columns_of(authority), "proxy_scan": authority.scan}
-        self._sql.change("keep_authority", id=representative_id, **given)
-
-
-def _power(row: Any) -> Power:  # noqa: ANN401 - untyped database row
-    stated = authority_of(row, scan=row["proxy_scan"])
-    return record(Power, row, stated=stated, before=_before(row))
+    def _set_authority(self, representative_id: int, authority: Authority) -> None:
+        columns = {**authority_to_columns(authority), "proxy_scan": authority.scan}
+        self._sql.change("update_representative_authority", id=representative_id, **columns)
 
 
-def _before(row: Any) -> Authority:  # noqa: ANN401 - untyped database row
+def _claim_from_row(row: Any) -> AuthorityClaim:  # noqa: ANN401 - untyped database row
+    claimed = authority_from_row(row, scan=row["proxy_scan"])
+    return from_row(
+        AuthorityClaim, row, claimed=claimed, previous=_previous_authority_from_row(row)
+    )
+
+
+def _previous_authority_from_row(row: Any) -> Authority:  # noqa: ANN401 - untyped database row
     issued, until = (
         date.fromisoformat(text) if text else None for text in (row["was_date"], row["was_until"])
     )

@@ -6,8 +6,8 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.people.representatives.rules import EndedMandate, Handover
-from storage.people.organisations import representative
-from storage.sql import Repository, dated, record
+from storage.people.organisations import representative_from_row
+from storage.sql import Repository, from_row, row_to_dict
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -15,70 +15,78 @@ if TYPE_CHECKING:
     from bot.people.organisations.rules import Representative
 
 
-class Mandates(Repository):
+class MandateRepository(Repository):
     """Representatives' mandates. Each ending is recorded, so that it can be undone."""
 
-    def end(self, mandate: Representative, *, by: int, reason: str, now: datetime) -> int:
+    def end(self, mandate: Representative, *, ended_by: int, reason: str, now: datetime) -> int:
         """End a mandate and return the id of the `EndedMandate` record.
 
         If the holder had the vote, nobody has it until the caller passes it on.
         """
         self._sql.change("end_mandate", id=mandate.id, at=now)
-        had_vote, why = mandate.is_voting, {"reason": reason, "by": by, "at": now}
-        ended = self._sql.value("record_ended_mandate", id=mandate.id, had_vote=had_vote, **why)
-        return int(ended)
+        had_vote, params = mandate.is_voting, {"reason": reason, "by": ended_by, "at": now}
+        ended_mandate_id = self._sql.value(
+            "insert_ended_mandate", id=mandate.id, had_vote=had_vote, **params
+        )
+        return int(ended_mandate_id)
 
     def get_holder(self, representative_id: int) -> Representative:
         """Return a current representative; raise Refusal if the mandate has ended."""
-        return self._sql.get("get_holder", representative, "mandate-over", id=representative_id)
+        return self._sql.get(
+            "get_mandate_holder", representative_from_row, "mandate-over", id=representative_id
+        )
 
     def find_holder(self, representative_id: int) -> Representative | None:
         """Return a current representative, or None if the mandate has ended."""
-        return self._sql.find("get_holder", representative, id=representative_id)
+        return self._sql.find("get_mandate_holder", representative_from_row, id=representative_id)
 
-    def get(self, ended_id: int) -> EndedMandate:
-        ended = partial(record, EndedMandate)
-        return self._sql.get("get_ended_mandate", ended, "mandate-not-ended", id=ended_id)
+    def get_ended(self, ended_mandate_id: int) -> EndedMandate:
+        from_row_ = partial(from_row, EndedMandate)
+        return self._sql.get(
+            "get_ended_mandate", from_row_, "mandate-not-ended", id=ended_mandate_id
+        )
 
-    def list_ended_of(self, person_id: int) -> list[dict[str, object]]:
+    def list_personal_data(self, person_id: int) -> list[dict[str, object]]:
         """Return a person's ended mandates as `{short_name, reason, ended_at}`."""
-        return self._sql.list_of("list_ended_of", dated, person_id=person_id)
+        return self._sql.list_of("list_ended_mandates_by_person", row_to_dict, person_id=person_id)
 
-    def give_back(self, ended: EndedMandate, *, by: int, now: datetime) -> bool:
+    def restore(self, ended: EndedMandate, *, restored_by: int, now: datetime) -> bool:
         """Restore a mandate, taking the vote back from a colleague if it had the vote.
 
         Returns False if it is already restored, or its holder is erased or has a new mandate there.
         """
-        if not self._sql.change("record_given_back", id=ended.id, by=by, at=now):
+        if not self._sql.change("mark_mandate_restored", id=ended.id, by=restored_by, at=now):
             return False
         if ended.had_vote:
-            self._sql.change("clear_vote", organisation_id=ended.organisation_id)
-        self._sql.change("revive_mandate", id=ended.representative_id, had_vote=ended.had_vote)
+            self._sql.change(
+                "clear_vote_for_restored_mandate", organisation_id=ended.organisation_id
+            )
+        self._sql.change("restore_mandate", id=ended.representative_id, had_vote=ended.had_vote)
         return True
 
 
-class Handovers(Repository):
+class HandoverRepository(Repository):
     """Offers of an organisation's vote from one representative to another."""
 
-    def offer(self, organisation_id: int, to: int, now: datetime) -> int | None:
+    def add(self, organisation_id: int, to_representative_id: int, now: datetime) -> int | None:
         """Save an offer from the voting representative, first closing any lapsed one.
 
         Returns its id, or None if another offer is pending or nobody has the vote.
         """
-        where = {"organisation_id": organisation_id, "at": now}
-        self._sql.change("drop_lapsed_handovers", **where)
-        return self._sql.insert("offer_vote", to_id=to, **where)
+        params = {"organisation_id": organisation_id, "at": now}
+        self._sql.change("close_lapsed_handovers", **params)
+        return self._sql.insert("insert_handover", to_id=to_representative_id, **params)
 
     def get(self, handover_id: int) -> Handover:
-        handover = partial(record, Handover)
-        return self._sql.get("get_handover", handover, "handover-over", id=handover_id)
+        from_row_ = partial(from_row, Handover)
+        return self._sql.get("get_handover", from_row_, "handover-over", id=handover_id)
 
-    def find_open(self, organisation_id: int) -> Handover | None:
+    def find_pending(self, organisation_id: int) -> Handover | None:
         """Return the unanswered offer, unless a party has left or the vote has moved."""
-        found = self._sql.value("find_offered_vote", organisation_id=organisation_id)
-        return self.get(found) if found else None
+        handover_id = self._sql.value("find_pending_handover", organisation_id=organisation_id)
+        return self.get(handover_id) if handover_id else None
 
-    def settle(self, handover_id: int, *, is_accepted: bool, now: datetime) -> bool:
+    def close(self, handover_id: int, *, is_accepted: bool, now: datetime) -> bool:
         """Record an offer's outcome without moving the vote; False if already closed."""
-        how = {"is_accepted": is_accepted, "at": now}
-        return self._sql.change("settle_handover", id=handover_id, **how) > 0
+        params = {"is_accepted": is_accepted, "at": now}
+        return self._sql.change("close_handover", id=handover_id, **params) > 0

@@ -5,58 +5,64 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.people.second_approval.rules import Act, Proposal
-from storage.sql import Repository, record
+from bot.people.second_approval.rules import Proposal, ProposalKind
+from storage.sql import Repository, from_row
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-_proposal = partial(record, Proposal)
+_proposal_from_row = partial(from_row, Proposal)
 
 
-class Proposals(Repository):
-    def propose(
+class ProposalRepository(Repository):
+    def add(
         self,
-        act: Act,
+        kind: ProposalKind,
         organisation_id: int,
         *,
-        by: int,
+        proposed_by: int,
         now: datetime,
         reason: str = "",
         application_id: int | None = None,
     ) -> int | None:
         """Save a proposal and return its id; None if an equivalent one is open."""
-        values = {"reason": reason, "proposed_by": by, "proposed_at": now}
-        about = {"organisation_id": organisation_id, "application_id": application_id}
-        return self._sql.insert("propose", act=act, **about, **values)
+        values = {"reason": reason, "proposed_by": proposed_by, "proposed_at": now}
+        target = {"organisation_id": organisation_id, "application_id": application_id}
+        return self._sql.insert("insert_proposal", act=kind, **target, **values)
 
     def get(self, proposal_id: int) -> Proposal:
-        return self._sql.get("get_proposal", _proposal, "proposal-settled", id=proposal_id)
+        return self._sql.get("get_proposal", _proposal_from_row, "proposal-settled", id=proposal_id)
 
     def list_open(self) -> list[Proposal]:
         """Return up to 200 undecided proposals, oldest first."""
-        return self._sql.list_of("list_open_proposals", _proposal)
+        return self._sql.list_of("list_open_proposals", _proposal_from_row)
 
-    def list_about(self, organisation_id: int) -> list[Proposal]:
-        return self._sql.list_of("list_proposals_about", _proposal, organisation_id=organisation_id)
+    def list_open_for_organisation(self, organisation_id: int) -> list[Proposal]:
+        return self._sql.list_of(
+            "list_open_proposals_for_organisation",
+            _proposal_from_row,
+            organisation_id=organisation_id,
+        )
 
-    def find_of(self, application_id: int) -> Proposal | None:
-        return self._sql.find("find_proposal_of", _proposal, application_id=application_id)
+    def find_open_for_application(self, application_id: int) -> Proposal | None:
+        return self._sql.find(
+            "find_open_proposal_for_application", _proposal_from_row, application_id=application_id
+        )
 
-    def announce(self, proposal: Proposal, takes_effect_at: datetime) -> None:
+    def mark_announced(self, proposal: Proposal, takes_effect_at: datetime) -> None:
         """Save when an announced proposal takes effect automatically."""
-        self._sql.change("announce_proposal", id=proposal.id, takes_effect_at=takes_effect_at)
+        self._sql.change("mark_proposal_announced", id=proposal.id, takes_effect_at=takes_effect_at)
 
-    def settle(
-        self, proposal_id: int, *, is_confirmed: bool, by: int | None, now: datetime
+    def decide(
+        self, proposal_id: int, *, is_confirmed: bool, decided_by: int | None, now: datetime
     ) -> bool:
         """Mark a proposal as confirmed or dropped; False if it was already decided.
 
         `decided_by` is None for a scheduled job.
         """
-        values = {"settled_by": by, "settled_at": now, "is_confirmed": is_confirmed}
-        return self._sql.change("settle_proposal", id=proposal_id, **values) > 0
+        values = {"settled_by": decided_by, "settled_at": now, "is_confirmed": is_confirmed}
+        return self._sql.change("decide_proposal", id=proposal_id, **values) > 0
 
-    def drop_about(self, organisation_id: int, now: datetime) -> None:
+    def drop_for_organisation(self, organisation_id: int, now: datetime) -> None:
         """Close all open proposals about an organisation as dropped."""
-        self._sql.change("drop_proposals_about", organisation_id=organisation_id, at=now)
+        self._sql.change("drop_proposals_for_organisation", organisation_id=organisation_id, at=now)

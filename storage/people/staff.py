@@ -6,31 +6,37 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.address import Address
-from bot.people.staff.rules import CODE_LIVES, Organiser, RoleHolder, Somebody, code_hash
-from storage.people.people import Reader, reader
-from storage.sql import Repository, record
+from bot.people.staff.rules import (
+    SETUP_CODE_TTL,
+    Organiser,
+    RoleCandidate,
+    RoleHolder,
+    hash_link_code,
+)
+from storage.people.people import MessageRecipient, recipient_from_row
+from storage.sql import Repository, from_row
 
 if TYPE_CHECKING:
     from datetime import datetime
 
 
-_organiser = partial(record, Organiser)
+_organiser_from_row = partial(from_row, Organiser)
 
 
-class Organisers(Repository):
+class OrganiserRepository(Repository):
     """Organisers, addresses appointed in advance, and the first organiser's setup code."""
 
     def list_all(self) -> list[Organiser]:
         """Return the current organisers, longest-serving first."""
-        return self._sql.list_of("list_organisers", _organiser)
+        return self._sql.list_of("list_organisers", _organiser_from_row)
 
     def has_any(self) -> bool:
         return bool(self._sql.value("has_organiser"))
 
     def add(self, person_id: int, now: datetime) -> bool:
         """Make a person an organiser and void all setup codes; False if already one."""
-        added = self._sql.change("add_organiser", person_id=person_id, since=now) > 0
-        self._sql.change("kill_codes", at=now)
+        added = self._sql.change("insert_organiser", person_id=person_id, since=now) > 0
+        self._sql.change("void_setup_codes", at=now)
         return added
 
     def remove(self, person_id: int, now: datetime) -> bool:
@@ -42,12 +48,12 @@ class Organisers(Repository):
 
         Any unverified claim to the address is deleted. Returns False if it is already appointed.
         """
-        self._sql.change("drop_unproved_address", **address._asdict())
-        return self._sql.change("appoint", **address._asdict(), at=now) > 0
+        self._sql.change("delete_unverified_appointee_identity", **address._asdict())
+        return self._sql.change("insert_appointment", **address._asdict(), at=now) > 0
 
-    def withdraw_appointment(self, address: Address) -> bool:
+    def delete_appointment(self, address: Address) -> bool:
         """Delete a withdrawn or used appointment; return whether there was one."""
-        return self._sql.change("withdraw_appointment", **address._asdict()) > 0
+        return self._sql.change("delete_appointment", **address._asdict()) > 0
 
     def is_appointed(self, address: Address) -> bool:
         return bool(self._sql.value("is_appointed", **address._asdict()))
@@ -56,37 +62,37 @@ class Organisers(Repository):
         """Return the appointed addresses whose owners have not signed in yet."""
         return [Address(*row) for row in self._sql.all("list_appointments")]
 
-    def keep_code(self, code: str, now: datetime) -> None:
+    def save_setup_code(self, code: str, now: datetime) -> None:
         """Save the hash of a code valid for SETUP_CODE_TTL, and void all earlier codes."""
-        self._sql.change("kill_codes", at=now)
-        hashed, until = code_hash(code), now + CODE_LIVES
-        self._sql.change("keep_code", sha256=hashed, made_at=now, expires_at=until)
+        self._sql.change("void_setup_codes", at=now)
+        hashed, expires_at = hash_link_code(code), now + SETUP_CODE_TTL
+        self._sql.change("insert_setup_code", sha256=hashed, made_at=now, expires_at=expires_at)
 
-    def use_code(self, code: str, now: datetime) -> bool:
+    def redeem_setup_code(self, code: str, now: datetime) -> bool:
         """Mark a code as used; False if it is wrong, used, expired or an organiser exists."""
-        return self._sql.change("use_code", sha256=code_hash(code), at=now) > 0
+        return self._sql.change("redeem_setup_code", sha256=hash_link_code(code), at=now) > 0
 
 
-class Roles(Repository):
+class RoleRepository(Repository):
     """The cluster-wide secretary and guest roles."""
 
     def list_all(self) -> list[RoleHolder]:
         """Return the current secretaries, then the guests, each sorted by name."""
-        return self._sql.list_of("list_role_holders", partial(record, RoleHolder))
+        return self._sql.list_of("list_role_holders", partial(from_row, RoleHolder))
 
-    def list_secretaries(self) -> list[Reader]:
-        return self._sql.list_of("list_secretaries", reader)
+    def list_secretaries(self) -> list[MessageRecipient]:
+        return self._sql.list_of("list_secretaries", recipient_from_row)
 
-    def give(self, person_id: int, role: str, *, by: int, now: datetime) -> bool:
+    def grant(self, person_id: int, role: str, *, granted_by: int, now: datetime) -> bool:
         """Grant a role; return False if the person already has it."""
-        values = {"person_id": person_id, "role": role, "given_by": by, "since": now}
-        return self._sql.change("give_role", **values) > 0
+        values = {"person_id": person_id, "role": role, "given_by": granted_by, "since": now}
+        return self._sql.change("grant_role", **values) > 0
 
-    def take(self, person_id: int, role: str, now: datetime) -> bool:
+    def revoke(self, person_id: int, role: str, now: datetime) -> bool:
         """End a role; return False if the person does not have it."""
-        return self._sql.change("take_role", person_id=person_id, role=role, at=now) > 0
+        return self._sql.change("revoke_role", person_id=person_id, role=role, at=now) > 0
 
-    def list_people(self) -> list[Somebody]:
+    def list_candidates(self) -> list[RoleCandidate]:
         """Return everybody who has a name and is not erased, sorted by name."""
-        people = self._sql.list_of("list_somebody", partial(record, Somebody))
+        people = self._sql.list_of("list_role_candidates", partial(from_row, RoleCandidate))
         return sorted(people, key=lambda person: person.name.casefold())

@@ -1,4 +1,4 @@
--- name: find_owner_of_email^
+-- name: find_person_by_listed_email^
 -- No row if the current mandates of several people list the address.
 SELECT p.id, p.ref, p.name, p.language FROM people p
 WHERE p.id = (
@@ -7,17 +7,17 @@ WHERE p.id = (
     GROUP BY lower(r.email) HAVING COUNT(DISTINCT r.person_id) = 1
 );
 
--- name: find_own_email$
+-- name: find_listed_email$
 -- The newest non-empty address among a person's current mandates.
 SELECT r.email FROM representatives r
 WHERE r.person_id = :person_id AND r.ended_at IS NULL AND r.email <> ''
 ORDER BY r.id DESC LIMIT 1;
 
--- name: is_door_open$
+-- name: is_identity_verified$
 -- Whether someone has signed in with this address.
 SELECT EXISTS (SELECT 1 FROM identities WHERE channel = :channel AND address = :value AND verified_at IS NOT NULL);
 
--- name: verify_address!
+-- name: mark_identity_verified!
 -- Applies only if the owner has given consent on this channel.
 UPDATE identities SET verified_at = :now
 WHERE channel = :channel AND address = :value AND verified_at IS NULL AND EXISTS (
@@ -25,25 +25,25 @@ WHERE channel = :channel AND address = :value AND verified_at IS NULL AND EXISTS
     WHERE c.person_id = identities.person_id AND c.channel = identities.channel AND c.withdrawn_at IS NULL
 );
 
--- name: close_door!
+-- name: delete_identity_unless_last!
 -- Deletes nothing unless the person has another verified identity.
 DELETE FROM identities
 WHERE person_id = :person_id AND channel = :channel
     AND EXISTS (SELECT 1 FROM identities o WHERE o.person_id = :person_id AND o.channel <> :channel AND o.verified_at IS NOT NULL);
 
--- name: keep_door_code!
+-- name: insert_link_code!
 -- Only the hash of the code is stored.
 INSERT INTO door_codes (sha256, person_id, expires_at) VALUES (:sha256, :person_id, :expires_at);
 
--- name: use_door_codes_of!
+-- name: invalidate_link_codes!
 -- Mark all of a person's codes as used.
 UPDATE door_codes SET used_at = :now WHERE person_id = :person_id AND used_at IS NULL;
 
--- name: find_by_door_code^
+-- name: find_link_code_owner^
 -- No row if the code is used or expired.
 SELECT p.id, p.ref, p.name, p.language FROM door_codes c JOIN people p ON p.id = c.person_id
 WHERE c.sha256 = :sha256 AND c.used_at IS NULL AND c.expires_at > :now AND p.erased_at IS NULL;
 
--- name: erase_door_codes_of!
+-- name: delete_link_codes_for_person!
 -- Part of erasing a person.
 DELETE FROM door_codes WHERE person_id = :person_id;

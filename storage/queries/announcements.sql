@@ -1,4 +1,4 @@
--- name: compose_announcement$
+-- name: insert_announcement$
 -- Insert a draft and return its id.
 INSERT INTO announcements (written_by, written_at, html, file, state)
 VALUES (:written_by, :written_at, :html, :file, 'composed')
@@ -6,96 +6,96 @@ RETURNING id;
 
 -- name: get_announcement^
 -- One announcement with its number of selected organisations.
-SELECT a.*, (SELECT count(*) FROM announcement_organisations c WHERE c.announcement_id = a.id) AS chosen
+SELECT a.*, (SELECT count(*) FROM announcement_organisations c WHERE c.announcement_id = a.id) AS selected_count
 FROM announcements a WHERE a.id = :id;
 
 -- name: list_announcements
 -- A page of announcements, newest first, without discarded ones.
-SELECT a.*, 0 AS chosen FROM announcements a WHERE a.state <> 'dropped'
+SELECT a.*, 0 AS selected_count FROM announcements a WHERE a.state <> 'dropped'
 ORDER BY a.id DESC LIMIT :many OFFSET :skipped;
 
--- name: list_unsent_announcements
+-- name: list_draft_announcements
 -- An author's drafts, oldest first.
-SELECT a.*, 0 AS chosen FROM announcements a
+SELECT a.*, 0 AS selected_count FROM announcements a
 WHERE a.state = 'composed' AND a.written_by = :written_by
 ORDER BY a.id LIMIT 20;
 
--- name: rewrite_announcement!
+-- name: update_announcement_content!
 -- Replace the text and files of a draft or scheduled announcement.
 UPDATE announcements SET html = :html, file = :file, version = version + 1
 WHERE id = :id AND state IN ('composed', 'planned');
 
--- name: address_announcement!
+-- name: update_announcement_audience!
 -- Set the audience of a draft.
 UPDATE announcements SET audience = :audience, cluster_role = :cluster_role, version = version + 1
 WHERE id = :id AND state = 'composed';
 
--- name: rank_announcement!
+-- name: update_announcement_importance!
 -- Set the importance of a draft; no row is updated if it is unchanged.
 UPDATE announcements SET importance = :importance, version = version + 1
 WHERE id = :id AND state = 'composed' AND importance <> :importance;
 
--- name: file_announcement_under!
+-- name: update_announcement_topic!
 -- Set the topic of a draft; no row is updated if it is unchanged.
 UPDATE announcements SET topic = :topic, version = version + 1
 WHERE id = :id AND state = 'composed' AND topic <> :topic;
 
--- name: choose_organisation!
+-- name: insert_announcement_organisation!
 -- Select an organisation as a recipient, unless it is already selected.
 INSERT INTO announcement_organisations (announcement_id, organisation_id)
 VALUES (:announcement_id, :organisation_id)
 ON CONFLICT DO NOTHING;
 
--- name: leave_organisation_out!
+-- name: delete_announcement_organisation!
 -- Deselect one organisation.
 DELETE FROM announcement_organisations
 WHERE announcement_id = :announcement_id AND organisation_id = :organisation_id;
 
--- name: leave_all_out!
+-- name: delete_announcement_organisations!
 -- Deselect all organisations.
 DELETE FROM announcement_organisations WHERE announcement_id = :announcement_id;
 
--- name: choose_organisations!
+-- name: insert_announcement_organisations!
 -- Select the confirmed organisations among the JSON array of ids.
 INSERT INTO announcement_organisations (announcement_id, organisation_id, source)
 SELECT :announcement_id, o.id, :source FROM organisations o
 WHERE o.id IN (SELECT value FROM json_each(:ids)) AND o.status = 'confirmed'
 ON CONFLICT DO NOTHING;
 
--- name: list_sources
+-- name: list_announcement_selection_sources
 -- The audience options through which organisations were selected.
 SELECT DISTINCT source FROM announcement_organisations WHERE announcement_id = :announcement_id AND source <> '';
 
--- name: leave_others_out!
+-- name: prune_announcement_organisations!
 -- Deselect organisations that their audience option no longer returns.
 DELETE FROM announcement_organisations
 WHERE announcement_id = :announcement_id AND source = :source
   AND organisation_id NOT IN (SELECT value FROM json_each(:ids));
 
--- name: narrow_announcement!
+-- name: update_announcement_voting_only!
 -- Limit a draft to voting representatives or lift the limit; no row is updated if it is unchanged.
 UPDATE announcements SET voting_only = :voting_only, version = version + 1
 WHERE id = :id AND state = 'composed' AND voting_only <> :voting_only;
 
--- name: list_chosen_organisations
+-- name: list_announcement_organisations
 -- Ids of the selected organisations.
 SELECT organisation_id FROM announcement_organisations WHERE announcement_id = :announcement_id;
 
--- name: drop_announcement!
+-- name: discard_announcement!
 -- Erase a draft's content. The row stays so that its number is not reused.
 UPDATE announcements SET state = 'dropped', html = '', file = '' WHERE id = :id AND state = 'composed';
 
--- name: plan_announcement!
+-- name: schedule_announcement!
 -- Set or change the send time of an unsent announcement that has an audience.
 UPDATE announcements SET state = 'planned', due_at = :due_at, sent_by = :by
 WHERE id = :id AND state IN ('composed', 'planned') AND audience <> '';
 
--- name: unplan_announcement!
+-- name: unschedule_announcement!
 -- Turn a scheduled announcement back into a draft.
 UPDATE announcements SET state = 'composed', due_at = NULL, sent_by = NULL, version = version + 1
 WHERE id = :id AND state = 'planned';
 
--- name: start_campaign!
+-- name: mark_announcement_sent!
 -- No row is updated if the announcement was sent or changed in the meantime.
 UPDATE announcements SET state = 'sent', due_at = NULL, sent_at = :at, sent_by = :by, opens_at = :opens_at, meant_for = :meant_for
 WHERE id = :id AND version = :version AND state IN ('composed', 'planned') AND audience <> '';
@@ -104,10 +104,10 @@ WHERE id = :id AND version = :version AND state IN ('composed', 'planned') AND a
 -- Mark a sent announcement as withdrawn.
 UPDATE announcements SET state = 'withdrawn', withdrawn_at = :at WHERE id = :id AND state = 'sent';
 
--- name: count_reach^
+-- name: count_announcement_reach^
 -- Count the people and organisations that would and would not receive an announcement.
 SELECT count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NOT NULL THEN o.id END) AS organisations,
-       count(DISTINCT o.id) - count(DISTINCT CASE WHEN i.id IS NOT NULL THEN o.id END) AS silent,
+       count(DISTINCT o.id) - count(DISTINCT CASE WHEN i.id IS NOT NULL THEN o.id END) AS unreachable_organisations,
        count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NOT NULL THEN p.id END) AS people,
        count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NULL AND k.id IS NOT NULL THEN p.id END) AS unreachable,
        count(DISTINCT CASE WHEN m.topic IS NULL AND k.id IS NULL THEN p.id END) AS absent,
@@ -131,7 +131,7 @@ LEFT JOIN open_doors i ON i.id = (SELECT d.id FROM open_doors d WHERE d.person_i
 LEFT JOIN muted_topics m ON m.person_id = p.id AND m.topic = a.topic
 WHERE a.id = :id;
 
--- name: plan_campaign!
+-- name: enqueue_announcement_deliveries!
 -- Queue one message per current representative in the audience who has not muted the topic. It is delayed for
 -- those who observe quiet hours.
 INSERT INTO deliveries (person_id, campaign_id, lane, kind, about, policy, body, state, created_at, due_at, not_before)
@@ -155,39 +155,39 @@ LEFT JOIN muted_topics m ON m.person_id = p.id AND m.topic = a.topic
 WHERE a.id = :id AND m.topic IS NULL
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
--- name: cancel_campaign!
+-- name: cancel_announcement_deliveries!
 -- Cancel an announcement's queued messages.
 UPDATE deliveries SET state = 'cancelled', settled_at = :now WHERE campaign_id = :id AND state = 'ready';
 
--- name: count_progress^
+-- name: count_announcement_deliveries^
 -- Count an announcement's messages by outcome, excluding group chats.
 SELECT count(*) AS people,
        sum(CASE WHEN d.state = 'sent' THEN 1 ELSE 0 END) AS sent,
-       sum(CASE WHEN d.state = 'sent' AND d.channel = 'email' THEN 1 ELSE 0 END) AS by_mail,
+       sum(CASE WHEN d.state = 'sent' AND d.channel = 'email' THEN 1 ELSE 0 END) AS by_email,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
        sum(CASE WHEN d.state = 'failed' AND d.why IN ('blocked', 'unreachable') THEN 1 ELSE 0 END) AS blocked,
        sum(CASE WHEN d.state = 'failed' AND d.why = 'never started' THEN 1 ELSE 0 END) AS never_started,
        sum(CASE WHEN d.state = 'cancelled' THEN 1 ELSE 0 END) AS cancelled,
-       sum(CASE WHEN d.maybe > 0 THEN 1 ELSE 0 END) AS unsure,
-       sum(CASE WHEN d.settled_at > :lately THEN 1 ELSE 0 END) AS lately,
+       sum(CASE WHEN d.maybe > 0 THEN 1 ELSE 0 END) AS maybe_duplicated,
+       sum(CASE WHEN d.settled_at > :recent_since THEN 1 ELSE 0 END) AS recently_finished,
        count(k.at) AS acknowledged
 FROM deliveries d
 LEFT JOIN acknowledgements k ON k.announcement_id = d.campaign_id AND k.person_id = d.person_id
 WHERE d.campaign_id = :id AND NOT EXISTS (SELECT 1 FROM chats c WHERE c.person_id = d.person_id);
 
--- name: list_progress
+-- name: count_announcement_deliveries_by_organisation
 -- A page of counts, grouped by the organisation that each person represented at the time of sending.
 SELECT o.short_name, count(*) AS people,
        sum(CASE WHEN d.state = 'sent' THEN 1 ELSE 0 END) AS sent,
-       sum(CASE WHEN d.state = 'sent' AND d.channel = 'email' THEN 1 ELSE 0 END) AS by_mail,
+       sum(CASE WHEN d.state = 'sent' AND d.channel = 'email' THEN 1 ELSE 0 END) AS by_email,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
        sum(CASE WHEN d.state = 'failed' AND d.why IN ('blocked', 'unreachable') THEN 1 ELSE 0 END) AS blocked,
        sum(CASE WHEN d.state = 'failed' AND d.why = 'never started' THEN 1 ELSE 0 END) AS never_started,
        sum(CASE WHEN d.state = 'cancelled' THEN 1 ELSE 0 END) AS cancelled,
-       sum(CASE WHEN d.maybe > 0 THEN 1 ELSE 0 END) AS unsure,
-       0 AS lately,
+       sum(CASE WHEN d.maybe > 0 THEN 1 ELSE 0 END) AS maybe_duplicated,
+       0 AS recently_finished,
        count(k.at) AS acknowledged,
-       max(t.source) AS told
+       max(t.source) AS notified_via
 FROM deliveries d
 JOIN announcements a ON a.id = d.campaign_id
 LEFT JOIN acknowledgements k ON k.announcement_id = d.campaign_id AND k.person_id = d.person_id
@@ -200,14 +200,14 @@ GROUP BY o.id, o.short_name, o.folded_name
 ORDER BY o.folded_name, o.id
 LIMIT :many OFFSET :skipped;
 
--- name: keep_announcement_message!
+-- name: upsert_announcement_message!
 -- Save one source message of an announcement.
 INSERT INTO announcement_messages (person_id, message_id, announcement_id, written, at)
 VALUES (:person_id, :message_id, :announcement_id, :written, :at)
 ON CONFLICT (person_id, message_id) DO UPDATE
 SET announcement_id = excluded.announcement_id, written = excluded.written, at = excluded.at;
 
--- name: forget_announcement_messages!
+-- name: delete_announcement_messages!
 -- Delete the source messages of an announcement.
 DELETE FROM announcement_messages WHERE announcement_id = :announcement_id;
 
@@ -215,28 +215,28 @@ DELETE FROM announcement_messages WHERE announcement_id = :announcement_id;
 -- An announcement's source messages in chat order.
 SELECT message_id, written FROM announcement_messages WHERE announcement_id = :announcement_id ORDER BY message_id;
 
--- name: find_announcement_of_message$
+-- name: find_announcement_by_message$
 -- The id of the announcement that a source message belongs to.
 SELECT announcement_id FROM announcement_messages WHERE person_id = :person_id AND message_id = :message_id;
 
--- name: find_fresh_announcement$
+-- name: find_recent_draft_announcement$
 -- The id of the latest draft that a person wrote since the given time.
 SELECT a.id FROM announcement_messages m JOIN announcements a ON a.id = m.announcement_id
 WHERE m.person_id = :person_id AND m.at >= :since AND a.state = 'composed'
 ORDER BY m.message_id DESC LIMIT 1;
 
--- name: erase_announcement_messages_of!
+-- name: erase_person_announcement_messages!
 -- Delete a person's source messages. The announcements stay as official records.
 DELETE FROM announcement_messages WHERE person_id = :person_id;
 
--- name: stop_campaign!
+-- name: mark_announcement_stopped!
 -- No row is updated if it is already stopped or has no pending messages.
 UPDATE announcements SET stopped_at = :at
 WHERE id = :id AND state = 'sent' AND stopped_at IS NULL AND EXISTS (
     SELECT 1 FROM deliveries d WHERE d.campaign_id = announcements.id AND d.state IN ('ready', 'sending')
 );
 
--- name: find_refused^
+-- name: count_announcement_rejections^
 -- The number of messages rejected for their content, and the latest reason.
 SELECT count(DISTINCT d.id) AS times,
        (SELECT t.detail FROM attempts t

@@ -1,4 +1,4 @@
--- name: send_application$
+-- name: insert_application$
 -- Returns no row if the person already has a pending application.
 INSERT INTO applications (kind, person_id, organisation_id, inn, answers, status, sent_at)
 VALUES (:kind, :person_id, :organisation_id, :inn, :answers, 'sent', :sent_at)
@@ -9,53 +9,53 @@ RETURNING id;
 -- By id, in any status.
 SELECT * FROM applications WHERE id = :id;
 
--- name: find_latest_application_of^
+-- name: find_latest_application_for_person^
 -- In any status.
 SELECT * FROM applications WHERE person_id = :person_id ORDER BY id DESC LIMIT 1;
 
--- name: list_applications_of
+-- name: list_applications_for_person
 -- Oldest first.
 SELECT * FROM applications WHERE person_id = :person_id ORDER BY id;
 
--- name: list_rivals
+-- name: list_competing_applications
 -- Other pending applications for the same organisation.
 SELECT * FROM applications
 WHERE inn = :inn AND id <> :id AND kind = 'organisation' AND status IN ('sent', 'asked')
 ORDER BY id LIMIT 5;
 
--- name: list_earlier
+-- name: list_earlier_applications
 -- Earlier applications with the same INN, newest first.
 SELECT * FROM applications WHERE inn = :inn AND id < :id ORDER BY id DESC LIMIT 5;
 
--- name: list_waiting
+-- name: list_pending_applications
 -- A page of the review queue, oldest first.
 SELECT * FROM applications WHERE status IN ('sent', 'asked') ORDER BY id LIMIT :many OFFSET :skipped;
 
--- name: count_waiting$
+-- name: count_pending_applications$
 -- The length of the review queue.
 SELECT COUNT(*) FROM applications WHERE status IN ('sent', 'asked');
 
--- name: list_joining_waiting
+-- name: list_pending_join_requests
 -- For one organisation, oldest first.
 SELECT * FROM applications
 WHERE organisation_id = :organisation_id AND kind = 'joining' AND status IN ('sent', 'asked')
 ORDER BY id;
 
--- name: count_sent_since$
+-- name: count_recent_applications$
 -- Includes those sent from the same address before an erasure.
 SELECT
     (SELECT COUNT(*) FROM applications WHERE person_id = :person_id AND sent_at >= :since)
     + (SELECT COUNT(*) FROM forgotten_applications WHERE sender = :sender AND counts_until > :now);
 
--- name: list_sent_since
+-- name: list_recent_application_times
 -- The submissions that still count against a person's daily limit.
 SELECT sent_at FROM applications WHERE person_id = :person_id AND sent_at >= :since;
 
--- name: keep_forgotten!
+-- name: insert_forgotten_application!
 -- Makes an erased person's application count against the daily limit of their address hash.
 INSERT INTO forgotten_applications (sender, counts_until) VALUES (:sender, :counts_until);
 
--- name: forget_senders!
+-- name: delete_expired_forgotten_applications!
 -- These no longer count against the daily limit.
 DELETE FROM forgotten_applications WHERE counts_until <= :now;
 
@@ -66,32 +66,32 @@ SET status = :status, decided_at = :at, decided_by = :by, reason = :reason,
     organisation_id = COALESCE(:organisation_id, organisation_id)
 WHERE id = :id AND status IN ('sent', 'asked');
 
--- name: ask_applicant!
+-- name: update_application_question!
 -- Changes nothing if the application is no longer pending.
 UPDATE applications SET status = 'asked', question = :question, reply = '', asked_at = :at
 WHERE id = :id AND status IN ('sent', 'asked');
 
--- name: list_awaiting_applicant
+-- name: list_unanswered_applications
 -- Those with an unanswered question, and returned ones that were not resubmitted.
 SELECT a.*, COALESCE(a.decided_at, a.asked_at, a.sent_at) AS since,
-    NOT EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = a.person_id) AS is_lost
+    NOT EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = a.person_id) AS is_unreachable
 FROM applications a
 WHERE a.status IN ('asked', 'returned') AND (a.status = 'asked' OR (a.answers <> '{}' AND NOT EXISTS (
     SELECT 1 FROM applications b WHERE b.person_id = a.person_id AND b.id > a.id
 )))
 ORDER BY since, a.id;
 
--- name: forget_turned_down!
+-- name: erase_expired_application_answers!
 -- Erase personal data from old unsuccessful applications; the rows remain.
 UPDATE applications SET answers = '{}', question = '', reply = ''
 WHERE status IN ('returned', 'refused', 'withdrawn') AND decided_at < :before AND answers <> '{}';
 
--- name: reply_to_question!
+-- name: update_application_reply!
 -- Changes nothing if no question was asked or the application is decided.
 UPDATE applications SET status = 'sent', reply = :reply, answers = COALESCE(:answers, answers)
 WHERE id = :id AND person_id = :person_id AND question <> '' AND status IN ('sent', 'asked');
 
--- name: list_accepted_of
+-- name: list_accepted_applications
 -- An organisation's accepted membership applications, oldest first.
 SELECT * FROM applications
 WHERE organisation_id = :organisation_id AND kind = 'organisation' AND status = 'accepted' ORDER BY id;

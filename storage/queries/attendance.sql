@@ -1,9 +1,9 @@
--- name: fix_roll!
+-- name: insert_meeting_roll!
 -- Snapshot the confirmed organisations; later membership changes do not affect the roll.
 INSERT INTO meeting_roll (meeting_id, organisation_id, votes)
 SELECT :meeting_id, id, votes FROM organisations WHERE status = 'confirmed';
 
--- name: drop_roll!
+-- name: delete_meeting_roll!
 -- Used when the opening of check-in is undone.
 DELETE FROM meeting_roll WHERE meeting_id = :meeting_id;
 
@@ -11,7 +11,7 @@ DELETE FROM meeting_roll WHERE meeting_id = :meeting_id;
 -- Whether the meeting has any check-in, including withdrawn ones.
 SELECT EXISTS (SELECT 1 FROM attendance WHERE meeting_id = :meeting_id);
 
--- name: list_roll
+-- name: list_meeting_roll
 -- The roll by name, with current check-ins.
 SELECT o.id AS organisation_id, o.short_name, o.legal_form, l.votes, a.mode, a.authority, a.proxy_number, a.proxy_date, a.proxy_until, a.at, p.name AS person
 FROM meeting_roll l
@@ -21,11 +21,11 @@ LEFT JOIN people p ON p.id = a.person_id
 WHERE l.meeting_id = :meeting_id
 ORDER BY o.folded_name;
 
--- name: is_on_roll$
+-- name: is_on_meeting_roll$
 -- Whether an organisation is entitled to check in.
 SELECT EXISTS (SELECT 1 FROM meeting_roll WHERE meeting_id = :meeting_id AND organisation_id = :organisation_id);
 
--- name: check_in!
+-- name: insert_attendance!
 -- Inserts no row if the organisation is already checked in.
 INSERT INTO attendance (
     meeting_id, organisation_id, person_id, registered_by, mode, authority, proxy_number, proxy_date, proxy_until, at
@@ -65,39 +65,39 @@ SELECT EXISTS (
 SELECT organisation_id FROM attendance
 WHERE meeting_id = :meeting_id AND at <= :moment AND (withdrawn_at IS NULL OR withdrawn_at > :moment);
 
--- name: list_attendance_of
+-- name: list_attendance_for_person
 -- All check-ins with the person as the representative, oldest first.
 SELECT m.title, o.short_name AS organisation, a.mode, a.at
 FROM attendance a JOIN meetings m ON m.id = a.meeting_id JOIN organisations o ON o.id = a.organisation_id
 WHERE a.person_id = :person_id ORDER BY a.id;
 
--- name: list_hall_codes
+-- name: list_active_check_in_codes
 -- Codes of the meetings whose check-in is open.
 SELECT d.meeting_id, d.code, d.link FROM hall_codes d
 JOIN meetings m ON m.id = d.meeting_id AND m.status = 'registration'
 ORDER BY d.meeting_id;
 
--- name: keep_hall_code!
+-- name: insert_check_in_code!
 -- :link is the deep-link payload in the QR code.
 INSERT INTO hall_codes (meeting_id, code, link) VALUES (:meeting_id, :code, :link);
 
--- name: drop_hall_code!
+-- name: delete_check_in_code!
 -- Delete the code left from an opening that was undone.
 DELETE FROM hall_codes WHERE meeting_id = :meeting_id;
 
--- name: find_wrong_codes^
+-- name: find_failed_code_attempts^
 -- A person's consecutive wrong codes, if the last was after :since.
 SELECT many, at FROM wrong_codes WHERE person_id = :person_id AND at > :since;
 
--- name: note_wrong_codes!
+-- name: upsert_failed_code_attempts!
 -- :many is the new total.
 INSERT INTO wrong_codes (person_id, many, at) VALUES (:person_id, :many, :at)
 ON CONFLICT (person_id) DO UPDATE SET many = excluded.many, at = excluded.at;
 
--- name: drop_wrong_codes!
+-- name: delete_all_failed_code_attempts!
 -- Run when a new code is created, since earlier guesses reveal nothing about it.
 DELETE FROM wrong_codes;
 
--- name: erase_wrong_codes_of!
+-- name: delete_failed_code_attempts!
 -- Run after a correct code, and when a person's data is erased.
 DELETE FROM wrong_codes WHERE person_id = :person_id;

@@ -1,4 +1,4 @@
--- name: prepare_ballot$
+-- name: insert_ballot$
 -- Add an unpublished ballot. Returns no row for a second run-off of the same ballot.
 INSERT INTO ballots (
     title, question, kind, options, quorum, threshold, whole, decision_class, may_change,
@@ -15,11 +15,11 @@ RETURNING id;
 -- A ballot in any state except discarded.
 SELECT * FROM ballots WHERE id = :id AND discarded_at IS NULL;
 
--- name: find_run_off^
+-- name: find_run_off_ballot^
 -- The second round of a ballot.
 SELECT * FROM ballots WHERE run_off_of = :id AND discarded_at IS NULL;
 
--- name: find_repeat^
+-- name: find_repeat_ballot^
 -- The ballot that repeats the given one.
 SELECT * FROM ballots WHERE repeats = :id AND discarded_at IS NULL;
 
@@ -28,13 +28,13 @@ SELECT * FROM ballots WHERE repeats = :id AND discarded_at IS NULL;
 UPDATE ballots SET first_closes_at = closes_at, closes_at = :closes_at
 WHERE id = :id AND closed_at IS NULL AND first_closes_at IS NULL AND closes_at < :closes_at;
 
--- name: order_ballots
+-- name: list_published_ballot_ids
 -- Unclosed ballots by opening time, then closed ones, newest first.
 SELECT id FROM ballots WHERE called_at IS NOT NULL
 ORDER BY CASE WHEN closed_at IS NULL THEN 0 ELSE 1 END,
     CASE WHEN closed_at IS NULL THEN opens_at ELSE -opens_at END, id;
 
--- name: list_prepared_ballots
+-- name: list_unpublished_ballots
 -- Newest first.
 SELECT * FROM ballots WHERE called_at IS NULL AND discarded_at IS NULL ORDER BY id DESC LIMIT 8;
 
@@ -42,33 +42,33 @@ SELECT * FROM ballots WHERE called_at IS NULL AND discarded_at IS NULL ORDER BY 
 -- Soft-delete an unpublished ballot. The row stays so that its id, which old buttons carry, is not reused.
 UPDATE ballots SET discarded_at = :at WHERE id = :id AND called_at IS NULL AND discarded_at IS NULL;
 
--- name: call_ballot!
+-- name: publish_ballot!
 -- Changes nothing if the ballot is already published or discarded.
 UPDATE ballots SET called_at = :called_at, opens_at = :opens_at, closes_at = COALESCE(:closes_at, closes_at)
 WHERE id = :id AND called_at IS NULL AND discarded_at IS NULL;
 
--- name: call_off_ballot!
+-- name: unpublish_ballot!
 -- Only before the opening. A deadline derived from minutes_open is cleared.
 UPDATE ballots SET called_at = NULL, closes_at = CASE WHEN minutes_open > 0 THEN NULL ELSE closes_at END
 WHERE id = :id AND called_at IS NOT NULL AND roll_hash = '';
 
--- name: note_taken_back!
+-- name: insert_ballot_withdrawal!
 -- Record the number and roll hash of a ballot that is being withdrawn.
 INSERT INTO ballots_taken_back (number, ballot_id, roll_hash, opened_at, at, by_ref)
 SELECT number, id, roll_hash, opens_at, :at, :by FROM ballots WHERE id = :id AND number = :number;
 
--- name: take_ballot_back!
+-- name: withdraw_ballot!
 -- Reset an opened ballot to unpublished, unless it has a vote or is closed.
 UPDATE ballots
 SET called_at = NULL, opens_at = NULL, number = NULL, roll_hash = '', eligible = 0, first_closes_at = NULL,
     closes_at = CASE WHEN minutes_open > 0 THEN NULL ELSE closes_at END
 WHERE id = :id AND number = :number AND closed_at IS NULL AND took_part = 0;
 
--- name: forget_ballot_roll!
+-- name: delete_ballot_roll!
 -- A withdrawn ballot gets a new roll when it opens again.
 DELETE FROM ballot_rolls WHERE ballot_id = :id;
 
--- name: list_hands
+-- name: list_ballot_roll_entries
 -- The roll with current votes, by name; at a meeting, only those checked in. An attendee needs manual entry if
 -- someone else checked them in and they sent no RSVP through the bot.
 SELECT o.short_name, r.organisation_id, v.id, v.choice, v.ref, v.at, v.version, v.ground,
@@ -76,7 +76,7 @@ SELECT o.short_name, r.organisation_id, v.id, v.choice, v.ref, v.at, v.version, 
         SELECT 1 FROM meeting_replies p
         WHERE p.meeting_id = a.meeting_id AND p.organisation_id = a.organisation_id
           AND p.person_id = a.person_id AND p.source = ''
-    ) AS is_ticked
+    ) AS needs_manual_entry
 FROM ballots b
 JOIN ballot_rolls r ON r.ballot_id = b.id
 JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
@@ -97,21 +97,21 @@ SELECT 1 + COALESCE(
     0
 );
 
--- name: list_ballot_eligible
+-- name: list_ballot_eligible_ids
 -- The organisations that would be on the roll of a ballot opening now.
 SELECT id FROM organisations WHERE status = 'confirmed' AND votes = 1 ORDER BY id;
 
--- name: list_eligible_at_meeting
+-- name: list_meeting_ballot_eligible_ids
 -- The voting organisations on a meeting's roll.
 SELECT o.id FROM meeting_roll l JOIN organisations o ON o.id = l.organisation_id
 WHERE l.meeting_id = :meeting_id AND l.votes = 1 AND o.votes = 1 AND o.status = 'confirmed'
 ORDER BY o.id;
 
--- name: list_ballots_of_meeting
+-- name: list_meeting_ballots
 -- In agenda order, including unpublished ballots.
 SELECT * FROM ballots WHERE meeting_id = :meeting_id AND discarded_at IS NULL ORDER BY agenda_item, id;
 
--- name: note_given_back!
+-- name: upsert_detached_ballot!
 -- Record the meeting and agenda item of a ballot that is being detached.
 INSERT INTO ballots_given_back (ballot_id, meeting_id, agenda_item, minutes_open)
 SELECT id, meeting_id, agenda_item, minutes_open FROM ballots
@@ -119,24 +119,24 @@ WHERE id = :id AND meeting_id IS NOT NULL AND called_at IS NULL AND discarded_at
 ON CONFLICT (ballot_id) DO UPDATE
 SET meeting_id = excluded.meeting_id, agenda_item = excluded.agenda_item, minutes_open = excluded.minutes_open;
 
--- name: release_ballot!
+-- name: detach_ballot_from_meeting!
 -- Applies only to an unpublished ballot.
 UPDATE ballots SET meeting_id = NULL, agenda_item = NULL, minutes_open = 0
 WHERE id = :id AND meeting_id IS NOT NULL AND called_at IS NULL AND discarded_at IS NULL;
 
--- name: count_registered$
+-- name: count_checked_in_ballot_eligible$
 -- The voting organisations currently checked in at a meeting.
 SELECT COUNT(*) FROM meeting_roll l
 JOIN organisations o ON o.id = l.organisation_id AND o.votes = 1 AND o.status = 'confirmed'
 JOIN attendance a ON a.meeting_id = l.meeting_id AND a.organisation_id = l.organisation_id AND a.withdrawn_at IS NULL
 WHERE l.meeting_id = :meeting_id AND l.votes = 1;
 
--- name: freeze_ballot_roll!
+-- name: insert_ballot_roll!
 -- Takes a JSON array of organisation ids.
 INSERT INTO ballot_rolls (ballot_id, organisation_id)
 SELECT :ballot_id, value FROM json_each(:organisations);
 
--- name: open_ballot!
+-- name: mark_ballot_opened!
 -- Changes nothing if the ballot has already opened or is not published.
 UPDATE ballots SET number = :number, roll_hash = :roll_hash, eligible = :eligible
 WHERE id = :id AND roll_hash = '' AND called_at IS NOT NULL;
@@ -159,7 +159,7 @@ WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id AND supersed
 UPDATE votes SET superseded_at = :at
 WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id AND id = :seen AND superseded_at IS NULL;
 
--- name: record_vote^
+-- name: insert_vote^
 -- Returns no row if the organisation has a current vote or the ballot is not open. 1000000 microseconds is
 -- CLOSING_GRACE.
 INSERT INTO votes (ballot_id, organisation_id, version, choice, ref, at, ground)
@@ -176,7 +176,7 @@ WHERE b.id = :ballot_id AND b.roll_hash <> '' AND b.closed_at IS NULL
 ON CONFLICT DO NOTHING
 RETURNING id, organisation_id, choice, ref, at, version, ground;
 
--- name: count_in!
+-- name: increment_ballot_turnout!
 -- Run after an organisation's first vote.
 UPDATE ballots SET took_part = took_part + 1 WHERE id = :ballot_id;
 
@@ -193,12 +193,12 @@ WHERE b.id = :ballot_id;
 SELECT id, organisation_id, choice, ref, at, version, ground FROM votes
 WHERE ballot_id = :ballot_id AND superseded_at IS NULL;
 
--- name: list_votes_of_organisation
+-- name: list_organisation_votes
 -- Newest first, including superseded votes.
 SELECT ballot_id, id, organisation_id, choice, ref, at, version FROM votes
 WHERE organisation_id = :organisation_id ORDER BY id DESC LIMIT :many;
 
--- name: list_votes_by_name
+-- name: list_roll_call_votes
 -- A page of the roll with votes and attendance at the closing; empty for an anonymous head count. A show-of-
 -- hands vote of an online attendee is reported as 'online'.
 SELECT o.short_name, COALESCE(v.choice, '') AS choice,
@@ -221,11 +221,11 @@ ORDER BY r.organisation_id LIMIT :many OFFSET :skipped;
 -- Changes nothing if the ballot is already closed or never opened.
 UPDATE ballots SET closed_at = :closed_at WHERE id = :id AND closed_at IS NULL AND roll_hash <> '';
 
--- name: settle_ballot!
+-- name: update_ballot_verdict!
 -- Applies only to a closed ballot without a verdict.
 UPDATE ballots SET verdict = :verdict, took_part = :took_part WHERE id = :id AND closed_at IS NOT NULL AND verdict = '';
 
--- name: list_voters
+-- name: list_ballot_voters
 -- One row per representative and confirmed organisation on the roll.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM ballot_rolls b
@@ -235,7 +235,7 @@ JOIN people p ON p.id = r.person_id
 WHERE b.ballot_id = :ballot_id AND o.status = 'confirmed'
 ORDER BY p.id, r.id;
 
--- name: list_silent_voters
+-- name: list_ballot_non_voters
 -- Representatives of organisations on the roll that have not voted; at a meeting, only those checked in.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM ballot_rolls b
@@ -249,7 +249,7 @@ WHERE b.ballot_id = :ballot_id AND o.status = 'confirmed'
     ))
 ORDER BY p.id, r.id;
 
--- name: list_silent_of
+-- name: list_ballot_non_voters_for_person
 -- The rows of list_ballot_non_voters for one person.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM people p
@@ -263,7 +263,7 @@ WHERE p.id = :person_id
     ))
 ORDER BY r.id;
 
--- name: list_ballot_members
+-- name: list_ballot_result_recipients
 -- Representatives of all confirmed organisations, including observers.
 SELECT DISTINCT p.id AS person_id, p.language
 FROM organisations o
@@ -271,7 +271,7 @@ JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
 WHERE o.status = 'confirmed';
 
--- name: list_unvoted_of
+-- name: list_pending_votes
 -- Open ballots, once for each organisation that has no vote and that the person can vote for now.
 SELECT b.*, o.short_name AS organisation
 FROM representatives r
@@ -288,7 +288,7 @@ WHERE r.person_id = :person_id AND r.ended_at IS NULL
     ))
 ORDER BY b.id LIMIT 20;
 
--- name: record_headcount!
+-- name: insert_headcount!
 -- Save a ballot's anonymous totals.
 INSERT INTO headcounts (ballot_id, votes_for, against, abstained, present, ref, at)
 VALUES (:ballot_id, :votes_for, :against, :abstained, :present, :ref, :at);

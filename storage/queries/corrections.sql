@@ -1,10 +1,10 @@
--- name: write_correction$
+-- name: insert_announcement_correction$
 -- Save an unapplied correction for one version of an announcement.
 INSERT INTO corrections (announcement_id, based_on, html, message_id, written_by, written_at)
 VALUES (:announcement_id, :based_on, :html, :message_id, :written_by, :written_at)
 RETURNING id;
 
--- name: get_correction^
+-- name: get_announcement_correction^
 -- One correction by id.
 SELECT * FROM corrections WHERE id = :id;
 
@@ -12,7 +12,7 @@ SELECT * FROM corrections WHERE id = :id;
 -- The latest correction made from a chat message.
 SELECT * FROM corrections WHERE written_by = :person_id AND message_id = :message_id ORDER BY id DESC LIMIT 1;
 
--- name: make_correction!
+-- name: mark_correction_applied!
 -- Mark a correction as applied, once, and save the text that it replaces.
 UPDATE corrections
 SET made_by = :by, made_at = :at,
@@ -27,7 +27,7 @@ WHERE id = (SELECT c.announcement_id FROM corrections c WHERE c.id = :id)
   AND version = (SELECT c.based_on FROM corrections c WHERE c.id = :id)
   AND state = 'sent';
 
--- name: correct_waiting!
+-- name: update_pending_announcement_bodies!
 -- Put the new text into queued messages, and into those in flight in case they are retried.
 UPDATE deliveries
 SET body = CASE
@@ -38,7 +38,7 @@ SET body = CASE
     carries = CASE state WHEN 'ready' THEN :version ELSE carries END
 WHERE campaign_id = :id AND state IN ('ready', 'sending');
 
--- name: plan_corrections!
+-- name: enqueue_correction_edits!
 -- Queue an edit of each outdated copy that was delivered exactly once and has a message id.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits)
 SELECT d.person_id, :id, 1, 'announcement corrected', :about, 'must',
@@ -52,7 +52,7 @@ JOIN people p ON p.id = d.person_id
 WHERE d.campaign_id = :id AND d.state = 'sent' AND d.carries < :version AND d.maybe = 0 AND d.message_id > 0
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
--- name: plan_separate_corrections!
+-- name: enqueue_separate_corrections!
 -- Queue a new message where the copy is uncertain, has no message id, or Telegram rejected the edit.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before)
 SELECT d.person_id, :id, 1, 'announcement correction', :about, 'must',
@@ -74,7 +74,7 @@ WHERE d.campaign_id = :id AND d.carries < :version AND (
 )
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
--- name: list_corrections_to_mark
+-- name: list_acknowledged_correction_deliveries
 -- Queued corrections for people who acknowledged the announcement, with the time they did.
 SELECT d.id, k.at, p.language, d.kind = 'announcement correction' AS is_separate
 FROM acknowledgements k
@@ -83,11 +83,11 @@ JOIN deliveries d ON d.person_id = k.person_id
     AND d.kind IN ('announcement corrected', 'announcement correction') AND d.about = :about
 WHERE k.announcement_id = :id AND d.state = 'ready';
 
--- name: mark_correction!
+-- name: update_correction_delivery_body!
 -- Replace the body of one queued correction.
 UPDATE deliveries SET body = :body WHERE id = :id AND state = 'ready';
 
--- name: count_uncorrected$
+-- name: count_pending_corrections$
 -- Outdated copies that may still arrive, plus edits that may still be rejected.
 SELECT (SELECT count(*) FROM deliveries d
         WHERE d.campaign_id = :id AND d.state IN ('ready', 'sending') AND d.carries < :version)
@@ -95,24 +95,24 @@ SELECT (SELECT count(*) FROM deliveries d
         WHERE d.follows = :id AND d.kind = 'announcement corrected' AND d.about = :about
           AND d.state IN ('ready', 'sending'));
 
--- name: count_corrected^
+-- name: count_correction_outcomes^
 -- Count the messages of the latest correction by outcome.
 SELECT sum(CASE WHEN d.kind = 'announcement corrected' AND d.state = 'sent' THEN 1 ELSE 0 END) AS edited,
        sum(CASE WHEN d.kind = 'announcement correction' AND d.state = 'sent' THEN 1 ELSE 0 END) AS separate,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
        sum(CASE WHEN d.state IN ('sent', 'ready', 'sending', 'cancelled') THEN 0
                 WHEN d.kind = 'announcement corrected' AND d.why = 'payload' THEN 0
-                ELSE 1 END) AS kept
+                ELSE 1 END) AS unchanged
 FROM deliveries d
 JOIN announcements a ON a.id = d.follows
 WHERE d.follows = :id AND d.kind IN ('announcement corrected', 'announcement correction')
   AND d.about = :id || ':' || a.version;
 
--- name: list_corrected_by
+-- name: list_announcement_corrections_by_author
 -- All corrections that a person wrote.
 SELECT announcement_id AS id, written_at AS at, html FROM corrections WHERE written_by = :person_id ORDER BY id;
 
--- name: plan_takings_back!
+-- name: enqueue_announcement_removals!
 -- Queue the removal of each delivered copy, separate corrections and resent copies included. Recent ones are
 -- deleted; older ones are edited to a placeholder.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits, removes)
@@ -131,7 +131,7 @@ WHERE d.state = 'sent' AND d.message_id > 0 AND d.edits IS NULL AND d.id IN (
 )
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
--- name: plan_takings_files_back!
+-- name: enqueue_announcement_file_removals!
 -- Queue the deletion of files sent ahead of the text. Those too old to delete stay: they have no text to
 -- replace.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits, removes)
@@ -150,7 +150,7 @@ WHERE m.sent_at > :deletable_since AND d.id IN (
 ORDER BY d.id, m.message_id
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
--- name: plan_notes!
+-- name: enqueue_withdrawal_notices!
 -- Queue a notice for everybody who received, or may have received, the announcement.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before)
 SELECT d.person_id, :id, 1, 'announcement withdrawn', d.about, 'must',
@@ -160,7 +160,7 @@ JOIN people p ON p.id = d.person_id
 WHERE d.campaign_id = :id AND (d.state = 'sent' OR (d.maybe > 0 AND d.state NOT IN ('ready', 'sending')))
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
--- name: count_under_way$
+-- name: count_pending_announcement_copies$
 -- Count the copies and corrections that are queued or in flight.
 SELECT (SELECT count(*) FROM deliveries d WHERE d.campaign_id = :id AND d.state IN ('ready', 'sending'))
      + (SELECT count(*) FROM deliveries d
@@ -170,16 +170,16 @@ SELECT (SELECT count(*) FROM deliveries d WHERE d.campaign_id = :id AND d.state 
         WHERE d.kind = 'announcement shown' AND d.about >= :id || ':' AND d.about < :id || ';'
           AND d.state IN ('ready', 'sending'));
 
--- name: count_taken_back^
+-- name: count_withdrawal_outcomes^
 -- Count removals by outcome. A message id of 0 means that the copy was deleted.
 SELECT sum(CASE WHEN d.state = 'sent' AND d.message_id = 0 THEN 1 ELSE 0 END) AS deleted,
        sum(CASE WHEN d.state = 'sent' AND d.message_id > 0 THEN 1 ELSE 0 END) AS replaced,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
-       sum(CASE WHEN d.state NOT IN ('sent', 'ready', 'sending') THEN 1 ELSE 0 END) AS kept
+       sum(CASE WHEN d.state NOT IN ('sent', 'ready', 'sending') THEN 1 ELSE 0 END) AS unchanged
 FROM deliveries d
 WHERE d.follows = :id AND d.kind = 'announcement taken back';
 
--- name: cancel_corrections!
+-- name: cancel_correction_deliveries!
 -- Cancel an announcement's queued corrections.
 UPDATE deliveries SET state = 'cancelled', settled_at = :now
 WHERE follows = :id AND kind IN ('announcement corrected', 'announcement correction') AND state = 'ready';

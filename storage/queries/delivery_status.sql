@@ -1,8 +1,8 @@
--- name: list_copies
+-- name: list_announcement_recipients
 -- Each recipient's delivery, by organisation and name. A person who represented two organisations appears twice.
 SELECT o.short_name, o.folded_name, o.id AS organisation_id, p.name, d.state, d.why, d.maybe, d.settled_at,
-       CASE WHEN d.state = 'sent' THEN d.channel ELSE '' END AS door,
-       k.at AS acknowledged_at, t.source, t.at AS told_at
+       CASE WHEN d.state = 'sent' THEN d.channel ELSE '' END AS channel,
+       k.at AS acknowledged_at, t.source, t.at AS notified_at
 FROM deliveries d
 JOIN announcements a ON a.id = d.campaign_id
 JOIN people p ON p.id = d.person_id
@@ -14,9 +14,9 @@ LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = o
 WHERE d.campaign_id = :id
 ORDER BY o.folded_name, o.id, p.name, p.id;
 
--- name: list_unreached
+-- name: list_announcement_unreached_organisations
 -- A page of the addressed organisations with no delivered or pending copy.
-SELECT o.id, o.short_name, o.folded_name, t.source, t.at AS told_at,
+SELECT o.id, o.short_name, o.folded_name, t.source, t.at AS notified_at,
        o.id IN (
            SELECT r.organisation_id FROM deliveries d
            JOIN representatives r ON r.person_id = d.person_id AND r.since <= :sent_at
@@ -48,13 +48,13 @@ WHERE a.id = :id AND o.id NOT IN (
 ORDER BY o.folded_name, o.id
 LIMIT :many OFFSET :skipped;
 
--- name: note_told!
+-- name: insert_manual_notification!
 -- Record, once, that an organisation was notified outside the bot.
 INSERT INTO told_otherwise (announcement_id, organisation_id, source, at, by_person_id)
 VALUES (:announcement_id, :organisation_id, :source, :at, :by_person_id)
 ON CONFLICT DO NOTHING;
 
--- name: list_holders
+-- name: list_stale_announcement_copies
 -- A page of recipients whose copy could not be corrected or withdrawn; those without a withdrawal notice first.
 SELECT p.name, EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id) AS is_chat,
        COALESCE((SELECT o.short_name FROM representatives r JOIN organisations o ON o.id = r.organisation_id
@@ -62,7 +62,7 @@ SELECT p.name, EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id) AS is_cha
        COALESCE((SELECT r.phone FROM representatives r WHERE r.person_id = p.id AND r.phone <> ''
                  ORDER BY r.ended_at IS NOT NULL, r.id LIMIT 1), '') AS phone,
        EXISTS (SELECT 1 FROM deliveries n
-               WHERE n.follows = :id AND n.kind = 'announcement withdrawn' AND n.person_id = p.id AND n.state = 'sent') AS is_told
+               WHERE n.follows = :id AND n.kind = 'announcement withdrawn' AND n.person_id = p.id AND n.state = 'sent') AS is_notified
 FROM people p
 WHERE p.erased_at IS NULL AND p.id IN (
     SELECT d.person_id FROM announcements a JOIN deliveries d ON d.follows = a.id
@@ -72,26 +72,26 @@ WHERE p.erased_at IS NULL AND p.id IN (
             AND NOT (d.kind = 'announcement corrected' AND d.why = 'payload')
     END
 )
-ORDER BY is_told, organisation, p.name, p.id
+ORDER BY is_notified, organisation, p.name, p.id
 LIMIT :many OFFSET :skipped;
 
--- name: ask_to_acknowledge!
+-- name: update_announcement_asks_acknowledgement!
 -- Set whether a draft asks for acknowledgement; no row is updated if it is unchanged.
 UPDATE announcements SET asks_acknowledgement = :asks, version = version + 1
 WHERE id = :id AND state = 'composed' AND asks_acknowledgement <> :asks;
 
--- name: acknowledge!
+-- name: insert_acknowledgement!
 -- Record, once, that a person has read an announcement.
 INSERT INTO acknowledgements (announcement_id, person_id, at) VALUES (:announcement_id, :person_id, :at)
 ON CONFLICT DO NOTHING;
 
--- name: arrived_after_all!
+-- name: mark_acknowledged_delivery_sent!
 -- An acknowledgement proves that an uncertain delivery arrived, so it is not repeated.
 UPDATE deliveries SET state = 'sent', why = '', settled_at = coalesce(settled_at, :now)
 WHERE campaign_id = :announcement_id AND person_id = :person_id
   AND (state IN ('unknown', 'quarantined') OR (state = 'ready' AND maybe > 0));
 
--- name: arrived_meanwhile!
+-- name: mark_delivery_sent_if_acknowledged!
 -- Skip the retry of a message that was acknowledged during the last attempt.
 UPDATE deliveries SET state = 'sent', why = '', settled_at = :now
 WHERE id = :id AND state = 'ready' AND maybe > 0 AND EXISTS (
@@ -99,17 +99,17 @@ WHERE id = :id AND state = 'ready' AND maybe > 0 AND EXISTS (
     WHERE k.announcement_id = deliveries.campaign_id AND k.person_id = deliveries.person_id
 );
 
--- name: when_acknowledged$
+-- name: find_acknowledgement_time$
 -- When a person acknowledged an announcement.
 SELECT at FROM acknowledgements WHERE announcement_id = :announcement_id AND person_id = :person_id;
 
--- name: was_addressed$
+-- name: is_announcement_recipient$
 -- Whether an announcement was addressed to a person. A cancelled delivery counts only if it may have arrived:
 -- after an attempt with an unknown outcome, or before a backup was restored.
 SELECT 1 FROM deliveries WHERE kind = 'announcement' AND about = :about AND person_id = :person_id
   AND (state <> 'cancelled' OR maybe > 0 OR why = 'restored');
 
--- name: count_informed^
+-- name: count_informed_organisations^
 -- Count recipient organisations: all, informed, and notified outside the bot. All are 0 unless acknowledgement
 -- is asked.
 SELECT count(DISTINCT r.organisation_id) AS organisations,
@@ -123,7 +123,7 @@ LEFT JOIN acknowledgements k ON k.announcement_id = a.id AND k.person_id = d.per
 LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = r.organisation_id
 WHERE a.id = :id AND a.asks_acknowledgement = 1;
 
--- name: list_uninformed
+-- name: list_unacknowledged_organisations
 -- A page of the recipient organisations in which nobody has acknowledged, by name.
 SELECT o.id, o.short_name, COALESCE(max(t.source), '') AS source
 FROM announcements a
@@ -139,7 +139,7 @@ HAVING count(k.at) = 0
 ORDER BY o.folded_name, o.id
 LIMIT :many OFFSET :skipped;
 
--- name: list_to_acknowledge
+-- name: list_acknowledgement_reminder_recipients
 -- Reachable recipients whose organisation has neither acknowledged nor been notified outside the bot. A person
 -- id of 0 means everybody.
 SELECT DISTINCT d.person_id, p.language
@@ -159,7 +159,7 @@ AND r.organisation_id NOT IN (
 ) AND r.organisation_id NOT IN (SELECT t.organisation_id FROM told_otherwise t WHERE t.announcement_id = :id)
 ORDER BY d.person_id;
 
--- name: list_unacknowledged_by
+-- name: list_unacknowledged_announcements
 -- Announcements that a person received and has yet to acknowledge.
 SELECT DISTINCT a.id
 FROM deliveries d
@@ -169,11 +169,11 @@ WHERE d.person_id = :person_id AND (d.state = 'sent' OR d.maybe > 0) AND NOT EXI
 )
 ORDER BY a.id;
 
--- name: cancel_shown!
+-- name: cancel_resent_announcement_copies!
 -- Cancel queued copies that recipients requested again.
 UPDATE deliveries SET state = 'cancelled', settled_at = :now
 WHERE kind = 'announcement shown' AND about >= :first AND about < :last AND state = 'ready';
 
--- name: list_acknowledged_by
+-- name: list_person_acknowledgements
 -- All announcements that a person acknowledged.
 SELECT CAST(announcement_id AS TEXT) AS number, at FROM acknowledgements WHERE person_id = :person_id ORDER BY announcement_id;

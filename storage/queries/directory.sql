@@ -2,7 +2,7 @@
 -- Organisations that need reindexing.
 SELECT o.* FROM changed_cards c JOIN organisations o ON o.id = c.organisation_id LIMIT :many;
 
--- name: forget_slips_of_card!
+-- name: delete_card_typo_variants!
 -- Only for stems that no other card has.
 DELETE FROM slips WHERE stem IN (
     SELECT w.stem FROM card_words w WHERE w.organisation_id = :organisation_id AND NOT EXISTS (
@@ -10,65 +10,65 @@ DELETE FROM slips WHERE stem IN (
     )
 );
 
--- name: forget_card!
+-- name: delete_card_stems!
 -- Remove an organisation from the search index.
 DELETE FROM card_words WHERE organisation_id = :organisation_id;
 
--- name: keep_card_words!
+-- name: insert_card_stems!
 -- Index one field of a card; :stems is a JSON array.
 INSERT INTO card_words (stem, part, organisation_id) SELECT value, :part, :organisation_id FROM json_each(:stems);
 
--- name: list_new_stems
+-- name: list_stems_without_typo_variants
 -- Filters the JSON array :stems.
 SELECT value AS stem FROM json_each(:stems) WHERE value NOT IN (SELECT s.stem FROM slips s WHERE s.stem = value);
 
--- name: keep_slips!
+-- name: insert_typo_variants!
 -- :slips is a JSON array of the stem and its one-character deletions.
 INSERT INTO slips (slip, stem) SELECT value, :stem FROM json_each(:slips);
 
--- name: note_card_as_read!
+-- name: mark_card_indexed!
 -- Remove an organisation from the reindexing queue.
 DELETE FROM changed_cards WHERE organisation_id = :organisation_id;
 
--- name: list_meant
+-- name: list_similar_stems
 -- Indexed stems that have any of the typo variants in :slips.
 SELECT DISTINCT stem FROM slips WHERE slip IN (SELECT value FROM json_each(:slips)) ORDER BY stem;
 
--- name: count_cards_with
+-- name: count_stem_occurrences
 -- Index entries that start with any of :stems, counted up to 1000.
 SELECT COUNT(*) FROM (
-    SELECT w.organisation_id FROM json_each(:stems) AS sought
+    SELECT w.organisation_id FROM json_each(:stems) AS prefix
     CROSS JOIN card_words AS w
-    WHERE w.stem >= sought.value AND w.stem < sought.value || :beyond
+    WHERE w.stem >= prefix.value AND w.stem < prefix.value || :beyond
     LIMIT 1000
 ) AS counted;
 
--- name: list_cards_with
+-- name: search_cards
 -- Confirmed organisations that match at least :least terms, best first. :words maps each spelling to the number
 -- of its term. Only 100 candidates that have a stem of :among are ranked. A partner search (:part <> 0) ranks by
 -- the number of matching terms first.
 SELECT o.id AS organisation_id, MAX(w.part) AS part
 FROM (
     SELECT DISTINCT c.organisation_id
-    FROM json_each(:among) AS sought
+    FROM json_each(:among) AS prefix
     CROSS JOIN card_words AS c
     CROSS JOIN organisations AS p
-    WHERE c.stem >= sought.value AND c.stem < sought.value || :beyond AND (:part = 0 OR c.part = :part)
+    WHERE c.stem >= prefix.value AND c.stem < prefix.value || :beyond AND (:part = 0 OR c.part = :part)
         AND p.id = c.organisation_id AND p.status = 'confirmed'
         AND (:cluster_role = '' OR p.cluster_role = :cluster_role)
     LIMIT 100
-) AS found
-CROSS JOIN json_each(:words) AS asked
+) AS candidate
+CROSS JOIN json_each(:words) AS term
 CROSS JOIN card_words AS w
 CROSS JOIN organisations AS o
-WHERE w.organisation_id = found.organisation_id AND w.stem >= asked.key AND w.stem < asked.key || :beyond
-    AND (:part = 0 OR w.part = :part) AND o.id = found.organisation_id
+WHERE w.organisation_id = candidate.organisation_id AND w.stem >= term.key AND w.stem < term.key || :beyond
+    AND (:part = 0 OR w.part = :part) AND o.id = candidate.organisation_id
 GROUP BY o.id
-HAVING COUNT(DISTINCT asked.value) >= :least
-ORDER BY CASE WHEN :part = 0 THEN 0 ELSE COUNT(DISTINCT asked.value) END DESC,
-    SUM(w.part * CASE WHEN w.stem = asked.key THEN 2 ELSE 1 END) DESC, o.folded_name;
+HAVING COUNT(DISTINCT term.value) >= :least
+ORDER BY CASE WHEN :part = 0 THEN 0 ELSE COUNT(DISTINCT term.value) END DESC,
+    SUM(w.part * CASE WHEN w.stem = term.key THEN 2 ELSE 1 END) DESC, o.folded_name;
 
--- name: begin_search^
+-- name: upsert_search^
 -- Repeating a search reuses its row and resets the page.
 INSERT INTO searches (person_id, words, cluster_role, part, looked_at)
 VALUES (:person_id, :words, :cluster_role, :part, :looked_at)
@@ -84,34 +84,34 @@ SELECT id, words, cluster_role, part, page, looked_at FROM searches WHERE id = :
 SELECT id, words, cluster_role, part, page, looked_at FROM searches
 WHERE person_id = :person_id ORDER BY looked_at DESC, id DESC LIMIT 1;
 
--- name: list_searches_of
+-- name: list_searches_by_person
 -- Searches with a text query, oldest first.
 SELECT words, looked_at FROM searches WHERE person_id = :person_id AND words <> '' ORDER BY looked_at;
 
--- name: look_at_search!
+-- name: mark_search_viewed!
 -- Save the page and time of the last view.
 UPDATE searches SET page = :page, looked_at = :looked_at WHERE id = :id;
 
--- name: forget_old_searches!
+-- name: delete_expired_searches!
 -- Searches last viewed before :before.
 DELETE FROM searches WHERE looked_at < :before;
 
--- name: erase_searches_of!
+-- name: erase_person_searches!
 -- Part of erasing a person's data.
 DELETE FROM searches WHERE person_id = :person_id;
 
--- name: ask_for_contact$
+-- name: insert_contact_request$
 -- :organisation_id receives the request.
 INSERT INTO acquaintances (asker_id, from_organisation_id, organisation_id, words, asked_at)
 VALUES (:asker_id, :from_organisation_id, :organisation_id, :words, :asked_at)
 RETURNING id;
 
--- name: get_acquaintance^
+-- name: get_contact_request^
 -- Includes the requester and the names of both organisations.
 SELECT a.id, a.asker_id, p.name, p.language, COALESCE(r.position, '') AS position,
-    a.from_organisation_id, f.short_name AS asking, a.organisation_id, o.short_name AS asked,
-    a.words, a.asked_at, a.answered_by, a.answered_at, a.is_made,
-    (r.id IS NOT NULL AND f.status = 'confirmed' AND o.status = 'confirmed') AS holds
+    a.from_organisation_id, f.short_name AS from_organisation_name, a.organisation_id, o.short_name AS organisation_name,
+    a.words, a.asked_at, a.answered_by, a.answered_at, a.is_made AS is_accepted,
+    (r.id IS NOT NULL AND f.status = 'confirmed' AND o.status = 'confirmed') AS is_valid
 FROM acquaintances a
 JOIN people p ON p.id = a.asker_id
 JOIN organisations f ON f.id = a.from_organisation_id
@@ -120,31 +120,31 @@ LEFT JOIN representatives r
     ON r.organisation_id = a.from_organisation_id AND r.person_id = a.asker_id AND r.ended_at IS NULL
 WHERE a.id = :id;
 
--- name: find_latest_acquaintance
+-- name: find_latest_contact_request
 -- Looks in one direction only.
 SELECT id FROM acquaintances
 WHERE from_organisation_id = :from_organisation_id AND organisation_id = :organisation_id
 ORDER BY id DESC LIMIT 1;
 
--- name: list_contacts_asked_of
+-- name: list_unanswered_contact_requests
 -- Requests to the organisations that a person represents, oldest first.
 SELECT a.id FROM representatives r
 JOIN acquaintances a ON a.organisation_id = r.organisation_id AND a.answered_at IS NULL
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY a.id;
 
--- name: list_acquaintances_of
+-- name: list_contact_requests_by_person
 -- Requests that a person sent or answered, oldest first.
 SELECT id FROM acquaintances WHERE asker_id = :person_id
 UNION
 SELECT id FROM acquaintances WHERE answered_by = :person_id
 ORDER BY id;
 
--- name: answer_acquaintance!
+-- name: answer_contact_request!
 -- Changes no row if the request was already accepted.
 UPDATE acquaintances SET answered_by = :by, answered_at = :at, is_made = :is_made WHERE id = :id AND is_made = 0;
 
--- name: count_acquaintances
+-- name: count_connected_pairs
 -- Pairs of organisations with an accepted request, regardless of direction.
 SELECT COUNT(*) FROM (
     SELECT DISTINCT
@@ -153,12 +153,12 @@ SELECT COUNT(*) FROM (
     FROM acquaintances WHERE is_made = 1
 ) AS pairs;
 
--- name: count_within_reach
+-- name: count_reachable_representatives
 -- Current representatives of an organisation who have a working channel.
 SELECT COUNT(*) FROM representatives r
 WHERE r.organisation_id = :organisation_id AND r.ended_at IS NULL
     AND EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = r.person_id);
 
--- name: erase_acquaintances_of!
+-- name: erase_person_contact_requests!
 -- Clear the messages of a person's requests; the requests remain.
 UPDATE acquaintances SET words = '' WHERE asker_id = :person_id;

@@ -3,7 +3,7 @@
 UPDATE dissents SET superseded_at = :at
 WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id AND superseded_at IS NULL;
 
--- name: record_dissent!
+-- name: insert_dissent!
 -- Add an organisation's current dissent.
 INSERT INTO dissents (ballot_id, organisation_id, text, ref, at)
 VALUES (:ballot_id, :organisation_id, :text, :ref, :at);
@@ -14,13 +14,13 @@ SELECT d.ballot_id, d.organisation_id, o.short_name AS name, d.text, d.at
 FROM dissents d JOIN organisations o ON o.id = d.organisation_id
 WHERE d.ballot_id = :ballot_id AND d.superseded_at IS NULL ORDER BY o.folded_name;
 
--- name: list_dissents_by
+-- name: list_dissents_by_author
 -- Includes superseded dissents.
 SELECT d.ballot_id, d.organisation_id, o.short_name AS name, d.text, d.at
 FROM dissents d JOIN organisations o ON o.id = d.organisation_id
 WHERE d.ref = :ref ORDER BY d.id;
 
--- name: list_objectors
+-- name: list_voters_against
 -- One row per representative and organisation that voted against.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM votes v

@@ -12,7 +12,7 @@ WHERE person_id = :person_id AND form = :form AND subject = :subject;
 SELECT form, subject, step, answers, version, messages, given, changed_at FROM drafts
 WHERE person_id = :person_id AND version = :version;
 
--- name: keep_draft!
+-- name: upsert_open_draft!
 -- Run interrupt_open_draft first: a person can have only one open draft.
 INSERT INTO drafts (person_id, form, subject, step, answers, version, messages, given, is_open, changed_at)
 VALUES (:person_id, :form, :subject, :step, :answers, :version, :messages, :given, 1, :changed_at)
@@ -20,13 +20,13 @@ ON CONFLICT (person_id, form, subject) DO UPDATE
 SET step = excluded.step, answers = excluded.answers, version = excluded.version, messages = excluded.messages,
     given = excluded.given, is_open = 1, interrupted = 0, changed_at = excluded.changed_at;
 
--- name: interrupt_draft!
+-- name: interrupt_open_draft!
 -- Push the open draft onto the stack of interrupted ones, unless it is the given draft.
 UPDATE drafts
 SET is_open = 0, interrupted = (SELECT max(d.interrupted) + 1 FROM drafts AS d WHERE d.person_id = :person_id)
 WHERE person_id = :person_id AND is_open = 1 AND NOT (form = :form AND subject = :subject);
 
--- name: return_to_interrupted!
+-- name: reopen_interrupted_draft!
 -- Reopen the most recently interrupted draft, unless one is open.
 UPDATE drafts SET is_open = 1, interrupted = 0
 WHERE person_id = :person_id
@@ -39,24 +39,24 @@ WHERE person_id = :person_id
 UPDATE drafts SET is_open = 0, interrupted = 0
 WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
--- name: leave_drafts!
+-- name: leave_all_drafts!
 -- Close the person's open and interrupted drafts and keep their answers.
 UPDATE drafts SET is_open = 0, interrupted = 0 WHERE person_id = :person_id AND (is_open = 1 OR interrupted > 0);
 
--- name: drop_empty_drafts!
+-- name: delete_unchanged_drafts!
 -- Delete closed drafts that still have only their initial answers.
 DELETE FROM drafts WHERE person_id = :person_id AND is_open = 0 AND interrupted = 0 AND answers = given;
 
--- name: drop_draft!
+-- name: delete_form_draft!
 -- Delete a draft in any state.
 DELETE FROM drafts WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
--- name: list_drafts_of
+-- name: list_drafts_for_person
 -- The open draft, then the most recently changed first.
 SELECT form, subject, step, answers, version, messages, given, changed_at FROM drafts WHERE person_id = :person_id
 ORDER BY is_open DESC, changed_at DESC, form, subject;
 
--- name: note_sent_message!
+-- name: upsert_sent_message!
 -- Record that a user's message went into a submitted form.
 INSERT INTO sent_messages (person_id, message_id, form, subject, sent_at)
 VALUES (:person_id, :message_id, :form, :subject, :at)
@@ -67,15 +67,15 @@ SET form = excluded.form, subject = excluded.subject, sent_at = excluded.sent_at
 -- The form submission that a message went into.
 SELECT form, subject, sent_at FROM sent_messages WHERE person_id = :person_id AND message_id = :message_id;
 
--- name: forget_sending!
+-- name: delete_sent_messages_for_submission!
 -- Delete the message records of one form submission.
 DELETE FROM sent_messages
 WHERE person_id = :person_id AND form = :form AND subject = :subject AND sent_at = :sent_at;
 
--- name: forget_sent_messages!
+-- name: delete_expired_sent_messages!
 -- Delete the records of messages that can no longer be edited in Telegram.
 DELETE FROM sent_messages WHERE sent_at <= :before;
 
--- name: erase_sent_messages_of!
+-- name: delete_sent_messages_for_person!
 -- Part of erasing a person's data.
 DELETE FROM sent_messages WHERE person_id = :person_id;

@@ -1,9 +1,9 @@
--- name: get_posted^
+-- name: find_outbox_email^
 -- An outbox message with its recipient's ref and language.
 SELECT d.id, d.person_id, d.kind, d.about, d.body, p.ref, p.language
 FROM deliveries d JOIN people p ON p.id = d.person_id WHERE d.id = :id;
 
--- name: find_first_letter^
+-- name: find_first_email_in_thread^
 -- The first earlier email to the person whose kind starts with :matter and whose key starts with :subject.
 SELECT d.id, d.person_id, d.kind, d.about, d.body, p.ref, p.language
 FROM deliveries d JOIN people p ON p.id = d.person_id
@@ -11,16 +11,16 @@ WHERE d.person_id = :person_id AND d.id < :id AND d.channel = 'email' AND (d.sta
     AND (d.kind = :matter OR d.kind LIKE :matter || ' %') AND (d.about = :subject OR d.about LIKE :subject || ':%')
 ORDER BY d.id LIMIT 1;
 
--- name: find_letter_asked^
+-- name: find_inquiry_email^
 -- The Message-ID and subject of the email in which a person sent an inquiry.
 SELECT letter, letter_subject FROM inquiries WHERE id = :id AND person_id = :person_id AND letter <> '';
 
--- name: send_by_letter!
+-- name: route_delivery_by_email!
 -- Prefer email for a queued message, because it answers an email.
 UPDATE deliveries SET door = 'email'
 WHERE person_id = :person_id AND kind = :kind AND about = :about AND state = 'ready';
 
--- name: take_letter_back!
+-- name: mark_email_bounced!
 -- Requeue a bounced email for another channel, or fail it; affects no row the second time.
 UPDATE deliveries
 SET state = :state, why = :why, door = :door, not_before = :now, settled_at = CASE :state WHEN 'failed' THEN :now END

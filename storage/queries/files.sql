@@ -1,24 +1,24 @@
--- name: expect_file!
+-- name: insert_pending_file!
 -- Queue a download; a known file is unchanged, except that it becomes shared if no owner is given.
 INSERT INTO files (reference, state, name, size, owner_id, at, not_before)
 VALUES (:reference, 'awaited', :name, :size, :owner_id, :at, :at)
 ON CONFLICT (reference) DO UPDATE SET owner_id = NULL WHERE excluded.owner_id IS NULL;
 
--- name: keep_file!
+-- name: upsert_stored_file!
 -- Record that the content of a file is on disk.
 INSERT INTO files (reference, state, name, size, sha256, owner_id, at, not_before)
 VALUES (:reference, 'kept', :name, :size, :sha256, :owner_id, :at, :at)
 ON CONFLICT (reference) DO UPDATE SET state = 'kept', sha256 = excluded.sha256, size = excluded.size;
 
--- name: list_awaited_files
+-- name: list_pending_downloads
 -- Files due for a download attempt, earliest first.
 SELECT * FROM files WHERE state = 'awaited' AND not_before <= :now ORDER BY not_before, id LIMIT :many;
 
--- name: put_file_off!
+-- name: postpone_file_download!
 -- Set the time of the next download attempt.
 UPDATE files SET not_before = :until WHERE id = :id AND state = 'awaited';
 
--- name: lose_file!
+-- name: mark_file_lost!
 -- Give up the download; the file stays usable for as long as Telegram has it.
 UPDATE files SET state = 'lost' WHERE id = :id AND state = 'awaited';
 
@@ -28,20 +28,20 @@ SELECT f.*, COALESCE(r.ref, '') AS ref FROM files f
 LEFT JOIN file_refs r ON r.file_id = f.id AND r.channel = :channel
 WHERE f.reference = :reference;
 
--- name: keep_file_ref!
+-- name: upsert_file_ref!
 -- Save the id that a channel gave an uploaded file.
 INSERT INTO file_refs (file_id, channel, ref) VALUES (:file_id, :channel, :ref)
 ON CONFLICT (file_id, channel) DO UPDATE SET ref = excluded.ref;
 
--- name: count_bytes_of$
+-- name: sum_owned_file_sizes$
 -- Total bytes of a person's own files received after a given time.
 SELECT COALESCE(SUM(size), 0) FROM files WHERE owner_id = :person_id AND at > :since;
 
--- name: erase_files_of!
+-- name: delete_files_for_person!
 -- Delete the records of a person's own files; a worker removes the contents later.
 DELETE FROM files WHERE owner_id = :person_id;
 
--- name: is_file_needed$
+-- name: is_file_content_referenced$
 -- Whether any file has the content with this hash.
 SELECT EXISTS (SELECT 1 FROM files WHERE sha256 = :sha256);
 

@@ -1,12 +1,12 @@
--- name: take_update!
+-- name: insert_handled_update!
 -- Affects no row if the update was already handled.
 INSERT INTO inbox (bot_id, update_id, seen_at, fault) VALUES (:bot_id, :update_id, :seen_at, :fault)
 ON CONFLICT (bot_id, update_id) DO NOTHING;
 
--- name: has_update$
+-- name: is_update_handled$
 -- Whether the update was already handled.
 SELECT EXISTS (SELECT 1 FROM inbox WHERE bot_id = :bot_id AND update_id = :update_id);
 
--- name: forget_updates!
+-- name: delete_old_updates!
 -- Delete updates that are too old to be redelivered.
 DELETE FROM inbox WHERE seen_at < :before;

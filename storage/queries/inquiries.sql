@@ -1,28 +1,28 @@
--- name: has_got_announcement$
+-- name: has_received_announcement$
 -- Also true if delivery is uncertain.
 SELECT 1 FROM deliveries d
 WHERE d.kind = 'announcement' AND d.about = :about AND d.person_id = :person_id
     AND (d.state = 'sent' OR d.maybe > 0);
 
--- name: count_unanswered_of$
+-- name: count_unanswered_inquiries$
 -- Includes recent inquiries from the same address hash whose author was erased.
 SELECT
     (SELECT COUNT(*) FROM inquiries WHERE person_id = :person_id AND answered_at IS NULL)
     + (SELECT COUNT(*) FROM forgotten_inquiries WHERE sender = :sender AND counts_until > :now);
 
--- name: list_unanswered_since
+-- name: list_unanswered_inquiry_times
 -- When a person's open inquiries were sent, from :since on.
 SELECT asked_at FROM inquiries WHERE person_id = :person_id AND answered_at IS NULL AND asked_at >= :since;
 
--- name: keep_forgotten_inquiry!
+-- name: insert_erased_inquiry_count!
 -- Makes an erased person's inquiry count towards the limit of their address hash.
 INSERT INTO forgotten_inquiries (sender, counts_until) VALUES (:sender, :counts_until);
 
--- name: forget_who_asked!
+-- name: delete_expired_inquiry_counts!
 -- Records of erased people's inquiries that no longer count towards the limit.
 DELETE FROM forgotten_inquiries WHERE counts_until <= :now;
 
--- name: find_told$
+-- name: find_announcement_id_by_message$
 -- 0 for an outbox message that is not an announcement.
 SELECT coalesce(d.campaign_id, 0) FROM deliveries d
 WHERE d.person_id = :person_id AND (
@@ -30,13 +30,13 @@ WHERE d.person_id = :person_id AND (
     OR EXISTS (SELECT 1 FROM delivery_messages m WHERE m.delivery_id = d.id AND m.message_id = :message_id)
 );
 
--- name: ask_organisers$
+-- name: insert_inquiry$
 -- The id is also the number shown to users.
 INSERT INTO inquiries (kind, subject_id, quoted, person_id, organisation, text, asked_at, letter, letter_subject, files)
 VALUES (:kind, :subject_id, :quoted, :person_id, :organisation, :text, :asked_at, :letter, :letter_subject, :files)
 RETURNING id;
 
--- name: speak_for!
+-- name: update_inquiry_organisation!
 -- For authors who represent several organisations.
 UPDATE inquiries SET organisation = :organisation WHERE id = :id;
 
@@ -55,90 +55,90 @@ WHERE a.inquiry_id = :inquiry_id ORDER BY a.id;
 SELECT i.*, p.name, p.language, p.erased_at FROM inquiries i JOIN people p ON p.id = i.person_id
 WHERE i.answered_at IS NULL ORDER BY i.id LIMIT 20;
 
--- name: list_own_inquiries
+-- name: list_inquiries_by_author
 -- One page, newest first.
 SELECT i.*, p.name, p.language, p.erased_at FROM inquiries i JOIN people p ON p.id = i.person_id
 WHERE i.person_id = :person_id ORDER BY i.id DESC LIMIT :many OFFSET :skipped;
 
--- name: settle_inquiry!
+-- name: close_inquiry!
 -- Changes no row if it was already answered or marked as read.
 UPDATE inquiries SET answered_at = :at WHERE id = :id AND answered_at IS NULL;
 
--- name: answer_inquiry$
+-- name: insert_inquiry_answer$
 -- An inquiry can have several answers.
 INSERT INTO inquiry_answers (inquiry_id, answered_by, text, answered_at)
 VALUES (:inquiry_id, :answered_by, :text, :at)
 RETURNING id;
 
--- name: list_inquiries_of
+-- name: list_inquiry_personal_data
 -- A person's inquiries with their answers, for /mydata.
 SELECT i.text, i.asked_at, a.text AS answer
 FROM inquiries i LEFT JOIN inquiry_answers a ON a.inquiry_id = i.id
 WHERE i.person_id = :person_id ORDER BY i.id, a.id;
 
--- name: list_answers_by
+-- name: list_inquiry_answer_personal_data
 -- The answers that a person gave, for /mydata.
 SELECT i.text, i.asked_at, a.text AS answer
 FROM inquiry_answers a JOIN inquiries i ON i.id = a.inquiry_id
 WHERE a.answered_by = :person_id ORDER BY a.id;
 
--- name: erase_inquiries_of!
+-- name: erase_person_inquiries!
 -- Clear and close a person's inquiries; the rows remain.
 UPDATE inquiries SET text = '', quoted = '', letter = '', letter_subject = '', files = '', answered_at = COALESCE(answered_at, :at) WHERE person_id = :person_id;
 
--- name: erase_answers_to!
+-- name: erase_answers_to_person!
 -- Clear the answers to a person's inquiries.
 UPDATE inquiry_answers SET text = ''
 WHERE inquiry_id IN (SELECT i.id FROM inquiries i WHERE i.person_id = :person_id);
 
--- name: find_fresh_unaddressed^
+-- name: find_recent_unused_free_message^
 -- A person's latest free message since :since, unless it has been used.
 SELECT id, text, messages, speakers, written_at, inquiry_id, announcement_id FROM unaddressed
 WHERE id = (SELECT max(u.id) FROM unaddressed u WHERE u.person_id = :person_id AND u.written_at >= :since)
     AND inquiry_id IS NULL AND announcement_id IS NULL;
 
--- name: keep_unaddressed^
+-- name: insert_free_message^
 -- :messages is a JSON object of HTML by chat message id.
 INSERT INTO unaddressed (person_id, text, messages, written_at) VALUES (:person_id, :text, :messages, :now)
 RETURNING id, text, messages, speakers, written_at, inquiry_id, announcement_id;
 
--- name: rewrite_unaddressed^
+-- name: update_free_message^
 -- Run when a part is added, edited or removed.
 UPDATE unaddressed SET text = :text, messages = :messages, written_at = :now WHERE id = :id
 RETURNING id, text, messages, speakers, written_at, inquiry_id, announcement_id;
 
--- name: name_speakers!
+-- name: update_free_message_authors!
 -- :speakers is a JSON object of the authors of forwarded parts, by chat message id.
 UPDATE unaddressed SET speakers = :speakers WHERE id = :id;
 
--- name: get_unaddressed^
+-- name: get_free_message^
 -- Returns no row for another person's message.
 SELECT id, text, messages, speakers, written_at, inquiry_id, announcement_id FROM unaddressed
 WHERE id = :id AND person_id = :person_id;
 
--- name: list_loose
+-- name: list_unused_free_messages
 -- Those of a person that became neither an inquiry nor an announcement.
 SELECT id, text, messages, speakers, written_at, inquiry_id, announcement_id FROM unaddressed
 WHERE person_id = :person_id AND inquiry_id IS NULL AND announcement_id IS NULL ORDER BY id;
 
--- name: settle_unaddressed!
+-- name: mark_free_message_used!
 -- Clears the text, which is now stored in the inquiry or announcement.
 UPDATE unaddressed SET text = '', messages = '{}', speakers = '{}', inquiry_id = :inquiry_id, announcement_id = :announcement_id
 WHERE id = :id;
 
--- name: list_unaddressed
+-- name: list_free_message_personal_data
 -- A person's unused free messages, for /mydata.
 SELECT text, written_at AS asked_at, '' AS answer FROM unaddressed
 WHERE person_id = :person_id AND inquiry_id IS NULL AND announcement_id IS NULL ORDER BY id;
 
--- name: erase_unaddressed_of!
+-- name: erase_person_free_messages!
 -- Part of erasing a person's data.
 DELETE FROM unaddressed WHERE person_id = :person_id;
 
--- name: drop_unaddressed!
+-- name: delete_free_message!
 -- Run after its text has been saved elsewhere.
 DELETE FROM unaddressed WHERE id = :id;
 
--- name: forget_unaddressed!
+-- name: delete_expired_free_messages!
 -- Both used and unused ones.
 DELETE FROM unaddressed WHERE written_at <= :before;

@@ -1,33 +1,33 @@
--- name: close_live_card_in!
+-- name: delete_live_card_by_message!
 -- Stop tracking a message that now shows something else.
 DELETE FROM live_cards WHERE person_id = :person_id AND message_id = :message_id;
 
--- name: close_live_card_elsewhere!
+-- name: delete_live_card_by_callback!
 -- Stop tracking a person's earlier message with the same card.
 DELETE FROM live_cards WHERE person_id = :person_id AND press = :press;
 
--- name: open_live_card!
+-- name: insert_live_card!
 -- Start tracking a message that shows a live card.
 INSERT INTO live_cards (person_id, message_id, press, shown, opened_at)
 VALUES (:person_id, :message_id, :press, :shown, :opened_at);
 
--- name: lay_live_card_down!
+-- name: mark_live_card_dormant!
 -- A dormant card is refreshed only after it is marked as stale.
 UPDATE live_cards SET is_asleep = 1 WHERE person_id = :person_id AND message_id = :message_id;
 
--- name: wake_live_cards!
+-- name: mark_live_cards_stale!
 -- Request one refresh of the dormant cards with this callback.
 UPDATE live_cards SET shown = '', opened_at = :now WHERE press = :press AND is_asleep = 1;
 
--- name: forget_sleeping_cards!
+-- name: delete_old_dormant_cards!
 -- Stop tracking dormant cards that have not changed for a long time.
 DELETE FROM live_cards WHERE is_asleep = 1 AND opened_at < :before;
 
--- name: strip_live_cards!
+-- name: mark_live_card_buttons_removed!
 -- Refresh a person's cards without buttons from now on; dormant cards keep theirs.
 UPDATE live_cards SET is_bare = 1 WHERE person_id = :person_id AND is_bare = 0 AND is_asleep = 0;
 
--- name: list_live_cards
+-- name: list_live_cards_to_refresh
 -- Active cards and stale dormant ones, oldest first.
 SELECT l.id, CAST(i.address AS BIGINT) AS telegram_id, l.message_id, l.press, l.shown, l.is_bare, l.is_asleep, l.opened_at
 FROM live_cards l
@@ -35,21 +35,21 @@ JOIN identities i ON i.person_id = l.person_id AND i.channel = 'telegram'
 WHERE l.is_asleep = 0 OR l.shown = ''
 ORDER BY l.id LIMIT :many;
 
--- name: is_live_card_open$
+-- name: is_live_card_unchanged$
 -- Whether the row is still as it was read.
 SELECT EXISTS (
     SELECT 1 FROM live_cards
     WHERE id = :id AND opened_at = :opened_at AND message_id = :message_id AND shown = :shown AND is_bare = :is_bare
 );
 
--- name: note_live_card!
+-- name: update_live_card_digest!
 -- Affects no row if the card has changed since it was read.
 UPDATE live_cards SET shown = :now_shown WHERE id = :id AND opened_at = :opened_at AND shown = :shown;
 
--- name: close_live_card!
+-- name: delete_live_card!
 -- Affects no row if the card has changed since it was read.
 DELETE FROM live_cards WHERE id = :id AND opened_at = :opened_at AND shown = :shown;
 
--- name: close_live_cards_of!
+-- name: delete_live_cards_for_person!
 -- Stop tracking all cards of a person, for example on erasure.
 DELETE FROM live_cards WHERE person_id = :person_id;

@@ -1,10 +1,10 @@
--- name: call_meeting$
+-- name: insert_meeting$
 -- Insert an announced meeting and return its id.
 INSERT INTO meetings (ref, title, starts_at, place, link, reply_by, status, called_by, called_at)
 VALUES (:ref, :title, :starts_at, :place, :link, :reply_by, 'announced', :called_by, :called_at)
 RETURNING id;
 
--- name: add_agenda_item$
+-- name: insert_agenda_item$
 -- :is_added marks an item added after the meeting notice.
 INSERT INTO agenda_items (meeting_id, number, title, speaker, minutes, is_added)
 VALUES (:meeting_id, :number, :title, :speaker, :minutes, :is_added) RETURNING id;
@@ -15,24 +15,24 @@ SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called
     (SELECT number FROM minutes WHERE meeting_id = meetings.id) AS minutes_number
 FROM meetings WHERE id = :id;
 
--- name: order_meetings
+-- name: list_meeting_ids
 -- Active meetings, earliest first, then closed and cancelled ones, latest first.
 SELECT id FROM meetings
 ORDER BY CASE WHEN status IN ('closed', 'cancelled') THEN 1 ELSE 0 END,
     CASE WHEN status IN ('closed', 'cancelled') THEN -starts_at ELSE starts_at END, id;
 
--- name: list_meetings_ahead
+-- name: list_active_meetings
 -- The earliest meetings that are announced or in progress.
 SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason, minutes_number
 FROM meetings WHERE status IN ('announced', 'registration') ORDER BY starts_at, id LIMIT 8;
 
--- name: list_meetings_to_run
+-- name: list_active_meetings_between
 -- The earliest active meetings that start in [:since, :until).
 SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason, minutes_number
 FROM meetings WHERE status IN ('announced', 'registration') AND starts_at < :until AND starts_at >= :since
 ORDER BY starts_at, id LIMIT 8;
 
--- name: list_meetings_awaiting
+-- name: list_meetings_awaiting_rsvp
 -- Meetings open for RSVPs that one of the person's organisations has not answered.
 SELECT m.id, m.ref, m.title, m.starts_at, m.place, m.link, m.reply_by, m.status, m.edition, m.called_at, m.opened_at, m.reason, m.minutes_number
 FROM meetings m
@@ -46,7 +46,7 @@ WHERE m.status = 'announced' AND m.reply_by >= :now AND EXISTS (
 )
 ORDER BY m.reply_by;
 
--- name: list_agenda
+-- name: list_agenda_items
 -- The current agenda. For a retitled item, `noticed` is its title in the first snapshot (the meeting notice).
 SELECT id, number, title, speaker, minutes, is_added, reason, CASE WHEN is_added = 0 THEN '' ELSE COALESCE((
     SELECT value ->> 'title' FROM json_each((
@@ -59,7 +59,7 @@ FROM agenda_items WHERE meeting_id = :meeting_id AND number IS NOT NULL ORDER BY
 -- Confirmed organisations, by name.
 SELECT id AS organisation_id, short_name, votes FROM organisations WHERE status = 'confirmed' ORDER BY folded_name;
 
--- name: list_members
+-- name: list_meeting_invitees
 -- One row per current representative and confirmed organisation.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
 FROM organisations o
@@ -68,13 +68,13 @@ JOIN people p ON p.id = r.person_id
 WHERE o.status = 'confirmed'
 ORDER BY p.id, r.id;
 
--- name: keep_plan_as_it_was!
+-- name: insert_meeting_change!
 -- Save the current plan as history before it is updated.
 INSERT INTO meeting_changes (meeting_id, edition, starts_at, place, link, reply_by, changed_at, changed_by)
 SELECT id, edition, starts_at, place, link, reply_by, :changed_at, :changed_by
 FROM meetings WHERE id = :id AND edition = :edition AND status = 'announced';
 
--- name: change_plan!
+-- name: update_meeting_plan!
 -- Updates no row if the meeting was changed, opened or cancelled in the meantime.
 UPDATE meetings
 SET starts_at = :starts_at, place = :place, link = :link, reply_by = :reply_by, edition = edition + 1
@@ -86,11 +86,11 @@ UPDATE meetings
 SET status = 'cancelled', reason = :reason, settled_at = :at, settled_by = :by, edition = edition + 1
 WHERE id = :id AND status = 'announced';
 
--- name: open_meeting!
+-- name: open_meeting_check_in!
 -- Updates no row unless the meeting is announced.
 UPDATE meetings SET status = 'registration', opened_at = :at WHERE id = :id AND status = 'announced';
 
--- name: take_opening_back!
+-- name: undo_open_meeting_check_in!
 -- Updates no row unless check-in is open.
 UPDATE meetings SET status = 'announced', opened_at = NULL WHERE id = :id AND status = 'registration';
 
@@ -102,32 +102,32 @@ SET status = 'closed', settled_at = :at, settled_by = :by, minutes_year = :year,
 )
 WHERE id = :id AND status = 'registration';
 
--- name: list_officers
+-- name: list_meeting_role_holders
 -- Current role holders in order of assignment.
 SELECT m.person_id, p.language, p.name, m.role
 FROM meeting_roles m JOIN people p ON p.id = m.person_id
 WHERE m.meeting_id = :meeting_id AND m.ended_at IS NULL ORDER BY m.id;
 
--- name: list_offices_of
+-- name: list_meeting_roles_for_person
 -- A person's current roles, newest meeting first.
 SELECT meeting_id, role FROM meeting_roles WHERE person_id = :person_id AND ended_at IS NULL ORDER BY meeting_id DESC;
 
--- name: make_room_in_office!
+-- name: end_replaced_meeting_role!
 -- A meeting has one chair and one minute taker, so end the previous holder's role.
 UPDATE meeting_roles SET ended_at = :at
 WHERE meeting_id = :meeting_id AND role = :role AND role IN ('chair', 'minute_taker') AND person_id <> :person_id AND ended_at IS NULL;
 
--- name: give_office!
+-- name: insert_meeting_role!
 -- Inserts no row if the person already holds the role.
 INSERT INTO meeting_roles (meeting_id, person_id, role, given_by, since)
 VALUES (:meeting_id, :person_id, :role, :given_by, :since)
 ON CONFLICT DO NOTHING;
 
--- name: take_office!
+-- name: end_meeting_role!
 -- Updates no row if the person does not hold the role.
 UPDATE meeting_roles SET ended_at = :at
 WHERE meeting_id = :meeting_id AND person_id = :person_id AND role = :role AND ended_at IS NULL;
 
--- name: end_offices_of!
+-- name: end_meeting_roles_for_person!
 -- Used when a person's data is erased.
 UPDATE meeting_roles SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;

@@ -1,4 +1,4 @@
--- name: begin_minutes!
+-- name: insert_minutes!
 -- Create the draft when a meeting is closed.
 INSERT INTO minutes (meeting_id, body, chair, secretary, counted)
 VALUES (:meeting_id, :body, :chair, :secretary, :counted);
@@ -8,29 +8,29 @@ VALUES (:meeting_id, :body, :chair, :secretary, :counted);
 SELECT p.*, m.settled_at AS closed_at FROM minutes p JOIN meetings m ON m.id = p.meeting_id
 WHERE p.meeting_id = :meeting_id;
 
--- name: find_last_minutes^
+-- name: find_last_approved_minutes^
 -- The body's most recently approved minutes, ignoring brief legacy ones.
 SELECT p.*, m.settled_at AS closed_at FROM minutes p JOIN meetings m ON m.id = p.meeting_id
 WHERE p.body = :body AND p.approved_at IS NOT NULL AND p.is_brief = 0 ORDER BY p.approved_at DESC LIMIT 1;
 
--- name: list_minutes_in_draft
+-- name: list_draft_minutes
 -- Meeting ids, oldest first.
 SELECT meeting_id FROM minutes WHERE approved_at IS NULL ORDER BY meeting_id;
 
--- name: list_minutes_unsigned
+-- name: list_unsigned_minutes
 -- Meeting ids of approved minutes without a signed copy, newest first.
 SELECT meeting_id FROM minutes WHERE approved_at IS NOT NULL AND signed_at IS NULL ORDER BY meeting_id DESC;
 
--- name: note_minutes_signed!
+-- name: mark_minutes_signed!
 -- A later signed copy overwrites the time.
 UPDATE minutes SET signed_at = :at WHERE meeting_id = :meeting_id AND approved_at IS NOT NULL;
 
--- name: name_heads!
+-- name: update_minutes_signatories!
 -- :counted holds the tellers. Updates no row after approval.
 UPDATE minutes SET chair = :chair, secretary = :secretary, counted = :counted
 WHERE meeting_id = :meeting_id AND approved_at IS NULL;
 
--- name: turn_to_body!
+-- name: update_minutes_body!
 -- Set the governing body. Updates no row after approval.
 UPDATE minutes SET body = :body WHERE meeting_id = :meeting_id AND approved_at IS NULL;
 
@@ -38,7 +38,7 @@ UPDATE minutes SET body = :body WHERE meeting_id = :meeting_id AND approved_at I
 -- Numbers already used by a body in a year.
 SELECT number FROM minutes WHERE body = :body AND year = :year;
 
--- name: count_minutes_before$
+-- name: count_earlier_draft_minutes$
 -- Drafts of the same body and year whose meetings closed earlier; each reserves a number.
 SELECT COUNT(*) FROM minutes p JOIN meetings m ON m.id = p.meeting_id JOIN meetings own ON own.id = :meeting_id
 WHERE p.approved_at IS NULL AND p.body = :body AND m.minutes_year = own.minutes_year
@@ -49,7 +49,7 @@ AND m.minutes_number < own.minutes_number;
 UPDATE minutes SET year = :year, number = :number, approved_at = :at, approved_by = :by
 WHERE meeting_id = :meeting_id AND approved_at IS NULL;
 
--- name: freeze_minutes!
+-- name: update_minutes_approved_text!
 -- Save the rendered text at the time of approval.
 UPDATE minutes SET russian = :russian, english = :english WHERE meeting_id = :meeting_id;
 
@@ -57,11 +57,11 @@ UPDATE minutes SET russian = :russian, english = :english WHERE meeting_id = :me
 -- Meeting ids of approved minutes that have not been sent out.
 SELECT meeting_id FROM minutes WHERE approved_at IS NOT NULL AND published_at IS NULL ORDER BY approved_at;
 
--- name: note_minutes_published!
+-- name: mark_minutes_published!
 -- Updates no row if the minutes are a draft or already published.
 UPDATE minutes SET published_at = :at WHERE meeting_id = :meeting_id AND published_at IS NULL AND approved_at IS NOT NULL;
 
--- name: write_minutes_text$
+-- name: insert_minutes_text$
 -- Add a revision of one section of an item's notes; earlier revisions remain.
 INSERT INTO minutes_texts (meeting_id, item, part, text, written_by, at)
 VALUES (:meeting_id, :item, :part, :text, :by, :at) RETURNING id;
@@ -78,7 +78,7 @@ SELECT item, part, text FROM minutes_texts t WHERE meeting_id = :meeting_id AND 
 )
 ORDER BY item, part;
 
--- name: list_minutes_texts_by
+-- name: list_minutes_texts_by_author
 -- Notes and corrections written by a person, for /mydata.
 SELECT m.title, t.item, t.text, t.at FROM minutes_texts t JOIN meetings m ON m.id = t.meeting_id
 WHERE t.written_by = :person_id
@@ -87,7 +87,7 @@ SELECT m.title, 0, c.text, c.at FROM minutes_corrections c JOIN meetings m ON m.
 WHERE c.written_by = :person_id
 ORDER BY 4;
 
--- name: keep_minutes_file$
+-- name: insert_minutes_file$
 -- :by is NULL for a file added by the bot.
 INSERT INTO minutes_files (meeting_id, kind, reference, given_by, at)
 VALUES (:meeting_id, :kind, :reference, :by, :at) RETURNING id;
@@ -98,11 +98,11 @@ SELECT f.id, f.kind, f.reference, f.at, COALESCE(k.name, '') AS name, COALESCE(k
 FROM minutes_files f LEFT JOIN files k ON k.reference = f.reference
 WHERE f.meeting_id = :meeting_id AND f.dropped_at IS NULL ORDER BY f.id;
 
--- name: drop_minutes_file!
+-- name: discard_minutes_file!
 -- For a wrong or duplicate upload. Updates no row if it is already discarded.
 UPDATE minutes_files SET dropped_at = :at WHERE id = :id AND meeting_id = :meeting_id AND dropped_at IS NULL;
 
--- name: correct_minutes!
+-- name: insert_minutes_correction!
 -- Record a correction to approved minutes.
 INSERT INTO minutes_corrections (meeting_id, text, written_by, at) VALUES (:meeting_id, :text, :by, :at);
 
@@ -110,7 +110,7 @@ INSERT INTO minutes_corrections (meeting_id, text, written_by, at) VALUES (:meet
 -- Oldest first.
 SELECT text, at FROM minutes_corrections WHERE meeting_id = :meeting_id ORDER BY id;
 
--- name: list_minutes_present
+-- name: list_attending_representatives
 -- Who represented each checked-in organisation, with their latest position in it.
 SELECT a.organisation_id, p.name, COALESCE((
     SELECT r.position FROM representatives r

@@ -1,11 +1,11 @@
--- name: list_contacts
+-- name: list_phone_contacts
 -- One contact per confirmed organisation: the voting representative, else another one, else a contact person.
 SELECT o.id AS organisation_id, o.short_name AS name, COALESCE(p.name, '') AS person, COALESCE(r.phone, '') AS phone,
     NOT EXISTS (
         SELECT 1 FROM representatives q
         JOIN open_doors i ON i.person_id = q.person_id
         WHERE q.organisation_id = o.id AND q.ended_at IS NULL
-    ) AS is_lost
+    ) AS is_unreachable
 FROM organisations o
 LEFT JOIN representatives r ON r.id = (
     SELECT q.id FROM representatives q
@@ -16,25 +16,25 @@ LEFT JOIN people p ON p.id = r.person_id
 WHERE o.status = 'confirmed'
 ORDER BY o.folded_name;
 
--- name: list_organisers_to_phone
+-- name: list_organiser_phone_contacts
 -- An organiser's phone number is known only if they also represent a participant.
-SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone, 0 AS is_lost
+SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone, 0 AS is_unreachable
 FROM organisers g
 JOIN people p ON p.id = g.person_id
 JOIN representatives r ON r.person_id = p.id AND r.ended_at IS NULL AND r.phone <> ''
 JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
 WHERE g.ended_at IS NULL
 ORDER BY g.id, r.id LIMIT 3;
--- name: when_reminded_by_hand$
+-- name: find_manual_reminder_time$
 -- When staff last sent a reminder about a subject.
 SELECT at FROM hand_reminders WHERE matter = :matter AND subject = :subject;
 
--- name: remind_by_hand!
+-- name: upsert_manual_reminder!
 -- Only the latest time is stored for each subject.
 INSERT INTO hand_reminders (matter, subject, at) VALUES (:matter, :subject, :at)
 ON CONFLICT (matter, subject) DO UPDATE SET at = excluded.at;
 
--- name: list_reached
+-- name: filter_reachable_people
 -- People in the JSON array :ids who have a working channel.
 SELECT value AS person_id FROM json_each(:ids)
 WHERE EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = value);

@@ -1,4 +1,4 @@
--- name: enter_organisation$
+-- name: insert_organisation$
 -- Returns no row if the INN is already registered.
 INSERT INTO organisations (
     inn, ogrn, kpp, full_name, short_name, folded_name, legal_form, cluster_role,
@@ -19,40 +19,40 @@ SELECT * FROM organisations WHERE id = :id;
 -- In any status.
 SELECT * FROM organisations WHERE inn = :inn;
 
--- name: list_doubles
+-- name: list_duplicate_organisations
 -- Organisations with another INN but the same OGRN or normalised name.
 SELECT * FROM organisations WHERE ogrn = :ogrn AND inn <> :inn
 UNION
 SELECT * FROM organisations WHERE folded_name = :folded_name AND inn <> :inn
 LIMIT 5;
 
--- name: list_confirmed
+-- name: list_confirmed_organisations
 -- A page of active organisations by name. An empty cluster role matches all.
 SELECT * FROM organisations
 WHERE status = 'confirmed' AND (:cluster_role = '' OR cluster_role = :cluster_role)
 ORDER BY folded_name LIMIT :many OFFSET :skipped;
 
--- name: count_roles
+-- name: count_organisations_by_cluster_role
 -- Active organisations only, most frequent role first.
 SELECT cluster_role, COUNT(*) AS many FROM organisations WHERE status = 'confirmed'
 GROUP BY cluster_role ORDER BY many DESC, cluster_role;
 
--- name: list_absent
+-- name: list_inactive_organisations
 -- A page of suspended, excluded and withdrawn organisations, by name.
 SELECT * FROM organisations WHERE status <> 'confirmed' ORDER BY folded_name LIMIT :many OFFSET :skipped;
 
--- name: list_organisations_of
+-- name: list_organisations_for_person
 -- Where the person is a representative or contact, oldest mandate first.
 SELECT o.* FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY r.id;
 
--- name: give_organisation_vote!
+-- name: grant_organisation_voting_right!
 -- Turn an observer into a voting member.
 UPDATE organisations SET votes = 1 WHERE id = :id;
 
--- name: correct_organisation!
+-- name: update_organisation_details!
 -- Overwrite all requisites and profile fields.
 UPDATE organisations
 SET inn = :inn, ogrn = :ogrn, kpp = :kpp, full_name = :full_name, short_name = :short_name, folded_name = :folded_name,
@@ -60,22 +60,22 @@ SET inn = :inn, ogrn = :ogrn, kpp = :kpp, full_name = :full_name, short_name = :
     offers = :offers, needs = :needs, address = :address
 WHERE id = :id;
 
--- name: change_status!
+-- name: update_organisation_status!
 -- Changes nothing if the status is the same.
 UPDATE organisations SET status = :status WHERE id = :id AND status <> :status;
 
--- name: record_change!
+-- name: insert_organisation_history!
 -- A status change or the grant of a voting right.
 INSERT INTO organisation_history (organisation_id, at, status, reason, by_ref)
 VALUES (:organisation_id, :at, :status, :reason, :by_ref);
 
--- name: list_changes
+-- name: list_organisation_history
 -- Oldest first.
-SELECT h.at, h.status, h.reason, COALESCE(p.name, '') AS doer
+SELECT h.at, h.status, h.reason, COALESCE(p.name, '') AS actor_name
 FROM organisation_history h LEFT JOIN people p ON p.ref = h.by_ref
 WHERE h.organisation_id = :organisation_id ORDER BY h.at, h.id;
 
--- name: add_representative$
+-- name: insert_representative$
 -- A representative, but never a contact, takes a vacant vote. Returns no row if the person is already there.
 INSERT INTO representatives (
     organisation_id, person_id, position, phone, email, authority,
@@ -99,7 +99,7 @@ SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name,
     EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.settled_at IS NULL) AS is_unchecked,
     COALESCE((
         SELECT d.channel FROM open_doors d WHERE d.person_id = r.person_id ORDER BY d.is_preferred DESC, d.id LIMIT 1
-    ), 'none') AS door
+    ), 'none') AS channel
 FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id
 JOIN people p ON p.id = r.person_id
@@ -107,7 +107,7 @@ LEFT JOIN people n ON n.id = r.named_by
 WHERE r.organisation_id = :organisation_id AND r.ended_at IS NULL
 ORDER BY r.is_voting DESC, r.authority = 'contact', r.id;
 
--- name: give_up_vote!
+-- name: unset_voting_representative!
 -- First step of a handover. Changes nothing unless the successor is eligible.
 UPDATE representatives SET is_voting = 0
 WHERE organisation_id = :organisation_id AND person_id = :person_id AND is_voting = 1 AND ended_at IS NULL
@@ -116,12 +116,12 @@ WHERE organisation_id = :organisation_id AND person_id = :person_id AND is_votin
         WHERE r.id = :to AND r.organisation_id = :organisation_id AND r.authority <> 'contact' AND r.ended_at IS NULL
     );
 
--- name: take_vote!
+-- name: set_voting_representative!
 -- Second step of a handover.
 UPDATE representatives SET is_voting = 1
 WHERE id = :id AND organisation_id = :organisation_id AND ended_at IS NULL;
 
--- name: pass_vote_on!
+-- name: reassign_vacant_vote!
 -- If nobody holds the vote, give it to the longest-serving representative.
 UPDATE representatives SET is_voting = 1
 WHERE id = (
@@ -133,7 +133,7 @@ WHERE id = (
     WHERE r.organisation_id = :organisation_id AND r.is_voting = 1 AND r.ended_at IS NULL
 );
 
--- name: list_led_by
+-- name: list_organisation_ids_for_voting_representative
 -- Oldest mandate first.
 SELECT organisation_id FROM representatives
 WHERE person_id = :person_id AND ended_at IS NULL AND is_voting = 1
@@ -143,7 +143,7 @@ ORDER BY id;
 -- In any status, by name.
 SELECT * FROM organisations ORDER BY folded_name, id;
 
--- name: list_people_of_all
+-- name: list_representatives_of_all_organisations
 -- By organisation, then in the order of list_representatives.
 SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name
 FROM representatives r
@@ -153,12 +153,12 @@ LEFT JOIN people n ON n.id = r.named_by
 WHERE r.ended_at IS NULL
 ORDER BY r.organisation_id, r.is_voting DESC, r.authority = 'contact', r.id;
 
--- name: correct_contact!
+-- name: update_contact!
 -- Changes nothing for a representative with authority.
 UPDATE representatives SET position = :position, phone = :phone, email = :email, source = :source
 WHERE id = :id AND authority = 'contact';
 
--- name: note_who_named!
+-- name: update_contact_named_by!
 -- Record who added a contact.
 UPDATE representatives SET named_by = :by WHERE id = :id AND authority = 'contact';
 
@@ -167,47 +167,47 @@ UPDATE representatives SET named_by = :by WHERE id = :id AND authority = 'contac
 UPDATE representatives SET ended_at = :at, position = '', phone = '', email = '', source = '', named_by = NULL
 WHERE id = :id AND authority = 'contact';
 
--- name: propose_amendment$
+-- name: insert_amendment$
 -- Run supersede_pending_amendment first: a field can have only one pending amendment.
 INSERT INTO amendments (organisation_id, field, was, becomes, proposed_by, proposed_at)
 VALUES (:organisation_id, :field, :was, :becomes, :by, :at)
 RETURNING id;
 
--- name: drop_amendment!
+-- name: supersede_pending_amendment!
 -- Close a field's pending amendment to make way for a newer one.
 UPDATE amendments SET settled_by = :by, settled_at = :at, is_accepted = 0
 WHERE organisation_id = :organisation_id AND field = :field AND settled_at IS NULL;
 
--- name: settle_amendment!
+-- name: decide_amendment!
 -- Changes nothing if the amendment is already decided.
 UPDATE amendments SET settled_by = :by, settled_at = :at, is_accepted = :is_accepted, reason = :reason
 WHERE id = :id AND settled_at IS NULL;
 
 -- name: get_amendment^
 -- With the names of its author and reviewer.
-SELECT a.*, p.name AS author, COALESCE(s.name, '') AS settler
+SELECT a.*, p.name AS author_name, COALESCE(s.name, '') AS reviewer_name
 FROM amendments a JOIN people p ON p.id = a.proposed_by LEFT JOIN people s ON s.id = a.settled_by
 WHERE a.id = :id;
 
--- name: list_open_amendments
+-- name: list_pending_amendments
 -- Oldest first.
-SELECT a.*, p.name AS author, '' AS settler
+SELECT a.*, p.name AS author_name, '' AS reviewer_name
 FROM amendments a JOIN people p ON p.id = a.proposed_by
 WHERE a.settled_at IS NULL ORDER BY a.id LIMIT 200;
 
--- name: list_amendments_of
+-- name: list_amendments_for_organisation
 -- In any state, oldest first.
-SELECT a.*, p.name AS author, COALESCE(s.name, '') AS settler
+SELECT a.*, p.name AS author_name, COALESCE(s.name, '') AS reviewer_name
 FROM amendments a JOIN people p ON p.id = a.proposed_by LEFT JOIN people s ON s.id = a.settled_by
 WHERE a.organisation_id = :organisation_id ORDER BY a.id;
 
--- name: list_amendments_by
+-- name: list_amendments_by_author
 -- In any state, oldest first.
-SELECT a.*, p.name AS author, COALESCE(s.name, '') AS settler
+SELECT a.*, p.name AS author_name, COALESCE(s.name, '') AS reviewer_name
 FROM amendments a JOIN people p ON p.id = a.proposed_by LEFT JOIN people s ON s.id = a.settled_by
 WHERE a.proposed_by = :person_id ORDER BY a.id;
 
--- name: correct_details!
+-- name: update_representative_details!
 -- Changes nothing if the mandate has ended.
 UPDATE representatives SET position = :position, phone = :phone, email = :email
 WHERE id = :id AND ended_at IS NULL;

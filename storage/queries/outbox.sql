@@ -1,4 +1,4 @@
--- name: plan_delivery$
+-- name: insert_delivery$
 -- Queue a message; returns no row if the person already has one with this kind and key.
 INSERT INTO deliveries (person_id, of_person_id, kind, about, policy, body, state, created_at, due_at, not_before, expires_at, lane)
 VALUES (:person_id, :of_person_id, :kind, :about, 'must', :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :lane)
@@ -9,11 +9,11 @@ RETURNING id;
 -- Drop queued messages that are past their expiry time.
 UPDATE deliveries SET state = 'expired', settled_at = :now WHERE state = 'ready' AND expires_at <= :now;
 
--- name: drop_needless!
+-- name: expire_obsolete_delivery!
 -- Drop a message that its before_send hook rejected.
 UPDATE deliveries SET state = 'expired', why = 'needless', settled_at = :now WHERE id = :id AND state = 'ready';
 
--- name: next_deliveries
+-- name: list_next_deliveries
 -- The messages of a lane that a channel may send now: each person's earliest, skipping the chats in :resting.
 -- The channel is the message's own (door) or the person's preferred one, or another if that is unreachable or
 -- down. Edits need Telegram. Messages to people without an address go to the first channel, which fails them.
@@ -56,7 +56,7 @@ LIMIT :many;
 -- Claim a queued message for sending through a channel.
 UPDATE deliveries SET state = 'sending', leased_until = :leased_until, channel = :channel WHERE id = :id AND state = 'ready';
 
--- name: record_attempt$
+-- name: insert_attempt$
 -- Record that a message is about to be sent.
 INSERT INTO attempts (delivery_id, started_at) VALUES (:delivery_id, :now) RETURNING id;
 
@@ -66,7 +66,7 @@ UPDATE attempts
 SET ended_at = :now, outcome = :outcome, detail = :detail
 WHERE id = :attempt_id AND ended_at IS NULL;
 
--- name: conclude_delivery!
+-- name: update_delivery_after_attempt!
 -- Apply the result of an attempt and release the lease.
 UPDATE deliveries
 SET state = :state,
@@ -79,28 +79,28 @@ SET state = :state,
     leased_until = NULL
 WHERE id = :id AND state = 'sending';
 
--- name: list_beside
+-- name: list_digest_candidates
 -- Later due messages of the same kind to the same person, except held ones.
 SELECT id, person_id, kind, about, body FROM deliveries
 WHERE person_id = :person_id AND id > :id AND state IN ('ready', 'sending') AND state = 'ready'
   AND kind = :kind AND not_before <= :now AND lane <> 2
 ORDER BY id;
 
--- name: keep_words!
+-- name: update_delivery_body!
 -- Save the body that was actually sent, unless the message was erased meanwhile.
 UPDATE deliveries SET body = :body WHERE id = :id AND body <> '';
 
--- name: settle_together!
+-- name: finish_merged_deliveries!
 -- Give the messages covered by a digest the final state of the digest.
 UPDATE deliveries SET state = :state, why = :why, settled_at = :now
 WHERE id IN (SELECT value FROM json_each(:ids)) AND state = 'ready';
 
--- name: keep_delivery_message!
+-- name: insert_delivery_message!
 -- Record a chat message sent ahead of a delivery's main one, such as one of several files.
 INSERT INTO delivery_messages (delivery_id, message_id, sent_at) VALUES (:delivery_id, :message_id, :now)
 ON CONFLICT DO NOTHING;
 
--- name: give_up_for_excluded!
+-- name: expire_deliveries_for_excluded!
 -- Drop queued announcements to an organisation's representatives who no longer represent any participant.
 UPDATE deliveries SET state = 'expired', why = 'excluded', settled_at = :now
 WHERE state IN ('ready', 'sending') AND state = 'ready' AND campaign_id IS NOT NULL
@@ -111,13 +111,13 @@ WHERE state IN ('ready', 'sending') AND state = 'ready' AND campaign_id IS NOT N
         AND o.id = q.organisation_id AND o.status = 'confirmed'
   );
 
--- name: put_later_ones_off!
+-- name: postpone_later_deliveries!
 -- Postpone the person's messages behind a retried one, so that claims need not scan them until then.
 UPDATE deliveries SET not_before = :not_before
 WHERE person_id = :person_id AND id > :id AND state IN ('ready', 'sending') AND state = 'ready'
   AND lane = (SELECT first.lane FROM deliveries AS first WHERE first.id = :id) AND not_before < :not_before;
 
--- name: cancel_if_withdrawn!
+-- name: cancel_delivery_if_withdrawn!
 -- Cancel the retry of a withdrawn or stopped announcement, or of a correction or reminder of a withdrawn one.
 UPDATE deliveries SET state = 'cancelled', settled_at = :now
 WHERE id = :id AND state = 'ready' AND EXISTS (
@@ -129,7 +129,7 @@ WHERE id = :id AND state = 'ready' AND EXISTS (
     END
 );
 
--- name: stranded_deliveries
+-- name: list_interrupted_deliveries
 -- A channel's messages that are still being sent although their lease has expired.
 SELECT d.*, i.address, p.language,
        (SELECT max(a.id) FROM attempts AS a WHERE a.delivery_id = d.id) AS attempt_id
@@ -139,7 +139,7 @@ LEFT JOIN identities AS i ON i.person_id = d.person_id AND i.channel = d.channel
 WHERE d.state = 'sending' AND d.leased_until <= :now AND d.channel = :channel
 ORDER BY d.leased_until;
 
--- name: count_refused_alike^
+-- name: count_rejected_deliveries^
 -- The announcement of a message, and how many of its messages with the same body were rejected.
 SELECT d.campaign_id, count(*) AS refused
 FROM deliveries AS d
@@ -147,11 +147,11 @@ JOIN deliveries AS alike ON alike.campaign_id = d.campaign_id AND alike.state = 
 WHERE d.id = :id AND alike.why = 'payload' AND alike.body = d.body
 GROUP BY d.campaign_id;
 
--- name: count_deaths$
+-- name: count_crashed_attempts$
 -- How many attempts to send this message were cut off by a crash.
 SELECT count(*) FROM attempts WHERE delivery_id = :delivery_id AND outcome = 'died';
 
--- name: fail_waiting!
+-- name: fail_queued_deliveries!
 -- Fail the messages to a person who is unreachable or has no address; the redundant IN selects the index.
 UPDATE deliveries
 SET state = 'failed', settled_at = :now, why = CASE
@@ -165,7 +165,7 @@ UPDATE deliveries
 SET state = 'cancelled', settled_at = :now
 WHERE id IN (SELECT value FROM json_each(:ids)) AND state = 'ready';
 
--- name: count_waiting_deliveries$
+-- name: count_pending_deliveries_for_person$
 -- How many messages to a person are queued or being sent.
 SELECT count(*) FROM deliveries WHERE person_id = :person_id AND state IN ('ready', 'sending');
 
@@ -173,15 +173,15 @@ SELECT count(*) FROM deliveries WHERE person_id = :person_id AND state IN ('read
 -- Returns a row if any message is due and not held.
 SELECT 1 FROM deliveries WHERE state = 'ready' AND lane IN (0, 1) AND not_before <= :now LIMIT 1;
 
--- name: purge_texts!
+-- name: erase_old_delivery_bodies!
 -- Erase the bodies of old messages, keeping their rows.
 UPDATE deliveries SET body = '' WHERE settled_at <= :before AND body <> '';
 
--- name: purge_attempts!
+-- name: delete_old_attempts!
 -- Delete attempts that are past their retention period.
 DELETE FROM attempts WHERE ended_at <= :before;
 
--- name: list_messages_to
+-- name: list_sent_deliveries_for_person
 -- Messages and edits sent to a person; a cancelled receipt counts, since it arrived as a direct reply.
 SELECT message_id, edits, body, settled_at FROM deliveries
 WHERE person_id = :person_id AND body <> '' AND (state = 'sent' OR (state = 'cancelled' AND kind = 'receipt'))
@@ -205,10 +205,10 @@ WHERE d.person_id = :person_id AND d.body <> '' AND d.edits IS NULL AND d.due_at
     AND d.state IN ('ready', 'sending', 'sent', 'unknown', 'failed')
 ORDER BY d.id DESC LIMIT :many OFFSET :skipped;
 
--- name: get_notice^
+-- name: find_notice^
 -- One message, if it is addressed to this person.
 SELECT id, due_at AS at, body FROM deliveries WHERE id = :id AND person_id = :person_id;
 
--- name: reword_notice!
+-- name: update_notice_body!
 -- Replace the body of a message to this person, unless it was erased.
 UPDATE deliveries SET body = :body WHERE id = :id AND person_id = :person_id AND body <> '';

@@ -33,55 +33,55 @@ WHERE i.channel = :channel AND i.address = :value;
 -- By journal pseudonym; excludes erased people.
 SELECT id, ref, name, language FROM people WHERE ref = :ref AND erased_at IS NULL;
 
--- name: list_erased
+-- name: list_erased_person_refs
 -- The journal pseudonyms of people erased at or after a time.
 SELECT ref FROM people WHERE erased_at >= :since;
 
--- name: enter_person^
+-- name: insert_person^
 -- A user who has just given consent, or a contact entered by someone else.
 INSERT INTO people (ref, name, language, created_at)
 VALUES (:ref, :name, :language, :created_at)
 RETURNING id, ref, name, language;
 
--- name: keep_address!
+-- name: insert_identity!
 -- Inserts nothing if the address is taken or the person already has one on this channel.
 INSERT INTO identities (person_id, channel, address, verified_at)
 VALUES (:person_id, :channel, :value, :verified_at)
 ON CONFLICT DO NOTHING;
 
--- name: take_address_away!
+-- name: delete_identity!
 -- Its sessions are deleted with it.
 DELETE FROM identities WHERE person_id = :person_id AND channel = :channel;
 
--- name: move_address!
+-- name: move_identity!
 -- Reassign an identity to another person without ending its sessions.
 UPDATE identities SET person_id = :successor, is_preferred = 0 WHERE person_id = :person_id AND channel = :channel;
 
--- name: prefer_door!
+-- name: update_preferred_identity!
 -- At most one of a person's identities is preferred.
 UPDATE identities SET is_preferred = CASE WHEN channel = :channel THEN 1 ELSE 0 END WHERE person_id = :person_id;
 
--- name: has_door$
+-- name: is_person_reachable$
 -- On any of the channels in a JSON array.
 SELECT EXISTS (
     SELECT 1 FROM open_doors
-    WHERE person_id = :person_id AND channel IN (SELECT value FROM json_each(:doors))
+    WHERE person_id = :person_id AND channel IN (SELECT value FROM json_each(:channels))
 );
 
 -- name: list_identities
 -- A person's sign-in methods, oldest first.
 SELECT channel, address, verified_at, unreachable_since, is_preferred FROM identities WHERE person_id = :person_id ORDER BY id;
 
--- name: erase_addresses_of!
+-- name: delete_identities_for_person!
 -- Part of erasing a person.
 DELETE FROM identities WHERE person_id = :person_id;
 
--- name: record_consent!
+-- name: insert_consent!
 -- Record which text a person accepted, and when.
 INSERT INTO consents (person_id, channel, version, language, sha256, agreed_at)
 VALUES (:person_id, :channel, :version, :language, :sha256, :agreed_at);
 
--- name: share_consent!
+-- name: copy_consent!
 -- Copy a channel's consent to the new owner of the identity.
 INSERT INTO consents (person_id, channel, version, language, sha256, agreed_at)
 SELECT :successor, channel, version, language, sha256, agreed_at FROM consents
@@ -93,28 +93,28 @@ ON CONFLICT DO NOTHING;
 SELECT version, language, sha256, agreed_at, channel FROM consents
 WHERE person_id = :person_id AND withdrawn_at IS NULL ORDER BY id;
 
--- name: replace_consent!
+-- name: withdraw_channel_consent!
 -- Used when a newer consent replaces it or the identity is unlinked.
 UPDATE consents SET withdrawn_at = :at WHERE person_id = :person_id AND channel = :channel AND withdrawn_at IS NULL;
 
--- name: withdraw_consent!
+-- name: withdraw_all_consents!
 -- The rows remain as evidence that consent was given.
 UPDATE consents SET withdrawn_at = :at WHERE person_id = :person_id AND withdrawn_at IS NULL;
 
--- name: rename_person!
+-- name: update_person_name!
 -- Set the display name.
 UPDATE people SET name = :name WHERE id = :id;
 
--- name: choose_language!
+-- name: update_person_language!
 -- Set the interface language.
 UPDATE people SET language = :language WHERE id = :id;
 
--- name: mark_unreachable!
+-- name: mark_identity_unreachable!
 -- Keeps the time of the first failure.
 UPDATE identities SET unreachable_since = :at
 WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NULL;
 
--- name: mark_reachable!
+-- name: mark_identity_reachable!
 -- Changes nothing if the identity was already reachable.
 UPDATE identities SET unreachable_since = NULL
 WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT NULL;
@@ -124,31 +124,31 @@ WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT
 UPDATE people SET name = '', erased_at = :at, keeps_quiet_hours = 1
 WHERE id = :id AND erased_at IS NULL;
 
--- name: erase_drafts_of!
+-- name: delete_drafts_for_person!
 -- Part of erasing a person.
 DELETE FROM drafts WHERE person_id = :person_id;
 
--- name: erase_applications_of!
+-- name: erase_applications_for_person!
 -- Blank all text by or about the applicant; the rows and their outcomes remain.
 UPDATE applications SET answers = '{}', question = '', reply = '', reason = ''
 WHERE person_id = :person_id;
 
--- name: withdraw_applications_of!
+-- name: withdraw_applications_for_person!
 -- On erasure: withdraw the person's pending applications.
 UPDATE applications SET status = 'withdrawn', decided_at = :at, decided_by = NULL
 WHERE person_id = :person_id AND status IN ('sent', 'asked');
 
--- name: erase_representatives_of!
+-- name: erase_representatives_for_person!
 -- End all of a person's mandates and blank their details.
 UPDATE representatives
 SET position = '', phone = '', email = '', proxy_number = '', proxy_scan = '', is_voting = 0, ended_at = COALESCE(ended_at, :at)
 WHERE person_id = :person_id;
 
--- name: erase_deliveries_of!
+-- name: delete_deliveries_for_person!
 -- Delete all messages to a person, with their delivery attempts.
 DELETE FROM deliveries WHERE person_id = :person_id;
 
--- name: silence_deliveries_of!
+-- name: erase_deliveries_mentioning_person!
 -- Blank the messages to others that mention the person, and cancel the unsent ones.
 UPDATE deliveries
 SET body = '', state = CASE WHEN state IN ('ready', 'sending') THEN 'cancelled' ELSE state END,
@@ -159,16 +159,16 @@ WHERE of_person_id = :person_id;
 -- Changes nothing if the person is not an organiser.
 UPDATE organisers SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
 
--- name: count_strangers!
+-- name: increment_anonymous_visits!
 -- Count a /start before consent.
 INSERT INTO counters (name, value) VALUES ('strangers', 1)
 ON CONFLICT (name) DO UPDATE SET value = counters.value + 1;
 
--- name: list_votes_of
+-- name: list_votes_cast_by_person
 -- By journal pseudonym, oldest first.
 SELECT v.ballot_id, o.short_name AS organisation, v.choice, v.at
 FROM votes v JOIN organisations o ON o.id = v.organisation_id WHERE v.ref = :ref ORDER BY v.id;
 
--- name: list_written_by
+-- name: list_announcements_written_by_person
 -- Those with text, oldest first.
 SELECT id, written_at AS at, html FROM announcements WHERE written_by = :person_id AND html <> '' ORDER BY id;

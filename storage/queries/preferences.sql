@@ -1,8 +1,8 @@
--- name: keeps_quiet_hours$
+-- name: get_quiet_hours_preference$
 -- Whether a person's normal announcements wait for the end of quiet hours.
 SELECT keeps_quiet_hours FROM people WHERE id = :id;
 
--- name: keep_quiet_hours!
+-- name: update_quiet_hours_preference!
 -- Turn quiet hours on or off for a person.
 UPDATE people SET keeps_quiet_hours = :keeps WHERE id = :id;
 
@@ -18,6 +18,6 @@ INSERT INTO muted_topics (person_id, topic) VALUES (:person_id, :topic) ON CONFL
 -- Unmute a topic for a person.
 DELETE FROM muted_topics WHERE person_id = :person_id AND topic = :topic;
 
--- name: erase_muted_topics_of!
+-- name: erase_person_muted_topics!
 -- Delete all of a person's muted topics.
 DELETE FROM muted_topics WHERE person_id = :person_id;

@@ -1,10 +1,10 @@
--- name: get_holder^
+-- name: get_mandate_holder^
 -- Returns no row if the mandate has ended.
 SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name,
     EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.settled_at IS NULL) AS is_unchecked,
     COALESCE((
         SELECT d.channel FROM open_doors d WHERE d.person_id = r.person_id ORDER BY d.is_preferred DESC, d.id LIMIT 1
-    ), 'none') AS door
+    ), 'none') AS channel
 FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id
 JOIN people p ON p.id = r.person_id
@@ -15,7 +15,7 @@ WHERE r.id = :id AND r.ended_at IS NULL;
 -- Changes no row if the mandate has already ended.
 UPDATE representatives SET ended_at = :at, is_voting = 0 WHERE id = :id AND ended_at IS NULL;
 
--- name: record_ended_mandate$
+-- name: insert_ended_mandate$
 -- Record who ended a mandate and why, so that it can be restored.
 INSERT INTO ended_mandates (representative_id, had_vote, reason, ended_by, ended_at)
 VALUES (:id, :had_vote, :reason, :by, :at)
@@ -29,7 +29,7 @@ JOIN representatives r ON r.id = e.representative_id
 JOIN people p ON p.id = r.person_id
 WHERE e.id = :id;
 
--- name: list_ended_of
+-- name: list_ended_mandates_by_person
 -- Oldest first.
 SELECT o.short_name, e.reason, e.ended_at
 FROM representatives r
@@ -38,7 +38,7 @@ JOIN organisations o ON o.id = r.organisation_id
 WHERE r.person_id = :person_id
 ORDER BY e.id;
 
--- name: record_given_back!
+-- name: mark_mandate_restored!
 -- Changes no row if it is already restored, or the holder is erased or has a new mandate there.
 UPDATE ended_mandates SET given_back_by = :by, given_back_at = :at
 WHERE id = :id AND given_back_at IS NULL AND EXISTS (
@@ -50,20 +50,20 @@ WHERE id = :id AND given_back_at IS NULL AND EXISTS (
     )
 );
 
--- name: clear_vote!
+-- name: clear_vote_for_restored_mandate!
 -- Take the vote from the current voting representative.
 UPDATE representatives SET is_voting = 0 WHERE organisation_id = :organisation_id AND is_voting = 1 AND ended_at IS NULL;
 
--- name: revive_mandate!
+-- name: restore_mandate!
 -- Make a mandate current again, with the vote if it had it.
 UPDATE representatives SET ended_at = NULL, is_voting = :had_vote WHERE id = :id;
 
--- name: erase_ended_mandates_of!
+-- name: erase_person_mandate_end_reasons!
 -- Part of erasing a person's data.
 UPDATE ended_mandates SET reason = ''
 WHERE representative_id IN (SELECT id FROM representatives WHERE person_id = :person_id);
 
--- name: offer_vote$
+-- name: insert_handover$
 -- Returns no row if another offer is pending or nobody has the vote.
 INSERT INTO handovers (organisation_id, from_id, to_id, offered_at)
 SELECT :organisation_id, r.id, :to_id, :at FROM representatives r
@@ -73,20 +73,20 @@ RETURNING id;
 
 -- name: get_handover^
 -- Includes the person ids and names of both parties.
-SELECT h.*, f.person_id AS from_person, g.name AS giver, t.person_id AS to_person, k.name AS taker
+SELECT h.*, f.person_id AS from_person_id, g.name AS from_name, t.person_id AS to_person_id, k.name AS to_name
 FROM handovers h
 JOIN representatives f ON f.id = h.from_id JOIN people g ON g.id = f.person_id
 JOIN representatives t ON t.id = h.to_id JOIN people k ON k.id = t.person_id
 WHERE h.id = :id;
 
--- name: find_offered_vote$
+-- name: find_pending_handover$
 -- Ignores an offer if either party has left or its sender no longer has the vote.
 SELECT h.id FROM handovers h
 JOIN representatives f ON f.id = h.from_id AND f.ended_at IS NULL AND f.is_voting = 1
 JOIN representatives t ON t.id = h.to_id AND t.ended_at IS NULL
 WHERE h.organisation_id = :organisation_id AND h.settled_at IS NULL;
 
--- name: drop_lapsed_handovers!
+-- name: close_lapsed_handovers!
 -- Offers where either party has left or the sender no longer has the vote.
 UPDATE handovers SET settled_at = :at, is_accepted = 0
 WHERE organisation_id = :organisation_id AND settled_at IS NULL AND NOT EXISTS (
@@ -95,6 +95,6 @@ WHERE organisation_id = :organisation_id AND settled_at IS NULL AND NOT EXISTS (
         AND t.id = handovers.to_id AND t.ended_at IS NULL
 );
 
--- name: settle_handover!
+-- name: close_handover!
 -- Record that an offer was accepted, declined or withdrawn. Changes no row if already closed.
 UPDATE handovers SET settled_at = :at, is_accepted = :is_accepted WHERE id = :id AND settled_at IS NULL;

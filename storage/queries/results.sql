@@ -2,13 +2,13 @@
 -- Numbering restarts every year.
 SELECT COALESCE(MAX(number), 0) + 1 FROM decisions WHERE year = :year;
 
--- name: record_decision!
+-- name: insert_decision!
 -- Changes nothing if the ballot already has a decision.
 INSERT INTO decisions (year, number, ballot_id, decided_on, title, text, option_key, option_title)
 VALUES (:year, :number, :ballot_id, :decided_on, :title, :text, :option_key, :option_title)
 ON CONFLICT (ballot_id) DO NOTHING;
 
--- name: find_decision_of^
+-- name: find_ballot_decision^
 -- A ballot's decision with its meeting, agenda item and minutes number.
 SELECT d.*, b.agenda_item, b.meeting_id, m.starts_at, p.number AS minutes, COALESCE(i.title, '') AS item_title FROM decisions d
 JOIN ballots b ON b.id = d.ballot_id
@@ -26,7 +26,7 @@ LEFT JOIN minutes p ON p.meeting_id = b.meeting_id
 LEFT JOIN agenda_items i ON i.meeting_id = b.meeting_id AND i.number = b.agenda_item
 ORDER BY d.year DESC, d.number DESC LIMIT :many OFFSET :skipped;
 
--- name: list_decisions_in_minutes
+-- name: list_decisions_without_ballot
 -- The latest version of each resolution written directly into approved minutes, newest first.
 SELECT p.year, p.number AS minutes, p.meeting_id, m.starts_at, t.item, i.title, t.text
 FROM minutes p
@@ -38,6 +38,6 @@ WHERE p.approved_at IS NOT NULL AND t.text <> '' AND t.id = (
 )
 ORDER BY m.starts_at DESC, t.item DESC LIMIT :many;
 
--- name: word_decision!
+-- name: update_decision_resolution!
 -- Save an organiser's wording of a decision.
 UPDATE decisions SET resolution = :resolution WHERE ballot_id = :ballot_id;

@@ -1,11 +1,11 @@
--- name: add_milestone$
+-- name: insert_milestone$
 -- Returns no row if the template code is already in use.
 INSERT INTO milestones (code, title, yields, phase, due, organisation_id, offsets, status, done_on)
 VALUES (:code, :title, :yields, :phase, :due, :organisation_id, :offsets, :status, :done_on)
 ON CONFLICT DO NOTHING
 RETURNING id;
 
--- name: add_need!
+-- name: insert_milestone_prerequisite!
 -- Duplicates are ignored.
 INSERT INTO milestone_needs (milestone_id, needs_id) VALUES (:milestone_id, :needs_id)
 ON CONFLICT DO NOTHING;
@@ -18,11 +18,11 @@ SELECT * FROM milestones WHERE id = :id;
 -- All but cancelled milestones, by due date.
 SELECT * FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :many;
 
--- name: list_milestones_of
+-- name: list_milestones_by_ids
 -- Takes a JSON array of ids.
 SELECT * FROM milestones WHERE id IN (SELECT value FROM json_each(:ids)) ORDER BY id;
 
--- name: list_needs_of
+-- name: list_milestone_prerequisites
 -- Takes a JSON array of milestone ids.
 SELECT milestone_id, needs_id FROM milestone_needs
 WHERE milestone_id IN (SELECT value FROM json_each(:ids))
@@ -32,34 +32,34 @@ ORDER BY milestone_id, needs_id;
 -- Count all but cancelled milestones, up to the limit.
 SELECT COUNT(*) FROM (SELECT 1 FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :many);
 
--- name: change_milestone_status!
+-- name: update_milestone_status!
 -- Also clears the reminder. Changes nothing unless the current status is in the given JSON array.
 UPDATE milestones SET status = :status, done_on = :done_on, remind_at = NULL
 WHERE id = :id AND status IN (SELECT value FROM json_each(:was));
 
--- name: move_milestone!
+-- name: update_milestone_due_date!
 -- Changes nothing if the due date has changed meanwhile or the milestone is not open.
 UPDATE milestones SET due = :due, status = 'postponed'
 WHERE id = :id AND due = :was_due AND status IN ('planned', 'in_progress', 'postponed');
 
--- name: assign_milestone!
+-- name: update_milestone_owner!
 -- Changes nothing if the owner is the same or the milestone is finished.
 UPDATE milestones SET organisation_id = :organisation_id
 WHERE id = :id AND organisation_id <> :organisation_id AND status NOT IN ('done', 'cancelled');
 
--- name: set_reminder!
+-- name: update_milestone_reminder!
 -- Set the next reminder time of an unfinished milestone.
 UPDATE milestones SET remind_at = :remind_at WHERE id = :id AND status NOT IN ('done', 'cancelled');
 
--- name: find_next_reminder$
+-- name: find_next_milestone_reminder$
 -- The earliest reminder time of all milestones.
 SELECT remind_at FROM milestones WHERE remind_at IS NOT NULL ORDER BY remind_at LIMIT 1;
 
--- name: list_to_remind
+-- name: list_milestones_with_reminder_due
 -- Earliest reminder first.
 SELECT * FROM milestones WHERE remind_at <= :now ORDER BY remind_at, id;
 
--- name: record_report$
+-- name: insert_milestone_report$
 -- Returns no row if a report of the same kind is pending. The organisation is set only if the author represents
 -- the milestone's owner.
 INSERT INTO milestone_reports (
@@ -76,7 +76,7 @@ VALUES (
 ON CONFLICT DO NOTHING
 RETURNING id;
 
--- name: list_reports
+-- name: list_milestone_reports
 -- A milestone's history, oldest first, with the names of each author and their organisation.
 SELECT r.*, p.name AS who, COALESCE(o.short_name, '') AS organisation
 FROM milestone_reports r
@@ -85,23 +85,23 @@ LEFT JOIN organisations o ON o.id = r.organisation_id
 WHERE r.milestone_id = :milestone_id
 ORDER BY r.id;
 
--- name: settle_report!
+-- name: resolve_milestone_report!
 -- Accept or reject a report, unless it has already been answered.
 UPDATE milestone_reports
 SET settled_at = :at, settled_by = :by, is_accepted = :is_accepted, answer = :answer
 WHERE id = :id AND settled_at IS NULL;
 
--- name: settle_reports_of!
+-- name: reject_pending_milestone_reports!
 -- Run when a milestone is completed or cancelled.
 UPDATE milestone_reports SET settled_at = :at, settled_by = :by, is_accepted = 0
 WHERE milestone_id = :milestone_id AND settled_at IS NULL;
 
--- name: list_waiting_reports
+-- name: list_pending_milestone_reports
 -- Completion reports and postponement requests that await an organiser, oldest first.
 SELECT * FROM milestone_reports
 WHERE settled_at IS NULL AND kind IN ('done', 'postponement') ORDER BY id LIMIT :many;
 
--- name: list_milestones_due_for
+-- name: list_milestones_due_for_person
 -- Open milestones of a person's confirmed organisations that are due by a date, earliest first.
 SELECT m.* FROM milestones m
 WHERE m.status IN ('planned', 'in_progress', 'postponed')
@@ -114,13 +114,13 @@ WHERE m.status IN ('planned', 'in_progress', 'postponed')
     AND m.due <= :until
 ORDER BY m.due, m.id LIMIT 20;
 
--- name: list_open_milestones_of
+-- name: list_open_milestones_for_organisation
 -- Earliest due date first.
 SELECT * FROM milestones
 WHERE organisation_id = :organisation_id AND status IN ('planned', 'in_progress', 'postponed')
 ORDER BY due, id;
 
--- name: list_everybody
+-- name: list_roadmap_recipients
 -- A page, by id, of the organisers and representatives of confirmed organisations who have a sign-in method.
 SELECT p.id AS person_id, p.language FROM people p
 WHERE p.id > :after AND EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p.id)
@@ -134,6 +134,6 @@ WHERE p.id > :after AND EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p
     )
 ORDER BY p.id LIMIT :many;
 
--- name: list_reports_by
+-- name: list_milestone_reports_by_author
 -- Oldest first.
 SELECT * FROM milestone_reports WHERE by_person_id = :person_id ORDER BY id;

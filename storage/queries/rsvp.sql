@@ -1,25 +1,25 @@
--- name: supersede_reply!
+-- name: supersede_rsvp!
 -- Supersede the current RSVP if the answer differs, or the organisation confirms one that staff entered.
 UPDATE meeting_replies SET superseded_at = :at
 WHERE meeting_id = :meeting_id AND organisation_id = :organisation_id AND superseded_at IS NULL
   AND (answer <> :answer OR (source <> '' AND :source = ''));
 
--- name: record_reply!
+-- name: insert_rsvp!
 -- Inserts no row if supersede_rsvp left a current RSVP in place.
 INSERT INTO meeting_replies (meeting_id, organisation_id, person_id, answer, at, source)
 VALUES (:meeting_id, :organisation_id, :person_id, :answer, :at, :source)
 ON CONFLICT DO NOTHING;
 
--- name: supersede_replies!
+-- name: supersede_rsvps_by_answer!
 -- Invalidate RSVPs after a change of plan. :answers is a JSON array.
 UPDATE meeting_replies SET superseded_at = :at
 WHERE meeting_id = :meeting_id AND superseded_at IS NULL AND answer IN (SELECT value FROM json_each(:answers));
 
--- name: list_replies
+-- name: list_rsvps
 -- The current RSVPs of a meeting.
 SELECT organisation_id, person_id, answer, source FROM meeting_replies WHERE meeting_id = :meeting_id AND superseded_at IS NULL;
 
--- name: list_replies_of
+-- name: list_rsvps_for_person
 -- All RSVPs recorded by a person, oldest first.
 SELECT m.title, m.starts_at, o.short_name AS organisation, r.answer, r.at, r.source
 FROM meeting_replies r JOIN meetings m ON m.id = r.meeting_id JOIN organisations o ON o.id = r.organisation_id

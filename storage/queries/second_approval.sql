@@ -1,4 +1,4 @@
--- name: propose$
+-- name: insert_proposal$
 -- Returns no row if an equivalent proposal is open for the organisation.
 INSERT INTO proposals (act, organisation_id, application_id, reason, proposed_by, proposed_at)
 VALUES (:act, :organisation_id, :application_id, :reason, :proposed_by, :proposed_at)
@@ -13,34 +13,34 @@ SELECT * FROM proposals WHERE id = :id;
 -- Oldest first.
 SELECT * FROM proposals WHERE settled_at IS NULL ORDER BY id LIMIT 200;
 
--- name: list_proposals_about
+-- name: list_open_proposals_for_organisation
 -- Oldest first.
 SELECT * FROM proposals WHERE organisation_id = :organisation_id AND settled_at IS NULL ORDER BY id;
 
--- name: find_proposal_of^
+-- name: find_open_proposal_for_application^
 -- The mandate proposal for an applicant whom no colleague can admit.
 SELECT * FROM proposals WHERE application_id = :application_id AND settled_at IS NULL;
 
--- name: announce_proposal!
+-- name: mark_proposal_announced!
 -- Set when the proposal takes effect automatically.
 UPDATE proposals SET takes_effect_at = :takes_effect_at WHERE id = :id AND settled_at IS NULL;
 
--- name: settle_proposal!
+-- name: decide_proposal!
 -- Changes nothing if the proposal is already decided.
 UPDATE proposals SET settled_by = :settled_by, settled_at = :settled_at, is_confirmed = :is_confirmed
 WHERE id = :id AND settled_at IS NULL;
 
--- name: drop_proposals_of!
+-- name: drop_proposals_for_application!
 -- Used when the application is decided or withdrawn.
 UPDATE proposals SET settled_at = :at, is_confirmed = 0
 WHERE application_id = :application_id AND settled_at IS NULL;
 
--- name: drop_proposals_of_applicant!
+-- name: drop_proposals_for_applicant!
 -- Part of erasing a person.
 UPDATE proposals SET settled_at = :at, is_confirmed = 0
 WHERE application_id IN (SELECT id FROM applications WHERE person_id = :person_id) AND settled_at IS NULL;
 
--- name: drop_proposals_about!
+-- name: drop_proposals_for_organisation!
 -- Used when the organisation is excluded or withdraws.
 UPDATE proposals SET settled_at = :at, is_confirmed = 0
 WHERE organisation_id = :organisation_id AND settled_at IS NULL;

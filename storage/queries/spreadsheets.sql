@@ -1,4 +1,4 @@
--- name: add_upload$
+-- name: insert_upload$
 -- Queue a spreadsheet for parsing.
 INSERT INTO uploads (file, sent_by, sent_at, state) VALUES (:file, :sent_by, :sent_at, 'sent') RETURNING id;
 
@@ -6,24 +6,24 @@ INSERT INTO uploads (file, sent_by, sent_at, state) VALUES (:file, :sent_by, :se
 -- An upload in any state.
 SELECT * FROM uploads WHERE id = :id;
 
--- name: list_uploads_to_read
+-- name: list_queued_uploads
 -- Uploads that await parsing, oldest first.
 SELECT * FROM uploads WHERE state = 'sent' ORDER BY id LIMIT 20;
 
--- name: list_uploads_of
+-- name: list_uploads_by_person
 -- Oldest first.
 SELECT * FROM uploads WHERE sent_by = :person_id ORDER BY id;
 
--- name: note_upload_read!
+-- name: mark_upload_parsed!
 -- Changes no row if the upload is no longer queued.
 UPDATE uploads SET state = 'read', content = :content, file = '' WHERE id = :id AND state = 'sent';
 
--- name: settle_upload!
+-- name: finish_upload!
 -- Mark an upload as imported or discarded and erase its content. Changes no row if already finished.
 UPDATE uploads SET state = :state, content = '', file = '', organisations = :organisations
 WHERE id = :id AND state IN ('sent', 'read');
 
--- name: keep_upload_of_console$
+-- name: insert_console_upload$
 -- Record a command-line import, so that organisers can decide on voting rights.
 INSERT INTO uploads (sent_at, state, organisations, awaits_votes)
 VALUES (:now, 'kept', :organisations, :organisations <> '[]') RETURNING id;
@@ -32,16 +32,16 @@ VALUES (:now, 'kept', :organisations, :organisations <> '[]') RETURNING id;
 -- Command-line imports whose voting rights are undecided.
 SELECT * FROM uploads WHERE awaits_votes = 1 ORDER BY id;
 
--- name: note_votes_proposed!
+-- name: mark_upload_votes_decided!
 -- Changes no row if another organiser has already decided.
 UPDATE uploads SET awaits_votes = 0 WHERE id = :id AND awaits_votes = 1;
 
--- name: drop_old_uploads!
+-- name: discard_expired_uploads!
 -- Undecided uploads contain personal data and must not be stored indefinitely.
 UPDATE uploads SET state = 'dropped', content = '', file = ''
 WHERE state IN ('sent', 'read') AND sent_at < :before;
 
--- name: drop_uploads_of!
+-- name: discard_person_uploads!
 -- Discard the undecided uploads of a person whose data is erased.
 UPDATE uploads SET state = 'dropped', content = '', file = ''
 WHERE sent_by = :person_id AND state IN ('sent', 'read');

@@ -5,7 +5,7 @@ FROM organisers o JOIN people p ON p.id = o.person_id
 WHERE o.ended_at IS NULL
 ORDER BY o.id LIMIT 100;
 
--- name: add_organiser!
+-- name: insert_organiser!
 -- Changes no row if the person is already an organiser.
 INSERT INTO organisers (person_id, since) VALUES (:person_id, :since)
 ON CONFLICT DO NOTHING;
@@ -14,16 +14,16 @@ ON CONFLICT DO NOTHING;
 -- Whether there is at least one current organiser.
 SELECT EXISTS (SELECT 1 FROM organisers WHERE ended_at IS NULL LIMIT 1);
 
--- name: appoint!
+-- name: insert_appointment!
 -- Appoint the owner of an address as a future organiser. Changes no row if already appointed.
 INSERT INTO appointments (channel, address, at) VALUES (:channel, :value, :at)
 ON CONFLICT DO NOTHING;
 
--- name: drop_unproved_address!
+-- name: delete_unverified_appointee_identity!
 -- Prevents someone who merely claimed the address from becoming an organiser.
 DELETE FROM identities WHERE channel = :channel AND address = :value AND verified_at IS NULL;
 
--- name: withdraw_appointment!
+-- name: delete_appointment!
 -- Run when an appointment is withdrawn or used.
 DELETE FROM appointments WHERE channel = :channel AND address = :value;
 
@@ -35,15 +35,15 @@ SELECT EXISTS (SELECT 1 FROM appointments WHERE channel = :channel AND address =
 -- Appointed addresses whose owners have not signed in yet.
 SELECT channel, address FROM appointments ORDER BY channel, address LIMIT 100;
 
--- name: keep_code!
+-- name: insert_setup_code!
 -- Only the hash of the code is stored.
 INSERT INTO organiser_codes (sha256, made_at, expires_at) VALUES (:sha256, :made_at, :expires_at);
 
--- name: kill_codes!
+-- name: void_setup_codes!
 -- Mark all unused codes as used.
 UPDATE organiser_codes SET used_at = :at WHERE used_at IS NULL;
 
--- name: use_code!
+-- name: redeem_setup_code!
 -- Succeeds once, before expiry, and only while there is no organiser.
 UPDATE organiser_codes SET used_at = :at
 WHERE sha256 = :sha256 AND used_at IS NULL AND expires_at > :at
@@ -62,26 +62,26 @@ SELECT p.id AS person_id, p.language
 FROM roles h JOIN people p ON p.id = h.person_id
 WHERE h.ended_at IS NULL AND h.role = 'secretary' ORDER BY p.id;
 
--- name: give_role!
+-- name: grant_role!
 -- Changes no row if the person already has the role.
 INSERT INTO roles (person_id, role, given_by, since) VALUES (:person_id, :role, :given_by, :since)
 ON CONFLICT DO NOTHING;
 
--- name: take_role!
+-- name: revoke_role!
 -- Changes no row if the person does not have the role.
 UPDATE roles SET ended_at = :at WHERE person_id = :person_id AND role = :role AND ended_at IS NULL;
 
--- name: end_roles_of!
+-- name: revoke_person_roles!
 -- End all roles of a person whose data is erased.
 UPDATE roles SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
 
--- name: list_somebody
+-- name: list_role_candidates
 -- Named people, except erased ones and rows that stand for group chats, with one organisation each.
 SELECT p.id AS person_id, p.name, p.language, COALESCE((
         SELECT MAX(o.short_name) FROM representatives r JOIN organisations o ON o.id = r.organisation_id
         WHERE r.person_id = p.id AND r.ended_at IS NULL AND o.status = 'confirmed'
     ), '') AS organisation,
-    EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p.id) AS is_here
+    EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p.id) AS has_account
 FROM people p
 WHERE p.erased_at IS NULL AND p.name <> '' AND NOT EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id)
 ORDER BY p.id LIMIT 10000;

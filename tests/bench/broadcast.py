@@ -14,8 +14,8 @@ from zoneinfo import ZoneInfo
 
 import uvloop
 
-from bot.announcements.composing.rules import Importance, Scope
-from bot.announcements.sending.services import begin
+from bot.announcements.composing.rules import AudienceScope, Importance
+from bot.announcements.sending.services import start_broadcast
 from bot.config.settings import Settings
 from bot.registry import build_app_context
 from bot.ui.request import Context
@@ -72,25 +72,25 @@ async def enqueue(file: Path, recipients: int = RECIPIENTS) -> float:
 
 
 def _compose(store: Store) -> None:
-    number = store.announcements.compose(WORDS, file="", by=1, now=datetime.now(UTC))
-    store.announcements.address(number, Scope.EVERYBODY)
-    store.announcements.rank(number, Importance.URGENT)
+    number = store.announcements.add(WORDS, file="", actor_id=1, now=datetime.now(UTC))
+    store.announcements.set_audience(number, AudienceScope.EVERYBODY)
+    store.announcements.set_importance(number, Importance.URGENT)
 
 
 def _begin(store: Store) -> None:
     announcement = store.announcements.get(1)
     if announcement is None:
         raise LookupError(1)
-    begin(
+    start_broadcast(
         Context(datetime.now(UTC), store, build_app_context(_settings())),
         announcement,
-        by=1,
-        ref="",
+        sender_id=1,
+        sender_ref="",
     )
 
 
 async def _check_whole(database: Database, recipients: int) -> None:
-    progress = await database.read(lambda s: s.announcements.progress(1, datetime.now(UTC)))
+    progress = await database.read(lambda s: s.announcements.get_progress(1, datetime.now(UTC)))
     if progress.waiting != recipients:
         raise LookupError(progress)
 

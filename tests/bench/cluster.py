@@ -9,15 +9,15 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
-from bot.ballots.opening.rules import frozen_roll
+from bot.ballots.opening.rules import build_roll
 from bot.ballots.overview.rules import (
     Ballot,
+    BallotKind,
     DecisionClass,
-    Kind,
     QuorumRule,
-    Terms,
     Threshold,
-    Whole,
+    ThresholdBase,
+    VotingTerms,
 )
 from storage.database import open_database
 from storage.migrations.migrate import migrate
@@ -25,13 +25,15 @@ from storage.store import Store
 
 FIRST_ACCOUNT = 1_000_000_000
 BEGAN = datetime(2026, 1, 1, tzinfo=UTC)
-TERMS = Terms(QuorumRule.GT_HALF, Threshold.MAJORITY, Whole.PARTICIPATING, DecisionClass.ADVISORY)
+TERMS = VotingTerms(
+    QuorumRule.GT_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
+)
 _BALLOT = Ballot(
     id=0,
     number=0,
     title="О названии кластера",
     question="Утвердить название?",
-    kind=Kind.FOR_AGAINST,
+    kind=BallotKind.FOR_AGAINST,
     options=(),
     terms=TERMS,
     opens_at=BEGAN,
@@ -83,9 +85,9 @@ async def prepare(path: Path, *, organisations: int, ballots: int) -> Sequence[i
 
 
 def _open_ballot(store: Store) -> int:
-    prepared = store.ballots.prepare(_BALLOT, by="")
-    if prepared is None or not store.ballots.call(prepared, opens_at=BEGAN, now=BEGAN):
+    prepared = store.ballots.add(_BALLOT, actor_ref="")
+    if prepared is None or not store.ballots.publish(prepared, opens_at=BEGAN, now=BEGAN):
         raise LookupError(prepared)
     called = replace(_BALLOT, id=prepared, number=store.ballots.next_number())
-    store.ballots.open(called, frozen_roll(called, store.ballots.list_eligible()))
+    store.ballots.mark_opened(called, build_roll(called, store.ballots.list_eligible_ids()))
     return prepared

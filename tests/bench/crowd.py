@@ -13,7 +13,7 @@ from pathlib import Path
 
 import uvloop
 
-from bot.ballots.callbacks import Cast
+from bot.ballots.callbacks import CastVote
 from storage.outbox import Lane
 from tests.bench.broadcast import enqueue, hold
 from tests.bench.cluster import FIRST_ACCOUNT, account_of, prepare
@@ -66,7 +66,7 @@ class Voters(Limited):
     def votes(self, ballot: int, of: int) -> None:
         account = account_of(of)
         self._pressed[str(account).encode()] = time.perf_counter()
-        self.bring([press(of, account, CODEC.encode(Cast(ballot, of, 0, "for")))])
+        self.bring([press(of, account, CODEC.encode(CastVote(ballot, of, 0, "for")))])
 
     def reply(self, line: Line, method: bytes, body: bytes) -> None:
         super().reply(line, method, body)
@@ -87,7 +87,7 @@ async def _votes() -> tuple[float, float]:
         hold(file, lane=Lane.HELD)
         shutil.copytree(sending, resting)
         async with _bot(sending) as busy, _bot(resting) as idle, asyncio.timeout(PATIENCE):
-            hold(file, lane=Lane.CAMPAIGN)
+            hold(file, lane=Lane.BROADCAST)
             await busy.has_sent(RATE)
             for voter in range(1, CROWD + 1):
                 for voters in (busy, idle):

@@ -8,7 +8,7 @@ from pathlib import Path
 from threading import Thread
 
 from bot.cli import main
-from bot.core.inbound.reply import drawn
+from bot.core.inbound.reply import render_file
 from bot.ui.screen import LazyFile
 from tests.bench.docx_writer import draw
 
@@ -25,7 +25,7 @@ def draw_when_wanted() -> None:
 
 
 async def _draw() -> None:
-    await asyncio.gather(*(drawn(LazyFile("minutes.docx", draw)) for _ in range(DOCUMENTS)))
+    await asyncio.gather(*(render_file(LazyFile("minutes.docx", draw)) for _ in range(DOCUMENTS)))
 
 
 if __name__ == "__main__":

@@ -16,8 +16,8 @@ import docx
 from docx.table import Table
 
 from bot.reports import docx_process
-from bot.reports.minutes import minutes
-from bot.reports.models import Present
+from bot.reports.minutes import render_minutes
+from bot.reports.models import Attendee
 from tests.bench.startup import resident_megabytes
 from tests.support.samples.reports import MINUTES, RUSSIAN
 
@@ -25,8 +25,8 @@ ITEMS, ORGANISATIONS = 20, 100
 FILES = 20
 TOLD = replace(
     MINUTES,
-    present=tuple(
-        Present(f"ООО «Завод {n}»", "Анна Демидова", "главный инженер", "устав")
+    attendees=tuple(
+        Attendee(f"ООО «Завод {n}»", "Анна Демидова", "главный инженер", "устав")
         for n in range(ORGANISATIONS)
     ),
     items=tuple(replace(MINUTES.items[n % 8], number=n + 1) for n in range(ITEMS)),
@@ -34,7 +34,7 @@ TOLD = replace(
 
 
 def draw() -> bytes:
-    return minutes(TOLD, RUSSIAN)
+    return render_minutes(TOLD, RUSSIAN)
 
 
 def parts_of(file: bytes) -> list[str | list[list[str]]]:
@@ -49,13 +49,13 @@ def parts_of(file: bytes) -> list[str | list[list[str]]]:
 
 def main() -> None:
     office = docx_process.DocxProcess()
-    docx_process.write = office.write
+    docx_process.render_docx = office.render
     seconds, written = [], b""
     for _ in range(FILES):
         began = time.perf_counter()
         written = draw()
         seconds.append(time.perf_counter() - began)
-    writer = office._writer
+    writer = office._worker
     megabytes = resident_megabytes(writer.process.pid) if writer else 0.0
     print(json.dumps([statistics.median(seconds), megabytes, parts_of(written)]))
 

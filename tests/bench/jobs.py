@@ -32,7 +32,7 @@ async def _measured(folder: Path) -> float:
     await database.transaction(_schedule)
     clockwork = _clockwork(database)
     began = time.perf_counter()
-    await clockwork.serve_due()
+    await clockwork.run_due_jobs()
     seconds = time.perf_counter() - began
     await database.close()
     return seconds
@@ -50,7 +50,7 @@ def _clockwork(database: Database) -> Scheduler:
     )
 
     def serve(due: JobContext) -> None:
-        due.store.people.count_stranger()
+        due.store.people.increment_anonymous_visits()
 
     serves = {"bench": serve}
     return Scheduler(
@@ -59,5 +59,5 @@ def _clockwork(database: Database) -> Scheduler:
         serves,
         now=lambda: NOW,
         failpoints=FailPoints(),
-        committed=lambda: None,
+        on_commit=lambda: None,
     )

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import uvloop
 
-from bot.ballots.callbacks import Choose
+from bot.ballots.callbacks import AskToCastVote
 from storage.outbox import Lane
 from tests.bench.broadcast import WORDS, enqueue, hold
 from tests.bench.cluster import account_of, prepare
@@ -46,7 +46,7 @@ async def _waits() -> dict[str, tuple[float, float]]:
         shutil.copytree(sending, resting)
 
         async def let_go(_stub: Stub) -> None:
-            hold(file, lane=Lane.CAMPAIGN)
+            hold(file, lane=Lane.BROADCAST)
 
         return {
             name: await _pair(command, (sending, resting), ballot, begin)
@@ -93,5 +93,5 @@ async def _wait(stub: Stub, ballot: int, number: int) -> float:
     of = ORGANISATIONS - number
     await stub.is_asked()
     return await stub.hand_out(
-        [press(number, account_of(of), CODEC.encode(Choose(ballot, of, "for")))]
+        [press(number, account_of(of), CODEC.encode(AskToCastVote(ballot, of, "for")))]
     )

@@ -14,7 +14,7 @@ from typing import Any
 
 import uvloop
 
-from bot.ballots.callbacks import Choose
+from bot.ballots.callbacks import AskToCastVote
 from tests.bench.cluster import account_of, prepare
 from tests.bench.docx_load import WANTED
 from tests.bench.startup import running, settings
@@ -84,4 +84,6 @@ async def _bot(home: Path) -> AsyncIterator[Stub]:
 async def _wait(stub: Stub, ballot: int, of: int) -> float:
     """Press, and return the seconds until the answer and the edit."""
     await stub.is_asked()
-    return await stub.hand_out([press(of, account_of(of), CODEC.encode(Choose(ballot, of, "for")))])
+    return await stub.hand_out(
+        [press(of, account_of(of), CODEC.encode(AskToCastVote(ballot, of, "for")))]
+    )

@@ -94,7 +94,7 @@ async def _describe(file: Path, organisations: int) -> None:
         )
     database = await open_database(file)
     try:
-        while await database.transaction(lambda store: store.directory.read_changes()):
+        while await database.transaction(lambda store: store.directory.reindex_changed()):
             pass
     finally:
         await database.close()

@@ -13,7 +13,7 @@ from stdnum.ru import inn as checksum
 from xlsxwriter import Workbook
 
 from bot.admin import commands
-from bot.core.workers.spreadsheet_process import read_apart
+from bot.core.workers.spreadsheet_process import parse_in_subprocess
 from tests.support.world import settings_for
 
 ROWS = 5_000
@@ -38,8 +38,10 @@ def seconds_for_list() -> tuple[float, float]:
     content = _book()
     with tempfile.TemporaryDirectory() as folder:
         began = time.perf_counter()
-        listing = asyncio.run(read_apart(content))
-        done = commands.load_list(settings_for(Path(folder)), listing, renews=False)
+        listing = asyncio.run(parse_in_subprocess(content))
+        done = commands.run_import_command(
+            settings_for(Path(folder)), listing, update_existing=False
+        )
         ours = time.perf_counter() - began
     if done["new"] != ROWS:
         raise AssertionError(done)

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import uvloop
 
-from bot.ballots.callbacks import Cast, Choose
+from bot.ballots.callbacks import AskToCastVote, CastVote
 from bot.ui.callbacks import Callback, CallbackCodec
 from tests.bench.cluster import account_of, prepare
 from tests.bench.startup import BARE, OURS, running, settings
@@ -26,7 +26,7 @@ FEW, MANY = 100, 100_000
 
 PATIENCE = 120
 BARE_AIOGRAM = [sys.executable, "-m", "tests.bench.baseline_aiogram"]
-CODEC = CallbackCodec([Choose, Cast])
+CODEC = CallbackCodec([AskToCastVote, CastVote])
 
 
 def speeds(votes: int = VOTES) -> tuple[float, float, float]:
@@ -80,7 +80,10 @@ async def _cluster(organisations: int) -> AsyncIterator[Callable[[int], Awaitabl
                 numbers = itertools.count(1)
 
                 async def vote(of: int) -> float:
-                    for wanted in (Choose(ballot, of, "for"), Cast(ballot, of, 0, "for")):
+                    for wanted in (
+                        AskToCastVote(ballot, of, "for"),
+                        CastVote(ballot, of, 0, "for"),
+                    ):
                         await stub.is_asked()
                         pressed = press(next(numbers), account_of(of), CODEC.encode(wanted))
                         seconds = await stub.hand_out([pressed])
@@ -93,9 +96,9 @@ async def _speed(command: list[str], home: Path, ballot: int, *, votes: int) -> 
     async with listening() as (stub, api), asyncio.timeout(PATIENCE):
         with running(command, home, settings(api)):
             await stub.is_asked()
-            await stub.hand_out(presses(votes, lambda of: Choose(ballot, of, "for")))
+            await stub.hand_out(presses(votes, lambda of: AskToCastVote(ballot, of, "for")))
             await stub.is_asked()
-            cast = presses(votes, lambda of: Cast(ballot, of, 0, "for"), after=votes)
+            cast = presses(votes, lambda of: CastVote(ballot, of, 0, "for"), after=votes)
             return votes / await stub.hand_out(cast)
 
 

@@ -15,8 +15,8 @@ from pathlib import Path
 import httpx
 import uvloop
 
-from bot.address import telegram_account
-from bot.ballots.callbacks import Cast, Choose
+from bot.address import telegram_address
+from bot.ballots.callbacks import AskToCastVote, CastVote
 from bot.channels.web.auth import Authenticator, Visitor
 from storage.database import open_database
 from storage.store import Store
@@ -67,9 +67,14 @@ async def _cluster() -> AsyncIterator[tuple[Vote, Vote, Vote]]:
 
                     async def by_page(of: int) -> float:
                         visitor = visitors[of]
-                        browser.headers["cookie"] = f"{door.cookie}={door.pass_for(visitor)}"
-                        for wanted in (Choose(ballot, of, "for"), Cast(ballot, of, 0, "for")):
-                            page, data = door.page_token(visitor), CODEC.encode(wanted)
+                        browser.headers["cookie"] = (
+                            f"{door.cookie_name}={door.cookie_value(visitor)}"
+                        )
+                        for wanted in (
+                            AskToCastVote(ballot, of, "for"),
+                            CastVote(ballot, of, 0, "for"),
+                        ):
+                            page, data = door.create_csrf_token(visitor), CODEC.encode(wanted)
                             began = time.perf_counter()
                             await browser.post("/press", data={"page": page, "data": data})
                             seen = await browser.get("/now")
@@ -78,14 +83,17 @@ async def _cluster() -> AsyncIterator[tuple[Vote, Vote, Vote]]:
                         return seconds
 
                     async def by_chat(of: int) -> float:
-                        for wanted in (Choose(ballot, of, "for"), Cast(ballot, of, 0, "for")):
+                        for wanted in (
+                            AskToCastVote(ballot, of, "for"),
+                            CastVote(ballot, of, 0, "for"),
+                        ):
                             await stub.is_asked()
                             pressed = press(next(numbers), account_of(of), CODEC.encode(wanted))
                             seconds = await stub.hand_out([pressed])
                         return seconds
 
                     async def weigh(of: int) -> float:
-                        cookie = f"{door.cookie}={door.pass_for(visitors[of])}"
+                        cookie = f"{door.cookie_name}={door.cookie_value(visitors[of])}"
                         browser.headers["cookie"] = cookie
                         page = await browser.get("/now")
                         _check(page, "Голос принят")
@@ -104,7 +112,9 @@ def _check(page: httpx.Response, words: str) -> None:
 async def _logged_in(path: Path, door: Authenticator) -> dict[int, Visitor]:
     """Log the representatives in who vote by a page."""
     now = datetime.now(UTC)
-    visitors = {of: door.welcome(telegram_account(account_of(of))) for of in range(1, VOTES + 1)}
+    visitors = {
+        of: door.create_visitor(telegram_address(account_of(of))) for of in range(1, VOTES + 1)
+    }
     database = await open_database(path)
     try:
         for one in visitors.values():
@@ -115,4 +125,4 @@ async def _logged_in(path: Path, door: Authenticator) -> dict[int, Visitor]:
 
 
 def _log_in(store: Store, *, visitor: Visitor, now: datetime) -> None:
-    store.sessions.open(visitor.address, visitor.key, now)
+    store.sessions.add(visitor.address, visitor.session_key, now)

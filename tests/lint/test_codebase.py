@@ -105,7 +105,7 @@ def words_in_code() -> tuple[set[str], set[str]]:
     whole = {node.value for node in nodes if isinstance(node, ast.Constant)}
     begun = {node.values[0].value for node in nodes if is_begun(node)}
     pages = "".join(page.read_text() for page in sorted(ROOT.glob("bot/**/*.html")))
-    on_pages = set(re.findall(r'say\("([a-z-]+)"', pages))
+    on_pages = set(re.findall(r'translate\("([a-z-]+)"', pages))
     return {text for text in whole if isinstance(text, str)} | on_pages, begun
 
 

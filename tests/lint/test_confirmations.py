@@ -75,12 +75,14 @@ def test_what_cannot_be_undone_is_asked_first():
 
 def test_a_form_that_cannot_be_undone_says_what_will_happen():
     forms = [route for feature in FEATURES for route in feature.forms]
-    assert [route.form.name for route in forms if route.form.is_final and not route.warning] == []
+    assert [
+        route.form.name for route in forms if route.form.is_irreversible and not route.warning
+    ] == []
 
 
 def test_one_careless_answer_does_nothing_that_weighs():
     forms = [route.form for feature in FEATURES for route in feature.forms]
-    assert {form.name for form in forms if form.is_final} == FORMS_THAT_WEIGH.keys()
+    assert {form.name for form in forms if form.is_irreversible} == FORMS_THAT_WEIGH.keys()
 
 
 def test_where_an_answer_comes_is_no_matter_of_a_feature():

@@ -40,8 +40,11 @@ def test_every_command_of_the_chat_is_documented_and_in_the_menu_in_words():
     documented = read(DOCS / "commands.md")
     triggers = [route.trigger for feature in FEATURES for route in feature.routes]
     routed = {trigger for trigger in triggers if isinstance(trigger, str)}
-    own, theirs = (*commands.DESK, *commands.APPLICANT), commands.ORGANISER
-    in_menu = {*commands.EVERYBODY, *own, *commands.MEMBER, *theirs}
+    own, theirs = (
+        (*commands.TASK_COMMANDS, *commands.APPLICANT_COMMANDS),
+        commands.ORGANISER_COMMANDS,
+    )
+    in_menu = {*commands.COMMON_COMMANDS, *own, *commands.MEMBER_COMMANDS, *theirs}
     assert routed == {"start"} | in_menu
     assert {name for name in routed if f"`/{name}`" not in documented} == set()
     assert {name for name in in_menu if f"\ncommand-{name} = " not in sentences("ru")} == set()

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.hints import guide
-from storage.sql import instant
+from storage.sql import from_micros
 from tests.support.world import BEGINNING, World, settings_for
 
 
@@ -16,7 +16,7 @@ async def test_every_organisation_of_the_demo_stands_as_told_and_nothing_old_is_
     tmp_path: Path,
 ):
     clock = SandboxClock(real=lambda: BEGINNING)
-    settings = settings_for(tmp_path, organisers=tuple(map(telegram_account, demo.ORGANISERS)))
+    settings = settings_for(tmp_path, organisers=tuple(map(telegram_address, demo.ORGANISERS)))
     world = await World.open(settings, clock=clock, flood_clock=lambda: 0.0)
     demo.set_people(world)
     await demo.play(world, clock)
@@ -35,7 +35,9 @@ async def test_every_organisation_of_the_demo_stands_as_told_and_nothing_old_is_
     assert {inn for (inn,) in members} == {i for i, s in told.items() if s == "confirmed"}
     assert {inn for (inn,) in waiting} == {i for i, s in told.items() if s == "pending"}
     assert at_item == [(3,)]
-    assert instant(poll_ends).date().isoformat() == poll_due, "the road map tells the same story"
+    assert from_micros(poll_ends).date().isoformat() == poll_due, (
+        "the road map tells the same story"
+    )
     assert poll_ends < assembly, "the assembly hears what the poll has brought"
     assert drafts == [(1,)]
     unread = {

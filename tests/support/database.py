@@ -11,9 +11,9 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any
 
-from bot.address import telegram_account
-from bot.people.applications.rules import Kind
-from bot.people.organisations.rules import Authority, Basis, Particulars
+from bot.address import telegram_address
+from bot.people.applications.rules import ApplicationKind
+from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
 from storage.database import Database
 from storage.store import Store
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -31,7 +31,7 @@ ANSWERS: Mapping[str, str] = MappingProxyType(
         "offers": "Чистые помещения\nОфисы — 100 м²",
     }
 )
-TECHNOPARK = Particulars(
+TECHNOPARK = OrganisationDetails(
     inn=INN,
     ogrn="1165499000017",
     kpp="549901001",
@@ -78,8 +78,8 @@ class Cabinet:
 
         def unit(store: Store) -> list[int]:
             entered = [
-                store.people.enter(
-                    telegram_account(1000 + n),
+                store.people.add_with_identity(
+                    telegram_address(1000 + n),
                     ref=f"ref-{n}",
                     name=f"Имя-{n}",
                     language="ru",
@@ -94,13 +94,13 @@ class Cabinet:
     async def send(self, person_id: int, inn: str = INN, **more: Any) -> int | None:
         """Send an application of a new organisation, or what `more` says."""
         wanted = {"answers": {**ANSWERS, "inn": inn}, "now": NOW} | more
-        kind = wanted.pop("kind", Kind.ORGANISATION)
-        return await self.do(lambda s: s.applications.send(kind, person_id, inn=inn, **wanted))
+        kind = wanted.pop("kind", ApplicationKind.ORGANISATION)
+        return await self.do(lambda s: s.applications.add(kind, person_id, inn=inn, **wanted))
 
     async def enter_organisation(self, inn: str = INN) -> int:
         """Accept an organisation."""
         particulars = replace(TECHNOPARK, inn=inn)
-        return await self.do(lambda s: s.organisations.enter(particulars, votes=True))
+        return await self.do(lambda s: s.organisations.add(particulars, votes=True))
 
     async def admit(self, organisation_id: int, person_id: int, **more: Any) -> int | None:
         """Let a person act for an organisation."""

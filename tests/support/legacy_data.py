@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from zipfile import ZipFile
 
-from bot.admin.restore import restore
+from bot.admin import restore
 from bot.config.settings import Settings
 from bot.sandbox.telegram.fake import Telegram
 from bot.sandbox.telegram.persistence import Kept
@@ -36,7 +36,7 @@ async def restore_backup(folder: Path) -> Settings:
     clock_file = folder / "clock.txt"
     clock_file.write_text(UPGRADED_AT.isoformat())
     settings = settings_for(folder, public_url=ADDRESS, test_clock_file=clock_file)
-    await asyncio.to_thread(restore, settings, BACKUP_ZIP)
+    await asyncio.to_thread(restore.restore_backup, settings, BACKUP_ZIP)
     return settings
 
 

@@ -8,9 +8,9 @@ from typing import Any
 
 import aiosqlite
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.channels.telegram.channel import TelegramChannel
-from bot.channels.telegram.client import connect
+from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.outbox import OutboxWorker
 from bot.core.delivery.rate_limit import RateLimiter
@@ -18,7 +18,7 @@ from bot.core.failpoints import FailPoints
 from bot.registry import build_app_context
 from bot.sandbox.telegram.fake import Telegram
 from bot.sandbox.telegram.in_process import WithoutSockets
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from storage.database import Database
 from storage.store import Store
 from tests.support.world import settings_for
@@ -64,7 +64,7 @@ class Post:
         """Hire a postman who speaks through a wire, at a pace of his own."""
         self.pacing = pacing or RateLimiter(28, clock=self.clock.monotonic, sleep=self.clock.sleep)
         request = wire or WithoutSockets(self.telegram)
-        client = connect(TOKEN, api_url="http://sandbox", request=request)
+        client = create_client(TOKEN, api_url="http://sandbox", request=request)
         self.speaker = TelegramSender(client, self.pacing)
         given = {"database": self.database} | instead
         self.postman = OutboxWorker(
@@ -73,7 +73,7 @@ class Post:
             self.pacing,
             app_context=given.get("house", HOUSE),
             now=self.clock.now,
-            chance=lambda: 0.5,
+            jitter=lambda: 0.5,
             failpoints=given.get("failpoints", FailPoints()),
             outages=given.get("outages"),
         )
@@ -85,8 +85,8 @@ class Post:
         self.telegram.start(telegram_id)
 
         def unit(store: Store) -> int:
-            entered = store.people.enter(
-                telegram_account(telegram_id),
+            entered = store.people.add_with_identity(
+                telegram_address(telegram_id),
                 ref=f"r{telegram_id}",
                 name="",
                 language=language,
@@ -100,10 +100,10 @@ class Post:
     async def plan(self, person: int, text: str, **more: Any) -> int:
         wanted = {
             "kind": "news",
-            "about": text,
+            "key": text,
         } | more
-        wanted |= {"body": Rendered(text).to_json(), "now": self.clock.now()}
-        planned = await self.database.transaction(lambda s: s.deliveries.plan(person, **wanted))
+        wanted |= {"body": RenderedScreen(text).to_json(), "now": self.clock.now()}
+        planned = await self.database.transaction(lambda s: s.deliveries.enqueue(person, **wanted))
         assert planned is not None
         return planned
 

@@ -8,18 +8,18 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.refusal import Refusal
-from bot.ui.i18n import Language, Texts
+from bot.ui.i18n import Language, Translator
 from bot.ui.screen import Text
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-_TEXTS = Texts(ZoneInfo("Asia/Novosibirsk"))
+_TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
 
 
 def sentence(refusal: Refusal, *, language: str) -> str:
     """Say a refusal; a missing key or variable fails the test."""
-    return _TEXTS.plain(Text(refusal.key, refusal.details), Language(language))
+    return _TEXTS.to_plain_text(Text(refusal.key, refusal.details), Language(language))
 
 
 def refused(parse: Callable[[str], object], text: str) -> Refusal:

@@ -20,7 +20,7 @@ from starlette.applications import Starlette
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.event_stream import Streams
 from bot.sandbox.server import site
-from bot.web_app import page_routes
+from bot.web_app import build_web_routes
 from tests.scenarios.meetings import test_assembly_of_2016
 from tests.support import users
 from tests.support.http_server import serving
@@ -190,7 +190,7 @@ async def play_on_pages(folder: Path) -> None:
     """Photograph the members' pages around the notice of the meeting."""
     world = await test_assembly_of_2016.registered(folder)
     given = {"secret": SECRET, "address": "http://127.0.0.1", "send": None}
-    routes = page_routes(world.app, **given, now=world.clock.now, clock=world.clock.seconds)
+    routes = build_web_routes(world.app, **given, now=world.clock.now, clock=world.clock.seconds)
     async with async_playwright() as playwright, serving(Starlette(routes=routes)) as address:
         browser = await playwright.chromium.launch(
             executable_path=require_program("chromium"), args=["--no-sandbox"]

@@ -12,11 +12,11 @@ from urllib.parse import parse_qs
 import pytest
 
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import Failure, NotDelivered
-from bot.ui.rendering import Rendered
+from bot.core.delivery.channel import DeliveryError, SendFailure
+from bot.ui.rendering import RenderedScreen
 
 TOKEN = "123456:AbCdEfGhIjKlMnOpQrStUvWxYz0123456789"
-HELLO = Rendered("Здравствуйте")
+HELLO = RenderedScreen("Здравствуйте")
 OK = {"date": 0, "chat": {"id": 7, "type": "private"}}
 
 Answer = bytes | None
@@ -102,8 +102,8 @@ async def serving() -> AsyncIterator[Server]:
     listening.close()
 
 
-async def failure_of(speaker: TelegramSender, rendered: Rendered = HELLO) -> Failure:
+async def failure_of(speaker: TelegramSender, rendered: RenderedScreen = HELLO) -> SendFailure:
     """Send and return how it failed."""
-    with pytest.raises(NotDelivered) as caught:
+    with pytest.raises(DeliveryError) as caught:
         await speaker.send(7, rendered)
     return caught.value.failure

@@ -10,23 +10,23 @@ HANG_TIMEOUT_SECONDS = 600
 HANG_TIMEOUT_MS = HANG_TIMEOUT_SECONDS * 1000
 
 PRODUCT_TIMEOUTS = (
-    "bot.channels.email.imap.PATIENCE",
-    "bot.channels.email.smtp.PATIENCE",
-    "bot.channels.telegram.replies.SOON",
-    "bot.channels.telegram.transport.CONNECT_SECONDS",
-    "bot.channels.telegram.transport.READ_SECONDS",
-    "bot.core.workers.spreadsheet_process.SECONDS_OF_PATIENCE",
-    "bot.core.http_server.SECONDS_FOR_HEADERS",
-    "bot.admin.control_socket.SECONDS_TO_ANSWER",
-    "bot.admin.control_socket.SECONDS_TO_ASK",
-    "bot.reports.docx_process.PATIENCE",
+    "bot.channels.email.imap.IMAP_TIMEOUT_SECONDS",
+    "bot.channels.email.smtp.SMTP_TIMEOUT_SECONDS",
+    "bot.channels.telegram.replies.UPLOAD_STATUS_DELAY_SECONDS",
+    "bot.channels.telegram.transport.CONNECT_TIMEOUT_SECONDS",
+    "bot.channels.telegram.transport.READ_TIMEOUT_SECONDS",
+    "bot.core.workers.spreadsheet_process.PARSE_TIMEOUT_SECONDS",
+    "bot.core.http_server.HEADERS_TIMEOUT_SECONDS",
+    "bot.admin.control_socket.RESPONSE_TIMEOUT_SECONDS",
+    "bot.admin.control_socket.REQUEST_TIMEOUT_SECONDS",
+    "bot.reports.docx_process.DOCX_TIMEOUT_SECONDS",
 )
 """Wall-clock limits of the product, in seconds, that a loaded machine could exceed."""
 
 SHUTDOWN_TIMEOUTS = (
-    "bot.channels.telegram.updates.SECONDS_TO_FINISH",
-    "bot.channels.telegram.live_cards.PATIENCE_AT_STOP",
-    "bot.core.delivery.outbox.PATIENCE_AT_STOP",
+    "bot.channels.telegram.updates.SHUTDOWN_TIMEOUT_SECONDS",
+    "bot.channels.telegram.live_cards.SHUTDOWN_TIMEOUT_SECONDS",
+    "bot.core.delivery.outbox.SHUTDOWN_TIMEOUT_SECONDS",
 )
 """Grace periods after which unfinished sends are cancelled. Subprocesses keep the real values."""
 

@@ -11,15 +11,15 @@ from typing import TYPE_CHECKING, Self
 import httpx
 from starlette.applications import Starlette
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.channels.web.auth import Authenticator
-from bot.web_app import page_routes
+from bot.web_app import build_web_routes
 
 if TYPE_CHECKING:
     from playwright.async_api import SetCookieParam
 
     from bot.address import Address
-    from bot.channels.email.rendering import Letter
+    from bot.channels.email.rendering import OutgoingEmail
     from tests.support.world import World
 
 ADDRESS = "https://cluster.example"
@@ -29,19 +29,21 @@ SECRET = "s" * 32
 async def logged_in(world: World, account: int, url: str) -> SetCookieParam:
     """Log somebody in, and return the cookie by which a page at an address without https knows."""
     door, now = Authenticator(SECRET, is_secure=False), world.clock.now()
-    who = telegram_account(account)
-    visitor = door.welcome(who)
-    await world.app.database.transaction(lambda store: store.sessions.open(who, visitor.key, now))
-    return {"name": door.cookie, "value": door.pass_for(visitor), "url": url}
+    who = telegram_address(account)
+    visitor = door.create_visitor(who)
+    await world.app.database.transaction(
+        lambda store: store.sessions.add(who, visitor.session_key, now)
+    )
+    return {"name": door.cookie_name, "value": door.cookie_value(visitor), "url": url}
 
 
 class Mail:
     """Takes every letter, and keeps it by address."""
 
     def __init__(self) -> None:
-        self.letters: dict[str, list[Letter]] = defaultdict(list)
+        self.letters: dict[str, list[OutgoingEmail]] = defaultdict(list)
 
-    async def send(self, to: Address, letter: Letter) -> None:
+    async def send(self, to: Address, letter: OutgoingEmail) -> None:
         self.letters[to.value].append(letter)
 
 
@@ -49,11 +51,11 @@ class Office:
     """The site of one world, and the letters that it sent."""
 
     def __init__(self, world: World, address: str = ADDRESS) -> None:
-        clock, mail = world.clock, world.app.office
+        clock, mail = world.clock, world.app.mailer
         self.mail, self.address = mail if isinstance(mail, Mail) else Mail(), address
         given = {"secret": SECRET, "address": address, "send": mail.send if mail else None}
         self.site = Starlette(
-            routes=page_routes(world.app, **given, now=clock.now, clock=clock.seconds)
+            routes=build_web_routes(world.app, **given, now=clock.now, clock=clock.seconds)
         )
         self.transport: httpx.AsyncBaseTransport = httpx.ASGITransport(self.site)
 

@@ -15,15 +15,15 @@ from hashlib import blake2b
 from pathlib import Path
 from typing import Self
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.admin import commands
-from bot.admin.startup import seat_first_organisers
-from bot.app import build
-from bot.channels.email.channel import Office
-from bot.channels.telegram.client import connect
+from bot.admin.startup import appoint_first_organisers
+from bot.app import build_app
+from bot.channels.email.channel import Mailer
+from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
 from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.file_store import FOLDER
+from bot.core.file_store import FILES_FOLDER
 from bot.registry import ALL_FEATURES
 from bot.sandbox.demo.driver import QuickTime, Stage
 from bot.sandbox.telegram.fake import Telegram
@@ -97,43 +97,43 @@ class World(Stage):
         telegram: Telegram | None = None,
         flood_clock: Callable[[], float] | None = None,
         pacing: RateLimiter | None = None,
-        mail: Office | None = None,
+        mail: Mailer | None = None,
     ) -> Self:
         clock = clock or Clock()
         telegram = telegram or Telegram(now=clock.now, token=TOKEN)
-        client = connect(TOKEN, api_url="http://stand-in", request=WithoutSockets(telegram))
+        client = create_client(TOKEN, api_url="http://stand-in", request=WithoutSockets(telegram))
         database = await open_empty(settings.database_path)
         await database._writer.execute("PRAGMA synchronous = OFF")  # no test cuts the power
         quick = Quick(clock)
-        app = build(
+        app = build_app(
             settings,
             client,
             database,
             now=clock.now,
-            pacing=pacing or RateLimiter(1000, clock=quick.clock, sleep=quick.sleep),
-            flood_clock=flood_clock or clock.seconds,
-            office=mail,
+            rate_limiter=pacing or RateLimiter(1000, clock=quick.clock, sleep=quick.sleep),
+            throttle_clock=flood_clock or clock.seconds,
+            mailer=mail,
         )
         world = cls(app, telegram)
         world.clock, world.settings = clock, settings
         await database.transaction(
-            lambda store: seat_first_organisers(store, settings.organisers, clock.now())
+            lambda store: appoint_first_organisers(store, settings.organisers, clock.now())
         )
-        await app.introduction.make()
+        await app.telegram_startup.run_once()
         return world
 
     async def restart(self) -> World:
         """End the process and begin another on the same file, with the same Telegram outside."""
         await self.app.close()
         return await World.open(
-            self.settings, clock=self.clock, telegram=self.telegram, mail=self.app.office
+            self.settings, clock=self.clock, telegram=self.telegram, mail=self.app.mailer
         )
 
     async def on_the_console(self, act: str, account: int) -> dict[str, object]:
         """Let whoever runs the bot type a command beside it."""
-        asked = {"act": act, "who": telegram_account(account)}
+        asked = {"act": act, "who": telegram_address(account)}
         app = self.app
-        return await commands.perform(app.database, app.context, asked, now=self.clock.now)
+        return await commands.execute_command(app.database, app.context, asked, now=self.clock.now)
 
     async def state(self) -> State:
         """Return what `become` makes of another world."""
@@ -178,7 +178,7 @@ class World(Stage):
 
 
 def _read_stored_files(data_dir: Path) -> dict[Path, bytes]:
-    paths = (data_dir / FOLDER).rglob("*")
+    paths = (data_dir / FILES_FOLDER).rglob("*")
     return {path.relative_to(data_dir): path.read_bytes() for path in paths if path.is_file()}
 
 
@@ -215,7 +215,7 @@ def settings_for(folder: Path, **changes: object) -> Settings:
         "cluster_name": "Медико-технологический кластер",
         "operator_name": "АО «Обской медтехнопарк»",
         "operator_address": "630000, г. Новосибирск, ул. Примерная, д. 1",
-        "organisers": (telegram_account(101), telegram_account(102)),
+        "organisers": (telegram_address(101), telegram_address(102)),
     }
     return Settings.model_construct(**{**_defaults(), **known, **changes})
 

@@ -19,7 +19,7 @@ import httpx
 import pytest
 
 from bot.config import data_dir
-from bot.config.settings import known_names
+from bot.config.settings import allowed_env_names
 from tests.support import fork_server
 from tests.support.bot_process import free_port
 from tests.support.legacy_data import unpack_data_folder
@@ -61,7 +61,9 @@ class Console:
         return self.start(*words, **settings).answer()
 
     def start(self, *words: str, **settings: str) -> Program:
-        outside = {name: value for name, value in os.environ.items() if name not in known_names()}
+        outside = {
+            name: value for name, value in os.environ.items() if name not in allowed_env_names()
+        }
         files = [self.folder.with_name(f"{len(self.running)}.{name}") for name in ("out", "err")]
         process = fork_server.start(
             *(self.bot, *words),
@@ -269,7 +271,7 @@ def test_a_copy_is_made_beside_the_bot_and_comes_back_when_it_has_stopped(consol
     [made] = json.loads(console.type("backup", "--json", BOT_TOKEN=TOKEN).stdout)
     assert len(made["sha256"]) == 64
     console.type("organisers", "add", "8", BOT_TOKEN=TOKEN)
-    with data_dir.opened(console.folder / "data"):
+    with data_dir.exclusive_lock(console.folder / "data"):
         refused = console.type("restore", made["path"], BOT_TOKEN=TOKEN)
     assert refused.returncode == 1
     assert f"restore {made['path']}" in refused.stderr

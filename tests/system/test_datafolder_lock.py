@@ -34,7 +34,7 @@ def other_process(tmp_path):
 def test_a_second_process_is_refused_and_told_who_holds_the_folder(tmp_path, other_process):
     with (
         pytest.raises(FatalError, match=f"process {other_process.pid}.*DATA_DIR="),
-        data_dir.opened(tmp_path / "data"),
+        data_dir.exclusive_lock(tmp_path / "data"),
     ):
         pytest.fail("two processes hold one folder")
 
@@ -42,5 +42,5 @@ def test_a_second_process_is_refused_and_told_who_holds_the_folder(tmp_path, oth
 def test_a_killed_process_leaves_the_folder_free(tmp_path, other_process):
     other_process.kill()
     other_process.wait()
-    with data_dir.opened(tmp_path / "data"):
+    with data_dir.exclusive_lock(tmp_path / "data"):
         assert (tmp_path / "data" / "lock").read_text().strip() != str(other_process.pid)

@@ -13,7 +13,7 @@ import pytest
 
 from bot.reports import docx_process
 from bot.reports.docx_model import Document, paragraph
-from bot.reports.docx_process import DocxProcess, Writer
+from bot.reports.docx_process import DocxProcess, WorkerProcess
 from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -27,19 +27,19 @@ input()
 
 def test_a_file_comes_also_when_its_writer_was_killed():
     office = DocxProcess()
-    first = office.write(TOLD)
-    os.kill(office._writer.process.pid, signal.SIGKILL)
-    assert office.write(TOLD) == first == docx_process.write(TOLD)
-    office._writer.end()
+    first = office.render(TOLD)
+    os.kill(office._worker.process.pid, signal.SIGKILL)
+    assert office.render(TOLD) == first == docx_process.render_docx(TOLD)
+    office._worker.kill()
 
 
 def test_a_writer_that_hangs_is_ended(monkeypatch):
-    monkeypatch.setattr(docx_process, "PATIENCE", 0)
-    writer = Writer.begin()
+    monkeypatch.setattr(docx_process, "DOCX_TIMEOUT_SECONDS", 0)
+    writer = WorkerProcess.spawn()
     os.kill(writer.process.pid, signal.SIGSTOP)
     with pytest.raises((OSError, EOFError)):
-        writer.write(TOLD)
-    writer.end()
+        writer.render(TOLD)
+    writer.kill()
 
 
 def test_a_killed_bot_leaves_no_writer_behind():

@@ -5,13 +5,13 @@ from __future__ import annotations
 import subprocess
 from pathlib import Path
 
-from bot.reports.minutes import minutes
+from bot.reports.minutes import render_minutes
 from tests.support.programs import require_program
 from tests.support.samples.reports import MINUTES, RUSSIAN
 
 
 def test_an_office_program_turns_the_minutes_into_a_pdf(tmp_path: Path):
-    (tmp_path / "minutes.docx").write_bytes(minutes(MINUTES, RUSSIAN))
+    (tmp_path / "minutes.docx").write_bytes(render_minutes(MINUTES, RUSSIAN))
     profile = f"-env:UserInstallation=file://{tmp_path}/profile"
     how = ("--headless", "--convert-to", "pdf", "--outdir", tmp_path)
     _run(require_program("soffice"), profile, *how, tmp_path / "minutes.docx")

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from xlsxwriter import Workbook
 
-from bot.core.workers.spreadsheet_process import read_apart
+from bot.core.workers.spreadsheet_process import parse_in_subprocess
 
 HEAD = ("Название", "ИНН")
 
@@ -26,19 +26,19 @@ def book(*rows: tuple[Any, ...], far: tuple[int, int]) -> bytes:
 
 async def test_a_million_empty_rows_are_no_obstacle() -> None:
     content = book(HEAD, ("ООО «Ромашка»", 5499000018), far=(1_048_575, 3))
-    listing = await read_apart(content)
+    listing = await parse_in_subprocess(content)
     assert [entry.inn for entry in listing.entries] == ["5499000018"]
 
 
 async def test_a_table_that_takes_all_memory_is_called_too_large() -> None:
-    listing = await read_apart(book(HEAD, far=(1_048_575, 1_000)))
+    listing = await parse_in_subprocess(book(HEAD, far=(1_048_575, 1_000)))
     assert listing.fault == "too_large"
 
 
 async def test_whoever_watches_hears_how_far_it_is() -> None:
     heard: list[tuple[int, int]] = []
     rows = "".join(f"ООО «{number}»;{number}\r\n" for number in range(250))
-    listing = await read_apart(
+    listing = await parse_in_subprocess(
         f"Название;ИНН\r\n{rows}".encode(), lambda done, many: heard.append((done, many))
     )
     assert heard == [(100, 250), (200, 250), (250, 250)]
@@ -56,6 +56,6 @@ async def test_no_secret_goes_along(secret: str, monkeypatch: pytest.MonkeyPatch
     monkeypatch.setenv(secret, "hidden")
     monkeypatch.setattr("asyncio.create_subprocess_exec", start)
     with pytest.raises(InterruptedError):
-        await read_apart(b"")
+        await parse_in_subprocess(b"")
     assert given
     assert secret not in given

@@ -15,7 +15,7 @@ import httpx
 import pytest
 from aiosmtpd.smtp import SMTP
 
-from bot.channels.email.rendering import Letter
+from bot.channels.email.rendering import OutgoingEmail
 from bot.sandbox.demo.cluster import requisites_of
 from tests.support import fork_server, users
 from tests.support.bot_process import ended, free_port, killed, until
@@ -38,7 +38,7 @@ class MailServer(Mail):
 
     async def handle_DATA(self, _server: SMTP, _session: object, envelope: Envelope) -> str:  # noqa: N802
         taken: Any = email.message_from_bytes(envelope.content, policy=email.policy.default)
-        letter = Letter(taken["Subject"], taken.get_body(("plain",)).get_content())
+        letter = OutgoingEmail(taken["Subject"], taken.get_body(("plain",)).get_content())
         self.letters[envelope.rcpt_tos[0]].append(letter)
         return "250 OK"
 

@@ -9,7 +9,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.quiet_hours import halfway, is_open, next_opening, open_moment
+from bot.quiet_hours import (
+    is_sending_time,
+    move_out_of_quiet_hours,
+    next_sending_start,
+    round_midpoint,
+)
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 
@@ -32,8 +37,8 @@ def at(day: int, hour: int, minute: int = 0, *, month: int = 7) -> datetime:
     ],
 )
 def test_quiet_time_ends_at_nine_of_the_next_working_day(moment: datetime, opening: datetime):
-    assert not is_open(moment, NSK)
-    assert next_opening(moment, NSK) == opening
+    assert not is_sending_time(moment, NSK)
+    assert next_sending_start(moment, NSK) == opening
 
 
 @pytest.mark.parametrize(
@@ -49,11 +54,11 @@ def test_quiet_time_ends_at_nine_of_the_next_working_day(moment: datetime, openi
 def test_half_way_to_an_event_is_an_hour_that_somebody_would_name(
     now: datetime, event: datetime, found: datetime
 ):
-    assert halfway(now, event, NSK) == found
+    assert round_midpoint(now, event, NSK) == found
 
 
 def test_the_change_of_the_zone_in_2016_moves_no_nine_o_clock():
-    assert next_opening(at(23, 21), NSK) == datetime(2016, 7, 25, 2, tzinfo=UTC)
+    assert next_sending_start(at(23, 21), NSK) == datetime(2016, 7, 25, 2, tzinfo=UTC)
 
 
 _MOMENTS = st.datetimes(datetime(2016, 6, 1), datetime(2016, 9, 1), timezones=st.just(NSK))  # noqa: DTZ001 - the zone is given beside
@@ -62,6 +67,6 @@ _MOMENTS = st.datetimes(datetime(2016, 6, 1), datetime(2016, 9, 1), timezones=st
 @given(_MOMENTS, st.integers(0, 20 * 24 * 60))
 def test_a_reminder_is_never_sent_in_quiet_time_or_later_than_an_hour_before(moment, minutes):
     event = moment + timedelta(minutes=minutes)
-    found = open_moment(moment, event, NSK)
-    assert is_open(found, NSK)
+    found = move_out_of_quiet_hours(moment, event, NSK)
+    assert is_sending_time(found, NSK)
     assert found == moment or found <= event - timedelta(hours=1) or found < moment

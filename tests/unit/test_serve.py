@@ -10,11 +10,11 @@ import pytest
 
 from bot import serve
 from bot.admin import startup
-from bot.admin.errors import check_is_whole
-from bot.channels.telegram.startup import Introduction
+from bot.admin.database_errors import check_database_integrity
+from bot.channels.telegram.startup import TelegramStartup
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from storage.database import Busy
+from storage.database import DatabaseUnavailableError
 from storage.store import Store
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import BEGINNING, World, settings_for
@@ -26,9 +26,9 @@ async def test_a_start_that_hangs_does_not_hold_up_the_end(
     async def hang(*_: object) -> None:
         await asyncio.Event().wait()
 
-    monkeypatch.setattr(Introduction, "keep_trying", hang)
+    monkeypatch.setattr(TelegramStartup, "connect_with_retries", hang)
     stop = asyncio.Event()
-    serving = asyncio.create_task(serve._introduced_and_served(world.app, stop))
+    serving = asyncio.create_task(serve._serve_app(world.app, stop))
     await asyncio.sleep(0)
     stop.set()
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
@@ -41,16 +41,16 @@ async def test_a_refused_token_ends_the_process(
     async def refuse(*_: object) -> None:
         raise FatalError("BOT_TOKEN: refused")
 
-    monkeypatch.setattr(Introduction, "keep_trying", refuse)
+    monkeypatch.setattr(TelegramStartup, "connect_with_retries", refuse)
     with pytest.raises(FatalError, match="refused"):
-        await serve._introduced_and_served(world.app, asyncio.Event())
+        await serve._serve_app(world.app, asyncio.Event())
 
 
 async def test_the_link_is_said_with_those_who_have_not_come(
     world: World, capsys: pytest.CaptureFixture[str]
 ) -> None:
     stop = asyncio.Event()
-    await serve._introduced(world.app, stop)
+    await serve._start_telegram(world.app, stop)
     assert "https://t.me/" in capsys.readouterr().out
 
 
@@ -59,8 +59,8 @@ async def test_an_update_that_is_brought_in_the_last_second_is_to_be_brought_aga
 ) -> None:
     stop = asyncio.Event()
     stop.set()
-    with pytest.raises(Busy):
-        await serve._accept(world.app, {"update_id": 1}, stop)
+    with pytest.raises(DatabaseUnavailableError):
+        await serve._accept_webhook_update(world.app, {"update_id": 1}, stop)
 
 
 def test_a_damaged_database_is_not_built_upon(tmp_path: Path) -> None:
@@ -69,7 +69,7 @@ def test_a_damaged_database_is_not_built_upon(tmp_path: Path) -> None:
     wound = settings.database_path.read_bytes()
     settings.database_path.write_bytes(wound[:20480] + bytes(8192) + wound[28672:])
     with pytest.raises(FatalError, match="is damaged"):
-        check_is_whole(settings)
+        check_database_integrity(settings)
 
 
 async def test_a_journal_that_was_changed_raises_an_alarm(tmp_path: Path) -> None:
@@ -81,19 +81,19 @@ async def test_a_journal_that_was_changed_raises_an_alarm(tmp_path: Path) -> Non
     connection.execute("UPDATE journal SET entry = replace(entry, 'one', 'two') WHERE id = 1")
     connection.commit()
     connection.close()
-    database = await startup.opened(settings)
-    assert "entry 1" in (await startup.alarms(database))[0]
+    database = await startup.open_configured_database(settings)
+    assert "entry 1" in (await startup.list_journal_alarms(database))[0]
     await database.close()
 
 
 async def _fill(settings: Settings) -> None:
-    database = await startup.opened(settings)
+    database = await startup.open_configured_database(settings)
 
     def unit(store: Store) -> None:
         for number in range(400):
-            store.journal.append("one", by="console", about={"n": number}, now=BEGINNING)
+            store.journal.append("one", actor_ref="console", details={"n": number}, now=BEGINNING)
 
     await database.transaction(unit)
-    assert await startup.alarms(database) == []
+    assert await startup.list_journal_alarms(database) == []
     await database.close()
-    check_is_whole(settings)
+    check_database_integrity(settings)

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from bot.working_days import working_days_after
+from bot.working_days import add_working_days
 
 
 @pytest.mark.parametrize(
@@ -20,4 +20,4 @@ from bot.working_days import working_days_after
     ],
 )
 def test_weekends_and_holidays_are_no_working_days(day: date, count: int, reached: date):
-    assert working_days_after(day, count) == reached
+    assert add_working_days(day, count) == reached

@@ -9,76 +9,99 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from bot.announcements.composing.rules import check_files, check_length
+from bot.announcements.composing.rules import check_file_count, check_text_length
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Asked, Form, Question, Takes
-from bot.ui.forms.questions import one_question
-from bot.ui.parsing.rich_text import RichText, for_a_letter, length, safe
-from bot.ui.parsing.text import paragraph
+from bot.ui.forms.engine import Form, InputKind, ParseContext, Question
+from bot.ui.forms.questions import single_question_form
+from bot.ui.parsing.rich_text import (
+    RichText,
+    html_text_length,
+    html_to_text_with_urls,
+    sanitise_html,
+)
+from bot.ui.parsing.text import paragraph_parser
 
-LONGEST = 60
+MAX_COMPETENCE_CHARS = 60
 
 
-def read_message(text: str) -> RichText:
+def parse_message_answer(answer: str) -> RichText:
     """Decode a form answer that holds `RichText` JSON; raise Refusal for anything else."""
     try:
-        return RichText.from_kept(text)
+        return RichText.from_json(answer)
     except ValueError:
         raise Refusal("form-expects-message") from None
 
 
-def as_typed(kept: str) -> str:
+def answer_as_plain_text(answer: str) -> str:
     """Convert a `RichText` JSON answer to plain text that the user can copy and edit."""
-    return for_a_letter(read_message(kept).html)
+    return html_to_text_with_urls(parse_message_answer(answer).html)
 
 
-def put_together(messages: Mapping[str, str]) -> RichText:
+def merge_source_messages(messages: Mapping[str, str]) -> RichText:
     """Join messages (id to `RichText` JSON) in id order into one sanitised announcement.
 
     Raises:
         Refusal: If the text is empty or too long, or there are too many files.
     """
-    parts = [RichText.from_kept(messages[number]) for number in sorted(messages, key=int)]
-    return _checked(_joined(parts))
+    parts = [RichText.from_json(messages[message_id]) for message_id in sorted(messages, key=int)]
+    return _validate_and_sanitise(_join_parts(parts))
 
 
-def without_earlier_words(messages: Mapping[str, str]) -> dict[str, str]:
+def drop_earlier_texts(messages: Mapping[str, str]) -> dict[str, str]:
     """Return the messages (id to `RichText` JSON) with all files but only the last text."""
-    *earlier, last = sorted(messages, key=int)
-    files = {number: RichText("", RichText.from_kept(messages[number]).file) for number in earlier}
-    return {n: part.kept() for n, part in files.items() if part.file} | {last: messages[last]}
+    *earlier_ids, last_id = sorted(messages, key=int)
+    files = {
+        message_id: RichText("", RichText.from_json(messages[message_id]).file)
+        for message_id in earlier_ids
+    }
+    return {message_id: part.to_json() for message_id, part in files.items() if part.file} | {
+        last_id: messages[last_id]
+    }
 
 
-def _written(text: str, _asked: Asked) -> str:
-    return _checked(read_message(text)).kept()
+def _parse_content(answer: str, _context: ParseContext) -> str:
+    return _validate_and_sanitise(parse_message_answer(answer)).to_json()
 
 
-def _checked(written: RichText) -> RichText:
-    characters = length(written.html)
-    if written.file and not characters:
+def _validate_and_sanitise(content: RichText) -> RichText:
+    characters = html_text_length(content.html)
+    if content.file and not characters:
         raise Refusal("writing-files-need-words")
-    check_length(characters)
-    return replace(written, html=safe(written.html))
+    check_text_length(characters)
+    return replace(content, html=sanitise_html(content.html))
 
 
-def cleaned(messages: Mapping[str, str]) -> dict[str, str]:
+def sanitise_source_messages(messages: Mapping[str, str]) -> dict[str, str]:
     """Return the messages (id to `RichText` JSON) with unsafe markup removed."""
-    written = {number: RichText.from_kept(kept) for number, kept in messages.items()}
-    return {n: replace(each, html=safe(each.html)).kept() for n, each in written.items()}
+    parts = {
+        message_id: RichText.from_json(serialised) for message_id, serialised in messages.items()
+    }
+    return {
+        message_id: replace(part, html=sanitise_html(part.html)).to_json()
+        for message_id, part in parts.items()
+    }
 
 
-def _joined(parts: Sequence[RichText]) -> RichText:
+def _join_parts(parts: Sequence[RichText]) -> RichText:
     files = [part.file for part in parts if part.file]
-    check_files(len(files))
+    check_file_count(len(files))
     html = "\n\n".join(part.html for part in parts if part.html)
     if html:
-        check_length(length(html))
+        check_text_length(html_text_length(html))
     return RichText(html, " ".join(files))
 
 
-ANNOUNCEMENT = Form(
+ANNOUNCEMENT_FORM = Form(
     "announcement",
-    (Question("text", _written, takes=Takes.MESSAGE, joins=_joined, shown=as_typed),),
+    (
+        Question(
+            "text",
+            _parse_content,
+            input_kind=InputKind.MESSAGE,
+            join_parts=_join_parts,
+            display=answer_as_plain_text,
+        ),
+    ),
 )
 
-COMPETENCE = one_question("competence", paragraph(LONGEST))
+COMPETENCE_FORM = single_question_form("competence", paragraph_parser(MAX_COMPETENCE_CHARS))

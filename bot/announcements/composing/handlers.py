@@ -2,30 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.announcements import callbacks
 from bot.announcements.composing import views
 from bot.announcements.composing.forms import (
-    ANNOUNCEMENT,
-    COMPETENCE,
-    cleaned,
-    put_together,
-    without_earlier_words,
+    ANNOUNCEMENT_FORM,
+    COMPETENCE_FORM,
+    drop_earlier_texts,
+    merge_source_messages,
+    sanitise_source_messages,
 )
-from bot.announcements.composing.rules import JOINS_WITHIN, MOST_ORGANISATIONS, Scope
-from bot.announcements.overview.handlers import (
-    get_composed,
-    get_unsent,
-    list_announcements,
-    open_card,
-    show_card,
+from bot.announcements.composing.rules import FOLLOW_UP_WINDOW, MAX_ORGANISATIONS, AudienceScope
+from bot.announcements.composing.services import (
+    find_edited_announcement,
+    send_copy_to_actor,
+    try_change,
 )
+from bot.announcements.overview.handlers import show_announcement, show_announcements
 from bot.announcements.overview.rules import Announcement, check_is_unsent
-from bot.home.callbacks import Announce
+from bot.announcements.overview.services import (
+    get_draft_announcement,
+    get_unsent_announcement,
+    load_announcement_card,
+)
+from bot.home.callbacks import UseAsAnnouncement
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
-from bot.people.organisations.rules import OrganisationStatus, is_able
+from bot.people.organisations.rules import OrganisationStatus, matches_capability
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import (
@@ -39,14 +43,14 @@ from bot.ui.feature import (
     always_send,
 )
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.multi_message import holding, messages_of
+from bot.ui.forms.multi_message import replace_parts, source_messages
 from bot.ui.forms.services import (
-    gather_more,
-    open_draft,
+    find_open_draft,
+    handle_answer_part,
+    handle_collected_parts,
     open_form,
+    open_form_with_parts,
     show_open_form,
-    take_gathered,
-    take_part,
 )
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.permissions import Permission
@@ -54,42 +58,48 @@ from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
 
-def compose(request: Request, _trigger: Callback | Command) -> Screen:
+def start_announcement(request: Request, _trigger: Callback | Command) -> Screen:
     """Open the form for the text of a new announcement."""
-    return open_form(request, ANNOUNCEMENT)
+    return open_form(request, ANNOUNCEMENT_FORM)
 
 
-def rewrite(request: Request, callback: callbacks.Rewrite) -> Screen:
+def start_text_edit(request: Request, callback: callbacks.EditText) -> Screen:
     """Open the text form of an unsent announcement, prefilled with its current text."""
-    announcement = get_unsent(request, callback.announcement_id)
-    given = {"text": RichText(announcement.html).kept()}
-    return open_form(request, ANNOUNCEMENT, subject=announcement.id, given=given)
+    announcement = get_unsent_announcement(request, callback.announcement_id)
+    initial_answers = {"text": RichText(announcement.html).to_json()}
+    return open_form(
+        request, ANNOUNCEMENT_FORM, subject_id=announcement.id, initial=initial_answers
+    )
 
 
-def submit_text(request: Request, draft: Draft) -> Screen:
+def submit_announcement_text(request: Request, draft: Draft) -> Screen:
     """Create a draft announcement, or update `draft.subject`, and show the preview.
 
     An update without files keeps the existing attachments.
     """
-    written, messages = RichText.from_kept(draft.answers["text"]), messages_of(draft, "text")
+    content, messages = RichText.from_json(draft.answers["text"]), source_messages(draft, "text")
     if draft.subject:
-        before = get_unsent(request, draft.subject)
-        if not written.file:
-            messages = without_earlier_words(_messages_of(request, before) | messages)
-            written = replace(written, file=before.file)
-        return _rewritten(request, before.id, written, messages)
-    return views.preview(_composed(request, written, messages))
+        existing = get_unsent_announcement(request, draft.subject)
+        if not content.file:
+            messages = drop_earlier_texts(_get_source_messages(request, existing) | messages)
+            content = replace(content, file=existing.file)
+        return _update_and_preview(request, existing.id, content, messages)
+    return views.preview_screen(_create_announcement(request, content, messages))
 
 
-def _composed(request: Request, written: RichText, messages: Mapping[str, str]) -> Announcement:
-    by, now = request.actor.id, request.now
-    store = request.store.announcements
-    number = store.compose(written.html, file=written.file, by=by, now=now)
-    request.store.manuscripts.keep(number, cleaned(messages), by=by, now=now)
-    return store.get(number)
+def _create_announcement(
+    request: Request, content: RichText, messages: Mapping[str, str]
+) -> Announcement:
+    actor_id, now = request.actor.id, request.now
+    repository = request.store.announcements
+    announcement_id = repository.add(content.html, file=content.file, actor_id=actor_id, now=now)
+    request.store.source_messages.replace_all(
+        announcement_id, sanitise_source_messages(messages), actor_id=actor_id, now=now
+    )
+    return repository.get(announcement_id)
 
 
-def announce_unasked(request: Request, callback: Announce) -> Screen:
+def create_from_free_message(request: Request, callback: UseAsAnnouncement) -> Screen:
     """Turn a message typed outside any form into a draft announcement and preview it.
 
     A repeated press shows the card of the announcement already created.
@@ -97,365 +107,476 @@ def announce_unasked(request: Request, callback: Announce) -> Screen:
     Raises:
         Refusal: If the message was already used for something else.
     """
-    store = request.store.unaddressed
-    found = store.get(callback.unaddressed_id, request.actor.id)
-    if found.announcement_id is not None:
-        return show_card(request, found.announcement_id)
-    if found.is_settled:
+    repository = request.store.free_messages
+    free_message = repository.get(callback.free_message_id, request.actor.id)
+    if free_message.announcement_id is not None:
+        return load_announcement_card(request, free_message.announcement_id)
+    if free_message.is_used:
         raise Refusal("questions-offer-is-old")
-    messages = {number: RichText(html).kept() for number, html in found.messages.items()}
-    announcement = _composed(request, put_together(messages), messages)
-    store.settle(found.id, announcement_id=announcement.id)
-    return views.preview(announcement)
+    messages = {
+        message_id: RichText(html).to_json() for message_id, html in free_message.messages.items()
+    }
+    announcement = _create_announcement(request, merge_source_messages(messages), messages)
+    repository.mark_used(free_message.id, announcement_id=announcement.id)
+    return views.preview_screen(announcement)
 
 
-def _rewritten(
-    request: Request, number: int, written: RichText, messages: Mapping[str, str]
+def _update_and_preview(
+    request: Request, announcement_id: int, content: RichText, messages: Mapping[str, str]
 ) -> Screen:
-    request.store.announcements.rewrite(number, written.html, file=written.file)
-    by, now = request.actor.id, request.now
-    request.store.manuscripts.keep(number, cleaned(messages), by=by, now=now)
-    return views.preview(request.store.announcements.get(number))
+    request.store.announcements.update_content(announcement_id, content.html, file=content.file)
+    actor_id, now = request.actor.id, request.now
+    request.store.source_messages.replace_all(
+        announcement_id, sanitise_source_messages(messages), actor_id=actor_id, now=now
+    )
+    return views.preview_screen(request.store.announcements.get(announcement_id))
 
 
-def attach(request: Request, callback: callbacks.Attach) -> Screen:
+def start_attaching_files(request: Request, callback: callbacks.AttachFiles) -> Screen:
     """Reopen an unsent announcement's form to collect more files and text."""
-    announcement = get_unsent(request, callback.announcement_id)
-    gather_more(request, ANNOUNCEMENT, _messages_of(request, announcement), subject=announcement.id)
+    announcement = get_unsent_announcement(request, callback.announcement_id)
+    open_form_with_parts(
+        request,
+        ANNOUNCEMENT_FORM,
+        _get_source_messages(request, announcement),
+        subject_id=announcement.id,
+    )
     return show_open_form(request, callback)
 
 
-def _messages_of(request: Request, announcement: Announcement) -> dict[str, str]:
+def _get_source_messages(request: Request, announcement: Announcement) -> dict[str, str]:
     """Return the saved source messages, or the announcement itself if there are none."""
-    whole = RichText(announcement.html, announcement.file).kept()
-    return request.store.manuscripts.get(announcement.id) or {"1": whole}
+    fallback = RichText(announcement.html, announcement.file).to_json()
+    return request.store.source_messages.get_all(announcement.id) or {"1": fallback}
 
 
-def claim(request: Request, said: FreeMessage) -> Screen | None:
+def handle_author_message(request: Request, message: FreeMessage) -> Screen | None:
     """Apply an edited source message, or a follow-up message, to an unsent announcement.
 
     A new message is a follow-up if its sender wrote a draft within FOLLOW_UP_WINDOW. Returns None
     if the message concerns no such announcement.
     """
-    if not request.may(Permission.ANNOUNCE):
+    if not request.has_permission(Permission.ANNOUNCE):
         return None
-    return _take_change(request, said) if said.is_edited else _take_more(request, said)
-
-
-def _take_change(request: Request, said: FreeMessage) -> Screen | None:
-    found = find_changed(request, said)
-    if found is None or found[0].sent_at is not None:
-        return None
-    announcement, messages = found
-    return or_as_it_was(
-        request,
-        announcement,
-        lambda: _rewritten(request, announcement.id, put_together(messages), messages),
+    return (
+        _handle_edited_message(request, message)
+        if message.is_edited
+        else _handle_follow_up_message(request, message)
     )
 
 
-def find_changed(request: Request, said: FreeMessage) -> tuple[Announcement, dict[str, str]] | None:
-    """Find the announcement whose source message the user has edited. Saves nothing.
-
-    Returns:
-        The announcement and its source messages (id to `RichText` JSON) including the edit. None if
-        the message is part of no announcement or its content is the same: Telegram also reports
-        invisible edits.
-    """
-    number = request.store.manuscripts.find(request.actor.id, said.message_id)
-    announcement = request.store.announcements.find(number) if number else None
-    if announcement is None:
+def _handle_edited_message(request: Request, message: FreeMessage) -> Screen | None:
+    edited = find_edited_announcement(request, message)
+    if edited is None or edited[0].sent_at is not None:
         return None
-    before = request.store.manuscripts.get(announcement.id)
-    after = before | cleaned({str(said.message_id): said.written.kept()})
-    return None if after == before else (announcement, after)
+    announcement, messages = edited
+    return try_change(
+        request,
+        announcement,
+        lambda: _update_and_preview(
+            request, announcement.id, merge_source_messages(messages), messages
+        ),
+    )
 
 
-def or_as_it_was(
-    request: Request, announcement: Announcement, change: Callable[[], Screen]
-) -> Screen:
-    """Return the screen from `change`; on Refusal, roll it back and show the reason."""
-    try:
-        with request.store.undoable():
-            return change()
-    except Refusal as refusal:
-        return views.as_it_was(announcement, refusal)
-
-
-def _take_more(request: Request, said: FreeMessage) -> Screen | None:
-    number = request.store.manuscripts.find_fresh(request.actor.id, request.now - JOINS_WITHIN)
-    if number is None:
+def _handle_follow_up_message(request: Request, message: FreeMessage) -> Screen | None:
+    announcement_id = request.store.source_messages.find_recent_draft_id(
+        request.actor.id, request.now - FOLLOW_UP_WINDOW
+    )
+    if announcement_id is None:
         return None
-    announcement = request.store.announcements.get(number)
-    return or_as_it_was(request, announcement, lambda: _joined(request, announcement, said))
+    announcement = request.store.announcements.get(announcement_id)
+    return try_change(
+        request, announcement, lambda: _append_message(request, announcement, message)
+    )
 
 
-def _joined(request: Request, announcement: Announcement, said: FreeMessage) -> Screen:
+def _append_message(request: Request, announcement: Announcement, message: FreeMessage) -> Screen:
     """Attach a file at once, wait for the rest of an album, or ask what to do with a text."""
-    messages = _messages_of(request, announcement)
-    draft = gather_more(request, ANNOUNCEMENT, messages, subject=announcement.id)
-    gathering = take_part(request, draft, said.written, message_id=said.message_id)
-    if said.album:
-        return gathering
-    draft = _get_open(request)
-    if said.written.file:
-        return take_gathered(request, draft)
-    return views.what_for(announcement, draft.version)
+    messages = _get_source_messages(request, announcement)
+    draft = open_form_with_parts(request, ANNOUNCEMENT_FORM, messages, subject_id=announcement.id)
+    collecting_screen = handle_answer_part(
+        request, draft, message.content, message_id=message.message_id
+    )
+    if message.album_id:
+        return collecting_screen
+    draft = _get_open_draft(request)
+    if message.content.file:
+        return handle_collected_parts(request, draft)
+    return views.append_or_replace_screen(announcement, draft.version)
 
 
-def _get_open(request: Request) -> Draft:
-    draft = open_draft(request)
+def _get_open_draft(request: Request) -> Draft:
+    draft = find_open_draft(request)
     if draft is None:
         raise Refusal("form-out-of-date")
     return draft
 
 
-def take_last(request: Request, callback: callbacks.TakeLast) -> Screen:
+def replace_with_last_text(request: Request, callback: callbacks.ReplaceWithLastText) -> Screen:
     """Replace the announcement's text with the author's latest message, keeping files."""
-    draft = _get_open(request)
+    draft = _get_open_draft(request)
     if draft.version != callback.version:
         raise Refusal("form-out-of-date")
-    return take_gathered(request, holding(draft, without_earlier_words(messages_of(draft, "text"))))
+    return handle_collected_parts(
+        request, replace_parts(draft, drop_earlier_texts(source_messages(draft, "text")))
+    )
 
 
-def show_kept(request: Request, announcement_id: int) -> Screen:
+def show_card_or_list(request: Request, announcement_id: int) -> Screen:
     """Show the announcement's card, or the list if `announcement_id` is 0 (never saved)."""
     if announcement_id == 0:
-        return list_announcements(request, callbacks.OpenList(0))
-    return show_card(request, announcement_id)
+        return show_announcements(request, callbacks.ShowAnnouncements(0))
+    return load_announcement_card(request, announcement_id)
 
 
-def preview(request: Request, callback: callbacks.Preview) -> Screen:
+def show_preview(request: Request, callback: callbacks.ShowPreview) -> Screen:
     """Show the announcement as its recipients see it, in a new message."""
     announcement = request.store.announcements.get(callback.announcement_id)
-    return views.preview(announcement)
+    return views.preview_screen(announcement)
 
 
-def try_out(request: Request, callback: callbacks.TryOut) -> Screen:
+def send_test_copy(request: Request, callback: callbacks.SendTestCopy) -> Screen:
     """Queue an unsent announcement for the current user only, with a note that it is a test."""
     announcement = request.store.announcements.get(callback.announcement_id)
     check_is_unsent(announcement)
-    send_copy(request, announcement, views.message(announcement), kind="announcement test")
-    send_copy(request, announcement, views.tried_out(announcement), kind="announcement was test")
-    buttons = show_card(request, announcement.id).buttons
+    send_copy_to_actor(
+        request, announcement, views.announcement_notice(announcement), kind="announcement test"
+    )
+    send_copy_to_actor(
+        request, announcement, views.was_test_notice(announcement), kind="announcement was test"
+    )
+    buttons = load_announcement_card(request, announcement.id).buttons
     return Screen((), buttons, alert=Text("writing-test-comes"))
 
 
-def send_copy(request: Request, announcement: Announcement, copy: Screen, *, kind: str) -> None:
-    """Queue `copy` for the current user, once per kind, announcement version and minute."""
-    about = f"{announcement.id}:{announcement.version}:{request.now:%Y-%m-%dT%H:%M}"
-    request.notify(request.store.people.get(request.actor.id), copy, kind=kind, key=about)
+def ask_to_discard_announcement(
+    request: Request, callback: callbacks.AskToDiscardAnnouncement
+) -> Screen:
+    return views.confirm_discard_screen(get_draft_announcement(request, callback.announcement_id))
 
 
-def ask_to_drop(request: Request, callback: callbacks.Drop) -> Screen:
-    return views.sure_to_drop(get_composed(request, callback.announcement_id))
-
-
-def drop(request: Request, callback: callbacks.DropForGood) -> Screen:
+def discard_announcement(request: Request, callback: callbacks.DiscardAnnouncement) -> Screen:
     """Discard a draft announcement and show the list."""
-    request.store.announcements.drop(get_composed(request, callback.announcement_id).id)
-    return list_announcements(request, callback)
+    request.store.announcements.discard(
+        get_draft_announcement(request, callback.announcement_id).id
+    )
+    return show_announcements(request, callback)
 
 
-def list_own(request: Request) -> PersonalData:
+def announcements_personal_data(request: Request) -> PersonalData:
     """Return the announcements that the user wrote, for their personal data export."""
-    written = request.store.own_acts.list_announcements(request.actor.id)
-    return PersonalData("kept-announcements", [views.own(each) for each in written])
+    rows = request.store.personal_activities.list_announcements(request.actor.id)
+    return PersonalData("kept-announcements", [views.personal_data_text(row) for row in rows])
 
 
-def ask_audience(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
+def show_audience_menu(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
     """Show the ways to choose the recipients of a draft announcement."""
-    announcement = get_composed(request, callback.announcement_id)
-    keys = [audience.key for audience in request.app.features.audiences]
-    return views.question(announcement, keys)
+    announcement = get_draft_announcement(request, callback.announcement_id)
+    audience_keys = [audience.key for audience in request.app.features.audiences]
+    return views.audience_menu_screen(announcement, audience_keys)
 
 
-def show_question(request: Request, announcement_id: int) -> Screen:
-    return ask_audience(request, callbacks.AskAudience(announcement_id))
+def show_audience_menu_by_id(request: Request, announcement_id: int) -> Screen:
+    return show_audience_menu(request, callbacks.ShowAudienceMenu(announcement_id))
 
 
-def narrow(request: Request, callback: callbacks.Narrow) -> Screen:
+def set_voting_only(request: Request, callback: callbacks.SetVotingOnly) -> Screen:
     """Limit a draft to voting representatives, or lift the limit; show the audience menu."""
-    announcement = get_composed(request, callback.announcement_id)
-    wanted = callback.wanted is callbacks.Wanted.IN
-    request.store.announcements.narrow(announcement.id, voting_only=wanted)
-    return ask_audience(request, callback)
+    announcement = get_draft_announcement(request, callback.announcement_id)
+    voting_only = callback.selection is callbacks.Selection.ON
+    request.store.announcements.set_voting_only(announcement.id, voting_only=voting_only)
+    return show_audience_menu(request, callback)
 
 
-def take_everybody(request: Request, callback: callbacks.TakeEverybody) -> Screen:
+def address_to_everybody(request: Request, callback: callbacks.AddressToEverybody) -> Screen:
     """Set the draft's audience to all participants and show its card."""
-    return _address(request, callback, Scope.EVERYBODY)
+    return _set_audience(request, callback, AudienceScope.EVERYBODY)
 
 
-def ask_role(request: Request, callback: callbacks.AskRole) -> Screen:
+def show_role_picker(request: Request, callback: callbacks.ShowRolePicker) -> Screen:
     """List the cluster roles to which the draft can be addressed."""
-    return views.roles(get_composed(request, callback.announcement_id))
+    return views.role_picker_screen(get_draft_announcement(request, callback.announcement_id))
 
 
-def take_role(request: Request, callback: callbacks.TakeRole) -> Screen:
+def address_to_role(request: Request, callback: callbacks.AddressToRole) -> Screen:
     """Set the draft's audience to the participants with one cluster role; show its card."""
     if callback.role not in CLUSTER_ROLES:
         raise Refusal("press-out-of-date")
-    return _address(request, callback, Scope.ROLE, cluster_role=callback.role)
+    return _set_audience(request, callback, AudienceScope.ROLE, cluster_role=callback.role)
 
 
-def take_chosen(request: Request, callback: callbacks.TakeChosen) -> Screen:
+def address_to_selected(request: Request, callback: callbacks.AddressToSelected) -> Screen:
     """Set the draft's audience to the selected organisations; raise Refusal if none are."""
-    if not request.store.announcements.list_chosen(callback.announcement_id):
+    if not request.store.announcements.list_selected_organisation_ids(callback.announcement_id):
         raise Refusal("audiences-nothing-chosen")
-    return _address(request, callback, Scope.CHOSEN)
+    return _set_audience(request, callback, AudienceScope.CHOSEN)
 
 
-def _address(
-    request: Request, callback: callbacks.OfAnnouncement, audience: Scope, *, cluster_role: str = ""
+def _set_audience(
+    request: Request,
+    callback: callbacks.AnnouncementCallback,
+    audience: AudienceScope,
+    *,
+    cluster_role: str = "",
 ) -> Screen:
-    announcement = get_composed(request, callback.announcement_id)
-    request.store.announcements.address(announcement.id, audience, cluster_role=cluster_role)
-    return open_card(request, callback)
+    announcement = get_draft_announcement(request, callback.announcement_id)
+    request.store.announcements.set_audience(announcement.id, audience, cluster_role=cluster_role)
+    return show_announcement(request, callback)
 
 
-def list_choice(request: Request, callback: callbacks.OfAnnouncement) -> Screen:
+def show_organisation_picker(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
     """Show a page of confirmed organisations to select as the draft's recipients."""
-    announcement = get_composed(request, callback.announcement_id)
-    page = callback.page if isinstance(callback, callbacks.OpenChoice | callbacks.Choose) else 0
-    many, skipped = views.PAGE + 1, page * views.PAGE
-    found = request.store.organisations.list_confirmed(many=many, skipped=skipped)
-    chosen = request.store.announcements.list_chosen(announcement.id)
-    return views.choice(announcement, found, chosen, page=page)
+    announcement = get_draft_announcement(request, callback.announcement_id)
+    page = (
+        callback.page
+        if isinstance(callback, callbacks.ShowOrganisationPicker | callbacks.ToggleOrganisation)
+        else 0
+    )
+    limit, offset = views.PAGE_SIZE + 1, page * views.PAGE_SIZE
+    organisations = request.store.organisations.list_confirmed(limit=limit, offset=offset)
+    selected_ids = request.store.announcements.list_selected_organisation_ids(announcement.id)
+    return views.organisation_picker_screen(announcement, organisations, selected_ids, page=page)
 
 
-def choose(request: Request, callback: callbacks.Choose) -> Screen:
+def toggle_organisation(request: Request, callback: callbacks.ToggleOrganisation) -> Screen:
     """Select or deselect an organisation as a recipient, and show the picker again."""
-    announcement = get_composed(request, callback.announcement_id)
-    store = request.store.announcements
-    if callback.wanted is callbacks.Wanted.OUT:
-        has_changed = store.leave_out(announcement.id, callback.organisation_id)
+    announcement = get_draft_announcement(request, callback.announcement_id)
+    repository = request.store.announcements
+    if callback.selection is callbacks.Selection.OFF:
+        has_changed = repository.deselect_organisation(announcement.id, callback.organisation_id)
     else:
-        _check_takes_part(request, callback.organisation_id)
-        has_changed = store.choose(announcement.id, callback.organisation_id)
-    if has_changed and announcement.audience is Scope.CHOSEN:
-        store.address(announcement.id, Scope.CHOSEN)
-    return list_choice(request, callback)
+        _check_is_participant(request, callback.organisation_id)
+        has_changed = repository.select_organisation(announcement.id, callback.organisation_id)
+    if has_changed and announcement.audience is AudienceScope.CHOSEN:
+        repository.set_audience(announcement.id, AudienceScope.CHOSEN)
+    return show_organisation_picker(request, callback)
 
 
-def _check_takes_part(request: Request, organisation_id: int) -> None:
+def _check_is_participant(request: Request, organisation_id: int) -> None:
     if request.store.organisations.get(organisation_id).status is not OrganisationStatus.CONFIRMED:
         raise Refusal("participants-none-such")
 
 
-def ask_competence(request: Request, callback: callbacks.AskCompetence) -> Screen:
+def start_competence_search(request: Request, callback: callbacks.StartCompetenceSearch) -> Screen:
     """Open the form that selects a draft's recipients by a competence keyword."""
-    announcement = get_composed(request, callback.announcement_id)
-    return open_form(request, COMPETENCE, subject=announcement.id)
+    announcement = get_draft_announcement(request, callback.announcement_id)
+    return open_form(request, COMPETENCE_FORM, subject_id=announcement.id)
 
 
-def submit_competence(request: Request, draft: Draft) -> Screen:
+def submit_competence_search(request: Request, draft: Draft) -> Screen:
     """Replace the selected recipients with organisations whose profile has the keyword.
 
     Shows the picker for review. Raises Refusal if none match.
     """
-    word = draft.answers["text"]
-    everybody = request.store.organisations.list_confirmed(many=MOST_ORGANISATIONS)
-    able = [o.id for o in everybody if is_able(o.particulars, word)]
-    return _tick(request, draft.subject, able)
+    keyword = draft.answers["text"]
+    participants = request.store.organisations.list_confirmed(limit=MAX_ORGANISATIONS)
+    matching_ids = [o.id for o in participants if matches_capability(o.details, keyword)]
+    return _replace_selection(request, draft.subject, matching_ids)
 
 
-def ask_option(request: Request, callback: callbacks.AskOption) -> Screen:
+def show_audience_options(request: Request, callback: callbacks.ShowAudienceOptions) -> Screen:
     """List the meetings or announcements on which the chosen `Audience` can be based."""
-    announcement = get_composed(request, callback.announcement_id)
-    found = _audience(request, callback.key).options(request)
-    return views.options(announcement, callback.key, found)
+    announcement = get_draft_announcement(request, callback.announcement_id)
+    options = _get_audience(request, callback.key).list_options(request)
+    return views.audience_options_screen(announcement, callback.key, options)
 
 
-def take_option(request: Request, callback: callbacks.TakeOption) -> Screen:
+def select_audience_option(request: Request, callback: callbacks.SelectAudienceOption) -> Screen:
     """Replace the selected recipients with those that an `Audience` option returns.
 
     An example is "has not acknowledged announcement 5". Shows the picker for review. Raises Refusal
     if the option is out of date or matches nobody.
     """
-    audience = _audience(request, callback.key)
-    if callback.option not in {option for option, _ in audience.options(request)}:
+    audience = _get_audience(request, callback.key)
+    if callback.option not in {option for option, _ in audience.list_options(request)}:
         raise Refusal("press-out-of-date")
-    named = audience.organisations(request, callback.option)
-    return _tick(
-        request, callback.announcement_id, named, source=f"{callback.key}:{callback.option}"
+    organisation_ids = audience.list_organisation_ids(request, callback.option)
+    return _replace_selection(
+        request,
+        callback.announcement_id,
+        organisation_ids,
+        source=f"{callback.key}:{callback.option}",
     )
 
 
-def _audience(request: Request, key: str) -> Audience:
+def _get_audience(request: Request, key: str) -> Audience:
     for audience in request.app.features.audiences:
         if audience.key == key:
             return audience
     raise Refusal("press-out-of-date")
 
 
-def _tick(
-    request: Request, announcement_id: int, organisations: list[int], *, source: str = ""
+def _replace_selection(
+    request: Request, announcement_id: int, organisation_ids: list[int], *, source: str = ""
 ) -> Screen:
-    announcement = get_composed(request, announcement_id)
-    if not organisations:
+    announcement = get_draft_announcement(request, announcement_id)
+    if not organisation_ids:
         raise Refusal("audiences-nobody-found")
-    request.store.announcements.choose_all(announcement.id, organisations, source=source)
-    if announcement.audience is Scope.CHOSEN:
-        request.store.announcements.address(announcement.id, Scope.CHOSEN)
-    return list_choice(request, callbacks.OpenChoice(announcement.id, 0))
+    request.store.announcements.replace_selection(announcement.id, organisation_ids, source=source)
+    if announcement.audience is AudienceScope.CHOSEN:
+        request.store.announcements.set_audience(announcement.id, AudienceScope.CHOSEN)
+    return show_organisation_picker(request, callbacks.ShowOrganisationPicker(announcement.id, 0))
 
 
-def rank(request: Request, callback: callbacks.Rank) -> Screen:
+def set_importance(request: Request, callback: callbacks.SetImportance) -> Screen:
     """Make a draft announcement urgent or normal, and show its card."""
-    get_composed(request, callback.announcement_id)
-    request.store.announcements.rank(callback.announcement_id, callback.importance)
-    return open_card(request, callback)
+    get_draft_announcement(request, callback.announcement_id)
+    request.store.announcements.set_importance(callback.announcement_id, callback.importance)
+    return show_announcement(request, callback)
 
 
-def ask_topic(request: Request, callback: callbacks.AskTopic) -> Screen:
-    return views.topics(get_composed(request, callback.announcement_id))
+def show_topic_picker(request: Request, callback: callbacks.ShowTopicPicker) -> Screen:
+    return views.topic_picker_screen(get_draft_announcement(request, callback.announcement_id))
 
 
-def file_under(request: Request, callback: callbacks.FileUnder) -> Screen:
+def set_topic(request: Request, callback: callbacks.SetTopic) -> Screen:
     """Save the topic of a draft announcement and show its card."""
-    get_composed(request, callback.announcement_id)
-    request.store.announcements.file_under(callback.announcement_id, callback.topic)
-    return open_card(request, callback)
+    get_draft_announcement(request, callback.announcement_id)
+    request.store.announcements.set_topic(callback.announcement_id, callback.topic)
+    return show_announcement(request, callback)
 
 
 FEATURE = Feature(
     routes=(
-        Route("announce", compose, Permission.ANNOUNCE),
-        Route(callbacks.Compose, compose, Permission.ANNOUNCE, refresh=list_announcements),
-        Route(Announce, announce_unasked, Permission.ANNOUNCE, refresh=list_announcements),
-        Route(callbacks.Preview, preview, Permission.ANNOUNCE),
-        Route(callbacks.TryOut, try_out, Permission.ANNOUNCE, refresh=open_card),
+        Route("announce", start_announcement, Permission.ANNOUNCE),
         Route(
-            callbacks.Rewrite, rewrite, Permission.ANNOUNCE, refresh=open_card, remove_buttons=True
+            callbacks.StartAnnouncement,
+            start_announcement,
+            Permission.ANNOUNCE,
+            refresh=show_announcements,
         ),
-        Route(callbacks.Attach, attach, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.Drop, ask_to_drop, Permission.ANNOUNCE, refresh=list_announcements),
-        Route(callbacks.DropForGood, drop, Permission.ANNOUNCE, refresh=list_announcements),
-        Route(callbacks.TakeLast, take_last, Permission.ANNOUNCE, refresh=show_open_form),
-        Route(callbacks.GoOn, ask_audience, Permission.ANNOUNCE, remove_buttons=True),
-        Route(callbacks.AskAudience, ask_audience, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.AskRole, ask_role, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.OpenChoice, list_choice, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.Choose, choose, Permission.ANNOUNCE, refresh=list_choice),
-        Route(callbacks.TakeEverybody, take_everybody, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.Narrow, narrow, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.AskCompetence, ask_competence, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.AskOption, ask_option, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.TakeOption, take_option, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.TakeRole, take_role, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.TakeChosen, take_chosen, Permission.ANNOUNCE, refresh=list_choice),
-        Route(callbacks.Rank, rank, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.AskTopic, ask_topic, Permission.ANNOUNCE, refresh=open_card),
-        Route(callbacks.FileUnder, file_under, Permission.ANNOUNCE, refresh=open_card),
+        Route(
+            UseAsAnnouncement,
+            create_from_free_message,
+            Permission.ANNOUNCE,
+            refresh=show_announcements,
+        ),
+        Route(callbacks.ShowPreview, show_preview, Permission.ANNOUNCE),
+        Route(
+            callbacks.SendTestCopy, send_test_copy, Permission.ANNOUNCE, refresh=show_announcement
+        ),
+        Route(
+            callbacks.EditText,
+            start_text_edit,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+            remove_buttons=True,
+        ),
+        Route(
+            callbacks.AttachFiles,
+            start_attaching_files,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+        ),
+        Route(
+            callbacks.AskToDiscardAnnouncement,
+            ask_to_discard_announcement,
+            Permission.ANNOUNCE,
+            refresh=show_announcements,
+        ),
+        Route(
+            callbacks.DiscardAnnouncement,
+            discard_announcement,
+            Permission.ANNOUNCE,
+            refresh=show_announcements,
+        ),
+        Route(
+            callbacks.ReplaceWithLastText,
+            replace_with_last_text,
+            Permission.ANNOUNCE,
+            refresh=show_open_form,
+        ),
+        Route(
+            callbacks.ContinueToAudience,
+            show_audience_menu,
+            Permission.ANNOUNCE,
+            remove_buttons=True,
+        ),
+        Route(
+            callbacks.ShowAudienceMenu,
+            show_audience_menu,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+        ),
+        Route(
+            callbacks.ShowRolePicker,
+            show_role_picker,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+        ),
+        Route(
+            callbacks.ShowOrganisationPicker,
+            show_organisation_picker,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+        ),
+        Route(
+            callbacks.ToggleOrganisation,
+            toggle_organisation,
+            Permission.ANNOUNCE,
+            refresh=show_organisation_picker,
+        ),
+        Route(
+            callbacks.AddressToEverybody,
+            address_to_everybody,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+        ),
+        Route(
+            callbacks.SetVotingOnly, set_voting_only, Permission.ANNOUNCE, refresh=show_announcement
+        ),
+        Route(
+            callbacks.StartCompetenceSearch,
+            start_competence_search,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+        ),
+        Route(
+            callbacks.ShowAudienceOptions,
+            show_audience_options,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+        ),
+        Route(
+            callbacks.SelectAudienceOption,
+            select_audience_option,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+        ),
+        Route(
+            callbacks.AddressToRole, address_to_role, Permission.ANNOUNCE, refresh=show_announcement
+        ),
+        Route(
+            callbacks.AddressToSelected,
+            address_to_selected,
+            Permission.ANNOUNCE,
+            refresh=show_organisation_picker,
+        ),
+        Route(
+            callbacks.SetImportance, set_importance, Permission.ANNOUNCE, refresh=show_announcement
+        ),
+        Route(
+            callbacks.ShowTopicPicker,
+            show_topic_picker,
+            Permission.ANNOUNCE,
+            refresh=show_announcement,
+        ),
+        Route(callbacks.SetTopic, set_topic, Permission.ANNOUNCE, refresh=show_announcement),
     ),
-    message_handlers=(claim,),
+    message_handlers=(handle_author_message,),
     forms=(
         FormRoute(
-            ANNOUNCEMENT, Permission.ANNOUNCE, submit_text, show_kept, precondition=get_unsent
+            ANNOUNCEMENT_FORM,
+            Permission.ANNOUNCE,
+            submit_announcement_text,
+            show_card_or_list,
+            precondition=get_unsent_announcement,
         ),
-        FormRoute(COMPETENCE, Permission.ANNOUNCE, submit_competence, show_question),
+        FormRoute(
+            COMPETENCE_FORM, Permission.ANNOUNCE, submit_competence_search, show_audience_menu_by_id
+        ),
     ),
     before_send={"announcement test": always_send, "announcement was test": always_send},
-    personal_data=(list_own,),
+    personal_data=(announcements_personal_data,),
 )

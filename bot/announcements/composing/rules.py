@@ -6,44 +6,44 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta, tzinfo
 from enum import StrEnum
 
-from bot.quiet_hours import is_open, next_opening
+from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.refusal import Refusal
 
-LONGEST_TEXT = 3900
+MAX_TEXT_CHARS = 3900
 """Telegram's 4096 UTF-16 units, less room for the heading and the duplicate marker."""
-LONGEST_CAPTION = 900
+MAX_CAPTION_CHARS = 900
 """Telegram's 1024 UTF-16 units, less room for the heading and the duplicate marker."""
 
-WHOLE_MESSAGE = 4096
+TELEGRAM_MESSAGE_CHARS = 4096
 """Telegram splits longer input, so a text of this length is probably truncated."""
 
-MOST_FILES = 10
+MAX_FILES = 10
 
-JOINS_WITHIN = timedelta(hours=1)
+FOLLOW_UP_WINDOW = timedelta(hours=1)
 """An author's message this soon after writing a draft is treated as an addition to it."""
 
-MOST_ORGANISATIONS = 10_000
+MAX_ORGANISATIONS = 10_000
 """A query limit high enough to return every organisation of a cluster."""
 
 
-def check_length(characters: int, *, is_caption: bool = False) -> None:
+def check_text_length(characters: int, *, is_caption: bool = False) -> None:
     """Raise Refusal if a length in UTF-16 units is 0 or too long for a message or caption."""
-    limit = LONGEST_CAPTION if is_caption else LONGEST_TEXT
+    limit = MAX_CAPTION_CHARS if is_caption else MAX_TEXT_CHARS
     if characters == 0:
         raise Refusal("answers-empty")
-    if characters >= WHOLE_MESSAGE:
+    if characters >= TELEGRAM_MESSAGE_CHARS:
         raise Refusal("writing-cut", limit=limit)
     if characters > limit:
         raise Refusal("writing-too-long", limit=limit, excess=characters - limit)
 
 
-def check_files(many: int) -> None:
+def check_file_count(count: int) -> None:
     """Raise Refusal if there are more files than fit in one Telegram album."""
-    if many > MOST_FILES:
-        raise Refusal("writing-too-many-files", most=MOST_FILES)
+    if count > MAX_FILES:
+        raise Refusal("writing-too-many-files", most=MAX_FILES)
 
 
-class Scope(StrEnum):
+class AudienceScope(StrEnum):
     """Which confirmed organisations an announcement is addressed to."""
 
     EVERYBODY = "everybody"
@@ -63,7 +63,7 @@ class Reach:
     """People with no working channel, for example because they blocked the bot."""
     absent: int = 0
     """Representatives who have never signed in."""
-    silent: int = 0
+    unreachable_organisations: int = 0
     """Organisations without a reachable representative."""
     muted: int = 0
     """People who have muted the topic."""
@@ -84,11 +84,11 @@ class Topic(StrEnum):
     PROJECTS = "projects"
 
 
-def opening(importance: Importance, moment: datetime, zone: tzinfo) -> datetime | None:
+def held_until(importance: Importance, send_at: datetime, zone: tzinfo) -> datetime | None:
     """Return the end of the quiet hours that delay sending, or None if there is no delay.
 
     Urgent announcements are never delayed.
     """
-    if importance is Importance.URGENT or is_open(moment, zone):
+    if importance is Importance.URGENT or is_sending_time(send_at, zone):
         return None
-    return next_opening(moment, zone)
+    return next_sending_start(send_at, zone)

@@ -2,19 +2,67 @@
 
 from __future__ import annotations
 
-from bot.ui.request import Context
+from collections.abc import Callable
+
+from bot.announcements.composing import views
+from bot.announcements.composing.forms import sanitise_source_messages
+from bot.announcements.overview.rules import Announcement
+from bot.refusal import Refusal
+from bot.ui.feature import FreeMessage
+from bot.ui.request import Context, Request
+from bot.ui.screen import Screen
 
 
-def ask_again(context: Context, announcement_id: int) -> None:
+def find_edited_announcement(
+    request: Request, message: FreeMessage
+) -> tuple[Announcement, dict[str, str]] | None:
+    """Find the announcement whose source message the user has edited. Saves nothing.
+
+    Returns:
+        The announcement and its source messages (id to `RichText` JSON) including the edit. None if
+        the message is part of no announcement or its content is the same: Telegram also reports
+        invisible edits.
+    """
+    announcement_id = request.store.source_messages.find_announcement_id(
+        request.actor.id, message.message_id
+    )
+    announcement = request.store.announcements.find(announcement_id) if announcement_id else None
+    if announcement is None:
+        return None
+    before = request.store.source_messages.get_all(announcement.id)
+    after = before | sanitise_source_messages({str(message.message_id): message.content.to_json()})
+    return None if after == before else (announcement, after)
+
+
+def try_change(
+    request: Request, announcement: Announcement, change: Callable[[], Screen]
+) -> Screen:
+    """Return the screen from `change`; on Refusal, roll it back and show the reason."""
+    try:
+        with request.store.savepoint():
+            return change()
+    except Refusal as refusal:
+        return views.change_refused_screen(announcement, refusal)
+
+
+def send_copy_to_actor(
+    request: Request, announcement: Announcement, copy: Screen, *, kind: str
+) -> None:
+    """Queue `copy` for the current user, once per kind, announcement version and minute."""
+    key = f"{announcement.id}:{announcement.version}:{request.now:%Y-%m-%dT%H:%M}"
+    request.notify(request.store.people.get(request.actor.id), copy, kind=kind, key=key)
+
+
+def refresh_audience(context: Context, announcement_id: int) -> None:
     """Deselect organisations that no longer match the `Audience` that selected them.
 
     Called before sending: those who "have not acknowledged announcement 1" may have done so since.
     Organisations selected by hand stay, and none are added.
     """
-    store = context.store.announcements
-    for source in store.list_sources(announcement_id):
+    repository = context.store.announcements
+    for source in repository.list_selection_sources(announcement_id):
         key, _, option = source.partition(":")
         for audience in context.app.features.audiences:
             if audience.key == key:
-                named = audience.organisations(context, int(option))
-                store.leave_out_others(announcement_id, source, named)
+                organisation_ids = audience.list_organisation_ids(context, int(option))
+                repository.prune_selection(announcement_id, source, organisation_ids)

@@ -2,19 +2,29 @@
 
 from __future__ import annotations
 
-from bot.announcements.composing.forms import as_typed, read_message
-from bot.announcements.composing.rules import check_length
+from bot.announcements.composing.forms import answer_as_plain_text, parse_message_answer
+from bot.announcements.composing.rules import check_text_length
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Asked, Form, Question, Takes
-from bot.ui.parsing.rich_text import RichText, length, safe
+from bot.ui.forms.engine import Form, InputKind, ParseContext, Question
+from bot.ui.parsing.rich_text import RichText, html_text_length, sanitise_html
 
 
-def _text(text: str, _asked: Asked) -> str:
-    written = read_message(text)
-    if written.file:
+def _parse_corrected_text(answer: str, _context: ParseContext) -> str:
+    content = parse_message_answer(answer)
+    if content.file:
         raise Refusal("corrections-text-only")
-    check_length(length(written.html))
-    return RichText(safe(written.html)).kept()
+    check_text_length(html_text_length(content.html))
+    return RichText(sanitise_html(content.html)).to_json()
 
 
-CORRECTION = Form("correction", (Question("text", _text, takes=Takes.MESSAGE, shown=as_typed),))
+CORRECTION_FORM = Form(
+    "correction",
+    (
+        Question(
+            "text",
+            _parse_corrected_text,
+            input_kind=InputKind.MESSAGE,
+            display=answer_as_plain_text,
+        ),
+    ),
+)

@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.announcements.overview.rules import Announcement, State
+from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.refusal import Refusal
 
-LOOKS_EVERY = timedelta(seconds=5)
+POLL_INTERVAL = timedelta(seconds=5)
 """How often to check for copies that were in flight during a correction or withdrawal."""
 
-DELETABLE_FOR = timedelta(hours=47)
+DELETION_WINDOW = timedelta(hours=47)
 """Telegram allows deleting a message for 48 hours; one hour is left for queueing."""
 
 
@@ -29,19 +29,19 @@ class Correction:
 
 
 @dataclass(frozen=True)
-class Corrected:
+class CorrectionProgress:
     """Copies by outcome of the latest correction. Field names are part of locale keys."""
 
     edited: int = 0
     separate: int = 0
     """Copies that could not be edited and were followed by a new message."""
     waiting: int = 0
-    kept: int = 0
+    unchanged: int = 0
     """Copies left with the old text because the recipient could not be reached."""
 
 
 @dataclass(frozen=True)
-class Marked:
+class AcknowledgedDelivery:
     """A queued correction for a person who has already acknowledged the announcement."""
 
     delivery_id: int
@@ -53,19 +53,19 @@ class Marked:
 
 def check_may_be_corrected(announcement: Announcement) -> None:
     """Raise Refusal if the announcement is unsent or withdrawn."""
-    if announcement.state is State.WITHDRAWN:
+    if announcement.state is AnnouncementState.WITHDRAWN:
         raise Refusal("corrections-withdrawn")
-    if announcement.state is not State.SENT:
+    if announcement.state is not AnnouncementState.SENT:
         raise Refusal("corrections-not-sent")
 
 
-def check_is_another(announcement: Announcement, html: str) -> None:
+def check_text_differs(announcement: Announcement, html: str) -> None:
     """Raise Refusal if `html` equals the announcement's current text."""
     if html == announcement.html:
         raise Refusal("corrections-same")
 
 
-def check_may_be_made(announcement: Announcement, correction: Correction) -> None:
+def check_may_be_applied(announcement: Announcement, correction: Correction) -> None:
     """Raise Refusal if it is applied or outdated, or the announcement cannot be corrected."""
     check_may_be_corrected(announcement)
     if correction.made_at is not None:
@@ -75,20 +75,20 @@ def check_may_be_made(announcement: Announcement, correction: Correction) -> Non
 
 
 @dataclass(frozen=True)
-class TakenBack:
+class WithdrawalProgress:
     """Copies by outcome of a withdrawal. Field names are part of locale keys."""
 
     deleted: int = 0
     replaced: int = 0
     """Copies that could not be deleted and now show a placeholder."""
     waiting: int = 0
-    kept: int = 0
+    unchanged: int = 0
     """Copies that could be neither deleted nor edited."""
 
 
 def check_may_be_withdrawn(announcement: Announcement) -> None:
     """Raise Refusal if the announcement is unsent or already withdrawn."""
-    if announcement.state is State.WITHDRAWN:
+    if announcement.state is AnnouncementState.WITHDRAWN:
         raise Refusal("withdrawals-already-withdrawn")
-    if announcement.state is not State.SENT:
+    if announcement.state is not AnnouncementState.SENT:
         raise Refusal("announcements-not-sent")

@@ -2,66 +2,74 @@
 
 from __future__ import annotations
 
-from bot.announcements.composing.views import message
+from bot.announcements.composing.views import announcement_notice
 from bot.announcements.corrections import views
-from bot.announcements.corrections.rules import LOOKS_EVERY
-from bot.announcements.overview.rules import Announcement, State
-from bot.announcements.sending.services import copies, rendered
+from bot.announcements.corrections.rules import POLL_INTERVAL
+from bot.announcements.overview.rules import Announcement, AnnouncementState
+from bot.announcements.sending.services import render_announcement_bodies, render_bodies
 from bot.ui.i18n import Language
 from bot.ui.request import Context, JobContext
 from bot.ui.screen import screen
 
 
-def spread(context: Context, announcement: Announcement) -> None:
+def propagate_correction(context: Context, announcement: Announcement) -> None:
     """Queue an edit of each outdated copy, or a new message where editing is impossible.
 
     Idempotent. Schedules another pass while a copy is in flight or an edit may still fail.
     """
-    store, now = context.store.corrections, context.now
-    store.change_copies(announcement, copies(context, announcement), now=now)
-    said = rendered(context, views.new_message(announcement), posted=views.new_post(announcement))
-    store.send_separately(announcement, said, now=now)
-    _keep_marks(context, announcement)
-    if store.is_under_way(announcement):
-        number = str(announcement.id)
-        context.store.jobs.schedule("announcement corrections", number, now + LOOKS_EVERY)
+    repository, now = context.store.corrections, context.now
+    repository.enqueue_edits(
+        announcement, render_announcement_bodies(context, announcement), now=now
+    )
+    bodies = render_bodies(
+        context,
+        views.correction_notice(announcement),
+        chat_post=views.correction_post(announcement),
+    )
+    repository.enqueue_separate_messages(announcement, bodies, now=now)
+    _preserve_acknowledgements(context, announcement)
+    if repository.is_in_progress(announcement):
+        job_key = str(announcement.id)
+        context.store.jobs.schedule("announcement corrections", job_key, now + POLL_INTERVAL)
 
 
-def _keep_marks(context: Context, announcement: Announcement) -> None:
+def _preserve_acknowledgements(context: Context, announcement: Announcement) -> None:
     """Re-render queued corrections so that their buttons still show the acknowledgement."""
-    app_context, store = context.app, context.store.corrections
-    for marked in store.list_to_mark(announcement):
-        show = views.new_message if marked.is_separate else message
-        said = show(announcement, marked.acknowledged_at.astimezone(app_context.zone))
-        store.mark(marked, app_context.renderer.render(said, Language(marked.language)).to_json())
+    app_context, repository = context.app, context.store.corrections
+    for delivery in repository.list_acknowledged_deliveries(announcement):
+        view = views.correction_notice if delivery.is_separate else announcement_notice
+        notice = view(announcement, delivery.acknowledged_at.astimezone(app_context.zone))
+        repository.update_delivery_body(
+            delivery, app_context.renderer.render(notice, Language(delivery.language)).to_json()
+        )
 
 
-def follow_up(job: JobContext) -> None:
+def continue_correction(job: JobContext) -> None:
     """Correct copies that arrived, or whose edit failed, since the previous pass."""
     announcement = job.store.announcements.find(int(job.key))
-    if announcement is not None and announcement.state is State.SENT:
-        spread(job, announcement)
+    if announcement is not None and announcement.state is AnnouncementState.SENT:
+        propagate_correction(job, announcement)
 
 
-def take_back(context: Context, announcement: Announcement) -> None:
+def propagate_withdrawal(context: Context, announcement: Announcement) -> None:
     """Queue the removal of every delivered copy and a notice to each recipient.
 
     Idempotent. Schedules another pass while any copy is in flight.
     """
     store, now = context.store, context.now
-    store.follow_ups.take_back(
+    store.withdrawals.enqueue_withdrawal(
         announcement.id,
-        in_place=context.in_each_language(views.in_place(announcement)),
-        note=context.in_each_language(views.note(announcement)),
-        wordless=context.app.renderer.render(screen(), context.app.default_language).to_json(),
+        placeholder=context.render_in_each_language(views.withdrawn_placeholder(announcement)),
+        notice=context.render_in_each_language(views.withdrawal_notice(announcement)),
+        empty_body=context.app.renderer.render(screen(), context.app.default_language).to_json(),
         now=now,
     )
-    if store.follow_ups.is_under_way(announcement.id):
-        store.jobs.schedule("announcement notes", str(announcement.id), now + LOOKS_EVERY)
+    if store.withdrawals.has_pending_copies(announcement.id):
+        store.jobs.schedule("announcement notes", str(announcement.id), now + POLL_INTERVAL)
 
 
-def follow_up_withdrawals(job: JobContext) -> None:
+def continue_withdrawal(job: JobContext) -> None:
     """Remove copies of a withdrawn announcement that arrived since the previous pass."""
     announcement = job.store.announcements.find(int(job.key))
-    if announcement is not None and announcement.state is State.WITHDRAWN:
-        take_back(job, announcement)
+    if announcement is not None and announcement.state is AnnouncementState.WITHDRAWN:
+        propagate_withdrawal(job, announcement)

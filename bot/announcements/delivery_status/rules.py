@@ -8,29 +8,29 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Protocol, TypeVar
 
-from bot.announcements.overview.rules import Announcement, State
-from bot.announcements.sending.rules import Progress
+from bot.announcements.overview.rules import Announcement, AnnouncementState
+from bot.announcements.sending.rules import DeliveryProgress
 from bot.refusal import Refusal
 
-LOOKS_EVERY = timedelta(seconds=15)
+POLL_INTERVAL = timedelta(seconds=15)
 """How often to check whether a broadcast has finished and its report is due."""
 
 
-class Fate(StrEnum):
+class DeliveryStatus(StrEnum):
     """The outcome of an announcement for one recipient."""
 
     DELIVERED = "delivered"
-    TWICE = "twice"
+    MAYBE_DUPLICATED = "twice"
     WAITING = "waiting"
     BLOCKED = "blocked"
     NEVER_STARTED = "never-started"
     CANCELLED = "cancelled"
     FAILED = "failed"
-    NOBODY = "nobody"
+    NO_RECIPIENT = "nobody"
     """Nothing was sent: the organisation has no representative, or all muted the topic."""
 
 
-class How(StrEnum):
+class LegacyContactMethod(StrEnum):
     """How an organisation was notified outside the bot; needed to decode old buttons."""
 
     PHONE = "phone"
@@ -38,7 +38,7 @@ class How(StrEnum):
 
 
 @dataclass(frozen=True)
-class Told:
+class ManualNotification:
     """A record that staff notified an organisation outside the bot."""
 
     source: str
@@ -47,41 +47,41 @@ class Told:
 
 
 @dataclass(frozen=True)
-class Copy:
+class RecipientStatus:
     """One row of the delivery spreadsheet."""
 
     organisation: str
     person: str
-    fate: Fate
-    door: str = ""
+    status: DeliveryStatus
+    channel: str = ""
     """The channel that delivered the message; "" if it was not delivered."""
-    at: datetime | None = None
+    finished_at: datetime | None = None
     acknowledged_at: datetime | None = None
-    told: Told | None = None
+    manual_notification: ManualNotification | None = None
 
 
 @dataclass(frozen=True)
-class Line:
+class OrganisationProgress:
     """The delivery counts of one organisation."""
 
     name: str
-    progress: Progress
-    told: str = ""
+    progress: DeliveryProgress
+    notified_via: str = ""
     """How staff notified it outside the bot; "" if they did not."""
 
 
 @dataclass(frozen=True)
-class Unreached:
+class PendingOrganisation:
     """An organisation that has not received, or not acknowledged, an announcement."""
 
     organisation_id: int
     name: str
-    source: str = ""
+    notified_via: str = ""
     """How staff notified it outside the bot; "" if they did not."""
 
 
 @dataclass(frozen=True)
-class Holder:
+class StaleCopy:
     """A person or group chat whose copy could not be corrected or withdrawn."""
 
     name: str
@@ -89,30 +89,34 @@ class Holder:
     phone: str
     """Empty if unknown, and for a group chat."""
     is_chat: bool
-    is_told: bool
+    is_notified: bool
     """Whether the withdrawal notice was delivered to them."""
 
 
-_BY_STATE = {
-    "ready": Fate.WAITING,
-    "sending": Fate.WAITING,
-    "cancelled": Fate.CANCELLED,
+_STATUS_BY_STATE = {
+    "ready": DeliveryStatus.WAITING,
+    "sending": DeliveryStatus.WAITING,
+    "cancelled": DeliveryStatus.CANCELLED,
 }
-_BY_REASON = {
-    "blocked": Fate.BLOCKED,
-    "unreachable": Fate.BLOCKED,
-    "never started": Fate.NEVER_STARTED,
+_STATUS_BY_FAILURE_REASON = {
+    "blocked": DeliveryStatus.BLOCKED,
+    "unreachable": DeliveryStatus.BLOCKED,
+    "never started": DeliveryStatus.NEVER_STARTED,
 }
 
 
-def fate(state: str, why: str, *, maybe: int) -> Fate:
+def classify_delivery(
+    state: str, failure_reason: str, *, uncertain_attempts: int
+) -> DeliveryStatus:
     """Map the state of an outbox message to the status shown in reports.
 
     A sent message counts as possibly duplicated if an earlier attempt had an unknown outcome.
     """
     if state == "sent":
-        return Fate.TWICE if maybe else Fate.DELIVERED
-    return _BY_STATE.get(state) or _BY_REASON.get(why, Fate.FAILED)
+        return DeliveryStatus.MAYBE_DUPLICATED if uncertain_attempts else DeliveryStatus.DELIVERED
+    return _STATUS_BY_STATE.get(state) or _STATUS_BY_FAILURE_REASON.get(
+        failure_reason, DeliveryStatus.FAILED
+    )
 
 
 class _Person(Protocol):
@@ -123,9 +127,9 @@ class _Person(Protocol):
 P = TypeVar("P", bound=_Person)
 
 
-def concerned(announcement: Announcement, office: Sequence[P]) -> Sequence[P]:
+def sender_or_all_staff(announcement: Announcement, staff: Sequence[P]) -> Sequence[P]:
     """Return only the announcement's sender, or all of `staff` if they are not among them."""
-    return [person for person in office if person.person_id == announcement.by] or office
+    return [person for person in staff if person.person_id == announcement.sender_id] or staff
 
 
 def check_was_sent(announcement: Announcement) -> None:
@@ -138,5 +142,5 @@ def check_may_acknowledge(announcement: Announcement) -> None:
     """Raise Refusal if the announcement asks for no acknowledgement or was withdrawn."""
     if not announcement.asks_acknowledgement:
         raise Refusal("press-out-of-date")
-    if announcement.state is State.WITHDRAWN:
+    if announcement.state is AnnouncementState.WITHDRAWN:
         raise Refusal("acknowledgements-withdrawn")

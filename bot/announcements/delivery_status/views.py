@@ -7,233 +7,283 @@ from datetime import datetime
 from functools import partial
 
 from bot.announcements import callbacks
-from bot.announcements.composing.views import card_button, copy_buttons, named, subject
-from bot.announcements.delivery_status.rules import Copy, Holder, Line
-from bot.announcements.group_chats.views import posts_button
+from bot.announcements.composing.views import card_button, list_label, recipient_buttons, title_text
+from bot.announcements.delivery_status.rules import OrganisationProgress, RecipientStatus, StaleCopy
+from bot.announcements.group_chats.views import chat_posts_button
 from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending import views as sending_views
-from bot.announcements.sending.rules import Progress
+from bot.announcements.sending.rules import DeliveryProgress
 from bot.home.menu.views import menu_button
-from bot.people.non_responders.views import silent_button, source_text
-from bot.reports.spreadsheet_writer import Cell, Table, workbook
+from bot.people.non_responders.views import non_responders_button, response_source_text
+from bot.reports.spreadsheet_writer import Cell, Table, render_xlsx
 from bot.ui.feature import Task
-from bot.ui.parsing.contacts import shown_phone
-from bot.ui.pending_responses import Matter
-from bot.ui.screen import Button, LazyFile, Screen, Text, TextFile, pages, screen
+from bot.ui.pagination import pagination_buttons
+from bot.ui.parsing.contacts import phone_text
+from bot.ui.pending_responses import ResponseKind
+from bot.ui.screen import Button, LazyFile, Screen, Text, TextFile, screen
 
-LINES = 15
-HOLDERS = 5
+REPORT_PAGE_SIZE = 15
+MAX_STALE_COPIES_ON_CARD = 5
 COLUMNS = ("organisation", "person", "state", "door", "when", "acknowledged", "told", "told-at")
 
 
-def by_organisation_button(announcement: Announcement) -> Button:
-    return Button(Text("reports-by-organisation"), callbacks.OpenReport(announcement.id, 0))
+def delivery_report_button(announcement: Announcement) -> Button:
+    return Button(Text("reports-by-organisation"), callbacks.ShowDeliveryReport(announcement.id, 0))
 
 
-def by_organisation(announcement: Announcement, found: Sequence[Line], *, page: int) -> Screen:
+def delivery_report_screen(
+    announcement: Announcement, rows: Sequence[OrganisationProgress], *, page: int
+) -> Screen:
     """Return a page of counts by organisation; one extra row signals a next page."""
     heading = Text.of("reports-heading", number=announcement.number)
-    lines = Text.of("lines", lines=tuple(map(_counts, found[:LINES])))
-    is_more = len(found) > LINES
+    lines = Text.of("lines", lines=tuple(map(_organisation_line, rows[:REPORT_PAGE_SIZE])))
+    has_next = len(rows) > REPORT_PAGE_SIZE
     buttons = [
-        pages(page, is_more=is_more, to=lambda at: callbacks.OpenReport(announcement.id, at)),
-        [_whom_button(announcement)],
+        pagination_buttons(
+            page,
+            has_next=has_next,
+            page_callback=lambda target_page: callbacks.ShowDeliveryReport(
+                announcement.id, target_page
+            ),
+        ),
+        [_unreached_button(announcement)],
         [
-            Button(Text("reports-table"), callbacks.TakeTable(announcement.id)),
-            _letter(announcement),
+            Button(Text("reports-table"), callbacks.DownloadDeliveryReport(announcement.id)),
+            _email_text_button(announcement),
         ],
-        [posts_button(announcement)],
+        [chat_posts_button(announcement)],
         [card_button(announcement)],
         [menu_button()],
     ]
     return screen(heading, lines, buttons=buttons)
 
 
-def finished(announcement: Announcement, progress: Progress) -> Screen:
+def broadcast_finished_notice(announcement: Announcement, progress: DeliveryProgress) -> Screen:
     """Tell the sender that the broadcast has finished, with the final delivery counts.
 
     The other details are left out because the card is often directly above.
     """
     heading = Text.of("reports-finished", number=announcement.number)
-    lines = Text.of("lines", lines=tuple(sending_views.counted(announcement, progress)))
-    below = [[by_organisation_button(announcement)], [card_button(announcement)]]
-    return screen(heading, *sending_views.lines(announcement), lines, buttons=below)
+    lines = Text.of(
+        "lines", lines=tuple(sending_views.delivery_count_lines(announcement, progress))
+    )
+    buttons = [[delivery_report_button(announcement)], [card_button(announcement)]]
+    return screen(heading, *sending_views.stopped_lines(announcement), lines, buttons=buttons)
 
 
-def _counts(line: Line) -> Text:
-    did = line.progress
+def _organisation_line(row: OrganisationProgress) -> Text:
+    progress = row.progress
     return Text.of(
         "reports-counts",
-        name=line.name,
-        people=did.people,
-        sent=did.sent,
-        letters=did.by_mail,
-        waiting=did.waiting,
-        blocked=did.blocked,
-        silent=did.never_started,
-        failed=did.failed,
-        cancelled=did.cancelled,
-        unsure=did.unsure,
-        acknowledged=did.acknowledged,
-        told=Text.of("reports-noted", source=source_text(line.told)) if line.told else "",
+        name=row.name,
+        people=progress.people,
+        sent=progress.sent,
+        emails=progress.by_email,
+        waiting=progress.waiting,
+        blocked=progress.blocked,
+        silent=progress.never_started,
+        failed=progress.failed,
+        cancelled=progress.cancelled,
+        unsure=progress.maybe_duplicated,
+        acknowledged=progress.acknowledged,
+        notified=Text.of("reports-noted", source=response_source_text(row.notified_via))
+        if row.notified_via
+        else "",
     )
 
 
-def _whom_button(announcement: Announcement) -> Button:
-    return silent_button(Matter.ANNOUNCEMENT, announcement.id, "reports-whom")
+def _unreached_button(announcement: Announcement) -> Button:
+    return non_responders_button(ResponseKind.ANNOUNCEMENT, announcement.id, "reports-whom")
 
 
-def _letter(announcement: Announcement) -> Button:
-    return Button(Text("reports-letter"), callbacks.TakeLetter(announcement.id))
+def _email_text_button(announcement: Announcement) -> Button:
+    return Button(Text("reports-letter"), callbacks.DownloadEmailText(announcement.id))
 
 
-def holder_lines(found: Sequence[Holder]) -> list[Text]:
+def stale_copy_lines(stale_copies: Sequence[StaleCopy]) -> list[Text]:
     """Return card lines naming the first recipients left with an outdated or withdrawn text."""
-    if not found:
+    if not stale_copies:
         return []
-    lines = tuple(map(_holder, found[:HOLDERS]))
+    lines = tuple(map(_stale_copy_line, stale_copies[:MAX_STALE_COPIES_ON_CARD]))
     return [Text("reports-holders"), Text.of("lines", lines=lines)]
 
 
-def holders_button(announcement: Announcement, found: Sequence[Holder]) -> list[Button]:
+def all_stale_copies_buttons(
+    announcement: Announcement, stale_copies: Sequence[StaleCopy]
+) -> list[Button]:
     """Return the button to the full list, or nothing if the card already shows everybody."""
-    all_ = Button(Text("reports-all-holders"), callbacks.OpenHolders(announcement.id, 0))
-    return [all_] if len(found) > HOLDERS else []
+    button = Button(Text("reports-all-holders"), callbacks.ShowStaleCopies(announcement.id, 0))
+    return [button] if len(stale_copies) > MAX_STALE_COPIES_ON_CARD else []
 
 
-def holders(announcement: Announcement, found: Sequence[Holder], *, page: int) -> Screen:
+def stale_copies_screen(
+    announcement: Announcement, stale_copies: Sequence[StaleCopy], *, page: int
+) -> Screen:
     """Return a page of the recipients whose copy could not be corrected or withdrawn.
 
     An item beyond REPORT_PAGE_SIZE signals a next page.
     """
-    lines = Text.of("lines", lines=tuple(map(_holder, found[:LINES])))
-    is_more = len(found) > LINES
-    turn = pages(page, is_more=is_more, to=lambda at: callbacks.OpenHolders(announcement.id, at))
-    return screen(Text("reports-holders"), lines, buttons=[turn, [card_button(announcement)]])
+    lines = Text.of("lines", lines=tuple(map(_stale_copy_line, stale_copies[:REPORT_PAGE_SIZE])))
+    has_next = len(stale_copies) > REPORT_PAGE_SIZE
+    page_row = pagination_buttons(
+        page,
+        has_next=has_next,
+        page_callback=lambda target_page: callbacks.ShowStaleCopies(announcement.id, target_page),
+    )
+    return screen(Text("reports-holders"), lines, buttons=[page_row, [card_button(announcement)]])
 
 
-def _holder(holder: Holder) -> Text:
-    if holder.is_chat:
-        return Text.of("reports-holder-chat", name=holder.name)
-    phone = shown_phone(holder.phone) if holder.phone else Text("reports-no-phone")
-    key = "reports-holder-told" if holder.is_told else "reports-holder"
-    return Text.of(key, name=holder.name, organisation=holder.organisation, phone=phone)
+def _stale_copy_line(copy: StaleCopy) -> Text:
+    if copy.is_chat:
+        return Text.of("reports-holder-chat", name=copy.name)
+    phone = phone_text(copy.phone) if copy.phone else Text("reports-no-phone")
+    key = "reports-holder-told" if copy.is_notified else "reports-holder"
+    return Text.of(key, name=copy.name, organisation=copy.organisation, phone=phone)
 
 
-def table(
+def delivery_spreadsheet_screen(
     announcement: Announcement,
-    copies: Sequence[Copy],
+    recipients: Sequence[RecipientStatus],
     *,
-    say: Callable[[Text], str],
+    translate: Callable[[Text], str],
     now: datetime,
 ) -> Screen:
     """Return a message with an XLSX file, one row per recipient, in the time zone of `now`."""
-    made = Table(
-        title=say(Text.of("reports-sheet", number=announcement.number)),
-        head=tuple(say(Text(f"reports-column-{name}")) for name in COLUMNS),
-        rows=tuple(_row(copy, say=say, now=now) for copy in copies),
-        made_at=now,
+    table = Table(
+        title=translate(Text.of("reports-sheet", number=announcement.number)),
+        header=tuple(translate(Text(f"reports-column-{name}")) for name in COLUMNS),
+        rows=tuple(
+            _recipient_row(recipient, translate=translate, now=now) for recipient in recipients
+        ),
+        created_at=now,
     )
-    drawing = LazyFile(f"announcement-{announcement.id}.xlsx", partial(workbook, made))
+    file = LazyFile(f"announcement-{announcement.id}.xlsx", partial(render_xlsx, table))
     text = Text.of("reports-table-caption", number=announcement.number)
-    return Screen((text,), file=drawing)
+    return Screen((text,), file=file)
 
 
-def table_of_all(
-    found: Sequence[tuple[Announcement, Sequence[Copy]]], say: Callable[[Text], str], now: datetime
+def combined_delivery_table(
+    reports: Sequence[tuple[Announcement, Sequence[RecipientStatus]]],
+    translate: Callable[[Text], str],
+    now: datetime,
 ) -> Table:
     """Return one table with a row for each recipient of each announcement."""
-    head = (say(Text("table-announcement")), *(say(Text(f"reports-column-{c}")) for c in COLUMNS))
+    header = (
+        translate(Text("table-announcement")),
+        *(translate(Text(f"reports-column-{column}")) for column in COLUMNS),
+    )
     rows = tuple(
-        (say(named(announcement)), *_row(copy, say=say, now=now))
-        for announcement, copies in found
-        for copy in copies
+        (
+            translate(list_label(announcement)),
+            *_recipient_row(recipient, translate=translate, now=now),
+        )
+        for announcement, recipients in reports
+        for recipient in recipients
     )
-    opens = tuple(
-        callbacks.OpenReport(announcement.id, 0) for announcement, copies in found for _ in copies
+    row_callbacks = tuple(
+        callbacks.ShowDeliveryReport(announcement.id, 0)
+        for announcement, recipients in reports
+        for _ in recipients
     )
-    return Table(say(Text("table-deliveries")), head, rows, now, opens=opens)
+    return Table(
+        translate(Text("table-deliveries")), header, rows, now, row_callbacks=row_callbacks
+    )
 
 
-def _row(copy: Copy, *, say: Callable[[Text], str], now: datetime) -> tuple[Cell, ...]:
-    told = copy.told
+def _recipient_row(
+    recipient: RecipientStatus, *, translate: Callable[[Text], str], now: datetime
+) -> tuple[Cell, ...]:
+    notification = recipient.manual_notification
     return (
-        copy.organisation,
-        copy.person,
-        say(Text(f"reports-fate-{copy.fate}")),
-        copy.door and say(Text(f"door-name-{copy.door}")),
-        copy.at and copy.at.astimezone(now.tzinfo),
-        copy.acknowledged_at and copy.acknowledged_at.astimezone(now.tzinfo),
-        say(source_text(told.source)) if told else "",
-        told.at.astimezone(now.tzinfo) if told else None,
+        recipient.organisation,
+        recipient.person,
+        translate(Text(f"reports-fate-{recipient.status}")),
+        recipient.channel and translate(Text(f"door-name-{recipient.channel}")),
+        recipient.finished_at and recipient.finished_at.astimezone(now.tzinfo),
+        recipient.acknowledged_at and recipient.acknowledged_at.astimezone(now.tzinfo),
+        translate(response_source_text(notification.source)) if notification else "",
+        notification.at.astimezone(now.tzinfo) if notification else None,
     )
 
 
-def letter(announcement: Announcement, written: str) -> Screen:
+def email_text_screen(announcement: Announcement, plain_text: str) -> Screen:
     """Return the text both inline and as a .txt file, for staff to email by hand."""
-    text = Text.of("reports-letter-text", number=announcement.number, text=written)
-    files = len(announcement.file.split())
-    file = (Text.of("reports-letter-file", files=files),) if files else ()
-    paper = TextFile(f"announcement-{announcement.id}.txt", written)
-    return Screen((*file, text), file=paper)
+    text = Text.of("reports-letter-text", number=announcement.number, text=plain_text)
+    file_count = len(announcement.file.split())
+    attachments_note = (Text.of("reports-letter-file", files=file_count),) if file_count else ()
+    text_file = TextFile(f"announcement-{announcement.id}.txt", plain_text)
+    return Screen((*attachments_note, text), file=text_file)
 
 
-def choice(announcement: Announcement) -> list[Button]:
+def acknowledgement_toggle_buttons(announcement: Announcement) -> list[Button]:
     """Return a row with the staff's button that turns the acknowledgement request on or off."""
-    is_on = announcement.asks_acknowledgement
-    label = "acknowledgements-are-asked" if is_on else "acknowledgements-are-not-asked"
-    return [Button(Text(label), callbacks.AskToAcknowledge(announcement.id, 0 if is_on else 1))]
+    is_required = announcement.asks_acknowledgement
+    label = "acknowledgements-are-asked" if is_required else "acknowledgements-are-not-asked"
+    return [
+        Button(
+            Text(label),
+            callbacks.SetAcknowledgementRequired(announcement.id, 0 if is_required else 1),
+        )
+    ]
 
 
-def counted(announcement: Announcement, progress: Progress) -> list[Text]:
+def acknowledgement_count_lines(
+    announcement: Announcement, progress: DeliveryProgress
+) -> list[Text]:
     """Return a line counting informed organisations; nothing if no acknowledgement is asked."""
     if not announcement.asks_acknowledgement:
         return []
-    done = {name: getattr(progress, name) for name in ("informed", "organisations", "noted")}
-    return [Text.of("acknowledgements-count", **done)]
+    counts = {name: getattr(progress, name) for name in ("informed", "organisations", "noted")}
+    return [Text.of("acknowledgements-count", **counts)]
 
 
-def look(announcement: Announcement) -> list[Button]:
+def non_responders_buttons(announcement: Announcement) -> list[Button]:
     """Return a row with the button that lists who has not acknowledged or received it."""
     label = "acknowledgements-who-has-not" if announcement.asks_acknowledgement else "reports-whom"
-    return [silent_button(Matter.ANNOUNCEMENT, announcement.id, label)]
+    return [non_responders_button(ResponseKind.ANNOUNCEMENT, announcement.id, label)]
 
 
-def pressed(announcement: Announcement, at: datetime, *, said: Text | None = None) -> Screen:
+def acknowledged_buttons_screen(
+    announcement: Announcement, acknowledged_at: datetime, *, alert: Text | None = None
+) -> Screen:
     """Return an update of the pressed message's buttons only, showing the time it was read."""
-    return Screen((), copy_buttons(announcement, at), alert=said)
+    return Screen((), recipient_buttons(announcement, acknowledged_at), alert=alert)
 
 
-def owed(announcement: Announcement) -> Task:
+def acknowledgement_task(announcement: Announcement) -> Task:
     """Return a recipient's task, with buttons to acknowledge or reread the announcement."""
-    yes = Button(Text("acknowledgements-acknowledge"), callbacks.AcknowledgeHere(announcement.id))
-    show = Button(Text("acknowledgements-show"), callbacks.ShowAgain(announcement.id))
-    text = Text.of("acknowledgements-owed", subject=subject(announcement))
-    return Task(None, text, yes, instead=show)
+    acknowledge = Button(
+        Text("acknowledgements-acknowledge"), callbacks.AcknowledgeFromTasks(announcement.id)
+    )
+    show = Button(Text("acknowledgements-show"), callbacks.ResendCopyFromTasks(announcement.id))
+    text = Text.of("acknowledgements-owed", subject=title_text(announcement))
+    return Task(None, text, acknowledge, secondary_button=show)
 
 
-def reminder(announcement: Announcement) -> Screen:
+def acknowledgement_reminder_notice(announcement: Announcement) -> Screen:
     """Remind a recipient to acknowledge the announcement.
 
     The text is not quoted, because a withdrawal could not remove it from the reminder.
     """
-    show = [Button(Text("acknowledgements-show"), callbacks.OpenCopy(announcement.id))]
-    done = [Button(Text("acknowledgements-acknowledge"), callbacks.Acknowledge(announcement.id))]
+    show = [Button(Text("acknowledgements-show"), callbacks.ResendCopy(announcement.id))]
+    acknowledge = [
+        Button(Text("acknowledgements-acknowledge"), callbacks.Acknowledge(announcement.id))
+    ]
     number, at = announcement.number, announcement.sent_at
     text = Text.of("acknowledgements-reminder", number=number, at=at)
-    return screen(text, buttons=[show, done])
+    return screen(text, buttons=[show, acknowledge])
 
 
-def knows(announcement: Announcement, source: str, *, may_see: bool) -> Screen:
+def marked_informed_notice(announcement: Announcement, source: str, *, may_see: bool) -> Screen:
     """Tell an organisation that staff recorded it as informed via `source`, such as phone.
 
     `may_see` adds a button that shows the announcement.
     """
     show = (
-        [Button(Text("acknowledgements-show"), callbacks.OpenCopy(announcement.id))]
+        [Button(Text("acknowledgements-show"), callbacks.ResendCopy(announcement.id))]
         if may_see
         else []
     )
-    said = {"number": announcement.number, "at": announcement.sent_at}
-    text = Text.of("acknowledgements-told", **said, source=source_text(source))
+    params = {"number": announcement.number, "at": announcement.sent_at}
+    text = Text.of("acknowledgements-told", **params, source=response_source_text(source))
     return screen(text, buttons=[show])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import StrEnum
 
-MOST_WAITING = 5
+MAX_NOTIFIED_OFFERS = 5
 """Beyond this many undecided chats, new ones are listed without notifying organisers."""
 
 
@@ -24,7 +24,7 @@ class ChatStatus(StrEnum):
 
 
 @dataclass(frozen=True)
-class Chat:
+class GroupChat:
     """A Telegram group or channel."""
 
     id: int
@@ -32,24 +32,24 @@ class Chat:
     title: str
     kind: ChatKind
     status: ChatStatus
-    brought_by_name: str = ""
+    added_by_name: str = ""
     """Who made the bot an administrator. Filled only when the chat is loaded by id."""
 
 
 @dataclass(frozen=True)
-class Post:
+class ChatPost:
     """An announcement's post in one chat."""
 
-    chat: Chat
+    chat: GroupChat
     state: str
     """The outbox state of the message, or "" if none was queued."""
 
 
-def is_news(known: Chat | None, *, can_post: bool) -> bool:
+def has_gained_access(chat: GroupChat | None, *, can_post: bool) -> bool:
     """Return whether the bot can now post in a chat that is new (None) or that it had left."""
-    return can_post and (known is None or known.status is ChatStatus.LEFT)
+    return can_post and (chat is None or chat.status is ChatStatus.LEFT)
 
 
-def is_loss(known: Chat | None, *, can_post: bool) -> bool:
+def has_lost_access(chat: GroupChat | None, *, can_post: bool) -> bool:
     """Return whether the bot can no longer post in a known chat not yet marked as left."""
-    return not can_post and known is not None and known.status is not ChatStatus.LEFT
+    return not can_post and chat is not None and chat.status is not ChatStatus.LEFT

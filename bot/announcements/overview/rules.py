@@ -6,17 +6,17 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.announcements.composing.rules import Importance, Scope, Topic
+from bot.announcements.composing.rules import AudienceScope, Importance, Topic
 from bot.refusal import Refusal
 
 
-class State(StrEnum):
-    COMPOSED = "composed"
-    PLANNED = "planned"
+class AnnouncementState(StrEnum):
+    DRAFT = "composed"
+    SCHEDULED = "planned"
     SENT = "sent"
     """Sending has started; messages may still be queued."""
     WITHDRAWN = "withdrawn"
-    DROPPED = "dropped"
+    DISCARDED = "dropped"
 
 
 @dataclass(frozen=True)
@@ -28,16 +28,16 @@ class Announcement:
     """The text as sanitised Telegram HTML."""
     file: str
     """Attachments in the format of `Screen.document`, separated by spaces; "" for none."""
-    audience: Scope | None
+    audience: AudienceScope | None
     """None until the audience is chosen."""
     cluster_role: str
     """The addressed role if the audience is ROLE, otherwise ""."""
-    chosen: int
+    selected_count: int
     """Number of selected organisations. List queries leave it at 0."""
     version: int
     """Incremented by each change of text, audience or options."""
-    state: State
-    by: int
+    state: AnnouncementState
+    sender_id: int
     """The person who sent or scheduled it; until then, its author."""
     due_at: datetime | None = None
     """The scheduled send time; None in any other state."""
@@ -62,15 +62,15 @@ class Announcement:
         return str(self.id)
 
 
-def check_is_composed(announcement: Announcement) -> None:
+def check_is_draft(announcement: Announcement) -> None:
     """Raise Refusal unless the announcement is a draft: neither scheduled nor sent."""
-    if announcement.state is State.PLANNED:
+    if announcement.state is AnnouncementState.SCHEDULED:
         raise Refusal("announcements-is-planned")
-    if announcement.state is not State.COMPOSED:
+    if announcement.state is not AnnouncementState.DRAFT:
         raise Refusal("announcements-already-sent")
 
 
 def check_is_unsent(announcement: Announcement) -> None:
     """Raise Refusal unless the announcement is a draft or scheduled."""
-    if announcement.state not in {State.COMPOSED, State.PLANNED}:
+    if announcement.state not in {AnnouncementState.DRAFT, AnnouncementState.SCHEDULED}:
         raise Refusal("announcements-already-sent")

@@ -10,32 +10,41 @@ from bot.announcements.composing import views as composing_views
 from bot.announcements.composing.rules import Reach
 from bot.announcements.corrections import views as corrections
 from bot.announcements.delivery_status import views as delivery_status_views
-from bot.announcements.delivery_status.rules import Holder
-from bot.announcements.group_chats.views import posts_button
-from bot.announcements.overview.rules import Announcement, State
+from bot.announcements.delivery_status.rules import StaleCopy
+from bot.announcements.group_chats.views import chat_posts_button
+from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending import views as sending
-from bot.announcements.sending.rules import Progress
+from bot.announcements.sending.rules import DeliveryProgress
 from bot.home.menu.views import menu_button
-from bot.ui.screen import Button, Screen, Text, pages, screen
+from bot.ui.pagination import pagination_buttons
+from bot.ui.screen import Button, Screen, Text, screen
 
-PAGE = 8
+PAGE_SIZE = 8
 
 
-def announcements(found: Sequence[Announcement], *, page: int) -> Screen:
+def announcement_list_screen(announcements: Sequence[Announcement], *, page: int) -> Screen:
     """Return one page of the list; an item beyond PAGE_SIZE signals a next page."""
     rows = [
-        [Button(composing_views.named(each), callbacks.OpenCard(each.id))] for each in found[:PAGE]
+        [
+            Button(
+                composing_views.list_label(announcement),
+                callbacks.ShowAnnouncement(announcement.id),
+            )
+        ]
+        for announcement in announcements[:PAGE_SIZE]
     ]
-    turn = pages(page, is_more=len(found) > PAGE, to=callbacks.OpenList)
-    text = Text("announcements-list" if found else "announcements-none")
-    new = [Button(Text("announcements-compose"), callbacks.Compose())]
-    return screen(text, buttons=[new, *rows, turn, [menu_button()]])
+    page_row = pagination_buttons(
+        page, has_next=len(announcements) > PAGE_SIZE, page_callback=callbacks.ShowAnnouncements
+    )
+    text = Text("announcements-list" if announcements else "announcements-none")
+    compose_row = [Button(Text("announcements-compose"), callbacks.StartAnnouncement())]
+    return screen(text, buttons=[compose_row, *rows, page_row, [menu_button()]])
 
 
-def card(
+def announcement_card(
     announcement: Announcement,
-    outlook: Reach | Progress,
-    holders: Sequence[Holder],
+    statistics: Reach | DeliveryProgress,
+    stale_copies: Sequence[StaleCopy],
     *,
     now: datetime,
 ) -> Screen:
@@ -43,99 +52,112 @@ def card(
 
     `now` must be in the cluster's time zone.
     """
-    if isinstance(outlook, Reach):
-        return _unsent(announcement, outlook, now)
-    return _campaign(announcement, outlook, holders, now)
+    if isinstance(statistics, Reach):
+        return _unsent_card(announcement, statistics, now)
+    return _sent_card(announcement, statistics, stale_copies, now)
 
 
-def _unsent(announcement: Announcement, reach: Reach, now: datetime) -> Screen:
+def _unsent_card(announcement: Announcement, reach: Reach, now: datetime) -> Screen:
     if announcement.audience is None:
         text = Text.of("announcements-composed", number=announcement.number)
-        first = [[composing_views.ask_button(announcement)]]
-        return screen(text, buttons=[*first, *_changing(announcement), _back()])
+        audience_rows = [[composing_views.audience_menu_button(announcement)]]
+        return screen(text, buttons=[*audience_rows, *_edit_buttons(announcement), _back_buttons()])
     lines = [
-        _heading(announcement, now),
-        composing_views.scope(announcement),
-        *composing_views.reached(announcement, reach),
-        *composing_views.lines(announcement, reach, now),
+        _heading_text(announcement, now),
+        composing_views.audience_text(announcement),
+        *composing_views.reach_lines(announcement, reach),
+        *composing_views.importance_and_topic_lines(announcement, reach, now),
     ]
-    send = sending.buttons(announcement, now)
-    return screen(*lines, buttons=[*send, *_changing(announcement), _back()])
+    send_rows = sending.send_buttons(announcement, now)
+    return screen(*lines, buttons=[*send_rows, *_edit_buttons(announcement), _back_buttons()])
 
 
-def _heading(announcement: Announcement, now: datetime) -> Text:
+def _heading_text(announcement: Announcement, now: datetime) -> Text:
     """Return the state and its time; a held announcement dates from the end of quiet hours."""
-    state = "draft" if announcement.state is State.COMPOSED else announcement.state
+    state = "draft" if announcement.state is AnnouncementState.DRAFT else announcement.state
     opens_at = announcement.opens_at
-    has_waited = opens_at is not None and opens_at <= now
-    at = announcement.due_at or (opens_at if has_waited else announcement.sent_at)
+    was_held = opens_at is not None and opens_at <= now
+    at = announcement.due_at or (opens_at if was_held else announcement.sent_at)
     return Text.of(f"announcements-{state}", number=announcement.number, at=at)
 
 
-def _changing(announcement: Announcement) -> list[list[Button]]:
-    show = Button(Text("announcements-show"), callbacks.Preview(announcement.id))
-    test = [Button(Text("writing-test"), callbacks.TryOut(announcement.id))]
-    if announcement.state is State.PLANNED:
-        rewrite = Button(Text("writing-rewrite"), callbacks.Rewrite(announcement.id))
-        return [[show, rewrite], [sending.unplan_button(announcement)], test]
+def _edit_buttons(announcement: Announcement) -> list[list[Button]]:
+    preview = Button(Text("announcements-show"), callbacks.ShowPreview(announcement.id))
+    test_row = [Button(Text("writing-test"), callbacks.SendTestCopy(announcement.id))]
+    if announcement.state is AnnouncementState.SCHEDULED:
+        edit = Button(Text("writing-rewrite"), callbacks.EditText(announcement.id))
+        return [[preview, edit], [sending.unschedule_button(announcement)], test_row]
     return [
-        [composing_views.ask_button(announcement), show] if announcement.audience else [show],
-        composing_views.choices(announcement),
-        test,
-        delivery_status_views.choice(announcement),
-        [posts_button(announcement)],
-        [Button(Text("writing-drop"), callbacks.Drop(announcement.id))],
+        [composing_views.audience_menu_button(announcement), preview]
+        if announcement.audience
+        else [preview],
+        composing_views.importance_and_topic_buttons(announcement),
+        test_row,
+        delivery_status_views.acknowledgement_toggle_buttons(announcement),
+        [chat_posts_button(announcement)],
+        [Button(Text("writing-drop"), callbacks.AskToDiscardAnnouncement(announcement.id))],
     ]
 
 
-def _campaign(
-    announcement: Announcement, progress: Progress, holders: Sequence[Holder], now: datetime
+def _sent_card(
+    announcement: Announcement,
+    progress: DeliveryProgress,
+    stale_copies: Sequence[StaleCopy],
+    now: datetime,
 ) -> Screen:
     """Return the card, which is live while deliveries or acknowledgements are pending."""
-    waits = composing_views.is_waiting(announcement, progress, now)
-    heading = Text.of("importance-waits", number=announcement.number, at=announcement.opens_at)
-    is_moving = progress.waiting or progress.taken.waiting or progress.corrected.waiting
-    refresh = Button(Text("announcements-refresh"), callbacks.OpenCard(announcement.id))
-    show = Button(Text("announcements-show"), callbacks.Preview(announcement.id))
+    is_held = composing_views.is_held_for_quiet_hours(announcement, progress, now)
+    held_heading = Text.of("importance-waits", number=announcement.number, at=announcement.opens_at)
+    is_in_progress = progress.waiting or progress.withdrawal.waiting or progress.correction.waiting
+    refresh = Button(Text("announcements-refresh"), callbacks.ShowAnnouncement(announcement.id))
+    preview = Button(Text("announcements-show"), callbacks.ShowPreview(announcement.id))
     return screen(
-        heading if waits else _heading(announcement, now),
-        *sending.lines(announcement),
-        *corrections.lines(announcement, progress.corrected),
-        *corrections.lines_withdrawals(announcement, progress.taken),
-        *delivery_status_views.holder_lines(holders),
-        composing_views.scope(announcement),
-        _told(announcement, progress, now, waits=waits),
+        held_heading if is_held else _heading_text(announcement, now),
+        *sending.stopped_lines(announcement),
+        *corrections.correction_status_lines(announcement, progress.correction),
+        *corrections.withdrawal_status_lines(announcement, progress.withdrawal),
+        *delivery_status_views.stale_copy_lines(stale_copies),
+        composing_views.audience_text(announcement),
+        _progress_text(announcement, progress, now, is_held=is_held),
         buttons=[
-            [refresh] if is_moving and not waits else [],
-            sending.buttons_pauses(announcement, progress),
-            delivery_status_views.holders_button(announcement, holders),
+            [refresh] if is_in_progress and not is_held else [],
+            sending.stop_buttons(announcement, progress),
+            delivery_status_views.all_stale_copies_buttons(announcement, stale_copies),
             [
-                delivery_status_views.by_organisation_button(announcement),
-                *delivery_status_views.look(announcement),
+                delivery_status_views.delivery_report_button(announcement),
+                *delivery_status_views.non_responders_buttons(announcement),
             ],
-            corrections.buttons(announcement),
-            [show, *corrections.buttons_withdrawals(announcement)],
-            _back(),
+            corrections.correct_buttons(announcement),
+            [preview, *corrections.withdraw_buttons(announcement)],
+            _back_buttons(),
         ],
-        live=callbacks.OpenCard(announcement.id)
-        if is_moving or _is_awaited(announcement, progress)
+        live=callbacks.ShowAnnouncement(announcement.id)
+        if is_in_progress or _awaits_acknowledgements(announcement, progress)
         else None,
     )
 
 
-def _told(announcement: Announcement, progress: Progress, now: datetime, *, waits: bool) -> Text:
-    counted = [
-        *sending.counted(announcement, progress, waits=waits),
-        *delivery_status_views.counted(announcement, progress),
+def _progress_text(
+    announcement: Announcement, progress: DeliveryProgress, now: datetime, *, is_held: bool
+) -> Text:
+    lines = [
+        *sending.delivery_count_lines(announcement, progress, is_held=is_held),
+        *delivery_status_views.acknowledgement_count_lines(announcement, progress),
     ]
-    if not waits:
-        counted = [*sending.bar(progress), *counted, *sending.end(announcement, progress, now)]
-    return Text.of("lines", lines=tuple(counted))
+    if not is_held:
+        lines = [
+            *sending.progress_bar_lines(progress),
+            *lines,
+            *sending.finish_time_lines(announcement, progress, now),
+        ]
+    return Text.of("lines", lines=tuple(lines))
 
 
-def _is_awaited(announcement: Announcement, progress: Progress) -> bool:
-    return announcement.state is State.SENT and progress.informed < progress.organisations
+def _awaits_acknowledgements(announcement: Announcement, progress: DeliveryProgress) -> bool:
+    return (
+        announcement.state is AnnouncementState.SENT and progress.informed < progress.organisations
+    )
 
 
-def _back() -> list[Button]:
-    return [Button(Text("announcements-back"), callbacks.OpenList(0)), menu_button()]
+def _back_buttons() -> list[Button]:
+    return [Button(Text("announcements-back"), callbacks.ShowAnnouncements(0)), menu_button()]

@@ -11,43 +11,55 @@ from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def show(request: Request, trigger: Callback) -> Screen:
+def show_preferences(request: Request, trigger: Callback) -> Screen:
     """Show the user's preferences, in a new message if opened from an announcement."""
-    chosen = request.store.preferences.get(request.actor.id)
-    return views.notifications(chosen, is_new=isinstance(trigger, callbacks.OpenBelow))
+    preferences = request.store.preferences.get(request.actor.id)
+    return views.preferences_screen(
+        preferences, send_as_new=isinstance(trigger, callbacks.ShowPreferencesBelow)
+    )
 
 
-def keep_quiet(request: Request, callback: callbacks.KeepQuiet) -> Screen:
+def set_quiet_hours(request: Request, callback: callbacks.SetQuietHours) -> Screen:
     """Save whether the user's normal announcements wait for the end of quiet hours."""
-    request.store.preferences.keep_quiet_hours(request.actor.id, keeps=callback.wanted > 0)
-    return show(request, callback)
+    request.store.preferences.set_quiet_hours(request.actor.id, enabled=callback.enabled > 0)
+    return show_preferences(request, callback)
 
 
-def mute(request: Request, callback: callbacks.Mute) -> Screen:
+def set_topic_muted(request: Request, callback: callbacks.SetTopicMuted) -> Screen:
     """Mute or unmute an announcement topic for the user, and show their preferences."""
-    store = request.store.preferences
-    change = store.mute if callback.wanted > 0 else store.unmute
+    repository = request.store.preferences
+    change = repository.mute if callback.muted > 0 else repository.unmute
     change(request.actor.id, callback.topic)
-    return show(request, callback)
+    return show_preferences(request, callback)
 
 
-def list_own(request: Request) -> PersonalData:
+def preferences_personal_data(request: Request) -> PersonalData:
     """Return the user's notification preferences, for their personal data export."""
-    chosen = request.store.preferences.get(request.actor.id)
-    return PersonalData("menu-notifications", views.notifications(chosen).paragraphs)
+    preferences = request.store.preferences.get(request.actor.id)
+    return PersonalData("menu-notifications", views.preferences_screen(preferences).paragraphs)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenNotifications, show, Permission.SET_NOTIFICATIONS),
-        Route(callbacks.OpenBelow, show, Permission.SET_NOTIFICATIONS),
-        Route(callbacks.KeepQuiet, keep_quiet, Permission.SET_NOTIFICATIONS, refresh=show),
-        Route(callbacks.Mute, mute, Permission.SET_NOTIFICATIONS, refresh=show),
+        Route(callbacks.ShowPreferences, show_preferences, Permission.SET_NOTIFICATIONS),
+        Route(callbacks.ShowPreferencesBelow, show_preferences, Permission.SET_NOTIFICATIONS),
+        Route(
+            callbacks.SetQuietHours,
+            set_quiet_hours,
+            Permission.SET_NOTIFICATIONS,
+            refresh=show_preferences,
+        ),
+        Route(
+            callbacks.SetTopicMuted,
+            set_topic_muted,
+            Permission.SET_NOTIFICATIONS,
+            refresh=show_preferences,
+        ),
     ),
     menu=(
         MenuEntry(
-            "menu-notifications", callbacks.OpenNotifications(), Permission.SET_NOTIFICATIONS, 80
+            "menu-notifications", callbacks.ShowPreferences(), Permission.SET_NOTIFICATIONS, 80
         ),
     ),
-    personal_data=(list_own,),
+    personal_data=(preferences_personal_data,),
 )

@@ -16,4 +16,4 @@ class Preferences:
 
     keeps_quiet_hours: bool = True
     """Whether normal announcements wait for the end of quiet hours."""
-    muted: tuple[Topic, ...] = ()
+    muted_topics: tuple[Topic, ...] = ()

@@ -5,16 +5,16 @@ from __future__ import annotations
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from bot.ui.forms.engine import Asked, Form, Question
-from bot.ui.parsing.datetimes import moment
+from bot.ui.forms.engine import Form, ParseContext, Question
+from bot.ui.parsing.datetimes import parse_future_datetime
 
 
-def _moment(text: str, asked: Asked) -> str:
-    zone = ZoneInfo(str(asked.now.tzinfo))  # narrows the type: `now` always has a ZoneInfo
-    return moment(text, asked.now, zone).isoformat()
+def _parse_send_time(text: str, context: ParseContext) -> str:
+    zone = ZoneInfo(str(context.now.tzinfo))  # narrows the type: `now` always has a ZoneInfo
+    return parse_future_datetime(text, context.now, zone).isoformat()
 
 
-SEND_AT = Form(
+SEND_TIME_FORM = Form(
     "announcement_time",
-    (Question("announcement_at", _moment, shown=datetime.fromisoformat),),
+    (Question("announcement_at", _parse_send_time, display=datetime.fromisoformat),),
 )

@@ -5,28 +5,28 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, tzinfo
 
-from bot.announcements.composing.rules import Reach, opening
-from bot.announcements.corrections.rules import Corrected, TakenBack
-from bot.announcements.overview.rules import Announcement, State, check_is_unsent
+from bot.announcements.composing.rules import Reach, held_until
+from bot.announcements.corrections.rules import CorrectionProgress, WithdrawalProgress
+from bot.announcements.overview.rules import Announcement, AnnouncementState, check_is_unsent
 from bot.refusal import Refusal
 
-SENT_LATE_WITHIN = timedelta(hours=12)
+MAX_SEND_DELAY = timedelta(hours=12)
 """A scheduled announcement that is later than this goes back to its sender unsent."""
 
-HARDLY_LATE = timedelta(minutes=10)
+NEGLIGIBLE_DELAY = timedelta(minutes=10)
 """A delay up to this long is not mentioned to the sender or the recipients."""
 
-LATELY = timedelta(minutes=1)
+RATE_WINDOW = timedelta(minutes=1)
 """The period over which the current sending rate is measured."""
 
 _SECOND = timedelta(seconds=1)
 _ALMOST_A_MINUTE = timedelta(minutes=1) - timedelta(microseconds=1)
 
-REFUSALS_OF_A_POISON = 3
+REJECTIONS_TO_STOP = 3
 
 
 @dataclass(frozen=True)
-class Progress:
+class DeliveryProgress:
     """Delivery counts of an announcement, overall or for one organisation.
 
     `informed`, `organisations` and `noted` are filled only in the overall counts of an announcement
@@ -36,16 +36,16 @@ class Progress:
     people: int
     """All recipients, excluding group chats."""
     sent: int = 0
-    by_mail: int = 0
+    by_email: int = 0
     """The part of `sent` that went by email."""
     waiting: int = 0
     blocked: int = 0
     never_started: int = 0
     """Recipients who have never started the bot."""
     cancelled: int = 0
-    unsure: int = 0
+    maybe_duplicated: int = 0
     """Messages with an attempt of unknown outcome, which may have arrived twice."""
-    lately: int = 0
+    recently_finished: int = 0
     """Messages that reached a final state within RATE_WINDOW."""
     acknowledged: int = 0
     """People who confirmed having read it."""
@@ -54,8 +54,8 @@ class Progress:
     organisations: int = 0
     noted: int = 0
     """The part of `informed` that staff notified outside the bot."""
-    taken: TakenBack = field(default_factory=TakenBack)
-    corrected: Corrected = field(default_factory=Corrected)
+    withdrawal: WithdrawalProgress = field(default_factory=WithdrawalProgress)
+    correction: CorrectionProgress = field(default_factory=CorrectionProgress)
 
     @property
     def percent(self) -> int:
@@ -65,11 +65,13 @@ class Progress:
     @property
     def failed(self) -> int:
         """Number of undelivered messages that no other count explains."""
-        known = self.sent + self.waiting + self.blocked + self.never_started + self.cancelled
-        return self.people - known
+        accounted_for = (
+            self.sent + self.waiting + self.blocked + self.never_started + self.cancelled
+        )
+        return self.people - accounted_for
 
 
-def check_may_be_planned(announcement: Announcement) -> None:
+def check_may_be_scheduled(announcement: Announcement) -> None:
     """Raise Refusal if the announcement was already sent or has no audience."""
     check_is_unsent(announcement)
     if announcement.audience is None:
@@ -78,52 +80,54 @@ def check_may_be_planned(announcement: Announcement) -> None:
 
 def check_may_be_sent(announcement: Announcement, reach: Reach, *, version: int) -> None:
     """Raise Refusal if it was sent, is no longer at `version`, or would reach nobody."""
-    check_may_be_planned(announcement)
+    check_may_be_scheduled(announcement)
     if announcement.version != version:
         raise Refusal("sending-changed")
     if not reach.people:
         raise Refusal("sending-nobody")
 
 
-def lateness(announcement: Announcement, now: datetime, zone: tzinfo) -> timedelta:
+def delivery_delay(announcement: Announcement, now: datetime, zone: tzinfo) -> timedelta:
     """Return how much later than scheduled the announcement arrives if it is sent now.
 
     Both times allow for quiet hours, so a delay within the same quiet period is zero.
     """
     due_at, importance = announcement.due_at or now, announcement.importance
-    planned = opening(importance, due_at, zone) or due_at
-    return (opening(importance, now, zone) or now) - planned
+    scheduled_arrival = held_until(importance, due_at, zone) or due_at
+    return (held_until(importance, now, zone) or now) - scheduled_arrival
 
 
-def expected_end(progress: Progress, *, began: datetime, now: datetime) -> datetime | None:
+def estimate_finish_time(
+    progress: DeliveryProgress, *, started_at: datetime, now: datetime
+) -> datetime | None:
     """Return when sending will finish at the current rate, rounded up to a minute.
 
     Returns None if nothing is queued or nothing finished within RATE_WINDOW.
     """
-    if not progress.lately or not progress.waiting:
+    if not progress.recently_finished or not progress.waiting:
         return None
-    watched = min(LATELY, max(now - began, _SECOND))
-    end = now + watched * progress.waiting / progress.lately
+    window = min(RATE_WINDOW, max(now - started_at, _SECOND))
+    end = now + window * progress.waiting / progress.recently_finished
     return (end + _ALMOST_A_MINUTE).replace(second=0, microsecond=0)
 
 
 @dataclass(frozen=True)
-class Refused:
+class Rejections:
     """The number of messages rejected for their content, and the latest reason."""
 
-    times: int
+    count: int
     reason: str = ""
 
 
-def check_may_be_stopped(announcement: Announcement, progress: Progress) -> None:
+def check_may_be_stopped(announcement: Announcement, progress: DeliveryProgress) -> None:
     """Raise Refusal unless the announcement is being sent and has queued messages."""
     if announcement.stopped_at:
         raise Refusal("pauses-stopped-before")
-    if announcement.state is not State.SENT or not progress.waiting:
+    if announcement.state is not AnnouncementState.SENT or not progress.waiting:
         raise Refusal("pauses-nothing-waits")
 
 
-def is_poison(announcement: Announcement, refused: Refused) -> bool:
+def should_stop_after_rejections(announcement: Announcement, rejections: Rejections) -> bool:
     """Return whether an active broadcast has reached REJECTIONS_TO_STOP rejected messages."""
-    is_going_on = announcement.state is State.SENT and not announcement.stopped_at
-    return is_going_on and refused.times >= REFUSALS_OF_A_POISON
+    is_active = announcement.state is AnnouncementState.SENT and not announcement.stopped_at
+    return is_active and rejections.count >= REJECTIONS_TO_STOP

@@ -8,11 +8,11 @@ from bot.ballots.counting.rules import Verdict, quorum_needed
 from bot.ballots.overview.rules import Ballot, check_is_open
 from bot.refusal import Refusal
 
-LONGER = (1, 3, 5)
+EXTENSION_WORKING_DAYS = (1, 3, 5)
 """The extensions that an organiser can choose from."""
 
 
-def missing_for_quorum(ballot: Ballot) -> int:
+def quorum_shortfall(ballot: Ballot) -> int:
     """Return how many more organisations must vote to reach the quorum; 0 if it is met."""
     return max(0, quorum_needed(ballot.terms.quorum, ballot.eligible) - ballot.took_part)
 
@@ -23,7 +23,7 @@ def is_extendable(ballot: Ballot) -> bool:
     Ballots at a meeting cannot be extended: organisers close them when everyone has voted.
     """
     is_timed = ballot.closes_at is not None and ballot.meeting_id is None
-    return is_timed and ballot.first_closes_at is None and missing_for_quorum(ballot) > 0
+    return is_timed and ballot.first_closes_at is None and quorum_shortfall(ballot) > 0
 
 
 def check_may_extend(ballot: Ballot, now: datetime) -> None:
@@ -44,3 +44,11 @@ def check_may_repeat(ballot: Ballot) -> None:
     """Raise Refusal unless the ballot ended with no quorum, a rejection or a tie."""
     if not is_repeatable(ballot.verdict):
         raise Refusal("ballot-not-to-repeat")
+
+
+def can_close_manually(ballot: Ballot) -> bool:
+    """Return whether the ballot has no deadline or is held at a meeting.
+
+    At a meeting organisers can see that everyone has voted. Elsewhere voters rely on the deadline.
+    """
+    return ballot.closes_at is None or ballot.meeting_id is not None

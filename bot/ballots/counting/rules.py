@@ -12,28 +12,28 @@ from typing import NamedTuple
 
 from bot.ballots.opening.rules import Roll
 from bot.ballots.overview.rules import (
-    CLOSING_SECOND,
+    CLOSING_GRACE,
     Ballot,
+    BallotKind,
     Choice,
-    Kind,
     QuorumRule,
-    Terms,
     Threshold,
-    Whole,
+    ThresholdBase,
+    VotingTerms,
 )
 from bot.ballots.voting.rules import Vote
 
-_SHARES = {
+_THRESHOLD_SHARES = {
     Threshold.TWO_THIRDS: Fraction(2, 3),
     Threshold.THREE_QUARTERS: Fraction(3, 4),
     Threshold.UNANIMOUS: Fraction(1),
 }
 
 
-_PAIR = 2
+_RUN_OFF_OPTIONS = 2
 
 
-_TAKING_PART = {True: "present", False: "voters"}
+_BASE_LABELS = {True: "present", False: "voters"}
 """Fluent selector for those who take part, by whether the ballot is at a meeting."""
 
 
@@ -66,7 +66,7 @@ class Outcome:
     votes: int
     """Votes for the motion or for the leading option."""
     verdict: Verdict
-    why: str
+    explanation_key: str
     """Locale key of the message that explains the verdict."""
     winner: str = ""
     """The adopted choice; "" if there is none."""
@@ -74,9 +74,9 @@ class Outcome:
     """Keys of the options that reach the run-off; in a tie, only the one certain to."""
     tied: tuple[str, ...] = ()
     """Keys of the tied options."""
-    is_by_hands: bool = False
+    is_headcount: bool = False
     """Whether only anonymous totals were recorded."""
-    entered: int = 0
+    manual_votes: int = 0
     """How many of the votes were entered by staff."""
 
     @property
@@ -84,7 +84,7 @@ class Outcome:
         return self.took_part >= self.quorum
 
     @property
-    def numbers(self) -> dict[str, int]:
+    def explanation_values(self) -> dict[str, int]:
         """The variables of the message `explanation_key`."""
         names = ("eligible", "took_part", "quorum", "whole", "needed", "votes")
         return {name: getattr(self, name) for name in names}
@@ -101,7 +101,7 @@ def quorum_needed(rule: QuorumRule, eligible: int) -> int:
             return 0
 
 
-def votes_needed(threshold: Threshold, whole: int, *, rival: int = 0) -> int:
+def votes_needed(threshold: Threshold, base: int, *, rival: int = 0) -> int:
     """Return the smallest number of votes that adopts a decision; always at least 1.
 
     Args:
@@ -112,13 +112,18 @@ def votes_needed(threshold: Threshold, whole: int, *, rival: int = 0) -> int:
         case Threshold.PLURALITY:
             return rival + 1
         case Threshold.MAJORITY:
-            return whole // 2 + 1
+            return base // 2 + 1
         case _:
-            return max(1, ceil(_SHARES[threshold] * whole))
+            return max(1, ceil(_THRESHOLD_SHARES[threshold] * base))
 
 
-def decided(
-    kind: Kind, terms: Terms, tallies: Mapping[str, int], *, eligible: int, took_part: int
+def outcome_from_tallies(
+    kind: BallotKind,
+    terms: VotingTerms,
+    tallies: Mapping[str, int],
+    *,
+    eligible: int,
+    took_part: int,
 ) -> Outcome:
     """Apply the quorum and the threshold to vote totals.
 
@@ -127,29 +132,29 @@ def decided(
         eligible: Organisations on the roll.
         took_part: Organisations that voted, or attended the meeting without voting.
     """
-    ranked = _ranked(kind, tallies)
+    ranked = _rank_choices(kind, tallies)
     quorum = quorum_needed(terms.quorum, eligible)
-    whole = took_part if terms.whole is Whole.PARTICIPATING else eligible
-    needed = votes_needed(terms.threshold, whole, rival=ranked[1][1])
+    base = took_part if terms.whole is ThresholdBase.PARTICIPATING else eligible
+    needed = votes_needed(terms.threshold, base, rival=ranked[1][1])
     if took_part < quorum:
         ruling = _Ruling(Verdict.NO_QUORUM, "no-quorum")
     elif ranked[0][1] >= needed:
         ruling = _Ruling(Verdict.ADOPTED, f"adopted-{kind}", winner=ranked[0][0])
-    elif kind is Kind.FOR_AGAINST:
+    elif kind is BallotKind.FOR_AGAINST:
         is_equal = ranked[0][1] == ranked[1][1] > 0
         ruling = _Ruling(Verdict.NOT_ADOPTED, "equal" if is_equal else "too-few")
     else:
-        ruling = _undecided(ranked, terms.threshold)
+        ruling = _ruling_without_winner(ranked, terms.threshold)
     return Outcome(
         eligible=eligible,
         took_part=took_part,
         quorum=quorum,
         tallies=tallies,
-        whole=whole,
+        whole=base,
         needed=needed,
         votes=ranked[0][1],
         verdict=ruling.verdict,
-        why=f"decision-why-{ruling.why}",
+        explanation_key=f"decision-why-{ruling.reason}",
         winner=ruling.winner,
         leaders=ruling.leaders,
         tied=ruling.tied,
@@ -158,50 +163,50 @@ def decided(
 
 class _Ruling(NamedTuple):
     verdict: Verdict
-    why: str
+    reason: str
     winner: str = ""
     leaders: tuple[str, ...] = ()
     tied: tuple[str, ...] = ()
 
 
-def _ranked(kind: Kind, tallies: Mapping[str, int]) -> list[tuple[str, int]]:
+def _rank_choices(kind: BallotKind, tallies: Mapping[str, int]) -> list[tuple[str, int]]:
     """Return (choice, votes) without abstentions: options by votes, or "for" first."""
-    standing = [(choice, votes) for choice, votes in tallies.items() if choice != Choice.ABSTAIN]
-    if kind is Kind.SINGLE_CHOICE:
-        standing.sort(key=lambda one: -one[1])
-    return standing
+    ranked = [(choice, votes) for choice, votes in tallies.items() if choice != Choice.ABSTAIN]
+    if kind is BallotKind.SINGLE_CHOICE:
+        ranked.sort(key=lambda pair: -pair[1])
+    return ranked
 
 
-def _undecided(ranked: Sequence[tuple[str, int]], threshold: Threshold) -> _Ruling:
+def _ruling_without_winner(ranked: Sequence[tuple[str, int]], threshold: Threshold) -> _Ruling:
     """Choose between rejection, a tie and a run-off when no option has enough votes.
 
     A run-off requires two options with at least one vote each.
     """
-    chosen = [(option, votes) for option, votes in ranked if votes]
-    if not chosen:
+    with_votes = [(option, votes) for option, votes in ranked if votes]
+    if not with_votes:
         return _Ruling(Verdict.NOT_ADOPTED, "nothing-chosen")
     if threshold is Threshold.PLURALITY:
-        return _tied(chosen, votes=chosen[0][1])
-    if len(ranked) == _PAIR:
+        return _tie_ruling(with_votes, votes=with_votes[0][1])
+    if len(ranked) == _RUN_OFF_OPTIONS:
         is_equal = ranked[0][1] == ranked[1][1]
         return _Ruling(Verdict.NOT_ADOPTED, "pair-equal" if is_equal else "pair")
-    if len(chosen) < _PAIR:
+    if len(with_votes) < _RUN_OFF_OPTIONS:
         return _Ruling(Verdict.NOT_ADOPTED, "lone-option")
-    leaders = tuple(option for option, votes in chosen if votes >= chosen[1][1])
-    if len(leaders) > _PAIR:
-        return _tied(chosen, votes=chosen[1][1])
+    leaders = tuple(option for option, votes in with_votes if votes >= with_votes[1][1])
+    if len(leaders) > _RUN_OFF_OPTIONS:
+        return _tie_ruling(with_votes, votes=with_votes[1][1])
     return _Ruling(Verdict.RUN_OFF, "run-off", leaders=leaders)
 
 
-def _tied(chosen: Sequence[tuple[str, int]], *, votes: int) -> _Ruling:
-    leaders = tuple(option for option, its_votes in chosen if its_votes > votes)
-    tied = tuple(option for option, its_votes in chosen if its_votes == votes)
-    why = "second-place-tied" if leaders else "first-place-tied"
-    return _Ruling(Verdict.TIE, why, leaders=leaders, tied=tied)
+def _tie_ruling(with_votes: Sequence[tuple[str, int]], *, votes: int) -> _Ruling:
+    leaders = tuple(option for option, option_votes in with_votes if option_votes > votes)
+    tied = tuple(option for option, option_votes in with_votes if option_votes == votes)
+    reason = "second-place-tied" if leaders else "first-place-tied"
+    return _Ruling(Verdict.TIE, reason, leaders=leaders, tied=tied)
 
 
-def what_decides(
-    kind: Kind, terms: Terms, *, eligible: int, options: int, at_meeting: bool
+def describe_adoption_rule(
+    kind: BallotKind, terms: VotingTerms, *, eligible: int, options: int, at_meeting: bool
 ) -> tuple[str, dict[str, str | int]]:
     """Return (locale key, variables) of the message that states the quorum and majority.
 
@@ -210,36 +215,40 @@ def what_decides(
         options: Number of options in a single-choice ballot.
         at_meeting: Whether everyone present counts as taking part, even without voting.
     """
-    of = Whole.ELIGIBLE.value if terms.whole is Whole.ELIGIBLE else _TAKING_PART[at_meeting]
-    leads_on = options > _PAIR and terms.threshold is not Threshold.PLURALITY
+    base_label = (
+        ThresholdBase.ELIGIBLE.value
+        if terms.whole is ThresholdBase.ELIGIBLE
+        else _BASE_LABELS[at_meeting]
+    )
+    may_have_run_off = options > _RUN_OFF_OPTIONS and terms.threshold is not Threshold.PLURALITY
     return f"decision-by-{kind}", {
         "threshold": terms.threshold.value,
-        "of": "rivals" if terms.threshold is Threshold.PLURALITY else of,
+        "of": "rivals" if terms.threshold is Threshold.PLURALITY else base_label,
         "needed": votes_needed(terms.threshold, eligible),
         "eligible": eligible,
-        "otherwise": "run_off" if leads_on else "nothing",
+        "otherwise": "run_off" if may_have_run_off else "nothing",
         "rule": terms.quorum.value,
         "quorum": quorum_needed(terms.quorum, eligible),
     }
 
 
-def counted(ballot: Ballot, votes: Iterable[Vote]) -> dict[int, Vote]:
+def effective_votes(ballot: Ballot, votes: Iterable[Vote]) -> dict[int, Vote]:
     """Return each organisation's last vote before the deadline, by organisation id.
 
     `votes` may be in any order. They are compared by id, in case the clock was set back.
     """
-    end = ballot.closes_at and ballot.closes_at + CLOSING_SECOND
+    end = ballot.closes_at and ballot.closes_at + CLOSING_GRACE
     in_time = (vote for vote in votes if end is None or vote.at < end)
     return {vote.organisation_id: vote for vote in sorted(in_time, key=lambda vote: vote.id)}
 
 
-def tally(ballot: Ballot, votes: Iterable[Vote]) -> dict[str, int]:
+def tally_votes(ballot: Ballot, votes: Iterable[Vote]) -> dict[str, int]:
     """Count the effective votes for each choice, in the order of `ballot.choices`."""
-    made = Counter(vote.choice for vote in counted(ballot, votes).values())
-    return {choice: made[choice] for choice in ballot.choices}
+    counts = Counter(vote.choice for vote in effective_votes(ballot, votes).values())
+    return {choice: counts[choice] for choice in ballot.choices}
 
 
-def outcome(
+def outcome_from_votes(
     ballot: Ballot, roll: Roll, votes: Collection[Vote], *, present: Collection[int] = ()
 ) -> Outcome:
     """Count individual votes and return the ballot's outcome.
@@ -250,18 +259,46 @@ def outcome(
     Args:
         present: Ids of the organisations checked in at the meeting when the ballot closed.
     """
-    standing = counted(ballot, votes)
-    taking_part = standing.keys() | (roll.organisations & frozenset(present))
-    came = decided(
+    final_votes = effective_votes(ballot, votes)
+    participant_ids = final_votes.keys() | (roll.organisation_ids & frozenset(present))
+    outcome = outcome_from_tallies(
         ballot.kind,
         ballot.terms,
-        tally(ballot, votes),
-        eligible=len(roll.organisations),
-        took_part=len(taking_part),
+        tally_votes(ballot, votes),
+        eligible=len(roll.organisation_ids),
+        took_part=len(participant_ids),
     )
-    return replace(came, entered=sum(vote.is_entered for vote in standing.values()))
+    return replace(outcome, manual_votes=sum(vote.is_manual for vote in final_votes.values()))
 
 
-def needed_for_quorum(eligible: int) -> int:
+def meeting_quorum(eligible: int) -> int:
     """Return a meeting's quorum: half of the `eligible` organisations rounded up, at least 1."""
     return max(1, quorum_needed(QuorumRule.GTE_HALF, eligible))
+
+
+@dataclass(frozen=True)
+class Headcount:
+    """Anonymous vote totals, for a ballot whose individual votes were not recorded."""
+
+    votes_for: int
+    against: int
+    abstained: int
+    present: int = 0
+    """How many voting organisations were present."""
+
+
+def outcome_from_headcount(ballot: Ballot, headcount: Headcount) -> Outcome:
+    """Return the outcome of anonymous totals, by the same rules as for individual votes."""
+    tallies = {
+        Choice.FOR.value: headcount.votes_for,
+        Choice.AGAINST.value: headcount.against,
+        Choice.ABSTAIN.value: headcount.abstained,
+    }
+    outcome = outcome_from_tallies(
+        ballot.kind,
+        ballot.terms,
+        tallies,
+        eligible=ballot.eligible,
+        took_part=headcount.present,
+    )
+    return replace(outcome, is_headcount=True)

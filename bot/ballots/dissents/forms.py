@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.ui.forms.questions import one_question
-from bot.ui.parsing.text import paragraph
+from bot.ui.forms.questions import single_question_form
+from bot.ui.parsing.text import paragraph_parser
 
-LONGEST = 1000
-DISSENT = one_question("dissent", paragraph(LONGEST))
+MAX_DISSENT_CHARS = 1000
+DISSENT_FORM = single_question_form("dissent", paragraph_parser(MAX_DISSENT_CHARS))

@@ -6,49 +6,49 @@ import re
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.ballots.manual_votes.rules import Headcount
+from bot.ballots.counting.rules import Headcount
 from bot.ballots.overview.rules import Ballot, Choice
 from bot.ballots.voting.rules import Vote
 from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal
 
-WITHIN = timedelta(days=3)
+DISSENT_PERIOD = timedelta(days=3)
 """How long after closing a ballot without a meeting (and so without minutes) takes dissents."""
 
-_ORGANISATIONS = 1_000_000
+_ORGANISATION_ID_LIMIT = 1_000_000
 
 
-_OPINION = re.compile(
+_DISSENT_PREFIX = re.compile(
     r"\s*(?:особое мнение|dissenting opinion)\b(?:[^:]{0,100}:\s*)?", re.IGNORECASE
 )
 
 
-def is_opinion(text: str) -> bool:
+def has_dissent_prefix(text: str) -> bool:
     """Return whether the text begins with «Особое мнение» or "Dissenting opinion"."""
-    return _OPINION.match(text) is not None
+    return _DISSENT_PREFIX.match(text) is not None
 
 
-def opinion_in(text: str) -> str:
+def strip_dissent_prefix(text: str) -> str:
     """Remove a leading "Dissenting opinion of X:", unless nothing would remain."""
-    said = _OPINION.match(text)
-    return text[said.end() :].strip() or text if said and ":" in said[0] else text
+    prefix = _DISSENT_PREFIX.match(text)
+    return text[prefix.end() :].strip() or text if prefix and ":" in prefix[0] else text
 
 
 @dataclass(frozen=True)
-class Objector:
+class Dissenter:
     """An organisation that dissents from the result of a ballot."""
 
     ballot_id: int
     organisation_id: int
 
     @property
-    def number(self) -> int:
+    def subject(self) -> int:
         """Both ids packed into one integer, for use as `Draft.subject`."""
-        return self.ballot_id * _ORGANISATIONS + self.organisation_id
+        return self.ballot_id * _ORGANISATION_ID_LIMIT + self.organisation_id
 
     @classmethod
-    def of_number(cls, number: int) -> Objector:
-        return cls(*divmod(number, _ORGANISATIONS))
+    def from_subject(cls, subject: int) -> Dissenter:
+        return cls(*divmod(subject, _ORGANISATION_ID_LIMIT))
 
 
 @dataclass(frozen=True)
@@ -64,14 +64,14 @@ class Dissent:
 
 
 @dataclass(frozen=True)
-class Stand:
+class VotingPosition:
     """What is known about how an organisation voted."""
 
     vote: Vote | None
-    hands: Headcount | None = None
+    headcount: Headcount | None = None
     """The anonymous totals, if individual votes were not recorded."""
-    was_there: bool = False
-    others: int = 0
+    was_present: bool = False
+    other_dissents: int = 0
     """How many other organisations have recorded a dissent."""
 
     @property
@@ -80,13 +80,13 @@ class Stand:
 
         After a head count anyone present may claim so, up to the number of votes against.
         """
-        if self.hands is not None:
-            return self.was_there and self.others < self.hands.against
+        if self.headcount is not None:
+            return self.was_present and self.other_dissents < self.headcount.against
         return self.vote is not None and self.vote.choice == Choice.AGAINST
 
 
 def check_may_dissent(
-    ballot: Ballot, stand: Stand, meeting: Meeting | None, *, now: datetime
+    ballot: Ballot, position: VotingPosition, meeting: Meeting | None, *, now: datetime
 ) -> None:
     """Raise Refusal unless the ballot is counted, the vote was against and there is time.
 
@@ -94,9 +94,9 @@ def check_may_dissent(
     """
     if not ballot.verdict or ballot.closed_at is None:
         raise Refusal("dissent-after-the-end")
-    if not stand.is_against:
+    if not position.is_against:
         raise Refusal("dissent-only-against")
-    if meeting is not None and meeting.minutes is not None:
-        raise Refusal("dissent-minutes-approved", number=meeting.minutes)
-    if meeting is None and now > ballot.closed_at + WITHIN:
-        raise Refusal("dissent-too-late", days=WITHIN.days)
+    if meeting is not None and meeting.minutes_number is not None:
+        raise Refusal("dissent-minutes-approved", number=meeting.minutes_number)
+    if meeting is None and now > ballot.closed_at + DISSENT_PERIOD:
+        raise Refusal("dissent-too-late", days=DISSENT_PERIOD.days)

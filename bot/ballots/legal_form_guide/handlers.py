@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.ballots import callbacks
 from bot.ballots.legal_form_guide import views
-from bot.ballots.legal_form_guide.rules import guide
+from bot.ballots.legal_form_guide.rules import load_guide
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, Route
@@ -13,35 +13,39 @@ from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def open_guide(request: Request, callback: callbacks.OpenGuide | callbacks.OpenGuideFor) -> Screen:
-    """List the legal forms that the guide describes."""
-    return views.forms(guide(), request.language, ballot_id=_ballot_of(callback))
-
-
-def open_form_page(
-    request: Request, callback: callbacks.OpenForm | callbacks.OpenFormFor
+def show_guide(
+    request: Request, callback: callbacks.ShowGuide | callbacks.ShowGuideFromBallot
 ) -> Screen:
-    found = guide()
-    if callback.place >= len(found.forms):
+    """List the legal forms that the guide describes."""
+    return views.guide_screen(load_guide(), request.language, ballot_id=_origin_ballot_id(callback))
+
+
+def show_legal_form(
+    request: Request, callback: callbacks.ShowLegalForm | callbacks.ShowLegalFormFromBallot
+) -> Screen:
+    contents = load_guide()
+    if callback.index >= len(contents.forms):
         raise Refusal("guide-no-such-form")
-    form = found.forms[callback.place]
-    return views.page(found, form, request.language, ballot_id=_ballot_of(callback))
+    form = contents.forms[callback.index]
+    return views.legal_form_screen(
+        contents, form, request.language, ballot_id=_origin_ballot_id(callback)
+    )
 
 
-def _ballot_of(callback: Callback) -> int:
+def _origin_ballot_id(callback: Callback) -> int:
     """Return the id of the ballot from which the guide was opened, or 0."""
     return (
         callback.ballot_id
-        if isinstance(callback, callbacks.OpenGuideFor | callbacks.OpenFormFor)
+        if isinstance(callback, callbacks.ShowGuideFromBallot | callbacks.ShowLegalFormFromBallot)
         else 0
     )
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenGuide, open_guide, Permission.READ_GUIDE),
-        Route(callbacks.OpenForm, open_form_page, Permission.READ_GUIDE),
-        Route(callbacks.OpenGuideFor, open_guide, Permission.READ_GUIDE),
-        Route(callbacks.OpenFormFor, open_form_page, Permission.READ_GUIDE),
+        Route(callbacks.ShowGuide, show_guide, Permission.READ_GUIDE),
+        Route(callbacks.ShowLegalForm, show_legal_form, Permission.READ_GUIDE),
+        Route(callbacks.ShowGuideFromBallot, show_guide, Permission.READ_GUIDE),
+        Route(callbacks.ShowLegalFormFromBallot, show_legal_form, Permission.READ_GUIDE),
     ),
 )

@@ -9,11 +9,11 @@ from enum import StrEnum
 from functools import cache
 from pathlib import Path
 
-Both = Mapping[str, str]
+Translations = Mapping[str, str]
 """A text by language code, "ru" and "en"."""
 
 
-class Fit(StrEnum):
+class Suitability(StrEnum):
     """How well a form suits a cluster. Unsuitable forms are listed to explain why."""
 
     HIGH = "high"
@@ -27,25 +27,25 @@ class LegalForm:
     """Facts about one legal form. The field names are the keys in legal_forms.json."""
 
     id: str
-    name: Both
-    short_name: Both
-    founders: Both
-    governance: Both
-    member_liability: Both
-    exit: Both
-    fit: Fit
-    fit_reason: Both
-    pros: Both
-    cons: Both
-    profit: Both
-    laws: tuple[Both, ...]
+    name: Translations
+    short_name: Translations
+    founders: Translations
+    governance: Translations
+    member_liability: Translations
+    exit: Translations
+    fit: Suitability
+    fit_reason: Translations
+    pros: Translations
+    cons: Translations
+    profit: Translations
+    laws: tuple[Translations, ...]
 
 
 @dataclass(frozen=True)
 class Guide:
     """The contents of legal_forms.json."""
 
-    disclaimer: Both
+    disclaimer: Translations
     ballot_preset: tuple[str, ...]
     """Option keys of the predefined ballot on the legal form."""
     forms: tuple[LegalForm, ...]
@@ -53,12 +53,12 @@ class Guide:
 
 
 @cache
-def guide() -> Guide:
+def load_guide() -> Guide:
     """Load the bundled guide to legal forms; the result is cached."""
     path = Path(__file__).with_name("legal_forms.json")
-    found = json.loads(path.read_text(encoding="utf-8"))
+    data = json.loads(path.read_text(encoding="utf-8"))
     forms = tuple(
-        LegalForm(**{**form, "fit": Fit(form["fit"]), "laws": tuple(form["laws"])})
-        for form in found["forms"]
+        LegalForm(**{**form, "fit": Suitability(form["fit"]), "laws": tuple(form["laws"])})
+        for form in data["forms"]
     )
-    return Guide(found["disclaimer"], tuple(found["ballot_preset"]), forms)
+    return Guide(data["disclaimer"], tuple(data["ballot_preset"]), forms)

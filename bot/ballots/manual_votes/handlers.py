@@ -4,134 +4,158 @@ from __future__ import annotations
 
 from bot.ballots import callbacks
 from bot.ballots.manual_votes import rules, views
-from bot.ballots.manual_votes.rules import Hand
+from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.overview.rules import Ballot, check_is_open
-from bot.ballots.voting.rules import Ground, Vote
+from bot.ballots.voting.rules import Vote, VoteSource
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, Route
-from bot.ui.pagination import page_at
+from bot.ui.pagination import get_page
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def open_hands(request: Request, callback: callbacks.OfBallot) -> Screen:
+def show_vote_entry(request: Request, callback: callbacks.BallotCallback) -> Screen:
     """Show the show-of-hands screen or, without a meeting, ask how the vote was received."""
-    ballot, hands = _given(request, callback)
+    ballot, entries = _get_open_ballot_and_entries(request, callback)
     if ballot.meeting_id is None:
-        return views.remote_entry(ballot, hands)
-    return views.organisations(ballot, hands, ballot.choices[0], page=0)
+        return views.source_picker_screen(ballot, entries)
+    return views.hand_entry_screen(ballot, entries, ballot.choices[0], page=0)
 
 
-def pick_hands(request: Request, callback: callbacks.PickHands | callbacks.EnterHand) -> Screen:
+def show_hand_entry(
+    request: Request, callback: callbacks.ShowHandEntry | callbacks.EnterHandVote
+) -> Screen:
     """List the organisations present, each as a button that enters the selected choice."""
-    ballot, hands = _given(request, callback)
+    ballot, entries = _get_open_ballot_and_entries(request, callback)
     if callback.choice not in ballot.choices:
         raise Refusal("ballot-no-such-choice")
-    return views.organisations(ballot, hands, callback.choice, page=callback.page)
+    return views.hand_entry_screen(ballot, entries, callback.choice, page=callback.page)
 
 
-def enter_hand(request: Request, callback: callbacks.EnterHand) -> Screen:
+def enter_hand_vote(request: Request, callback: callbacks.EnterHandVote) -> Screen:
     """Save one organisation's vote from a show of hands and notify its representatives."""
-    ballot, hands = _given(request, callback)
-    hand = rules.check_may_enter(ballot, hands, callback.organisation_id, callback.choice)
-    _enter(request, ballot, hand, callback.choice, Ground.HAND)
-    return pick_hands(request, callback)
+    ballot, entries = _get_open_ballot_and_entries(request, callback)
+    entry = rules.check_may_enter_vote(ballot, entries, callback.organisation_id, callback.choice)
+    _save_manual_vote(request, ballot, entry, callback.choice, VoteSource.HAND)
+    return show_hand_entry(request, callback)
 
 
-def enter_rest(request: Request, callback: callbacks.EnterRest) -> Screen:
+def enter_remaining_votes(request: Request, callback: callbacks.EnterRemainingVotes) -> Screen:
     """Enter one choice for every checked-in organisation that has no vote yet."""
-    ballot, hands = _given(request, callback)
-    rules.check_may_enter_rest(ballot, hands, callback.attendance_checksum)
-    for hand in rules.silent(hands):
-        rules.check_may_enter(ballot, hands, hand.organisation_id, callback.choice)
-        _enter(request, ballot, hand, callback.choice, Ground.HAND)
-    return open_hands(request, callback)
+    ballot, entries = _get_open_ballot_and_entries(request, callback)
+    rules.check_may_enter_remaining(ballot, entries, callback.attendance_checksum)
+    for entry in rules.entries_without_vote(entries):
+        rules.check_may_enter_vote(ballot, entries, entry.organisation_id, callback.choice)
+        _save_manual_vote(request, ballot, entry, callback.choice, VoteSource.HAND)
+    return show_vote_entry(request, callback)
 
 
-def pick_voter(request: Request, callback: callbacks.PickVoter) -> Screen:
+def choose_remote_voter(request: Request, callback: callbacks.ChooseRemoteVoter) -> Screen:
     """Ask which organisation voted on paper or by telephone."""
-    return _voters(request, callback, callback.ground, page=callback.page)
+    return _show_voter_picker(request, callback, callback.source, page=callback.page)
 
 
-def _voters(
-    request: Request, callback: callbacks.OfBallot, ground: Ground, *, page: int = 0
+def _show_voter_picker(
+    request: Request, callback: callbacks.BallotCallback, source: VoteSource, *, page: int = 0
 ) -> Screen:
     """List the organisations whose vote can be entered, those without a vote first."""
-    _check_ground(ground)
-    ballot, hands = _given(request, callback)
-    able = {hand.organisation_id: hand for hand in hands if hand.is_enterable}
-    order = sorted(able, key=lambda id_: able[id_].vote is not None)
-    shown = page_at(order, page)
-    return views.voters(ballot, [able[id_] for id_ in shown.ids], shown, ground)
+    _check_is_remote(source)
+    ballot, entries = _get_open_ballot_and_entries(request, callback)
+    enterable = {entry.organisation_id: entry for entry in entries if entry.is_enterable}
+    ordered_ids = sorted(
+        enterable, key=lambda organisation_id: enterable[organisation_id].vote is not None
+    )
+    current_page = get_page(ordered_ids, page)
+    return views.voter_picker_screen(
+        ballot,
+        [enterable[organisation_id] for organisation_id in current_page.ids],
+        current_page,
+        source,
+    )
 
 
-def pick_vote(request: Request, callback: callbacks.PickVote | callbacks.EnterVote) -> Screen:
+def choose_remote_vote(
+    request: Request, callback: callbacks.ChooseRemoteVote | callbacks.EnterRemoteVote
+) -> Screen:
     """Ask how an organisation voted on paper or by telephone."""
-    _check_ground(callback.ground)
-    ballot, hands = _given(request, callback)
-    hand = rules.check_may_enter(ballot, hands, callback.organisation_id, ballot.choices[0])
-    return views.vote_of(ballot, hand, callback.ground)
+    _check_is_remote(callback.source)
+    ballot, entries = _get_open_ballot_and_entries(request, callback)
+    entry = rules.check_may_enter_vote(ballot, entries, callback.organisation_id, ballot.choices[0])
+    return views.choice_picker_screen(ballot, entry, callback.source)
 
 
-def enter_vote(request: Request, callback: callbacks.EnterVote) -> Screen:
+def enter_remote_vote(request: Request, callback: callbacks.EnterRemoteVote) -> Screen:
     """Save a paper or telephone vote and notify the organisation's representatives."""
-    _check_ground(callback.ground)
-    ballot, hands = _given(request, callback)
-    hand = rules.check_may_enter(ballot, hands, callback.organisation_id, callback.choice)
-    vote = _enter(request, ballot, hand, callback.choice, callback.ground)
-    return views.entered_for(ballot, hand, vote, _voters(request, callback, callback.ground))
+    _check_is_remote(callback.source)
+    ballot, entries = _get_open_ballot_and_entries(request, callback)
+    entry = rules.check_may_enter_vote(ballot, entries, callback.organisation_id, callback.choice)
+    vote = _save_manual_vote(request, ballot, entry, callback.choice, callback.source)
+    return views.with_entry_confirmation(
+        ballot, entry, vote, _show_voter_picker(request, callback, callback.source)
+    )
 
 
-def show_voters(request: Request, callback: callbacks.EnterVote) -> Screen:
+def show_remote_voters(request: Request, callback: callbacks.EnterRemoteVote) -> Screen:
     """Show the first page of organisations for which a remote vote can be entered."""
-    return _voters(request, callback, callback.ground)
+    return _show_voter_picker(request, callback, callback.source)
 
 
-def _check_ground(ground: Ground) -> None:
-    if ground not in views.WITHOUT_A_HALL:
+def _check_is_remote(source: VoteSource) -> None:
+    if source not in rules.REMOTE_SOURCES:
         raise Refusal("press-out-of-date")
 
 
-def _given(request: Request, callback: callbacks.OfBallot) -> tuple[Ballot, list[Hand]]:
+def _get_open_ballot_and_entries(
+    request: Request, callback: callbacks.BallotCallback
+) -> tuple[Ballot, list[RollEntry]]:
     ballot = request.store.ballots.get(callback.ballot_id)
     check_is_open(ballot, request.now)
-    if not ballot.is_opened:
+    if not ballot.has_opened:
         raise Refusal("ballot-not-open-yet", at=ballot.opens_at)
-    return ballot, request.store.ballots.list_hands(ballot.id)
+    return ballot, request.store.ballots.list_roll_entries(ballot.id)
 
 
-def _enter(request: Request, ballot: Ballot, hand: Hand, choice: str, ground: Ground) -> Vote:
+def _save_manual_vote(
+    request: Request, ballot: Ballot, entry: RollEntry, choice: str, source: VoteSource
+) -> Vote:
     """Save the vote and notify the representatives; an identical entry changes nothing."""
-    if hand.vote is not None and (hand.vote.choice, hand.vote.ground) == (choice, ground):
-        return hand.vote
+    if entry.vote is not None and (entry.vote.choice, entry.vote.ground) == (choice, source):
+        return entry.vote
     vote = request.store.ballots.record_vote(
         ballot.id,
-        hand.organisation_id,
+        entry.organisation_id,
         choice,
-        seen=hand.vote,
+        seen=entry.vote,
         ref=request.actor.ref,
         now=request.now,
-        ground=ground,
+        ground=source,
     )
     if vote is None:
         raise Refusal("ballot-vote-changed-meanwhile")
-    about = {"ballot": ballot.id, "organisation": hand.organisation_id, "version": vote.version}
-    link = request.audit("vote entered", **about, ground=ground)
-    told = views.told(ballot, hand, vote)
-    request.notify_representatives(hand.organisation_id, told, kind="vote", key=link)
+    details = {"ballot": ballot.id, "organisation": entry.organisation_id, "version": vote.version}
+    entry_hash = request.audit("vote entered", **details, ground=source)
+    notice = views.manual_vote_notice(ballot, entry, vote)
+    request.notify_representatives(entry.organisation_id, notice, kind="vote", key=entry_hash)
     return vote
 
 
-_MAY = Permission.ENTER_HANDS
+_PERMISSION = Permission.RECORD_MANUAL_VOTES
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenHands, open_hands, _MAY),
-        Route(callbacks.PickHands, pick_hands, _MAY),
-        Route(callbacks.EnterHand, enter_hand, _MAY, refresh=pick_hands),
-        Route(callbacks.EnterRest, enter_rest, _MAY, refresh=open_hands),
-        Route(callbacks.PickVoter, pick_voter, _MAY),
-        Route(callbacks.PickVote, pick_vote, _MAY, refresh=open_hands),
-        Route(callbacks.EnterVote, enter_vote, _MAY, refresh=show_voters),
+        Route(callbacks.ShowVoteEntry, show_vote_entry, _PERMISSION),
+        Route(callbacks.ShowHandEntry, show_hand_entry, _PERMISSION),
+        Route(callbacks.EnterHandVote, enter_hand_vote, _PERMISSION, refresh=show_hand_entry),
+        Route(
+            callbacks.EnterRemainingVotes,
+            enter_remaining_votes,
+            _PERMISSION,
+            refresh=show_vote_entry,
+        ),
+        Route(callbacks.ChooseRemoteVoter, choose_remote_voter, _PERMISSION),
+        Route(callbacks.ChooseRemoteVote, choose_remote_vote, _PERMISSION, refresh=show_vote_entry),
+        Route(
+            callbacks.EnterRemoteVote, enter_remote_vote, _PERMISSION, refresh=show_remote_voters
+        ),
     ),
 )

@@ -5,66 +5,69 @@ from __future__ import annotations
 import zlib
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
-from bot.ballots.counting.rules import Outcome, decided
-from bot.ballots.overview.rules import Ballot, Choice
-from bot.ballots.voting.rules import Vote
+from bot.ballots.overview.rules import Ballot
+from bot.ballots.voting.rules import Vote, VoteSource
 from bot.refusal import Refusal
+
+REMOTE_SOURCES = (VoteSource.PHONE, VoteSource.PAPER)
 
 
 @dataclass(frozen=True)
-class Hand:
+class RollEntry:
     """An organisation that can vote in a ballot now, with its current vote."""
 
     organisation_id: int
     name: str
     vote: Vote | None = None
-    is_ticked: bool = False
+    needs_manual_entry: bool = False
     """Whether the attendee seems not to use the bot: checked in by staff, no RSVP of their own."""
 
     @property
     def is_enterable(self) -> bool:
         """Whether staff may enter the vote; they cannot override a representative's own."""
-        return self.vote is None or self.vote.is_entered
+        return self.vote is None or self.vote.is_manual
 
 
-def missing(hands: Sequence[Hand]) -> list[Hand]:
+def awaiting_manual_entry(entries: Sequence[RollEntry]) -> list[RollEntry]:
     """Return the attendees who do not use the bot and have no vote yet."""
-    return [hand for hand in hands if hand.is_ticked and hand.vote is None]
+    return [entry for entry in entries if entry.needs_manual_entry and entry.vote is None]
 
 
-def silent(hands: Sequence[Hand]) -> list[Hand]:
-    return [hand for hand in hands if hand.vote is None]
+def entries_without_vote(entries: Sequence[RollEntry]) -> list[RollEntry]:
+    return [entry for entry in entries if entry.vote is None]
 
 
-def silent_ids(hands: Sequence[Hand]) -> set[int]:
+def non_voter_ids(entries: Sequence[RollEntry]) -> set[int]:
     """Return the ids of the organisations in `entries` that have no vote yet."""
-    return {hand.organisation_id for hand in silent(hands)}
+    return {entry.organisation_id for entry in entries_without_vote(entries)}
 
 
-def entered(hands: Sequence[Hand]) -> Mapping[str, int]:
+def tally_manual_votes(entries: Sequence[RollEntry]) -> Mapping[str, int]:
     """Count the votes entered by staff, by choice."""
-    return Counter(hand.vote.choice for hand in hands if hand.vote and hand.vote.is_entered)
+    return Counter(entry.vote.choice for entry in entries if entry.vote and entry.vote.is_manual)
 
 
-def attendance_checksum(hands: Sequence[Hand]) -> int:
+def attendance_checksum(entries: Sequence[RollEntry]) -> int:
     """Return a number that identifies which organisations are present, whatever their votes."""
-    organisation_ids = sorted(hand.organisation_id for hand in hands)
+    organisation_ids = sorted(entry.organisation_id for entry in entries)
     return zlib.crc32(str(organisation_ids).encode())
 
 
-def check_may_enter_rest(ballot: Ballot, hands: Sequence[Hand], seen_checksum: int) -> None:
+def check_may_enter_remaining(
+    ballot: Ballot, entries: Sequence[RollEntry], seen_checksum: int
+) -> None:
     """Refuse a vote for "all the others" unless they are the attendees that the organiser saw."""
     if ballot.meeting_id is None:
         raise Refusal("hands-not-there")
-    if attendance_checksum(hands) != seen_checksum:
+    if attendance_checksum(entries) != seen_checksum:
         raise Refusal("hands-attendance-changed")
 
 
-def check_may_enter(
-    ballot: Ballot, hands: Sequence[Hand], organisation_id: int, choice: str
-) -> Hand:
+def check_may_enter_vote(
+    ballot: Ballot, entries: Sequence[RollEntry], organisation_id: int, choice: str
+) -> RollEntry:
     """Return the organisation's entry if staff may enter this vote for it.
 
     Raises:
@@ -72,37 +75,11 @@ def check_may_enter(
     """
     if choice not in ballot.choices:
         raise Refusal("ballot-no-such-choice")
-    found = next((hand for hand in hands if hand.organisation_id == organisation_id), None)
-    if found is None:
-        raise Refusal("hands-not-there")
-    if not found.is_enterable:
-        raise Refusal("hands-voted-itself", name=found.name)
-    return found
-
-
-@dataclass(frozen=True)
-class Headcount:
-    """Anonymous vote totals, for a ballot whose individual votes were not recorded."""
-
-    votes_for: int
-    against: int
-    abstained: int
-    present: int = 0
-    """How many voting organisations were present."""
-
-
-def outcome_of_hands(ballot: Ballot, hands: Headcount) -> Outcome:
-    """Return the outcome of anonymous totals, by the same rules as for individual votes."""
-    tallies = {
-        Choice.FOR.value: hands.votes_for,
-        Choice.AGAINST.value: hands.against,
-        Choice.ABSTAIN.value: hands.abstained,
-    }
-    came = decided(
-        ballot.kind,
-        ballot.terms,
-        tallies,
-        eligible=ballot.eligible,
-        took_part=hands.present,
+    entry = next(
+        (candidate for candidate in entries if candidate.organisation_id == organisation_id), None
     )
-    return replace(came, is_by_hands=True)
+    if entry is None:
+        raise Refusal("hands-not-there")
+    if not entry.is_enterable:
+        raise Refusal("hands-voted-itself", name=entry.name)
+    return entry

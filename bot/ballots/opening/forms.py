@@ -8,101 +8,109 @@ from datetime import UTC, datetime
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from bot.ballots.legal_form_guide.rules import guide
+from bot.ballots.legal_form_guide.rules import load_guide
 from bot.ballots.opening.rules import (
     AT_MEETING,
-    MOST_MINUTES,
-    TERMS,
-    Slot,
+    MAX_DURATION_MINUTES,
+    PRESET_TERMS,
+    AgendaSlot,
+    build_options,
     check_options,
-    meeting_of,
-    options,
-    slot_of,
+    parse_agenda_slot,
+    parse_meeting_id,
 )
-from bot.ballots.overview.rules import Ballot, Kind, Option
-from bot.ballots.voting.rules import MAY_CHANGE
+from bot.ballots.overview.rules import Ballot, BallotKind, Option
+from bot.ballots.voting.rules import ALLOW_VOTE_CHANGES
 from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Asked, Form, Question
-from bot.ui.forms.questions import one_question, typed
-from bot.ui.parsing.datetimes import moment
-from bot.ui.parsing.text import clean, line, paragraph, reason
+from bot.ui.forms.engine import Form, ParseContext, Question
+from bot.ui.forms.questions import single_question_form, text_question
+from bot.ui.parsing.datetimes import parse_future_datetime
+from bot.ui.parsing.text import line_parser, paragraph_parser, parse_line, reason_parser
 from bot.ui.screen import Text
 
-LONGEST_TITLE = 80
-LONGEST_QUESTION = 500
-LONGEST_OPTIONS = 700
-KINDS = ("for_against", "single_choice", "legal_form")
-NOW = "now"
-BY_HAND = "by_hand"
+MAX_TITLE_CHARS = 80
+MAX_QUESTION_CHARS = 500
+MAX_OPTION_LIST_CHARS = 700
+KIND_CHOICES = ("for_against", "single_choice", "legal_form")
+OPENS_NOW = "now"
+CLOSES_MANUALLY = "by_hand"
 
-_MINUTES = re.compile(r"([0-9]{1,3})\s*(?:мин(?:ут[аы]?)?|min(?:utes?)?)?\.?", re.IGNORECASE)
+_MINUTES_PATTERN = re.compile(
+    r"([0-9]{1,3})\s*(?:мин(?:ут[аы]?)?|min(?:utes?)?)?\.?", re.IGNORECASE
+)
 
-REASON = one_question("ballot_added", reason(300))
-LASTS = (BY_HAND, "5", "10")
+LATE_ITEM_REASON_FORM = single_question_form("ballot_added", reason_parser(300))
+DURATION_CHOICES = (CLOSES_MANUALLY, "5", "10")
 
 
-def _chosen(text: str, _asked: Asked, *, among: tuple[str, ...]) -> str:
+def _parse_choice(text: str, _context: ParseContext, *, among: tuple[str, ...]) -> str:
     if text not in among:
         raise Refusal("form-choose-button")
     return text
 
 
-def _options(text: str, _asked: Asked) -> str:
+def _parse_options(text: str, _context: ParseContext) -> str:
     """Validate a list of options, one per line."""
-    clean = paragraph(LONGEST_OPTIONS)(text)
-    check_options(options(clean.splitlines()))
-    return clean
+    cleaned = paragraph_parser(MAX_OPTION_LIST_CHARS)(text)
+    check_options(build_options(cleaned.splitlines()))
+    return cleaned
 
 
-def _opening(text: str, asked: Asked) -> str:
+def _parse_opening(text: str, context: ParseContext) -> str:
     """Accept a date and time, OPENS_NOW, or an agenda slot.
 
     An incomplete slot also passes: the form's check then asks for the meeting or the item.
     """
-    if text in {NOW, AT_MEETING} or slot_of(text) or meeting_of(text):
+    if text in {OPENS_NOW, AT_MEETING} or parse_agenda_slot(text) or parse_meeting_id(text):
         return text
-    return _moment(text, asked).isoformat()
+    return _parse_local_datetime(text, context).isoformat()
 
 
-def _lasting(text: str, _asked: Asked) -> str:
+def _parse_duration(text: str, _context: ParseContext) -> str:
     """Accept a number of minutes or CLOSES_MANUALLY."""
-    if text == BY_HAND:
-        return BY_HAND
-    found = _MINUTES.fullmatch(clean(text, limit=20))
-    if found is None or not 1 <= int(found[1]) <= MOST_MINUTES:
-        raise Refusal("ballot-minutes-shape", most=MOST_MINUTES)
-    return str(int(found[1]))
+    if text == CLOSES_MANUALLY:
+        return CLOSES_MANUALLY
+    match = _MINUTES_PATTERN.fullmatch(parse_line(text, limit=20))
+    if match is None or not 1 <= int(match[1]) <= MAX_DURATION_MINUTES:
+        raise Refusal("ballot-minutes-shape", most=MAX_DURATION_MINUTES)
+    return str(int(match[1]))
 
 
-def _closing(text: str, asked: Asked) -> str:
+def _parse_closing(text: str, context: ParseContext) -> str:
     """Accept a date and time after the opening, or CLOSES_MANUALLY."""
-    if text == BY_HAND:
-        return BY_HAND
-    closes = _moment(text, asked)
-    opens = asked.answers.get("ballot_opens", NOW)
-    if opens != NOW and closes.astimezone(UTC) <= datetime.fromisoformat(opens).astimezone(UTC):
+    if text == CLOSES_MANUALLY:
+        return CLOSES_MANUALLY
+    closes = _parse_local_datetime(text, context)
+    opens = context.answers.get("ballot_opens", OPENS_NOW)
+    if opens != OPENS_NOW and closes.astimezone(UTC) <= datetime.fromisoformat(opens).astimezone(
+        UTC
+    ):
         raise Refusal("ballot-closes-too-early", at=closes)
     return closes.isoformat()
 
 
-def _moment(text: str, asked: Asked) -> datetime:
-    return moment(text, asked.now, ZoneInfo(str(asked.now.tzinfo)))
+def _parse_local_datetime(text: str, context: ParseContext) -> datetime:
+    return parse_future_datetime(text, context.now, ZoneInfo(str(context.now.tzinfo)))
 
 
-def _opens(value: str) -> object:
-    slot = slot_of(value)
+def _display_opening(value: str) -> object:
+    slot = parse_agenda_slot(value)
     if slot:
         return Text.of("ballot-opens-at-item", at=slot.starts, item=slot.item)
-    return Text(f"ballot-opens-{value}") if value == NOW else datetime.fromisoformat(value)
+    return Text(f"ballot-opens-{value}") if value == OPENS_NOW else datetime.fromisoformat(value)
 
 
-def _closes(value: str) -> object:
-    return Text(f"ballot-closes-{value}") if value == BY_HAND else datetime.fromisoformat(value)
+def _display_closing(value: str) -> object:
+    return (
+        Text(f"ballot-closes-{value}")
+        if value == CLOSES_MANUALLY
+        else datetime.fromisoformat(value)
+    )
 
 
-def _lasts(value: str) -> object:
-    if value in LASTS:
+def _display_duration(value: str) -> object:
+    if value in DURATION_CHOICES:
         return Text(f"ballot-lasts-{value}")
     return Text.of("ballot-lasts-minutes", minutes=int(value))
 
@@ -111,11 +119,11 @@ def _is_at_meeting(answers: Mapping[str, str]) -> bool:
     return answers.get("ballot_opens", "").startswith(AT_MEETING)
 
 
-def _is_on_its_own(answers: Mapping[str, str]) -> bool:
+def _is_standalone(answers: Mapping[str, str]) -> bool:
     return not _is_at_meeting(answers)
 
 
-def _has_own_words(answers: Mapping[str, str]) -> bool:
+def _is_custom_ballot(answers: Mapping[str, str]) -> bool:
     return answers.get("ballot_kind") != "legal_form"
 
 
@@ -123,121 +131,125 @@ def _has_options(answers: Mapping[str, str]) -> bool:
     return answers.get("ballot_kind") == "single_choice"
 
 
-def ballot_of(answers: Mapping[str, str], said: Callable[[str], str]) -> Ballot:
+def ballot_from_answers(answers: Mapping[str, str], translate: Callable[[str], str]) -> Ballot:
     """Build an unsaved ballot from the answers to BALLOT_FORM.
 
     Args:
         translate: Returns the text of a locale key; used for the predefined legal-form ballot.
     """
-    is_on_form = not _has_own_words(answers)
-    slot = slot_of(answers["ballot_opens"])
+    is_preset = not _is_custom_ballot(answers)
+    slot = parse_agenda_slot(answers["ballot_opens"])
     title, question = answers.get("ballot_title", ""), answers.get("ballot_question", "")
-    kind, lasts = answers["ballot_kind"], answers.get("ballot_lasts", BY_HAND)
+    kind, duration = answers["ballot_kind"], answers.get("ballot_lasts", CLOSES_MANUALLY)
     titles = answers.get("ballot_options", "").splitlines()
     return Ballot(
         id=0,
         number=0,
-        title=said("ballot-preset-title") if is_on_form else title,
-        question=said("ballot-preset-question") if is_on_form else question,
-        kind=Kind.FOR_AGAINST if kind == Kind.FOR_AGAINST else Kind.SINGLE_CHOICE,
-        options=_preset(said) if is_on_form else options(titles),
-        terms=TERMS[answers["ballot_rules"]],
-        opens_at=_instant(answers["ballot_opens"]),
-        closes_at=_instant(answers.get("ballot_closes", BY_HAND)),
+        title=translate("ballot-preset-title") if is_preset else title,
+        question=translate("ballot-preset-question") if is_preset else question,
+        kind=BallotKind.FOR_AGAINST if kind == BallotKind.FOR_AGAINST else BallotKind.SINGLE_CHOICE,
+        options=_legal_form_options(translate) if is_preset else build_options(titles),
+        terms=PRESET_TERMS[answers["ballot_rules"]],
+        opens_at=_datetime_from_answer(answers["ballot_opens"]),
+        closes_at=_datetime_from_answer(answers.get("ballot_closes", CLOSES_MANUALLY)),
         meeting_id=slot.meeting_id if slot else None,
         item=slot.item if slot else 0,
-        may_change=MAY_CHANGE,
-        minutes=0 if lasts == BY_HAND else int(lasts),
+        may_change=ALLOW_VOTE_CHANGES,
+        minutes=0 if duration == CLOSES_MANUALLY else int(duration),
     )
 
 
-def _preset(said: Callable[[str], str]) -> tuple[Option, ...]:
-    return tuple(Option(key, said(f"ballot-option-{key}")) for key in guide().ballot_preset)
+def _legal_form_options(translate: Callable[[str], str]) -> tuple[Option, ...]:
+    return tuple(
+        Option(key, translate(f"ballot-option-{key}")) for key in load_guide().ballot_preset
+    )
 
 
-def _instant(answer: str) -> datetime | None:
-    is_moment = answer not in {NOW, BY_HAND} and slot_of(answer) is None
-    return datetime.fromisoformat(answer) if is_moment else None
+def _datetime_from_answer(answer: str) -> datetime | None:
+    is_datetime = answer not in {OPENS_NOW, CLOSES_MANUALLY} and parse_agenda_slot(answer) is None
+    return datetime.fromisoformat(answer) if is_datetime else None
 
 
-def answers_of(ballot: Ballot, meeting: Meeting | None, zone: ZoneInfo) -> dict[str, str]:
+def answers_from_ballot(ballot: Ballot, meeting: Meeting | None, zone: ZoneInfo) -> dict[str, str]:
     """Return the BALLOT_FORM answers that reproduce a ballot, with times in `zone`."""
-    rule = next((name for name, terms in TERMS.items() if terms == ballot.terms), "")
+    preset = next((name for name, terms in PRESET_TERMS.items() if terms == ballot.terms), "")
     return {
         "ballot_kind": "legal_form" if ballot.is_on_legal_form else ballot.kind.value,
         "ballot_title": ballot.title,
         "ballot_question": ballot.question,
         "ballot_options": "\n".join(option.title for option in ballot.options),
-        "ballot_rules": rule,
-        **_times_of(ballot, meeting, zone),
+        "ballot_rules": preset,
+        **_schedule_answers(ballot, meeting, zone),
     }
 
 
-def _times_of(ballot: Ballot, meeting: Meeting | None, zone: ZoneInfo) -> dict[str, str]:
+def _schedule_answers(ballot: Ballot, meeting: Meeting | None, zone: ZoneInfo) -> dict[str, str]:
     if meeting is not None:
-        slot = Slot(meeting.id, ballot.item, meeting.plan.starts)
-        lasts = str(ballot.minutes or BY_HAND)
-        return {"ballot_opens": slot.answer, "ballot_lasts": lasts}
+        slot = AgendaSlot(meeting.id, ballot.item, meeting.plan.starts)
+        duration = str(ballot.minutes or CLOSES_MANUALLY)
+        return {"ballot_opens": slot.answer, "ballot_lasts": duration}
     opens, closes = ballot.opens_at, ballot.closes_at
     return {
-        "ballot_opens": opens.astimezone(zone).isoformat() if opens else NOW,
-        "ballot_closes": closes.astimezone(zone).isoformat() if closes else BY_HAND,
+        "ballot_opens": opens.astimezone(zone).isoformat() if opens else OPENS_NOW,
+        "ballot_closes": closes.astimezone(zone).isoformat() if closes else CLOSES_MANUALLY,
     }
 
 
-BALLOT = Form(
+BALLOT_FORM = Form(
     "ballot",
     (
         Question(
             "ballot_kind",
-            partial(_chosen, among=KINDS),
-            choices=KINDS,
-            labels="ballot-kind",
-            shown=lambda value: Text(f"ballot-kind-{value}"),
+            partial(_parse_choice, among=KIND_CHOICES),
+            choices=KIND_CHOICES,
+            label_prefix="ballot-kind",
+            display=lambda value: Text(f"ballot-kind-{value}"),
         ),
         Question(
             "ballot_title",
-            lambda text, _asked: line(LONGEST_TITLE)(text),
-            when=_has_own_words,
+            lambda text, _context: line_parser(MAX_TITLE_CHARS)(text),
+            when=_is_custom_ballot,
         ),
         Question(
             "ballot_question",
-            lambda text, _asked: paragraph(LONGEST_QUESTION)(text),
-            when=_has_own_words,
+            lambda text, _context: paragraph_parser(MAX_QUESTION_CHARS)(text),
+            when=_is_custom_ballot,
         ),
-        Question("ballot_options", _options, when=_has_options),
+        Question("ballot_options", _parse_options, when=_has_options),
         Question(
             "ballot_rules",
-            partial(_chosen, among=tuple(TERMS)),
-            choices=tuple(TERMS),
-            labels="ballot-rules",
-            shown=lambda value: Text(f"ballot-rules-{value}"),
+            partial(_parse_choice, among=tuple(PRESET_TERMS)),
+            choices=tuple(PRESET_TERMS),
+            label_prefix="ballot-rules",
+            display=lambda value: Text(f"ballot-rules-{value}"),
         ),
         Question(
             "ballot_opens",
-            _opening,
-            choices=(NOW, AT_MEETING),
-            labels="ballot-opens",
-            shown=_opens,
+            _parse_opening,
+            choices=(OPENS_NOW, AT_MEETING),
+            label_prefix="ballot-opens",
+            display=_display_opening,
         ),
         Question(
             "ballot_lasts",
-            _lasting,
-            choices=LASTS,
-            labels="ballot-lasts",
+            _parse_duration,
+            choices=DURATION_CHOICES,
+            label_prefix="ballot-lasts",
             when=_is_at_meeting,
-            shown=_lasts,
+            display=_display_duration,
         ),
         Question(
             "ballot_closes",
-            _closing,
-            when=_is_on_its_own,
-            choices=(BY_HAND,),
-            labels="ballot-closes",
-            shown=_closes,
+            _parse_closing,
+            when=_is_standalone,
+            choices=(CLOSES_MANUALLY,),
+            label_prefix="ballot-closes",
+            display=_display_closing,
         ),
     ),
-    prepares=True,
+    has_own_preview=True,
 )
 
-MOTION = Form("motion", (typed("text", paragraph(LONGEST_QUESTION)),), prepares=True)
+MOTION_FORM = Form(
+    "motion", (text_question("text", paragraph_parser(MAX_QUESTION_CHARS)),), has_own_preview=True
+)

@@ -8,21 +8,32 @@ from datetime import date
 from bot.ballots import callbacks
 from bot.ballots.counting.rules import quorum_needed
 from bot.ballots.opening import rules, views
-from bot.ballots.opening.forms import BALLOT, MOTION, REASON, answers_of, ballot_of
-from bot.ballots.opening.rules import (
-    TERMS,
-    Place,
-    check_is_prepared,
-    check_may_put,
-    item_without_reason,
-    title_of,
+from bot.ballots.opening.forms import (
+    BALLOT_FORM,
+    LATE_ITEM_REASON_FORM,
+    MOTION_FORM,
+    answers_from_ballot,
+    ballot_from_answers,
 )
-from bot.ballots.opening.services import is_being_prepared, is_taking_votes, open_ballot, release
-from bot.ballots.overview.handlers import list_ballots, with_acts
-from bot.ballots.overview.rules import Ballot, Kind
-from bot.ballots.overview.views import card
-from bot.ballots.voting.rules import MAY_CHANGE
-from bot.meetings.overview.rules import MEETING_IS_OVER, Item, Meeting
+from bot.ballots.opening.rules import (
+    PRESET_TERMS,
+    AgendaItemRef,
+    check_may_put_to_vote,
+    find_late_item_without_reason,
+    unique_motion_title,
+)
+from bot.ballots.opening.services import (
+    detach_unused_ballots,
+    is_ballot_open,
+    is_ballot_unpublished,
+    open_ballot,
+)
+from bot.ballots.overview.handlers import show_ballots
+from bot.ballots.overview.rules import Ballot, BallotKind
+from bot.ballots.overview.services import with_organiser_controls
+from bot.ballots.overview.views import ballot_card_screen
+from bot.ballots.voting.rules import ALLOW_VOTE_CHANGES
+from bot.meetings.overview.rules import MEETING_ENDED_JOB, AgendaItem, Meeting
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
@@ -30,84 +41,88 @@ from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
-from bot.working_days import days_off
+from bot.working_days import list_weekday_holidays
 
-_MAY = Permission.CALL_BALLOTS
-
-
-def prepare(request: Request, _callback: callbacks.Prepare) -> Screen:
-    return open_form(request, BALLOT)
+_PERMISSION = Permission.MANAGE_BALLOTS
 
 
-def change_prepared(request: Request, callback: callbacks.ChangePrepared) -> Screen:
+def start_new_ballot(request: Request, _callback: callbacks.CreateBallot) -> Screen:
+    return open_form(request, BALLOT_FORM)
+
+
+def start_ballot_edit(request: Request, callback: callbacks.EditBallot) -> Screen:
     """Open the prefilled form of an unpublished ballot; submitting replaces the ballot."""
-    ballot = _preparing(request, callback.ballot_id)
-    answers = answers_of(ballot, _meeting(request, ballot), request.app.zone)
-    return open_form(request, BALLOT, subject=ballot.id, given=answers)
+    ballot = _get_unpublished_ballot(request, callback.ballot_id)
+    answers = answers_from_ballot(ballot, _find_meeting(request, ballot), request.app.zone)
+    return open_form(request, BALLOT_FORM, subject_id=ballot.id, initial=answers)
 
 
-def choose_item(request: Request, _draft: Draft, answer: str) -> Screen | None:
+def check_opening_answer(request: Request, _draft: Draft, answer: str) -> Screen | None:
     """Return a meeting or agenda item picker if the answer still lacks one, else None.
 
     Raises:
         Refusal: If no meeting is upcoming, or the chosen meeting or item is no longer valid.
     """
-    slot = rules.slot_of(answer)
+    slot = rules.parse_agenda_slot(answer)
     if slot is not None:
         meeting = request.store.meetings.find(slot.meeting_id)
         items = request.store.meetings.list_agenda(slot.meeting_id)
-        rules.check_slot(slot, meeting, items)
+        rules.check_agenda_slot(slot, meeting, items)
         return None
-    named = rules.meeting_of(answer)
-    if named is None and answer != rules.AT_MEETING:
+    meeting_id = rules.parse_meeting_id(answer)
+    if meeting_id is None and answer != rules.AT_MEETING:
         return None
-    ahead = request.store.meetings.list_ahead()
-    return _offered(request, [m for m in ahead if named in {None, m.id}])
+    upcoming = request.store.meetings.list_active()
+    return _show_slot_picker(
+        request, [candidate for candidate in upcoming if meeting_id in {None, candidate.id}]
+    )
 
 
-def _offered(request: Request, meetings: list[Meeting]) -> Screen:
+def _show_slot_picker(request: Request, meetings: list[Meeting]) -> Screen:
     draft = request.store.drafts.find_open(request.actor.id)
     if not meetings or draft is None:
         raise Refusal("ballot-no-meeting-ahead")
     if len(meetings) > 1:
-        return views.which_meeting(draft, meetings)
+        return views.meeting_picker_screen(draft, meetings)
     [meeting] = meetings
     items = request.store.meetings.list_agenda(meeting.id)
-    return views.which_item(draft, meeting, items)
+    return views.item_picker_screen(draft, meeting, items)
 
 
 def submit_ballot(request: Request, draft: Draft) -> Screen:
     """Save an unpublished ballot, discarding the one being edited, and show its preview."""
-    ballot = ballot_of(draft.answers, lambda key: request.app.plain(Text(key)))
+    ballot = ballot_from_answers(
+        draft.answers, lambda key: request.app.in_default_language(Text(key))
+    )
     eligible = request.store.ballots.count_eligible(ballot)
     rules.check_may_open(ballot, eligible=eligible, now=request.now)
     if draft.subject:
-        replaced = _preparing(request, draft.subject)
+        replaced = _get_unpublished_ballot(request, draft.subject)
         request.store.ballots.discard(replaced.id, request.now)
-    id_ = request.store.ballots.prepare(ballot, by=request.actor.ref)
-    return _prepared(request, _preparing(request, id_ or 0))
+    ballot_id = request.store.ballots.add(ballot, actor_ref=request.actor.ref)
+    return _show_preview(request, _get_unpublished_ballot(request, ballot_id or 0))
 
 
-def open_prepared(request: Request, callback: callbacks.OfBallot) -> Screen:
+def manage_ballot(request: Request, callback: callbacks.BallotCallback) -> Screen:
     """Show an organiser the ballot's preview, its card if published, or the list if closed."""
     ballot = request.store.ballots.find(callback.ballot_id)
     if ballot is None:
         raise Refusal("ballot-discarded")
     if ballot.closed_at is not None:
-        return show_ballots(request, ballot.id)
+        return return_to_ballot_list(request, ballot.id)
     if ballot.called_at is not None:
         present = request.store.ballots.count_present(ballot)
         eligible = request.store.ballots.count_eligible(ballot)
-        shown = card(ballot, [], is_over=False, present=present, eligible=eligible)
-        return with_acts(request, ballot, shown)
-    return _prepared(request, ballot)
+        view = ballot_card_screen(ballot, [], is_over=False, present=present, eligible=eligible)
+        return with_organiser_controls(request, ballot, view)
+    return _show_preview(request, ballot)
 
 
-def call_ballot(request: Request, callback: callbacks.CallBallot) -> Screen:
+def publish_ballot(request: Request, callback: callbacks.PublishBallot) -> Screen:
     """Schedule a ballot without a meeting to open at its opening time, or now if none is ahead."""
-    ballot = _preparing(request, callback.ballot_id)
-    rules.check_opens_at(ballot, meeting_id=None)
-    return _called(request, ballot)
+    ballot = _get_unpublished_ballot(request, callback.ballot_id)
+    rules.check_belongs_to_meeting(ballot, meeting_id=None)
+    return _publish(request, ballot)
 
 
 def put_to_vote(request: Request, callback: callbacks.PutToVote) -> Screen:
@@ -116,141 +131,147 @@ def put_to_vote(request: Request, callback: callbacks.PutToVote) -> Screen:
     First asks for a reason if the agenda item was added late, and for confirmation if too few
     organisations have checked in for a quorum.
     """
-    ballot = _puttable(request, callback)
-    if _wants_reason(request, ballot, callback.meeting_id):
-        return open_form(request, REASON, subject=ballot.id)
-    present = request.store.ballots.count_registered(callback.meeting_id)
+    ballot = _get_meeting_ballot(request, callback)
+    if _needs_late_item_reason(request, ballot, callback.meeting_id):
+        return open_form(request, LATE_ITEM_REASON_FORM, subject_id=ballot.id)
+    present = request.store.ballots.count_checked_in(callback.meeting_id)
     eligible = request.store.ballots.count_eligible(ballot)
     if present < quorum_needed(ballot.terms.quorum, eligible):
-        return views.sure_to_put(ballot, callback.meeting_id, present=present, eligible=eligible)
-    return _called(request, ballot)
+        return views.no_quorum_confirmation_screen(
+            ballot, callback.meeting_id, present=present, eligible=eligible
+        )
+    return _publish(request, ballot)
 
 
-def put_without_quorum(request: Request, callback: callbacks.PutWithoutQuorum) -> Screen:
+def put_to_vote_without_quorum(
+    request: Request, callback: callbacks.PutToVoteWithoutQuorum
+) -> Screen:
     """Open a ballot at its meeting regardless of attendance; a late item still needs a reason."""
-    ballot = _puttable(request, callback)
-    if _wants_reason(request, ballot, callback.meeting_id):
-        return open_form(request, REASON, subject=ballot.id)
-    return _called(request, ballot)
+    ballot = _get_meeting_ballot(request, callback)
+    if _needs_late_item_reason(request, ballot, callback.meeting_id):
+        return open_form(request, LATE_ITEM_REASON_FORM, subject_id=ballot.id)
+    return _publish(request, ballot)
 
 
-def _wants_reason(request: Request, ballot: Ballot, meeting_id: int) -> bool:
+def _needs_late_item_reason(request: Request, ballot: Ballot, meeting_id: int) -> bool:
     agenda = request.store.meetings.list_agenda(meeting_id)
-    return item_without_reason(ballot.item, agenda) is not None
+    return find_late_item_without_reason(ballot.item, agenda) is not None
 
 
-def _puttable(
-    request: Request, callback: callbacks.PutToVote | callbacks.PutWithoutQuorum
+def _get_meeting_ballot(
+    request: Request, callback: callbacks.PutToVote | callbacks.PutToVoteWithoutQuorum
 ) -> Ballot:
     """Return the unpublished ballot; refuse unless it is at this meeting, now in progress."""
-    ballot = _preparing(request, callback.ballot_id)
-    rules.check_opens_at(ballot, meeting_id=callback.meeting_id)
-    rules.check_may_put(request.store.meetings.find(ballot.meeting_id or 0))
+    ballot = _get_unpublished_ballot(request, callback.ballot_id)
+    rules.check_belongs_to_meeting(ballot, meeting_id=callback.meeting_id)
+    rules.check_may_put_to_vote(request.store.meetings.find(ballot.meeting_id or 0))
     return ballot
 
 
-def _called(request: Request, ballot: Ballot) -> Screen:
+def _publish(request: Request, ballot: Ballot) -> Screen:
     opens_at = max(request.now, ballot.opens_at or request.now)
-    called = replace(ballot, opens_at=opens_at, closes_at=rules.closing_of(ballot, opens_at))
-    eligible = request.store.ballots.list_eligible(ballot.meeting_id)
-    rules.check_may_open(called, eligible=len(eligible), now=request.now)
-    if not request.store.ballots.call(
-        ballot.id, opens_at=opens_at, closes_at=called.closes_at, now=request.now
+    scheduled = replace(ballot, opens_at=opens_at, closes_at=rules.closing_time(ballot, opens_at))
+    eligible_ids = request.store.ballots.list_eligible_ids(ballot.meeting_id)
+    rules.check_may_open(scheduled, eligible=len(eligible_ids), now=request.now)
+    if not request.store.ballots.publish(
+        ballot.id, opens_at=opens_at, closes_at=scheduled.closes_at, now=request.now
     ):
         raise Refusal("ballot-called-already")
     request.store.jobs.schedule("ballot opening", str(ballot.id), opens_at)
-    link = request.audit("ballot called", ballot=ballot.id)
-    said = views.called(called, now=request.now)
-    request.give_receipt(said, key=link)
-    return said
+    entry_hash = request.audit("ballot called", ballot=ballot.id)
+    receipt = views.publication_receipt(scheduled, now=request.now)
+    request.queue_receipt(receipt, key=entry_hash)
+    return receipt
 
 
-def ask_to_discard(request: Request, callback: callbacks.AskToDiscard) -> Screen:
-    return views.sure_to_discard(_preparing(request, callback.ballot_id))
+def ask_to_discard_ballot(request: Request, callback: callbacks.AskToDiscardBallot) -> Screen:
+    return views.discard_confirmation_screen(_get_unpublished_ballot(request, callback.ballot_id))
 
 
-def discard(request: Request, callback: callbacks.Discard) -> Screen:
-    ballot = _preparing(request, callback.ballot_id)
+def discard_ballot(request: Request, callback: callbacks.DiscardBallot) -> Screen:
+    ballot = _get_unpublished_ballot(request, callback.ballot_id)
     request.store.ballots.discard(ballot.id, request.now)
-    return views.discarded(ballot)
+    return views.discard_receipt(ballot)
 
 
-def show_ballots(request: Request, _subject: int) -> Screen:
+def return_to_ballot_list(request: Request, _subject: int) -> Screen:
     """Show the first page of the ballot list, for example after a form is submitted twice."""
-    return list_ballots(request, callbacks.OpenBallots(0))
+    return show_ballots(request, callbacks.ShowBallots(0))
 
 
-def _prepared(request: Request, ballot: Ballot) -> Screen:
+def _show_preview(request: Request, ballot: Ballot) -> Screen:
     eligible = request.store.ballots.count_eligible(ballot)
-    meeting = _meeting(request, ballot)
+    meeting = _find_meeting(request, ballot)
     if meeting is None:
-        return views.prepared(ballot, eligible, off=_days_off(request, ballot))
+        return views.ballot_preview_screen(
+            ballot, eligible, holidays=_days_off_while_open(request, ballot)
+        )
     items = request.store.meetings.list_agenda(meeting.id)
-    return views.prepared_at(ballot, eligible, meeting, items)
+    return views.meeting_ballot_preview_screen(ballot, eligible, meeting, items)
 
 
-def _days_off(request: Request, ballot: Ballot) -> tuple[date, ...]:
+def _days_off_while_open(request: Request, ballot: Ballot) -> tuple[date, ...]:
     if ballot.closes_at is None:
         return ()
     zone, opens = request.app.zone, ballot.opens_at or request.now
-    return days_off(opens.astimezone(zone).date(), ballot.closes_at.astimezone(zone).date())
+    return list_weekday_holidays(
+        opens.astimezone(zone).date(), ballot.closes_at.astimezone(zone).date()
+    )
 
 
-def _meeting(request: Request, ballot: Ballot) -> Meeting | None:
+def _find_meeting(request: Request, ballot: Ballot) -> Meeting | None:
     return None if ballot.meeting_id is None else request.store.meetings.get(ballot.meeting_id)
 
 
-def _preparing(request: Request, ballot_id: int) -> Ballot:
-    return rules.check_is_prepared(request.store.ballots.find(ballot_id))
+def _get_unpublished_ballot(request: Request, ballot_id: int) -> Ballot:
+    return rules.check_is_unpublished(request.store.ballots.find(ballot_id))
 
 
-def submit_reason(request: Request, draft: Draft) -> Screen:
+def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
     """Save for the minutes why a late agenda item is voted on, then put it to the vote."""
-    ballot = _preparing_additions(request, draft.subject)
+    ballot = _get_unpublished_ballot(request, draft.subject)
     if ballot.meeting_id is None:
         raise Refusal("ballot-meeting-over")
-    item = item_without_reason(ballot.item, request.store.meetings.list_agenda(ballot.meeting_id))
+    item = find_late_item_without_reason(
+        ballot.item, request.store.meetings.list_agenda(ballot.meeting_id)
+    )
     if item is not None:
-        request.store.preparation.record_reason(item.id, draft.answers["text"])
+        request.store.agendas.save_late_item_reason(item.id, draft.answers["text"])
         request.audit("late item admitted", meeting=ballot.meeting_id, item=item.number)
     return put_to_vote(request, callbacks.PutToVote(ballot.id, ballot.meeting_id))
 
 
-def show_ballot(request: Request, ballot_id: int) -> Screen:
+def manage_ballot_by_id(request: Request, ballot_id: int) -> Screen:
     """Show the same screen as `manage_ballot`."""
-    return open_prepared(request, callbacks.OpenPrepared(ballot_id))
+    return manage_ballot(request, callbacks.ManageBallot(ballot_id))
 
 
-def _preparing_additions(request: Request, ballot_id: int) -> Ballot:
-    return check_is_prepared(request.store.ballots.find(ballot_id))
-
-
-def choose_item_motions(request: Request, callback: callbacks.Move) -> Screen:
+def choose_motion_item(request: Request, callback: callbacks.ChooseMotionItem) -> Screen:
     """Ask which agenda item a motion belongs to; open the form if there is only one."""
     meeting = request.store.meetings.get(callback.meeting_id)
-    check_may_put(meeting)
+    check_may_put_to_vote(meeting)
     items = request.store.meetings.list_agenda(meeting.id)
     if len(items) == 1:
-        return _ask(request, Place(meeting.id, items[0].number))
-    return views.which_item_motions(meeting, items)
+        return _open_motion_form(request, AgendaItemRef(meeting.id, items[0].number))
+    return views.motion_item_picker_screen(meeting, items)
 
 
-def ask_for_words(request: Request, callback: callbacks.MoveAt) -> Screen:
+def start_motion(request: Request, callback: callbacks.StartMotion) -> Screen:
     """Ask for the text of a motion raised under an agenda item."""
-    return _ask(request, Place(callback.meeting_id, callback.item))
+    return _open_motion_form(request, AgendaItemRef(callback.meeting_id, callback.item))
 
 
-def _ask(request: Request, place: Place) -> Screen:
-    _check_place(request, place.number)
-    return open_form(request, MOTION, subject=place.number)
+def _open_motion_form(request: Request, item_ref: AgendaItemRef) -> Screen:
+    _get_motion_item(request, item_ref.subject)
+    return open_form(request, MOTION_FORM, subject_id=item_ref.subject)
 
 
-def _check_place(request: Request, number: int) -> Item:
+def _get_motion_item(request: Request, subject: int) -> AgendaItem:
     """Return the agenda item; refuse if it is gone or the meeting is not in progress."""
-    place = Place.of_number(number)
-    check_may_put(request.store.meetings.find(place.meeting_id))
-    agenda = request.store.meetings.list_agenda(place.meeting_id)
-    item = next((item for item in agenda if item.number == place.item), None)
+    item_ref = AgendaItemRef.from_subject(subject)
+    check_may_put_to_vote(request.store.meetings.find(item_ref.meeting_id))
+    agenda = request.store.meetings.list_agenda(item_ref.meeting_id)
+    item = next((item for item in agenda if item.number == item_ref.item), None)
     if item is None:
         raise Refusal("ballot-meeting-changed")
     return item
@@ -258,61 +279,79 @@ def _check_place(request: Request, number: int) -> Item:
 
 def submit_motion(request: Request, draft: Draft) -> Screen:
     """Save a motion as an unpublished simple-majority ballot and show its preview."""
-    item, place = _check_place(request, draft.subject), Place.of_number(draft.subject)
-    taken = {ballot.title for ballot in request.store.ballots.list_of_meeting(place.meeting_id)}
+    item, item_ref = (
+        _get_motion_item(request, draft.subject),
+        AgendaItemRef.from_subject(draft.subject),
+    )
+    used_titles = {
+        ballot.title for ballot in request.store.ballots.list_for_meeting(item_ref.meeting_id)
+    }
     ballot = Ballot(
         id=0,
         number=0,
-        title=title_of(item.title, taken),
+        title=unique_motion_title(item.title, used_titles),
         question=draft.answers["text"],
-        kind=Kind.FOR_AGAINST,
+        kind=BallotKind.FOR_AGAINST,
         options=(),
-        terms=TERMS["ordinary"],
+        terms=PRESET_TERMS["ordinary"],
         opens_at=None,
         closes_at=None,
-        may_change=MAY_CHANGE,
-        meeting_id=place.meeting_id,
-        item=place.item,
+        may_change=ALLOW_VOTE_CHANGES,
+        meeting_id=item_ref.meeting_id,
+        item=item_ref.item,
     )
-    id_ = request.store.ballots.prepare(ballot, by=request.actor.ref)
-    return open_prepared(request, callbacks.OpenPrepared(id_ or 0))
+    ballot_id = request.store.ballots.add(ballot, actor_ref=request.actor.ref)
+    return manage_ballot(request, callbacks.ManageBallot(ballot_id or 0))
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Prepare, prepare, _MAY, has_side_effects=True),
-        Route(callbacks.OpenPrepared, open_prepared, _MAY),
-        Route(callbacks.CallBallot, call_ballot, _MAY, refresh=open_prepared),
-        Route(callbacks.PutToVote, put_to_vote, _MAY, refresh=open_prepared),
-        Route(callbacks.PutWithoutQuorum, put_without_quorum, _MAY, refresh=open_prepared),
-        Route(callbacks.ChangePrepared, change_prepared, _MAY, refresh=open_prepared),
-        Route(callbacks.AskToDiscard, ask_to_discard, _MAY, refresh=open_prepared),
-        Route(callbacks.Discard, discard, _MAY, refresh=open_prepared),
-        Route(callbacks.Move, choose_item_motions, _MAY, has_side_effects=True),
-        Route(callbacks.MoveAt, ask_for_words, _MAY, refresh=choose_item_motions),
+        Route(callbacks.CreateBallot, start_new_ballot, _PERMISSION, has_side_effects=True),
+        Route(callbacks.ManageBallot, manage_ballot, _PERMISSION),
+        Route(callbacks.PublishBallot, publish_ballot, _PERMISSION, refresh=manage_ballot),
+        Route(callbacks.PutToVote, put_to_vote, _PERMISSION, refresh=manage_ballot),
+        Route(
+            callbacks.PutToVoteWithoutQuorum,
+            put_to_vote_without_quorum,
+            _PERMISSION,
+            refresh=manage_ballot,
+        ),
+        Route(callbacks.EditBallot, start_ballot_edit, _PERMISSION, refresh=manage_ballot),
+        Route(
+            callbacks.AskToDiscardBallot, ask_to_discard_ballot, _PERMISSION, refresh=manage_ballot
+        ),
+        Route(callbacks.DiscardBallot, discard_ballot, _PERMISSION, refresh=manage_ballot),
+        Route(callbacks.ChooseMotionItem, choose_motion_item, _PERMISSION, has_side_effects=True),
+        Route(callbacks.StartMotion, start_motion, _PERMISSION, refresh=choose_motion_item),
     ),
     forms=(
         FormRoute(
-            BALLOT,
-            _MAY,
+            BALLOT_FORM,
+            _PERMISSION,
             submit_ballot,
-            show_ballots,
-            {"ballot_opens": choose_item},
-            precondition=_preparing,
+            return_to_ballot_list,
+            {"ballot_opens": check_opening_answer},
+            precondition=_get_unpublished_ballot,
         ),
         FormRoute(
-            REASON,
-            Permission.CALL_BALLOTS,
-            submit_reason,
-            show_ballot,
-            precondition=_preparing_additions,
+            LATE_ITEM_REASON_FORM,
+            Permission.MANAGE_BALLOTS,
+            submit_late_item_reason,
+            manage_ballot_by_id,
+            precondition=_get_unpublished_ballot,
         ),
-        FormRoute(MOTION, _MAY, submit_motion, show_ballots, precondition=_check_place),
+        FormRoute(
+            MOTION_FORM,
+            _PERMISSION,
+            submit_motion,
+            return_to_ballot_list,
+            precondition=_get_motion_item,
+        ),
     ),
-    jobs={"ballot opening": open_ballot, MEETING_IS_OVER: release},
+    jobs={"ballot opening": open_ballot, MEETING_ENDED_JOB: detach_unused_ballots},
     before_send={
-        "ballot opened": is_taking_votes,
-        "ballot not opened": is_being_prepared,
-        "ballot released": is_being_prepared,
+        "ballot opened": is_ballot_open,
+        "ballot not opened": is_ballot_unpublished,
+        "ballot released": is_ballot_unpublished,
     },
 )

@@ -12,33 +12,33 @@ from itertools import count
 
 from bot.ballots.overview.rules import (
     Ballot,
+    BallotKind,
     DecisionClass,
-    Kind,
     Option,
     QuorumRule,
-    Terms,
     Threshold,
-    Whole,
+    ThresholdBase,
+    VotingTerms,
 )
-from bot.meetings.overview.rules import Item, Meeting, MeetingStatus
+from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
 from bot.refusal import Refusal
 
-FEWEST_OPTIONS, MOST_OPTIONS = 2, 10
-LONGEST_OPTION = 60
-MOST_MINUTES = 60
+MIN_OPTIONS, MAX_OPTIONS = 2, 10
+MAX_OPTION_CHARS = 60
+MAX_DURATION_MINUTES = 60
 AT_MEETING = "at_meeting"
 
 _MINUTE = timedelta(minutes=1)
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
-LONGEST_TITLE = 80
-_ITEMS = 1000
-_SLOT = re.compile(rf"{AT_MEETING}:([0-9]{{1,9}}):([0-9]{{1,3}}):([0-9]{{1,9}})")
-_MEETING = re.compile(rf"{AT_MEETING}:([0-9]{{1,9}})")
+MAX_TITLE_CHARS = 80
+_ITEM_NUMBER_LIMIT = 1000
+_SLOT_PATTERN = re.compile(rf"{AT_MEETING}:([0-9]{{1,9}}):([0-9]{{1,3}}):([0-9]{{1,9}})")
+_MEETING_PATTERN = re.compile(rf"{AT_MEETING}:([0-9]{{1,9}})")
 
 
 @dataclass(frozen=True)
-class Slot:
+class AgendaSlot:
     """The meeting and agenda item chosen in the ballot form."""
 
     meeting_id: int
@@ -52,44 +52,48 @@ class Slot:
         return f"{AT_MEETING}:{self.meeting_id}:{self.item}:{(self.starts - _EPOCH) // _MINUTE}"
 
 
-def slot_of(answer: str) -> Slot | None:
+def parse_agenda_slot(answer: str) -> AgendaSlot | None:
     """Parse an `AgendaSlot.answer`; return None for any other text."""
-    found = _SLOT.fullmatch(answer)
-    if found is None:
+    match = _SLOT_PATTERN.fullmatch(answer)
+    if match is None:
         return None
-    meeting, item, minutes = map(int, found.groups())
-    return Slot(meeting, item, _EPOCH + minutes * _MINUTE)
+    meeting_id, item, minutes = map(int, match.groups())
+    return AgendaSlot(meeting_id, item, _EPOCH + minutes * _MINUTE)
 
 
-def meeting_of(answer: str) -> int | None:
+def parse_meeting_id(answer: str) -> int | None:
     """Return the id in the form answer "at_meeting:<id>", or None for any other text."""
-    found = _MEETING.fullmatch(answer)
-    return int(found[1]) if found else None
+    match = _MEETING_PATTERN.fullmatch(answer)
+    return int(match[1]) if match else None
 
 
-def check_slot(slot: Slot, meeting: Meeting | None, items: Iterable[Item]) -> None:
+def check_agenda_slot(
+    slot: AgendaSlot, meeting: Meeting | None, items: Iterable[AgendaItem]
+) -> None:
     """Raise Refusal if the meeting is over, was rescheduled or no longer has the item."""
     if meeting is None or meeting.status not in {
         MeetingStatus.ANNOUNCED,
         MeetingStatus.REGISTRATION,
     }:
         raise Refusal("ballot-meeting-over")
-    is_as_said = Slot(meeting.id, slot.item, meeting.plan.starts).answer == slot.answer
-    if not is_as_said or slot.item not in {item.number for item in items}:
+    has_same_start = AgendaSlot(meeting.id, slot.item, meeting.plan.starts).answer == slot.answer
+    if not has_same_start or slot.item not in {item.number for item in items}:
         raise Refusal("ballot-meeting-changed")
 
 
-def _terms(threshold: Threshold, whole: Whole = Whole.PARTICIPATING) -> Terms:
-    return Terms(QuorumRule.GTE_HALF, threshold, whole, DecisionClass.ADVISORY)
+def _advisory_terms(
+    threshold: Threshold, base: ThresholdBase = ThresholdBase.PARTICIPATING
+) -> VotingTerms:
+    return VotingTerms(QuorumRule.GTE_HALF, threshold, base, DecisionClass.ADVISORY)
 
 
-TERMS = {
-    "ordinary": _terms(Threshold.MAJORITY),
-    "two_thirds": _terms(Threshold.TWO_THIRDS),
-    "three_quarters": _terms(Threshold.THREE_QUARTERS),
-    "unanimous": _terms(Threshold.UNANIMOUS),
-    "of_all": _terms(Threshold.MAJORITY, Whole.ELIGIBLE),
-    "two_thirds_of_all": _terms(Threshold.TWO_THIRDS, Whole.ELIGIBLE),
+PRESET_TERMS = {
+    "ordinary": _advisory_terms(Threshold.MAJORITY),
+    "two_thirds": _advisory_terms(Threshold.TWO_THIRDS),
+    "three_quarters": _advisory_terms(Threshold.THREE_QUARTERS),
+    "unanimous": _advisory_terms(Threshold.UNANIMOUS),
+    "of_all": _advisory_terms(Threshold.MAJORITY, ThresholdBase.ELIGIBLE),
+    "two_thirds_of_all": _advisory_terms(Threshold.TWO_THIRDS, ThresholdBase.ELIGIBLE),
 }
 """The terms that an organiser can choose from, by form answer.
 
@@ -98,17 +102,17 @@ of the Russian Federation, art. 181.2.
 """
 
 
-def options(titles: Iterable[str]) -> tuple[Option, ...]:
+def build_options(titles: Iterable[str]) -> tuple[Option, ...]:
     """Return options with the keys "1", "2", …; raise Refusal if too many or too long."""
-    found = tuple(Option(str(number), title) for number, title in enumerate(titles, 1))
-    if len(found) > MOST_OPTIONS:
-        raise Refusal("ballot-too-many-options", most=MOST_OPTIONS)
-    if any(len(option.title) > LONGEST_OPTION for option in found):
-        raise Refusal("ballot-option-too-long", longest=LONGEST_OPTION)
-    return found
+    options = tuple(Option(str(number), title) for number, title in enumerate(titles, 1))
+    if len(options) > MAX_OPTIONS:
+        raise Refusal("ballot-too-many-options", most=MAX_OPTIONS)
+    if any(len(option.title) > MAX_OPTION_CHARS for option in options):
+        raise Refusal("ballot-option-too-long", longest=MAX_OPTION_CHARS)
+    return options
 
 
-def check_is_prepared(ballot: Ballot | None) -> Ballot:
+def check_is_unpublished(ballot: Ballot | None) -> Ballot:
     """Return the ballot; raise Refusal if it is published or was discarded (None)."""
     if ballot is None:
         raise Refusal("ballot-discarded")
@@ -117,13 +121,13 @@ def check_is_prepared(ballot: Ballot | None) -> Ballot:
     return ballot
 
 
-def check_opens_at(ballot: Ballot, *, meeting_id: int | None) -> None:
+def check_belongs_to_meeting(ballot: Ballot, *, meeting_id: int | None) -> None:
     """Raise Refusal if the ballot's meeting is not `meeting_id` (None for no meeting)."""
     if ballot.meeting_id != meeting_id:
         raise Refusal("ballot-waits-elsewhere")
 
 
-def check_may_put(meeting: Meeting | None) -> None:
+def check_may_put_to_vote(meeting: Meeting | None) -> None:
     """Raise Refusal unless the meeting's check-in has opened and it has not ended."""
     if meeting is not None and meeting.status is MeetingStatus.ANNOUNCED:
         raise Refusal("ballot-meeting-not-begun", at=meeting.plan.starts)
@@ -131,15 +135,7 @@ def check_may_put(meeting: Meeting | None) -> None:
         raise Refusal("ballot-meeting-over")
 
 
-def may_close_by_hand(ballot: Ballot) -> bool:
-    """Return whether the ballot has no deadline or is held at a meeting.
-
-    At a meeting organisers can see that everyone has voted. Elsewhere voters rely on the deadline.
-    """
-    return ballot.closes_at is None or ballot.meeting_id is not None
-
-
-def closing_of(ballot: Ballot, opens_at: datetime) -> datetime | None:
+def closing_time(ballot: Ballot, opens_at: datetime) -> datetime | None:
     """Return the deadline if the ballot opens at `opens_at`; None if it closes manually."""
     return opens_at + ballot.minutes * _MINUTE if ballot.minutes else ballot.closes_at
 
@@ -148,7 +144,7 @@ def closing_of(ballot: Ballot, opens_at: datetime) -> datetime | None:
 class Roll:
     """The organisations entitled to vote, fixed when the ballot opens."""
 
-    organisations: frozenset[int]
+    organisation_ids: frozenset[int]
     hash: str
     """The ballot's `definition_hash` at the opening."""
 
@@ -159,25 +155,25 @@ def check_may_open(ballot: Ballot, *, eligible: int, now: datetime) -> None:
         raise Refusal("ballot-roll-empty")
     if ballot.closes_at is not None and ballot.closes_at <= max(now, ballot.opens_at or now):
         raise Refusal("ballot-closes-too-early", at=ballot.closes_at)
-    if ballot.kind is Kind.SINGLE_CHOICE:
+    if ballot.kind is BallotKind.SINGLE_CHOICE:
         check_options(ballot.options)
 
 
 def check_options(options: Collection[Option]) -> None:
     """Raise Refusal for fewer than two options, or duplicates ignoring case and spacing."""
-    if len(options) < FEWEST_OPTIONS:
-        raise Refusal("ballot-too-few-options", fewest=FEWEST_OPTIONS)
+    if len(options) < MIN_OPTIONS:
+        raise Refusal("ballot-too-few-options", fewest=MIN_OPTIONS)
     if len({" ".join(option.title.casefold().split()) for option in options}) < len(options):
         raise Refusal("ballot-same-options")
 
 
-def frozen_roll(ballot: Ballot, organisations: Iterable[int]) -> Roll:
+def build_roll(ballot: Ballot, organisation_ids: Iterable[int]) -> Roll:
     """Return a roll of these organisations with the ballot's definition hash."""
-    roll = frozenset(organisations)
+    roll = frozenset(organisation_ids)
     return Roll(roll, definition_hash(ballot, roll))
 
 
-def definition_hash(ballot: Ballot, organisations: Collection[int]) -> str:
+def definition_hash(ballot: Ballot, organisation_ids: Collection[int]) -> str:
     """Return the hex SHA-256 of the question, terms, schedule and roll, to detect changes.
 
     The input is compact UTF-8 JSON with sorted keys and UTC times. It uses the original deadline,
@@ -191,52 +187,58 @@ def definition_hash(ballot: Ballot, organisations: Collection[int]) -> str:
         "kind": ballot.kind,
         "options": [[option.key, option.title] for option in ballot.options],
         "terms": [terms.quorum, terms.threshold, terms.whole, terms.decision_class],
-        "opens_at": _utc(ballot.opens_at),
-        "closes_at": _utc(ballot.first_closes_at or ballot.closes_at),
+        "opens_at": _utc_isoformat(ballot.opens_at),
+        "closes_at": _utc_isoformat(ballot.first_closes_at or ballot.closes_at),
         "meeting": ballot.meeting_id and [ballot.meeting_id, ballot.item],
         "run_off_of": ballot.run_off_of,
         "may_change": ballot.may_change,
-        "roll": sorted(organisations),
+        "roll": sorted(organisation_ids),
     }
     canonical = json.dumps(definition, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
     return sha256(canonical.encode()).hexdigest()
 
 
-def _utc(at: datetime | None) -> str | None:
+def _utc_isoformat(at: datetime | None) -> str | None:
     return None if at is None else at.astimezone(UTC).isoformat()
 
 
-def item_without_reason(number: int, agenda: Iterable[Item]) -> Item | None:
+def find_late_item_without_reason(number: int, agenda: Iterable[AgendaItem]) -> AgendaItem | None:
     """Return agenda item `number` if it was added late and no reason to decide it is recorded."""
-    return next((i for i in agenda if i.number == number and i.is_added and not i.reason), None)
+    return next(
+        (item for item in agenda if item.number == number and item.is_added and not item.reason),
+        None,
+    )
 
 
 @dataclass(frozen=True)
-class Place:
+class AgendaItemRef:
     """A meeting and the number of one of its agenda items."""
 
     meeting_id: int
     item: int
 
     @property
-    def number(self) -> int:
+    def subject(self) -> int:
         """Both fields packed into one integer, for use as `Draft.subject`."""
-        return self.meeting_id * _ITEMS + self.item
+        return self.meeting_id * _ITEM_NUMBER_LIMIT + self.item
 
     @classmethod
-    def of_number(cls, number: int) -> Place:
-        return cls(*divmod(number, _ITEMS))
+    def from_subject(cls, subject: int) -> AgendaItemRef:
+        return cls(*divmod(subject, _ITEM_NUMBER_LIMIT))
 
 
-def title_of(item: str, taken: Collection[str]) -> str:
+def unique_motion_title(item_title: str, used_titles: Collection[str]) -> str:
     """Return the item's title, shortened to fit, with " (2)", " (3)", … if already used."""
-    names = (_cut(item, f" ({number})" if number > 1 else "") for number in count(1))
-    return next(name for name in names if name not in taken)
+    candidates = (
+        _truncate_with_suffix(item_title, f" ({number})" if number > 1 else "")
+        for number in count(1)
+    )
+    return next(title for title in candidates if title not in used_titles)
 
 
-def _cut(item: str, end: str) -> str:
+def _truncate_with_suffix(title: str, suffix: str) -> str:
     """Append the suffix, cutting the title between words to fit MAX_TITLE_CHARS."""
-    room = LONGEST_TITLE - len(end)
-    if len(item) <= room:
-        return f"{item}{end}"
-    return f"{item[: room - 1].rsplit(' ', 1)[0].rstrip(' ,;:—–-')}…{end}"
+    max_chars = MAX_TITLE_CHARS - len(suffix)
+    if len(title) <= max_chars:
+        return f"{title}{suffix}"
+    return f"{title[: max_chars - 1].rsplit(' ', 1)[0].rstrip(' ,;:—–-')}…{suffix}"

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.ballots.opening.rules import Roll, check_may_open, frozen_roll
-from bot.ballots.opening.views import not_opened, opened, released
-from bot.ballots.overview.rules import CLOSING_SECOND, Ballot, is_open_at
-from bot.ballots.reminders.services import set_reminders
-from bot.meetings.overview.rules import MeetingStatus, by_person, names_of
+from bot.ballots.opening.rules import Roll, build_roll, check_may_open
+from bot.ballots.opening.views import (
+    ballot_detached_notice,
+    ballot_opened_notice,
+    opening_failed_notice,
+)
+from bot.ballots.overview.rules import CLOSING_GRACE, Ballot, is_open_at
+from bot.ballots.reminders.services import schedule_vote_reminders
+from bot.meetings.overview.rules import MeetingStatus, group_seats_by_person, seat_names_by_id
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
-from bot.ui.i18n import refused
+from bot.ui.i18n import refusal_text
 from bot.ui.request import Context, JobContext
 
 
@@ -22,59 +26,68 @@ def open_ballot(job: JobContext) -> None:
     job ran after its deadline, is unpublished and the organisers are notified.
     """
     ballot = job.store.ballots.find(int(job.key))
-    if ballot is None or ballot.called_at is None or ballot.is_opened:
+    if ballot is None or ballot.called_at is None or ballot.has_opened:
         return
-    organisations = job.store.ballots.list_eligible(ballot.meeting_id)
+    eligible_ids = job.store.ballots.list_eligible_ids(ballot.meeting_id)
     try:
-        check_may_open(ballot, eligible=len(organisations), now=job.now)
+        check_may_open(ballot, eligible=len(eligible_ids), now=job.now)
     except Refusal as refusal:
-        _give_back(job, ballot, refusal)
+        _abort_opening(job, ballot, refusal)
         return
     numbered = replace(ballot, number=job.store.ballots.next_number())
-    roll = frozen_roll(numbered, organisations)
-    if job.store.ballots.open(numbered, roll):
-        _follow(job, replace(numbered, roll_hash=roll.hash), roll)
+    roll = build_roll(numbered, eligible_ids)
+    if job.store.ballots.mark_opened(numbered, roll):
+        _finish_opening(job, replace(numbered, roll_hash=roll.hash), roll)
 
 
-def _follow(job: JobContext, ballot: Ballot, roll: Roll) -> None:
+def _finish_opening(job: JobContext, ballot: Ballot, roll: Roll) -> None:
     """Write the journal entry, schedule the closing and reminders, and notify the voters."""
-    where = {"meeting": ballot.meeting_id, "item": ballot.item} if ballot.meeting_id else {}
+    meeting_details = (
+        {"meeting": ballot.meeting_id, "item": ballot.item} if ballot.meeting_id else {}
+    )
     job.audit(
         "ballot opened",
         ballot=ballot.id,
         number=ballot.number,
-        eligible=len(roll.organisations),
+        eligible=len(roll.organisation_ids),
         hash=roll.hash,
-        **where,
+        **meeting_details,
     )
     if ballot.closes_at is not None:
-        closing = ballot.closes_at + CLOSING_SECOND
+        closing = ballot.closes_at + CLOSING_GRACE
         job.store.jobs.schedule("ballot closing", str(ballot.id), closing)
-    set_reminders(job, ballot)
-    about = f"{ballot.id}:{ballot.number}"
-    for person, seats in by_person(job.store.ballots.list_voters(ballot.id)).items():
-        job.notify(person, opened(ballot, names_of(seats)), kind="ballot opened", key=about)
+    schedule_vote_reminders(job, ballot)
+    key = f"{ballot.id}:{ballot.number}"
+    for person, seats in group_seats_by_person(job.store.ballots.list_voters(ballot.id)).items():
+        job.notify(
+            person,
+            ballot_opened_notice(ballot, seat_names_by_id(seats)),
+            kind="ballot opened",
+            key=key,
+        )
 
 
-def is_taking_votes(context: Context, _person_id: int, key: str) -> bool:
+def is_ballot_open(context: Context, _person_id: int, key: str) -> bool:
     """Return whether the ballot whose id starts the message key accepts votes now."""
     ballot = context.store.ballots.find(id_from_key(key))
     return ballot is not None and is_open_at(ballot, context.now)
 
 
-def is_being_prepared(context: Context, _person_id: int, key: str) -> bool:
+def is_ballot_unpublished(context: Context, _person_id: int, key: str) -> bool:
     """Return whether the ballot whose id starts the message key is still unpublished."""
     ballot = context.store.ballots.find(id_from_key(key))
     return ballot is not None and ballot.called_at is None
 
 
-def _give_back(job: JobContext, ballot: Ballot, refusal: Refusal) -> None:
-    job.store.ballots.call_off(ballot.id)
-    about = f"{ballot.id}:{job.due_at.isoformat()}"
-    job.notify_organisers(not_opened(ballot, refused(refusal)), kind="ballot not opened", key=about)
+def _abort_opening(job: JobContext, ballot: Ballot, refusal: Refusal) -> None:
+    job.store.ballots.unpublish(ballot.id)
+    key = f"{ballot.id}:{job.due_at.isoformat()}"
+    job.notify_organisers(
+        opening_failed_notice(ballot, refusal_text(refusal)), kind="ballot not opened", key=key
+    )
 
 
-def release(job: JobContext) -> None:
+def detach_unused_ballots(job: JobContext) -> None:
     """Detach unpublished ballots from the closed or cancelled meeting whose id is `job.key`.
 
     The ballots stay unpublished, and the organisers are notified so that they can decide.
@@ -82,7 +95,7 @@ def release(job: JobContext) -> None:
     meeting = job.store.meetings.find(int(job.key))
     if meeting is None or meeting.status not in {MeetingStatus.CLOSED, MeetingStatus.CANCELLED}:
         return
-    for ballot in job.store.ballots.list_of_meeting(meeting.id):
-        if job.store.ballots.release(ballot.id):
-            said = released(ballot, meeting)
-            job.notify_organisers(said, kind="ballot released", key=str(ballot.id))
+    for ballot in job.store.ballots.list_for_meeting(meeting.id):
+        if job.store.ballots.detach_from_meeting(ballot.id):
+            notice = ballot_detached_notice(ballot, meeting)
+            job.notify_organisers(notice, kind="ballot released", key=str(ballot.id))

@@ -7,101 +7,120 @@ from datetime import date, datetime
 
 from bot.ballots import callbacks
 from bot.ballots.closing.rules import is_repeatable
-from bot.ballots.opening.rules import AT_MEETING, Slot
+from bot.ballots.opening.rules import AT_MEETING, AgendaSlot
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.overview.views import (
-    described,
-    more_about,
-    question_of,
-    to_list,
-    turnout,
-    would_vote,
+    back_to_list_row,
+    description_paragraphs,
+    details_row,
+    eligible_count_text,
+    question_paragraphs,
+    turnout_text,
 )
-from bot.ballots.results.views import span
-from bot.ballots.voting.views import choice_buttons, until
-from bot.meetings.callbacks import AddItems, Manage
-from bot.meetings.overview.rules import Item, Meeting, MeetingStatus
-from bot.meetings.overview.views import agenda_line
+from bot.ballots.results.views import days_off_text
+from bot.ballots.voting.views import choice_buttons, deadline_text
+from bot.meetings.callbacks import ManageMeeting, StartAddAgendaItems
+from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
+from bot.meetings.overview.views import agenda_item_line
+from bot.ui.forms.callbacks import ChooseAnswer, ResumeForm
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.views import Answer, Resume
-from bot.ui.pagination import numbered, short
+from bot.ui.pagination import numbered_list, shorten_label
 from bot.ui.screen import Button, Screen, Text, screen
 
 
-def which_meeting(draft: Draft, ahead: Sequence[Meeting]) -> Screen:
+def meeting_picker_screen(draft: Draft, meetings: Sequence[Meeting]) -> Screen:
     """Ask, within the ballot form, at which meeting the ballot will be held."""
     rows = [
         [
             Button(
-                Text.of("ballot-meeting-line", at=m.plan.starts, title=short(m.title)),
-                Answer(draft.version, f"{AT_MEETING}:{m.id}"),
+                Text.of(
+                    "ballot-meeting-line",
+                    at=meeting.plan.starts,
+                    title=shorten_label(meeting.title),
+                ),
+                ChooseAnswer(draft.version, f"{AT_MEETING}:{meeting.id}"),
             )
         ]
-        for m in ahead
+        for meeting in meetings
     ]
-    return screen(Text("ballot-which-meeting"), buttons=[*rows, [_to_question(draft)]])
+    return screen(Text("ballot-which-meeting"), buttons=[*rows, [_back_to_form_button(draft)]])
 
 
-def which_item(draft: Draft, meeting: Meeting, items: Sequence[Item]) -> Screen:
+def item_picker_screen(draft: Draft, meeting: Meeting, items: Sequence[AgendaItem]) -> Screen:
     """Ask, within the ballot form, which agenda item the ballot belongs to."""
     rows = [
         [
             Button(
-                Text.of("ballot-item-line", item=item.number, title=short(item.title)),
-                Answer(draft.version, Slot(meeting.id, item.number, meeting.plan.starts).answer),
+                Text.of("ballot-item-line", item=item.number, title=shorten_label(item.title)),
+                ChooseAnswer(
+                    draft.version, AgendaSlot(meeting.id, item.number, meeting.plan.starts).answer
+                ),
             )
         ]
         for item in items
     ]
-    said = Text.of("ballot-which-item", at=meeting.plan.starts, title=meeting.title)
-    return screen(said, buttons=[*rows, [_to_question(draft)]])
+    text = Text.of("ballot-which-item", at=meeting.plan.starts, title=meeting.title)
+    return screen(text, buttons=[*rows, [_back_to_form_button(draft)]])
 
 
-def _to_question(draft: Draft) -> Button:
-    return Button(Text("form-back"), Resume(draft.subject, draft.form))
+def _back_to_form_button(draft: Draft) -> Button:
+    return Button(Text("form-back"), ResumeForm(draft.subject, draft.form))
 
 
-def prepared_at(ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence[Item]) -> Screen:
+def meeting_ballot_preview_screen(
+    ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence[AgendaItem]
+) -> Screen:
     """Preview an unpublished ballot; offer to open it if its meeting is in progress."""
-    is_open = meeting.status is MeetingStatus.REGISTRATION
-    call = (
+    is_in_progress = meeting.status is MeetingStatus.REGISTRATION
+    open_row = (
         [Button(Text("ballot-call-now"), callbacks.PutToVote(ballot.id, meeting.id))]
-        if is_open
+        if is_in_progress
         else []
     )
     return screen(
-        Text("ballot-prepared-now" if is_open else "ballot-prepared-at"),
-        *described(ballot, eligible),
-        *([] if is_open else _where(ballot, eligible, meeting, items)),
-        buttons=[call, *_changes(ballot), [_run(meeting.id)], to_list()],
+        Text("ballot-prepared-now" if is_in_progress else "ballot-prepared-at"),
+        *description_paragraphs(ballot, eligible),
+        *([] if is_in_progress else _upcoming_meeting_paragraphs(ballot, eligible, meeting, items)),
+        buttons=[
+            open_row,
+            *_edit_rows(ballot),
+            [_manage_meeting_button(meeting.id)],
+            back_to_list_row(),
+        ],
     )
 
 
-def _where(ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence[Item]) -> list[Text]:
-    place = Text.of("ballot-place", at=meeting.plan.starts, title=meeting.title)
-    item = [agenda_line(item) for item in items if item.number == ballot.item]
-    who = (until(ballot), would_vote(eligible))
-    return [Text.of("lines", lines=(place, *item)), Text.of("lines", lines=who)]
+def _upcoming_meeting_paragraphs(
+    ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence[AgendaItem]
+) -> list[Text]:
+    meeting_line = Text.of("ballot-place", at=meeting.plan.starts, title=meeting.title)
+    item = [agenda_item_line(item) for item in items if item.number == ballot.item]
+    voting_lines = (deadline_text(ballot), eligible_count_text(eligible))
+    return [Text.of("lines", lines=(meeting_line, *item)), Text.of("lines", lines=voting_lines)]
 
 
-def sure_to_put(ballot: Ballot, meeting_id: int, *, present: int, eligible: int) -> Screen:
+def no_quorum_confirmation_screen(
+    ballot: Ballot, meeting_id: int, *, present: int, eligible: int
+) -> Screen:
     """Ask whether to open a ballot although too few organisations are present."""
-    said = Text.of("ballot-put-sure", title=ballot.title, present=present, eligible=eligible)
-    yes = Button(Text("ballot-put-yes"), callbacks.PutWithoutQuorum(ballot.id, meeting_id))
-    return screen(said, buttons=[[yes], [_run(meeting_id)]])
+    text = Text.of("ballot-put-sure", title=ballot.title, present=present, eligible=eligible)
+    confirm = Button(
+        Text("ballot-put-yes"), callbacks.PutToVoteWithoutQuorum(ballot.id, meeting_id)
+    )
+    return screen(text, buttons=[[confirm], [_manage_meeting_button(meeting_id)]])
 
 
-def at_meeting(ballot: Ballot, present: int) -> Text:
+def ballot_status_line(ballot: Ballot, present: int) -> Text:
     """Summarise a meeting's ballot: waiting, open with its turnout, or its verdict."""
-    named = {"item": ballot.item, "number": ballot.number, "title": ballot.title}
-    if not ballot.is_opened:
-        return Text.of("ballot-item-waits", **named)
+    values = {"item": ballot.item, "number": ballot.number, "title": ballot.title}
+    if not ballot.has_opened:
+        return Text.of("ballot-item-waits", **values)
     if not ballot.verdict:
-        return Text.of("ballot-item-open", **named, turnout=turnout(ballot, present))
-    return Text.of("ballot-item-over", **named, verdict=Text(f"verdict-{ballot.verdict}"))
+        return Text.of("ballot-item-open", **values, turnout=turnout_text(ballot, present))
+    return Text.of("ballot-item-over", **values, verdict=Text(f"verdict-{ballot.verdict}"))
 
 
-def next_about(
+def ballot_action_rows(
     ballot: Ballot, meeting: Meeting, present: int, *, is_repeated: bool
 ) -> list[list[Button]]:
     """Return the organiser's buttons for a ballot during its meeting.
@@ -109,46 +128,50 @@ def next_about(
     Depending on its state: put to the vote; enter votes and close (entry first while fewer than
     `present` have voted); or repeat, if nothing was decided and it is not yet repeated.
     """
-    named = {"item": ballot.item, "title": short(ballot.title)}
+    values = {"item": ballot.item, "title": shorten_label(ballot.title)}
     if ballot.verdict or ballot.closed_at:
-        again = Button(Text.of("ballot-repeat-at-item", **named), callbacks.Repeat(ballot.id))
-        return [[again]] if is_repeatable(ballot.verdict) and not is_repeated else []
-    if ballot.is_opened:
-        hands = Button(Text("hands-button"), callbacks.OpenHands(ballot.id))
+        repeat = Button(
+            Text.of("ballot-repeat-at-item", **values), callbacks.RepeatBallot(ballot.id)
+        )
+        return [[repeat]] if is_repeatable(ballot.verdict) and not is_repeated else []
+    if ballot.has_opened:
+        enter_votes = Button(Text("hands-button"), callbacks.ShowVoteEntry(ballot.id))
         close = Button(Text("ballot-close"), callbacks.AskToCloseBallot(ballot.id))
-        order = [[hands], [close]] if ballot.took_part < present else [[close], [hands]]
-        return [*order, look_at(ballot)]
+        rows = [[enter_votes], [close]] if ballot.took_part < present else [[close], [enter_votes]]
+        return [*rows, view_ballot_row(ballot)]
     if ballot.called_at is not None:
-        return [look_at(ballot)]
-    put = Button(Text.of("ballot-put", **named), callbacks.PutToVote(ballot.id, meeting.id))
-    return [[put]]
+        return [view_ballot_row(ballot)]
+    put_to_vote = Button(
+        Text.of("ballot-put", **values), callbacks.PutToVote(ballot.id, meeting.id)
+    )
+    return [[put_to_vote]]
 
 
-def look_at(ballot: Ballot) -> list[Button]:
+def view_ballot_row(ballot: Ballot) -> list[Button]:
     """Return a row with one button that shows the ballot's preview, card or result."""
-    opens = callbacks.OpenBallot if ballot.is_opened else callbacks.OpenPrepared
-    label = Text.of("ballot-look", item=ballot.item, title=short(ballot.title))
-    return [Button(label, opens(ballot.id))]
+    callback_type = callbacks.ShowBallot if ballot.has_opened else callbacks.ManageBallot
+    label = Text.of("ballot-look", item=ballot.item, title=shorten_label(ballot.title))
+    return [Button(label, callback_type(ballot.id))]
 
 
-def released(ballot: Ballot, meeting: Meeting) -> Screen:
+def ballot_detached_notice(ballot: Ballot, meeting: Meeting) -> Screen:
     """Build the organisers' notice that a meeting ended or was cancelled without this ballot."""
-    button = Button(Text("ballot-open-card"), callbacks.OpenPrepared(ballot.id))
+    button = Button(Text("ballot-open-card"), callbacks.ManageBallot(ballot.id))
     state = "cancelled" if meeting.status is MeetingStatus.CANCELLED else "closed"
-    said = Text.of("ballot-released", title=ballot.title, meeting=meeting.title, state=state)
-    return screen(said, buttons=[[button]])
+    text = Text.of("ballot-released", title=ballot.title, meeting=meeting.title, state=state)
+    return screen(text, buttons=[[button]])
 
 
-def _run(meeting_id: int) -> Button:
-    return Button(Text("meeting-manage"), Manage(meeting_id))
+def _manage_meeting_button(meeting_id: int) -> Button:
+    return Button(Text("meeting-manage"), ManageMeeting(meeting_id))
 
 
-def _changes(ballot: Ballot) -> list[list[Button]]:
-    change = Button(Text("ballot-change"), callbacks.ChangePrepared(ballot.id))
-    return [[change, Button(Text("ballot-discard"), callbacks.AskToDiscard(ballot.id))]]
+def _edit_rows(ballot: Ballot) -> list[list[Button]]:
+    change = Button(Text("ballot-change"), callbacks.EditBallot(ballot.id))
+    return [[change, Button(Text("ballot-discard"), callbacks.AskToDiscardBallot(ballot.id))]]
 
 
-def prepared(ballot: Ballot, eligible: int, *, off: Sequence[date]) -> Screen:
+def ballot_preview_screen(ballot: Ballot, eligible: int, *, holidays: Sequence[date]) -> Screen:
     """Preview an unpublished ballot without a meeting; offer to publish, edit or discard it.
 
     Args:
@@ -157,73 +180,73 @@ def prepared(ballot: Ballot, eligible: int, *, off: Sequence[date]) -> Screen:
     """
     opens = Text.of("ballot-opens-at", at=ballot.opens_at) if ballot.opens_at else None
     times = Text.of(
-        "ballot-times", opens=opens or Text("ballot-opens-when-called"), until=until(ballot)
+        "ballot-times", opens=opens or Text("ballot-opens-when-called"), until=deadline_text(ballot)
     )
-    word = "ballot-call-at" if ballot.opens_at else "ballot-call-now"
-    call = Button(Text(word), callbacks.CallBallot(ballot.id))
+    label_key = "ballot-call-at" if ballot.opens_at else "ballot-call-now"
+    publish = Button(Text(label_key), callbacks.PublishBallot(ballot.id))
     return screen(
         Text("ballot-prepared"),
-        *described(ballot, eligible),
-        Text.of("lines", lines=(times, would_vote(eligible))),
-        *([Text.of("ballot-days-off", days=span(off))] if off else []),
-        buttons=[[call], *_changes(ballot), to_list()],
+        *description_paragraphs(ballot, eligible),
+        Text.of("lines", lines=(times, eligible_count_text(eligible))),
+        *([Text.of("ballot-days-off", days=days_off_text(holidays))] if holidays else []),
+        buttons=[[publish], *_edit_rows(ballot), back_to_list_row()],
     )
 
 
-def sure_to_discard(ballot: Ballot) -> Screen:
-    yes = Button(Text("ballot-discard-yes"), callbacks.Discard(ballot.id))
-    no = Button(Text("ballot-back"), callbacks.OpenPrepared(ballot.id))
-    return screen(Text.of("ballot-discard-sure", title=ballot.title), buttons=[[yes], [no]])
+def discard_confirmation_screen(ballot: Ballot) -> Screen:
+    confirm = Button(Text("ballot-discard-yes"), callbacks.DiscardBallot(ballot.id))
+    back = Button(Text("ballot-back"), callbacks.ManageBallot(ballot.id))
+    return screen(Text.of("ballot-discard-sure", title=ballot.title), buttons=[[confirm], [back]])
 
 
-def discarded(ballot: Ballot) -> Screen:
-    said = Text.of("ballot-discard-done", title=ballot.title)
-    return screen(said, buttons=[to_list()])
+def discard_receipt(ballot: Ballot) -> Screen:
+    text = Text.of("ballot-discard-done", title=ballot.title)
+    return screen(text, buttons=[back_to_list_row()])
 
 
-def called(ballot: Ballot, *, now: datetime) -> Screen:
+def publication_receipt(ballot: Ballot, *, now: datetime) -> Screen:
     """Confirm to the organiser that the ballot is open, or say when it will open."""
-    show = Button(Text("ballot-open-card"), callbacks.OpenBallot(ballot.id))
+    show = Button(Text("ballot-open-card"), callbacks.ShowBallot(ballot.id))
     if ballot.meeting_id:
-        show = Button(Text("ballot-progress"), callbacks.OpenBallot(ballot.id))
-        said = Text.of("ballot-called-at", title=ballot.title, item=ballot.item)
-        return screen(said, buttons=[[show], [_run(ballot.meeting_id)]])
+        show = Button(Text("ballot-progress"), callbacks.ShowBallot(ballot.id))
+        text = Text.of("ballot-called-at", title=ballot.title, item=ballot.item)
+        return screen(text, buttons=[[show], [_manage_meeting_button(ballot.meeting_id)]])
     key = "ballot-called-now" if ballot.opens_at == now else "ballot-called"
-    said = Text.of(key, title=ballot.title, at=ballot.opens_at, until=until(ballot))
-    return screen(said, buttons=[[show], to_list()])
+    text = Text.of(key, title=ballot.title, at=ballot.opens_at, until=deadline_text(ballot))
+    return screen(text, buttons=[[show], back_to_list_row()])
 
 
-def opened(ballot: Ballot, names: Mapping[int, str]) -> Screen:
+def ballot_opened_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
     """Build the invitation to vote, with the question, deadline and voting buttons.
 
     Args:
         names: Names of the organisations that the recipient votes for, by id.
     """
-    who = Text("ballot-who-votes-there" if ballot.meeting_id else "ballot-who-votes")
+    eligibility_note = Text("ballot-who-votes-there" if ballot.meeting_id else "ballot-who-votes")
     return screen(
-        *question_of(ballot, "ballot-opened", voters=len(names)),
-        Text.of("lines", lines=(until(ballot), who)),
-        buttons=[*choice_buttons(ballot, names), more_about(ballot)],
+        *question_paragraphs(ballot, "ballot-opened", votable_count=len(names)),
+        Text.of("lines", lines=(deadline_text(ballot), eligibility_note)),
+        buttons=[*choice_buttons(ballot, names), details_row(ballot)],
     )
 
 
-def not_opened(ballot: Ballot, why: Text) -> Screen:
+def opening_failed_notice(ballot: Ballot, reason: Text) -> Screen:
     """Build the organisers' notice that a scheduled ballot could not open."""
-    button = Button(Text("ballot-open-card"), callbacks.OpenPrepared(ballot.id))
-    return screen(Text.of("ballot-not-opened", title=ballot.title, why=why), buttons=[[button]])
+    button = Button(Text("ballot-open-card"), callbacks.ManageBallot(ballot.id))
+    return screen(Text.of("ballot-not-opened", title=ballot.title, why=reason), buttons=[[button]])
 
 
-def move_button(meeting: Meeting) -> Button:
-    return Button(Text("motion-button"), callbacks.Move(meeting.id))
+def new_motion_button(meeting: Meeting) -> Button:
+    return Button(Text("motion-button"), callbacks.ChooseMotionItem(meeting.id))
 
 
-def which_item_motions(meeting: Meeting, items: Sequence[Item]) -> Screen:
+def motion_item_picker_screen(meeting: Meeting, items: Sequence[AgendaItem]) -> Screen:
     """Ask which agenda item a motion belongs to."""
-    lines, rows = numbered(
+    lines, rows = numbered_list(
         [Text.of("as-is", text=item.title) for item in items],
-        [callbacks.MoveAt(meeting.id, item.number) for item in items],
-        first=1,
+        [callbacks.StartMotion(meeting.id, item.number) for item in items],
+        start=1,
     )
-    add = Button(Text("agenda-add"), AddItems(meeting.id))
-    back = Button(Text("form-back"), Manage(meeting.id))
+    add = Button(Text("agenda-add"), StartAddAgendaItems(meeting.id))
+    back = Button(Text("form-back"), ManageMeeting(meeting.id))
     return screen(Text("motion-which-item"), lines, buttons=[*rows, [add], [back]])

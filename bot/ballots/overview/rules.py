@@ -8,11 +8,11 @@ from enum import StrEnum
 
 from bot.refusal import Refusal
 
-CLOSING_SECOND = timedelta(seconds=1)
+CLOSING_GRACE = timedelta(seconds=1)
 """Votes cast during the second named by `closes_at` still count."""
 
 
-class Kind(StrEnum):
+class BallotKind(StrEnum):
     """Whether voters accept or reject a motion, or pick one of several options."""
 
     FOR_AGAINST = "for_against"
@@ -47,7 +47,7 @@ class Threshold(StrEnum):
     PLURALITY = "plurality"
 
 
-class Whole(StrEnum):
+class ThresholdBase(StrEnum):
     """What the threshold is a share of: those taking part (abstainers too), or the roll."""
 
     PARTICIPATING = "participating"
@@ -63,12 +63,12 @@ class DecisionClass(StrEnum):
 
 
 @dataclass(frozen=True)
-class Terms:
+class VotingTerms:
     """The rules by which votes become a decision."""
 
     quorum: QuorumRule
     threshold: Threshold
-    whole: Whole
+    whole: ThresholdBase
     decision_class: DecisionClass
 
 
@@ -94,10 +94,10 @@ class Ballot:
     """The public number, assigned at the opening; 0 before."""
     title: str
     question: str
-    kind: Kind
+    kind: BallotKind
     options: tuple[Option, ...]
     """Options of a single-choice ballot, without the abstention; empty for a motion."""
-    terms: Terms
+    terms: VotingTerms
     opens_at: datetime | None
     """None until publication if no opening time was set."""
     closes_at: datetime | None
@@ -128,7 +128,7 @@ class Ballot:
     """Id of the undecided ballot that this one repeats."""
 
     @property
-    def is_opened(self) -> bool:
+    def has_opened(self) -> bool:
         """Whether the roll is frozen and the number assigned; stays True after closing."""
         return self.roll_hash != ""
 
@@ -145,7 +145,7 @@ class Ballot:
     @property
     def choices(self) -> tuple[str, ...]:
         """The valid values of a vote, including abstention, in button order."""
-        if self.kind is Kind.FOR_AGAINST:
+        if self.kind is BallotKind.FOR_AGAINST:
             return tuple(choice.value for choice in Choice)
         return (*(option.key for option in self.options), Choice.ABSTAIN.value)
 
@@ -155,28 +155,28 @@ def is_open_at(ballot: Ballot, now: datetime) -> bool:
 
     The period is `opens_at <= now < closes_at + CLOSING_GRACE`, even if the jobs run late.
     """
-    return not (_is_ahead(ballot, now) or _is_over(ballot, now))
+    return not (_is_before_opening(ballot, now) or _is_over(ballot, now))
 
 
-def _is_ahead(ballot: Ballot, now: datetime) -> bool:
+def _is_before_opening(ballot: Ballot, now: datetime) -> bool:
     return ballot.opens_at is None or now < ballot.opens_at
 
 
 def _is_over(ballot: Ballot, now: datetime) -> bool:
-    is_late = ballot.closes_at is not None and now >= ballot.closes_at + CLOSING_SECOND
+    is_late = ballot.closes_at is not None and now >= ballot.closes_at + CLOSING_GRACE
     return ballot.closed_at is not None or is_late
 
 
 def check_is_open(ballot: Ballot, now: datetime) -> None:
     """Raise Refusal before the ballot's opening time and after its closing."""
     if _is_over(ballot, now):
-        raise Refusal("ballot-closed", at=end_of(ballot))
+        raise Refusal("ballot-closed", at=voting_end_time(ballot))
     if ballot.opens_at is None:
         raise Refusal("ballot-waits-for-item")
-    if _is_ahead(ballot, now):
+    if _is_before_opening(ballot, now):
         raise Refusal("ballot-not-open-yet", at=ballot.opens_at)
 
 
-def end_of(ballot: Ballot) -> datetime | None:
+def voting_end_time(ballot: Ballot) -> datetime | None:
     """Return the earlier of the deadline and the actual closing; None if it has neither."""
     return min((at for at in (ballot.closes_at, ballot.closed_at) if at), default=None)

@@ -6,29 +6,36 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from bot.ballots.overview.rules import Ballot, is_open_at
-from bot.quiet_hours import open_moment
+from bot.quiet_hours import move_out_of_quiet_hours
 
-REMINDERS = (timedelta(days=2), timedelta(hours=3))
+REMINDER_LEAD_TIMES = (timedelta(days=2), timedelta(hours=3))
 """How long before the deadline each reminder is sent."""
 
 _HOUR = timedelta(hours=1)
 
 
-def reminders(ballot: Ballot, now: datetime, zone: ZoneInfo) -> dict[int, datetime]:
+def upcoming_reminders(ballot: Ballot, now: datetime, zone: ZoneInfo) -> dict[int, datetime]:
     """Return the send times of future reminders, keyed by nominal hours before the deadline.
 
     Times are moved out of quiet hours. If two then coincide, only the later reminder remains.
     """
-    closes = ballot.closes_at
-    if closes is None:
+    closes_at = ballot.closes_at
+    if closes_at is None:
         return {}
-    rungs = {open_moment(closes - before, closes, zone): before // _HOUR for before in REMINDERS}
-    return {hours: at for at, hours in rungs.items() if at > now}
+    hours_by_send_time = {
+        move_out_of_quiet_hours(closes_at - lead_time, closes_at, zone): lead_time // _HOUR
+        for lead_time in REMINDER_LEAD_TIMES
+    }
+    return {hours: send_at for send_at, hours in hours_by_send_time.items() if send_at > now}
 
 
-def is_reminder_due(ballot: Ballot, hours: int, now: datetime) -> bool:
+def is_reminder_current(ballot: Ballot, hours_before: int, now: datetime) -> bool:
     """Return whether the ballot is open and no later reminder has become due."""
     if ballot.closes_at is None or not is_open_at(ballot, now):
         return False
-    later = (ballot.closes_at - each for each in REMINDERS if each < hours * _HOUR)
-    return all(now < at for at in later)
+    later_reminders = (
+        ballot.closes_at - lead_time
+        for lead_time in REMINDER_LEAD_TIMES
+        if lead_time < hours_before * _HOUR
+    )
+    return all(now < at for at in later_reminders)

@@ -5,29 +5,38 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.ballots import callbacks
-from bot.ballots.closing.rules import missing_for_quorum
-from bot.ballots.closing.views import in_danger
-from bot.ballots.manual_votes.rules import silent_ids
+from bot.ballots.closing.rules import quorum_shortfall
+from bot.ballots.manual_votes.rules import non_voter_ids
 from bot.ballots.overview.rules import Ballot, check_is_open, is_open_at
-from bot.ballots.overview.views import hands_button
-from bot.ballots.reminders.rules import is_reminder_due, reminders
-from bot.ballots.reminders.views import reminder, several
-from bot.meetings.overview.rules import by_person, names_of
-from bot.quiet_hours import is_open, next_opening
+from bot.ballots.overview.views import vote_entry_button
+from bot.ballots.reminders.rules import is_reminder_current, upcoming_reminders
+from bot.ballots.reminders.views import (
+    quorum_warning_notice,
+    vote_reminder_digest,
+    vote_reminder_notice,
+)
+from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
+from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.ui.feature import Feature, id_from_key
-from bot.ui.pending_responses import Awaited, Awaits, Matter, Owed, Reminders
+from bot.ui.pending_responses import (
+    PendingResponse,
+    PendingResponseHooks,
+    PendingResponseList,
+    Reminders,
+    ResponseKind,
+)
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Button, Screen, Text
 
 
-def set_reminders(context: Context, ballot: Ballot) -> None:
+def schedule_vote_reminders(context: Context, ballot: Ballot) -> None:
     """Schedule the ballot's future reminder jobs, moving those that already exist."""
-    for hours, at in reminders(ballot, context.now, context.app.zone).items():
+    for hours, at in upcoming_reminders(ballot, context.now, context.app.zone).items():
         context.store.jobs.schedule("ballot reminder", f"{ballot.id}:{hours}", at)
 
 
-def remind_silent(job: JobContext) -> None:
+def send_vote_reminders(job: JobContext) -> None:
     """Remind non-voters, and warn the organisers if the quorum is not reached.
 
     `job.key` is "<ballot id>:<hours before the deadline>". A late job does nothing if the next
@@ -35,86 +44,105 @@ def remind_silent(job: JobContext) -> None:
     """
     ballot_id, _, hours = job.key.partition(":")
     ballot = job.store.ballots.find(int(ballot_id))
-    if ballot is None or not is_reminder_due(ballot, int(hours), job.now):
+    if ballot is None or not is_reminder_current(ballot, int(hours), job.now):
         return
-    if not is_open(job.now, job.app.zone):
-        opening = next_opening(job.now, job.app.zone)
-        if is_open_at(ballot, opening):
-            job.store.jobs.schedule("ballot reminder", job.key, opening)
+    if not is_sending_time(job.now, job.app.zone):
+        quiet_hours_end = next_sending_start(job.now, job.app.zone)
+        if is_open_at(ballot, quiet_hours_end):
+            job.store.jobs.schedule("ballot reminder", job.key, quiet_hours_end)
         return
-    about = f"{job.key}:{ballot.number}:{ballot.closes_at:%Y%m%d%H%M}"
-    for person, seats in by_person(job.store.ballots.list_silent_voters(ballot.id)).items():
-        job.notify(person, reminder(ballot, names_of(seats)), kind="ballot reminder", key=about)
-    if missing_for_quorum(ballot):
-        job.notify_organisers(_danger(job, ballot), kind="ballot quorum", key=about)
+    key = f"{job.key}:{ballot.number}:{ballot.closes_at:%Y%m%d%H%M}"
+    for person, seats in group_seats_by_person(
+        job.store.ballots.list_non_voters(ballot.id)
+    ).items():
+        job.notify(
+            person,
+            vote_reminder_notice(ballot, seat_names_by_id(seats)),
+            kind="ballot reminder",
+            key=key,
+        )
+    if quorum_shortfall(ballot):
+        job.notify_organisers(_build_quorum_warning(job, ballot), kind="ballot quorum", key=key)
 
 
-def _danger(context: Context, ballot: Ballot) -> Screen:
-    silent = silent_ids(context.store.ballots.list_hands(ballot.id))
-    return in_danger(ballot, context.store.silent.list_contacts(silent))
+def _build_quorum_warning(context: Context, ballot: Ballot) -> Screen:
+    pending_ids = non_voter_ids(context.store.ballots.list_roll_entries(ballot.id))
+    return quorum_warning_notice(ballot, context.store.non_responders.list_contacts(pending_ids))
 
 
-def danger_still(context: Context, _person_id: int, key: str) -> Screen | bool:
+def refresh_quorum_warning(context: Context, _person_id: int, key: str) -> Screen | bool:
     """Rebuild a queued warning; return False if the quorum is met or voting has ended."""
     ballot = context.store.ballots.get(id_from_key(key))
-    is_missing = is_open_at(ballot, context.now) and missing_for_quorum(ballot) > 0
-    return _danger(context, ballot) if is_missing else False
+    lacks_quorum = is_open_at(ballot, context.now) and quorum_shortfall(ballot) > 0
+    return _build_quorum_warning(context, ballot) if lacks_quorum else False
 
 
-def remind_still(context: Context, person_id: int, key: str) -> Screen | bool:
+def refresh_vote_reminder(context: Context, person_id: int, key: str) -> Screen | bool:
     """Rebuild a queued reminder for the person's organisations that still have no vote.
 
     Returns False if there are none, voting has ended or a later reminder is due.
     """
     ballot_id, hours, *_ = key.split(":")
     ballot = context.store.ballots.get(int(ballot_id))
-    silent = context.store.ballots.list_silent_of(ballot.id, person_id)
-    if not silent or not is_reminder_due(ballot, int(hours), context.now):
+    non_voters = context.store.ballots.list_non_voters_for_person(ballot.id, person_id)
+    if not non_voters or not is_reminder_current(ballot, int(hours), context.now):
         return False
-    return reminder(ballot, names_of([member.seat for member in silent]))
+    return vote_reminder_notice(ballot, seat_names_by_id([member.seat for member in non_voters]))
 
 
-def remind_together(context: Context, _person_id: int, abouts: Sequence[str]) -> Screen:
+def combine_vote_reminders(context: Context, _person_id: int, keys: Sequence[str]) -> Screen:
     """Merge a person's queued reminders, given by their message keys, into one message."""
-    numbers = [id_from_key(about) for about in abouts]
-    return several([context.store.ballots.get(number) for number in numbers])
+    ballot_ids = [id_from_key(key) for key in keys]
+    return vote_reminder_digest([context.store.ballots.get(ballot_id) for ballot_id in ballot_ids])
 
 
-def _look(context: Context, ballot_id: int) -> Awaited:
+def _get_pending_votes(context: Context, ballot_id: int) -> PendingResponseList:
     """Describe who has not voted; at a meeting, only among those checked in."""
     ballot = context.store.ballots.get(ballot_id)
     check_is_open(ballot, context.now)
-    silent = silent_ids(context.store.ballots.list_hands(ballot.id))
+    pending_ids = non_voter_ids(context.store.ballots.list_roll_entries(ballot.id))
     since = ballot.opens_at or context.now
-    return Awaited(
+    return PendingResponseList(
         Text.of("ballot-silent", number=ballot.number, title=ballot.title),
-        Button(Text("ballot-progress"), callbacks.OpenBallot(ballot.id)),
-        [Owed(id_, id_, since) for id_ in silent],
-        instead=hands_button(ballot),
+        Button(Text("ballot-progress"), callbacks.ShowBallot(ballot.id)),
+        [
+            PendingResponse(organisation_id, organisation_id, since)
+            for organisation_id in pending_ids
+        ],
+        manual_entry_button=vote_entry_button(ballot),
     )
 
 
-def _remind(context: Context, ballot_id: int) -> Reminders:
+def _build_manual_reminders(context: Context, ballot_id: int) -> Reminders:
     ballot = context.store.ballots.get(ballot_id)
-    voters = by_person(context.store.ballots.list_silent_voters(ballot.id))
-    reached = context.store.silent.reached(voters)
-    return [(person, reminder(ballot, names_of(voters[person]))) for person in reached]
+    non_voters = group_seats_by_person(context.store.ballots.list_non_voters(ballot.id))
+    reachable = context.store.non_responders.filter_reachable(non_voters)
+    return [
+        (person, vote_reminder_notice(ballot, seat_names_by_id(non_voters[person])))
+        for person in reachable
+    ]
 
 
-def _is_silent(context: Context, ballot_id: int, person_id: int) -> bool:
+def _has_pending_vote(context: Context, ballot_id: int, person_id: int) -> bool:
     ballot = context.store.ballots.get(ballot_id)
-    is_open_ = is_open_at(ballot, context.now)
-    return is_open_ and bool(context.store.ballots.list_silent_of(ballot.id, person_id))
+    accepts_votes = is_open_at(ballot, context.now)
+    return accepts_votes and bool(
+        context.store.ballots.list_non_voters_for_person(ballot.id, person_id)
+    )
 
 
-def _may_see(request: Request, ballot_id: int) -> bool:
+def _can_see_turnout(request: Request, ballot_id: int) -> bool:
     meeting_id = request.store.ballots.get(ballot_id).meeting_id or 0
-    return request.may(Permission.SEE_TURNOUT, meeting_id=meeting_id)
+    return request.has_permission(Permission.SEE_TURNOUT, meeting_id=meeting_id)
 
 
 FEATURE = Feature(
-    pending_responses={Matter.BALLOT: Awaits(_may_see, _look, _remind, _is_silent)},
-    jobs={"ballot reminder": remind_silent},
-    before_send={"ballot reminder": remind_still, "ballot quorum": danger_still},
-    digests={"ballot reminder": remind_together},
+    pending_responses={
+        ResponseKind.BALLOT: PendingResponseHooks(
+            _can_see_turnout, _get_pending_votes, _build_manual_reminders, _has_pending_vote
+        )
+    },
+    jobs={"ballot reminder": send_vote_reminders},
+    before_send={"ballot reminder": refresh_vote_reminder, "ballot quorum": refresh_quorum_warning},
+    digests={"ballot reminder": combine_vote_reminders},
 )

@@ -5,30 +5,66 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from bot.ballots import callbacks
+from bot.ballots.closing.rules import quorum_shortfall
 from bot.ballots.overview.rules import Ballot
-from bot.ballots.overview.views import more_about, question_of
-from bot.ballots.voting.views import choice_buttons, until
+from bot.ballots.overview.views import details_row, extend_row, question_paragraphs
+from bot.ballots.voting.views import choice_buttons, deadline_text
+from bot.people.non_responders.rules import PhoneContact
+from bot.people.non_responders.views import (
+    MAX_CONTACTS_ON_CARD,
+    non_responders_button,
+    phone_contact_line,
+)
+from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import Button, Screen, Text, screen
 
 
-def reminder(ballot: Ballot, names: Mapping[int, str]) -> Screen:
-    """Build a reminder with voting buttons for the organisations in `names` (id to name)."""
-    silent = tuple(Text.of("ballot-reminder", name=name) for name in names.values())
+def quorum_warning_notice(ballot: Ballot, non_voters: Sequence[PhoneContact]) -> Screen:
+    """Build the organisers' warning: how many votes the quorum lacks and whom to phone."""
+    text = Text.of(
+        "ballot-in-danger",
+        number=ballot.number,
+        title=ballot.title,
+        missing=quorum_shortfall(ballot),
+        at=ballot.closes_at,
+    )
+    lines = tuple(phone_contact_line(contact) for contact in non_voters[:MAX_CONTACTS_ON_CARD])
+    show_all = non_responders_button(ResponseKind.BALLOT, ballot.id, "ballot-silent-button")
     return screen(
-        Text.of("lines", lines=silent),
-        *question_of(ballot, voters=len(names)),
-        until(ballot),
-        buttons=[*choice_buttons(ballot, names), more_about(ballot)],
+        text,
+        Text.of("ballot-silent-now", count=len(non_voters), lines=lines),
+        buttons=[
+            [show_all],
+            extend_row(ballot),
+            [Button(Text("ballot-open-card"), callbacks.ShowBallot(ballot.id))],
+        ],
     )
 
 
-def several(ballots: Sequence[Ballot]) -> Screen:
+def vote_reminder_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
+    """Build a reminder with voting buttons for the organisations in `names` (id to name)."""
+    lines = tuple(Text.of("ballot-reminder", name=name) for name in names.values())
+    return screen(
+        Text.of("lines", lines=lines),
+        *question_paragraphs(ballot, votable_count=len(names)),
+        deadline_text(ballot),
+        buttons=[*choice_buttons(ballot, names), details_row(ballot)],
+    )
+
+
+def vote_reminder_digest(ballots: Sequence[Ballot]) -> Screen:
     """Build one reminder that lists several ballots, with a button for each."""
     lines = tuple(
-        Text.of("ballot-reminder-line", number=b.number, title=b.title, until=until(b))
-        for b in ballots
+        Text.of(
+            "ballot-reminder-line",
+            number=ballot.number,
+            title=ballot.title,
+            until=deadline_text(ballot),
+        )
+        for ballot in ballots
     )
-    votes = [
-        [Button(Text.of("desk-vote", number=b.number), callbacks.OpenBallot(b.id))] for b in ballots
+    rows = [
+        [Button(Text.of("desk-vote", number=ballot.number), callbacks.ShowBallot(ballot.id))]
+        for ballot in ballots
     ]
-    return screen(Text.of("ballot-reminders", count=len(lines), lines=lines), buttons=votes)
+    return screen(Text.of("ballot-reminders", count=len(lines), lines=lines), buttons=rows)

@@ -6,9 +6,9 @@ from functools import partial
 
 from bot.ballots import callbacks
 from bot.ballots.results import views
-from bot.ballots.results.forms import RESOLUTION, TOLD_RESOLUTION
+from bot.ballots.results.forms import ANNOUNCED_RESOLUTION_FORM, RESOLUTION_FORM
 from bot.ballots.results.rules import Decision
-from bot.ballots.results.services import close_ballot
+from bot.ballots.results.services import close_and_count_ballot, list_recent_decisions
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Feature, FormRoute, Route, always_send
@@ -19,20 +19,20 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
-MOST = 10_000
+MAX_EXPORT_ROWS = 10_000
 
 
-_MAY = Permission.CALL_BALLOTS
+_PERMISSION = Permission.MANAGE_BALLOTS
 
 
-def open_register(request: Request, callback: callbacks.OpenRegister) -> Screen:
-    skipped = callback.page * views.DECISIONS
-    found = request.store.decisions.list_page(many=views.DECISIONS + 1, skipped=skipped)
-    may_word = request.may(Permission.CALL_BALLOTS)
-    return views.register(found, page=callback.page, may_word=may_word)
+def show_decisions(request: Request, callback: callbacks.ShowDecisions) -> Screen:
+    offset = callback.page * views.DECISIONS_PER_PAGE
+    decisions = request.store.decisions.list_page(limit=views.DECISIONS_PER_PAGE + 1, offset=offset)
+    may_edit = request.has_permission(Permission.MANAGE_BALLOTS)
+    return views.decision_list_screen(decisions, page=callback.page, may_edit=may_edit)
 
 
-def list_votes(request: Request, callback: callbacks.OpenVotes) -> Screen:
+def show_votes(request: Request, callback: callbacks.ShowVotes) -> Screen:
     """Show a page of how each organisation voted.
 
     Raises:
@@ -43,114 +43,137 @@ def list_votes(request: Request, callback: callbacks.OpenVotes) -> Screen:
         raise Refusal("votes-only-after-the-end")
     if request.store.headcounts.find(ballot.id):
         raise Refusal("votes-have-no-names")
-    found = request.store.ballots.list_votes_by_name(
-        ballot.id, many=views.NAMES + 1, skipped=callback.page * views.NAMES
+    votes = request.store.ballots.list_roll_call(
+        ballot.id, limit=views.VOTES_PER_PAGE + 1, offset=callback.page * views.VOTES_PER_PAGE
     )
-    return views.votes_by_name(ballot, found, page=callback.page)
+    return views.roll_call_screen(ballot, votes, page=callback.page)
 
 
-def tabulate(context: Context, language: Language) -> Table:
+def export_decisions(context: Context, language: Language) -> Table:
     """Build a table of all decisions, including those without a ballot, newest first."""
-    say, store = partial(context.app.renderer.texts.plain, language=language), context.store
+    translate, store = (
+        partial(context.app.renderer.translator.to_plain_text, language=language),
+        context.store,
+    )
 
-    def votes(decision: Decision) -> str:
+    def format_votes(decision: Decision) -> str:
         if not decision.ballot_id:
             return ""
         ballot = store.ballots.get(decision.ballot_id)
-        return views.in_words(ballot, store.ballots.get_outcome(ballot), say)
+        return views.format_tallies(ballot, store.ballots.get_outcome(ballot), translate)
 
-    found = [(each, votes(each)) for each in list_decided(context, many=MOST)]
-    return views.table(found, say, context.local_now)
-
-
-def list_decided(context: Context, *, many: int) -> list[Decision]:
-    """Return decisions newest first, including those minuted without a ballot."""
-    store, zone = context.store.decisions, context.app.zone
-    found = [*store.list_page(many=many), *store.list_in_minutes(zone, many=many)]
-    return sorted(found, key=lambda one: (one.on, one.number), reverse=True)[:many]
-
-
-def tabulate_votes(context: Context, language: Language) -> Table:
-    """Build a table of how each organisation voted in the latest counted ballots."""
-    store, say = context.store, partial(context.app.renderer.texts.plain, language=language)
-    ballots = [store.ballots.get(id_) for id_ in store.ballots.list_order()]
-    named = [b for b in ballots if b.verdict and not store.headcounts.find(b.id)]
-    found = [
-        (ballot, store.ballots.list_votes_by_name(ballot.id, many=MOST, skipped=0))
-        for ballot in named[: views.BALLOTS]
+    rows = [
+        (decision, format_votes(decision))
+        for decision in list_recent_decisions(context, limit=MAX_EXPORT_ROWS)
     ]
-    return views.table_of_votes(found, say, context.local_now)
+    return views.decisions_table(rows, translate, context.local_now)
 
 
-def open_decision(request: Request, callback: callbacks.OfBallot) -> Screen:
-    return show(request, callback.ballot_id)
+def export_votes(context: Context, language: Language) -> Table:
+    """Build a table of how each organisation voted in the latest counted ballots."""
+    store, translate = (
+        context.store,
+        partial(context.app.renderer.translator.to_plain_text, language=language),
+    )
+    ballots = [store.ballots.get(ballot_id) for ballot_id in store.ballots.list_published_ids()]
+    roll_call_ballots = [
+        ballot for ballot in ballots if ballot.verdict and not store.headcounts.find(ballot.id)
+    ]
+    ballot_votes = [
+        (ballot, store.ballots.list_roll_call(ballot.id, limit=MAX_EXPORT_ROWS, offset=0))
+        for ballot in roll_call_ballots[: views.MAX_EXPORTED_BALLOTS]
+    ]
+    return views.votes_table(ballot_votes, translate, context.local_now)
 
 
-def show(request: Request, ballot_id: int) -> Screen:
-    return views.card(request.store.decisions.get_of(ballot_id))
+def show_decision(request: Request, callback: callbacks.BallotCallback) -> Screen:
+    return show_decision_by_ballot_id(request, callback.ballot_id)
 
 
-def ask_for_words(request: Request, callback: callbacks.OfBallot) -> Screen:
+def show_decision_by_ballot_id(request: Request, ballot_id: int) -> Screen:
+    return views.decision_screen(request.store.decisions.get_for_ballot(ballot_id))
+
+
+def start_rewording(request: Request, callback: callbacks.BallotCallback) -> Screen:
     """Open a form prefilled with the decision's wording; refuse if its minutes are approved."""
-    decision = _changeable(request, callback.ballot_id)
-    form = RESOLUTION if decision.meeting_id else TOLD_RESOLUTION
-    words = request.app.renderer.texts.plain(views.resolution_of(decision), request.language)
-    return open_form(request, form, subject=callback.ballot_id, given={"text": words})
+    decision = _get_editable_decision(request, callback.ballot_id)
+    form = RESOLUTION_FORM if decision.meeting_id else ANNOUNCED_RESOLUTION_FORM
+    current_wording = request.app.renderer.translator.to_plain_text(
+        views.decision_text(decision), request.language
+    )
+    return open_form(
+        request, form, subject_id=callback.ballot_id, initial={"text": current_wording}
+    )
 
 
-def _changeable(request: Request, ballot_id: int) -> Decision:
+def _get_editable_decision(request: Request, ballot_id: int) -> Decision:
     """Return the ballot's decision; refuse if it is in approved minutes."""
-    decision = request.store.decisions.get_of(ballot_id)
+    decision = request.store.decisions.get_for_ballot(ballot_id)
     minutes = decision.meeting_id and request.store.minutes.find(decision.meeting_id)
     if minutes and minutes.is_approved:
         raise Refusal("minutes-are-approved", number=minutes.number or 0)
     return decision
 
 
-def submit(request: Request, draft: Draft) -> Screen:
+def submit_resolution(request: Request, draft: Draft) -> Screen:
     """Save the new wording of a meeting's decision without notifying anyone."""
-    _keep(request, draft)
-    return show(request, draft.subject)
+    _save_resolution(request, draft)
+    return show_decision_by_ballot_id(request, draft.subject)
 
 
-def _keep(request: Request, draft: Draft) -> str:
+def _save_resolution(request: Request, draft: Draft) -> str:
     """Save the wording and return the hash of the journal entry."""
-    decision = _changeable(request, draft.subject)
-    request.store.decisions.word(decision.ballot_id, draft.answers["text"])
+    decision = _get_editable_decision(request, draft.subject)
+    request.store.decisions.update_resolution(decision.ballot_id, draft.answers["text"])
     return request.audit("decision worded", year=decision.year, number=decision.number)
 
 
-def warn(request: Request, draft: Draft) -> Text:
+def rewording_warning(request: Request, draft: Draft) -> Text:
     """Return the confirmation text: the new wording and how many people will be notified."""
-    decision = _changeable(request, draft.subject)
-    people = len(request.store.ballots.list_members())
-    return views.sure_to_tell(decision, draft.answers["text"], people)
+    decision = _get_editable_decision(request, draft.subject)
+    recipient_count = len(request.store.ballots.list_result_recipients())
+    return views.rewording_warning_text(decision, draft.answers["text"], recipient_count)
 
 
-def submit_and_tell(request: Request, draft: Draft) -> Screen:
+def submit_announced_resolution(request: Request, draft: Draft) -> Screen:
     """Save a decision's new wording and notify all representatives and organisers."""
-    link = _keep(request, draft)
-    said = views.reworded(request.store.decisions.get_of(draft.subject))
-    members = request.store.ballots.list_members()
-    request.notify_all(members, said, kind="decision worded", key=link, exclude_id=request.actor.id)
-    request.notify_organisers(said, kind="decision worded", key=link, exclude_id=request.actor.id)
-    return request.give_receipt(said, key=link)
+    entry_hash = _save_resolution(request, draft)
+    notice = views.decision_reworded_notice(request.store.decisions.get_for_ballot(draft.subject))
+    members = request.store.ballots.list_result_recipients()
+    request.notify_all(
+        members, notice, kind="decision worded", key=entry_hash, exclude_id=request.actor.id
+    )
+    request.notify_organisers(
+        notice, kind="decision worded", key=entry_hash, exclude_id=request.actor.id
+    )
+    return request.queue_receipt(notice, key=entry_hash)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenRegister, open_register, Permission.SEE_BALLOTS),
-        Route(callbacks.OpenVotes, list_votes, Permission.SEE_BALLOTS),
-        Route(callbacks.OpenDecision, open_decision, _MAY),
-        Route(callbacks.Word, ask_for_words, _MAY, refresh=open_decision),
+        Route(callbacks.ShowDecisions, show_decisions, Permission.SEE_BALLOTS),
+        Route(callbacks.ShowVotes, show_votes, Permission.SEE_BALLOTS),
+        Route(callbacks.ShowDecision, show_decision, _PERMISSION),
+        Route(callbacks.RewordDecision, start_rewording, _PERMISSION, refresh=show_decision),
     ),
-    jobs={"ballot closing": close_ballot},
+    jobs={"ballot closing": close_and_count_ballot},
     before_send={"ballot result": always_send, "decision worded": always_send},
-    exports={"decisions": tabulate, "votes": tabulate_votes},
+    exports={"decisions": export_decisions, "votes": export_votes},
     forms=(
-        FormRoute(RESOLUTION, _MAY, submit, show, precondition=_changeable),
         FormRoute(
-            TOLD_RESOLUTION, _MAY, submit_and_tell, show, warning=warn, precondition=_changeable
+            RESOLUTION_FORM,
+            _PERMISSION,
+            submit_resolution,
+            show_decision_by_ballot_id,
+            precondition=_get_editable_decision,
+        ),
+        FormRoute(
+            ANNOUNCED_RESOLUTION_FORM,
+            _PERMISSION,
+            submit_announced_resolution,
+            show_decision_by_ballot_id,
+            warning=rewording_warning,
+            precondition=_get_editable_decision,
         ),
     ),
 )

@@ -9,7 +9,7 @@ from datetime import date, datetime, time, timedelta
 
 from bot.ballots.overview.rules import Ballot, Option
 
-_OPENS = time(9)
+_RUN_OFF_OPENING_TIME = time(9)
 
 
 @dataclass(frozen=True)
@@ -40,13 +40,13 @@ class Decision:
     """The number of the minutes, once they are approved."""
 
     @property
-    def matter(self) -> str:
+    def topic(self) -> str:
         """The agenda item's title, or else the ballot's title without a round suffix."""
-        return self.item_title or matter_of(self.title)
+        return self.item_title or strip_round_suffix(self.title)
 
 
 @dataclass(frozen=True)
-class ByName:
+class RollCallVote:
     """How one organisation on the roll voted."""
 
     name: str
@@ -58,33 +58,33 @@ class ByName:
     """For a vote entered by staff, a `VoteSource` value or "online"; otherwise empty."""
 
     @property
-    def is_entered(self) -> bool:
+    def is_manual(self) -> bool:
         return self.ground != ""
 
 
-def resolution(question: str) -> str:
+def resolution_from_question(question: str) -> str:
     """Turn a ballot question into a statement: «Утвердить план?» gives «Утвердить план.».
 
     Returns "" if the text can only be read as a question, such as "Who should chair?".
     """
-    last = re.split(r"(?<=[.!?])\s+", question.strip())[-1]
-    if _ASKS.match(last):
+    last_sentence = re.split(r"(?<=[.!?])\s+", question.strip())[-1]
+    if _QUESTION_START.match(last_sentence):
         return ""
     if not question.rstrip().endswith("?"):
         return question
-    return f"{question.rstrip('? ')}." if _RESOLVES.match(last) else ""
+    return f"{question.rstrip('? ')}." if _RESOLUTION_START.match(last_sentence) else ""
 
 
-def matter_of(title: str) -> str:
+def strip_round_suffix(title: str) -> str:
     """Remove trailing "(repeated)" and "(run-off)" markers, in either language, from a title."""
-    return _ROUND.sub("", title)
+    return _ROUND_SUFFIX.sub("", title)
 
 
-_ROUND = re.compile(
+_ROUND_SUFFIX = re.compile(
     r"(?<!\s)(?:\s+\((?:повторное|repeated|второй тур|run-off)(?:\s\d+)?\))+$", re.IGNORECASE
 )
 
-_ASKS = re.compile(
+_QUESTION_START = re.compile(
     r"(?:(?:в|на|к|о|об|с|по|для|из|за|от)\s+)?(?:кто|кого|кому|кем|что|как|как[а-я]{2,3}|чей|где|когда)\s"
     r"|(?:do|does|did|is|are|shall|should|will|would|can|could|may|must|has|have|which|what|who|whom"
     r"|whose|how|when|where|why)\s",
@@ -92,7 +92,9 @@ _ASKS = re.compile(
 )
 """Opening words that make a sentence a question, even without a question mark."""
 
-_RESOLVES = re.compile(r"(?:не\s+)?[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b(?!\s+ли\b)|[a-z]", re.IGNORECASE)
+_RESOLUTION_START = re.compile(
+    r"(?:не\s+)?[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b(?!\s+ли\b)|[a-z]", re.IGNORECASE
+)
 """A Russian resolution begins with an infinitive: «Утвердить», «Не переносить»."""
 
 
@@ -102,20 +104,20 @@ def run_off_options(ballot: Ballot, leaders: Collection[str]) -> tuple[Option, .
 
 
 def run_off_times(
-    closed: datetime, days_off: Callable[[date, date], Collection[date]]
+    closed_at: datetime, days_off: Callable[[date, date], Collection[date]]
 ) -> tuple[datetime, datetime]:
     """Return (opening, closing) of a run-off: next Monday 09:00 to that Friday 18:00.
 
     Weeks with an official day off are skipped. `closed_at` must be in the cluster's time zone; the
     results are wall-clock times in that zone.
     """
-    monday = closed.date() + timedelta(days=7 - closed.weekday())
+    monday = closed_at.date() + timedelta(days=7 - closed_at.weekday())
     while days_off(monday, monday + timedelta(days=4)):
         monday += timedelta(days=7)
-    opens = datetime.combine(monday, _OPENS, closed.tzinfo)
-    return opens, datetime.combine(monday + timedelta(days=4), time(18), closed.tzinfo)
+    opens_at = datetime.combine(monday, _RUN_OFF_OPENING_TIME, closed_at.tzinfo)
+    return opens_at, datetime.combine(monday + timedelta(days=4), time(18), closed_at.tzinfo)
 
 
-def is_put_off(closed: datetime, opens: datetime) -> bool:
+def is_run_off_delayed(closed_at: datetime, opens_at: datetime) -> bool:
     """Return whether a run-off opens later than the Monday after the first round."""
-    return opens - closed > timedelta(days=7, hours=_OPENS.hour)
+    return opens_at - closed_at > timedelta(days=7, hours=_RUN_OFF_OPENING_TIME.hour)

@@ -5,92 +5,121 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bot.ballots.closing.views import with_next
+from bot.ballots.closing.views import with_follow_up_buttons
 from bot.ballots.counting.rules import Outcome, Verdict
-from bot.ballots.dissents.views import with_way
-from bot.ballots.overview.rules import CLOSING_SECOND, Ballot
+from bot.ballots.dissents.views import with_dissent_buttons
+from bot.ballots.overview.rules import CLOSING_GRACE, Ballot
 from bot.ballots.results import views
 from bot.ballots.results.rules import Decision, run_off_options, run_off_times
-from bot.meetings.overview.rules import by_person, names_of
-from bot.ui.request import CLOCK, JobContext, Recipient
+from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
+from bot.ui.request import SYSTEM_ACTOR_REF, Context, JobContext, Recipient
 from bot.ui.screen import Screen, Text
-from bot.working_days import days_off
+from bot.working_days import list_weekday_holidays
 
 
-def close_ballot(job: JobContext) -> None:
+def list_recent_decisions(context: Context, *, limit: int) -> list[Decision]:
+    """Return decisions newest first, including those minuted without a ballot."""
+    repository, zone = context.store.decisions, context.app.zone
+    decisions = [
+        *repository.list_page(limit=limit),
+        *repository.list_without_ballot(zone, limit=limit),
+    ]
+    return sorted(decisions, key=lambda decision: (decision.on, decision.number), reverse=True)[
+        :limit
+    ]
+
+
+def close_and_count_ballot(job: JobContext) -> None:
     """Close the ballot whose id is `job.key` if its deadline has passed, and count it.
 
     Saves the verdict, registers the decision or schedules a run-off, and notifies all organisers
     and representatives. A manually closed ballot is only counted. Safe to run late or twice.
     """
     ballot = job.store.ballots.find(int(job.key))
-    if ballot is None or not ballot.is_opened or ballot.verdict:
+    if ballot is None or not ballot.has_opened or ballot.verdict:
         return
     if ballot.closed_at is None:
-        if ballot.closes_at is None or job.now < ballot.closes_at + CLOSING_SECOND:
+        if ballot.closes_at is None or job.now < ballot.closes_at + CLOSING_GRACE:
             return
         job.store.ballots.close(ballot.id, at=ballot.closes_at)
         ballot = replace(ballot, closed_at=ballot.closes_at)
-    _count(job, ballot)
+    _count_and_notify(job, ballot)
 
 
-def _count(job: JobContext, ballot: Ballot) -> None:
-    came = job.store.ballots.get_outcome(ballot)
-    if not job.store.ballots.settle(ballot.id, came.verdict, took_part=came.took_part):
+def _count_and_notify(job: JobContext, ballot: Ballot) -> None:
+    outcome = job.store.ballots.get_outcome(ballot)
+    if not job.store.ballots.save_verdict(ballot.id, outcome.verdict, took_part=outcome.took_part):
         return
-    job.audit("ballot counted", ballot=ballot.id, verdict=came.verdict)
-    decision = _registered(job, ballot, came)
-    said = views.result(ballot, came, decision, _run_off(job, ballot, came))
+    job.audit("ballot counted", ballot=ballot.id, verdict=outcome.verdict)
+    decision = _register_decision(job, ballot, outcome)
+    notice = views.result_screen(ballot, outcome, decision, _schedule_run_off(job, ballot, outcome))
     organisers = job.store.organisers.list_all()
-    is_on = job.store.meetings.is_on(ballot.meeting_id)
-    _tell(job, ballot, organisers, with_next(said, ballot, came.verdict, is_meeting_on=is_on))
-    _tell(job, ballot, job.store.ballots.list_members(), said)
+    is_in_progress = job.store.meetings.is_in_progress(ballot.meeting_id)
+    _send_result(
+        job,
+        ballot,
+        organisers,
+        with_follow_up_buttons(
+            notice, ballot, outcome.verdict, is_meeting_in_progress=is_in_progress
+        ),
+    )
+    _send_result(job, ballot, job.store.ballots.list_result_recipients(), notice)
 
 
-def _tell(job: JobContext, ballot: Ballot, people: Iterable[Recipient], said: Screen) -> None:
+def _send_result(
+    job: JobContext, ballot: Ballot, people: Iterable[Recipient], notice: Screen
+) -> None:
     """Send the result, with a dissent button for those who opposed an adopted decision."""
-    decision = job.store.decisions.find_of(ballot.id)
-    objectors = by_person(job.store.dissents.list_objectors(ballot.id)) if decision else {}
-    names = {person.person_id: names_of(seats) for person, seats in objectors.items()}
+    decision = job.store.decisions.find_for_ballot(ballot.id)
+    dissenters = (
+        group_seats_by_person(job.store.dissents.list_voters_against(ballot.id)) if decision else {}
+    )
+    names_by_person = {
+        person.person_id: seat_names_by_id(seats) for person, seats in dissenters.items()
+    }
     for person in people:
-        shown = with_way(said, ballot, names.get(person.person_id, {}))
-        job.notify(person, shown, kind="ballot result", key=str(ballot.id))
+        personal_notice = with_dissent_buttons(
+            notice, ballot, names_by_person.get(person.person_id, {})
+        )
+        job.notify(person, personal_notice, kind="ballot result", key=str(ballot.id))
 
 
-def _registered(job: JobContext, ballot: Ballot, came: Outcome) -> Decision | None:
-    if came.verdict is not Verdict.ADOPTED:
+def _register_decision(job: JobContext, ballot: Ballot, outcome: Outcome) -> Decision | None:
+    if outcome.verdict is not Verdict.ADOPTED:
         return None
-    winner = next((o for o in ballot.options if o.key == came.winner), None)
-    closed = (ballot.closed_at or job.now).astimezone(job.app.zone)
-    decision = job.store.decisions.record(ballot, winner, on=closed.date())
+    winner = next((option for option in ballot.options if option.key == outcome.winner), None)
+    closed_at = (ballot.closed_at or job.now).astimezone(job.app.zone)
+    decision = job.store.decisions.add(ballot, winner, decided_on=closed_at.date())
     if decision:
         year, number = decision.year, decision.number
         job.audit("decision adopted", ballot=ballot.id, year=year, number=number)
     return decision
 
 
-def _run_off(job: JobContext, ballot: Ballot, came: Outcome) -> Ballot | None:
+def _schedule_run_off(job: JobContext, ballot: Ballot, outcome: Outcome) -> Ballot | None:
     """Create and publish a run-off if the verdict requires one.
 
     It has no meeting, because that of the first round will be over.
     """
-    if came.verdict is not Verdict.RUN_OFF:
+    if outcome.verdict is not Verdict.RUN_OFF:
         return None
-    opens, closes = run_off_times(job.local_now, days_off)
-    second = replace(
+    opens_at, closes_at = run_off_times(job.local_now, list_weekday_holidays)
+    run_off = replace(
         ballot,
-        title=job.app.plain(Text.of("ballot-second-round", title=ballot.title)),
-        options=run_off_options(ballot, came.leaders),
-        opens_at=opens,
-        closes_at=closes,
+        title=job.app.in_default_language(Text.of("ballot-second-round", title=ballot.title)),
+        options=run_off_options(ballot, outcome.leaders),
+        opens_at=opens_at,
+        closes_at=closes_at,
         run_off_of=ballot.id,
         meeting_id=None,
         item=0,
         minutes=0,
     )
-    id_ = job.store.ballots.prepare(second, by=CLOCK)
-    if id_ is None or not job.store.ballots.call(id_, opens_at=opens, now=job.now):
+    run_off_id = job.store.ballots.add(run_off, actor_ref=SYSTEM_ACTOR_REF)
+    if run_off_id is None or not job.store.ballots.publish(
+        run_off_id, opens_at=opens_at, now=job.now
+    ):
         return None
-    job.store.jobs.schedule("ballot opening", str(id_), opens)
-    job.audit("ballot called", ballot=id_, run_off_of=ballot.id)
-    return second
+    job.store.jobs.schedule("ballot opening", str(run_off_id), opens_at)
+    job.audit("ballot called", ballot=run_off_id, run_off_of=ballot.id)
+    return run_off

@@ -7,287 +7,334 @@ from datetime import date, datetime
 
 from bot.ballots import callbacks
 from bot.ballots.counting.rules import Outcome, Verdict
-from bot.ballots.overview.rules import Ballot, Option, Threshold, Whole
-from bot.ballots.results.rules import ByName, Decision, is_put_off, matter_of, resolution
-from bot.ballots.voting.views import check_button, choice_text, option_text
+from bot.ballots.overview.rules import Ballot, Option, Threshold, ThresholdBase
+from bot.ballots.results.rules import (
+    Decision,
+    RollCallVote,
+    is_run_off_delayed,
+    resolution_from_question,
+    strip_round_suffix,
+)
+from bot.ballots.voting.views import choice_text, option_text, verify_button
 from bot.home.menu.views import menu_button
-from bot.meetings.callbacks import OpenMinutes
+from bot.meetings.callbacks import ShowMinutes
 from bot.reports.spreadsheet_writer import Cell, Table
-from bot.ui.screen import Button, Screen, Text, in_rows, pages, screen
-from bot.working_days import days_off
+from bot.ui.pagination import pagination_buttons
+from bot.ui.screen import Button, Screen, Text, button_rows, screen
+from bot.working_days import list_weekday_holidays
 
-DECISIONS, NAMES = 6, 25
+DECISIONS_PER_PAGE, VOTES_PER_PAGE = 6, 25
 
 
-BALLOTS = 20
+MAX_EXPORTED_BALLOTS = 20
 """How many of the latest ballots the export of votes covers."""
 
 
-def resolved(title: str, question: str, option: Option | None, worded: str = "") -> Text:
+def resolution_text(
+    title: str, question: str, option: Option | None, custom_wording: str = ""
+) -> Text:
     """Phrase what was adopted as a statement, never as a question.
 
     Uses the first available of: `custom_wording`, the winning option, the question rephrased, and a
     generic sentence with the title.
     """
-    if worded:
-        return Text.of("as-is", text=worded)
-    title = matter_of(title)
+    if custom_wording:
+        return Text.of("as-is", text=custom_wording)
+    title = strip_round_suffix(title)
     if option is not None:
         key = "resolution-option" if option.key.isdigit() else "resolution-legal-form"
         return Text.of(key, title=title, option=option_text(option))
-    said = resolution(question)
-    return Text.of("as-is", text=said) if said else Text.of("resolution-proposal", title=title)
+    statement = resolution_from_question(question)
+    return (
+        Text.of("as-is", text=statement)
+        if statement
+        else Text.of("resolution-proposal", title=title)
+    )
 
 
-def resolution_of(decision: Decision) -> Text:
+def decision_text(decision: Decision) -> Text:
     """Return the decision's wording: the organiser's, or one derived from the ballot."""
     key = decision.option_key
     option = Option(key, decision.option_title) if key else None
-    return resolved(decision.title, decision.text, option, decision.resolution)
+    return resolution_text(decision.title, decision.text, option, decision.resolution)
 
 
-def force_of(ballot: Ballot) -> Text:
+def legal_force_text(ballot: Ballot) -> Text:
     return Text(f"decision-class-{ballot.terms.decision_class}")
 
 
-def result(
+def result_screen(
     ballot: Ballot, outcome: Outcome, decision: Decision | None, run_off: Ballot | None
 ) -> Screen:
     """Show the verdict, totals, turnout and explanation, then the register entry or run-off."""
-    votes = (
+    votes_row = (
         []
-        if outcome.is_by_hands
-        else [Button(Text("ballot-by-name"), callbacks.OpenVotes(ballot.id, 0))]
+        if outcome.is_headcount
+        else [Button(Text("ballot-by-name"), callbacks.ShowVotes(ballot.id, 0))]
     )
     verdict = Text(f"verdict-{outcome.verdict}")
     return screen(
         Text.of("result-head", number=ballot.number, title=ballot.title, verdict=verdict),
-        Text.of("lines", lines=(*_winner(ballot, outcome), *_tallies(ballot, outcome))),
-        Text.of("lines", lines=(*_why(ballot, outcome), *_how(outcome))),
-        *_leaders(ballot, outcome),
-        _what_follows(ballot, decision, run_off),
-        buttons=[votes, [menu_button()]],
+        Text.of("lines", lines=(*_winner_lines(ballot, outcome), *_tally_lines(ballot, outcome))),
+        Text.of(
+            "lines", lines=(*_explanation_lines(ballot, outcome), *_manual_vote_lines(outcome))
+        ),
+        *_leader_paragraphs(ballot, outcome),
+        _consequence_text(ballot, decision, run_off),
+        buttons=[votes_row, [menu_button()]],
     )
 
 
-def _how(outcome: Outcome) -> tuple[Text, ...]:
-    return (Text.of("result-entered", count=outcome.entered),) if outcome.entered else ()
+def _manual_vote_lines(outcome: Outcome) -> tuple[Text, ...]:
+    return (Text.of("result-entered", count=outcome.manual_votes),) if outcome.manual_votes else ()
 
 
-def _winner(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
+def _winner_lines(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
     if outcome.verdict is not Verdict.ADOPTED:
         return ()
     if not ballot.options:
-        text = resolved(ballot.title, ballot.question, None)
+        text = resolution_text(ballot.title, ballot.question, None)
         return (Text.of("result-adopted-text", text=text),)
     return (Text.of("result-winner", option=choice_text(ballot, outcome.winner)),)
 
 
-def _tallies(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
+def _tally_lines(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
     return tuple(
         Text.of("result-tally", choice=choice_text(ballot, choice), votes=votes)
         for choice, votes in outcome.tallies.items()
     )
 
 
-def _why(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
+def _explanation_lines(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
     """Explain the verdict; without a quorum the majority is irrelevant and is omitted."""
-    why = Text(outcome.why, outcome.numbers)
+    explanation = Text(outcome.explanation_key, outcome.explanation_values)
     if not outcome.has_quorum:
-        return (why,)
+        return (explanation,)
     if ballot.terms.threshold is Threshold.PLURALITY or not outcome.whole:
-        return took_part(ballot, outcome), why
-    is_of_all = ballot.terms.whole is Whole.ELIGIBLE
+        return participation_text(ballot, outcome), explanation
+    is_share_of_roll = ballot.terms.whole is ThresholdBase.ELIGIBLE
     base = Text.of(
         "result-base",
         threshold=ballot.terms.threshold.value,
         whole=outcome.whole,
-        of="eligible" if is_of_all else "present" if ballot.meeting_id else "voters",
+        of="eligible" if is_share_of_roll else "present" if ballot.meeting_id else "voters",
     )
-    return took_part(ballot, outcome), Text.of("result-why", why=why, base=base)
+    return participation_text(ballot, outcome), Text.of("result-why", why=explanation, base=base)
 
 
-def took_part(ballot: Ballot, outcome: Outcome) -> Text:
+def participation_text(ballot: Ballot, outcome: Outcome) -> Text:
     """State how many took part and, at a meeting, how many of them did not vote."""
-    took = {"took_part": outcome.took_part, "eligible": outcome.eligible}
-    if outcome.is_by_hands:
-        return Text.of("result-by-hands", **took)
+    values = {"took_part": outcome.took_part, "eligible": outcome.eligible}
+    if outcome.is_headcount:
+        return Text.of("result-by-hands", **values)
     if ballot.meeting_id is None:
-        return Text.of("result-turnout", **took)
+        return Text.of("result-turnout", **values)
     voted = sum(outcome.tallies.values())
-    return Text.of("result-present", **took, voted=voted, silent=outcome.took_part - voted)
+    return Text.of("result-present", **values, voted=voted, silent=outcome.took_part - voted)
 
 
-def _leaders(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
-    named = outcome.tied or outcome.leaders
-    listed = tuple(
-        Text.of("result-standing", option=choice_text(ballot, choice)) for choice in named
+def _leader_paragraphs(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
+    choices = outcome.tied or outcome.leaders
+    lines = tuple(
+        Text.of("result-standing", option=choice_text(ballot, choice)) for choice in choices
     )
-    return (Text.of("lines", lines=listed),) if listed else ()
+    return (Text.of("lines", lines=lines),) if lines else ()
 
 
-def _what_follows(ballot: Ballot, decision: Decision | None, run_off: Ballot | None) -> Text:
+def _consequence_text(ballot: Ballot, decision: Decision | None, run_off: Ballot | None) -> Text:
     """State the run-off dates, or else the register entry and the legal force."""
     if run_off is not None:
-        when = Text.of("result-run-off", opens=run_off.opens_at, closes=run_off.closes_at)
-        return Text.of("lines", lines=(when, *_put_off(ballot, run_off)))
-    entry = [entry_line(decision)] if decision else []
-    return Text.of("lines", lines=(*entry, force_of(ballot)))
+        schedule = Text.of("result-run-off", opens=run_off.opens_at, closes=run_off.closes_at)
+        return Text.of("lines", lines=(schedule, *_run_off_delay_lines(ballot, run_off)))
+    entry = [register_reference_line(decision)] if decision else []
+    return Text.of("lines", lines=(*entry, legal_force_text(ballot)))
 
 
-def _put_off(ballot: Ballot, run_off: Ballot) -> tuple[Text, ...]:
-    closed, opens = ballot.closed_at, run_off.opens_at
-    if closed is None or opens is None or not is_put_off(closed, opens):
+def _run_off_delay_lines(ballot: Ballot, run_off: Ballot) -> tuple[Text, ...]:
+    closed_at, opens_at = ballot.closed_at, run_off.opens_at
+    if closed_at is None or opens_at is None or not is_run_off_delayed(closed_at, opens_at):
         return ()
-    found = days_off(closed.date(), opens.date())
-    return (Text.of("result-run-off-put-off", days=span(found)),) if found else ()
+    holidays = list_weekday_holidays(closed_at.date(), opens_at.date())
+    return (Text.of("result-run-off-put-off", days=days_off_text(holidays)),) if holidays else ()
 
 
-def span(off: Sequence[date]) -> Text:
+def days_off_text(days: Sequence[date]) -> Text:
     """Format a sorted, non-empty list of days off as one date or a first-to-last range."""
-    key = "days-off-one" if len(off) == 1 else "days-off-several"
-    return Text.of(key, first=off[0], last=off[-1])
+    key = "days-off-one" if len(days) == 1 else "days-off-several"
+    return Text.of(key, first=days[0], last=days[-1])
 
 
-def entry_line(decision: Decision) -> Text:
+def register_reference_line(decision: Decision) -> Text:
     """State the number and date under which the decision is registered."""
     return Text.of("result-decision", number=decision.number, on=decision.on)
 
 
-def votes_by_name(ballot: Ballot, found: Sequence[ByName], *, page: int) -> Screen:
+def roll_call_screen(ballot: Ballot, votes: Sequence[RollCallVote], *, page: int) -> Screen:
     """List how each organisation voted; an item beyond the page size signals a next page."""
-    lines = tuple(_by_name(ballot, one) for one in found[:NAMES])
-    turn = pages(page, is_more=len(found) > NAMES, to=lambda at: callbacks.OpenVotes(ballot.id, at))
-    back = Button(Text("ballot-result"), callbacks.OpenBallot(ballot.id))
-    head = Text.of("votes-by-name", number=ballot.number, title=ballot.title)
+    lines = tuple(_roll_call_line(ballot, vote) for vote in votes[:VOTES_PER_PAGE])
+    page_buttons = pagination_buttons(
+        page,
+        has_next=len(votes) > VOTES_PER_PAGE,
+        page_callback=lambda target_page: callbacks.ShowVotes(ballot.id, target_page),
+    )
+    back = Button(Text("ballot-result"), callbacks.ShowBallot(ballot.id))
+    heading = Text.of("votes-by-name", number=ballot.number, title=ballot.title)
     return screen(
-        head,
+        heading,
         Text.of("lines", lines=lines),
-        buttons=[turn, [check_button(ballot)], [back, menu_button()]],
+        buttons=[page_buttons, [verify_button(ballot)], [back, menu_button()]],
     )
 
 
-def _by_name(ballot: Ballot, one: ByName) -> Text:
-    if not one.choice:
-        key = "vote-missing" if one.was_there or not ballot.meeting_id else "vote-absent"
-        return Text.of(key, name=one.name)
-    made = {"name": one.name, "choice": choice_text(ballot, one.choice)}
-    if not one.is_entered:
-        return Text.of("vote-by-name", **made)
-    return Text.of("vote-by-name-entered", **made, ground=one.ground)
+def _roll_call_line(ballot: Ballot, vote: RollCallVote) -> Text:
+    if not vote.choice:
+        key = "vote-missing" if vote.was_there or not ballot.meeting_id else "vote-absent"
+        return Text.of(key, name=vote.name)
+    values = {"name": vote.name, "choice": choice_text(ballot, vote.choice)}
+    if not vote.is_manual:
+        return Text.of("vote-by-name", **values)
+    return Text.of("vote-by-name-entered", **values, ground=vote.ground)
 
 
-def register(found: Sequence[Decision], *, page: int, may_word: bool = False) -> Screen:
+def decision_list_screen(
+    decisions: Sequence[Decision], *, page: int, may_edit: bool = False
+) -> Screen:
     """Show a page of the decision register.
 
     Args:
         decisions: The page's decisions, plus one more if there is a next page.
         may_edit: Whether buttons lead to the organiser's actions rather than the ballot result.
     """
-    if not found:
+    if not decisions:
         return screen(Text("register-empty"), buttons=[[menu_button()]])
-    shown = found[:DECISIONS]
-    opens = callbacks.OpenDecision if may_word else callbacks.OpenBallot
-    ballots = [
-        Button(Text.of("register-open", number=d.number, year=d.year), opens(d.ballot_id))
-        for d in shown
+    page_decisions = decisions[:DECISIONS_PER_PAGE]
+    callback_type = callbacks.ShowDecision if may_edit else callbacks.ShowBallot
+    buttons = [
+        Button(
+            Text.of("register-open", number=decision.number, year=decision.year),
+            callback_type(decision.ballot_id),
+        )
+        for decision in page_decisions
     ]
-    turn = pages(page, is_more=len(found) > DECISIONS, to=callbacks.OpenRegister)
-    rows = [*in_rows(ballots, width=3), turn, [menu_button()]]
-    return screen(Text("register"), *(decided(d) for d in shown), buttons=rows)
+    page_buttons = pagination_buttons(
+        page, has_next=len(decisions) > DECISIONS_PER_PAGE, page_callback=callbacks.ShowDecisions
+    )
+    rows = [*button_rows(buttons, per_row=3), page_buttons, [menu_button()]]
+    return screen(
+        Text("register"),
+        *(register_entry_text(decision) for decision in page_decisions),
+        buttons=rows,
+    )
 
 
-def decided(decision: Decision) -> Text:
+def register_entry_text(decision: Decision) -> Text:
     """Describe a decision: number, date, title, wording, and the meeting if any."""
-    head = {"number": decision.number, "on": decision.on, "title": decision.title}
-    lines = [Text.of("register-line", **head, text=resolution_of(decision))]
+    values = {"number": decision.number, "on": decision.on, "title": decision.title}
+    lines = [Text.of("register-line", **values, text=decision_text(decision))]
     if decision.meeting:
         lines.append(Text.of("register-meeting", at=decision.meeting, item=decision.item))
     return Text.of("lines", lines=tuple(lines))
 
 
-def table(
-    found: Sequence[tuple[Decision, str]], say: Callable[[Text], str], now: datetime
+def decisions_table(
+    decisions: Sequence[tuple[Decision, str]], translate: Callable[[Text], str], now: datetime
 ) -> Table:
     """Build the register export from (decision, formatted vote totals) pairs."""
     columns = ("number", "on", "title", "text", "option", "votes", "meeting", "minutes")
-    head = tuple(say(Text(f"table-decision-{column}")) for column in columns)
-    rows = tuple(_row(decision, votes, say, now) for decision, votes in found)
-    opens = tuple(
-        callbacks.OpenBallot(one.ballot_id) if one.ballot_id else OpenMinutes(one.meeting_id or 0)
-        for one, _ in found
+    headers = tuple(translate(Text(f"table-decision-{column}")) for column in columns)
+    rows = tuple(_decision_row(decision, votes, translate, now) for decision, votes in decisions)
+    row_callbacks = tuple(
+        callbacks.ShowBallot(decision.ballot_id)
+        if decision.ballot_id
+        else ShowMinutes(decision.meeting_id or 0)
+        for decision, _ in decisions
     )
-    return Table(say(Text("table-decisions")), head, rows, now, opens=opens)
+    return Table(
+        translate(Text("table-decisions")), headers, rows, now, row_callbacks=row_callbacks
+    )
 
 
-def _row(
-    decision: Decision, votes: str, say: Callable[[Text], str], now: datetime
+def _decision_row(
+    decision: Decision, votes: str, translate: Callable[[Text], str], now: datetime
 ) -> tuple[Cell, ...]:
     key, title = decision.option_key, decision.option_title
-    adopted = say(Text("ballot-choice-for")) if votes else ""
+    adopted = translate(Text("ballot-choice-for")) if votes else ""
     return (
         str(decision.number or ""),
         decision.on,
-        decision.matter,
-        say(resolution_of(decision)),
-        say(option_text(Option(key, title))) if key else adopted,
+        decision.topic,
+        translate(decision_text(decision)),
+        translate(option_text(Option(key, title))) if key else adopted,
         votes,
         decision.meeting and decision.meeting.astimezone(now.tzinfo).date(),
         str(decision.minutes or ""),
     )
 
 
-def in_words(ballot: Ballot, outcome: Outcome, say: Callable[[Text], str]) -> str:
+def format_tallies(ballot: Ballot, outcome: Outcome, translate: Callable[[Text], str]) -> str:
     """Return the votes per choice as one comma-separated line, as in the minutes."""
 
-    def named(choice: str) -> Text:
+    def choice_label(choice: str) -> Text:
         return choice_text(ballot, choice) if ballot.options else Text(f"minutes-choice-{choice}")
 
-    found = outcome.tallies.items()
-    return ", ".join(say(Text.of("minutes-tally", choice=named(c), votes=n)) for c, n in found)
+    tallies = outcome.tallies.items()
+    return ", ".join(
+        translate(Text.of("minutes-tally", choice=choice_label(choice), votes=count))
+        for choice, count in tallies
+    )
 
 
-def table_of_votes(
-    found: Sequence[tuple[Ballot, Sequence[ByName]]], say: Callable[[Text], str], now: datetime
+def votes_table(
+    ballot_votes: Sequence[tuple[Ballot, Sequence[RollCallVote]]],
+    translate: Callable[[Text], str],
+    now: datetime,
 ) -> Table:
     """Build a table with a row per ballot and organisation, including non-voters."""
-    head = tuple(
-        say(Text(f"table-vote-{column}")) for column in ("ballot", "name", "choice", "how")
+    headers = tuple(
+        translate(Text(f"table-vote-{column}")) for column in ("ballot", "name", "choice", "how")
     )
     rows = tuple(
         (
             f"№ {ballot.number}. {ballot.title}",
-            one.name,
-            say(choice_text(ballot, one.choice) if one.choice else Text("table-vote-none")),
-            one.ground,
+            vote.name,
+            translate(choice_text(ballot, vote.choice) if vote.choice else Text("table-vote-none")),
+            vote.ground,
         )
-        for ballot, votes in found
-        for one in votes
+        for ballot, votes in ballot_votes
+        for vote in votes
     )
-    opens = tuple(callbacks.OpenVotes(ballot.id, 0) for ballot, votes in found for _ in votes)
-    return Table(say(Text("table-votes")), head, rows, now, opens=opens)
+    row_callbacks = tuple(
+        callbacks.ShowVotes(ballot.id, 0) for ballot, votes in ballot_votes for _ in votes
+    )
+    return Table(translate(Text("table-votes")), headers, rows, now, row_callbacks=row_callbacks)
 
 
-def card(decision: Decision) -> Screen:
+def decision_screen(decision: Decision) -> Screen:
     """Show a decision with the organiser's buttons to reword it and assign action items."""
-    ballot, meeting = decision.ballot_id, decision.meeting_id
-    minutes = [Button(Text("meeting-minutes"), OpenMinutes(meeting))] if meeting else []
+    ballot_id, meeting_id = decision.ballot_id, decision.meeting_id
+    minutes_buttons = (
+        [Button(Text("meeting-minutes"), ShowMinutes(meeting_id))] if meeting_id else []
+    )
     return screen(
-        decided(decision),
+        register_entry_text(decision),
         buttons=[
-            [Button(Text("decision-word"), callbacks.Word(ballot))],
-            [Button(Text("duties-give"), callbacks.Entrust(ballot))],
-            [Button(Text("ballot-result"), callbacks.OpenBallot(ballot)), *minutes],
-            [Button(Text("ballot-decisions"), callbacks.OpenRegister(0)), menu_button()],
+            [Button(Text("decision-word"), callbacks.RewordDecision(ballot_id))],
+            [Button(Text("duties-give"), callbacks.AddDecisionActionItems(ballot_id))],
+            [Button(Text("ballot-result"), callbacks.ShowBallot(ballot_id)), *minutes_buttons],
+            [Button(Text("ballot-decisions"), callbacks.ShowDecisions(0)), menu_button()],
         ],
     )
 
 
-def sure_to_tell(decision: Decision, text: str, people: int) -> Text:
+def rewording_warning_text(decision: Decision, text: str, recipient_count: int) -> Text:
     """Ask to confirm a new wording that will be sent to `recipient_count` people."""
-    return Text.of("decision-word-sure", number=decision.number, text=text, people=people)
+    return Text.of("decision-word-sure", number=decision.number, text=text, people=recipient_count)
 
 
-def reworded(decision: Decision) -> Screen:
-    look = Button(Text("ballot-result"), callbacks.OpenBallot(decision.ballot_id))
-    return screen(Text("decision-reworded"), decided(decision), buttons=[[look, menu_button()]])
+def decision_reworded_notice(decision: Decision) -> Screen:
+    result_button = Button(Text("ballot-result"), callbacks.ShowBallot(decision.ballot_id))
+    return screen(
+        Text("decision-reworded"),
+        register_entry_text(decision),
+        buttons=[[result_button, menu_button()]],
+    )

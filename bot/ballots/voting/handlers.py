@@ -6,66 +6,84 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.ballots import callbacks
-from bot.ballots.closing.views import with_next
-from bot.ballots.dissents.handlers import with_dissents
+from bot.ballots.closing.views import with_follow_up_buttons
+from bot.ballots.dissents.services import with_dissents
 from bot.ballots.opening.rules import definition_hash
-from bot.ballots.overview.handlers import list_ballots, list_nearest, with_acts
-from bot.ballots.overview.rules import Ballot, check_is_open, end_of, is_open_at
-from bot.ballots.overview.views import card, checked, described, for_office, rules, with_row
-from bot.ballots.results.views import result
+from bot.ballots.overview.handlers import show_ballots
+from bot.ballots.overview.rules import Ballot, check_is_open, is_open_at, voting_end_time
+from bot.ballots.overview.services import list_current_ballots, with_organiser_controls
+from bot.ballots.overview.views import (
+    ballot_card_screen,
+    ballot_rules_screen,
+    description_paragraphs,
+    verification_screen,
+    with_button_row,
+    with_turnout_buttons,
+)
+from bot.ballots.results.views import result_screen
 from bot.ballots.voting import views
 from bot.ballots.voting.rules import (
-    Change,
     Vote,
+    VoteChange,
     Voter,
-    check_may_choose,
+    check_choice,
     check_may_vote,
-    says_a_vote,
+    is_typed_vote,
 )
-from bot.people.non_responders.handlers import without_messenger
+from bot.people.non_responders.handlers import build_non_telegram_instructions
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FreeMessage, PersonalData, Quoted, Route, Subject, always_send
-from bot.ui.parsing.rich_text import words
+from bot.ui.feature import (
+    Feature,
+    FreeMessage,
+    InquiryTopic,
+    PersonalData,
+    QuotedMessage,
+    Route,
+    always_send,
+)
+from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text, screen
-from bot.ui.sharing import letter, take
+from bot.ui.sharing import email_text_button, email_text_screen
 
-REMEMBERED = 20
+MAX_HISTORY_VOTES = 20
 """How many votes an organisation's history shows."""
 
 
-def open_ballot(request: Request, callback: callbacks.OfBallot) -> Screen:
+def show_ballot(request: Request, callback: callbacks.BallotCallback) -> Screen:
     """Show the ballot's card, or its result once it is counted.
 
     Organisers get a live card that follows the turnout. A user who may not see ballots is refused
     with the reason why they cannot vote.
     """
-    ballot = _get_visible(request, callback)
+    ballot = _get_visible_ballot(request, callback)
     if ballot.verdict:
-        return _result(request, ballot)
-    shown = _card(request, ballot, seats_at(request, ballot))
-    if ballot.is_opened and request.may(Permission.CALL_BALLOTS):
-        return replace(shown, live=callbacks.OpenBallot(ballot.id))
-    return shown
+        return _show_result(request, ballot)
+    view = _show_card(request, ballot, list_user_seats(request, ballot))
+    if ballot.has_opened and request.has_permission(Permission.MANAGE_BALLOTS):
+        return replace(view, live=callbacks.ShowBallot(ballot.id))
+    return view
 
 
-def open_seat(request: Request, callback: callbacks.OpenSeat) -> Screen:
+def show_choices(request: Request, callback: callbacks.ShowChoices) -> Screen:
     """Show the ballot's card with voting buttons for one of the user's organisations."""
-    ballot = _get_called(request, callback)
-    return _card(request, ballot, [_able_seat(request, ballot, callback.organisation_id)])
+    ballot = _get_published_ballot(request, callback)
+    return _show_card(
+        request, ballot, [_get_votable_seat(request, ballot, callback.organisation_id)]
+    )
 
 
-def choose(request: Request, callback: callbacks.Choose) -> Screen:
+def ask_to_cast_vote(request: Request, callback: callbacks.AskToCastVote) -> Screen:
     """Ask the voter to confirm a choice; nothing is saved yet."""
-    ballot = _get_called(request, callback)
-    seat = _able_seat(request, ballot, callback.organisation_id)
-    check_may_choose(ballot, callback.choice, earlier=seat.vote, ref=request.actor.ref)
-    return views.sure(ballot, seat, callback.choice, ref=request.actor.ref)
+    ballot = _get_published_ballot(request, callback)
+    seat = _get_votable_seat(request, ballot, callback.organisation_id)
+    check_choice(ballot, callback.choice, previous=seat.vote, ref=request.actor.ref)
+    return views.vote_confirmation_screen(ballot, seat, callback.choice, ref=request.actor.ref)
 
 
-def cast_vote(request: Request, callback: callbacks.Cast) -> Screen:
+def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
     """Save the organisation's vote, notify its other representatives and return a receipt.
 
     Repeating the organisation's own current choice only shows the receipt again.
@@ -73,13 +91,13 @@ def cast_vote(request: Request, callback: callbacks.Cast) -> Screen:
     Raises:
         Refusal: If the user may not vote, or the vote changed after the confirmation was shown.
     """
-    ballot = _get_called(request, callback)
-    seat = _able_seat(request, ballot, callback.organisation_id)
-    change = check_may_choose(ballot, callback.choice, earlier=seat.vote, ref=request.actor.ref)
-    if seat.vote and change is Change.REPEATED:
-        return views.receipt(ballot, seat, seat.vote)
+    ballot = _get_published_ballot(request, callback)
+    seat = _get_votable_seat(request, ballot, callback.organisation_id)
+    change = check_choice(ballot, callback.choice, previous=seat.vote, ref=request.actor.ref)
+    if seat.vote and change is VoteChange.REPEATED:
+        return views.vote_receipt(ballot, seat, seat.vote)
     vote = None
-    if callback.seen == (seat.vote.id if seat.vote else 0):
+    if callback.seen_vote_id == (seat.vote.id if seat.vote else 0):
         vote = request.store.ballots.record_vote(
             ballot.id,
             callback.organisation_id,
@@ -90,236 +108,272 @@ def cast_vote(request: Request, callback: callbacks.Cast) -> Screen:
         )
     if vote is None:
         raise Refusal("ballot-vote-changed-meanwhile")
-    return _follow(request, ballot, seat, vote)
+    return _audit_and_notify(request, ballot, seat, vote)
 
 
-def _follow(request: Request, ballot: Ballot, seat: views.Seat, vote: Vote) -> Screen:
+def _audit_and_notify(
+    request: Request, ballot: Ballot, seat: views.BallotSeat, vote: Vote
+) -> Screen:
     """Write the journal entry, notify the voter's colleagues and return the receipt."""
-    organisation = seat.organisation.id
-    link = request.audit("vote", ballot=ballot.id, organisation=organisation, version=vote.version)
-    told = views.cast_by_colleague(ballot, seat, vote, by=request.actor.name)
-    for colleague in request.store.organisations.list_representatives(organisation):
+    organisation_id = seat.organisation.id
+    entry_hash = request.audit(
+        "vote", ballot=ballot.id, organisation=organisation_id, version=vote.version
+    )
+    notice = views.colleague_voted_notice(ballot, seat, vote, voter_name=request.actor.name)
+    for colleague in request.store.organisations.list_representatives(organisation_id):
         if colleague.person_id != request.actor.id:
-            request.notify(colleague, told, kind="vote", key=link, mentions_id=request.actor.id)
-    left = [s for s in seats_at(request, ballot) if s.vote is None and s.why_not is None]
-    said = views.receipt(ballot, seat, vote, left=left)
-    request.give_receipt(said, key=link)
-    return said
+            request.notify(
+                colleague, notice, kind="vote", key=entry_hash, mentions_id=request.actor.id
+            )
+    unvoted_seats = [
+        other
+        for other in list_user_seats(request, ballot)
+        if other.vote is None and other.refusal is None
+    ]
+    receipt = views.vote_receipt(ballot, seat, vote, unvoted_seats=unvoted_seats)
+    request.queue_receipt(receipt, key=entry_hash)
+    return receipt
 
 
-def take_letter(request: Request, callback: callbacks.TakeLetter) -> Screen:
+def download_ballot_text(request: Request, callback: callbacks.DownloadBallotText) -> Screen:
     """Return the question and rules, or the result, as plain text to paste into an email."""
-    ballot = _get_called(request, callback)
-    shown = _result(request, ballot) if ballot.verdict else _described(request, ballot)
-    return letter(f"ballot-{ballot.number}", request.rendered(shown, request.language).html)
+    ballot = _get_published_ballot(request, callback)
+    view = _show_result(request, ballot) if ballot.verdict else _build_ballot_text(request, ballot)
+    return email_text_screen(f"ballot-{ballot.number}", request.render(view, request.language).html)
 
 
-def open_rules(request: Request, callback: callbacks.OpenRules) -> Screen:
-    ballot = _get_visible(request, callback)
-    return rules(ballot, request.store.ballots.count_eligible(ballot))
+def show_ballot_rules(request: Request, callback: callbacks.ShowBallotRules) -> Screen:
+    ballot = _get_visible_ballot(request, callback)
+    return ballot_rules_screen(ballot, request.store.ballots.count_eligible(ballot))
 
 
-def check_roll(request: Request, callback: callbacks.CheckRoll) -> Screen:
+def verify_ballot(request: Request, callback: callbacks.VerifyBallot) -> Screen:
     """Show whether the question, terms and roll still match the hash taken at the opening."""
-    ballot = _get_visible(request, callback)
-    if not ballot.is_opened:
+    ballot = _get_visible_ballot(request, callback)
+    if not ballot.has_opened:
         raise Refusal("ballot-not-on")
     roll = request.store.ballots.get_roll(ballot)
-    is_unchanged = definition_hash(ballot, roll.organisations) == roll.hash
-    return checked(ballot, is_unchanged=is_unchanged)
+    is_unchanged = definition_hash(ballot, roll.organisation_ids) == roll.hash
+    return verification_screen(ballot, is_unchanged=is_unchanged)
 
 
-def _described(request: Request, ballot: Ballot) -> Screen:
+def _build_ballot_text(request: Request, ballot: Ballot) -> Screen:
     eligible = request.store.ballots.count_eligible(ballot)
-    how = without_messenger(request, "vote")
-    return screen(*described(ballot, eligible), views.until(ballot), *how)
+    instructions = build_non_telegram_instructions(request, "vote")
+    return screen(
+        *description_paragraphs(ballot, eligible), views.deadline_text(ballot), *instructions
+    )
 
 
-def _card(request: Request, ballot: Ballot, seats: list[views.Seat]) -> Screen:
-    is_over = ballot.is_opened and not is_open_at(ballot, request.now)
+def _show_card(request: Request, ballot: Ballot, seats: list[views.BallotSeat]) -> Screen:
+    is_over = ballot.has_opened and not is_open_at(ballot, request.now)
     present = request.store.ballots.count_present(ballot)
     eligible = request.store.ballots.count_eligible(ballot)
-    shown = card(ballot, seats, is_over=is_over, present=present, eligible=eligible)
+    view = ballot_card_screen(ballot, seats, is_over=is_over, present=present, eligible=eligible)
     meeting = request.store.meetings.find(ballot.meeting_id or 0)
     if meeting is not None:
-        rows = views.way_in(meeting, seats, now=request.now)
-        shown = replace(shown, buttons=(*map(tuple, rows), *shown.buttons))
-    if request.may(Permission.CALL_BALLOTS):
-        return with_acts(request, ballot, shown)
-    may_see = request.may(Permission.SEE_TURNOUT, meeting_id=ballot.meeting_id or 0)
-    if not may_see or is_over or not ballot.is_opened:
-        return shown
-    return for_office(shown, ballot, may_enter=request.may(Permission.ENTER_HANDS))
+        rows = views.check_in_rows(meeting, seats, now=request.now)
+        view = replace(view, buttons=(*map(tuple, rows), *view.buttons))
+    if request.has_permission(Permission.MANAGE_BALLOTS):
+        return with_organiser_controls(request, ballot, view)
+    may_see_turnout = request.has_permission(
+        Permission.SEE_TURNOUT, meeting_id=ballot.meeting_id or 0
+    )
+    if not may_see_turnout or is_over or not ballot.has_opened:
+        return view
+    return with_turnout_buttons(
+        view, ballot, may_enter=request.has_permission(Permission.RECORD_MANUAL_VOTES)
+    )
 
 
-def _result(request: Request, ballot: Ballot) -> Screen:
-    came = request.store.ballots.get_outcome(ballot)
-    decision = request.store.decisions.find_of(ballot.id)
-    shown = result(ballot, came, decision, request.store.ballots.find_run_off(ballot.id))
-    shown = with_dissents(request, ballot, shown)
-    is_organiser = request.may(Permission.CALL_BALLOTS)
+def _show_result(request: Request, ballot: Ballot) -> Screen:
+    outcome = request.store.ballots.get_outcome(ballot)
+    decision = request.store.decisions.find_for_ballot(ballot.id)
+    view = result_screen(ballot, outcome, decision, request.store.ballots.find_run_off(ballot.id))
+    view = with_dissents(request, ballot, view)
+    is_organiser = request.has_permission(Permission.MANAGE_BALLOTS)
     if not is_organiser:
-        return shown
-    is_on = request.store.meetings.is_on(ballot.meeting_id)
-    shown = with_next(shown, ballot, came.verdict, is_meeting_on=is_on)
-    return with_row(shown, take(callbacks.TakeLetter(ballot.id)))
+        return view
+    is_in_progress = request.store.meetings.is_in_progress(ballot.meeting_id)
+    view = with_follow_up_buttons(
+        view, ballot, outcome.verdict, is_meeting_in_progress=is_in_progress
+    )
+    return with_button_row(view, email_text_button(callbacks.DownloadBallotText(ballot.id)))
 
 
-def _get_called(request: Request, callback: callbacks.OfBallot) -> Ballot:
+def _get_published_ballot(request: Request, callback: callbacks.BallotCallback) -> Ballot:
     ballot = request.store.ballots.get(callback.ballot_id)
     if ballot.called_at is None:
         raise Refusal("ballot-not-on")
     return ballot
 
 
-def _get_visible(request: Request, callback: callbacks.OfBallot) -> Ballot:
-    ballot = _get_called(request, callback)
-    if not request.may(Permission.SEE_BALLOTS):
-        raise _why_not(request, ballot)
+def _get_visible_ballot(request: Request, callback: callbacks.BallotCallback) -> Ballot:
+    ballot = _get_published_ballot(request, callback)
+    if not request.has_permission(Permission.SEE_BALLOTS):
+        raise _access_refusal(request, ballot)
     return ballot
 
 
-def seats_at(request: Request, ballot: Ballot) -> list[views.Seat]:
+def list_user_seats(request: Request, ballot: Ballot) -> list[views.BallotSeat]:
     """Return the user's organisations, each with its vote and any obstacle to voting.
 
     Empty before the opening. After the closing, only those that voted are included.
     """
-    if not ballot.is_opened:
+    if not ballot.has_opened:
         return []
-    mine = request.store.organisations.list_of(request.actor.id)
-    seats = [_seat(request, ballot, organisation) for organisation in mine]
-    return [s for s in seats if s.vote is not None or is_open_at(ballot, request.now)]
+    own_organisations = request.store.organisations.list_for_person(request.actor.id)
+    seats = [_load_seat(request, ballot, organisation) for organisation in own_organisations]
+    return [seat for seat in seats if seat.vote is not None or is_open_at(ballot, request.now)]
 
 
-def _seat(request: Request, ballot: Ballot, organisation: Organisation) -> views.Seat:
+def _load_seat(request: Request, ballot: Ballot, organisation: Organisation) -> views.BallotSeat:
     vote = request.store.ballots.find_vote(ballot.id, organisation.id)
-    voter = _voter(request, ballot, organisation)
+    voter = _load_voter(request, ballot, organisation)
     try:
         check_may_vote(ballot, voter, now=request.now, today=request.today)
     except Refusal as refusal:
-        return views.Seat(organisation, vote, refusal)
-    return views.Seat(organisation, vote, None)
+        return views.BallotSeat(organisation, vote, refusal)
+    return views.BallotSeat(organisation, vote, None)
 
 
-def _voter(request: Request, ballot: Ballot, organisation: Organisation) -> Voter:
-    store, meeting = request.store, ballot.meeting_id
-    people = store.organisations.list_representatives(organisation.id)
-    own = next(person for person in people if person.person_id == request.actor.id)
+def _load_voter(request: Request, ballot: Ballot, organisation: Organisation) -> Voter:
+    store, meeting_id = request.store, ballot.meeting_id
+    representatives = store.organisations.list_representatives(organisation.id)
+    representative = next(
+        person for person in representatives if person.person_id == request.actor.id
+    )
     return Voter(
         organisation,
-        own.authority,
+        representative.authority,
         on_roll=store.ballots.is_on_roll(ballot.id, organisation.id),
-        checked_in=meeting is not None and store.attendance.is_present(meeting, organisation.id),
+        checked_in=meeting_id is not None
+        and store.attendance.is_present(meeting_id, organisation.id),
     )
 
 
-def _able_seat(request: Request, ballot: Ballot, organisation_id: int) -> views.Seat:
+def _get_votable_seat(request: Request, ballot: Ballot, organisation_id: int) -> views.BallotSeat:
     """Return the organisation's seat; refuse unless the user may vote for it now."""
-    mine = request.store.organisations.list_of(request.actor.id)
-    organisation = next((o for o in mine if o.id == organisation_id), None)
+    own_organisations = request.store.organisations.list_for_person(request.actor.id)
+    organisation = next(
+        (candidate for candidate in own_organisations if candidate.id == organisation_id), None
+    )
     if organisation is None:
         raise Refusal("ballot-for-participants")
-    if counted := _counted(request, ballot, organisation):
-        raise counted
+    if refusal := _closed_ballot_refusal(request, ballot, organisation):
+        raise refusal
     check_is_open(ballot, request.now)
-    if not ballot.is_opened:
+    if not ballot.has_opened:
         raise Refusal("ballot-not-open-yet", at=ballot.opens_at)
-    seat = _seat(request, ballot, organisation)
-    if seat.why_not:
-        raise seat.why_not
+    seat = _load_seat(request, ballot, organisation)
+    if seat.refusal:
+        raise seat.refusal
     return seat
 
 
-def _counted(request: Request, ballot: Ballot, organisation: Organisation) -> Refusal | None:
+def _closed_ballot_refusal(
+    request: Request, ballot: Ballot, organisation: Organisation
+) -> Refusal | None:
     """Return a refusal that names the vote that counted, if voting is over and there is one."""
     vote = request.store.ballots.find_vote(ballot.id, organisation.id)
     if vote is None or is_open_at(ballot, request.now):
         return None
-    name, choice = organisation.particulars.short_name, views.choice_text(ballot, vote.choice)
-    return Refusal("ballot-closed-counted", at=end_of(ballot), name=name, choice=choice)
+    name, choice = organisation.details.short_name, views.choice_text(ballot, vote.choice)
+    return Refusal("ballot-closed-counted", at=voting_end_time(ballot), name=name, choice=choice)
 
 
-def _why_not(request: Request, ballot: Ballot) -> Refusal:
-    reasons = [seat.why_not for seat in seats_at(request, ballot) if seat.why_not]
+def _access_refusal(request: Request, ballot: Ballot) -> Refusal:
+    reasons = [seat.refusal for seat in list_user_seats(request, ballot) if seat.refusal]
     return next(iter(reasons), Refusal("ballot-for-participants"))
 
 
-def remember_votes(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
+def votes_history(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
     """Return (time, description) of the organisation's latest votes, replaced ones included."""
-    votes = request.store.ballots.list_votes_of(organisation_id, many=REMEMBERED)
-    return [(vote.at, views.remembered(ballot, vote)) for ballot, vote in votes]
+    votes = request.store.ballots.list_organisation_votes(organisation_id, limit=MAX_HISTORY_VOTES)
+    return [(vote.at, views.vote_history_line(ballot, vote)) for ballot, vote in votes]
 
 
-def list_own(request: Request) -> PersonalData:
+def votes_personal_data(request: Request) -> PersonalData:
     """Return the votes that the user cast for any organisation, for `/mydata`."""
     store = request.store
-    votes = store.own_acts.list_votes(request.actor.ref)
-    return PersonalData("kept-votes", [views.own(store.ballots.get(v.ballot_id), v) for v in votes])
+    votes = store.personal_activities.list_votes(request.actor.ref)
+    return PersonalData(
+        "kept-votes",
+        [views.personal_data_line(store.ballots.get(vote.ballot_id), vote) for vote in votes],
+    )
 
 
-def name_subject(request: Request, ballot_id: int) -> Text:
+def ballot_inquiry_title(request: Request, ballot_id: int) -> Text:
     """Name a ballot as the topic of an inquiry; refuse if the user may not see it."""
-    if not request.may(Permission.SEE_BALLOTS):
+    if not request.has_permission(Permission.SEE_BALLOTS):
         raise Refusal("ballot-none-such")
-    ballot = _get_called(request, callbacks.OpenBallot(ballot_id))
+    ballot = _get_published_ballot(request, callbacks.ShowBallot(ballot_id))
     return Text.of("ballot-subject", title=ballot.title)
 
 
-def hear_vote(request: Request, said: FreeMessage) -> Screen | None:
+def handle_typed_vote(request: Request, message: FreeMessage) -> Screen | None:
     """Answer a message such as «за» with the open ballot's buttons; no vote is saved.
 
     Shows the ballot list if several are open. Returns None if the text is not a vote or the user
     has nothing to vote on.
     """
-    text = "" if said.is_edited or said.written.file else words(said.written.html)
-    if not says_a_vote(text) or not request.may(Permission.VOTE):
+    text = "" if message.is_edited or message.content.file else strip_html(message.content.html)
+    if not is_typed_vote(text) or not request.has_permission(Permission.VOTE):
         return None
-    found = [ballot for ballot in list_nearest(request) if _voters(request, ballot)]
-    if len(found) != 1:
-        return list_ballots(request, callbacks.OpenBallots(0)) if found else None
-    shown = open_ballot(request, callbacks.OpenBallot(found[0].id))
-    return replace(shown, paragraphs=(Text("ballot-by-button"), *shown.paragraphs))
+    ballots = [
+        ballot for ballot in list_current_ballots(request) if _votable_names(request, ballot)
+    ]
+    if len(ballots) != 1:
+        return show_ballots(request, callbacks.ShowBallots(0)) if ballots else None
+    view = show_ballot(request, callbacks.ShowBallot(ballots[0].id))
+    return replace(view, paragraphs=(Text("ballot-by-button"), *view.paragraphs))
 
 
-def say_it_is_no_vote(request: Request, text: str, quoted: Quoted) -> Screen | None:
+def typed_vote_reply_hint(request: Request, text: str, quoted: QuotedMessage) -> Screen | None:
     """Explain that a reply whose first line reads like a vote is not one, and offer buttons.
 
     Refers to the ballots in the quoted message, or else to those in which the user can vote.
     Returns None if there are none or the reply does not read like a vote.
     """
-    if not says_a_vote(text.strip().partition("\n")[0]) or not request.may(Permission.VOTE):
+    if not is_typed_vote(text.strip().partition("\n")[0]) or not request.has_permission(
+        Permission.VOTE
+    ):
         return None
-    store = request.store.ballots
-    about = {
+    repository = request.store.ballots
+    quoted_ballot_ids = {
         callback.ballot_id
-        for callback in quoted.presses
-        if isinstance(callback, callbacks.OfBallot)
+        for callback in quoted.callbacks
+        if isinstance(callback, callbacks.BallotCallback)
     }
-    found = [store.get(each) for each in about] or list_nearest(request)
-    known = [(ballot, _voters(request, ballot)) for ballot in found]
-    return views.no_vote([each for each in known if about or each[1]])
+    ballots = [
+        repository.get(ballot_id) for ballot_id in quoted_ballot_ids
+    ] or list_current_ballots(request)
+    candidates = [(ballot, _votable_names(request, ballot)) for ballot in ballots]
+    return views.typed_vote_hint_screen(
+        [(ballot, names) for ballot, names in candidates if quoted_ballot_ids or names]
+    )
 
 
-def _voters(request: Request, ballot: Ballot) -> dict[int, str]:
+def _votable_names(request: Request, ballot: Ballot) -> dict[int, str]:
     """Return the names of the organisations that the user can vote for now, by id."""
-    able = [seat for seat in seats_at(request, ballot) if seat.why_not is None]
-    return {seat.organisation.id: seat.name for seat in able}
+    seats = [seat for seat in list_user_seats(request, ballot) if seat.refusal is None]
+    return {seat.organisation.id: seat.name for seat in seats}
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenBallot, open_ballot, Permission.VOTE),
-        Route(callbacks.OpenRules, open_rules, Permission.VOTE, refresh=open_ballot),
-        Route(callbacks.CheckRoll, check_roll, Permission.VOTE, refresh=open_ballot),
-        Route(callbacks.OpenSeat, open_seat, Permission.VOTE, refresh=open_ballot),
-        Route(callbacks.Choose, choose, Permission.VOTE, refresh=open_ballot),
-        Route(callbacks.Cast, cast_vote, Permission.VOTE, refresh=open_ballot),
-        Route(callbacks.TakeLetter, take_letter, Permission.CALL_BALLOTS),
+        Route(callbacks.ShowBallot, show_ballot, Permission.VOTE),
+        Route(callbacks.ShowBallotRules, show_ballot_rules, Permission.VOTE, refresh=show_ballot),
+        Route(callbacks.VerifyBallot, verify_ballot, Permission.VOTE, refresh=show_ballot),
+        Route(callbacks.ShowChoices, show_choices, Permission.VOTE, refresh=show_ballot),
+        Route(callbacks.AskToCastVote, ask_to_cast_vote, Permission.VOTE, refresh=show_ballot),
+        Route(callbacks.CastVote, cast_vote, Permission.VOTE, refresh=show_ballot),
+        Route(callbacks.DownloadBallotText, download_ballot_text, Permission.MANAGE_BALLOTS),
     ),
-    history=(remember_votes,),
+    history=(votes_history,),
     before_send={"vote": always_send},
-    personal_data=(list_own,),
-    inquiry_topics={"ballot": Subject(name_subject, callbacks.OpenBallot)},
-    message_handlers=(hear_vote,),
-    reply_hints=(say_it_is_no_vote,),
+    personal_data=(votes_personal_data,),
+    inquiry_topics={"ballot": InquiryTopic(ballot_inquiry_title, callbacks.ShowBallot)},
+    message_handlers=(handle_typed_vote,),
+    reply_hints=(typed_vote_reply_hint,),
 )

@@ -12,16 +12,16 @@ from bot.people.organisations.rules import (
     Authority,
     Organisation,
     OrganisationStatus,
-    check_acts,
-    is_in_force,
+    check_not_contact,
+    is_authority_valid,
 )
 from bot.refusal import Refusal
 
-MAY_CHANGE = True
+ALLOW_VOTE_CHANGES = True
 """The value of `Ballot.may_change` for new ballots."""
 
 
-class Ground(StrEnum):
+class VoteSource(StrEnum):
     """How staff received a vote that they enter for an organisation."""
 
     HAND = "hand"
@@ -45,7 +45,7 @@ class Vote:
     """A `VoteSource` value if staff entered the vote; "" if a representative cast it."""
 
     @property
-    def is_entered(self) -> bool:
+    def is_manual(self) -> bool:
         """Whether staff entered the vote on the organisation's behalf."""
         return self.ground != ""
 
@@ -71,7 +71,7 @@ class Voter:
     """Relevant only to ballots at a meeting."""
 
 
-class Change(StrEnum):
+class VoteChange(StrEnum):
     """How a vote relates to the organisation's previous one. REPEATED is not saved."""
 
     FIRST = "first"
@@ -80,16 +80,16 @@ class Change(StrEnum):
     REPEATED = "repeated"
 
 
-_SAYS_A_VOTE = re.compile(
+_TYPED_VOTE = re.compile(
     r"(?:(?:я|мы|голосу\w+|наш голос|i|we|vote)\W+)*"
     r"(?:за|против|воздерж\w+|for|against|abstain)\W*",
     re.IGNORECASE,
 )
 
 
-def says_a_vote(text: str) -> bool:
+def is_typed_vote(text: str) -> bool:
     """Return whether the whole text is just a vote, such as «за» or "We vote against!"."""
-    return _SAYS_A_VOTE.fullmatch(text.strip()) is not None
+    return _TYPED_VOTE.fullmatch(text.strip()) is not None
 
 
 def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today: date) -> None:
@@ -105,22 +105,22 @@ def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today:
     check_is_open(ballot, now)
     if voter is None:
         raise Refusal("ballot-for-participants")
-    _check_has_vote(voter)
-    check_may_act(voter, today)
+    _check_organisation_may_vote(voter)
+    check_voter_authority(voter, today)
     if ballot.meeting_id is not None and not voter.checked_in:
-        raise Refusal("ballot-not-checked-in", name=voter.organisation.particulars.short_name)
+        raise Refusal("ballot-not-checked-in", name=voter.organisation.details.short_name)
 
 
-def check_may_act(voter: Voter, today: date) -> None:
+def check_voter_authority(voter: Voter, today: date) -> None:
     """Raise Refusal if the person is only a contact or their authority has expired."""
-    check_acts(voter.authority)
-    if not is_in_force(voter.authority, today):
-        name, until = voter.organisation.particulars.short_name, voter.authority.valid_until
+    check_not_contact(voter.authority)
+    if not is_authority_valid(voter.authority, today):
+        name, until = voter.organisation.details.short_name, voter.authority.valid_until
         raise Refusal("ballot-authority-expired", name=name, until=until)
 
 
-def _check_has_vote(voter: Voter) -> None:
-    status, name = voter.organisation.status, voter.organisation.particulars.short_name
+def _check_organisation_may_vote(voter: Voter) -> None:
+    status, name = voter.organisation.status, voter.organisation.details.short_name
     if status is not OrganisationStatus.CONFIRMED:
         raise Refusal(f"ballot-organisation-{status}", name=name)
     if not voter.on_roll and not voter.organisation.votes:
@@ -129,7 +129,7 @@ def _check_has_vote(voter: Voter) -> None:
         raise Refusal("ballot-not-on-roll", name=name)
 
 
-def check_may_choose(ballot: Ballot, choice: str, *, earlier: Vote | None, ref: str) -> Change:
+def check_choice(ballot: Ballot, choice: str, *, previous: Vote | None, ref: str) -> VoteChange:
     """Validate a choice by the person `ref` and classify it against the previous vote.
 
     Raises:
@@ -137,10 +137,10 @@ def check_may_choose(ballot: Ballot, choice: str, *, earlier: Vote | None, ref: 
     """
     if choice not in ballot.choices:
         raise Refusal("ballot-no-such-choice")
-    if earlier is None:
-        return Change.FIRST
-    if earlier.choice == choice and not earlier.is_entered:
-        return Change.REPEATED
+    if previous is None:
+        return VoteChange.FIRST
+    if previous.choice == choice and not previous.is_manual:
+        return VoteChange.REPEATED
     if not ballot.may_change:
         raise Refusal("ballot-vote-is-final")
-    return Change.CHANGED if earlier.ref == ref else Change.CHANGED_BY_COLLEAGUE
+    return VoteChange.CHANGED if previous.ref == ref else VoteChange.CHANGED_BY_COLLEAGUE

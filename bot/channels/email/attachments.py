@@ -6,11 +6,11 @@ import mimetypes
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from bot.channels.email.rendering import Enclosure
-from bot.core.delivery.channel import NotDelivered
-from bot.core.inbound.events import Incoming, Pressed
-from bot.core.inbound.reply import files_of
-from bot.meetings.callbacks import TakeCalendar, TakeMaterials
+from bot.channels.email.rendering import Attachment
+from bot.core.delivery.channel import DeliveryError
+from bot.core.inbound.events import ButtonPress, IncomingUpdate
+from bot.core.inbound.reply import render_files
+from bot.meetings.callbacks import DownloadCalendarFile, DownloadMaterials
 from bot.ui.callbacks import UnknownCallbackError
 from bot.ui.request import Sender
 
@@ -21,82 +21,92 @@ if TYPE_CHECKING:
     from bot.core.file_store import FileStore
     from bot.core.inbound.reply import Reply
     from bot.ui.callbacks import CallbackCodec
-    from bot.ui.rendering import Rendered
+    from bot.ui.rendering import RenderedScreen
     from storage.database import Database
 
-    Look = Callable[[Incoming], Awaitable[Reply | None]]
+    Preview = Callable[[IncomingUpdate], Awaitable[Reply | None]]
 
-ALL_TOGETHER = 10 * 1024 * 1024
+MAX_TOTAL_BYTES = 10 * 1024 * 1024
 """Nearly every mail server accepts this, even after base64 adds a third."""
 
-PHOTO = "photo.jpg"
-CALENDAR = "text/calendar; method={}; charset=utf-8"
+DEFAULT_FILE_NAME = "photo.jpg"
+CALENDAR_MEDIA_TYPE = "text/calendar; method={}; charset=utf-8"
 """Outlook adds or removes the event only if the media type names the method."""
 
 
-class Enclosures:
+class AttachmentCollector:
     """Collects a message's own files and those that its download buttons would return."""
 
     def __init__(
-        self, database: Database, file_store: FileStore, codec: CallbackCodec, look: Look
+        self, database: Database, file_store: FileStore, codec: CallbackCodec, preview: Preview
     ) -> None:
         """`preview` runs a button's handler read-only and returns its reply."""
         self._database = database
-        self._shelf = file_store
+        self._file_store = file_store
         self._codec = codec
-        self._look = look
+        self._preview = preview
 
-    async def of(
-        self, rendered: Rendered, to: Address, *, is_first: bool
-    ) -> tuple[list[Enclosure], list[str]]:
+    async def collect(
+        self, rendered: RenderedScreen, to: Address, *, is_first_in_thread: bool
+    ) -> tuple[list[Attachment], list[str]]:
         """Return (attachments, names of files omitted as too large or unavailable).
 
         Meeting materials are attached only to the first email of a thread, the calendar event to
         every one.
         """
-        given = (TakeCalendar, TakeMaterials) if is_first else (TakeCalendar,)
-        enclosed: list[Enclosure] = []
+        callback_types = (
+            (DownloadCalendarFile, DownloadMaterials)
+            if is_first_in_thread
+            else (DownloadCalendarFile,)
+        )
+        generated: list[Attachment] = []
         references = list(rendered.files)
-        async for reply in self._behind(rendered, to, given):
+        async for reply in self._download_replies(rendered, to, callback_types):
             references += reply.rendered.files
-            for name, content in await files_of(reply.paper) if reply.paper else []:
-                enclosed.append(Enclosure(name, content, _kind_of(name, content)))
-        files, left = await self._fetched(references)
-        return [*enclosed, *files], left
+            for name, content in await render_files(reply.file) if reply.file else []:
+                generated.append(Attachment(name, content, _guess_media_type(name, content)))
+        files, omitted_names = await self._load_files(references)
+        return [*generated, *files], omitted_names
 
-    async def _behind(
-        self, rendered: Rendered, to: Address, given: tuple[type, ...]
+    async def _download_replies(
+        self, rendered: RenderedScreen, to: Address, callback_types: tuple[type, ...]
     ) -> AsyncIterator[Reply]:
         """Yield the reply that the recipient would get from each button of the given types."""
         for _, data, _ in (button for row in rendered.buttons for button in row):
             with suppress(UnknownCallbackError):
-                if data and isinstance(self._codec.decode(data), given):
-                    pressed = Incoming(0, 0, Sender(to, ""), Pressed(data, ""))
-                    if reply := await self._look(pressed):
+                if data and isinstance(self._codec.decode(data), callback_types):
+                    event = IncomingUpdate(0, 0, Sender(to, ""), ButtonPress(data, ""))
+                    if reply := await self._preview(event):
                         yield reply
 
-    async def _fetched(self, references: Sequence[str]) -> tuple[list[Enclosure], list[str]]:
-        files, left, room = [], [], ALL_TOGETHER
-        wanted = [*dict.fromkeys(references)]
-        found = await self._database.read(lambda s: [s.files.find(each, by="") for each in wanted])
-        for reference, known in zip(wanted, found, strict=True):
-            name = (known.name if known else "") or PHOTO
-            content = await self._bytes(reference) if not known or known.size <= room else b""
-            if content and len(content) <= room:
-                files.append(Enclosure(name, content, _kind_of(name, content)))
-                room -= len(content)
+    async def _load_files(self, references: Sequence[str]) -> tuple[list[Attachment], list[str]]:
+        files, omitted_names, bytes_left = [], [], MAX_TOTAL_BYTES
+        unique = [*dict.fromkeys(references)]
+        records = await self._database.read(
+            lambda store: [store.files.find(ref, channel="") for ref in unique]
+        )
+        for reference, record in zip(unique, records, strict=True):
+            name = (record.name if record else "") or DEFAULT_FILE_NAME
+            content = (
+                await self._read_or_empty(reference)
+                if not record or record.size <= bytes_left
+                else b""
+            )
+            if content and len(content) <= bytes_left:
+                files.append(Attachment(name, content, _guess_media_type(name, content)))
+                bytes_left -= len(content)
             else:
-                left.append(name)
-        return files, left
+                omitted_names.append(name)
+        return files, omitted_names
 
-    async def _bytes(self, reference: str) -> bytes:
+    async def _read_or_empty(self, reference: str) -> bytes:
         """Return b"" on failure rather than delay the email: the file is on the web too."""
-        with suppress(NotDelivered):
-            return await self._shelf.bring(reference)
+        with suppress(DeliveryError):
+            return await self._file_store.read_or_download(reference)
         return b""
 
 
-def _kind_of(name: str, content: bytes) -> str:
+def _guess_media_type(name: str, content: bytes) -> str:
     if name.endswith(".ics"):
-        return CALENDAR.format("CANCEL" if b"METHOD:CANCEL" in content else "PUBLISH")
+        return CALENDAR_MEDIA_TYPE.format("CANCEL" if b"METHOD:CANCEL" in content else "PUBLISH")
     return mimetypes.guess_type(name)[0] or "application/octet-stream"

@@ -7,9 +7,9 @@ from functools import partial
 from typing import TYPE_CHECKING, Protocol
 
 from bot.address import EMAIL
-from bot.announcements.callbacks import OpenNotifications
-from bot.channels.email.rendering import Letter, letter_of
-from bot.core.delivery.channel import Failure, NotDelivered, Outcome
+from bot.announcements.callbacks import ShowPreferences
+from bot.channels.email.rendering import OutgoingEmail, render_email
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.ui.i18n import Language
 from bot.ui.screen import Text
 
@@ -17,30 +17,30 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from bot.address import Address
-    from bot.channels.email.attachments import Enclosures
+    from bot.channels.email.attachments import AttachmentCollector
     from bot.ui.app_context import AppContext
-    from bot.ui.rendering import Rendered
+    from bot.ui.rendering import RenderedScreen
     from storage.database import Database
     from storage.store import Store
 
 
-class Office(Protocol):
+class Mailer(Protocol):
     """An SMTP client or a fake of one."""
 
-    async def send(self, to: Address, letter: Letter) -> None:
+    async def send(self, to: Address, email: OutgoingEmail) -> None:
         """Send one email; raises DeliveryError on failure."""
 
 
 @dataclass(frozen=True)
-class Place:
+class ThreadContext:
     """The language and threading headers of an outgoing email."""
 
     language: Language
-    name: str = ""
+    message_id: str = ""
     """Local part of the Message-ID; "" to generate one."""
-    follows: str = ""
+    in_reply_to: str = ""
     """Id of the email being continued; "" starts a thread."""
-    answers: str = ""
+    reply_subject: str = ""
     """If not empty, the subject is this text prefixed with "Re: "."""
 
 
@@ -51,79 +51,101 @@ class EmailChannel:
 
     def __init__(
         self,
-        office: Office,
+        mailer: Mailer,
         database: Database,
         app_context: AppContext,
-        enclosures: Enclosures,
+        attachments: AttachmentCollector,
         *,
-        is_answered: bool,
+        accepts_replies: bool,
     ) -> None:
         """`accepts_replies` selects the footer that invites the reader to reply by email."""
-        self._office = office
+        self._mailer = mailer
         self._database = database
-        self._house = app_context
-        self._enclosures = enclosures
-        self._is_answered = is_answered
+        self._app_context = app_context
+        self._attachments = attachments
+        self._accepts_replies = accepts_replies
 
-    async def send_all(
-        self, to: Address, rendered: Rendered, *, repeat_mark: str = "", notice: int = 0
+    async def deliver(
+        self, to: Address, rendered: RenderedScreen, *, repeat_mark: str = "", delivery_id: int = 0
     ) -> tuple[int, ...]:
-        place = await self._database.read(lambda store: self._place(store, notice))
-        await self.write(to, rendered, place, mark=repeat_mark)
+        thread = await self._database.read(
+            lambda store: self._load_thread_context(store, delivery_id)
+        )
+        await self.send_in_thread(to, rendered, thread, preface=repeat_mark)
         return ()
 
-    async def write(self, to: Address, rendered: Rendered, place: Place, *, mark: str = "") -> None:
+    async def send_in_thread(
+        self, to: Address, rendered: RenderedScreen, thread: ThreadContext, *, preface: str = ""
+    ) -> None:
         """Send a screen as an email with attachments, below an optional HTML `preface`.
 
         If the server rejects the content, retries once without attachments. Raises DeliveryError on
         failure.
         """
-        files, left = await self._enclosures.of(rendered, to, is_first=not place.follows)
-        write = partial(self._letter, rendered, place, mark)
+        files, omitted_names = await self._attachments.collect(
+            rendered, to, is_first_in_thread=not thread.in_reply_to
+        )
+        compose = partial(self._compose, rendered, thread, preface)
         try:
-            await self._office.send(to, replace(write(left), files=tuple(files)))
-        except NotDelivered as refused:
-            if not files or refused.failure.outcome is not Outcome.PAYLOAD_BAD:
+            await self._mailer.send(to, replace(compose(omitted_names), attachments=tuple(files)))
+        except DeliveryError as error:
+            if not files or error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
                 raise
-            await self._office.send(to, write([*left, *(each.name for each in files)]))
+            await self._mailer.send(to, compose([*omitted_names, *(file.name for file in files)]))
 
-    def _letter(self, rendered: Rendered, place: Place, mark: str, left: Sequence[str]) -> Letter:
-        letter = letter_of(
+    def _compose(
+        self,
+        rendered: RenderedScreen,
+        thread: ThreadContext,
+        preface: str,
+        omitted_names: Sequence[str],
+    ) -> OutgoingEmail:
+        email = render_email(
             rendered,
-            pages=self._house.public_url,
-            ending=self._ending(place.language),
-            mark=mark,
-            missing=[self._left(name, place.language) for name in left],
+            public_url=self._app_context.public_url,
+            footer=self._footer(thread.language),
+            preface=preface,
+            omitted_file_lines=[
+                self._omitted_file_line(name, thread.language) for name in omitted_names
+            ],
         )
         return replace(
-            letter,
-            subject=f"Re: {place.answers}" if place.answers else letter.subject,
-            name=place.name,
-            follows=place.follows,
-            settings=f"{self._house.public_url}/p/{self._house.renderer.codec.encode(OpenNotifications())}",
+            email,
+            subject=f"Re: {thread.reply_subject}" if thread.reply_subject else email.subject,
+            message_id=thread.message_id,
+            in_reply_to=thread.in_reply_to,
+            unsubscribe_url=f"{self._app_context.public_url}/p/{self._app_context.renderer.codec.encode(ShowPreferences())}",
         )
 
-    async def turn_away(self, to: Address, letter: str) -> None:
+    async def reply_to_unknown_sender(self, to: Address, in_reply_to: str) -> None:
         """Send a fixed reply that explains how to sign in; raises DeliveryError on failure."""
-        said = self._house.plain(Text.of("letter-from-stranger", address=self._house.public_url))
-        subject = self._house.plain(Text("letter-from-stranger-subject"))
-        await self._office.send(to, Letter(subject, said, follows=letter))
+        body = self._app_context.in_default_language(
+            Text.of("letter-from-stranger", address=self._app_context.public_url)
+        )
+        subject = self._app_context.in_default_language(Text("letter-from-stranger-subject"))
+        await self._mailer.send(to, OutgoingEmail(subject, body, in_reply_to=in_reply_to))
 
-    async def replace(self, _to: Address, _message_id: int, _rendered: Rendered) -> int:
-        raise NotDelivered(Failure(Outcome.PAYLOAD_BAD, detail="a letter stays as it is"))
+    async def edit(self, _to: Address, _message_id: int, _rendered: RenderedScreen) -> int:
+        raise DeliveryError(
+            SendFailure(SendOutcome.PAYLOAD_BAD, detail="an email cannot be edited")
+        )
 
-    take_back = replace
+    withdraw = edit
 
-    def _place(self, store: Store, notice: int) -> Place:
-        posted = store.letters.find(notice)
-        if posted is None:
-            return Place(self._house.default_language)
-        return Place(Language(posted.language), posted.name, *store.letters.find_before(posted))
+    def _load_thread_context(self, store: Store, delivery_id: int) -> ThreadContext:
+        delivery = store.emails.find(delivery_id)
+        if delivery is None:
+            return ThreadContext(self._app_context.default_language)
+        return ThreadContext(
+            Language(delivery.language),
+            delivery.message_id,
+            *store.emails.find_thread_parent(delivery),
+        )
 
-    def _ending(self, language: Language) -> str:
-        key = "letter-ending-reply" if self._is_answered else "letter-ending"
-        return self._house.renderer.texts.plain(Text(key), language)
+    def _footer(self, language: Language) -> str:
+        key = "letter-ending-reply" if self._accepts_replies else "letter-ending"
+        return self._app_context.renderer.translator.to_plain_text(Text(key), language)
 
-    def _left(self, name: str, language: Language) -> str:
-        where = Text.of("letter-file-left", name=name, address=self._house.public_url)
-        return self._house.renderer.texts.plain(where, language)
+    def _omitted_file_line(self, name: str, language: Language) -> str:
+        text = Text.of("letter-file-left", name=name, address=self._app_context.public_url)
+        return self._app_context.renderer.translator.to_plain_text(text, language)

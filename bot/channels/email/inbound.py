@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.channels.email.channel import Place
-from bot.channels.email.rendering import Enclosure
-from bot.core.delivery.channel import NotDelivered
-from bot.core.file_store import LARGEST
-from bot.core.inbound.events import Incoming, Mailed, RepliedTo
-from bot.home.inquiries.forms import LONGEST
-from bot.ui.parsing.rich_text import words
-from bot.ui.rendering import Rendered
+from bot.channels.email.channel import ThreadContext
+from bot.channels.email.rendering import Attachment
+from bot.core.delivery.channel import DeliveryError
+from bot.core.file_store import MAX_FILE_BYTES
+from bot.core.inbound.events import EmailReceived, IncomingUpdate, RepliedTo
+from bot.home.inquiries.forms import MAX_INQUIRY_CHARS
+from bot.ui.parsing.rich_text import strip_html
+from bot.ui.rendering import RenderedScreen
 from bot.ui.request import Sender
 from bot.ui.screen import Text
 
@@ -24,31 +24,31 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.channels.email.channel import EmailChannel
-    from bot.channels.email.parser import Received
+    from bot.channels.email.parser import IncomingEmail
     from bot.core.file_store import FileStore
-    from bot.core.inbound.dispatch import Dispatch
+    from bot.core.inbound.dispatch import Dispatcher
     from bot.core.inbound.reply import Reply
-    from bot.people.privacy.rules import Person
+    from bot.people.accounts.rules import Person
     from bot.ui.app_context import AppContext
     from storage.database import Database
     from storage.store import Store
 
-MOST_FILES = 10
+MAX_ATTACHMENTS = 10
 """The size of a Telegram album."""
 
-MOST_STRANGERS = 50
+MAX_UNKNOWN_SENDERS_PER_DAY = 50
 """How many unknown senders get an automatic reply within 24 hours."""
 
-ROOM = 500
+RESERVED_CHARS = 500
 """Space left in the text for notes, such as the names of rejected attachments."""
 
-BY_LETTER = -1
+EMAIL_BOT_ID = -1
 """Pseudo bot id under which incoming emails are recorded for deduplication."""
 
 log = structlog.get_logger("veche.mailbox")
 
 
-class Intake:
+class EmailReceiver:
     """Handles incoming emails like chat messages.
 
     Each is recorded in the transaction that handles it, so a duplicate changes nothing.
@@ -56,117 +56,133 @@ class Intake:
 
     def __init__(
         self,
-        dispatch: Dispatch,
+        dispatcher: Dispatcher,
         database: Database,
         file_store: FileStore,
-        door: EmailChannel,
+        channel: EmailChannel,
         *,
         now: Callable[[], datetime],
         app_context: AppContext,
-        served: Callable[[tuple[int, ...]], None],
+        cancel_receipts: Callable[[tuple[int, ...]], None],
     ) -> None:
         """`cancel_receipts` gets the outbox ids of receipts made redundant by a sent reply."""
-        self._dispatch = dispatch
+        self._dispatcher = dispatcher
         self._database = database
-        self._shelf = file_store
-        self._door = door
+        self._file_store = file_store
+        self._channel = channel
         self._now = now
-        self._house = app_context
-        self._served = served
-        self._turned_away: list[datetime] = []
+        self._app_context = app_context
+        self._cancel_receipts = cancel_receipts
+        self._unknown_sender_reply_times: list[datetime] = []
 
-    async def take(self, received: Received) -> None:
+    async def receive(self, email: IncomingEmail) -> None:
         """Save an email's attachments, dispatch it to the handlers and email their reply.
 
         Automatic emails and duplicates are ignored. An unknown sender only gets sign-in
         instructions, at most once a day.
         """
-        if received.is_automatic or not received.sender.value:
+        if email.is_automatic or not email.sender.value:
             return
-        number = _number(received.name)
+        update_id = _hash_to_id(email.message_id)
 
-        def known(store: Store) -> tuple[Person | None, bool]:
-            standing = store.people.find_standing(received.sender)
-            return standing.person if standing else None, store.inbox.has(BY_LETTER, number)
+        def load(store: Store) -> tuple[Person | None, bool]:
+            standing = store.people.find_standing(email.sender)
+            return standing.person if standing else None, store.inbox.is_handled(
+                EMAIL_BOT_ID, update_id
+            )
 
-        person, was_taken = await self._database.read(known)
+        person, is_duplicate = await self._database.read(load)
         if person is None:
-            await self._turn_away(received)
-        elif not was_taken:
-            said = await self._said(received, person.id)
-            incoming = Incoming(number, 0, Sender(received.sender, person.name), said)
-            if reply := await self._dispatch.decide(incoming):
-                await self._answer(received, reply)
+            await self._reply_to_unknown_sender(email)
+        elif not is_duplicate:
+            event = await self._build_event(email, person.id)
+            incoming = IncomingUpdate(update_id, 0, Sender(email.sender, person.name), event)
+            if reply := await self._dispatcher.handle(incoming):
+                await self._send_reply(email, reply)
 
-    async def _said(self, received: Received, person_id: int) -> Mailed:
+    async def _build_event(self, email: IncomingEmail, person_id: int) -> EmailReceived:
         """Save the attachments; an overlong text is truncated and attached in full."""
-        text, files = received.text, [*received.files]
-        if len(text) > LONGEST - ROOM:
-            files.insert(0, Enclosure("letter.txt", text.encode()))
-            text = f"{text[: LONGEST - ROOM].rsplit(maxsplit=1)[0]}…"
-        fitting = [each for each in files if len(each.content) <= LARGEST][:MOST_FILES]
-        put = self._shelf.put
-        kept = [await put(each.name, each.content, owner=person_id) for each in fitting]
-        replied_to = await self._database.read(lambda s: _replied_to(s, received, person_id))
-        if len(fitting) < len(files):
-            names = _names(each for each in files if each not in fitting)[: ROOM // 2]
-            text = f"{text}\n\n{self._house.plain(Text.of('letter-files-refused', names=names))}"
-        if received.is_doubtful:
-            text = f"{text}\n\n{self._house.plain(Text('letter-doubtful'))}"
-        said = text.strip() or _names(fitting)
-        return Mailed(said, received.name, received.subject, tuple(kept), replied_to)
+        text, files = email.text, [*email.attachments]
+        if len(text) > MAX_INQUIRY_CHARS - RESERVED_CHARS:
+            files.insert(0, Attachment("letter.txt", text.encode()))
+            text = f"{text[: MAX_INQUIRY_CHARS - RESERVED_CHARS].rsplit(maxsplit=1)[0]}…"
+        accepted = [file for file in files if len(file.content) <= MAX_FILE_BYTES][:MAX_ATTACHMENTS]
+        save_file = self._file_store.add
+        references = [
+            await save_file(file.name, file.content, owner_id=person_id) for file in accepted
+        ]
+        replied_to = await self._database.read(
+            lambda store: _find_replied_to(store, email, person_id)
+        )
+        if len(accepted) < len(files):
+            names = _join_names(file for file in files if file not in accepted)[
+                : RESERVED_CHARS // 2
+            ]
+            text = f"{text}\n\n{self._app_context.in_default_language(Text.of('letter-files-refused', names=names))}"
+        if email.failed_dmarc:
+            text = f"{text}\n\n{self._app_context.in_default_language(Text('letter-doubtful'))}"
+        body = text.strip() or _join_names(accepted)
+        return EmailReceived(body, email.message_id, email.subject, tuple(references), replied_to)
 
-    async def _answer(self, received: Received, reply: Reply) -> None:
+    async def _send_reply(self, email: IncomingEmail, reply: Reply) -> None:
         """Reply in the same thread; if that fails, the outbox delivers the receipts later.
 
         A sender gets one refusal a day, which prevents loops with autoresponders.
         """
-        if reply.refused and not await self._is_first_today(received):
+        if reply.refused and not await self._claim_daily_reply(email):
             return
-        place = Place(reply.language, follows=received.name, answers=received.subject)
+        thread = ThreadContext(
+            reply.language, in_reply_to=email.message_id, reply_subject=email.subject
+        )
         try:
-            await self._door.write(received.sender, reply.rendered, place)
-        except NotDelivered as failed:
-            log.warning("an answer to a letter was not sent", why=failed.failure.detail)
+            await self._channel.send_in_thread(email.sender, reply.rendered, thread)
+        except DeliveryError as error:
+            log.warning("email reply failed", why=error.failure.detail)
         else:
-            self._served(reply.receipts)
+            self._cancel_receipts(reply.receipt_ids)
 
-    async def _turn_away(self, received: Received) -> None:
+    async def _reply_to_unknown_sender(self, email: IncomingEmail) -> None:
         """Send sign-in instructions without saving the email.
 
         The fixed text and the daily limits make forged senders useless for relaying spam.
         """
-        self._turned_away = [at for at in self._turned_away if self._now() - at < timedelta(days=1)]
-        if len(self._turned_away) < MOST_STRANGERS and await self._is_first_today(received):
-            self._turned_away.append(self._now())
+        self._unknown_sender_reply_times = [
+            at for at in self._unknown_sender_reply_times if self._now() - at < timedelta(days=1)
+        ]
+        if len(
+            self._unknown_sender_reply_times
+        ) < MAX_UNKNOWN_SENDERS_PER_DAY and await self._claim_daily_reply(email):
+            self._unknown_sender_reply_times.append(self._now())
             try:
-                await self._door.turn_away(received.sender, received.name)
-            except NotDelivered as failed:
-                log.warning("a stranger was not answered", why=failed.failure.detail)
+                await self._channel.reply_to_unknown_sender(email.sender, email.message_id)
+            except DeliveryError as error:
+                log.warning("reply to unknown sender failed", why=error.failure.detail)
 
-    async def _is_first_today(self, received: Received) -> bool:
+    async def _claim_daily_reply(self, email: IncomingEmail) -> bool:
         """Record today's reply under a keyed hash of the address; False if there was one."""
         now = self._now()
-        number = _number(
-            self._house.hash_address(f"{received.sender.value} {now.date().isoformat()}")
+        update_id = _hash_to_id(
+            self._app_context.hash_address(f"{email.sender.value} {now.date().isoformat()}")
         )
-        take = self._database.transaction
-        return await take(lambda store: store.inbox.take(BY_LETTER, number, now))
+        transaction = self._database.transaction
+        return await transaction(
+            lambda store: store.inbox.mark_handled(EMAIL_BOT_ID, update_id, now)
+        )
 
 
-def _names(files: Iterable[Enclosure]) -> str:
-    return ", ".join(each.name for each in files)
+def _join_names(files: Iterable[Attachment]) -> str:
+    return ", ".join(file.name for file in files)
 
 
-def _number(name: str) -> int:
-    return int.from_bytes(sha256(name.encode()).digest()[:7])
+def _hash_to_id(text: str) -> int:
+    return int.from_bytes(sha256(text.encode()).digest()[:7])
 
 
-def _replied_to(store: Store, received: Received, person_id: int) -> RepliedTo:
+def _find_replied_to(store: Store, email: IncomingEmail, person_id: int) -> RepliedTo:
     """Return the email being answered; an empty RepliedTo unless we sent it to this person."""
-    for posted in map(store.letters.find_by_name, received.answers):
-        if posted and posted.person_id == person_id and posted.body:
-            told = Rendered.from_kept(posted.body)
-            callbacks = tuple(data for row in told.buttons for _, data, _ in row if data)
-            return RepliedTo(0, words(told.html), callbacks)
+    for delivery in map(store.emails.find_by_message_id, email.referenced_ids):
+        if delivery and delivery.person_id == person_id and delivery.body:
+            rendered = RenderedScreen.from_json(delivery.body)
+            callbacks = tuple(data for row in rendered.buttons for _, data, _ in row if data)
+            return RepliedTo(0, strip_html(rendered.html), callbacks)
     return RepliedTo(0, "")

@@ -14,39 +14,45 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from datetime import datetime
 
-    from bot.channels.email.rendering import Enclosure, Letter
+    from bot.channels.email.rendering import Attachment, OutgoingEmail
 
-_OCTETS_OF_A_WORD = 39
+_MAX_ENCODED_WORD_BYTES = 39
 
 
-def message(letter: Letter, *, sender: str, to: str, at: datetime) -> EmailMessage:
+def build_mime_message(
+    email: OutgoingEmail, *, sender: str, to: str, sent_at: datetime
+) -> EmailMessage:
     """Build the MIME message, with threading, Auto-Submitted and unsubscribe headers.
 
     `sender` is a bare address or `Name <address>`; its domain completes our message ids.
     """
-    written, mailbox = parseaddr(sender)
-    name = str(make_header(decode_header(written)))
+    encoded_name, mailbox = parseaddr(sender)
+    name = str(make_header(decode_header(encoded_name)))
     domain = mailbox.partition("@")[2]
-    made = EmailMessage(policy=SMTP)
-    made.set_raw("Subject", worded(letter.subject))
-    made.set_raw("From", f"{worded(name)} <{mailbox}>".strip())
-    made["To"], made["Date"] = to, format_datetime(at)
-    made["Message-ID"] = _named(letter.name, domain) if letter.name else make_msgid(domain=domain)
-    made["Auto-Submitted"] = "auto-generated"
-    if letter.follows:
+    message = EmailMessage(policy=SMTP)
+    message.set_raw("Subject", encode_header(email.subject))
+    message.set_raw("From", f"{encode_header(name)} <{mailbox}>".strip())
+    message["To"], message["Date"] = to, format_datetime(sent_at)
+    message["Message-ID"] = (
+        _full_message_id(email.message_id, domain)
+        if email.message_id
+        else make_msgid(domain=domain)
+    )
+    message["Auto-Submitted"] = "auto-generated"
+    if email.in_reply_to:
         for header in ("In-Reply-To", "References"):
-            made.set_raw(header, _named(letter.follows, domain))
-    if letter.settings:
-        made.set_raw("List-Unsubscribe", f"<{letter.settings}>")
-    made.set_content(letter.text, cte="base64")
-    if letter.page:
-        made.add_alternative(letter.page, subtype="html", cte="base64")
-    for file in letter.files:
-        _enclose(made, file)
-    return made
+            message.set_raw(header, _full_message_id(email.in_reply_to, domain))
+    if email.unsubscribe_url:
+        message.set_raw("List-Unsubscribe", f"<{email.unsubscribe_url}>")
+    message.set_content(email.text, cte="base64")
+    if email.html:
+        message.add_alternative(email.html, subtype="html", cte="base64")
+    for file in email.attachments:
+        _attach(message, file)
+    return message
 
 
-def worded(text: str) -> str:
+def encode_header(text: str) -> str:
     """Encode a header value as folded RFC 2047 words; simple ASCII is returned as is.
 
     The standard library's encoder loses spaces between long words.
@@ -54,32 +60,34 @@ def worded(text: str) -> str:
     if re.fullmatch(r"[\w -]*", text, re.ASCII):
         return text
     return "\r\n ".join(
-        f"=?utf-8?b?{b64encode(piece.encode()).decode()}?=" for piece in _pieces(text)
+        f"=?utf-8?b?{b64encode(chunk.encode()).decode()}?=" for chunk in _split_for_encoding(text)
     )
 
 
-def _pieces(text: str) -> Iterator[str]:
+def _split_for_encoding(text: str) -> Iterator[str]:
     """Split between characters so that each encoded line stays within 76 columns."""
-    piece = ""
+    chunk = ""
     for character in text:
-        if len(f"{piece}{character}".encode()) > _OCTETS_OF_A_WORD:
-            yield piece
-            piece = ""
-        piece += character
-    yield piece
+        if len(f"{chunk}{character}".encode()) > _MAX_ENCODED_WORD_BYTES:
+            yield chunk
+            chunk = ""
+        chunk += character
+    yield chunk
 
 
-def _named(name: str, domain: str) -> str:
-    return name if name.startswith("<") else f"<{name}@{domain}>"
+def _full_message_id(message_id: str, domain: str) -> str:
+    return message_id if message_id.startswith("<") else f"<{message_id}@{domain}>"
 
 
-def _enclose(made: EmailMessage, file: Enclosure) -> None:
+def _attach(message: EmailMessage, file: Attachment) -> None:
     """Attach a file, repeating its name in Content-Type, where Outlook looks for it."""
-    main, _, more = file.kind.partition("/")
-    sub, *about = more.split(";")
-    made.add_attachment(file.content, maintype=main, subtype=sub, filename=file.name)
-    *_, part = made.iter_attachments()
-    named = f'name="{worded(file.name)}"'
-    kind = ";\r\n ".join([f"{main}/{sub}", *(each.strip() for each in about), named])
+    maintype, _, rest = file.media_type.partition("/")
+    subtype, *params = rest.split(";")
+    message.add_attachment(file.content, maintype=maintype, subtype=subtype, filename=file.name)
+    *_, part = message.iter_attachments()
+    name_param = f'name="{encode_header(file.name)}"'
+    content_type = ";\r\n ".join(
+        [f"{maintype}/{subtype}", *(param.strip() for param in params), name_param]
+    )
     del part["Content-Type"]
-    part.set_raw("Content-Type", kind)
+    part.set_raw("Content-Type", content_type)

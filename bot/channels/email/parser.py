@@ -9,9 +9,9 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from bot.address import EMAIL, Address
-from bot.channels.email.rendering import Enclosure
-from bot.channels.email.reply_text import answer_in, words_of_page
-from bot.channels.email.smtp import NO_SUCH_MAILBOX
+from bot.channels.email.rendering import Attachment
+from bot.channels.email.reply_text import extract_reply, html_to_text
+from bot.channels.email.smtp import BAD_ADDRESS_STATUSES
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -19,114 +19,137 @@ if TYPE_CHECKING:
 
     from imap_tools import MailAttachment, MailMessage
 
-LONGEST_NAME = 300
-MAX_SUBJECT_LENGTH = 500
-SMALLEST_PICTURE = 10 * 1024
+MAX_MESSAGE_ID_CHARS = 300
+MAX_SUBJECT_CHARS = 500
+MIN_INLINE_IMAGE_BYTES = 10 * 1024
 """Smaller inline images are treated as part of a signature and dropped."""
 
-_OURS = re.compile(r"<(\d{1,15}\.[0-9a-f]{20})@[^<>\s]+>", re.ASCII)
-_AUTOMATIC = ("list-id", "x-autoreply", "x-autorespond", "x-auto-reply", "x-loop")
-_BULK = frozenset({"bulk", "junk", "list", "auto_reply"})
-_AWAY = re.compile(
+_OUR_MESSAGE_ID = re.compile(r"<(\d{1,15}\.[0-9a-f]{20})@[^<>\s]+>", re.ASCII)
+_AUTOMATIC_HEADERS = ("list-id", "x-autoreply", "x-autorespond", "x-auto-reply", "x-loop")
+_BULK_PRECEDENCES = frozenset({"bulk", "junk", "list", "auto_reply"})
+_AUTO_REPLY_SUBJECT = re.compile(
     r"\s*(?:автоответ|автоматический ответ|automatic reply|auto(?:matic)?[- ]?reply|out of office)",
     re.IGNORECASE,
 )
 
 
 @dataclass(frozen=True)
-class Received:
+class IncomingEmail:
     sender: Address
-    name: str
+    message_id: str
     """With angle brackets. Derived from the content if the header is missing or invalid."""
     subject: str
     """Without "Re:" and "Fwd:" prefixes."""
     text: str
     """Plain text without quotations and signature."""
-    answers: tuple[str, ...] = ()
+    referenced_ids: tuple[str, ...] = ()
     """Local parts of the ids of our emails in the same thread, newest first."""
-    files: tuple[Enclosure, ...] = ()
+    attachments: tuple[Attachment, ...] = ()
     is_automatic: bool = False
     """Sent by an autoresponder, mailing list, calendar or mail server."""
-    is_doubtful: bool = False
+    failed_dmarc: bool = False
     """The receiving server reports that the sender may be forged."""
 
 
 @dataclass(frozen=True)
-class Returned:
+class Bounce:
     """A report that one of our emails could not be delivered (RFC 3464)."""
 
-    name: str
+    message_id: str
     """Local part of the id of the undelivered email."""
-    is_gone: bool
+    is_recipient_gone: bool
     """The mailbox does not exist, as opposed to being full or rejecting the content."""
 
 
-def read(letter: MailMessage) -> Received:
+def parse_email(message: MailMessage) -> IncomingEmail:
     """Extract sender, thread, text and attachments, dropping quotations and the signature."""
-    headers = letter.obj
-    name = "".join(str(headers.get("Message-ID", "")).split())
-    if not re.fullmatch(r"<[!-~]+>", name) or len(name) > LONGEST_NAME:
-        name = f"<{sha256(headers.as_bytes()).hexdigest()}@unnamed>"
-    named = f"{headers.get('References', '')} {headers.get('In-Reply-To', '')}"
-    subject = letter.subject[:MAX_SUBJECT_LENGTH]
-    return Received(
-        Address(EMAIL, parseaddr(letter.from_)[1].strip().lower()),
-        name,
+    headers = message.obj
+    message_id = "".join(str(headers.get("Message-ID", "")).split())
+    if not re.fullmatch(r"<[!-~]+>", message_id) or len(message_id) > MAX_MESSAGE_ID_CHARS:
+        message_id = f"<{sha256(headers.as_bytes()).hexdigest()}@unnamed>"
+    references = f"{headers.get('References', '')} {headers.get('In-Reply-To', '')}"
+    subject = message.subject[:MAX_SUBJECT_CHARS]
+    return IncomingEmail(
+        Address(EMAIL, parseaddr(message.from_)[1].strip().lower()),
+        message_id,
         re.sub(r"^(?:\s*(?:re|ответ|fwd?)\s*:)+", "", subject, flags=re.IGNORECASE).strip(),
-        answer_in(letter.text or words_of_page(letter.html)),
-        tuple(dict.fromkeys(reversed(_OURS.findall(named)))),
-        tuple(_enclosed(each) for each in letter.attachments if not _is_ornament(each)),
-        is_automatic=_is_automatic(letter),
-        is_doubtful="dmarc=fail" in str(headers.get_all("Authentication-Results", "")).lower(),
+        extract_reply(message.text or html_to_text(message.html)),
+        tuple(dict.fromkeys(reversed(_OUR_MESSAGE_ID.findall(references)))),
+        tuple(
+            _to_attachment(file)
+            for file in message.attachments
+            if not _is_empty_or_decorative(file)
+        ),
+        is_automatic=_is_automatic(message),
+        failed_dmarc="dmarc=fail" in str(headers.get_all("Authentication-Results", "")).lower(),
     )
 
 
-def _enclosed(file: MailAttachment) -> Enclosure:
+def _to_attachment(file: MailAttachment) -> Attachment:
     name = re.sub(r"[\x00-\x1f/\\]", "", file.filename)[-100:] or "file"
-    return Enclosure(name, file.payload, file.content_type)
+    return Attachment(name, file.payload, file.content_type)
 
 
-def _is_ornament(file: MailAttachment) -> bool:
-    is_picture = file.content_type.startswith("image/") and bool(file.content_id)
-    return not file.payload or (is_picture and len(file.payload) < SMALLEST_PICTURE)
+def _is_empty_or_decorative(file: MailAttachment) -> bool:
+    is_inline_image = file.content_type.startswith("image/") and bool(file.content_id)
+    return not file.payload or (is_inline_image and len(file.payload) < MIN_INLINE_IMAGE_BYTES)
 
 
-def _is_automatic(letter: MailMessage) -> bool:
+def _is_automatic(message: MailMessage) -> bool:
     """Return whether a program sent the email; replying could start a loop."""
-    headers = letter.obj
-    by_itself = str(headers.get("Auto-Submitted", "no")).strip().lower() != "no"
-    is_bulk = str(headers.get("Precedence", "")).strip().lower() in _BULK
-    says_so = any(header in headers for header in _AUTOMATIC)
+    headers = message.obj
+    is_auto_submitted = str(headers.get("Auto-Submitted", "no")).strip().lower() != "no"
+    is_bulk = str(headers.get("Precedence", "")).strip().lower() in _BULK_PRECEDENCES
+    has_auto_header = any(header in headers for header in _AUTOMATIC_HEADERS)
     is_report = headers.get_content_type() == "multipart/report"
-    from_nobody = str(headers.get("Return-Path", "")).strip() == "<>"
-    kinds = {part.get_content_type() for part in headers.walk()}
-    takes_event = "text/calendar" in kinds and "METHOD:REPLY" in headers.as_string()
-    is_away = bool(_AWAY.match(letter.subject))
-    return any((by_itself, is_bulk, says_so, is_report, from_nobody, takes_event, is_away))
+    has_null_sender = str(headers.get("Return-Path", "")).strip() == "<>"
+    content_types = {part.get_content_type() for part in headers.walk()}
+    is_calendar_reply = "text/calendar" in content_types and "METHOD:REPLY" in headers.as_string()
+    is_out_of_office = bool(_AUTO_REPLY_SUBJECT.match(message.subject))
+    return any(
+        (
+            is_auto_submitted,
+            is_bulk,
+            has_auto_header,
+            is_report,
+            has_null_sender,
+            is_calendar_reply,
+            is_out_of_office,
+        )
+    )
 
 
-def returned(letter: MailMessage) -> Returned | None:
+def parse_bounce(message: MailMessage) -> Bounce | None:
     """Return the bounce, or None unless this reports a final failure of one of our emails."""
-    failures = [each for each in _reports(letter.obj) if _word(each, "Action") == "failed"]
-    names = _OURS.findall(_original_of(letter.obj))
-    if not failures or not names:
+    failures = [
+        report
+        for report in _recipient_reports(message.obj)
+        if _first_word(report, "Action") == "failed"
+    ]
+    message_ids = _OUR_MESSAGE_ID.findall(_original_headers(message.obj))
+    if not failures or not message_ids:
         return None
-    statuses = (_word(each, "Status").partition(".") for each in failures)
-    return Returned(names[0], any(c == "5" and s in NO_SUCH_MAILBOX for c, _, s in statuses))
+    statuses = (_first_word(report, "Status").partition(".") for report in failures)
+    return Bounce(
+        message_ids[0],
+        any(severity == "5" and detail in BAD_ADDRESS_STATUSES for severity, _, detail in statuses),
+    )
 
 
-def _word(report: Message, header: str) -> str:
+def _first_word(report: Message, header: str) -> str:
     """Return a header's first word in lower case, ignoring any comment after it."""
     return next(iter(str(report.get(header, "")).lower().split()), "")
 
 
-def _reports(letter: Message) -> Iterator[Message]:
-    yield from (part for part in letter.walk() if "Action" in part)
+def _recipient_reports(message: Message) -> Iterator[Message]:
+    yield from (part for part in message.walk() if "Action" in part)
 
 
-def _original_of(letter: Message) -> str:
+def _original_headers(message: Message) -> str:
     """Return text containing the bounced Message-ID, from attached headers or messages."""
-    for part in letter.walk():
+    for part in message.walk():
         if part.get_content_type() == "text/rfc822-headers":
             return str(part.get_payload(decode=True))
-    return " ".join(str(part.get("Message-ID", "")) for part in letter.walk() if part is not letter)
+    return " ".join(
+        str(part.get("Message-ID", "")) for part in message.walk() if part is not message
+    )

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 import structlog
 
 from bot.address import EMAIL
-from bot.channels.email.imap import FAILURES
-from bot.channels.email.parser import read, returned
-from bot.core.worker import Worker, pause
-from storage.database import Busy
+from bot.channels.email.imap import IMAP_ERRORS
+from bot.channels.email.parser import parse_bounce, parse_email
+from bot.core.worker import Worker, wait_for_event
+from storage.database import DatabaseUnavailableError
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -19,76 +19,78 @@ if TYPE_CHECKING:
 
     from imap_tools import MailMessage
 
-    from bot.channels.email.imap import Mailbox
-    from bot.channels.email.inbound import Intake
-    from bot.channels.email.parser import Returned
+    from bot.channels.email.imap import ImapClient
+    from bot.channels.email.inbound import EmailReceiver
+    from bot.channels.email.parser import Bounce
     from storage.database import Database
     from storage.store import Store
 
-EVERY = 30.0
+POLL_INTERVAL_SECONDS = 30.0
 
 log = structlog.get_logger("veche.mailbox")
 
 
-class Correspondence(Worker):
+class MailboxPoller(Worker):
     """Processes unread emails in order, marking each as read only after its commit."""
 
     name = "mailbox"
 
     def __init__(
         self,
-        mailbox: Mailbox,
-        intake: Intake,
+        imap: ImapClient,
+        receiver: EmailReceiver,
         database: Database,
         *,
-        others: tuple[str, ...],
+        fallback_channels: tuple[str, ...],
         now: Callable[[], datetime],
-        committed: Callable[[], None],
+        on_commit: Callable[[], None],
     ) -> None:
         """A bounced message is sent again through the first of `fallback_channels`."""
         super().__init__()
-        self._mailbox = mailbox
-        self._intake = intake
+        self._imap = imap
+        self._receiver = receiver
         self._database = database
-        self._others = others
+        self._fallback_channels = fallback_channels
         self._now = now
-        self._committed = committed
+        self._on_commit = on_commit
 
-    async def look(self) -> None:
+    async def poll_once(self) -> None:
         """Process one batch of unread emails: dispatch replies and record bounces."""
-        await self._mailbox.empty(self._take)
+        await self._imap.process_unread(self._process_message)
 
-    async def _take(self, letter: MailMessage) -> bool:
+    async def _process_message(self, message: MailMessage) -> bool:
         """Log an unexpected error and return False, so that one email cannot block the rest."""
         try:
-            if (back := returned(letter)) is not None:
-                await self._database.transaction(partial(self._take_back, back))
+            if (bounce := parse_bounce(message)) is not None:
+                await self._database.transaction(partial(self._handle_bounce, bounce))
             else:
-                await self._intake.take(read(letter))
-        except Busy:
+                await self._receiver.receive(parse_email(message))
+        except DatabaseUnavailableError:
             raise
         except Exception:
-            log.exception("a letter was left in the mailbox", uid=letter.uid)
+            log.exception("email processing failed; left unread", uid=message.uid)
             return False
-        self._committed()
+        self._on_commit()
         return True
 
-    async def _turn(self) -> None:
+    async def _run_once(self) -> None:
         try:
-            await self.look()
-        except FAILURES as error:
+            await self.poll_once()
+        except IMAP_ERRORS as error:
             log.warning("the mailbox cannot be read", why=type(error).__name__)
 
-    async def _rest(self) -> None:
-        await pause(self._awake, EVERY)
+    async def _wait_for_work(self) -> None:
+        await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)
 
-    def _take_back(self, back: Returned, store: Store) -> None:
+    def _handle_bounce(self, bounce: Bounce, store: Store) -> None:
         """Reroute the message if possible; mark the address unreachable only if it is gone."""
-        now, posted = self._now(), store.letters.find_by_name(back.name)
-        if posted is None:
+        now, delivery = self._now(), store.emails.find_by_message_id(bounce.message_id)
+        if delivery is None:
             return
-        has_other = store.people.has_door(posted.person_id, self._others)
-        other = self._others[0] if has_other else ""
-        is_new = store.letters.take_back(posted, now, other=other, is_gone=back.is_gone)
-        if is_new and back.is_gone:
-            store.people.mark_unreachable(posted.person_id, now, by=EMAIL)
+        has_fallback = store.people.is_reachable(delivery.person_id, self._fallback_channels)
+        fallback = self._fallback_channels[0] if has_fallback else ""
+        is_new = store.emails.mark_bounced(
+            delivery, now, fallback_channel=fallback, is_address_gone=bounce.is_recipient_gone
+        )
+        if is_new and bounce.is_recipient_gone:
+            store.people.mark_unreachable(delivery.person_id, now, channel=EMAIL)

@@ -6,14 +6,14 @@ import re
 
 from lxml import html
 
-LONGEST_LETTER = 100_000
+MAX_BODY_CHARS = 100_000
 """Text beyond this length is assumed to be quoted."""
 
-LONGEST_LINE = 500
+MAX_ATTRIBUTION_CHARS = 500
 """Longer lines are not attributions and would make the regular expression slow."""
 
-_UNSEEN = ("head", "style", "script", "blockquote")
-_BLOCKS = ("p", "div", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6")
+_DROPPED_TAGS = ("head", "style", "script", "blockquote")
+_BLOCK_TAGS = ("p", "div", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6")
 
 _ATTRIBUTION = re.compile(
     r"""^[ \t]*(?=On\s|В\s|\d|\w{2,12}[.,]?\s)  # a date, or the word before one
@@ -27,7 +27,7 @@ _ATTRIBUTION = re.compile(
 Examples: «пн, 2 мар. 2026 г. в 10:00, Кластер <a@b.ru>:», "On Mon, 2 Mar 2026, Ann wrote:".
 """
 
-_REST = re.compile(
+_END_OF_REPLY = re.compile(
     r"""^[ \t]*(?:
     -{2,}[ ]?(?:Original\ Message|Forwarded|Исходное\ сообщение|Пересылаемое|Пересланное).*
     |_{10,}[ \t]*
@@ -40,52 +40,56 @@ _REST = re.compile(
 )
 """The start of a signature or of a quotation without ">" marks."""
 
-_FAREWELL = re.compile(
+_SIGN_OFF = re.compile(
     r"^[ \t]*(?:С уважением|С наилучшими пожеланиями|Best regards|Kind regards|Regards|Sincerely)"
     r"\b.*(?:\n.*){0,8}\Z",
     re.MULTILINE | re.IGNORECASE,
 )
 
 
-def answer_in(text: str) -> str:
+def extract_reply(text: str) -> str:
     """Return the new text of a plain-text email, without quotations and signature.
 
     The reply may be above, below or between lines quoted with ">".
     """
-    text = "\n".join(line.rstrip() for line in text[:LONGEST_LETTER].splitlines())
+    text = "\n".join(line.rstrip() for line in text[:MAX_BODY_CHARS].splitlines())
     lines = re.sub(r"\n{3,}", "\n\n", text.replace("\xa0", " ")).splitlines()
     text = "\n".join(lines)
-    if place := _attributed(lines):
-        before, after = lines[: place[0]], lines[place[1] :]
-        is_marked = any(line.lstrip().startswith(">") for line in after)
-        text = "\n".join([*before, *(after if is_marked else ())])
-    if rest := _REST.search(text):
-        text = text[: rest.start()]
-    said = "\n".join(line for line in text.splitlines() if not line.lstrip().startswith(">"))
-    return re.sub(r"\n{3,}", "\n\n", _FAREWELL.sub("", said.strip())).strip()
+    if span := _find_attribution(lines):
+        before, after = lines[: span[0]], lines[span[1] :]
+        has_quote_marks = any(line.lstrip().startswith(">") for line in after)
+        text = "\n".join([*before, *(after if has_quote_marks else ())])
+    if end := _END_OF_REPLY.search(text):
+        text = text[: end.start()]
+    reply = "\n".join(line for line in text.splitlines() if not line.lstrip().startswith(">"))
+    return re.sub(r"\n{3,}", "\n\n", _SIGN_OFF.sub("", reply.strip())).strip()
 
 
-def _attributed(lines: list[str]) -> tuple[int, int] | None:
+def _find_attribution(lines: list[str]) -> tuple[int, int] | None:
     """Return the slice bounds of the first attribution, which spans one or two lines."""
-    for number, line in enumerate(lines):
-        for end in (number + 1, number + 2):
-            told = "\n".join(lines[number:end])
-            if line and len(told) < LONGEST_LINE and _ATTRIBUTION.fullmatch(told):
-                return number, end
+    for start, line in enumerate(lines):
+        for end in (start + 1, start + 2):
+            candidate = "\n".join(lines[start:end])
+            if (
+                line
+                and len(candidate) < MAX_ATTRIBUTION_CHARS
+                and _ATTRIBUTION.fullmatch(candidate)
+            ):
+                return start, end
     return None
 
 
-def words_of_page(page: str) -> str:
+def html_to_text(body_html: str) -> str:
     """Convert an HTML email body to plain text, dropping blockquotes, styles and scripts."""
-    said = " ".join(page[: 10 * LONGEST_LETTER].split())
-    if not said:
+    source = " ".join(body_html[: 10 * MAX_BODY_CHARS].split())
+    if not source:
         return ""
     parser = html.HTMLParser(encoding="utf-8", remove_comments=True, remove_pis=True)
-    tree = html.document_fromstring(f"<div>{said}</div>".encode(errors="replace"), parser=parser)
-    for unseen in list(tree.iter(*_UNSEEN)):
-        unseen.drop_tree()
-    for block in tree.iter(*_BLOCKS):
+    tree = html.document_fromstring(f"<div>{source}</div>".encode(errors="replace"), parser=parser)
+    for dropped in list(tree.iter(*_DROPPED_TAGS)):
+        dropped.drop_tree()
+    for block in tree.iter(*_BLOCK_TAGS):
         block.text = f"\n{block.text or ''}"
-    for broken in tree.iter("br", *_BLOCKS):
-        broken.tail = f"\n{broken.tail or ''}"
+    for element in tree.iter("br", *_BLOCK_TAGS):
+        element.tail = f"\n{element.tail or ''}"
     return "\n".join(line.strip() for line in tree.text_content().splitlines())

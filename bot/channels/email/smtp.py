@@ -15,32 +15,32 @@ from aiosmtplib import errors
 from aiosmtplib.errors import SMTPException
 from email_validator import EmailNotValidError, validate_email
 
-from bot.channels.email.mime import message
+from bot.channels.email.mime import build_mime_message
 from bot.config.validators import is_loopback
-from bot.core.delivery.channel import Failure, NotDelivered, Outcome
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
     from datetime import datetime
 
     from bot.address import Address
-    from bot.channels.email.rendering import Letter
+    from bot.channels.email.rendering import OutgoingEmail
 
-PATIENCE = 20.0
-AT_ONCE = 4
+SMTP_TIMEOUT_SECONDS = 20.0
+MAX_CONNECTIONS = 4
 """More than one, so that a slow delivery does not delay sign-in links."""
 
-STAYS_OPEN = 10.0
+IDLE_TIMEOUT_SECONDS = 10.0
 
-NO_SUCH_MAILBOX = frozenset({"0.0", "1.0", "1.1", "1.2", "1.3", "1.6", "1.10", "2.0", "2.1"})
+BAD_ADDRESS_STATUSES = frozenset({"0.0", "1.0", "1.1", "1.2", "1.3", "1.6", "1.10", "2.0", "2.1"})
 """RFC 3463 statuses, without the class digit, that mean the address is unusable.
 
 A full mailbox (5.2.2) and a policy rejection (5.7.1) are deliberately absent.
 """
 
-_SAY_NO_MORE = frozenset({550, 551, 553, 556})
-_FOR_GOOD = 500
-_STATUS = re.compile(r"\b[245]\.(\d{1,3}\.\d{1,3})\b")
+_BAD_ADDRESS_CODES = frozenset({550, 551, 553, 556})
+_MIN_PERMANENT_CODE = 500
+_ENHANCED_STATUS = re.compile(r"\b[245]\.(\d{1,3}\.\d{1,3})\b")
 
 
 class SmtpClient:
@@ -51,75 +51,77 @@ class SmtpClient:
         self._url = urlsplit(url)
         self._sender = sender
         self._now = now
-        self._room = asyncio.Semaphore(AT_ONCE)
-        self._open: list[tuple[float, aiosmtplib.SMTP]] = []
+        self._connection_slots = asyncio.Semaphore(MAX_CONNECTIONS)
+        self._idle: list[tuple[float, aiosmtplib.SMTP]] = []
 
-    async def send(self, to: Address, letter: Letter) -> None:
+    async def send(self, to: Address, email: OutgoingEmail) -> None:
         """Send one email, reusing an idle connection if there is one.
 
         Raises:
             DeliveryError: On failure. The outcome can be MAYBE_SENT only once DATA has begun.
         """
-        mailbox = _deliverable(to.value)
-        made = bytes(message(letter, sender=self._sender, to=mailbox, at=self._now()))
-        async with self._room:
-            server = await self._connected()
+        recipient = _to_ascii_address(to.value)
+        payload = bytes(
+            build_mime_message(email, sender=self._sender, to=recipient, sent_at=self._now())
+        )
+        async with self._connection_slots:
+            connection = await self._acquire()
             try:
-                with _told(is_under_way=False):
-                    await server.mail(parseaddr(self._sender)[1])
-                    await server.rcpt(mailbox)
-                with _told(is_under_way=True):
-                    await server.data(made)
+                with _translate_errors(is_sending_data=False):
+                    await connection.mail(parseaddr(self._sender)[1])
+                    await connection.rcpt(recipient)
+                with _translate_errors(is_sending_data=True):
+                    await connection.data(payload)
             except BaseException:
-                server.close()
+                connection.close()
                 raise
-            self._keep(server)
+            self._release(connection)
 
-    async def try_out(self) -> None:
+    async def check_login(self) -> None:
         """Connect, log in and disconnect without sending; raises DeliveryError on failure."""
-        self._keep(await self._connected())
+        self._release(await self._acquire())
         await self.close()
 
     async def close(self) -> None:
         """Close all idle connections."""
-        while self._open:
-            _, server = self._open.pop()
+        while self._idle:
+            _, connection = self._idle.pop()
             with suppress(SMTPException, OSError):
-                await server.quit()
-            server.close()
+                await connection.quit()
+            connection.close()
 
-    async def _connected(self) -> aiosmtplib.SMTP:
+    async def _acquire(self) -> aiosmtplib.SMTP:
         """Return an idle connection that still responds, or open a new one."""
-        while self._open:
-            _, server = self._open.pop()
+        while self._idle:
+            _, connection = self._idle.pop()
             with suppress(SMTPException, OSError):
-                await server.rset()
-                return server
-            server.close()
-        server = self._server()
+                await connection.rset()
+                return connection
+            connection.close()
+        connection = self._create_connection()
         try:
-            with _told(is_under_way=False):
-                await server.connect()
+            with _translate_errors(is_sending_data=False):
+                await connection.connect()
                 if self._url.username:
                     name, password = self._url.username, self._url.password or ""
-                    await server.login(unquote(name), unquote(password))
+                    await connection.login(unquote(name), unquote(password))
         except BaseException:
-            server.close()
+            connection.close()
             raise
-        return server
+        return connection
 
-    def _keep(self, server: aiosmtplib.SMTP) -> None:
-        self._open.append((time.monotonic(), server))
-        asyncio.get_running_loop().call_later(STAYS_OPEN, self._give_up_idle)
+    def _release(self, connection: aiosmtplib.SMTP) -> None:
+        self._idle.append((time.monotonic(), connection))
+        asyncio.get_running_loop().call_later(IDLE_TIMEOUT_SECONDS, self._close_expired)
 
-    def _give_up_idle(self) -> None:
-        old = time.monotonic() - STAYS_OPEN
-        for since, server in self._open:
-            if since <= old:
-                server.close()
-        self._open = [(since, server) for since, server in self._open if since > old]
+    def _close_expired(self) -> None:
+        cutoff = time.monotonic() - IDLE_TIMEOUT_SECONDS
+        for since, connection in self._idle:
+            if since <= cutoff:
+                connection.close()
+        self._idle = [(since, connection) for since, connection in self._idle if since > cutoff]
 
-    def _server(self) -> aiosmtplib.SMTP:
+    def _create_connection(self) -> aiosmtplib.SMTP:
         """Require TLS whenever credentials go to a host other than loopback."""
         host, is_tls = self._url.hostname or "", self._url.scheme == "smtps"
         must_encrypt = bool(self._url.username) and not (is_tls or is_loopback(host))
@@ -128,54 +130,58 @@ class SmtpClient:
             port=self._url.port or (465 if is_tls else 587),
             use_tls=is_tls,
             start_tls=True if must_encrypt else None,
-            timeout=PATIENCE,
+            timeout=SMTP_TIMEOUT_SECONDS,
         )
 
 
-def _deliverable(email: str) -> str:
+def _to_ascii_address(email: str) -> str:
     """Convert the domain to Punycode; raises DeliveryError if there is no valid ASCII form."""
     with suppress(EmailNotValidError):
-        if known := validate_email(email, check_deliverability=False).ascii_email:
-            return known
-    raise NotDelivered(
-        Failure(Outcome.RECIPIENT_GONE, detail="not in Latin", why="no such address")
+        if ascii_address := validate_email(email, check_deliverability=False).ascii_email:
+            return ascii_address
+    raise DeliveryError(
+        SendFailure(
+            SendOutcome.RECIPIENT_GONE, detail="no valid ASCII form", reason="no such address"
+        )
     )
 
 
 @contextmanager
-def _told(*, is_under_way: bool) -> Iterator[None]:
+def _translate_errors(*, is_sending_data: bool) -> Iterator[None]:
     try:
         yield
     except (SMTPException, OSError) as error:
-        raise NotDelivered(failure_of(error, is_under_way=is_under_way)) from None
+        raise DeliveryError(classify_smtp_error(error, is_sending_data=is_sending_data)) from None
 
 
-def failure_of(error: Exception, *, is_under_way: bool) -> Failure:
+def classify_smtp_error(error: Exception, *, is_sending_data: bool) -> SendFailure:
     """Map an SMTP or network error to a SendFailure, which determines whether to retry.
 
     If `is_sending_data`, a broken connection means that the email may have been delivered.
     """
-    code, said = getattr(error, "code", 0), str(getattr(error, "message", ""))
+    code, response = getattr(error, "code", 0), str(getattr(error, "message", ""))
     detail = f"{type(error).__name__} {code or ''}".strip()
-    if _is_about_us(error, said):
-        why = "the mail server refuses our name, password or sender"
-        return Failure(Outcome.TOKEN_BAD, detail=detail, why=why)
+    if _is_configuration_error(error, response):
+        reason = "the mail server refuses our name, password or sender"
+        return SendFailure(SendOutcome.TOKEN_BAD, detail=detail, reason=reason)
     if isinstance(error, errors.SMTPRecipientRefused | errors.SMTPDataError):
-        return Failure(_refusal(code, said), detail=detail, why="no such address")
-    outcome = Outcome.MAYBE_SENT if is_under_way else Outcome.SURELY_NOT_SENT
-    return Failure(outcome, detail=detail)
+        return SendFailure(
+            _rejection_outcome(code, response), detail=detail, reason="no such address"
+        )
+    outcome = SendOutcome.MAYBE_SENT if is_sending_data else SendOutcome.SURELY_NOT_SENT
+    return SendFailure(outcome, detail=detail)
 
 
-def _is_about_us(error: Exception, said: str) -> bool:
+def _is_configuration_error(error: Exception, response: str) -> bool:
     """Return whether the server would reject our emails to any recipient."""
     is_refused = isinstance(error, errors.SMTPAuthenticationError | errors.SMTPSenderRefused)
-    is_for_good = getattr(error, "code", 0) >= _FOR_GOOD
-    return is_for_good and (is_refused or "relay" in said.lower())
+    is_permanent = getattr(error, "code", 0) >= _MIN_PERMANENT_CODE
+    return is_permanent and (is_refused or "relay" in response.lower())
 
 
-def _refusal(code: int, said: str) -> Outcome:
-    if code < _FOR_GOOD or "5.2.2" in said:
-        return Outcome.SURELY_NOT_SENT
-    status = _STATUS.search(said)
-    is_gone = status[1] in NO_SUCH_MAILBOX if status else code in _SAY_NO_MORE
-    return Outcome.RECIPIENT_GONE if is_gone else Outcome.PAYLOAD_BAD
+def _rejection_outcome(code: int, response: str) -> SendOutcome:
+    if code < _MIN_PERMANENT_CODE or "5.2.2" in response:
+        return SendOutcome.SURELY_NOT_SENT
+    status = _ENHANCED_STATUS.search(response)
+    is_gone = status[1] in BAD_ADDRESS_STATUSES if status else code in _BAD_ADDRESS_CODES
+    return SendOutcome.RECIPIENT_GONE if is_gone else SendOutcome.PAYLOAD_BAD

@@ -9,7 +9,7 @@ from bot.address import TELEGRAM
 if TYPE_CHECKING:
     from bot.address import Address
     from bot.channels.telegram.sender import TelegramSender
-    from bot.ui.rendering import Rendered
+    from bot.ui.rendering import RenderedScreen
 
 
 class TelegramChannel:
@@ -17,21 +17,21 @@ class TelegramChannel:
 
     name = TELEGRAM
 
-    def __init__(self, speaker: TelegramSender) -> None:
-        self._speaker = speaker
+    def __init__(self, sender: TelegramSender) -> None:
+        self._sender = sender
 
-    async def send_all(
+    async def deliver(
         self,
         to: Address,
-        rendered: Rendered,
+        rendered: RenderedScreen,
         *,
         repeat_mark: str = "",
-        notice: int = 0,  # noqa: ARG002 - only email needs it, for threading
+        delivery_id: int = 0,  # noqa: ARG002 - only email needs it, for threading
     ) -> tuple[int, ...]:
-        return await self._speaker.send_all(int(to.value), rendered, repeat_mark=repeat_mark)
+        return await self._sender.send_all(int(to.value), rendered, preface=repeat_mark)
 
-    async def replace(self, to: Address, message_id: int, rendered: Rendered) -> int:
-        return await self._speaker.replace(int(to.value), message_id, rendered)
+    async def edit(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
+        return await self._sender.edit_text_or_caption(int(to.value), message_id, rendered)
 
-    async def take_back(self, to: Address, message_id: int, rendered: Rendered) -> int:
-        return await self._speaker.take_back(int(to.value), message_id, rendered)
+    async def withdraw(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
+        return await self._sender.delete_or_replace(int(to.value), message_id, rendered)

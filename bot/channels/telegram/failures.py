@@ -18,9 +18,9 @@ from telegram.error import (
     TelegramError,
 )
 
-from bot.core.delivery.channel import Failure, Outcome
+from bot.core.delivery.channel import SendFailure, SendOutcome
 
-TROUBLES = (
+CLIENT_ERRORS = (
     TelegramError,
     LookupError,
     AttributeError,
@@ -31,21 +31,21 @@ TROUBLES = (
 )
 """What a call can raise. The library raises built-in errors on malformed responses."""
 
-SHORTEST_PAUSE = 1.0
-LONGEST_PAUSE = 15 * 60.0
+MIN_RETRY_AFTER_SECONDS = 1.0
+MAX_RETRY_AFTER_SECONDS = 15 * 60.0
 
-_BY_TYPE: tuple[tuple[type[BaseException], Outcome], ...] = (
-    (Forbidden, Outcome.RECIPIENT_GONE),
-    (InvalidToken, Outcome.TOKEN_BAD),
-    (Conflict, Outcome.SECOND_INSTANCE),
+_OUTCOMES_BY_ERROR_TYPE: tuple[tuple[type[BaseException], SendOutcome], ...] = (
+    (Forbidden, SendOutcome.RECIPIENT_GONE),
+    (InvalidToken, SendOutcome.TOKEN_BAD),
+    (Conflict, SendOutcome.SECOND_INSTANCE),
 )
-_BY_WORDS_OF_A_400 = (
-    ("message is not modified", Outcome.DONE),
-    ("query is too old", Outcome.DONE),
-    ("chat not found", Outcome.RECIPIENT_GONE),
-    ("peer_id_invalid", Outcome.RECIPIENT_GONE),
+_BAD_REQUEST_OUTCOMES = (
+    ("message is not modified", SendOutcome.DONE),
+    ("query is too old", SendOutcome.DONE),
+    ("chat not found", SendOutcome.RECIPIENT_GONE),
+    ("peer_id_invalid", SendOutcome.RECIPIENT_GONE),
 )
-_NOT_CONNECTED = (
+_CONNECT_ERRORS = (
     aiohttp.ClientConnectorError,
     aiohttp.ConnectionTimeoutError,
     aiohttp.ClientHttpProxyError,
@@ -53,63 +53,70 @@ _NOT_CONNECTED = (
     aiohttp_socks.ProxyConnectionError,
     aiohttp_socks.ProxyTimeoutError,
 )
-_TOKEN = re.compile(r"(?<!\d)\d+(?::|%3[Aa])[A-Za-z0-9_-]{6,}")
-_DETAIL_LIMIT = 200
+_TOKEN_PATTERN = re.compile(r"(?<!\d)\d+(?::|%3[Aa])[A-Za-z0-9_-]{6,}")
+_MAX_DETAIL_CHARS = 200
 
 
-def outcome_of(error: BaseException) -> Failure:
+def classify_error(error: BaseException) -> SendFailure:
     """Map a client exception to a SendFailure, with the bot token masked in its detail.
 
     The outcome is MAYBE_SENT if it is unknown whether Telegram processed the call.
     """
-    detail = _TOKEN.sub("<token>", str(error) or type(error).__name__)[:_DETAIL_LIMIT]
-    if isinstance(error, RetryAfter) or _says_too_many(error):
-        return Failure(Outcome.SURELY_NOT_SENT, retry_after=_pause_of(error), detail=detail)
+    detail = _TOKEN_PATTERN.sub("<token>", str(error) or type(error).__name__)[:_MAX_DETAIL_CHARS]
+    if isinstance(error, RetryAfter) or _is_rate_limit_error(error):
+        return SendFailure(
+            SendOutcome.SURELY_NOT_SENT, retry_after=_retry_after_seconds(error), detail=detail
+        )
     if isinstance(error, ChatMigrated):
-        return Failure(Outcome.SURELY_NOT_SENT, moved_to=error.new_chat_id, detail=detail)
-    outcome = _class_of(error)
-    return Failure(outcome, detail=detail, why=_why(outcome, detail.lower()))
+        return SendFailure(
+            SendOutcome.SURELY_NOT_SENT, new_chat_id=error.new_chat_id, detail=detail
+        )
+    outcome = _outcome_for(error)
+    return SendFailure(outcome, detail=detail, reason=_failure_reason(outcome, detail.lower()))
 
 
-def is_unreadable(failure: Failure) -> bool:
+def is_markup_error(failure: SendFailure) -> bool:
     """Return whether Telegram rejected a message because it could not parse the HTML."""
     return "parse entities" in failure.detail.lower()
 
 
-def stands_elsewhere(failure: Failure) -> bool:
+def is_text_caption_mismatch(failure: SendFailure) -> bool:
     """Return whether a text edit failed because the message has a caption, or vice versa."""
     return re.search("no (text|caption) in the message", failure.detail.lower()) is not None
 
 
-def was_deleted_before(failure: Failure) -> bool:
+def is_already_deleted(failure: SendFailure) -> bool:
     """Return whether a deletion failed because the message no longer exists."""
     return "message to delete not found" in failure.detail.lower()
 
 
-def clamped(seconds: object) -> float:
+def clamp_retry_after(seconds: object) -> float:
     """Clamp a delay to between 1 and 900 seconds; a non-numeric value gives 1."""
     try:
-        wanted = float(str(seconds))
+        delay = float(str(seconds))
     except ValueError:
-        return SHORTEST_PAUSE
-    return min(max(wanted, SHORTEST_PAUSE), LONGEST_PAUSE)
+        return MIN_RETRY_AFTER_SECONDS
+    return min(max(delay, MIN_RETRY_AFTER_SECONDS), MAX_RETRY_AFTER_SECONDS)
 
 
-def _class_of(error: BaseException) -> Outcome:
-    for kind, outcome in _BY_TYPE:
-        if isinstance(error, kind):
+def _outcome_for(error: BaseException) -> SendOutcome:
+    for error_type, outcome in _OUTCOMES_BY_ERROR_TYPE:
+        if isinstance(error, error_type):
             return outcome
     if isinstance(error, BadRequest):
-        words = str(error).lower()
-        return next((o for said, o in _BY_WORDS_OF_A_400 if said in words), Outcome.PAYLOAD_BAD)
-    return Outcome.SURELY_NOT_SENT if _never_reached(error) else Outcome.MAYBE_SENT
+        message = str(error).lower()
+        return next(
+            (result for phrase, result in _BAD_REQUEST_OUTCOMES if phrase in message),
+            SendOutcome.PAYLOAD_BAD,
+        )
+    return SendOutcome.SURELY_NOT_SENT if _failed_to_connect(error) else SendOutcome.MAYBE_SENT
 
 
-def _why(outcome: Outcome, detail: str) -> str:
+def _failure_reason(outcome: SendOutcome, detail: str) -> str:
     """Return the reason shown in delivery reports or to the operator; "" if there is none."""
-    if outcome is Outcome.TOKEN_BAD:
+    if outcome is SendOutcome.TOKEN_BAD:
         return "Telegram refuses the bot token"
-    if outcome is not Outcome.RECIPIENT_GONE:
+    if outcome is not SendOutcome.RECIPIENT_GONE:
         return ""
     if "blocked" in detail:
         return "blocked"
@@ -117,8 +124,8 @@ def _why(outcome: Outcome, detail: str) -> str:
     return "never started" if is_unknown else "unreachable"
 
 
-def _never_reached(error: BaseException) -> bool:
-    return any(isinstance(cause, _NOT_CONNECTED) for cause in _causes(error))
+def _failed_to_connect(error: BaseException) -> bool:
+    return any(isinstance(cause, _CONNECT_ERRORS) for cause in _causes(error))
 
 
 def _causes(error: BaseException) -> Iterator[BaseException]:
@@ -128,11 +135,13 @@ def _causes(error: BaseException) -> Iterator[BaseException]:
         cause = cause.__cause__
 
 
-def _says_too_many(error: BaseException) -> bool:
-    words = str(error).lower()
-    return isinstance(error, TelegramError) and ("too many requests" in words or "(429)" in words)
+def _is_rate_limit_error(error: BaseException) -> bool:
+    message = str(error).lower()
+    return isinstance(error, TelegramError) and (
+        "too many requests" in message or "(429)" in message
+    )
 
 
-def _pause_of(error: BaseException) -> float:
-    wanted = error.retry_after if isinstance(error, RetryAfter) else 0
-    return clamped(wanted.total_seconds() if isinstance(wanted, timedelta) else wanted)
+def _retry_after_seconds(error: BaseException) -> float:
+    delay = error.retry_after if isinstance(error, RetryAfter) else 0
+    return clamp_retry_after(delay.total_seconds() if isinstance(delay, timedelta) else delay)

@@ -10,31 +10,31 @@ from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.address import telegram_account
-from bot.core.delivery.channel import NotDelivered, Outcome
+from bot.address import telegram_address
+from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.worker import Worker
-from storage.database import Busy
+from storage.database import DatabaseUnavailableError
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
     from datetime import datetime
 
-    from bot.channels.telegram.edit_locks import Turns
+    from bot.channels.telegram.edit_locks import EditLocks
     from bot.channels.telegram.sender import TelegramSender
-    from bot.core.delivery.channel import Failure
+    from bot.core.delivery.channel import SendFailure
     from bot.core.delivery.rate_limit import RateLimiter
     from bot.core.inbound.reply import Reply
-    from bot.ui.rendering import Rendered
+    from bot.ui.rendering import RenderedScreen
     from storage.database import Database
     from storage.live_cards import LiveCard
     from storage.store import Store
 
-EVERY = timedelta(seconds=3)
-AT_MOST = timedelta(hours=2)
-AT_ONCE = 100
-PATIENCE_AT_STOP = 3.0
-UNKNOWN = ""
-_LASTING = frozenset({Outcome.RECIPIENT_GONE, Outcome.PAYLOAD_BAD})
+REFRESH_INTERVAL = timedelta(seconds=3)
+LIVE_CARD_TTL = timedelta(hours=2)
+MAX_CARDS_PER_PASS = 100
+SHUTDOWN_TIMEOUT_SECONDS = 3.0
+UNKNOWN_DIGEST = ""
+_PERMANENT_OUTCOMES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD})
 
 log = structlog.get_logger("veche.live")
 
@@ -48,129 +48,139 @@ class LiveCardUpdater(Worker):
     demand regardless of that limit, so that it stops offering decisions already made.
     """
 
-    name = "renewal of live cards"
+    name = "live card updater"
 
     def __init__(
         self,
         database: Database,
-        speaker: TelegramSender,
-        pacing: RateLimiter,
+        sender: TelegramSender,
+        rate_limiter: RateLimiter,
         *,
-        turns: Turns,
-        look: Callable[[LiveCard], Awaitable[Reply | None]],
+        edit_locks: EditLocks,
+        render_card: Callable[[LiveCard], Awaitable[Reply | None]],
         now: Callable[[], datetime],
     ) -> None:
         """`render_card` returns None if the card can no longer be shown."""
         super().__init__()
         self._database = database
-        self._speaker = speaker
-        self._pacing = pacing
-        self.turns = turns
-        self._look = look
+        self._sender = sender
+        self._rate_limiter = rate_limiter
+        self.edit_locks = edit_locks
+        self._render_card = render_card
         self._now = now
-        self._looked: dict[int, datetime] = {}
-        self._flying: dict[int, asyncio.Task[None]] = {}
+        self._checked_at: dict[int, datetime] = {}
+        self._refresh_tasks: dict[int, asyncio.Task[None]] = {}
 
-    async def renew_due(self) -> None:
+    async def refresh_due_cards(self) -> None:
         """Run one refresh pass and wait up to SHUTDOWN_TIMEOUT_SECONDS for its edits."""
-        await self._turn()
-        await self._finish()
+        await self._run_once()
+        await self._shut_down()
 
-    async def opened(self, telegram_id: int, message_id: int, reply: Reply) -> None:
+    async def register_card(self, telegram_id: int, message_id: int, reply: Reply) -> None:
         """Save a newly sent message as a live card, so that it is refreshed from now on.
 
         Skipped if the person is unknown or the database is busy.
         """
 
-        def unit(store: Store) -> None:
-            person = store.people.find_by_address(telegram_account(telegram_id))
+        def save(store: Store) -> None:
+            person = store.people.find_by_address(telegram_address(telegram_id))
             if person is not None:
-                shown = reply.rendered.digest()
-                store.live_cards.open(
-                    person.id, message_id, reply.live, shown=shown, now=self._now()
+                digest = reply.rendered.content_hash()
+                store.live_cards.add(
+                    person.id, message_id, reply.live_callback, digest=digest, now=self._now()
                 )
 
         try:
-            await self._database.transaction(unit)
-        except Busy as busy:
-            log.warning("a card will not be renewed", why=str(busy))
+            await self._database.transaction(save)
+        except DatabaseUnavailableError as error:
+            log.warning("live card not registered", why=str(error))
 
-    async def _turn(self) -> None:
+    async def _run_once(self) -> None:
         now = self._now()
-        cards = await self._database.read(lambda store: store.live_cards.list_all(many=AT_ONCE))
-        known = {card.id for card in cards}
-        self._looked = {id_: at for id_, at in self._looked.items() if id_ in known}
+        cards = await self._database.read(
+            lambda store: store.live_cards.list_to_refresh(limit=MAX_CARDS_PER_PASS)
+        )
+        open_ids = {card.id for card in cards}
+        self._checked_at = {
+            card_id: at for card_id, at in self._checked_at.items() if card_id in open_ids
+        }
         for card in cards:
             if self._is_due(card, now):
-                self._looked[card.id] = now
-                self._flying[card.id] = task = asyncio.create_task(self._kept_up(card, now))
-                task.add_done_callback(partial(self._landed, card))
+                self._checked_at[card.id] = now
+                self._refresh_tasks[card.id] = task = asyncio.create_task(
+                    self._refresh_or_close(card, now)
+                )
+                task.add_done_callback(partial(self._on_refresh_done, card))
 
     def _is_due(self, card: LiveCard, now: datetime) -> bool:
         """Use the absolute difference, because the clock can jump backwards."""
-        last = max(card.opened_at, self._looked.get(card.id, card.opened_at))
-        return card.id not in self._flying and abs(now - last) >= EVERY
+        last = max(card.opened_at, self._checked_at.get(card.id, card.opened_at))
+        return card.id not in self._refresh_tasks and abs(now - last) >= REFRESH_INTERVAL
 
-    async def _kept_up(self, card: LiveCard, now: datetime) -> None:
+    async def _refresh_or_close(self, card: LiveCard, now: datetime) -> None:
         """Close the card after an unexpected error, which would recur on every pass."""
         try:
-            await self._renew(card, now)
-        except Busy:
+            await self._refresh(card, now)
+        except DatabaseUnavailableError:
             raise
-        except Exception as bug:
-            log.exception("a live card is given up", press=card.press, exc_info=bug)
-            await self._database.transaction(lambda store: store.live_cards.close(card))
+        except Exception as error:
+            log.exception("live card closed after an error", press=card.press, exc_info=error)
+            await self._database.transaction(lambda store: store.live_cards.delete(card))
 
-    async def _renew(self, card: LiveCard, now: datetime) -> None:
-        chat = card.telegram_id
-        if self.turns.is_answering(chat) or self._pacing.edit_wait(chat):
+    async def _refresh(self, card: LiveCard, now: datetime) -> None:
+        chat_id = card.telegram_id
+        if self.edit_locks.is_replying(chat_id) or self._rate_limiter.edit_delay(chat_id):
             return
-        is_wanted = card.is_asleep or now - card.opened_at < AT_MOST
-        reply = await self._look(card) if is_wanted else None
+        is_active = card.is_asleep or now - card.opened_at < LIVE_CARD_TTL
+        reply = await self._render_card(card) if is_active else None
         if reply is None or not reply.rendered.html:
-            await self._database.transaction(lambda store: store.live_cards.close(card))
-        elif reply.rendered.digest() != card.shown or not reply.live:
-            await self._show(card, reply)
+            await self._database.transaction(lambda store: store.live_cards.delete(card))
+        elif reply.rendered.content_hash() != card.shown or not reply.live_callback:
+            await self._update_message(card, reply)
 
-    async def _show(self, card: LiveCard, reply: Reply) -> None:
+    async def _update_message(self, card: LiveCard, reply: Reply) -> None:
         """Edit the message, unless a reply is in progress or has replaced the card."""
-        if self.turns.is_answering(card.telegram_id):
+        if self.edit_locks.is_replying(card.telegram_id):
             return
-        with self.turns.renewing(card.telegram_id, card.message_id):
-            if not await self._database.transaction(lambda store: store.live_cards.is_open(card)):
+        with self.edit_locks.refreshing(card.telegram_id, card.message_id):
+            if not await self._database.transaction(
+                lambda store: store.live_cards.is_unchanged(card)
+            ):
                 return
-            failure = await self._edited(card, reply.rendered)
-        is_seen = not reply.live and not card.is_asleep
-        is_over = is_seen if failure is None else failure.outcome in _LASTING
-        shown = reply.rendered.digest() if failure is None else UNKNOWN
+            failure = await self._try_edit(card, reply.rendered)
+        is_final = not reply.live_callback and not card.is_asleep
+        should_close = is_final if failure is None else failure.outcome in _PERMANENT_OUTCOMES
+        digest = reply.rendered.content_hash() if failure is None else UNKNOWN_DIGEST
         await self._database.transaction(
             lambda store: (
-                store.live_cards.close(card) if is_over else store.live_cards.note(card, shown)
+                store.live_cards.delete(card)
+                if should_close
+                else store.live_cards.update_digest(card, digest)
             )
         )
 
-    async def _edited(self, card: LiveCard, rendered: Rendered) -> Failure | None:
-        said = replace(rendered, buttons=()) if card.is_bare else rendered
+    async def _try_edit(self, card: LiveCard, rendered: RenderedScreen) -> SendFailure | None:
+        content = replace(rendered, buttons=()) if card.is_bare else rendered
         try:
-            await self._speaker.edit(card.telegram_id, card.message_id, said)
-        except NotDelivered as refused:
-            failure = refused.failure
-            log.info("a card was not renewed", outcome=failure.outcome, why=failure.detail)
+            await self._sender.edit_text(card.telegram_id, card.message_id, content)
+        except DeliveryError as error:
+            failure = error.failure
+            log.info("live card edit failed", outcome=failure.outcome, why=failure.detail)
             return failure
         return None
 
-    def _landed(self, card: LiveCard, task: asyncio.Task[None]) -> None:
-        del self._flying[card.id]
+    def _on_refresh_done(self, card: LiveCard, task: asyncio.Task[None]) -> None:
+        del self._refresh_tasks[card.id]
         error = None if task.cancelled() else task.exception()
-        if isinstance(error, Busy):
-            log.warning("put off", why=str(error))
+        if isinstance(error, DatabaseUnavailableError):
+            log.warning("live card refresh postponed", why=str(error))
         elif error:
-            log.error("a card could not be renewed", press=card.press, exc_info=error)
+            log.error("live card refresh failed", press=card.press, exc_info=error)
 
-    async def _finish(self) -> None:
+    async def _shut_down(self) -> None:
         """Wait briefly for running edits, then cancel them."""
-        if flying := list(self._flying.values()):
-            await asyncio.wait(flying, timeout=PATIENCE_AT_STOP)
-            for task in flying:
+        if tasks := list(self._refresh_tasks.values()):
+            await asyncio.wait(tasks, timeout=SHUTDOWN_TIMEOUT_SECONDS)
+            for task in tasks:
                 task.cancel()
-            await asyncio.gather(*flying, return_exceptions=True)
+            await asyncio.gather(*tasks, return_exceptions=True)

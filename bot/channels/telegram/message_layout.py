@@ -19,93 +19,108 @@ from telegram import (
 )
 from telegram.constants import MessageLimit, ParseMode
 
-from bot.address import MINI_APP
+from bot.address import MINI_APP_PATH
 
 if TYPE_CHECKING:
-    from bot.ui.rendering import Rendered
+    from bot.ui.rendering import RenderedScreen
 
-Markup = InlineKeyboardMarkup | ReplyKeyboardMarkup | ReplyKeyboardRemove
+ReplyMarkup = InlineKeyboardMarkup | ReplyKeyboardMarkup | ReplyKeyboardRemove
 
 _TAG = re.compile(r"<[^<>]*>")
-_SAFE_CUT = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two UTF-16 units
+_SAFE_CHUNK_CHARS = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two UTF-16 units
 
 
 @dataclass(frozen=True)
-class Part:
+class MessagePart:
     """One Telegram message, or an album, which has neither text nor buttons."""
 
     text: str
-    markup: Markup | None = None
+    markup: ReplyMarkup | None = None
     document: str | InputFile | None = None
     """A file reference ("document:<id>" or "photo:<id>") or a new upload."""
     album: tuple[str, ...] = ()
     """File references, all of the same kind."""
     parse_mode: str | None = ParseMode.HTML
 
-    def plain(self) -> Part:
+    def without_formatting(self) -> MessagePart:
         """Return a copy as plain text, with HTML tags removed. The buttons stay."""
-        return replace(self, text=_plain(self.text), parse_mode=None)
+        return replace(self, text=_strip_tags(self.text), parse_mode=None)
 
 
-def parts_of(
-    rendered: Rendered,
-    repeat_mark: str = "",
+def split_into_messages(
+    rendered: RenderedScreen,
+    preface: str = "",
     document: str | InputFile | None = None,
-) -> list[Part]:
+) -> list[MessagePart]:
     """Return the messages that deliver a screen: keyboard removal, files, then text.
 
     Buttons go on the last one. The text becomes the caption of a single `document` if it fits.
     `preface` is HTML placed above the text.
     """
-    text = f"{repeat_mark}\n\n{rendered.html}" if repeat_mark else rendered.html
-    closing = [Part(rendered.closing, ReplyKeyboardRemove())] if rendered.closing else []
+    text = f"{preface}\n\n{rendered.html}" if preface else rendered.html
+    closing = [MessagePart(rendered.closing, ReplyKeyboardRemove())] if rendered.closing else []
     if isinstance(document, str) and len(rendered.files) > 1:
-        *first, last = pieces(text)
-        words = [*(Part(piece) for piece in first), Part(last, markup_of(rendered))]
-        return [*closing, *_albums(rendered.files), *words]
-    if document and _length(text) <= MessageLimit.CAPTION_LENGTH:
-        return [*closing, Part(text, markup_of(rendered), document)]
-    alone = [Part("", document=document)] if document else []
-    *first, last = pieces(text)
-    return [*closing, *alone, *(Part(piece) for piece in first), Part(last, markup_of(rendered))]
+        *first, last = split_html(text)
+        text_parts = [
+            *(MessagePart(chunk) for chunk in first),
+            MessagePart(last, keyboard_markup(rendered)),
+        ]
+        return [*closing, *_album_parts(rendered.files), *text_parts]
+    if document and _telegram_length(text) <= MessageLimit.CAPTION_LENGTH:
+        return [*closing, MessagePart(text, keyboard_markup(rendered), document)]
+    file_parts = [MessagePart("", document=document)] if document else []
+    *first, last = split_html(text)
+    return [
+        *closing,
+        *file_parts,
+        *(MessagePart(chunk) for chunk in first),
+        MessagePart(last, keyboard_markup(rendered)),
+    ]
 
 
-def is_caption(rendered: Rendered) -> bool:
+def fits_in_caption(rendered: RenderedScreen) -> bool:
     """Return whether the screen has exactly one file and text short enough for a caption."""
-    return len(rendered.files) == 1 and _length(rendered.html) <= MessageLimit.CAPTION_LENGTH
+    return (
+        len(rendered.files) == 1 and _telegram_length(rendered.html) <= MessageLimit.CAPTION_LENGTH
+    )
 
 
-def _albums(files: Sequence[str]) -> Iterator[Part]:
+def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
     """Yield photos, then documents: an album cannot mix them or hold just one file."""
     for kind in ("photo:", "document:"):
-        alike = tuple(file for file in files if file.startswith(kind))
-        if len(alike) == 1:
-            yield Part("", document=alike[0])
-        elif alike:
-            yield Part("", album=alike)
+        same_kind = tuple(file for file in files if file.startswith(kind))
+        if len(same_kind) == 1:
+            yield MessagePart("", document=same_kind[0])
+        elif same_kind:
+            yield MessagePart("", album=same_kind)
 
 
-def inline(rendered: Rendered) -> InlineKeyboardMarkup | None:
+def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
     """Return the screen's buttons as an inline keyboard, or None if it has none."""
-    rows = [[_button(label, data, url) for label, data, url in row] for row in rendered.buttons]
+    rows = [
+        [_inline_button(label, data, url) for label, data, url in row] for row in rendered.buttons
+    ]
     return InlineKeyboardMarkup(rows) if rows else None
 
 
-def _button(label: str, data: str, url: str) -> InlineKeyboardButton:
+def _inline_button(label: str, data: str, url: str) -> InlineKeyboardButton:
     """Build a button; a link to our Mini App opens inside Telegram."""
-    if url.endswith(MINI_APP):
+    if url.endswith(MINI_APP_PATH):
         return InlineKeyboardButton(label, web_app=WebAppInfo(url))
     return InlineKeyboardButton(label, callback_data=data or None, url=url or None)
 
 
-def markup_of(rendered: Rendered) -> InlineKeyboardMarkup | ReplyKeyboardMarkup | None:
+def keyboard_markup(rendered: RenderedScreen) -> InlineKeyboardMarkup | ReplyKeyboardMarkup | None:
     """Return the screen's inline keyboard, otherwise its reply keyboard, otherwise None."""
     if rendered.buttons:
-        return inline(rendered)
+        return inline_keyboard(rendered)
     if rendered.keys:
         return ReplyKeyboardMarkup(
             [
-                [KeyboardButton(t, request_contact=c or None) for t, c in row]
+                [
+                    KeyboardButton(label, request_contact=is_contact or None)
+                    for label, is_contact in row
+                ]
                 for row in rendered.keys
             ],
             resize_keyboard=True,
@@ -113,52 +128,54 @@ def markup_of(rendered: Rendered) -> InlineKeyboardMarkup | ReplyKeyboardMarkup 
     return None
 
 
-def pieces(text: str) -> list[str]:
+def split_html(text: str) -> list[str]:
     """Split HTML between paragraphs into chunks within Telegram's message length limit.
 
     A paragraph that is too long by itself is cut up and loses its formatting.
     """
-    if _length(text) <= MessageLimit.MAX_TEXT_LENGTH:
+    if _telegram_length(text) <= MessageLimit.MAX_TEXT_LENGTH:
         return [text]
-    found: list[str] = []
+    chunks: list[str] = []
     for paragraph in _paragraphs(text):
-        joined = f"{found[-1]}\n\n{paragraph}" if found else paragraph
-        if found and _length(joined) <= MessageLimit.MAX_TEXT_LENGTH:
-            found[-1] = joined
+        joined = f"{chunks[-1]}\n\n{paragraph}" if chunks else paragraph
+        if chunks and _telegram_length(joined) <= MessageLimit.MAX_TEXT_LENGTH:
+            chunks[-1] = joined
         else:
-            found.append(paragraph)
-    return found
+            chunks.append(paragraph)
+    return chunks
 
 
 def _paragraphs(text: str) -> Iterator[str]:
     """Yield paragraphs within the limit, keeping those inside one tag together."""
-    begun = ""
+    pending = ""
     for paragraph in text.split("\n\n"):
-        begun = f"{begun}\n\n{paragraph}" if begun else paragraph
-        if _is_closed(begun):
-            yield from _fitting(begun)
-            begun = ""
-    yield from _fitting(begun)
+        pending = f"{pending}\n\n{paragraph}" if pending else paragraph
+        if _has_balanced_tags(pending):
+            yield from _split_oversized(pending)
+            pending = ""
+    yield from _split_oversized(pending)
 
 
-def _is_closed(text: str) -> bool:
+def _has_balanced_tags(text: str) -> bool:
     tags: list[str] = _TAG.findall(text)
     return sum(tag.startswith("</") for tag in tags) * 2 == len(tags)
 
 
-def _fitting(text: str) -> Iterator[str]:
-    if _is_closed(text) and _length(text) <= MessageLimit.MAX_TEXT_LENGTH:
+def _split_oversized(text: str) -> Iterator[str]:
+    if _has_balanced_tags(text) and _telegram_length(text) <= MessageLimit.MAX_TEXT_LENGTH:
         yield from [text] if text else []
         return
-    words = _plain(text)
-    starts = range(0, len(words), _SAFE_CUT)
-    yield from (html.escape(words[s : s + _SAFE_CUT], quote=False) for s in starts)
+    plain = _strip_tags(text)
+    starts = range(0, len(plain), _SAFE_CHUNK_CHARS)
+    yield from (
+        html.escape(plain[start : start + _SAFE_CHUNK_CHARS], quote=False) for start in starts
+    )
 
 
-def _plain(text: str) -> str:
+def _strip_tags(text: str) -> str:
     return html.unescape(_TAG.sub("", text))
 
 
-def _length(text: str) -> int:
+def _telegram_length(text: str) -> int:
     """Count as Telegram does: UTF-16 code units, excluding markup."""
-    return len(_plain(text).encode("utf-16-le")) // 2
+    return len(_strip_tags(text).encode("utf-16-le")) // 2

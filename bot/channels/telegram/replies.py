@@ -11,269 +11,293 @@ from typing import TYPE_CHECKING, TypeVar
 import structlog
 from telegram import BotCommand, BotCommandScopeChat
 
-from bot.address import telegram_account
-from bot.core.delivery.channel import NotDelivered, Outcome
-from bot.core.inbound.events import Incoming, Pressed
-from bot.core.inbound.pending_reply import Saying
-from bot.core.inbound.reply import Reply, files_of, is_long
+from bot.address import telegram_address
+from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.inbound.events import ButtonPress, IncomingUpdate
+from bot.core.inbound.pending_reply import PendingReply
+from bot.core.inbound.reply import Reply, exceeds_message_limit, render_files
 from bot.reports.docx_process import DocxError
 from bot.ui.permissions import Role
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from bot.ui.screen import Text
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterator, Sequence
 
-    from bot.channels.telegram.edit_locks import Turns
+    from bot.channels.telegram.edit_locks import EditLocks
     from bot.channels.telegram.sender import TelegramSender
     from bot.core.delivery.rate_limit import RateLimiter
-    from bot.core.inbound.throttling import Flood
-    from bot.ui.i18n import Language, Texts
+    from bot.core.inbound.throttling import Throttle
+    from bot.ui.i18n import Language, Translator
     from bot.ui.screen import LazyFile, TextFile
 
-TRIES = 3
+MAX_ATTEMPTS_WHEN_QUEUED = 3
 """Limits the attempts only when another reply to the same person is waiting."""
-SOON, SHOWN_FOR = 1.0, 4.0
+UPLOAD_STATUS_DELAY_SECONDS, UPLOAD_STATUS_INTERVAL_SECONDS = 1.0, 4.0
 """When a slow file first triggers the "sending a file" status, and how often it repeats."""
 
-SHORTEST_PAUSE, LONGEST_PAUSE = 1.0, 60.0
-_MOST_CHATS = 10_000
-_FINAL = (Outcome.RECIPIENT_GONE, Outcome.PAYLOAD_BAD)
-_WORDLESS = Rendered("")
+MIN_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS = 1.0, 60.0
+_MAX_TRACKED_CHATS = 10_000
+_PERMANENT_OUTCOMES = (SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD)
+_NO_CAPTION = RenderedScreen("")
 
-log = structlog.get_logger("veche.answers")
+log = structlog.get_logger("veche.replies")
 
 T = TypeVar("T")
 
 
 @dataclass(frozen=True)
-class Shown:
+class KeyboardMessage:
     """The latest reply with inline buttons in a chat."""
 
     message_id: int
-    album: str
+    album_id: str
     """The media group that it replied to; "" for none."""
 
 
-class Answerer:
+class ReplySender:
     """Delivers handlers' replies, with retries, and removes the previous screen's buttons."""
 
     def __init__(
         self,
-        speaker: TelegramSender,
-        pacing: RateLimiter,
-        flood: Flood,
+        sender: TelegramSender,
+        rate_limiter: RateLimiter,
+        throttle: Throttle,
         *,
-        turns: Turns,
-        served: Callable[[tuple[int, ...]], None],
-        texts: Texts,
-        commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]],
-        opened: Callable[[int, int, Reply], Awaitable[None]],
+        edit_locks: EditLocks,
+        cancel_receipts: Callable[[tuple[int, ...]], None],
+        texts: Translator,
+        list_commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]],
+        register_live_card: Callable[[int, int, Reply], Awaitable[None]],
     ) -> None:
         """`cancel_receipts` gets the outbox ids of receipts made redundant by a sent reply.
 
         `list_commands` returns (name, description) pairs. `register_live_card` gets the chat id,
         message id and reply when a live card is sent as a new message.
         """
-        self._speaker = speaker
-        self._pacing = pacing
-        self._flood = flood
-        self._turns = turns
-        self._served = served
-        self._commands = commands
+        self._sender = sender
+        self._rate_limiter = rate_limiter
+        self._throttle = throttle
+        self._edit_locks = edit_locks
+        self._cancel_receipts = cancel_receipts
+        self._list_commands = list_commands
         self._texts = texts
-        self._opened = opened
-        self._shown: dict[int, Shown] = {}
-        self._menus: dict[int, tuple[frozenset[Role], Language]] = {}
+        self._register_live_card = register_live_card
+        self._keyboard_messages: dict[int, KeyboardMessage] = {}
+        self._command_menus: dict[int, tuple[frozenset[Role], Language]] = {}
 
-    def begin(self, incoming: Incoming, reply: Reply) -> Saying:
+    def prepare(self, incoming: IncomingUpdate, reply: Reply) -> PendingReply:
         """Wrap a reply for `deliver`, recording when the user began to wait. Sends nothing."""
-        return Saying(incoming, reply, self._pacing.clock())
+        return PendingReply(incoming, reply, self._rate_limiter.clock())
 
-    async def end(self, saying: Saying) -> None:
+    async def answer_callback(self, pending: PendingReply) -> None:
         """Stop the spinner on a pressed button and show the reply's alert, if any.
 
         If the callback query has expired, the alert is sent as a message. Does nothing for other
         events. Failures are logged, not raised.
         """
-        said, rendered = saying.incoming.said, saying.reply.rendered
-        if not isinstance(said, Pressed):
+        event, rendered = pending.incoming.event, pending.reply.rendered
+        if not isinstance(event, ButtonPress):
             return
-        query, alert = said.query_id, rendered.alert
-        is_window = bool(alert) and not rendered.is_only_buttons
-        with _logged(saying.incoming):
-            in_time = await self._insist(
-                saying, lambda: self._speaker.answer(query, alert, alert=is_window)
+        query_id, alert = event.query_id, rendered.alert
+        show_alert = bool(alert) and not rendered.has_only_buttons
+        with _log_delivery_failure(pending.incoming):
+            in_time = await self._call_with_retries(
+                pending,
+                lambda: self._sender.answer_callback(query_id, alert, show_alert=show_alert),
             )
             if alert and not in_time:
-                words = Reply(Rendered(html.escape(alert, quote=False)))
-                await self._send(self.begin(saying.incoming, words))
+                alert_reply = Reply(RenderedScreen(html.escape(alert, quote=False)))
+                await self._send(self.prepare(pending.incoming, alert_reply))
 
-    async def speak(self, saying: Saying) -> None:
+    async def deliver(self, pending: PendingReply) -> None:
         """Show a reply by editing the pressed message or sending a new one, with retries.
 
         On success, cancels its queued receipts and updates the chat's command menu. Delivery
         failures are logged, not raised.
         """
-        with _logged(saying.incoming):
-            with self._turns.answering(saying.incoming.chat_id):
-                await self._answer(saying)
-            if saying.reply.receipts:
-                self._served(saying.reply.receipts)
-            await self._renew_menu(saying.incoming, saying.reply)
+        with _log_delivery_failure(pending.incoming):
+            with self._edit_locks.replying(pending.incoming.chat_id):
+                await self._edit_or_send(pending)
+            if pending.reply.receipt_ids:
+                self._cancel_receipts(pending.reply.receipt_ids)
+            await self._update_command_menu(pending.incoming, pending.reply)
 
-    async def _answer(self, saying: Saying) -> None:
-        said, rendered = saying.incoming.said, saying.reply.rendered
-        if not isinstance(said, Pressed):
-            if not await self._to_part(saying):
-                await self._send(saying)
-        elif rendered.is_only_buttons:
-            await self._relabelled(saying, said.message_id)
-        elif rendered.html and not await self._to_press(saying, said):
-            await self._send(saying)
-            if saying.reply.moves_on and said.message_id is not None:
-                await self._strip(saying.incoming.chat_id, said.message_id)
+    async def _edit_or_send(self, pending: PendingReply) -> None:
+        event, rendered = pending.incoming.event, pending.reply.rendered
+        if not isinstance(event, ButtonPress):
+            if not await self._try_edit_album_reply(pending):
+                await self._send(pending)
+        elif rendered.has_only_buttons:
+            await self._replace_buttons(pending, event.message_id)
+        elif rendered.html and not await self._try_edit_pressed_message(pending, event):
+            await self._send(pending)
+            if pending.reply.remove_buttons and event.message_id is not None:
+                await self._remove_buttons(pending.incoming.chat_id, event.message_id)
 
-    async def _to_part(self, saying: Saying) -> bool:
+    async def _try_edit_album_reply(self, pending: PendingReply) -> bool:
         """Reuse one reply for all files of an album; False if a new message is needed."""
-        album, shown = saying.incoming.album, self._shown.get(saying.incoming.chat_id)
-        if not album or shown is None or shown.album != album:
-            return False
-        is_fitting = saying.reply.fits_in(Pressed("", "", shown.message_id))
-        return is_fitting and await self._edited(saying, shown.message_id)
-
-    async def _to_press(self, saying: Saying, said: Pressed) -> bool:
-        chat, message_id = saying.incoming.chat_id, said.message_id
-        if message_id is None or not saying.reply.fits_in(said):
-            return False
-        return await self._turns.is_free(chat, message_id) and await self._edited(
-            saying, message_id
+        album_id, previous = (
+            pending.incoming.album,
+            self._keyboard_messages.get(pending.incoming.chat_id),
         )
+        if not album_id or previous is None or previous.album_id != album_id:
+            return False
+        can_edit = pending.reply.can_replace_message(ButtonPress("", "", previous.message_id))
+        return can_edit and await self._try_edit(pending, previous.message_id)
 
-    async def _relabelled(self, saying: Saying, message_id: int | None) -> None:
+    async def _try_edit_pressed_message(self, pending: PendingReply, event: ButtonPress) -> bool:
+        chat_id, message_id = pending.incoming.chat_id, event.message_id
+        if message_id is None or not pending.reply.can_replace_message(event):
+            return False
+        return await self._edit_locks.wait_until_editable(
+            chat_id, message_id
+        ) and await self._try_edit(pending, message_id)
+
+    async def _replace_buttons(self, pending: PendingReply, message_id: int | None) -> None:
         if message_id is not None:
-            chat, rendered = saying.incoming.chat_id, saying.reply.rendered
-            await self._insist(saying, lambda: self._speaker.relabel(chat, message_id, rendered))
+            chat_id, rendered = pending.incoming.chat_id, pending.reply.rendered
+            await self._call_with_retries(
+                pending, lambda: self._sender.replace_buttons(chat_id, message_id, rendered)
+            )
 
-    async def _edited(self, saying: Saying, message_id: int) -> bool:
-        saying.has_begun = True
-        chat, rendered = saying.incoming.chat_id, saying.reply.rendered
+    async def _try_edit(self, pending: PendingReply, message_id: int) -> bool:
+        pending.has_started = True
+        chat_id, rendered = pending.incoming.chat_id, pending.reply.rendered
         try:
-            await self._insist(saying, lambda: self._speaker.edit(chat, message_id, rendered))
-        except NotDelivered as refused:
-            if refused.failure.outcome is not Outcome.PAYLOAD_BAD:
+            await self._call_with_retries(
+                pending, lambda: self._sender.edit_text(chat_id, message_id, rendered)
+            )
+        except DeliveryError as error:
+            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
                 raise
             return False
-        self._note(saying, message_id)
+        self._remember_message(pending, message_id)
         return True
 
-    async def _send(self, saying: Saying) -> None:
+    async def _send(self, pending: PendingReply) -> None:
         """Send a new message, repeating it with a note if it may not have arrived.
 
         A duplicate is harmless, whereas a lost reply leaves the user waiting.
         """
-        message_id = await self._insist(saying, lambda: self._sent(saying))
-        self._note(saying, message_id)
-        if saying.reply.live:
-            await self._opened(saying.incoming.chat_id, message_id, saying.reply)
+        message_id = await self._call_with_retries(pending, lambda: self._send_once(pending))
+        self._remember_message(pending, message_id)
+        if pending.reply.live_callback:
+            await self._register_live_card(pending.incoming.chat_id, message_id, pending.reply)
 
-    async def _sent(self, saying: Saying) -> int:
-        chat = saying.incoming.chat_id
-        await self._pacing.turn(chat, since=saying.since)
-        saying.has_begun = True
-        reply = saying.reply
-        sending = self._written(chat, reply, is_repeat=saying.may_be_there)
+    async def _send_once(self, pending: PendingReply) -> int:
+        chat_id = pending.incoming.chat_id
+        await self._rate_limiter.acquire_reply_slot(chat_id, since=pending.waiting_since)
+        pending.has_started = True
+        reply = pending.reply
+        sending = self._send_content(chat_id, reply, is_repeat=pending.may_have_arrived)
         try:
-            message_id, _ = await asyncio.gather(sending, self._strip_last(saying))
-        except NotDelivered as refused:
-            saying.may_be_there |= refused.failure.outcome is Outcome.MAYBE_SENT
+            message_id, _ = await asyncio.gather(sending, self._remove_previous_buttons(pending))
+        except DeliveryError as error:
+            pending.may_have_arrived |= error.failure.outcome is SendOutcome.MAYBE_SENT
             raise
         return message_id
 
-    async def _written(self, chat_id: int, reply: Reply, *, is_repeat: bool) -> int:
-        if reply.paper is None:
-            return await self._said(chat_id, reply, "delivery-repeat" if is_repeat else "")
+    async def _send_content(self, chat_id: int, reply: Reply, *, is_repeat: bool) -> int:
+        if reply.file is None:
+            return await self._send_text(chat_id, reply, "delivery-repeat" if is_repeat else "")
         try:
-            *earlier, (name, content) = await self._drawn(chat_id, reply.paper)
+            *earlier, (name, content) = await self._render_files(chat_id, reply.file)
         except DocxError:
-            return await self._said(chat_id, reply, "delivery-without-file")
-        for other, drawn in earlier:
-            await self._speaker.send_paper(chat_id, _WORDLESS, name=other, content=drawn)
-        return await self._speaker.send_paper(chat_id, reply.rendered, name=name, content=content)
-
-    async def _said(self, chat_id: int, reply: Reply, key: str) -> int:
-        mark = self._texts.say(Text(key), reply.language) if key else ""
-        return await self._speaker.send(chat_id, reply.rendered, repeat_mark=mark)
-
-    async def _drawn(self, chat_id: int, paper: TextFile | LazyFile) -> list[tuple[str, bytes]]:
-        """Return (name, content) pairs, showing an upload status if rendering is slow."""
-        drawing = asyncio.ensure_future(files_of(paper))
-        await asyncio.wait([drawing], timeout=SOON)
-        while not drawing.done():
-            with suppress(NotDelivered):
-                await self._speaker.show_that_a_file_comes(chat_id)
-            await asyncio.wait([drawing], timeout=SHOWN_FOR)
-        return drawing.result()
-
-    async def _strip_last(self, saying: Saying) -> None:
-        """Remove the previous screen's buttons, unless that makes more than two API calls."""
-        if isinstance(saying.incoming.said, Pressed) or saying.reply.is_aside:
-            return
-        old = self._shown.pop(saying.incoming.chat_id, None)
-        if old and not saying.reply.rendered.closing and not is_long(saying.reply.rendered):
-            await self._strip(saying.incoming.chat_id, old.message_id)
-
-    async def _strip(self, chat_id: int, message_id: int) -> None:
-        try:
-            await self._speaker.strip(chat_id, message_id)
-        except NotDelivered as refused:
-            log.info(
-                "old buttons stay; they say that they are out of date", why=refused.failure.detail
+            return await self._send_text(chat_id, reply, "delivery-without-file")
+        for earlier_name, earlier_content in earlier:
+            await self._sender.send_file(
+                chat_id, _NO_CAPTION, name=earlier_name, content=earlier_content
             )
+        return await self._sender.send_file(chat_id, reply.rendered, name=name, content=content)
 
-    def _note(self, saying: Saying, message_id: int) -> None:
-        chat = saying.incoming.chat_id
-        self._flood.showed(chat, message_id)
-        if saying.reply.rendered.buttons:
-            self._shown[chat] = Shown(message_id, saying.incoming.album)
-        while len(self._shown) > _MOST_CHATS:
-            del self._shown[next(iter(self._shown))]
+    async def _send_text(self, chat_id: int, reply: Reply, preface_key: str) -> int:
+        preface = self._texts.to_html(Text(preface_key), reply.language) if preface_key else ""
+        return await self._sender.send(chat_id, reply.rendered, preface=preface)
 
-    async def _insist(self, saying: Saying, call: Callable[[], Awaitable[T]]) -> T:
+    async def _render_files(
+        self, chat_id: int, file: TextFile | LazyFile
+    ) -> list[tuple[str, bytes]]:
+        """Return (name, content) pairs, showing an upload status if rendering is slow."""
+        task = asyncio.ensure_future(render_files(file))
+        await asyncio.wait([task], timeout=UPLOAD_STATUS_DELAY_SECONDS)
+        while not task.done():
+            with suppress(DeliveryError):
+                await self._sender.show_upload_status(chat_id)
+            await asyncio.wait([task], timeout=UPLOAD_STATUS_INTERVAL_SECONDS)
+        return task.result()
+
+    async def _remove_previous_buttons(self, pending: PendingReply) -> None:
+        """Remove the previous screen's buttons, unless that makes more than two API calls."""
+        if isinstance(pending.incoming.event, ButtonPress) or pending.reply.keeps_previous_buttons:
+            return
+        previous = self._keyboard_messages.pop(pending.incoming.chat_id, None)
+        if (
+            previous
+            and not pending.reply.rendered.closing
+            and not exceeds_message_limit(pending.reply.rendered)
+        ):
+            await self._remove_buttons(pending.incoming.chat_id, previous.message_id)
+
+    async def _remove_buttons(self, chat_id: int, message_id: int) -> None:
+        try:
+            await self._sender.remove_buttons(chat_id, message_id)
+        except DeliveryError as error:
+            log.info("old buttons not removed", why=error.failure.detail)
+
+    def _remember_message(self, pending: PendingReply, message_id: int) -> None:
+        chat_id = pending.incoming.chat_id
+        self._throttle.grant_free_press(chat_id, message_id)
+        if pending.reply.rendered.buttons:
+            self._keyboard_messages[chat_id] = KeyboardMessage(message_id, pending.incoming.album)
+        while len(self._keyboard_messages) > _MAX_TRACKED_CHATS:
+            del self._keyboard_messages[next(iter(self._keyboard_messages))]
+
+    async def _call_with_retries(
+        self, pending: PendingReply, call: Callable[[], Awaitable[T]]
+    ) -> T:
         """Repeat a call with exponential back-off until it succeeds.
 
         Raises DeliveryError on a permanent failure, or after MAX_ATTEMPTS_WHEN_QUEUED attempts if
         another reply is waiting.
         """
-        tries, pause = 0, SHORTEST_PAUSE
+        attempts, backoff = 0, MIN_BACKOFF_SECONDS
         while True:
             try:
                 return await call()
-            except NotDelivered as refused:
-                failure, tries = refused.failure, tries + 1
-                is_final = failure.moved_to is not None or failure.outcome in _FINAL
-                if is_final or (saying.has_follower and tries >= TRIES):
+            except DeliveryError as error:
+                failure, attempts = error.failure, attempts + 1
+                is_permanent = (
+                    failure.new_chat_id is not None or failure.outcome in _PERMANENT_OUTCOMES
+                )
+                if is_permanent or (pending.has_next and attempts >= MAX_ATTEMPTS_WHEN_QUEUED):
                     raise
-            await self._pacing.pass_time(pause)
-            pause = min(2 * pause, LONGEST_PAUSE)
+            await self._rate_limiter.sleep(backoff)
+            backoff = min(2 * backoff, MAX_BACKOFF_SECONDS)
 
-    async def _renew_menu(self, incoming: Incoming, reply: Reply) -> None:
+    async def _update_command_menu(self, incoming: IncomingUpdate, reply: Reply) -> None:
         """Set the chat's commands if the user's roles or language have changed."""
-        wanted = (reply.roles, reply.language)
-        is_group = telegram_account(incoming.chat_id) != incoming.sender.address
-        if is_group or Role.STRANGER in reply.roles or self._menus.get(incoming.chat_id) == wanted:
+        menu_key = (reply.roles, reply.language)
+        is_group = telegram_address(incoming.chat_id) != incoming.sender.address
+        if (
+            is_group
+            or Role.STRANGER in reply.roles
+            or self._command_menus.get(incoming.chat_id) == menu_key
+        ):
             return
-        menu = [BotCommand(name, words) for name, words in self._commands(*wanted)]
+        menu = [
+            BotCommand(name, description) for name, description in self._list_commands(*menu_key)
+        ]
         scope = BotCommandScopeChat(incoming.chat_id)
-        await self._speaker.ask(lambda client: client.set_my_commands(menu, scope=scope))
-        self._menus[incoming.chat_id] = wanted
+        await self._sender.call_api(lambda client: client.set_my_commands(menu, scope=scope))
+        self._command_menus[incoming.chat_id] = menu_key
 
 
 @contextmanager
-def _logged(incoming: Incoming) -> Iterator[None]:
+def _log_delivery_failure(incoming: IncomingUpdate) -> Iterator[None]:
     """Log and suppress DeliveryError: the update's changes are already committed."""
     try:
         yield
-    except NotDelivered as refused:
-        why = refused.failure.detail
-        log.warning("an answer did not arrive", update_id=incoming.update_id, why=why)
+    except DeliveryError as error:
+        detail = error.failure.detail
+        log.warning("reply not delivered", update_id=incoming.update_id, why=detail)

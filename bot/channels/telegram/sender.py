@@ -10,29 +10,34 @@ from typing import TYPE_CHECKING, TypeVar
 from telegram import InlineKeyboardMarkup, InputFile, InputMediaDocument, InputMediaPhoto, Message
 from telegram.constants import ChatAction
 
-from bot.channels.telegram.client import Client
+from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.failures import (
-    TROUBLES,
-    is_unreadable,
-    outcome_of,
-    stands_elsewhere,
-    was_deleted_before,
+    CLIENT_ERRORS,
+    classify_error,
+    is_already_deleted,
+    is_markup_error,
+    is_text_caption_mismatch,
 )
-from bot.channels.telegram.message_layout import Part, inline, is_caption, parts_of
-from bot.core.delivery.channel import NotDelivered, Outcome
+from bot.channels.telegram.message_layout import (
+    MessagePart,
+    fits_in_caption,
+    inline_keyboard,
+    split_into_messages,
+)
+from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.delivery.rate_limit import RateLimiter
 
 if TYPE_CHECKING:
-    from bot.channels.telegram.uploads import Uploads
+    from bot.channels.telegram.uploads import UploadCache
     from bot.core.delivery.rate_limit import ChatRateLimit
-    from bot.ui.rendering import Rendered
+    from bot.ui.rendering import RenderedScreen
 
-GONE = 0
-FILE_SECONDS = 60
-NO_HURRY = 1.0
+NO_MESSAGE_ID = 0
+DOWNLOAD_TIMEOUT_SECONDS = 60
+DEFAULT_MESSAGES_PER_SECOND = 1.0
 T = TypeVar("T")
 
-_FINAL = (Outcome.RECIPIENT_GONE, Outcome.PAYLOAD_BAD)
+_PERMANENT_OUTCOMES = (SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD)
 
 
 class TelegramSender:
@@ -42,12 +47,12 @@ class TelegramSender:
     and between the messages of a screen; the caller must wait before the first message.
     """
 
-    def __init__(self, client: Client, pacing: RateLimiter | None = None) -> None:
+    def __init__(self, client: BotApiClient, rate_limiter: RateLimiter | None = None) -> None:
         self._client = client
-        self._pacing = pacing or RateLimiter(NO_HURRY)
-        self.uploads: Uploads | None = None
+        self._rate_limiter = rate_limiter or RateLimiter(DEFAULT_MESSAGES_PER_SECOND)
+        self.uploads: UploadCache | None = None
 
-    async def ask(self, call: Callable[[Client], Awaitable[T]]) -> T:
+    async def call_api(self, call: Callable[[BotApiClient], Awaitable[T]]) -> T:
         """Return the result of `call(client)`, without retries or rate limiting.
 
         Raises:
@@ -56,241 +61,275 @@ class TelegramSender:
         """
         try:
             return await call(self._client)
-        except TROUBLES as error:
-            failure = outcome_of(error)
-        raise NotDelivered(failure)
+        except CLIENT_ERRORS as error:
+            failure = classify_error(error)
+        raise DeliveryError(failure)
 
-    async def fetch(self, reference: str) -> bytes:
+    async def download_file(self, reference: str) -> bytes:
         """Download a file from Telegram by its reference, "document:<id>" or "photo:<id>"."""
-        file = await self.ask(lambda client: client.get_file(reference.partition(":")[2]))
+        file = await self.call_api(lambda client: client.get_file(reference.partition(":")[2]))
         return bytes(
-            await self.ask(lambda _: file.download_as_bytearray(read_timeout=FILE_SECONDS))
+            await self.call_api(
+                lambda _: file.download_as_bytearray(read_timeout=DOWNLOAD_TIMEOUT_SECONDS)
+            )
         )
 
     async def close(self) -> None:
         """Close the client's HTTP connections."""
         await self._client.close_connections()
 
-    async def send(self, chat_id: int, rendered: Rendered, *, repeat_mark: str = "") -> int:
+    async def send(self, chat_id: int, rendered: RenderedScreen, *, preface: str = "") -> int:
         """Send a screen like `send_all`; return the id of the last message, with the buttons."""
-        return (await self.send_all(chat_id, rendered, repeat_mark=repeat_mark))[-1]
+        return (await self.send_all(chat_id, rendered, preface=preface))[-1]
 
     async def send_all(
-        self, chat_id: int, rendered: Rendered, *, repeat_mark: str = ""
+        self, chat_id: int, rendered: RenderedScreen, *, preface: str = ""
     ) -> tuple[int, ...]:
         """Send a screen as new messages, below an optional HTML `preface`; return their ids.
 
         Long text is split, and multiple files precede it. A temporary failure after the first
         message is reported as MAYBE_SENT, because a retry would duplicate that message.
         """
-        return await self._send(chat_id, parts_of(rendered, repeat_mark, rendered.document))
+        return await self._send_parts(
+            chat_id, split_into_messages(rendered, preface, rendered.document)
+        )
 
-    async def send_paper(
-        self, chat_id: int, rendered: Rendered, *, name: str, content: bytes
+    async def send_file(
+        self, chat_id: int, rendered: RenderedScreen, *, name: str, content: bytes
     ) -> int:
         """Upload a file, captioned with the screen if it fits; return the last message's id."""
         file = InputFile(content, filename=name)
-        return (await self._send(chat_id, parts_of(rendered, "", file)))[-1]
+        return (await self._send_parts(chat_id, split_into_messages(rendered, "", file)))[-1]
 
-    async def show_that_a_file_comes(self, chat_id: int) -> None:
+    async def show_upload_status(self, chat_id: int) -> None:
         """Show the "sending a file" status in the chat for a few seconds."""
-        act = ChatAction.UPLOAD_DOCUMENT
-        await self.ask(lambda client: client.send_chat_action(chat_id, act))
+        action = ChatAction.UPLOAD_DOCUMENT
+        await self.call_api(lambda client: client.send_chat_action(chat_id, action))
 
-    async def edit(self, chat_id: int, message_id: int, rendered: Rendered) -> None:
+    async def edit_text(self, chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
         """Replace a message's text and buttons, using plain text if the HTML is rejected."""
-        part = Part(rendered.html, inline(rendered))
+        part = MessagePart(rendered.html, inline_keyboard(rendered))
         try:
-            await self._edit(chat_id, message_id, part)
-        except NotDelivered as refused:
-            if not is_unreadable(refused.failure):
+            await self._edit_part(chat_id, message_id, part)
+        except DeliveryError as error:
+            if not is_markup_error(error.failure):
                 raise
-            await self._edit(chat_id, message_id, part.plain())
+            await self._edit_part(chat_id, message_id, part.without_formatting())
 
-    async def replace(self, chat_id: int, message_id: int, rendered: Rendered) -> int:
+    async def edit_text_or_caption(
+        self, chat_id: int, message_id: int, rendered: RenderedScreen
+    ) -> int:
         """Replace a message's text or caption, whichever it has, and return `message_id`.
 
         The likelier edit is tried first, because a rejected call also counts towards the rate
         limit.
         """
-        likely, other = self.edit, self._edit_caption
-        if is_caption(rendered):
-            likely, other = other, likely
+        first_choice, fallback = self.edit_text, self._edit_caption
+        if fits_in_caption(rendered):
+            first_choice, fallback = fallback, first_choice
         try:
-            await likely(chat_id, message_id, rendered)
-        except NotDelivered as refused:
-            if not stands_elsewhere(refused.failure):
+            await first_choice(chat_id, message_id, rendered)
+        except DeliveryError as error:
+            if not is_text_caption_mismatch(error.failure):
                 raise
-            await other(chat_id, message_id, rendered)
+            await fallback(chat_id, message_id, rendered)
         return message_id
 
-    async def _edit_caption(self, chat_id: int, message_id: int, rendered: Rendered) -> None:
-        await self._change(
+    async def _edit_caption(self, chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
+        await self._rate_limited_edit(
             chat_id,
             lambda client: client.edit_message_caption(
-                chat_id, message_id, caption=rendered.html, reply_markup=inline(rendered)
+                chat_id, message_id, caption=rendered.html, reply_markup=inline_keyboard(rendered)
             ),
         )
 
-    async def take_back(self, chat_id: int, message_id: int, rendered: Rendered) -> int:
+    async def delete_or_replace(
+        self, chat_id: int, message_id: int, rendered: RenderedScreen
+    ) -> int:
         """Delete a message or, if Telegram forbids that, replace its text with `rendered`.
 
         Returns 0 if the message is gone, otherwise `message_id`. Raises DeliveryError if it cannot
         be deleted and `rendered` has no text.
         """
         try:
-            await self._change(chat_id, lambda client: client.delete_message(chat_id, message_id))
-        except NotDelivered as refused:
-            if was_deleted_before(refused.failure):
-                return GONE
-            if refused.failure.outcome is not Outcome.PAYLOAD_BAD or not rendered.html:
+            await self._rate_limited_edit(
+                chat_id, lambda client: client.delete_message(chat_id, message_id)
+            )
+        except DeliveryError as error:
+            if is_already_deleted(error.failure):
+                return NO_MESSAGE_ID
+            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD or not rendered.html:
                 raise
-            return await self.replace(chat_id, message_id, rendered)
-        return GONE
+            return await self.edit_text_or_caption(chat_id, message_id, rendered)
+        return NO_MESSAGE_ID
 
-    async def strip(self, chat_id: int, message_id: int) -> None:
-        await self._change(
+    async def remove_buttons(self, chat_id: int, message_id: int) -> None:
+        await self._rate_limited_edit(
             chat_id,
             lambda client: client.edit_message_reply_markup(chat_id=chat_id, message_id=message_id),
         )
 
-    async def relabel(self, chat_id: int, message_id: int, rendered: Rendered) -> None:
+    async def replace_buttons(
+        self, chat_id: int, message_id: int, rendered: RenderedScreen
+    ) -> None:
         """Give a message the inline buttons of `rendered`, leaving its text unchanged."""
-        await self._change(
+        await self._rate_limited_edit(
             chat_id,
             lambda client: client.edit_message_reply_markup(
-                chat_id=chat_id, message_id=message_id, reply_markup=inline(rendered)
+                chat_id=chat_id, message_id=message_id, reply_markup=inline_keyboard(rendered)
             ),
         )
 
-    async def answer(self, query_id: str, text: str = "", *, alert: bool = False) -> bool:
+    async def answer_callback(
+        self, query_id: str, text: str = "", *, show_alert: bool = False
+    ) -> bool:
         """Stop a button's spinner and show `text` as a toast or alert; False if too late."""
-        return await self._settle(
-            lambda client: client.answer_callback_query(query_id, text or None, show_alert=alert)
+        return await self._call_allowing_noop(
+            lambda client: client.answer_callback_query(
+                query_id, text or None, show_alert=show_alert
+            )
         )
 
-    async def _settle(self, call: Callable[[Client], Awaitable[object]]) -> bool:
+    async def _call_allowing_noop(self, call: Callable[[BotApiClient], Awaitable[object]]) -> bool:
         """Make a call; return False if the message was unchanged or the query had expired."""
         try:
-            await self.ask(call)
-        except NotDelivered as refused:
-            if refused.failure.outcome is not Outcome.DONE:
+            await self.call_api(call)
+        except DeliveryError as error:
+            if error.failure.outcome is not SendOutcome.DONE:
                 raise
             return False
         return True
 
-    async def _edit(self, chat_id: int, message_id: int, part: Part) -> None:
+    async def _edit_part(self, chat_id: int, message_id: int, part: MessagePart) -> None:
         markup = part.markup if isinstance(part.markup, InlineKeyboardMarkup) else None
-        await self._change(
+        await self._rate_limited_edit(
             chat_id,
             lambda client: client.edit_message_text(
                 part.text, chat_id, message_id, parse_mode=part.parse_mode, reply_markup=markup
             ),
         )
 
-    async def _change(self, chat_id: int, call: Callable[[Client], Awaitable[object]]) -> None:
-        await self._pacing.turn_to_edit(chat_id)
-        with _noted(self._pacing.edits, chat_id, began=self._pacing.clock()):
-            await self._settle(call)
+    async def _rate_limited_edit(
+        self, chat_id: int, call: Callable[[BotApiClient], Awaitable[object]]
+    ) -> None:
+        await self._rate_limiter.acquire_edit_slot(chat_id)
+        with _report_to_limiter(
+            self._rate_limiter.edits, chat_id, started_at=self._rate_limiter.clock()
+        ):
+            await self._call_allowing_noop(call)
 
-    async def _send(self, chat_id: int, parts: Sequence[Part]) -> tuple[int, ...]:
-        sent: tuple[int, ...] = ()
-        for number, part in enumerate(parts):
-            if number:
-                await self._pacing.turn(chat_id)
+    async def _send_parts(self, chat_id: int, parts: Sequence[MessagePart]) -> tuple[int, ...]:
+        message_ids: tuple[int, ...] = ()
+        for index, part in enumerate(parts):
+            if index:
+                await self._rate_limiter.acquire_reply_slot(chat_id)
             if len(part.album) > 1:
-                self._pacing.spoke(chat_id, messages=len(part.album) - 1)
+                self._rate_limiter.reserve(chat_id, messages=len(part.album) - 1)
             try:
-                sent += await self._send_part(chat_id, part)
-            except NotDelivered as refused:
-                failure = replace(refused.failure, arrived=sent)
-                if sent and failure.outcome not in _FINAL:
-                    failure = replace(failure, outcome=Outcome.MAYBE_SENT)
-                raise NotDelivered(failure) from None
-        return sent
+                message_ids += await self._send_part(chat_id, part)
+            except DeliveryError as error:
+                failure = replace(error.failure, sent_message_ids=message_ids)
+                if message_ids and failure.outcome not in _PERMANENT_OUTCOMES:
+                    failure = replace(failure, outcome=SendOutcome.MAYBE_SENT)
+                raise DeliveryError(failure) from None
+        return message_ids
 
-    async def _send_part(self, chat_id: int, part: Part) -> tuple[int, ...]:
+    async def _send_part(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
         """If rejected, retry as plain text; unless the HTML was the cause, drop the file."""
         try:
             return await self._send_once(chat_id, part)
-        except NotDelivered as refused:
-            if refused.failure.outcome is not Outcome.PAYLOAD_BAD or not part.text:
+        except DeliveryError as error:
+            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD or not part.text:
                 raise
-            plain = part.plain()
-            if not is_unreadable(refused.failure):
+            plain = part.without_formatting()
+            if not is_markup_error(error.failure):
                 plain = replace(plain, document=None)
         return await self._send_once(chat_id, plain)
 
-    async def _send_once(self, chat_id: int, part: Part) -> tuple[int, ...]:
-        with _noted(self._pacing.messages, chat_id, began=self._pacing.clock()):
+    async def _send_once(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
+        with _report_to_limiter(
+            self._rate_limiter.messages, chat_id, started_at=self._rate_limiter.clock()
+        ):
             if part.album:
-                held = [await self._held(file) for file in part.album]
-                album = await self.ask(lambda client: _album(client, chat_id, part.album, held))
+                inputs = [await self._resolve_file(file) for file in part.album]
+                album = await self.call_api(
+                    lambda client: _send_album(client, chat_id, part.album, inputs)
+                )
                 for file, message in zip(part.album, album, strict=True):
-                    await self._learn(file, message)
+                    await self._save_file_id(file, message)
                 return tuple(message.message_id for message in album)
-            given = part.document
-            shown = await self._held(given) if isinstance(given, str) else given
-            message = await self.ask(lambda client: _message(client, chat_id, part, shown))
-            if isinstance(given, str):
-                await self._learn(given, message)
+            document = part.document
+            input_file = (
+                await self._resolve_file(document) if isinstance(document, str) else document
+            )
+            message = await self.call_api(
+                lambda client: _send_message(client, chat_id, part, input_file)
+            )
+            if isinstance(document, str):
+                await self._save_file_id(document, message)
             return (message.message_id,)
 
-    async def _held(self, reference: str) -> str | InputFile:
+    async def _resolve_file(self, reference: str) -> str | InputFile:
         if self.uploads is None:
             return reference.partition(":")[2]
-        return await self.uploads.held(reference)
+        return await self.uploads.resolve(reference)
 
-    async def _learn(self, reference: str, message: Message) -> None:
+    async def _save_file_id(self, reference: str, message: Message) -> None:
         if self.uploads is not None:
-            await self.uploads.learn(reference, message)
+            await self.uploads.save_file_id(reference, message)
 
 
 @contextmanager
-def _noted(allowance: ChatRateLimit, chat_id: int, *, began: float) -> Iterator[None]:
+def _report_to_limiter(limit: ChatRateLimit, chat_id: int, *, started_at: float) -> Iterator[None]:
     """Report the block's success, or the delay that Telegram requested, to the limiter."""
     try:
         yield
-    except NotDelivered as refused:
-        if refused.failure.retry_after:
-            allowance.refuse(chat_id, refused.failure.retry_after)
+    except DeliveryError as error:
+        if error.failure.retry_after:
+            limit.pause(chat_id, error.failure.retry_after)
         raise
-    allowance.arrived(chat_id, began=began)
+    limit.record_success(chat_id, started_at=started_at)
 
 
-async def _message(
-    client: Client, chat_id: int, part: Part, file: str | InputFile | None
+async def _send_message(
+    client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile | None
 ) -> Message:
     if file:
-        message = await _file(client, chat_id, part, file)
+        message = await _send_photo_or_document(client, chat_id, part, file)
     else:
         message = await client.send_message(
             chat_id, part.text, reply_markup=part.markup, parse_mode=part.parse_mode
         )
     if not isinstance(message, Message):
-        raise TypeError("the answer is not a message")
+        raise TypeError("the response is not a message")
     return message
 
 
-async def _album(
-    client: Client, chat_id: int, files: Sequence[str], held: Sequence[str | InputFile]
+async def _send_album(
+    client: BotApiClient, chat_id: int, references: Sequence[str], inputs: Sequence[str | InputFile]
 ) -> tuple[Message, ...]:
-    kind = files[0].partition(":")[0]
-    item = InputMediaPhoto if kind == "photo" else InputMediaDocument
-    return await client.send_media_group(chat_id, [item(_attached(file)) for file in held])
+    kind = references[0].partition(":")[0]
+    media_class = InputMediaPhoto if kind == "photo" else InputMediaDocument
+    return await client.send_media_group(
+        chat_id, [media_class(_as_album_item(file)) for file in inputs]
+    )
 
 
-def _attached(file: str | InputFile) -> str | InputFile:
+def _as_album_item(file: str | InputFile) -> str | InputFile:
     """Give a new upload the attach:// name that sendMediaGroup requires."""
     if isinstance(file, str):
         return file
     return InputFile(file.input_file_content, file.filename, attach=True)
 
 
-async def _file(client: Client, chat_id: int, part: Part, file: str | InputFile) -> Message:
-    is_drawn = isinstance(part.document, InputFile) and part.document.mimetype == "image/png"
-    is_held = isinstance(part.document, str) and part.document.startswith("photo:")
-    send = client.send_photo if is_drawn or is_held else client.send_document
+async def _send_photo_or_document(
+    client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile
+) -> Message:
+    is_generated_png = (
+        isinstance(part.document, InputFile) and part.document.mimetype == "image/png"
+    )
+    is_photo = isinstance(part.document, str) and part.document.startswith("photo:")
+    send = client.send_photo if is_generated_png or is_photo else client.send_document
     return await send(
         chat_id,
         file,

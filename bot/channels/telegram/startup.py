@@ -10,113 +10,124 @@ import structlog
 from telegram import BotCommand, BotCommandScopeAllPrivateChats
 
 from bot.channels.telegram.sender import TelegramSender
-from bot.channels.telegram.updates import ALLOWED_UPDATES, Intake
+from bot.channels.telegram.updates import ALLOWED_UPDATES, UpdateReceiver
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.core.delivery.channel import NotDelivered, Outcome
-from bot.core.worker import pause
+from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.worker import wait_for_event
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
 from bot.ui.permissions import Role
 from bot.ui.screen import Text
 
-SECONDS_BETWEEN_TRIES = 5.0
-SECONDS_BETWEEN_DESCRIPTIONS = 60.0
-REFUSED = "BOT_TOKEN: Telegram refuses it; take the right one from BotFather (/mybots, API Token)"
+CONNECT_RETRY_SECONDS = 5.0
+PROFILE_RETRY_SECONDS = 60.0
+UNAUTHORISED_HINT = (
+    "BOT_TOKEN: Telegram refuses it; take the right one from BotFather (/mybots, API Token)"
+)
 
-log = structlog.get_logger("veche.introduction")
+log = structlog.get_logger("veche.startup")
 
 
 @dataclass(frozen=True)
-class Introduction:
-    speaker: TelegramSender
-    intake: Intake
-    house: AppContext
-    commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]]
+class TelegramStartup:
+    sender: TelegramSender
+    update_receiver: UpdateReceiver
+    app_context: AppContext
+    list_commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]]
     settings: Settings
 
-    async def keep_trying(self, stop: asyncio.Event) -> None:
+    async def connect_with_retries(self, stop: asyncio.Event) -> None:
         """Fetch the bot's username and set or delete the webhook, retrying until `stop`.
 
         Raises:
             FatalError: If Telegram rejects the token.
         """
-        await _until_done(self._enter, stop, every=SECONDS_BETWEEN_TRIES)
+        await _retry_until_done(self._connect, stop, interval_seconds=CONNECT_RETRY_SECONDS)
 
-    async def keep_describing(self, stop: asyncio.Event) -> None:
+    async def publish_profile_with_retries(self, stop: asyncio.Event) -> None:
         """Set the default commands and the description, retrying until done or `stop`.
 
         This is separate from connecting because Telegram can rate-limit these calls for hours.
         """
-        await _until_done(self._show_commands, stop, every=SECONDS_BETWEEN_DESCRIPTIONS)
+        await _retry_until_done(self._publish_profile, stop, interval_seconds=PROFILE_RETRY_SECONDS)
 
-    async def make(self) -> None:
+    async def run_once(self) -> None:
         """Check the token and set webhook, commands and description, without retries.
 
         Raises FatalError for a rejected token and DeliveryError for other failures.
         """
-        await self._enter()
-        await self._show_commands()
+        await self._connect()
+        await self._publish_profile()
 
-    async def _enter(self) -> None:
+    async def _connect(self) -> None:
         try:
-            me = await self.speaker.ask(lambda client: client.get_me())
-        except NotDelivered as trouble:
-            if trouble.failure.outcome is Outcome.TOKEN_BAD:
-                raise FatalError(REFUSED) from None
+            me = await self.sender.call_api(lambda client: client.get_me())
+        except DeliveryError as error:
+            if error.failure.outcome is SendOutcome.TOKEN_BAD:
+                raise FatalError(UNAUTHORISED_HINT) from None
             raise
-        self.house.identity.username = me.username or ""
-        self.house.identity.link = f"https://t.me/{me.username}"
-        await self._say_how_updates_come()
+        self.app_context.identity.username = me.username or ""
+        self.app_context.identity.link = f"https://t.me/{me.username}"
+        await self._configure_webhook()
 
-    async def _show_commands(self) -> None:
+    async def _publish_profile(self) -> None:
         """Publish in every supported language, and in the default one for all other users."""
-        default = self.house.default_language
-        for code, language in [("", default), *((each, each) for each in Language)]:
-            commands = self.commands(frozenset({Role.PERSON}), language)
-            await self._show([BotCommand(name, words) for name, words in commands], code)
-            await self._describe(language, code)
+        default = self.app_context.default_language
+        for language_code, language in [
+            ("", default),
+            *((supported, supported) for supported in Language),
+        ]:
+            commands = self.list_commands(frozenset({Role.PERSON}), language)
+            await self._set_commands(
+                [BotCommand(name, description) for name, description in commands], language_code
+            )
+            await self._set_description(language, language_code)
 
-    async def _describe(self, language: Language, code: str) -> None:
+    async def _set_description(self, language: Language, language_code: str) -> None:
         """Set the text that users see before they press Start."""
-        said = Text.of("entrance-description", cluster=self.house.cluster_name)
-        words = self.house.renderer.texts.plain(said, language)
-        await self.speaker.ask(
-            lambda client: client.set_my_description(words, language_code=code or None)
+        text = Text.of("entrance-description", cluster=self.app_context.cluster_name)
+        description = self.app_context.renderer.translator.to_plain_text(text, language)
+        await self.sender.call_api(
+            lambda client: client.set_my_description(
+                description, language_code=language_code or None
+            )
         )
 
-    async def _say_how_updates_come(self) -> None:
+    async def _configure_webhook(self) -> None:
         if not self.settings.webhook_url:
-            await self.speaker.ask(lambda client: client.delete_webhook())
+            await self.sender.call_api(lambda client: client.delete_webhook())
             return
-        await self.speaker.ask(
+        await self.sender.call_api(
             lambda client: client.set_webhook(
                 self.settings.webhook_url,
                 secret_token=self.settings.webhook_secret.get_secret_value(),
                 allowed_updates=ALLOWED_UPDATES,
             )
         )
-        self.intake.is_open()
+        self.update_receiver.mark_ready()
 
-    async def _show(self, menu: Sequence[BotCommand], code: str) -> None:
+    async def _set_commands(self, menu: Sequence[BotCommand], language_code: str) -> None:
         scope = BotCommandScopeAllPrivateChats()
-        await self.speaker.ask(
-            lambda client: client.set_my_commands(menu, scope=scope, language_code=code or None)
+        await self.sender.call_api(
+            lambda client: client.set_my_commands(
+                menu, scope=scope, language_code=language_code or None
+            )
         )
 
 
-async def _until_done(
-    call: Callable[[], Awaitable[None]], stop: asyncio.Event, *, every: float
+async def _retry_until_done(
+    call: Callable[[], Awaitable[None]], stop: asyncio.Event, *, interval_seconds: float
 ) -> None:
     """Retry until success or `stop`, logging an error only if it differs from the last."""
-    said = ""
+    last_error = ""
     while not stop.is_set():
         try:
             await call()
-        except NotDelivered as trouble:
-            if said != str(trouble):
-                log.warning("the bot is not wholly introduced to Telegram", why=str(trouble))
-            said = str(trouble)
-            await pause(stop, max(every, trouble.failure.retry_after or 0))
+        except DeliveryError as error:
+            if last_error != str(error):
+                log.warning("Telegram start-up call failed", why=str(error))
+            last_error = str(error)
+            await wait_for_event(stop, max(interval_seconds, error.failure.retry_after or 0))
         else:
             return

@@ -15,74 +15,74 @@ import structlog
 from telegram import Update
 
 from bot.address import Address
-from bot.channels.telegram.decode import decode
-from bot.channels.telegram.failures import TROUBLES
-from bot.channels.telegram.vcard import with_card
-from bot.core.delivery.channel import NotDelivered, Outcome
-from bot.core.inbound.events import Incoming
-from bot.core.worker import pause
+from bot.channels.telegram.decode import decode_update
+from bot.channels.telegram.failures import CLIENT_ERRORS
+from bot.channels.telegram.vcard import with_vcard_text
+from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.inbound.events import IncomingUpdate
+from bot.core.worker import wait_for_event
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     from bot.channels.telegram.client import Json
-    from bot.channels.telegram.replies import Answerer
+    from bot.channels.telegram.replies import ReplySender
     from bot.channels.telegram.sender import TelegramSender
-    from bot.core.delivery.channel import Failure
+    from bot.core.delivery.channel import SendFailure
     from bot.core.failpoints import FailPoints
-    from bot.core.inbound.dispatch import Dispatch
-    from bot.core.inbound.pending_reply import Saying
+    from bot.core.inbound.dispatch import Dispatcher
+    from bot.core.inbound.pending_reply import PendingReply
     from bot.core.inbound.reply import Reply
 
 ALLOWED_UPDATES = ("message", "edited_message", "callback_query", "my_chat_member")
 POLL_SECONDS = 25
-PAUSE_AFTER_TROUBLE = 3.0
-LONGEST_PAUSE = 60.0
-SECONDS_TO_FINISH = 3.0
-UPDATES_REMEMBERED = 10_000
+RETRY_DELAY_SECONDS = 3.0
+MAX_BACKOFF_SECONDS = 60.0
+SHUTDOWN_TIMEOUT_SECONDS = 3.0
+MAX_SEEN_UPDATES = 10_000
 
-log = structlog.get_logger("veche.intake")
+log = structlog.get_logger("veche.updates")
 
 
 @dataclass
-class _Lane:
+class _UpdateTasks:
     """The work in progress for one update; the same person's next update waits for it."""
 
-    decided: asyncio.Task[Reply | None]
-    spoken: asyncio.Task[None] = field(init=False)
-    saying: Saying | None = None
+    handle_task: asyncio.Task[Reply | None]
+    reply_task: asyncio.Task[None] = field(init=False)
+    pending_reply: PendingReply | None = None
 
 
-class Intake:
+class UpdateReceiver:
     """Deduplicates, orders and dispatches updates, and starts the delivery of replies."""
 
     def __init__(
         self,
-        dispatch: Dispatch,
-        answerer: Answerer,
-        speaker: TelegramSender,
+        dispatcher: Dispatcher,
+        reply_sender: ReplySender,
+        sender: TelegramSender,
         *,
         failpoints: FailPoints,
-        committed: Callable[[], None],
+        on_commit: Callable[[], None],
     ) -> None:
         """`on_commit` is called after each handled update, to wake the outbox."""
-        self._dispatch = dispatch
-        self._answerer = answerer
+        self._dispatcher = dispatcher
+        self._reply_sender = reply_sender
         self._failpoints = failpoints
-        self._committed = committed
-        self._speaker = speaker
-        self._lanes: dict[Address, _Lane] = {}
-        self._known: OrderedDict[int, asyncio.Task[Reply | None] | None] = OrderedDict()
-        self._trouble = "updates are not yet asked for"
-        self._is_alone()
+        self._on_commit = on_commit
+        self._sender = sender
+        self._latest_tasks: dict[Address, _UpdateTasks] = {}
+        self._seen_updates: OrderedDict[int, asyncio.Task[Reply | None] | None] = OrderedDict()
+        self._problem = "updates are not yet asked for"
+        self._reset_conflict_backoff()
 
-    def reasons(self) -> list[str]:
+    def readiness_problems(self) -> list[str]:
         """Return why updates are not arriving, for /readyz; empty if they are."""
-        return [self._trouble] if self._trouble else []
+        return [self._problem] if self._problem else []
 
-    def is_open(self) -> None:
+    def mark_ready(self) -> None:
         """Clear the readiness problem after the webhook was set or a poll succeeded."""
-        self._trouble = ""
+        self._problem = ""
 
     async def accept_json(self, update: Json) -> None:
         """Handle a raw update and return after its commit; the reply is sent in the background.
@@ -90,197 +90,209 @@ class Intake:
         A malformed update is logged and dropped, since redelivery would only block later ones.
         Raises DatabaseUnavailableError if the database could not commit.
         """
-        await self._take_in(_read(update))
+        await self._handle_once(_parse_update(update))
 
     async def accept(self, update: Update) -> None:
         """Handle an update and return after its commit; the reply is sent in the background.
 
         Duplicates are ignored. Raises DatabaseUnavailableError if the database could not commit.
         """
-        await self._take_in(decode(update))
+        await self._handle_once(decode_update(update))
 
-    async def _take_in(self, incoming: Incoming | None) -> None:
+    async def _handle_once(self, incoming: IncomingUpdate | None) -> None:
         """Handle an update; a duplicate waits for the original's commit and gets no reply."""
         if incoming is None:
             return
-        number = incoming.update_id
-        decided = self._known.get(number)
-        if decided is None and number not in self._known:
-            decided = self._known[number] = self._begun(incoming)
-            decided.add_done_callback(partial(self._remember, number))
-        if decided is not None:
-            await asyncio.shield(decided)
+        update_id = incoming.update_id
+        handle_task = self._seen_updates.get(update_id)
+        if handle_task is None and update_id not in self._seen_updates:
+            handle_task = self._seen_updates[update_id] = self._start_tasks(incoming)
+            handle_task.add_done_callback(partial(self._on_handled, update_id))
+        if handle_task is not None:
+            await asyncio.shield(handle_task)
 
-    def _remember(self, number: int, decided: asyncio.Task[Reply | None]) -> None:
+    def _on_handled(self, update_id: int, handle_task: asyncio.Task[Reply | None]) -> None:
         """Mark the update as seen, unless it failed and must be handled on redelivery."""
-        self._known[number] = None
-        if decided.cancelled() or decided.exception() is not None:
-            del self._known[number]
-        while len(self._known) > UPDATES_REMEMBERED:
-            self._known.popitem(last=False)
+        self._seen_updates[update_id] = None
+        if handle_task.cancelled() or handle_task.exception() is not None:
+            del self._seen_updates[update_id]
+        while len(self._seen_updates) > MAX_SEEN_UPDATES:
+            self._seen_updates.popitem(last=False)
 
-    def _begun(self, incoming: Incoming) -> asyncio.Task[Reply | None]:
-        person = incoming.sender.address
-        before = self._lanes.get(person)
-        decided = asyncio.create_task(self._decided(incoming, before))
-        mine = self._lanes[person] = _Lane(decided)
-        mine.spoken = asyncio.create_task(self._spoken(incoming, mine, before))
-        mine.spoken.add_done_callback(lambda _: self._leave(person, mine))
-        return decided
+    def _start_tasks(self, incoming: IncomingUpdate) -> asyncio.Task[Reply | None]:
+        address = incoming.sender.address
+        previous = self._latest_tasks.get(address)
+        handle_task = asyncio.create_task(self._handle(incoming, previous))
+        current = self._latest_tasks[address] = _UpdateTasks(handle_task)
+        current.reply_task = asyncio.create_task(self._reply(incoming, current, previous))
+        current.reply_task.add_done_callback(lambda _: self._discard_tasks(address, current))
+        return handle_task
 
-    async def _decided(self, incoming: Incoming, before: _Lane | None) -> Reply | None:
-        if before is not None:
-            await asyncio.wait([before.decided])
+    async def _handle(
+        self, incoming: IncomingUpdate, previous: _UpdateTasks | None
+    ) -> Reply | None:
+        if previous is not None:
+            await asyncio.wait([previous.handle_task])
         self._failpoints.reach("before-commit")
-        reply = await self._dispatch.decide(await with_card(self._speaker, incoming))
-        self._committed()
+        reply = await self._dispatcher.handle(await with_vcard_text(self._sender, incoming))
+        self._on_commit()
         self._failpoints.reach("committed-not-answered")
         return reply
 
-    async def _spoken(self, incoming: Incoming, mine: _Lane, before: _Lane | None) -> None:
+    async def _reply(
+        self, incoming: IncomingUpdate, current: _UpdateTasks, previous: _UpdateTasks | None
+    ) -> None:
         """Answer a callback query at once, and deliver the reply itself in order."""
-        await asyncio.wait([mine.decided])
-        is_sound = not mine.decided.cancelled() and mine.decided.exception() is None
-        reply = mine.decided.result() if is_sound else None
+        await asyncio.wait([current.handle_task])
+        succeeded = not current.handle_task.cancelled() and current.handle_task.exception() is None
+        reply = current.handle_task.result() if succeeded else None
         if reply is None:
-            mine.saying = before.saying if before else None
-            await _after(before)
+            current.pending_reply = previous.pending_reply if previous else None
+            await _wait_for_reply(previous)
             return
-        mine.saying = saying = self._answerer.begin(incoming, reply)
-        await asyncio.gather(self._answerer.end(saying), self._said(saying, mine, before))
+        current.pending_reply = pending = self._reply_sender.prepare(incoming, reply)
+        await asyncio.gather(
+            self._reply_sender.answer_callback(pending),
+            self._deliver_in_order(pending, current, previous),
+        )
 
-    async def _said(self, saying: Saying, mine: _Lane, before: _Lane | None) -> None:
+    async def _deliver_in_order(
+        self, pending: PendingReply, current: _UpdateTasks, previous: _UpdateTasks | None
+    ) -> None:
         """Deliver after the previous reply, or instead of it if it can still be replaced."""
-        waiting = before.saying if before else None
-        if waiting is not None and waiting.gives_way_to(saying):
-            mine.saying = waiting
-            await _after(before)
+        waiting = previous.pending_reply if previous else None
+        if waiting is not None and waiting.try_replace_with(pending):
+            current.pending_reply = waiting
+            await _wait_for_reply(previous)
             return
-        await _after(before)
-        await self._answerer.speak(saying)
+        await _wait_for_reply(previous)
+        await self._reply_sender.deliver(pending)
 
-    def _leave(self, person: Address, lane: _Lane) -> None:
-        if self._lanes.get(person) is lane:
-            del self._lanes[person]
+    def _discard_tasks(self, address: Address, tasks: _UpdateTasks) -> None:
+        if self._latest_tasks.get(address) is tasks:
+            del self._latest_tasks[address]
 
-    async def poll(self, speaker: TelegramSender, stop: asyncio.Event) -> None:
+    async def poll(self, sender: TelegramSender, stop: asyncio.Event) -> None:
         """Long-poll and handle updates until `stop`, then let pending replies finish.
 
         The offset advances only after a whole batch is committed.
         """
         offset: int | None = None
         while not stop.is_set():
-            batch = await self._batch(speaker, offset, stop)
-            if batch and await self._taken(batch, stop):
+            batch = await self._fetch_batch(sender, offset, stop)
+            if batch and await self._handle_batch(batch, stop):
                 offset = 1 + max(update["update_id"] for update in batch)
-        await asyncio.gather(self._confirm(speaker, offset), self.finish())
+        await asyncio.gather(self._acknowledge(sender, offset), self.shut_down())
 
-    async def _batch(
-        self, speaker: TelegramSender, offset: int | None, stop: asyncio.Event
+    async def _fetch_batch(
+        self, sender: TelegramSender, offset: int | None, stop: asyncio.Event
     ) -> list[Json]:
-        seconds = 0 if self._trouble else POLL_SECONDS  # detect recovery quickly
-        asking = asyncio.create_task(_updates(speaker, offset, seconds))
-        stopping = asyncio.create_task(stop.wait())
-        await asyncio.wait([asking, stopping], return_when=asyncio.FIRST_COMPLETED)
-        stopping.cancel()
-        if not asking.done():
-            asking.cancel()
-            await asyncio.wait([asking])
+        poll_seconds = 0 if self._problem else POLL_SECONDS  # detect recovery quickly
+        poll_task = asyncio.create_task(_get_updates(sender, offset, poll_seconds))
+        stop_task = asyncio.create_task(stop.wait())
+        await asyncio.wait([poll_task, stop_task], return_when=asyncio.FIRST_COMPLETED)
+        stop_task.cancel()
+        if not poll_task.done():
+            poll_task.cancel()
+            await asyncio.wait([poll_task])
             return []
         try:
-            batch = asking.result()
-        except NotDelivered as trouble:
-            await pause(stop, self._note(trouble.failure))
+            batch = poll_task.result()
+        except DeliveryError as error:
+            await wait_for_event(stop, self._record_poll_failure(error.failure))
             return []
-        self.is_open()
-        if seconds:  # only a long poll is interrupted by another instance
-            self._is_alone()
+        self.mark_ready()
+        if poll_seconds:  # only a long poll is interrupted by another instance
+            self._reset_conflict_backoff()
         return batch
 
-    def _is_alone(self) -> None:
+    def _reset_conflict_backoff(self) -> None:
         """Reset the back-off, so that the next polling conflict is logged at once."""
-        self._rival_pause, self._unsaid = PAUSE_AFTER_TROUBLE / 2, LONGEST_PAUSE
+        self._conflict_backoff, self._seconds_since_warning = (
+            RETRY_DELAY_SECONDS / 2,
+            MAX_BACKOFF_SECONDS,
+        )
 
-    def _note(self, failure: Failure) -> float:
+    def _record_poll_failure(self, failure: SendFailure) -> float:
         """Record the failure and return the seconds to wait.
 
         If another instance polls with the same token, each poll interrupts the other's. Back off
         then, and log about once a minute.
         """
-        self._trouble = _in_words(failure)
-        if failure.outcome is not Outcome.SECOND_INSTANCE:
-            log.warning(self._trouble)
-            return max(PAUSE_AFTER_TROUBLE, failure.retry_after or 0)
-        if self._unsaid >= LONGEST_PAUSE:
-            log.warning(self._trouble)
-            self._unsaid = 0.0
-        self._rival_pause = min(2 * self._rival_pause, LONGEST_PAUSE)
-        self._unsaid += self._rival_pause
-        return self._rival_pause
+        self._problem = _describe_poll_failure(failure)
+        if failure.outcome is not SendOutcome.SECOND_INSTANCE:
+            log.warning(self._problem)
+            return max(RETRY_DELAY_SECONDS, failure.retry_after or 0)
+        if self._seconds_since_warning >= MAX_BACKOFF_SECONDS:
+            log.warning(self._problem)
+            self._seconds_since_warning = 0.0
+        self._conflict_backoff = min(2 * self._conflict_backoff, MAX_BACKOFF_SECONDS)
+        self._seconds_since_warning += self._conflict_backoff
+        return self._conflict_backoff
 
-    async def _taken(self, batch: list[Json], stop: asyncio.Event) -> bool:
+    async def _handle_batch(self, batch: list[Json], stop: asyncio.Event) -> bool:
         results = await asyncio.gather(*map(self.accept_json, batch), return_exceptions=True)
-        troubles = {f"{r}" for r in results if isinstance(r, Exception)}
-        for trouble in troubles:
-            self._trouble = f"updates cannot be kept: {trouble}"
-            log.error(self._trouble)
-        if troubles:
-            await pause(stop, PAUSE_AFTER_TROUBLE)
-        return not troubles
+        errors = {f"{result}" for result in results if isinstance(result, Exception)}
+        for error in errors:
+            self._problem = f"updates cannot be kept: {error}"
+            log.error(self._problem)
+        if errors:
+            await wait_for_event(stop, RETRY_DELAY_SECONDS)
+        return not errors
 
-    async def _confirm(self, speaker: TelegramSender, offset: int | None) -> None:
+    async def _acknowledge(self, sender: TelegramSender, offset: int | None) -> None:
         """Send the final offset at shutdown, so that handled updates are not redelivered."""
         if offset is not None:
             try:
-                await asyncio.wait_for(_updates(speaker, offset, 0), 1)
-            except (NotDelivered, TimeoutError):
-                log.info("the last updates will come again and change nothing")
+                await asyncio.wait_for(_get_updates(sender, offset, 0), 1)
+            except (DeliveryError, TimeoutError):
+                log.info("last updates not acknowledged; duplicates will be ignored")
 
-    async def stand_by(self, stop: asyncio.Event) -> None:
+    async def wait_for_stop(self, stop: asyncio.Event) -> None:
         """Wait for `stop`, then let pending replies finish. Replaces `poll` with a webhook."""
         await stop.wait()
-        await self.finish()
+        await self.shut_down()
 
     async def drain(self) -> None:
         """Wait, without a time limit, until the replies to all accepted updates are sent."""
-        for lane in list(self._lanes.values()):
-            await _after(lane)
+        for tasks in list(self._latest_tasks.values()):
+            await _wait_for_reply(tasks)
 
-    async def finish(self) -> None:
+    async def shut_down(self) -> None:
         """Wait up to SHUTDOWN_TIMEOUT_SECONDS for pending replies, then cancel them."""
-        under_way = [lane.spoken for lane in self._lanes.values()]
-        if under_way:
-            _, late = await asyncio.wait(under_way, timeout=SECONDS_TO_FINISH)
-            for answer in late:
-                answer.cancel()
-            await asyncio.gather(*late, return_exceptions=True)
+        reply_tasks = [tasks.reply_task for tasks in self._latest_tasks.values()]
+        if reply_tasks:
+            _, unfinished = await asyncio.wait(reply_tasks, timeout=SHUTDOWN_TIMEOUT_SECONDS)
+            for task in unfinished:
+                task.cancel()
+            await asyncio.gather(*unfinished, return_exceptions=True)
 
 
-async def _after(lane: _Lane | None) -> None:
-    if lane is not None:
-        await asyncio.wait([lane.spoken])
+async def _wait_for_reply(tasks: _UpdateTasks | None) -> None:
+    if tasks is not None:
+        await asyncio.wait([tasks.reply_task])
 
 
-def _in_words(failure: Failure) -> str:
-    if failure.outcome is Outcome.TOKEN_BAD:
+def _describe_poll_failure(failure: SendFailure) -> str:
+    if failure.outcome is SendOutcome.TOKEN_BAD:
         return "the token is refused"
-    if failure.outcome is not Outcome.SECOND_INSTANCE:
+    if failure.outcome is not SendOutcome.SECOND_INSTANCE:
         return f"no updates: {failure.detail}"
     if "webhook" in failure.detail:
         return f"no updates, a webhook is set for this token: {failure.detail}"
     return f"no updates, another program asks for them with this token: {failure.detail}"
 
 
-def _read(update: Json) -> Incoming | None:
+def _parse_update(update: Json) -> IncomingUpdate | None:
     try:
-        return _fitting(decode(Update.de_json(update, None)))
-    except TROUBLES as error:
-        kind = type(error).__name__
-        log.error("an update cannot be read", update_id=update.get("update_id"), why=kind)  # noqa: TRY400 - a traceback would contain user messages
+        return _check_id_range(decode_update(Update.de_json(update, None)))
+    except CLIENT_ERRORS as error:
+        error_type = type(error).__name__
+        log.error("an update cannot be read", update_id=update.get("update_id"), why=error_type)  # noqa: TRY400 - a traceback would contain user messages
         return None
 
 
-def _fitting(incoming: Incoming | None) -> Incoming | None:
+def _check_id_range(incoming: IncomingUpdate | None) -> IncomingUpdate | None:
     """Return the event; raises OverflowError if an id does not fit a 64-bit column."""
     if incoming is not None:
         for number in (incoming.update_id, incoming.chat_id, int(incoming.sender.address.value)):
@@ -288,7 +300,9 @@ def _fitting(incoming: Incoming | None) -> Incoming | None:
     return incoming
 
 
-async def _updates(speaker: TelegramSender, offset: int | None, seconds: int) -> list[Json]:
-    return await speaker.ask(
-        lambda client: client.list_updates(offset, seconds=seconds, kinds=ALLOWED_UPDATES)
+async def _get_updates(sender: TelegramSender, offset: int | None, poll_seconds: int) -> list[Json]:
+    return await sender.call_api(
+        lambda client: client.get_raw_updates(
+            offset, poll_seconds=poll_seconds, allowed_updates=ALLOWED_UPDATES
+        )
     )

@@ -7,42 +7,50 @@ from typing import TYPE_CHECKING
 from telegram import InputFile, Message
 
 from bot.address import TELEGRAM
-from bot.core.delivery.channel import Failure, NotDelivered, Outcome
-from bot.core.file_store import OURS
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.core.file_store import LOCAL_FILE_PREFIX
 
 if TYPE_CHECKING:
     from bot.core.file_store import FileStore
     from storage.database import Database
 
 
-class Uploads:
+class UploadCache:
     def __init__(self, file_store: FileStore, database: Database) -> None:
-        self._shelf = file_store
+        self._file_store = file_store
         self._database = database
 
-    async def held(self, reference: str) -> str | InputFile:
+    async def resolve(self, reference: str) -> str | InputFile:
         """Return the Telegram file id for a "kind:id" reference, or the content to upload.
 
         Raises:
             DeliveryError: If the local file is missing.
         """
-        _, _, given = reference.partition(":")
-        if not given.startswith(OURS):
-            return given
-        file = await self._database.read(lambda s: s.files.find(reference, by=TELEGRAM))
+        _, _, file_id = reference.partition(":")
+        if not file_id.startswith(LOCAL_FILE_PREFIX):
+            return file_id
+        file = await self._database.read(
+            lambda store: store.files.find(reference, channel=TELEGRAM)
+        )
         if file is not None and file.ref:
             return file.ref
-        content = await self._shelf.read(reference)
-        if content is None:
-            raise NotDelivered(Failure(Outcome.PAYLOAD_BAD, detail="the file is not there"))
-        return InputFile(content.content, filename=content.name)
+        stored = await self._file_store.read(reference)
+        if stored is None:
+            raise DeliveryError(
+                SendFailure(SendOutcome.PAYLOAD_BAD, detail="the file is not there")
+            )
+        return InputFile(stored.content, filename=stored.name)
 
-    async def learn(self, reference: str, message: Message) -> None:
+    async def save_file_id(self, reference: str, message: Message) -> None:
         """Save the file id in a sent message for reuse, if the local file has none yet."""
-        sent = message.photo[-1] if message.photo else message.document
-        if not reference.partition(":")[2].startswith(OURS) or sent is None:
+        uploaded = message.photo[-1] if message.photo else message.document
+        if not reference.partition(":")[2].startswith(LOCAL_FILE_PREFIX) or uploaded is None:
             return
-        given = sent.file_id
-        file = await self._database.read(lambda s: s.files.find(reference, by=TELEGRAM))
+        file_id = uploaded.file_id
+        file = await self._database.read(
+            lambda store: store.files.find(reference, channel=TELEGRAM)
+        )
         if file is not None and not file.ref:
-            await self._database.transaction(lambda s: s.files.know(file, given, by=TELEGRAM))
+            await self._database.transaction(
+                lambda store: store.files.save_channel_ref(file, file_id, channel=TELEGRAM)
+            )

@@ -5,31 +5,31 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.core.delivery.channel import NotDelivered
-from bot.core.inbound.events import Incoming, SentFile
+from bot.core.delivery.channel import DeliveryError
+from bot.core.inbound.events import FileMessage, IncomingUpdate
 
 if TYPE_CHECKING:
     from bot.channels.telegram.sender import TelegramSender
 
-LARGEST = 50_000
+MAX_VCARD_BYTES = 50_000
 """Only an embedded photo makes a vCard larger than this."""
 
 
-async def with_card(speaker: TelegramSender, incoming: Incoming) -> Incoming:
+async def with_vcard_text(sender: TelegramSender, incoming: IncomingUpdate) -> IncomingUpdate:
     """Download an attached .vcf file and return a copy of the event with its text.
 
     Returns the event unchanged if it has no such file, the file is too large or the download fails.
     """
-    said = incoming.said
-    if not isinstance(said, SentFile) or not said.name.lower().endswith(".vcf"):
+    event = incoming.event
+    if not isinstance(event, FileMessage) or not event.name.lower().endswith(".vcf"):
         return incoming
-    if said.size > LARGEST:
+    if event.size > MAX_VCARD_BYTES:
         return incoming
     try:
-        content = await speaker.fetch(said.reference)
-    except NotDelivered:
+        content = await sender.download_file(event.reference)
+    except DeliveryError:
         return incoming
-    return replace(incoming, said=replace(said, card=_decode(content)))
+    return replace(incoming, event=replace(event, vcard=_decode(content)))
 
 
 def _decode(content: bytes) -> str:

@@ -12,23 +12,25 @@ from starlette.requests import ClientDisconnect, Request
 from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
-from storage.database import Busy
+from storage.database import DatabaseUnavailableError
 
 SECRET_HEADER = "X-Telegram-Bot-Api-Secret-Token"  # noqa: S105 - a header name, not a secret
-LARGEST_BODY = 1024 * 1024
+MAX_BODY_BYTES = 1024 * 1024
 
-Update = dict[str, Any]
+RawUpdate = dict[str, Any]
 
 
-class Refused(Exception):  # noqa: N818 - it is an answer to whoever called
+class WebhookRequestError(Exception):
     """An invalid request, with the HTTP status to respond with."""
 
-    def __init__(self, status: int, sentence: str) -> None:
-        super().__init__(sentence)
+    def __init__(self, status: int, message: str) -> None:
+        super().__init__(message)
         self.status = status
 
 
-def webhook_route(path: str, *, secret: str, accept: Callable[[Update], Awaitable[None]]) -> Route:
+def webhook_route(
+    path: str, *, secret: str, accept: Callable[[RawUpdate], Awaitable[None]]
+) -> Route:
     """Return a POST route that checks `secret` and passes each update to `accept`.
 
     `accept` must return only after the commit. If it raises DatabaseUnavailableError, the response
@@ -38,34 +40,34 @@ def webhook_route(path: str, *, secret: str, accept: Callable[[Update], Awaitabl
     async def receive(request: Request) -> Response:
         try:
             update = await _read_update(request, secret=secret)
-        except Refused as refused:
-            return PlainTextResponse(f"{refused}\n", refused.status)
+        except WebhookRequestError as error:
+            return PlainTextResponse(f"{error}\n", error.status)
         try:
             await accept(update)
-        except Busy:
+        except DatabaseUnavailableError:
             return PlainTextResponse("busy\n", 503, headers={"Retry-After": "2"})
         return PlainTextResponse("kept\n")
 
-    return Route(path, receive, methods=["POST"], max_body_size=LARGEST_BODY)
+    return Route(path, receive, methods=["POST"], max_body_size=MAX_BODY_BYTES)
 
 
-async def _read_update(request: Request, *, secret: str) -> Update:
+async def _read_update(request: Request, *, secret: str) -> RawUpdate:
     """Check the secret first, so that an unauthenticated body is never read."""
     _check_headers(request.headers, secret=secret)
     try:
         update = json.loads(await request.body())
     except ClientDisconnect:
-        raise Refused(400, "incomplete") from None
+        raise WebhookRequestError(400, "incomplete") from None
     except (ValueError, RecursionError):
-        raise Refused(400, "not JSON") from None
+        raise WebhookRequestError(400, "not JSON") from None
     if not isinstance(update, dict) or type(update.get("update_id")) is not int:
-        raise Refused(400, "not an update")
+        raise WebhookRequestError(400, "not an update")
     return update
 
 
 def _check_headers(headers: Headers, *, secret: str) -> None:
-    shown = headers.getlist(SECRET_HEADER)
-    if len(shown) != 1 or not hmac.compare_digest(shown[0].encode(), secret.encode()):
-        raise Refused(403, "forbidden")
+    provided = headers.getlist(SECRET_HEADER)
+    if len(provided) != 1 or not hmac.compare_digest(provided[0].encode(), secret.encode()):
+        raise WebhookRequestError(403, "forbidden")
     if headers.get("Content-Type", "").partition(";")[0].strip().lower() != "application/json":
-        raise Refused(415, "application/json only")
+        raise WebhookRequestError(415, "application/json only")

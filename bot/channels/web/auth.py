@@ -11,15 +11,15 @@ from typing import TYPE_CHECKING
 from itsdangerous import BadData, URLSafeSerializer, URLSafeTimedSerializer
 
 from bot.address import Address
-from storage.sessions import LASTS
+from storage.sessions import SESSION_TTL
 
 if TYPE_CHECKING:
     from starlette.requests import Request
     from starlette.responses import Response
 
-LINK_MINUTES = 20
-LINK_LIVES = timedelta(minutes=LINK_MINUTES)
-_BYTES = 16
+LOGIN_LINK_MINUTES = 20
+LOGIN_LINK_TTL = timedelta(minutes=LOGIN_LINK_MINUTES)
+_TOKEN_BYTES = 16
 
 
 @dataclass(frozen=True)
@@ -27,15 +27,15 @@ class Visitor:
     """A browser whose user has proved ownership of an address, registered or not."""
 
     address: Address
-    key: str
+    session_key: str
     """A random secret that identifies this browser's session."""
-    called: str = ""
+    display_name: str = ""
     """The name reported by Telegram; empty after sign-in by email."""
 
     @property
     def name(self) -> str:
         """The display name, or else the part of the address before the @."""
-        return self.called or self.address.value.partition("@")[0]
+        return self.display_name or self.address.value.partition("@")[0]
 
 
 class Authenticator:
@@ -44,83 +44,91 @@ class Authenticator:
     def __init__(self, secret: str, *, is_secure: bool, is_framed: bool = False) -> None:
         """`is_secure` means HTTPS; `is_framed` selects a separate, partitioned cookie."""
         self._secret = secret.encode()
-        self._cookies = URLSafeTimedSerializer(secret, salt="visitor")
-        self._links = URLSafeTimedSerializer(secret, salt="link")
-        self._files = URLSafeSerializer(secret, salt="file")
+        self._cookie_signer = URLSafeTimedSerializer(secret, salt="visitor")
+        self._login_signer = URLSafeTimedSerializer(secret, salt="link")
+        self._file_signer = URLSafeSerializer(secret, salt="file")
         name = "framed" if is_framed else "visitor"
-        self.cookie = f"__Host-{name}" if is_secure else name
-        alone = "Secure; SameSite=lax" if is_secure else "SameSite=lax"
-        self._kind = "Secure; SameSite=None; Partitioned" if is_framed else alone
+        self.cookie_name = f"__Host-{name}" if is_secure else name
+        top_level_attributes = "Secure; SameSite=lax" if is_secure else "SameSite=lax"
+        self._cookie_attributes = (
+            "Secure; SameSite=None; Partitioned" if is_framed else top_level_attributes
+        )
 
-    def link_for(self, email: str) -> str:
+    def create_login_token(self, email: str) -> str:
         """Return a signed, timestamped token with the address and a nonce for a sign-in link."""
-        return str(self._links.dumps([email, secrets.token_urlsafe(_BYTES)]))
+        return str(self._login_signer.dumps([email, secrets.token_urlsafe(_TOKEN_BYTES)]))
 
-    def read_link(self, link: str) -> tuple[str, str] | None:
+    def verify_login_token(self, token: str) -> tuple[str, str] | None:
         """Return (email, nonce), or None if the token is invalid or older than LOGIN_LINK_TTL.
 
         The caller must mark the nonce as used, not the token, which has several valid encodings.
         """
         try:
-            email, mark = self._links.loads(link, max_age=int(LINK_LIVES.total_seconds()))
+            email, nonce = self._login_signer.loads(
+                token, max_age=int(LOGIN_LINK_TTL.total_seconds())
+            )
         except (BadData, ValueError):
             return None
-        return str(email), str(mark)
+        return str(email), str(nonce)
 
-    def sign_file(self, visitor: Visitor, reference: str) -> str:
+    def create_file_token(self, visitor: Visitor, reference: str) -> str:
         """Return a URL token that lets only this visitor's address download the file."""
-        return str(self._files.dumps([*visitor.address, reference]))
+        return str(self._file_signer.dumps([*visitor.address, reference]))
 
-    def read_file(self, visitor: Visitor, signed: str) -> str | None:
+    def verify_file_token(self, visitor: Visitor, token: str) -> str | None:
         """Return the file reference, or None if the token is invalid or for another address."""
         try:
-            channel, value, reference = self._files.loads(signed)
+            channel, value, reference = self._file_signer.loads(token)
         except (BadData, ValueError):
             return None
         return str(reference) if (channel, value) == visitor.address else None
 
-    def welcome(self, address: Address, called: str = "") -> Visitor:
+    def create_visitor(self, address: Address, display_name: str = "") -> Visitor:
         """Return a Visitor with a new random session key. Nothing is saved."""
-        return Visitor(address, secrets.token_urlsafe(_BYTES), called)
+        return Visitor(address, secrets.token_urlsafe(_TOKEN_BYTES), display_name)
 
-    def pass_for(self, visitor: Visitor) -> str:
+    def cookie_value(self, visitor: Visitor) -> str:
         """Return the signed value of the visitor's session cookie."""
-        return str(self._cookies.dumps([*visitor.address, visitor.key, visitor.called]))
+        return str(
+            self._cookie_signer.dumps([*visitor.address, visitor.session_key, visitor.display_name])
+        )
 
-    def admit(self, response: Response, visitor: Visitor) -> None:
-        self._leave(response, self.pass_for(visitor), int(LASTS.total_seconds()))
+    def set_session_cookie(self, response: Response, visitor: Visitor) -> None:
+        self._write_cookie(response, self.cookie_value(visitor), int(SESSION_TTL.total_seconds()))
 
-    def dismiss(self, response: Response) -> None:
+    def clear_session_cookie(self, response: Response) -> None:
         """Expire the cookie, repeating its attributes, which browsers require for deletion."""
-        self._leave(response, "", 0)
+        self._write_cookie(response, "", 0)
 
-    def _leave(self, response: Response, value: str, lasts: int) -> None:
-        kept = f"{self.cookie}={value}; Max-Age={lasts}; Path=/; HttpOnly; {self._kind}"
-        response.headers.append("set-cookie", kept)
+    def _write_cookie(self, response: Response, value: str, max_age_seconds: int) -> None:
+        header = f"{self.cookie_name}={value}; Max-Age={max_age_seconds}; Path=/; HttpOnly; {self._cookie_attributes}"
+        response.headers.append("set-cookie", header)
 
-    def recognise(self, request: Request) -> Visitor | None:
+    def read_session_cookie(self, request: Request) -> Visitor | None:
         """Return the cookie's visitor, or None if the cookie is missing, invalid or expired.
 
         Does not check whether the session is still open in the database.
         """
         try:
-            given = request.cookies.get(self.cookie, "")
-            known = self._cookies.loads(given, max_age=int(LASTS.total_seconds()))
-            channel, value, key, *called = known
+            cookie = request.cookies.get(self.cookie_name, "")
+            payload = self._cookie_signer.loads(cookie, max_age=int(SESSION_TTL.total_seconds()))
+            channel, value, session_key, *display_name = payload
         except (BadData, ValueError):
             return None
-        return Visitor(Address(channel, value), key, *called)
+        return Visitor(Address(channel, value), session_key, *display_name)
 
-    def page_token(self, visitor: Visitor) -> str:
+    def create_csrf_token(self, visitor: Visitor) -> str:
         """Return a new token, bound to the session, for the forms of one page."""
-        number = secrets.token_hex(_BYTES // 2)
-        return f"{number}.{self._sign(visitor, number)}"
+        nonce = secrets.token_hex(_TOKEN_BYTES // 2)
+        return f"{nonce}.{self._csrf_signature(visitor, nonce)}"
 
-    def is_own_page(self, visitor: Visitor, token: str) -> bool:
+    def is_valid_csrf_token(self, visitor: Visitor, token: str) -> bool:
         """Return whether the token was issued for this visitor's session."""
-        number, _, signature = token.partition(".")
-        return hmac.compare_digest(signature.encode(), self._sign(visitor, number).encode())
+        nonce, _, signature = token.partition(".")
+        return hmac.compare_digest(
+            signature.encode(), self._csrf_signature(visitor, nonce).encode()
+        )
 
-    def _sign(self, visitor: Visitor, number: str) -> str:
-        said = f"{visitor.key}:{number}".encode()
-        return hmac.new(self._secret, said, "sha256").hexdigest()[: 2 * _BYTES]
+    def _csrf_signature(self, visitor: Visitor, nonce: str) -> str:
+        payload = f"{visitor.session_key}:{nonce}".encode()
+        return hmac.new(self._secret, payload, "sha256").hexdigest()[: 2 * _TOKEN_BYTES]

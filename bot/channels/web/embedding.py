@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from starlette.responses import RedirectResponse, Response
 
-_RULES = {
+_CSP_DIRECTIVES = {
     "default-src": "'none'",
     "script-src": "'self'",
     "style-src": "'self'",
@@ -18,31 +18,31 @@ _RULES = {
 
 
 @dataclass(frozen=True)
-class Place:
+class Embedding:
     """Where the web interface is mounted and who may show it in a frame."""
 
-    path: str = ""
+    base_path: str = ""
     """URL prefix without a trailing slash; empty at the root."""
-    framed_by: str = "'none'"
+    frame_ancestors: str = "'none'"
     """Value of the Content-Security-Policy directive of that name."""
 
     @property
     def is_framed(self) -> bool:
-        return self.framed_by != "'none'"
+        return self.frame_ancestors != "'none'"
 
     @property
-    def headers(self) -> dict[str, str]:
+    def security_headers(self) -> dict[str, str]:
         """Response headers that forbid third-party content, MIME sniffing and caching."""
-        rules = _RULES | {"frame-ancestors": self.framed_by}
+        directives = _CSP_DIRECTIVES | {"frame-ancestors": self.frame_ancestors}
         return {
             "Content-Security-Policy": "; ".join(
-                f"{what} {where}" for what, where in rules.items()
+                f"{name} {sources}" for name, sources in directives.items()
             ),
             "Referrer-Policy": "same-origin",
             "X-Content-Type-Options": "nosniff",
             "Cache-Control": "no-store",
         }
 
-    def lead(self, to: str) -> Response:
+    def redirect(self, path: str) -> Response:
         """Return a 303 redirect to `path` under the base path."""
-        return RedirectResponse(f"{self.path}{to}", 303, headers=self.headers)
+        return RedirectResponse(f"{self.base_path}{path}", 303, headers=self.security_headers)

@@ -10,7 +10,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from starlette.responses import Response
 
-from bot.core.file_store import BEGINNING, is_as_named
+from bot.core.file_store import FILE_HEADER_BYTES, content_matches_extension
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -18,70 +18,83 @@ if TYPE_CHECKING:
 
     from starlette.datastructures import UploadFile
 
-    from bot.channels.web.navigation import Member
+    from bot.channels.web.navigation import Viewer
     from storage.database import Database
 
 
-_PICTURES = {b"\xff\xd8\xff": "image/jpeg", b"\x89PNG\r\n": "image/png", b"GIF8": "image/gif"}
-_SEEN = (".jpg", ".jpeg", ".png", ".gif")
-_LARGEST_PHOTO = 10 * 1024 * 1024
+_IMAGE_SIGNATURES = {
+    b"\xff\xd8\xff": "image/jpeg",
+    b"\x89PNG\r\n": "image/png",
+    b"GIF8": "image/gif",
+}
+_IMAGE_EXTENSIONS = (".jpg", ".jpeg", ".png", ".gif")
+_MAX_PHOTO_BYTES = 10 * 1024 * 1024
 """Telegram's size limit for photos."""
 
-PER_DAY = 400 * 1024 * 1024
+DAILY_UPLOAD_QUOTA_BYTES = 400 * 1024 * 1024
 """Per person, over the last 24 hours."""
 
 
-def picture_type(content: bytes) -> str:
+def detect_image_type(content: bytes) -> str:
     """Return the media type of JPEG, PNG or GIF content by its first bytes, otherwise ""."""
-    return next((kind for begins, kind in _PICTURES.items() if content.startswith(begins)), "")
+    return next(
+        (
+            media_type
+            for signature, media_type in _IMAGE_SIGNATURES.items()
+            if content.startswith(signature)
+        ),
+        "",
+    )
 
 
-def is_picture(reference: str, name: str | None) -> bool:
+def is_inline_image(reference: str, name: str | None) -> bool:
     """Return whether a file's reference or extension marks it as an image to show inline."""
-    return reference.startswith("photo:") or (name or "").lower().endswith(_SEEN)
+    return reference.startswith("photo:") or (name or "").lower().endswith(_IMAGE_EXTENSIONS)
 
 
-def is_photo(content: bytes) -> bool:
+def can_send_as_photo(content: bytes) -> bool:
     """Return whether the content is a JPEG within Telegram's size limit for photos."""
-    return picture_type(content) == "image/jpeg" and len(content) <= _LARGEST_PHOTO
+    return detect_image_type(content) == "image/jpeg" and len(content) <= _MAX_PHOTO_BYTES
 
 
-def seen(content: bytes, headers: Mapping[str, str]) -> Response | None:
+def image_response(content: bytes, headers: Mapping[str, str]) -> Response | None:
     """Return a response that shows an image inline; None unless it is JPEG, PNG or GIF."""
-    kind = picture_type(content)
-    return Response(content, media_type=kind, headers=headers) if kind else None
+    media_type = detect_image_type(content)
+    return Response(content, media_type=media_type, headers=headers) if media_type else None
 
 
-def handed(files: Sequence[tuple[str, bytes]], headers: Mapping[str, str]) -> Response:
+def download_response(files: Sequence[tuple[str, bytes]], headers: Mapping[str, str]) -> Response:
     """Return (name, content) files as a download; several are packed into one ZIP archive."""
-    name, content = files[0] if len(files) == 1 else ("files.zip", _packed(files))
-    as_file = {"Content-Disposition": f"attachment; filename*=UTF-8''{quote(name)}"}
-    return Response(content, media_type="application/octet-stream", headers={**headers, **as_file})
+    name, content = files[0] if len(files) == 1 else ("files.zip", _zip_files(files))
+    disposition = {"Content-Disposition": f"attachment; filename*=UTF-8''{quote(name)}"}
+    return Response(
+        content, media_type="application/octet-stream", headers={**headers, **disposition}
+    )
 
 
-def _packed(files: Sequence[tuple[str, bytes]]) -> bytes:
-    packed = BytesIO()
-    with ZipFile(packed, "w", ZIP_DEFLATED) as archive:
+def _zip_files(files: Sequence[tuple[str, bytes]]) -> bytes:
+    buffer = BytesIO()
+    with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
         for name, content in files:
             archive.writestr(name, content)
-    return packed.getvalue()
+    return buffer.getvalue()
 
 
-async def fault_of(
-    sent: Sequence[UploadFile], member: Member, database: Database, now: datetime
+async def find_upload_error(
+    uploads: Sequence[UploadFile], viewer: Viewer, database: Database, now: datetime
 ) -> str:
     """Return the locale key of the reason to reject uploads, or "" if they are acceptable.
 
     Rejects them if no open question takes files, a file's content does not match its extension, or
     the daily quota is used up.
     """
-    if member.asked is None or not member.asked.takes_files:
+    if viewer.form_step is None or not viewer.form_step.accepts_files:
         return "page-file-unasked"
-    for file in sent:
-        begins = await file.read(BEGINNING)
+    for file in uploads:
+        first_bytes = await file.read(FILE_HEADER_BYTES)
         await file.seek(0)
-        if begins and not is_as_named(file.filename or "", begins):
+        if first_bytes and not content_matches_extension(file.filename or "", first_bytes):
             return "page-file-other"
-    person, since = member.person_id or 0, now - timedelta(days=1)
-    brought = await database.read(lambda store: store.files.count_bytes_of(person, since))
-    return "page-files-many" if brought > PER_DAY else ""
+    person_id, since = viewer.person_id or 0, now - timedelta(days=1)
+    used_bytes = await database.read(lambda store: store.files.count_owned_bytes(person_id, since))
+    return "page-files-many" if used_bytes > DAILY_UPLOAD_QUOTA_BYTES else ""

@@ -5,204 +5,215 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from bot.channels.web.form_fields import find_asked
-from bot.channels.web.tables import table_of
-from bot.home.callbacks import OpenDesk
-from bot.home.menu.views import in_order
-from bot.people.callbacks import OpenTables
+from bot.channels.web.form_fields import find_form_step
+from bot.channels.web.tables import table_path_for
+from bot.home.callbacks import ShowTasks
+from bot.home.menu.views import sort_tasks
+from bot.people.callbacks import ShowExports
 from bot.ui.callbacks import UnknownCallbackError
 from bot.ui.feature import always_send
-from bot.ui.permissions import MEMBERS, Permission, Role
-from bot.ui.rendering import Rendered
+from bot.ui.permissions import MEMBER_ROLES, Permission, Role
+from bot.ui.rendering import RenderedScreen
 from bot.ui.screen import screen
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
     from datetime import datetime
 
-    from bot.channels.web.form_fields import Asked
+    from bot.channels.web.form_fields import FormStep
     from bot.ui.callbacks import Callback
     from bot.ui.feature import MenuEntry
     from bot.ui.i18n import Language
-    from bot.ui.rendering import Row
+    from bot.ui.rendering import ButtonRow
     from bot.ui.request import Context, Request
     from storage.outbox import Notice
 
-BESIDE, ON_PAGE = 6, 20
+SIDEBAR_NOTICES, NOTICES_PER_PAGE = 6, 20
 
-NOTICES = "notices"
+NOTICES_SECTION = "notices"
 """Passed instead of callback data to highlight the notices page in the menu."""
 
-_LOOKED_THROUGH = 100
+_MAX_NOTICES_SEARCHED = 100
 
-FOREMOST = 10
+FIRST_SECONDARY_POSITION = 10
 """Menu entries from this position on are shown in a separate group below the others."""
 
-_WING = 2
+_DOMAIN_DEPTH = 2
 
 
 @dataclass(frozen=True)
-class Told:
+class PageNotice:
     """An outbox message as shown in the web interface."""
 
     id: int
     at: datetime
-    said: Rendered
-    is_settled: bool = False
+    rendered: RenderedScreen
+    is_resolved: bool = False
     """Its buttons were removed because no action is needed any more."""
 
 
 @dataclass(frozen=True)
-class Task:
+class PageTask:
     """A rendered entry of the user's task list."""
 
-    said: Rendered
-    until: datetime | None
-    is_late: bool
+    rendered: RenderedScreen
+    due_at: datetime | None
+    is_overdue: bool
 
 
 @dataclass(frozen=True)
-class Way:
-    label: str
+class MenuItem:
+    label_key: str
     data: str
     """Callback data, used if `path` is empty."""
     path: str = ""
-    is_foremost: bool = True
-    is_here: bool = False
-    waiting: int = 0
+    is_primary: bool = True
+    is_current: bool = False
+    task_count: int = 0
 
 
 @dataclass(frozen=True)
-class Member:
+class Viewer:
     """The current user and the data for the layout around their page."""
 
     person_id: int | None
     """None until the user has registered by giving consent."""
     language: Language
-    ways: Sequence[Way] = ()
-    notices: Sequence[Told] = ()
-    asked: Asked | None = None
-    has_desk: bool = False
-    table: str = ""
+    menu: Sequence[MenuItem] = ()
+    notices: Sequence[PageNotice] = ()
+    form_step: FormStep | None = None
+    can_see_tasks: bool = False
+    table_path: str = ""
     """Path of the table view of the current screen; empty if there is none."""
-    files: Mapping[str, str] = field(default_factory=dict)
+    file_names: Mapping[str, str] = field(default_factory=dict)
     """Names of the files on this page, by reference."""
 
     @property
-    def is_known(self) -> bool:
+    def is_registered(self) -> bool:
         return self.person_id is not None
 
     @property
-    def waiting(self) -> int:
-        return sum(way.waiting for way in self.ways)
+    def task_count(self) -> int:
+        return sum(item.task_count for item in self.menu)
 
 
-def stranger(request: Request) -> Member:
+def basic_viewer(request: Request) -> Viewer:
     """Return a Viewer with only the person id and language filled in."""
-    return Member(request.actor.person_id, request.language)
+    return Viewer(request.actor.person_id, request.language)
 
 
-def member(request: Request, at: str, files: Sequence[str] = ()) -> Member:
+def load_viewer(
+    request: Request, callback_data: str, file_references: Sequence[str] = ()
+) -> Viewer:
     """Load the user's menu, latest notices and open form; none of them if unregistered.
 
     `callback_data` identifies the current screen and selects the highlighted menu item.
     `file_references` are that screen's files, whose names are loaded too.
     """
-    person = request.actor.person_id
-    if person is None:
-        return stranger(request)
-    told = notices(request, many=BESIDE)
-    return Member(
-        person,
+    person_id = request.actor.person_id
+    if person_id is None:
+        return basic_viewer(request)
+    notices = list_notices(request, limit=SIDEBAR_NOTICES)
+    return Viewer(
+        person_id,
         request.language,
-        ways(request, at),
-        told,
-        find_asked(request),
-        has_desk=request.may(Permission.SEE_DESK),
-        table=table_of(request, read(request, at)),
-        files=named(request, [*files, *files_of(told)]),
+        build_menu(request, callback_data),
+        notices,
+        find_form_step(request),
+        can_see_tasks=request.has_permission(Permission.SEE_TASKS),
+        table_path=table_path_for(request, decode_callback(request, callback_data)),
+        file_names=load_file_names(request, [*file_references, *list_file_references(notices)]),
     )
 
 
-def named(request: Request, files: Sequence[str]) -> dict[str, str]:
+def load_file_names(request: Request, references: Sequence[str]) -> dict[str, str]:
     """Return {reference: file name}."""
-    return {file: request.store.files.get_name(file) for file in files}
+    return {reference: request.store.files.get_name(reference) for reference in references}
 
 
-def files_of(told: Sequence[Told]) -> list[str]:
-    return [file for each in told for file in each.said.files]
+def list_file_references(notices: Sequence[PageNotice]) -> list[str]:
+    return [file for notice in notices for file in notice.rendered.files]
 
 
-def notices(request: Request, *, many: int, skipped: int = 0) -> list[Told]:
+def list_notices(request: Request, *, limit: int, offset: int = 0) -> list[PageNotice]:
     """Return the user's notices, newest first, without buttons that no longer apply."""
-    person = request.actor.id
-    found = request.store.notices.list_to(person, request.now, many=many, skipped=skipped)
-    return [_as_of_now(request, person, each) for each in found]
+    person_id = request.actor.id
+    rows = request.store.notices.list_for_person(person_id, request.now, limit=limit, offset=offset)
+    return [_to_page_notice(request, person_id, notice) for notice in rows]
 
 
-def find_told(request: Request, data: str) -> Rendered | None:
+def find_notice_with_button(request: Request, callback_data: str) -> RenderedScreen | None:
     """Return the newest of the user's last 100 notices that still has this button."""
-    told = notices(request, many=_LOOKED_THROUGH)
-    return next((each.said for each in told if label_of(each.said.buttons, data)), None)
+    notices = list_notices(request, limit=_MAX_NOTICES_SEARCHED)
+    return next(
+        (
+            notice.rendered
+            for notice in notices
+            if find_button_label(notice.rendered.buttons, callback_data)
+        ),
+        None,
+    )
 
 
-def label_of(rows: Sequence[Row], data: str) -> str:
+def find_button_label(rows: Sequence[ButtonRow], callback_data: str) -> str:
     """Return the label of the button with this data, ignoring a leading "="; "" if absent."""
-    wanted = data.lstrip("=")
-    labels = (label for row in rows for label, known, _ in row if known.lstrip("=") == wanted)
-    return next(labels, "") if wanted else ""
+    target = callback_data.lstrip("=")
+    labels = (label for row in rows for label, data, _ in row if data.lstrip("=") == target)
+    return next(labels, "") if target else ""
 
 
-def tasks(request: Request) -> list[Task]:
+def list_tasks(request: Request) -> list[PageTask]:
     """Return the user's tasks from all features, rendered, with the earliest due first."""
-    rows = in_order([row for desk in request.app.features.tasks for row in desk(request)])
+    rows = sort_tasks([row for hook in request.app.features.tasks for row in hook(request)])
     return [
-        Task(
-            request.rendered(screen(row.text, buttons=[row.buttons]), request.language),
-            row.until,
-            is_late=row.until is not None and row.until < request.now,
+        PageTask(
+            request.render(screen(row.text, buttons=[row.buttons]), request.language),
+            row.deadline,
+            is_overdue=row.deadline is not None and row.deadline < request.now,
         )
         for row in rows
     ]
 
 
-def awaits_decision(request: Request) -> bool:
+def is_waiting_applicant(request: Request) -> bool:
     """Return whether the user is an applicant, not a member or staff, and has no tasks."""
-    is_nothing_else = not request.actor.roles & (MEMBERS | {Role.ORGANISER, Role.SECRETARY})
-    is_applicant = Role.APPLICANT in request.actor.roles and is_nothing_else
-    return is_applicant and not any(desk(request) for desk in request.app.features.tasks)
+    has_no_other_role = not request.actor.roles & (MEMBER_ROLES | {Role.ORGANISER, Role.SECRETARY})
+    is_applicant = Role.APPLICANT in request.actor.roles and has_no_other_role
+    return is_applicant and not any(hook(request) for hook in request.app.features.tasks)
 
 
-def _as_of_now(context: Context, person: int, notice: Notice) -> Told:
-    shown = Rendered.from_kept(notice.body)
+def _to_page_notice(context: Context, person_id: int, notice: Notice) -> PageNotice:
+    rendered = RenderedScreen.from_json(notice.body)
     if context.app.features.before_send.get(notice.kind, always_send)(
-        context, person, notice.about
+        context, person_id, notice.about
     ):
-        return Told(notice.id, notice.at, shown)
-    return Told(notice.id, notice.at, replace(shown, buttons=()), is_settled=bool(shown.buttons))
+        return PageNotice(notice.id, notice.at, rendered)
+    return PageNotice(
+        notice.id, notice.at, replace(rendered, buttons=()), is_resolved=bool(rendered.buttons)
+    )
 
 
-def ways(request: Request, at: str) -> list[Way]:
+def build_menu(request: Request, callback_data: str) -> list[MenuItem]:
     """Return the user's menu items, marking the section that `callback_data` belongs to."""
-    entries = [entry for entry in request.app.entries if entry.is_for(request.actor)]
-    entries.sort(key=lambda entry: entry.place)
-    here = _section(entries, read(request, at))
-    found = [_way(request, entry, is_here=entry is here) for entry in entries]
-    told = Way("page-notices", "", "/notices", is_here=at == "notices")
-    return [*found[:1], told, *found[1:]]
+    entries = [entry for entry in request.app.menu_entries if entry.is_visible_to(request.actor)]
+    entries.sort(key=lambda entry: entry.position)
+    current = _find_current_entry(entries, decode_callback(request, callback_data))
+    items = [_menu_item(request, entry, is_current=entry is current) for entry in entries]
+    notices_item = MenuItem("page-notices", "", "/notices", is_current=callback_data == "notices")
+    return [*items[:1], notices_item, *items[1:]]
 
 
-def _way(request: Request, entry: MenuEntry, *, is_here: bool) -> Way:
+def _menu_item(request: Request, entry: MenuEntry, *, is_current: bool) -> MenuItem:
     data = request.app.renderer.codec.encode(entry.callback)
-    is_foremost = entry.place < FOREMOST
-    if isinstance(entry.callback, OpenDesk):
-        waiting = sum(len(desk(request)) for desk in request.app.features.tasks)
-        return Way(entry.label, data, "/", is_here=is_here, waiting=waiting)
-    path = "/table/participants" if isinstance(entry.callback, OpenTables) else ""
-    return Way(entry.label, data, path, is_foremost, is_here)
+    is_primary = entry.position < FIRST_SECONDARY_POSITION
+    if isinstance(entry.callback, ShowTasks):
+        task_count = sum(len(hook(request)) for hook in request.app.features.tasks)
+        return MenuItem(entry.label, data, "/", is_current=is_current, task_count=task_count)
+    path = "/table/participants" if isinstance(entry.callback, ShowExports) else ""
+    return MenuItem(entry.label, data, path, is_primary, is_current)
 
 
-def read(request: Request, data: str) -> Callback | None:
+def decode_callback(request: Request, data: str) -> Callback | None:
     """Decode callback data; None if it is not recognised."""
     try:
         return request.app.renderer.codec.decode(data)
@@ -210,18 +221,28 @@ def read(request: Request, data: str) -> Callback | None:
         return None
 
 
-def _section(entries: list[MenuEntry], callback: Callback | None) -> MenuEntry | None:
+def _find_current_entry(entries: list[MenuEntry], callback: Callback | None) -> MenuEntry | None:
     """Return the entry from the callback's package, or else the only entry of its domain."""
     if callback is None:
         return None
-    nearest = max(entries, key=lambda entry: _shared(entry.callback, callback), default=None)
-    if nearest is None or _shared(nearest.callback, callback) < _WING:
+    nearest = max(
+        entries, key=lambda entry: _common_module_depth(entry.callback, callback), default=None
+    )
+    if nearest is None or _common_module_depth(nearest.callback, callback) < _DOMAIN_DEPTH:
         return None
-    wing = [entry for entry in entries if _shared(entry.callback, callback) >= _WING]
-    return nearest if len(wing) == 1 or _shared(nearest.callback, callback) > _WING else None
+    same_domain = [
+        entry
+        for entry in entries
+        if _common_module_depth(entry.callback, callback) >= _DOMAIN_DEPTH
+    ]
+    return (
+        nearest
+        if len(same_domain) == 1 or _common_module_depth(nearest.callback, callback) > _DOMAIN_DEPTH
+        else None
+    )
 
 
-def _shared(one: Callback, other: Callback) -> int:
+def _common_module_depth(first: Callback, second: Callback) -> int:
     """Count the leading components that the module names of two callbacks share."""
-    rooms = zip(type(one).__module__.split("."), type(other).__module__.split("."), strict=False)
-    return next((n for n, (a, b) in enumerate(rooms) if a != b), _WING + 1)
+    pairs = zip(type(first).__module__.split("."), type(second).__module__.split("."), strict=False)
+    return next((depth for depth, (a, b) in enumerate(pairs) if a != b), _DOMAIN_DEPTH + 1)

@@ -12,17 +12,17 @@ from typing import TYPE_CHECKING
 from starlette.routing import Mount, Route
 from starlette.staticfiles import StaticFiles
 
-from bot.channels.web.actions import Acts, incoming
-from bot.channels.web.files import handed, seen
-from bot.channels.web.rendering import HERE
-from bot.channels.web.screen_cache import Sheet, Sheets, sheet
-from bot.channels.web.tables import Tables
-from bot.core.file_store import LARGEST
-from bot.core.inbound.events import Pressed
-from bot.core.inbound.reply import files_of
+from bot.channels.web.actions import WebActions, build_incoming
+from bot.channels.web.files import download_response, image_response
+from bot.channels.web.rendering import WEB_DIR
+from bot.channels.web.screen_cache import PageScreen, ScreenCache, to_page_screen
+from bot.channels.web.tables import TableEndpoints
+from bot.core.file_store import MAX_FILE_BYTES
+from bot.core.inbound.events import ButtonPress
+from bot.core.inbound.reply import render_files
 from bot.reports.docx_process import DocxError
 from bot.ui.feature import Command
-from storage.database import WouldWrite
+from storage.database import ReadOnlyError
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -31,19 +31,19 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from bot.channels.web.auth import Authenticator, Visitor
-    from bot.channels.web.login import Answer, Entry
-    from bot.channels.web.rendering import Pages
+    from bot.channels.web.login import Endpoint, SessionGuard
+    from bot.channels.web.rendering import PageRenderer
     from bot.core.file_store import FileStore
-    from bot.core.inbound.dispatch import Dispatch
-    from bot.core.inbound.events import Said
+    from bot.core.inbound.dispatch import Dispatcher
+    from bot.core.inbound.events import InboundEvent
     from bot.ui.screen import LazyFile, TextFile
     from storage.database import Database
 
-MAX_UPLOAD_BYTES = 3 * LARGEST
+MAX_UPLOAD_BYTES = 3 * MAX_FILE_BYTES
 """Allows several files at once, and lets an oversized file get an explanation instead of a 413."""
 
 
-class Site:
+class WebRoutes:
     """The endpoints for signed-in users.
 
     Receipts still go through the outbox because a page, unlike a chat, keeps no history.
@@ -51,158 +51,207 @@ class Site:
 
     def __init__(
         self,
-        dispatch: Dispatch,
+        dispatcher: Dispatcher,
         database: Database,
-        pages: Pages,
-        door: Authenticator,
-        entry: Entry,
+        pages: PageRenderer,
+        auth: Authenticator,
+        sessions: SessionGuard,
         file_store: FileStore,
         *,
-        committed: Callable[[], None],
+        on_commit: Callable[[], None],
     ) -> None:
-        self._dispatch = dispatch
+        self._dispatcher = dispatcher
         self._database = database
         self._pages = pages
-        self._place = pages.place
-        self._door = door
-        self._entry = entry
-        self._shelf = file_store
-        self._sheets = Sheets()
-        self._tables = Tables(dispatch, pages)
-        self._acts = Acts(
-            dispatch, database, pages, entry, file_store, self._sheets, committed=committed
+        self._embedding = pages.embedding
+        self._auth = auth
+        self._sessions = sessions
+        self._file_store = file_store
+        self._screens = ScreenCache()
+        self._tables = TableEndpoints(dispatcher, pages)
+        self._actions = WebActions(
+            dispatcher, database, pages, sessions, file_store, self._screens, on_commit=on_commit
         )
-        self._known: Callable[[Answer], Callable[..., object]] = partial(
-            entry.known, refuse=self._acts.refuse, refuse_long_text=self._acts.refuse_long_text
+        self._require_login: Callable[[Endpoint], Callable[..., object]] = partial(
+            sessions.require_login,
+            on_invalid_form=self._actions.refuse_invalid_form,
+            on_long_text=self._actions.refuse_long_text,
         )
 
     @cached_property
     def routes(self) -> list[Route | Mount]:
         """All routes. The last one matches any path, so mount other routes before these."""
-        known = self._known
+        protected = self._require_login
         return [
-            Route("/", known(self._home)),
-            Route("/now", known(self._now)),
-            Route("/p/{data:path}", known(self._look_at_press)),
-            Route("/c/{name}", known(self._look_at_command)),
-            Route("/c/{name}/{code}", known(self._look_at_link)),
-            Route("/notices", known(self._notices)),
-            Route("/press", known(self._acts.press), methods=["POST"]),
-            Route("/say", known(self._acts.say), methods=["POST"], max_body_size=MAX_UPLOAD_BYTES),
-            Route("/paper", known(self._last_paper)),
-            Route("/paper/c/{name}", known(self._paper)),
-            Route("/paper/p/{data:path}", known(self._paper)),
-            Route("/file/{signed}", known(self._file)),
-            Route("/picture/{signed}", known(self._picture)),
-            Route("/leave", known(self._leave), methods=["POST"]),
-            Route("/table/{name}", known(self._tables.show)),
-            Route("/table/{name}/file", known(self._tables.give)),
-            Mount("/static", StaticFiles(directory=HERE / "static")),
-            Route("/{path:path}", known(self._acts.find_nothing)),
+            Route("/", protected(self._show_home)),
+            Route("/now", protected(self._show_current_screen)),
+            Route("/p/{data:path}", protected(self._show_callback)),
+            Route("/c/{name}", protected(self._show_command)),
+            Route("/c/{name}/{code}", protected(self._show_deep_link)),
+            Route("/notices", protected(self._show_notices)),
+            Route("/press", protected(self._actions.submit_button), methods=["POST"]),
+            Route(
+                "/say",
+                protected(self._actions.submit_message),
+                methods=["POST"],
+                max_body_size=MAX_UPLOAD_BYTES,
+            ),
+            Route("/paper", protected(self._download_cached_file)),
+            Route("/paper/c/{name}", protected(self._download_generated_file)),
+            Route("/paper/p/{data:path}", protected(self._download_generated_file)),
+            Route("/file/{signed}", protected(self._download_stored_file)),
+            Route("/picture/{signed}", protected(self._show_image)),
+            Route("/leave", protected(self._sign_out), methods=["POST"]),
+            Route("/table/{name}", protected(self._tables.show_table)),
+            Route("/table/{name}/file", protected(self._tables.download_table)),
+            Mount("/static", StaticFiles(directory=WEB_DIR / "static")),
+            Route("/{path:path}", protected(self._actions.handle_unknown_path)),
         ]
 
-    async def _home(self, request: Request, visitor: Visitor) -> Response:
+    async def _show_home(self, request: Request, visitor: Visitor) -> Response:
         """Show a waiting applicant's status, else the task list, else the current screen."""
-        if await self._pages.awaits_decision(request, visitor):
-            return await self._looked(
+        if await self._pages.is_waiting_applicant(request, visitor):
+            return await self._show_read_only(
                 request, visitor, Command("organisation"), command="organisation"
             )
-        home = await self._pages.home(
-            request, visitor, alert=lambda: self._sheets.alert(visitor.key)
+        home = await self._pages.render_home(
+            request, visitor, pop_alert=lambda: self._screens.pop_alert(visitor.session_key)
         )
-        return home or await self._now(request, visitor)
+        return home or await self._show_current_screen(request, visitor)
 
-    async def _now(self, request: Request, visitor: Visitor) -> Response:
+    async def _show_current_screen(self, request: Request, visitor: Visitor) -> Response:
         """Show the cached reply, or the start screen if there is none."""
-        member = await self._pages.member(visitor, request)
-        shown = self._sheets.last(visitor.key, is_member=member.is_known) or Sheet("")
-        if not shown.words:
-            menu = await self._dispatch.look(incoming(request, visitor, Command("start")))
-            shown = sheet(menu.rendered, alert=shown.alert) if menu else shown
-        return await self._pages.sheet(request, visitor, shown)
+        viewer = await self._pages.load_basic_viewer(visitor, request)
+        screen = self._screens.find_screen(
+            visitor.session_key, is_registered=viewer.is_registered
+        ) or PageScreen("")
+        if not screen.html:
+            menu = await self._dispatcher.handle_read_only(
+                build_incoming(request, visitor, Command("start"))
+            )
+            screen = to_page_screen(menu.rendered, alert=screen.alert) if menu else screen
+        return await self._pages.render_screen(request, visitor, screen)
 
-    async def _notices(self, request: Request, visitor: Visitor) -> Response:
-        number = request.query_params.get("page", "")[:4]
-        page = int(number) if number.isdecimal() else 0
-        return await self._pages.notices(request, visitor, page)
+    async def _show_notices(self, request: Request, visitor: Visitor) -> Response:
+        page_param = request.query_params.get("page", "")[:4]
+        page = int(page_param) if page_param.isdecimal() else 0
+        return await self._pages.render_notices(request, visitor, page)
 
-    async def _look_at_press(self, request: Request, visitor: Visitor) -> Response:
+    async def _show_callback(self, request: Request, visitor: Visitor) -> Response:
         data = request.path_params["data"]
-        return await self._looked(request, visitor, Pressed(data, ""), data=data)
+        return await self._show_read_only(request, visitor, ButtonPress(data, ""), data=data)
 
-    async def _look_at_command(self, request: Request, visitor: Visitor) -> Response:
+    async def _show_command(self, request: Request, visitor: Visitor) -> Response:
         name = request.path_params["name"]
-        return await self._looked(request, visitor, Command(name), command=name)
+        return await self._show_read_only(request, visitor, Command(name), command=name)
 
-    async def _look_at_link(self, request: Request, visitor: Visitor) -> Response:
+    async def _show_deep_link(self, request: Request, visitor: Visitor) -> Response:
         """Greet a new user with the link's screen; a registered user must confirm it by POST."""
         name, code = request.path_params["name"], request.path_params["code"]
-        if (await self._pages.member(visitor, request)).is_known:
-            again = {"command": f"{name} {code}"}
-            return await self._pages.sheet(request, visitor, Sheet(""), again=again)
-        return await self._looked(request, visitor, Command(name, code))
+        if (await self._pages.load_basic_viewer(visitor, request)).is_registered:
+            confirm_fields = {"command": f"{name} {code}"}
+            return await self._pages.render_screen(
+                request, visitor, PageScreen(""), confirm_fields=confirm_fields
+            )
+        return await self._show_read_only(request, visitor, Command(name, code))
 
-    async def _looked(
-        self, request: Request, visitor: Visitor, said: Said, **again: str
+    async def _show_read_only(
+        self, request: Request, visitor: Visitor, event: InboundEvent, **confirm_fields: str
     ) -> Response:
         """Run a handler read-only; if it needs to write, offer a button to confirm instead."""
-        at = again.get("data", "")
+        callback_data = confirm_fields.get("data", "")
         try:
-            reply = await self._dispatch.look(incoming(request, visitor, said))
-        except WouldWrite:
-            if told := await self._pages.told(visitor, request, at):
-                shown = replace(sheet(told, at=at), is_link=True)
-                return await self._pages.sheet(request, visitor, shown)
-            return await self._pages.sheet(request, visitor, Sheet("", at=at), again=again)
-        alert = self._sheets.alert(visitor.key)
-        shown = sheet(reply.rendered, paper=reply.paper, alert=alert, at=at) if reply else Sheet("")
-        paper_at = f"/paper/p/{at}" if at else f"/paper/c/{again.get('command', '')}"
-        shown = replace(shown, paper_at=paper_at, is_link=True)
-        return await self._pages.sheet(request, visitor, shown)
+            reply = await self._dispatcher.handle_read_only(build_incoming(request, visitor, event))
+        except ReadOnlyError:
+            if notice := await self._pages.find_notice_with_button(visitor, request, callback_data):
+                screen = replace(
+                    to_page_screen(notice, callback_data=callback_data), is_from_link=True
+                )
+                return await self._pages.render_screen(request, visitor, screen)
+            return await self._pages.render_screen(
+                request,
+                visitor,
+                PageScreen("", callback_data=callback_data),
+                confirm_fields=confirm_fields,
+            )
+        alert = self._screens.pop_alert(visitor.session_key)
+        screen = (
+            to_page_screen(
+                reply.rendered, file=reply.file, alert=alert, callback_data=callback_data
+            )
+            if reply
+            else PageScreen("")
+        )
+        download_path = (
+            f"/paper/p/{callback_data}"
+            if callback_data
+            else f"/paper/c/{confirm_fields.get('command', '')}"
+        )
+        screen = replace(screen, download_path=download_path, is_from_link=True)
+        return await self._pages.render_screen(request, visitor, screen)
 
-    async def _last_paper(self, request: Request, visitor: Visitor) -> Response:
-        return await self._drawn(request, visitor, self._sheets.paper(visitor.key), of="/now")
+    async def _download_cached_file(self, request: Request, visitor: Visitor) -> Response:
+        return await self._render_download(
+            request, visitor, self._screens.find_file(visitor.session_key), screen_path="/now"
+        )
 
-    async def _paper(self, request: Request, visitor: Visitor) -> Response:
+    async def _download_generated_file(self, request: Request, visitor: Visitor) -> Response:
         """Run the screen's handler again and return an up-to-date version of its file."""
-        asked = request.path_params
-        said = Command(asked["name"]) if "name" in asked else Pressed(asked["data"], "")
+        params = request.path_params
+        event = Command(params["name"]) if "name" in params else ButtonPress(params["data"], "")
         try:
-            reply = await self._dispatch.look(incoming(request, visitor, said))
-        except WouldWrite:
+            reply = await self._dispatcher.handle_read_only(build_incoming(request, visitor, event))
+        except ReadOnlyError:
             reply = None
-        of = request.url.path.removeprefix(self._place.path).removeprefix("/paper")
-        return await self._drawn(request, visitor, reply.paper if reply else None, of=of)
+        screen_path = request.url.path.removeprefix(self._embedding.base_path).removeprefix(
+            "/paper"
+        )
+        return await self._render_download(
+            request, visitor, reply.file if reply else None, screen_path=screen_path
+        )
 
-    async def _drawn(
-        self, request: Request, visitor: Visitor, paper: TextFile | LazyFile | None, *, of: str
+    async def _render_download(
+        self,
+        request: Request,
+        visitor: Visitor,
+        file: TextFile | LazyFile | None,
+        *,
+        screen_path: str,
     ) -> Response:
         """Return the file, or redirect to its screen if it is missing or fails to render."""
-        if paper is None:
-            return self._place.lead(of)
+        if file is None:
+            return self._embedding.redirect(screen_path)
         try:
-            return self._saved(await files_of(paper))
+            return self._download_response(await render_files(file))
         except DocxError:
-            return await self._acts.again(request, visitor, "page-without-file", at=of)
+            return await self._actions.redirect_with_alert(
+                request, visitor, "page-without-file", path=screen_path
+            )
 
-    async def _file(self, request: Request, visitor: Visitor) -> Response:
-        reference = self._door.read_file(visitor, request.path_params["signed"])
-        kept = await self._shelf.read(reference) if reference else None
-        return self._saved([(kept.name, kept.content)]) if kept else self._place.lead("/now")
+    async def _download_stored_file(self, request: Request, visitor: Visitor) -> Response:
+        reference = self._auth.verify_file_token(visitor, request.path_params["signed"])
+        stored = await self._file_store.read(reference) if reference else None
+        return (
+            self._download_response([(stored.name, stored.content)])
+            if stored
+            else self._embedding.redirect("/now")
+        )
 
-    async def _picture(self, request: Request, visitor: Visitor) -> Response:
-        reference = self._door.read_file(visitor, request.path_params["signed"])
-        kept = await self._shelf.read(reference) if reference else None
-        shown = seen(kept.content, self._place.headers) if kept else None
-        return shown or await self._file(request, visitor)
+    async def _show_image(self, request: Request, visitor: Visitor) -> Response:
+        reference = self._auth.verify_file_token(visitor, request.path_params["signed"])
+        stored = await self._file_store.read(reference) if reference else None
+        response = (
+            image_response(stored.content, self._embedding.security_headers) if stored else None
+        )
+        return response or await self._download_stored_file(request, visitor)
 
-    def _saved(self, files: list[tuple[str, bytes]]) -> Response:
-        return handed(files, self._place.headers)
+    def _download_response(self, files: list[tuple[str, bytes]]) -> Response:
+        return download_response(files, self._embedding.security_headers)
 
-    async def _leave(self, _request: Request, visitor: Visitor) -> Response:
-        self._sheets.forget(visitor.key)
-        now = self._entry.now()
-        await self._database.transaction(lambda store: store.sessions.end(visitor.key, now))
-        left = self._place.lead("/login?left=1")
-        self._door.dismiss(left)
-        return left
+    async def _sign_out(self, _request: Request, visitor: Visitor) -> Response:
+        self._screens.discard(visitor.session_key)
+        now = self._sessions.now()
+        await self._database.transaction(lambda store: store.sessions.end(visitor.session_key, now))
+        response = self._embedding.redirect("/login?left=1")
+        self._auth.clear_session_cookie(response)
+        return response

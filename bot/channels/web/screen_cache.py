@@ -7,134 +7,152 @@ from collections import OrderedDict
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.channels.web.navigation import label_of
-from bot.ui.parsing.rich_text import words
+from bot.channels.web.navigation import find_button_label
+from bot.ui.parsing.rich_text import strip_html
 
 if TYPE_CHECKING:
     from bot.core.inbound.reply import Reply
-    from bot.ui.rendering import Rendered, Row
+    from bot.ui.rendering import ButtonRow, RenderedScreen
     from bot.ui.screen import LazyFile, TextFile
 
-_MOST = 10_000
+_MAX_SESSIONS = 10_000
 
 
 @dataclass(frozen=True)
-class Sheet:
+class PageScreen:
     """A rendered screen prepared for the page template."""
 
-    words: str
-    buttons: tuple[Row, ...] = ()
+    html: str
+    buttons: tuple[ButtonRow, ...] = ()
     alert: str = ""
-    paper: str = ""
+    download_name: str = ""
     """Name of a generated file served at `download_path`; empty for none."""
-    paper_at: str = "/paper"
+    download_path: str = "/paper"
     files: tuple[str, ...] = ()
     """References of stored files."""
-    keys: tuple[str, ...] = ()
+    quick_replies: tuple[str, ...] = ()
     """Labels of the chat's reply keyboard."""
-    is_member: bool = False
+    is_registered: bool = False
     """Whether the user was registered when the screen was cached."""
-    wrong: str = ""
+    error: str = ""
     """HTML that explains why the last answer was refused."""
-    typed: str = ""
+    entered_text: str = ""
     """Refused input to put back into the field."""
-    at: str = ""
+    callback_data: str = ""
     """The callback that led to this screen."""
-    is_link: bool = False
+    is_from_link: bool = False
     """The screen was opened by GET, so nothing has been changed."""
 
 
-class Sheets:
+class ScreenCache:
     """Holds the last screen and generated file of each session, evicting the oldest."""
 
     def __init__(self) -> None:
-        self._last: OrderedDict[str, Sheet] = OrderedDict()
-        self._papers: dict[str, TextFile | LazyFile] = {}
+        self._screens: OrderedDict[str, PageScreen] = OrderedDict()
+        self._files: dict[str, TextFile | LazyFile] = {}
 
-    def last(self, key: str, *, is_member: bool) -> Sheet | None:
+    def find_screen(self, session_key: str, *, is_registered: bool) -> PageScreen | None:
         """Return the cached screen. Its alert is included only the first time.
 
         Returns None if there is none, or if `is_registered` has changed since it was cached.
         """
-        shown = self._last.get(key)
-        if shown and shown.is_member is not is_member and shown.words:
+        screen = self._screens.get(session_key)
+        if screen and screen.is_registered is not is_registered and screen.html:
             return None
-        self.alert(key)
-        return shown
+        self.pop_alert(session_key)
+        return screen
 
-    def alert(self, key: str) -> str:
+    def pop_alert(self, session_key: str) -> str:
         """Return and clear the pending alert; "" if there is none."""
-        shown = self._last.get(key)
-        if shown is None or not shown.alert:
+        screen = self._screens.get(session_key)
+        if screen is None or not screen.alert:
             return ""
-        self._last[key] = replace(shown, alert="")
-        return shown.alert
+        self._screens[session_key] = replace(screen, alert="")
+        return screen.alert
 
-    def show(
-        self, key: str, reply: Reply, *, is_member: bool, at: str = "", typed: str = ""
+    def save_reply(
+        self,
+        session_key: str,
+        reply: Reply,
+        *,
+        is_registered: bool,
+        callback_data: str = "",
+        entered_text: str = "",
     ) -> None:
         """Cache a reply as the current screen; one without text updates buttons and alert.
 
         `callback_data` is the button that was pressed. `entered_text` refills the input if the
         reply is a refusal.
         """
-        before, rendered = self._last.get(key), reply.rendered
-        is_elsewhere = bool(at) and not (before and label_of(before.buttons, at))
-        at = at or (before.at if before else "")
-        if is_elsewhere and rendered.is_only_buttons and rendered.alert:
-            shown = Sheet(html.escape(rendered.alert, quote=False), rendered.buttons)
-        elif before and not rendered.html:
-            buttons = rendered.buttons or before.buttons
-            shown = replace(before, alert=rendered.alert, buttons=buttons)
+        previous, rendered = self._screens.get(session_key), reply.rendered
+        is_from_other_screen = bool(callback_data) and not (
+            previous and find_button_label(previous.buttons, callback_data)
+        )
+        callback_data = callback_data or (previous.callback_data if previous else "")
+        if is_from_other_screen and rendered.has_only_buttons and rendered.alert:
+            screen = PageScreen(html.escape(rendered.alert, quote=False), rendered.buttons)
+        elif previous and not rendered.html:
+            buttons = rendered.buttons or previous.buttons
+            screen = replace(previous, alert=rendered.alert, buttons=buttons)
         else:
-            shown = sheet(rendered, paper=reply.paper)
-            shown = _with_fault_apart(shown, typed) if reply.refused else shown
-        self._last[key] = replace(shown, is_member=is_member, at=at)
-        self._last.move_to_end(key)
-        while len(self._last) > _MOST:
-            self._papers.pop(self._last.popitem(last=False)[0], None)
-        if reply.paper:
-            self._papers[key] = reply.paper
+            screen = to_page_screen(rendered, file=reply.file)
+            screen = _extract_error(screen, entered_text) if reply.refused else screen
+        self._screens[session_key] = replace(
+            screen, is_registered=is_registered, callback_data=callback_data
+        )
+        self._screens.move_to_end(session_key)
+        while len(self._screens) > _MAX_SESSIONS:
+            self._files.pop(self._screens.popitem(last=False)[0], None)
+        if reply.file:
+            self._files[session_key] = reply.file
 
-    def say(self, key: str, said: str, *, typed: str = "") -> None:
+    def set_alert(self, session_key: str, alert: str, *, entered_text: str = "") -> None:
         """Set an alert to show once on the next page, and text to put back into the input."""
-        self._last[key] = replace(self._last.get(key, Sheet("")), alert=said, typed=typed)
+        self._screens[session_key] = replace(
+            self._screens.get(session_key, PageScreen("")), alert=alert, entered_text=entered_text
+        )
 
-    def has_fault(self, key: str) -> bool:
+    def has_error(self, session_key: str) -> bool:
         """Return whether the cached screen reports a refused answer."""
-        shown = self._last.get(key)
-        return shown is not None and bool(shown.wrong)
+        screen = self._screens.get(session_key)
+        return screen is not None and bool(screen.error)
 
-    def find_button(self, key: str, tag: str) -> str:
+    def find_callback_data(self, session_key: str, tag: str) -> str:
         """Return the data of the cached screen's first button with this tag; "" if absent."""
-        rows = self._last.get(key, Sheet("")).buttons
+        rows = self._screens.get(session_key, PageScreen("")).buttons
         return next((data for row in rows for _, data, _ in row if data.startswith(f"{tag}:")), "")
 
-    def paper(self, key: str) -> TextFile | LazyFile | None:
+    def find_file(self, session_key: str) -> TextFile | LazyFile | None:
         """Return the generated file of the session's latest reply that had one, or None."""
-        return self._papers.get(key)
+        return self._files.get(session_key)
 
-    def forget(self, key: str) -> None:
-        self._last.pop(key, None)
-        self._papers.pop(key, None)
+    def discard(self, session_key: str) -> None:
+        self._screens.pop(session_key, None)
+        self._files.pop(session_key, None)
 
 
-def _with_fault_apart(shown: Sheet, typed: str) -> Sheet:
+def _extract_error(screen: PageScreen, entered_text: str) -> PageScreen:
     """Move the first paragraph of a refusal into `error`, to be shown next to the input."""
-    wrong, _, rest = shown.words.partition("\n\n")
-    return replace(shown, words=rest, wrong=wrong, typed=typed) if rest else shown
+    error, _, rest = screen.html.partition("\n\n")
+    return replace(screen, html=rest, error=error, entered_text=entered_text) if rest else screen
 
 
-def sheet(
-    rendered: Rendered, *, paper: TextFile | LazyFile | None = None, alert: str = "", at: str = ""
-) -> Sheet:
+def to_page_screen(
+    rendered: RenderedScreen,
+    *,
+    file: TextFile | LazyFile | None = None,
+    alert: str = "",
+    callback_data: str = "",
+) -> PageScreen:
     """Convert a rendered screen for the web, dropping the "share phone number" key."""
-    return Sheet(
+    return PageScreen(
         rendered.html,
         rendered.buttons,
-        alert or rendered.alert or words(rendered.closing),
-        paper.name if paper else "",
+        alert or rendered.alert or strip_html(rendered.closing),
+        file.name if file else "",
         files=rendered.files,
-        keys=tuple(label for row in rendered.keys for label, is_phone in row if not is_phone),
-        at=at,
+        quick_replies=tuple(
+            label for row in rendered.keys for label, is_phone in row if not is_phone
+        ),
+        callback_data=callback_data,
     )

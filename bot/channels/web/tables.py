@@ -7,13 +7,13 @@ from datetime import date, datetime
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
-from bot.announcements.callbacks import OpenReport
-from bot.ballots.callbacks import OpenRegister, OpenVotes
-from bot.channels.web.files import handed
-from bot.meetings.callbacks import Manage, OpenReplies
-from bot.people.callbacks import OpenList, OpenTables
-from bot.reports.spreadsheet_writer import workbook
-from bot.roadmap.callbacks import OpenRoadmap
+from bot.announcements.callbacks import ShowDeliveryReport
+from bot.ballots.callbacks import ShowDecisions, ShowVotes
+from bot.channels.web.files import download_response
+from bot.meetings.callbacks import ManageMeeting, ShowRsvps
+from bot.people.callbacks import ShowDirectory, ShowExports
+from bot.reports.spreadsheet_writer import render_xlsx
+from bot.roadmap.callbacks import ShowRoadmap
 from bot.threads import run_in_thread
 from bot.ui.callbacks import Callback
 from bot.ui.permissions import Permission
@@ -22,158 +22,191 @@ from bot.ui.request import Sender
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from starlette.requests import Request as Asked
+    from starlette.requests import Request as HttpRequest
     from starlette.responses import Response
 
     from bot.channels.web.auth import Visitor
-    from bot.channels.web.rendering import Pages
-    from bot.core.inbound.dispatch import Dispatch
+    from bot.channels.web.rendering import PageRenderer
+    from bot.core.inbound.dispatch import Dispatcher
     from bot.reports.spreadsheet_writer import Cell, Table
     from bot.ui.request import Request
 
-LONGEST_CELL = 90
-ROWS = 100
+MAX_CELL_CHARS = 90
+ROWS_PER_PAGE = 100
 
 
 @dataclass(frozen=True)
-class View:
+class TableQuery:
     """The filter, sort order and page requested for a table."""
 
-    words: str = ""
+    search: str = ""
     """Words that must all occur in a row, ignoring case."""
-    of: str = ""
+    subject: str = ""
     """Callback data; if not empty, only rows that link to it match."""
-    column: int | None = None
-    is_down: bool = False
+    sort_column: int | None = None
+    is_descending: bool = False
     page: int = 0
     """Counted from 0."""
 
     @classmethod
-    def asked_by(cls, query: Mapping[str, str]) -> View:
+    def from_params(cls, params: Mapping[str, str]) -> TableQuery:
         """Parse the URL parameters q, of, by, down and page, ignoring invalid numbers."""
-        column, page = query.get("by", ""), query.get("page", "")
+        column, page = params.get("by", ""), params.get("page", "")
         return cls(
-            query.get("q", "").strip(),
-            query.get("of", ""),
+            params.get("q", "").strip(),
+            params.get("of", ""),
             int(column) if column.isdecimal() else None,
-            query.get("down") == "1",
+            params.get("down") == "1",
             int(page[:4]) if page.isdecimal() else 0,
         )
 
-    def query(self, **changed: object) -> str:
+    def to_query_string(self, **overrides: object) -> str:
         """Encode the filter and order, but not the page; `overrides` are URL parameters."""
-        asked = {"q": self.words, "of": self.of, "by": self.column, "down": int(self.is_down)}
-        return urlencode({k: v for k, v in {**asked, **changed}.items() if v not in {None, "", 0}})
+        params = {
+            "q": self.search,
+            "of": self.subject,
+            "by": self.sort_column,
+            "down": int(self.is_descending),
+        }
+        return urlencode(
+            {
+                name: value
+                for name, value in {**params, **overrides}.items()
+                if value not in {None, "", 0}
+            }
+        )
 
-    def of_table(self, table: Table, cards: Sequence[str]) -> list[tuple[tuple[Cell, ...], str]]:
+    def filter_and_sort(
+        self, table: Table, links: Sequence[str]
+    ) -> list[tuple[tuple[Cell, ...], str]]:
         """Return (row, link) for all matching rows, with empty cells sorted last.
 
         `links` holds each row's callback data, or "" if it has none.
         """
-        found = [
-            (row, card)
-            for row, card in zip(table.rows, cards, strict=True)
-            if self._has(row) and self.of in {"", card}
+        matches = [
+            (row, link)
+            for row, link in zip(table.rows, links, strict=True)
+            if self._matches_search(row) and self.subject in {"", link}
         ]
-        if self.column is not None and self.column < len(table.head):
-            column = self.column
-            found.sort(key=lambda one: _order(one[0][column]), reverse=self.is_down)
-            found.sort(key=lambda one: not one[0][column])
-        return found
+        if self.sort_column is not None and self.sort_column < len(table.header):
+            column = self.sort_column
+            matches.sort(key=lambda match: _sort_key(match[0][column]), reverse=self.is_descending)
+            matches.sort(key=lambda match: not match[0][column])
+        return matches
 
-    def _has(self, row: Sequence[Cell]) -> bool:
-        said = " ".join(map(shown, row)).casefold().replace("ё", "е")
-        return all(word in said for word in self.words.casefold().replace("ё", "е").split())
+    def _matches_search(self, row: Sequence[Cell]) -> bool:
+        text = " ".join(map(format_cell, row)).casefold().replace("ё", "е")
+        return all(word in text for word in self.search.casefold().replace("ё", "е").split())
 
 
-def _order(cell: Cell) -> tuple[int, str]:
+def _sort_key(cell: Cell) -> tuple[int, str]:
     """Order dates chronologically, numbers numerically and text alphabetically."""
-    said = cell.isoformat() if isinstance(cell, date) else (cell or "").casefold()
-    return len(said) if said.isdecimal() else 0, said.replace("ё", "е").lstrip('«„“"')
+    text = cell.isoformat() if isinstance(cell, date) else (cell or "").casefold()
+    return len(text) if text.isdecimal() else 0, text.replace("ё", "е").lstrip('«„“"')
 
 
-def shown(cell: Cell) -> str:
+def format_cell(cell: Cell) -> str:
     """Format dates as DD.MM.YYYY [HH:MM] and None as ""; cut text at MAX_CELL_CHARS."""
     if isinstance(cell, datetime):
         return f"{cell:%d.%m.%Y %H:%M}"
     if isinstance(cell, date):
         return f"{cell:%d.%m.%Y}"
-    said = cell or ""
-    return said if len(said) <= LONGEST_CELL else f"{said[:LONGEST_CELL].rstrip()}…"
+    text = cell or ""
+    return text if len(text) <= MAX_CELL_CHARS else f"{text[:MAX_CELL_CHARS].rstrip()}…"
 
 
-def table_of(request: Request, callback: Callback | None) -> str:
+def table_path_for(request: Request, callback: Callback | None) -> str:
     """Return the URL path of a screen's table view; "" if it has none or access is denied."""
-    if callback is None or not request.may(Permission.KEEP_REGISTER):
+    if callback is None or not request.has_permission(Permission.MANAGE_PARTICIPANTS):
         return ""
-    write = request.app.renderer.codec.encode
+    encode = request.app.renderer.codec.encode
     match callback:
-        case OpenReplies(meeting_id=id_) | Manage(meeting_id=id_):
-            return f"/table/replies?of={write(OpenReplies(id_))}"
-        case OpenVotes(ballot_id=id_):
-            return f"/table/votes?of={write(OpenVotes(id_, 0))}"
-        case OpenReport(announcement_id=id_):
-            return f"/table/deliveries?of={write(OpenReport(id_, 0))}"
-    alone = {OpenList: "participants", OpenRegister: "decisions", OpenRoadmap: "roadmap"}
-    name = alone.get(type(callback))
+        case ShowRsvps(meeting_id=id_) | ManageMeeting(meeting_id=id_):
+            return f"/table/replies?of={encode(ShowRsvps(id_))}"
+        case ShowVotes(ballot_id=id_):
+            return f"/table/votes?of={encode(ShowVotes(id_, 0))}"
+        case ShowDeliveryReport(announcement_id=id_):
+            return f"/table/deliveries?of={encode(ShowDeliveryReport(id_, 0))}"
+    unfiltered_tables = {
+        ShowDirectory: "participants",
+        ShowDecisions: "decisions",
+        ShowRoadmap: "roadmap",
+    }
+    name = unfiltered_tables.get(type(callback))
     return f"/table/{name}" if name else ""
 
 
-class Tables:
-    def __init__(self, dispatch: Dispatch, pages: Pages) -> None:
-        self._dispatch = dispatch
+class TableEndpoints:
+    def __init__(self, dispatcher: Dispatcher, pages: PageRenderer) -> None:
+        self._dispatcher = dispatcher
         self._pages = pages
-        self._house = pages.house
+        self._app_context = pages.app_context
 
-    async def show(self, asked: Asked, visitor: Visitor) -> Response:
+    async def show_table(self, http_request: HttpRequest, visitor: Visitor) -> Response:
         """Render a page of the table named in the URL; redirect if unknown or not permitted."""
-        table, view = await self._made(asked, visitor), View.asked_by(asked.query_params)
+        table, table_query = (
+            await self._load_table(http_request, visitor),
+            TableQuery.from_params(http_request.query_params),
+        )
         if table is None:
-            return self._pages.place.lead("/now")
-        at = self._house.renderer.codec.encode(OpenTables())
-        member, cards = await self._pages.surrounded(visitor, asked, at), self._cards(table)
-        found = view.of_table(table, cards)
-        subjects = {card: row[0] for row, card in zip(table.rows, cards, strict=True) if card}
-        about = {card for _, card in found}
-        first, is_one = view.page * ROWS, len(about) == 1 < len(found) and about != {""}
-        given = {
-            "title": f"{table.title}: {found[0][0][0]}" if is_one else table.title,
-            "is_one": is_one,
-            "card": found[0][1] if is_one else view.of,
-            "is_alone": True,
+            return self._pages.embedding.redirect("/now")
+        callback_data = self._app_context.renderer.codec.encode(ShowExports())
+        viewer, links = (
+            await self._pages.load_viewer(visitor, http_request, callback_data),
+            self._row_links(table),
+        )
+        matches = table_query.filter_and_sort(table, links)
+        subjects = {link: row[0] for row, link in zip(table.rows, links, strict=True) if link}
+        matched_links = {link for _, link in matches}
+        offset, has_single_subject = (
+            table_query.page * ROWS_PER_PAGE,
+            len(matched_links) == 1 < len(matches) and matched_links != {""},
+        )
+        variables = {
+            "title": f"{table.title}: {matches[0][0][0]}" if has_single_subject else table.title,
+            "has_single_subject": has_single_subject,
+            "link": matches[0][1] if has_single_subject else table_query.subject,
+            "is_wide": True,
             "table": table,
-            "view": view,
-            "count": len(found),
-            "rows": [([*map(shown, row)], card) for row, card in found[first : first + ROWS]],
-            "is_more": len(found) > first + ROWS,
+            "query": table_query,
+            "count": len(matches),
+            "rows": [
+                ([*map(format_cell, row)], link)
+                for row, link in matches[offset : offset + ROWS_PER_PAGE]
+            ],
+            "has_more": len(matches) > offset + ROWS_PER_PAGE,
             "subjects": subjects if len(subjects) < len(table.rows) else {},
-            "name": asked.path_params["name"],
-            "names": [*self._house.features.exports],
+            "name": http_request.path_params["name"],
+            "names": [*self._app_context.features.exports],
         }
-        return self._pages.around(visitor, member, "table.html", **given)
+        return self._pages.render_in_layout(visitor, viewer, "table.html", **variables)
 
-    async def give(self, asked: Asked, visitor: Visitor) -> Response:
+    async def download_table(self, http_request: HttpRequest, visitor: Visitor) -> Response:
         """Return all rows that match the URL's filter as XLSX; redirect if not permitted."""
-        table = await self._made(asked, visitor)
+        table = await self._load_table(http_request, visitor)
         if table is None:
-            return self._pages.place.lead("/now")
-        found = View.asked_by(asked.query_params).of_table(table, self._cards(table))
-        chosen = replace(table, rows=tuple(row for row, _ in found), opens=())
-        content = await run_in_thread(workbook, chosen)
-        name = f"{table.title} {table.made_at:%d.%m.%Y}.xlsx"
-        return handed([(name, content)], self._pages.place.headers)
+            return self._pages.embedding.redirect("/now")
+        matches = TableQuery.from_params(http_request.query_params).filter_and_sort(
+            table, self._row_links(table)
+        )
+        filtered = replace(table, rows=tuple(row for row, _ in matches), row_callbacks=())
+        content = await run_in_thread(render_xlsx, filtered)
+        name = f"{table.title} {table.created_at:%d.%m.%Y}.xlsx"
+        return download_response([(name, content)], self._pages.embedding.security_headers)
 
-    def _cards(self, table: Table) -> list[str]:
-        write = self._house.renderer.codec.encode
-        opens = table.opens or [None] * len(table.rows)
-        return [write(each) if isinstance(each, Callback) else "" for each in opens]
+    def _row_links(self, table: Table) -> list[str]:
+        encode = self._app_context.renderer.codec.encode
+        targets = table.row_callbacks or [None] * len(table.rows)
+        return [encode(target) if isinstance(target, Callback) else "" for target in targets]
 
-    async def _made(self, asked: Asked, visitor: Visitor) -> Table | None:
+    async def _load_table(self, http_request: HttpRequest, visitor: Visitor) -> Table | None:
         """Return None if the table is unknown or the user may not see it."""
-        make = self._house.features.exports.get(asked.path_params["name"])
+        build_table = self._app_context.features.exports.get(http_request.path_params["name"])
 
-        def unit(request: Request) -> Table | None:
-            is_theirs = make is not None and request.may(Permission.KEEP_REGISTER)
-            return make(request, request.language) if make and is_theirs else None
+        def load(request: Request) -> Table | None:
+            is_permitted = build_table is not None and request.has_permission(
+                Permission.MANAGE_PARTICIPANTS
+            )
+            return build_table(request, request.language) if build_table and is_permitted else None
 
-        return await self._dispatch.look_into(Sender(visitor.address, ""), unit)
+        return await self._dispatcher.read_as(Sender(visitor.address, ""), load)

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Protocol
 
 if TYPE_CHECKING:
     from bot.address import Address
-    from bot.ui.rendering import Rendered
+    from bot.ui.rendering import RenderedScreen
 
 
-class Outcome(StrEnum):
+class SendOutcome(StrEnum):
     """The result of a call to a channel. The values are stored in `attempts.outcome`."""
 
     DONE = "done"
@@ -29,26 +29,26 @@ class Outcome(StrEnum):
 
 
 @dataclass(frozen=True)
-class Failure:
+class SendFailure:
     """Why a message was not delivered, or may not have been."""
 
-    outcome: Outcome
+    outcome: SendOutcome
     retry_after: float | None = None
     """Seconds that the channel asked us to wait."""
-    moved_to: int | None = None
+    new_chat_id: int | None = None
     """The new id of a Telegram group that has migrated."""
     detail: str = ""
     """The channel's own error text, short and safe to log."""
-    why: str = ""
+    reason: str = ""
     """Our description of the failure, for delivery reports or the operator."""
-    arrived: tuple[int, ...] = ()
+    sent_message_ids: tuple[int, ...] = ()
     """The parts of a multi-message delivery that were sent before the failure."""
 
 
-class NotDelivered(Exception):  # noqa: N818
+class DeliveryError(Exception):
     """A call to a channel failed, or its result is unknown. The message is safe to log."""
 
-    def __init__(self, failure: Failure) -> None:
+    def __init__(self, failure: SendFailure) -> None:
         super().__init__(f"{failure.outcome}: {failure.detail}")
         self.failure = failure
 
@@ -63,8 +63,8 @@ class Channel(Protocol):
     name: str
     """The `Address.channel` of the addresses that it serves."""
 
-    async def send_all(
-        self, to: Address, rendered: Rendered, *, repeat_mark: str = "", notice: int = 0
+    async def deliver(
+        self, to: Address, rendered: RenderedScreen, *, repeat_mark: str = "", delivery_id: int = 0
     ) -> tuple[int, ...]:
         """Send a screen as new messages and return the ids of those that can be edited.
 
@@ -72,10 +72,10 @@ class Channel(Protocol):
         in the outbox, which is the same for every attempt.
         """
 
-    async def replace(self, to: Address, message_id: int, rendered: Rendered) -> int:
+    async def edit(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
         """Replace the text of a sent message and return its id."""
 
-    async def take_back(self, to: Address, message_id: int, rendered: Rendered) -> int:
+    async def withdraw(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
         """Delete a message or, failing that, replace its text with `rendered`.
 
         Returns the id of the message that remains, or 0 if it was deleted.

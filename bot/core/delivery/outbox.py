@@ -13,41 +13,49 @@ from typing import TYPE_CHECKING, Any
 
 import structlog
 
-from bot.announcements.sending.rules import REFUSALS_OF_A_POISON
-from bot.core.delivery.channel import Channel, Failure, NotDelivered, Outcome
-from bot.core.delivery.rate_limit import Place, RateLimiter
+from bot.announcements.sending.rules import REJECTIONS_TO_STOP
+from bot.core.delivery.channel import Channel, DeliveryError, SendFailure, SendOutcome
+from bot.core.delivery.rate_limit import RateLimiter, SendSlot
 from bot.core.delivery.retry import (
-    TOKEN_IS_TRIED_AGAIN_AFTER,
-    Outages,
-    verdict_on,
-    verdict_on_death,
+    BAD_TOKEN_RETRY_SECONDS,
+    OutageTracker,
+    decide_after_crash,
+    decide_retry,
 )
 from bot.core.failpoints import FailPoints
-from bot.core.worker import LOOKS_EVERY, Worker, pause
+from bot.core.worker import POLL_INTERVAL_SECONDS, Worker, wait_for_event
 from bot.ui.app_context import AppContext
 from bot.ui.feature import BeforeSend, always_send
 from bot.ui.i18n import Language
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from bot.ui.request import Context
 from bot.ui.screen import Text
-from storage.database import Busy, Database
-from storage.outbox import Delivery, Said, State, Verdict, Waiting, Way, Words
+from storage.database import Database, DatabaseUnavailableError
+from storage.outbox import (
+    AttemptResult,
+    ChannelRouting,
+    Delivery,
+    DeliveryState,
+    MessagePreparer,
+    PreparedMessage,
+    QueuedMessage,
+)
 from storage.store import Store
 
 if TYPE_CHECKING:
     from bot.ui.screen import Screen
 
-LEASE = timedelta(seconds=20)  # expiry is ignored while the send is still running
-AT_ONCE = 48  # over a second's worth of sends; leaves pooled connections for replies
-CAMPAIGN_REFUSED = "campaign refused"
-LONGEST_NAP = 3.2  # just over the window of the private chat limit
-SHORTEST_TURN = 0.01
-PATIENCE_AT_STOP = 3.0
-EVER = datetime.max.replace(tzinfo=UTC)
+LEASE_DURATION = timedelta(seconds=20)  # expiry is ignored while the send is still running
+MAX_IN_FLIGHT = 48  # over a second's worth of sends; leaves pooled connections for replies
+BROADCAST_REJECTED_JOB = "campaign refused"
+MAX_RATE_LIMIT_WAIT_SECONDS = 3.2  # just over the window of the private chat limit
+MIN_ITERATION_GAP_SECONDS = 0.01
+SHUTDOWN_TIMEOUT_SECONDS = 3.0
+MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
 
 _LOG = logging.getLogger(__name__)
 
-OF_THE_HOUSE: dict[str, BeforeSend] = {"receipt": always_send, "fault": always_send}
+CORE_BEFORE_SEND: dict[str, BeforeSend] = {"receipt": always_send, "fault": always_send}
 """Hooks for the message kinds that belong to no feature: receipts and error notices."""
 
 log = structlog.get_logger("veche.outbox")
@@ -66,14 +74,14 @@ class OutboxWorker(Worker):
         self,
         database: Database,
         channel: Channel,
-        pacing: RateLimiter,
+        rate_limiter: RateLimiter,
         *,
         app_context: AppContext,
         now: Callable[[], datetime],
-        chance: Callable[[], float] = random.random,
+        jitter: Callable[[], float] = random.random,
         failpoints: FailPoints,
-        outages: Outages | None = None,
-        showed: Callable[[int, int], None] = lambda _chat, _message: None,
+        outages: OutageTracker | None = None,
+        on_sent: Callable[[int, int], None] = lambda _chat, _message: None,
     ) -> None:
         """Set up the worker; `outages` must be shared by the workers of all channels.
 
@@ -83,216 +91,224 @@ class OutboxWorker(Worker):
         super().__init__()
         self._database = database
         self._channel = channel
-        self._pacing = pacing
-        self._house = app_context
+        self._rate_limiter = rate_limiter
+        self._app_context = app_context
         self._now = now
-        self._chance = chance
+        self._jitter = jitter
         self._failpoints = failpoints
-        self._outages = outages or Outages()
-        self._showed = showed
-        self._flying: dict[int, asyncio.Task[None]] = {}
-        self._landed: dict[int, tuple[Delivery, Verdict]] = {}
-        self._suspect: int | None = None
-        self._is_more = False
+        self._outages = outages or OutageTracker()
+        self._on_sent = on_sent
+        self._in_flight: dict[int, asyncio.Task[None]] = {}
+        self._unrecorded: dict[int, tuple[Delivery, AttemptResult]] = {}
+        self._suspect_id: int | None = None
+        self._has_more_due = False
         self._has_recovered = False
-        self._token_trouble = ""
+        self._token_problem = ""
 
-    def reasons(self) -> list[str]:
+    def readiness_problems(self) -> list[str]:
         """Return why messages cannot be sent, for `/readyz`; empty if all is well."""
-        stuck = "the outbox cannot be worked on, see the log" if self.is_stuck else ""
-        return [trouble for trouble in (stuck, self._token_trouble) if trouble]
+        worker_problem = "the outbox cannot be worked on, see the log" if self.is_failing else ""
+        return [problem for problem in (worker_problem, self._token_problem) if problem]
 
     async def deliver_due(self) -> None:
         """Send all due messages; return when each is finished or has to wait for long."""
-        await self._turn()
-        while self._flying or await self._nap():
-            if self._flying:
-                await asyncio.wait(self._flying.values(), return_when=asyncio.FIRST_COMPLETED)
-            await self._turn()
+        await self._run_once()
+        while self._in_flight or await self._wait_for_rate_limit():
+            if self._in_flight:
+                await asyncio.wait(self._in_flight.values(), return_when=asyncio.FIRST_COMPLETED)
+            await self._run_once()
 
-    async def _rest(self) -> None:
+    async def _wait_for_work(self) -> None:
         """Wait for a small batch, so that a broadcast does not monopolise the database."""
-        gathers = self._pacing.gather() if self._is_more else 0.0
-        await asyncio.sleep(max(gathers, SHORTEST_TURN))
-        await pause(self._awake, self._soonest())
+        batch_delay = self._rate_limiter.batch_delay() if self._has_more_due else 0.0
+        await asyncio.sleep(max(batch_delay, MIN_ITERATION_GAP_SECONDS))
+        await wait_for_event(self._wakeup, self._seconds_until_next_send())
 
-    def _soonest(self) -> float:
-        if not self._is_more or len(self._flying) >= AT_ONCE:
-            return LOOKS_EVERY
-        rests = self._pacing.resting().values()
-        wait = self._pacing.outbox_wait() or min(rests, default=LOOKS_EVERY)
-        return min(wait, LOOKS_EVERY)
+    def _seconds_until_next_send(self) -> float:
+        if not self._has_more_due or len(self._in_flight) >= MAX_IN_FLIGHT:
+            return POLL_INTERVAL_SECONDS
+        cooldowns = self._rate_limiter.chat_cooldowns().values()
+        wait = self._rate_limiter.outbox_delay() or min(cooldowns, default=POLL_INTERVAL_SECONDS)
+        return min(wait, POLL_INTERVAL_SECONDS)
 
-    async def _nap(self) -> bool:
+    async def _wait_for_rate_limit(self) -> bool:
         """Sleep if a due message is briefly rate-limited, and return whether it slept."""
-        rests = self._pacing.resting().values()
-        wait = self._pacing.outbox_wait() or min(rests, default=0.0)
-        if not self._is_more or not 0 < wait <= LONGEST_NAP:
+        cooldowns = self._rate_limiter.chat_cooldowns().values()
+        wait = self._rate_limiter.outbox_delay() or min(cooldowns, default=0.0)
+        if not self._has_more_due or not 0 < wait <= MAX_RATE_LIMIT_WAIT_SECONDS:
             return False
-        await self._pacing.pass_time(wait)
+        await self._rate_limiter.sleep(wait)
         return True
 
-    async def _turn(self) -> None:
+    async def _run_once(self) -> None:
         """Record results and claim more messages in one transaction, then start sending."""
-        landed = list(self._landed.values())
-        in_the_air = len(self._flying) - len(landed)
-        room = 0 if self._is_suspect_on_its_way() else AT_ONCE - in_the_air
-        wanted: dict[str, Any] = {
-            "lease": LEASE,
-            "resting": self._pacing.resting(),
-            "many": max(0, min(self._pacing.places(), room)),
-            "is_alone": not in_the_air,
-            "way": Way(
-                self._channel.name, self._house.channels, self._outages.list_down(self._now())
+        finished = list(self._unrecorded.values())
+        sending_count = len(self._in_flight) - len(finished)
+        free_slots = 0 if self._is_sending_suspect() else MAX_IN_FLIGHT - sending_count
+        claim_options: dict[str, Any] = {
+            "lease": LEASE_DURATION,
+            "skip_chats": self._rate_limiter.chat_cooldowns(),
+            "limit": max(0, min(self._rate_limiter.outbox_capacity(), free_slots)),
+            "is_idle": not sending_count,
+            "routing": ChannelRouting(
+                self._channel.name, self._app_context.channels, self._outages.list_down(self._now())
             ),
         }
 
         def unit(store: Store) -> list[Delivery]:
             now = self._now()
-            for delivery, verdict in landed:
-                self._record(store, delivery, verdict, now)
-            self._settle_stranded(store, now)
-            words = true_words(Context(now, store, self._house))
-            claimed = store.deliveries.claim(now, words=words, **wanted)
-            is_cut_short = len(claimed) == wanted["many"]
-            self._is_more = is_cut_short or store.deliveries.is_any_due(now)
+            for delivery, result in finished:
+                self._record_result(store, delivery, result, now)
+            self._recover_interrupted(store, now)
+            prepare = make_message_preparer(Context(now, store, self._app_context))
+            claimed = store.deliveries.claim(now, prepare=prepare, **claim_options)
+            is_batch_full = len(claimed) == claim_options["limit"]
+            self._has_more_due = is_batch_full or store.deliveries.is_any_due(now)
             return claimed
 
         claimed = await self._database.transaction(unit)
         self._has_recovered = True
-        for delivery, _ in landed:
-            self._landed.pop(delivery.id, None)
-            self._flying.pop(delivery.id, None)
+        for delivery, _ in finished:
+            self._unrecorded.pop(delivery.id, None)
+            self._in_flight.pop(delivery.id, None)
         for delivery in claimed:
-            self._send_off(delivery)
+            self._start_send(delivery)
 
-    def _record(self, store: Store, delivery: Delivery, verdict: Verdict, now: datetime) -> None:
+    def _record_result(
+        self, store: Store, delivery: Delivery, result: AttemptResult, now: datetime
+    ) -> None:
         """Save the result of an attempt and apply its consequences.
 
         An unreachable recipient falls back to another channel; without one, all their queued
         messages fail. Repeated rejections of a broadcast's text schedule BROADCAST_REJECTED_JOB.
         """
-        if verdict.outcome == Outcome.RECIPIENT_GONE:
-            store.people.mark_unreachable(delivery.person_id, now, by=self._channel.name)
-            if store.people.has_door(delivery.person_id, self._house.channels):
-                verdict = replace(verdict, state=State.READY, not_before=now)
-        if not store.attempts.conclude(delivery, verdict, now):
+        if result.outcome == SendOutcome.RECIPIENT_GONE:
+            store.people.mark_unreachable(delivery.person_id, now, channel=self._channel.name)
+            if store.people.is_reachable(delivery.person_id, self._app_context.channels):
+                result = replace(result, state=DeliveryState.READY, not_before=now)
+        if not store.attempts.finish(delivery, result, now):
             return
-        if verdict.message_id is not None:
-            _keep_card(store, delivery, verdict.message_id, now)
-        if verdict.state is State.FAILED and verdict.outcome == Outcome.RECIPIENT_GONE:
-            store.deliveries.fail_waiting(delivery.person_id, now)
-        if verdict.outcome == Outcome.PAYLOAD_BAD:
-            refused = store.attempts.campaign_refused(delivery, times=REFUSALS_OF_A_POISON)
-            if refused:
-                store.jobs.schedule(CAMPAIGN_REFUSED, str(refused), now)
+        if result.message_id is not None:
+            _register_live_card(store, delivery, result.message_id, now)
+        if result.state is DeliveryState.FAILED and result.outcome == SendOutcome.RECIPIENT_GONE:
+            store.deliveries.fail_queued(delivery.person_id, now)
+        if result.outcome == SendOutcome.PAYLOAD_BAD:
+            announcement_id = store.attempts.find_rejected_announcement_id(
+                delivery, threshold=REJECTIONS_TO_STOP
+            )
+            if announcement_id:
+                store.jobs.schedule(BROADCAST_REJECTED_JOB, str(announcement_id), now)
 
-    def _settle_stranded(self, store: Store, now: datetime) -> None:
+    def _recover_interrupted(self, store: Store, now: datetime) -> None:
         """Retry or quarantine crashed sends: all on startup, later as their leases expire."""
-        for delivery in self._stranded(store, now):
-            if delivery.id in self._flying:
+        for delivery in self._list_interrupted(store, now):
+            if delivery.id in self._in_flight:
                 continue
-            deaths = 1 + store.attempts.deaths(delivery)
-            verdict = verdict_on_death(delivery, deaths, now=now, chance=self._chance())
-            store.attempts.conclude(delivery, verdict, now)
-            _LOG.warning("delivery %s was cut off: %s", delivery.id, verdict.state)
+            crash_count = 1 + store.attempts.count_crashes(delivery)
+            result = decide_after_crash(delivery, crash_count, now=now, jitter=self._jitter())
+            store.attempts.finish(delivery, result, now)
+            _LOG.warning("delivery %s was cut off: %s", delivery.id, result.state)
 
-    def _stranded(self, store: Store, now: datetime) -> list[Delivery]:
-        until = now if self._has_recovered else EVER
-        return store.attempts.list_stranded(until, by=self._channel.name)
+    def _list_interrupted(self, store: Store, now: datetime) -> list[Delivery]:
+        cutoff = now if self._has_recovered else MAX_DATETIME
+        return store.attempts.list_interrupted(cutoff, channel=self._channel.name)
 
-    def _is_suspect_on_its_way(self) -> bool:
-        return self._suspect in self._flying.keys() - self._landed.keys()
+    def _is_sending_suspect(self) -> bool:
+        return self._suspect_id in self._in_flight.keys() - self._unrecorded.keys()
 
-    def _send_off(self, delivery: Delivery) -> None:
-        self._suspect = delivery.id if delivery.is_suspect else None
-        place = self._pacing.spoke(delivery.chat)
-        task = asyncio.create_task(self._deliver(delivery, place))
-        self._flying[delivery.id] = task
-        task.add_done_callback(partial(self._came_back, delivery))
+    def _start_send(self, delivery: Delivery) -> None:
+        self._suspect_id = delivery.id if delivery.is_suspect else None
+        slot = self._rate_limiter.reserve(delivery.chat_id)
+        task = asyncio.create_task(self._deliver(delivery, slot))
+        self._in_flight[delivery.id] = task
+        task.add_done_callback(partial(self._on_send_done, delivery))
 
-    async def _deliver(self, delivery: Delivery, place: Place) -> None:
+    async def _deliver(self, delivery: Delivery, slot: SendSlot) -> None:
         """Send a message and leave the result for the next iteration to record."""
         self._failpoints.reach("attempt-recorded")
-        self._pacing.goes(place)
+        self._rate_limiter.mark_sending(slot)
         try:
-            self._landed[delivery.id] = (delivery, await self._outcome(delivery))
+            self._unrecorded[delivery.id] = (delivery, await self._attempt(delivery))
         except asyncio.CancelledError:
-            cut_off = Failure(Outcome.MAYBE_SENT, detail="cancelled")
-            self._landed[delivery.id] = (delivery, self._regret(delivery, cut_off))
+            failure = SendFailure(SendOutcome.MAYBE_SENT, detail="cancelled")
+            self._unrecorded[delivery.id] = (delivery, self._handle_failure(delivery, failure))
             raise
 
-    async def _outcome(self, delivery: Delivery) -> Verdict:
-        if wait := self._pacing.pause_of(delivery.chat):  # paused after the claim
-            held = Failure(Outcome.SURELY_NOT_SENT, retry_after=wait, detail="a pause had begun")
-            return verdict_on(delivery, held, now=self._now(), chance=self._chance())
+    async def _attempt(self, delivery: Delivery) -> AttemptResult:
+        if wait := self._rate_limiter.remaining_pause(delivery.chat_id):  # paused after the claim
+            failure = SendFailure(
+                SendOutcome.SURELY_NOT_SENT, retry_after=wait, detail="a pause had begun"
+            )
+            return decide_retry(delivery, failure, now=self._now(), jitter=self._jitter())
         try:
-            *before, message_id = await self._send(delivery) or (None,)
-        except NotDelivered as refused:
-            return self._regret(delivery, refused.failure)
+            *part_ids, message_id = await self._send(delivery) or (None,)
+        except DeliveryError as error:
+            return self._handle_failure(delivery, error.failure)
         if message_id is not None:
-            self._showed(delivery.chat, message_id)
+            self._on_sent(delivery.chat_id, message_id)
         self._failpoints.reach("sent-not-recorded")
-        self._token_trouble = ""
-        self._outages.worked(self._channel.name)
-        return Verdict(State.SENT, Outcome.DONE, message_id=message_id, before=tuple(before))
+        self._token_problem = ""
+        self._outages.record_success(self._channel.name)
+        return AttemptResult(
+            DeliveryState.SENT, SendOutcome.DONE, message_id=message_id, part_ids=tuple(part_ids)
+        )
 
     async def _send(self, delivery: Delivery) -> tuple[int, ...]:
         if delivery.edits is not None:
-            rendered = Rendered.from_kept(delivery.body)
-            change = self._channel.take_back if delivery.removes else self._channel.replace
+            rendered = RenderedScreen.from_json(delivery.body)
+            change = self._channel.withdraw if delivery.removes else self._channel.edit
             return (await change(delivery.address, delivery.edits, rendered),)
         language = Language(delivery.language)
-        say = self._house.renderer.texts.say
-        mark = say(Text("delivery-repeat"), language) if delivery.maybe else ""
-        rendered = Rendered.from_kept(delivery.body)
-        return await self._channel.send_all(
-            delivery.address, rendered, repeat_mark=mark, notice=delivery.id
+        translate = self._app_context.renderer.translator.to_html
+        repeat_mark = translate(Text("delivery-repeat"), language) if delivery.maybe else ""
+        rendered = RenderedScreen.from_json(delivery.body)
+        return await self._channel.deliver(
+            delivery.address, rendered, repeat_mark=repeat_mark, delivery_id=delivery.id
         )
 
-    def _regret(self, delivery: Delivery, failure: Failure) -> Verdict:
-        if failure.outcome is Outcome.TOKEN_BAD:
-            self._token_trouble = failure.why
-            self._pacing.shut_outbox(TOKEN_IS_TRIED_AGAIN_AFTER)
-        self._outages.failed(self._channel.name, failure, self._now())
+    def _handle_failure(self, delivery: Delivery, failure: SendFailure) -> AttemptResult:
+        if failure.outcome is SendOutcome.TOKEN_BAD:
+            self._token_problem = failure.reason
+            self._rate_limiter.pause_outbox(BAD_TOKEN_RETRY_SECONDS)
+        self._outages.record_failure(self._channel.name, failure, self._now())
         _LOG.warning("delivery %s: %s (%s)", delivery.id, failure.outcome, failure.detail)
-        verdict = verdict_on(delivery, failure, now=self._now(), chance=self._chance())
-        return replace(verdict, before=failure.arrived)
+        result = decide_retry(delivery, failure, now=self._now(), jitter=self._jitter())
+        return replace(result, part_ids=failure.sent_message_ids)
 
-    def _came_back(self, delivery: Delivery, task: asyncio.Task[None]) -> None:
+    def _on_send_done(self, delivery: Delivery, task: asyncio.Task[None]) -> None:
         """Wake the worker. A send that raised is recovered when its lease expires."""
-        self._awake.set()
-        if delivery.id not in self._landed:
-            self._flying.pop(delivery.id, None)
+        self._wakeup.set()
+        if delivery.id not in self._unrecorded:
+            self._in_flight.pop(delivery.id, None)
         if not task.cancelled() and (error := task.exception()):
             _LOG.error("delivery %s crashed", delivery.id, exc_info=error)
 
-    async def _finish(self) -> None:
+    async def _shut_down(self) -> None:
         """Wait briefly for running sends, cancel the rest, and record the results."""
-        if self._flying:
-            await asyncio.wait(self._flying.values(), timeout=PATIENCE_AT_STOP)
-        for task in self._flying.values():
+        if self._in_flight:
+            await asyncio.wait(self._in_flight.values(), timeout=SHUTDOWN_TIMEOUT_SECONDS)
+        for task in self._in_flight.values():
             task.cancel()
-        await asyncio.gather(*self._flying.values(), return_exceptions=True)
+        await asyncio.gather(*self._in_flight.values(), return_exceptions=True)
 
         def unit(store: Store) -> None:
-            for delivery, verdict in self._landed.values():
-                self._record(store, delivery, verdict, self._now())
+            for delivery, result in self._unrecorded.values():
+                self._record_result(store, delivery, result, self._now())
 
         try:
             await self._database.transaction(unit)
-        except Busy as busy:
-            _LOG.warning("what came back last is not recorded and goes again: %s", busy)
+        except DatabaseUnavailableError as error:
+            _LOG.warning("what came back last is not recorded and goes again: %s", error)
 
 
-def _keep_card(store: Store, delivery: Delivery, message_id: int, now: datetime) -> None:
+def _register_live_card(store: Store, delivery: Delivery, message_id: int, now: datetime) -> None:
     """If the message is a live card, register it as dormant until its content changes."""
-    live = Rendered.from_kept(delivery.body).live
-    if live:
-        store.live_cards.lay_down(delivery.person_id, message_id, live, now)
+    callback_data = RenderedScreen.from_json(delivery.body).live
+    if callback_data:
+        store.live_cards.add_dormant(delivery.person_id, message_id, callback_data, now)
 
 
-def true_words(context: Context) -> Words:
+def make_message_preparer(context: Context) -> MessagePreparer:
     """Return a function that applies the `before_send` and digest hooks to a due message.
 
     The function returns what to send, or None to drop the message, and is valid only within the
@@ -300,32 +316,42 @@ def true_words(context: Context) -> Words:
     cannot block the outbox.
     """
 
-    def say(waiting: Waiting) -> Said | None:
-        if context.app.features.before_send.get(waiting.kind, always_send) is always_send:
-            return Said(waiting.body)
+    def prepare(message: QueuedMessage) -> PreparedMessage | None:
+        if context.app.features.before_send.get(message.kind, always_send) is always_send:
+            return PreparedMessage(message.body)
         try:
-            return _say(context, waiting)
-        except Busy:
+            return _apply_hooks(context, message)
+        except DatabaseUnavailableError:
             raise
-        except Exception as bug:
-            log.exception("sent without knowing whether it holds", kind=waiting.kind, exc_info=bug)
-            return Said(waiting.body)
+        except Exception as error:
+            log.exception(
+                "sent without knowing whether it holds", kind=message.kind, exc_info=error
+            )
+            return PreparedMessage(message.body)
 
-    return say
+    return prepare
 
 
-def _say(context: Context, waiting: Waiting) -> Said | None:
-    still = context.app.features.before_send[waiting.kind]
-    answer = still(context, waiting.person_id, waiting.about)
-    if answer is False:
+def _apply_hooks(context: Context, message: QueuedMessage) -> PreparedMessage | None:
+    before_send = context.app.features.before_send[message.kind]
+    decision = before_send(context, message.person_id, message.about)
+    if decision is False:
         return None
-    if (together := context.app.features.digests.get(waiting.kind)) is not None:
-        beside = context.store.deliveries.list_beside(waiting, context.now)
-        if others := [w for w in beside if still(context, w.person_id, w.about)]:
-            screen = together(context, waiting.person_id, [w.about for w in (waiting, *others)])
-            return Said(_kept(context, screen, waiting), tuple(w.id for w in others))
-    return Said(waiting.body if answer is True else _kept(context, answer, waiting))
+    if (build_digest := context.app.features.digests.get(message.kind)) is not None:
+        candidates = context.store.deliveries.list_digest_candidates(message, context.now)
+        if others := [
+            queued for queued in candidates if before_send(context, queued.person_id, queued.about)
+        ]:
+            screen = build_digest(
+                context, message.person_id, [queued.about for queued in (message, *others)]
+            )
+            return PreparedMessage(
+                _render_body(context, screen, message), tuple(queued.id for queued in others)
+            )
+    return PreparedMessage(
+        message.body if decision is True else _render_body(context, decision, message)
+    )
 
 
-def _kept(context: Context, screen: Screen, waiting: Waiting) -> str:
-    return context.app.renderer.render(screen, Language(waiting.language)).to_json()
+def _render_body(context: Context, screen: Screen, message: QueuedMessage) -> str:
+    return context.app.renderer.render(screen, Language(message.language)).to_json()

@@ -10,31 +10,31 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from itertools import count
 
-TO_A_PERSON = (3, 3.1)
+PRIVATE_CHAT_LIMIT = (3, 3.1)
 """(messages, seconds). Limits are slightly below Telegram's, as calls can be delayed."""
-TO_A_GROUP = (15, 60.0)
-EDITS = (5, 1.1)
+GROUP_CHAT_LIMIT = (15, 60.0)
+PRIVATE_EDIT_LIMIT = (5, 1.1)
 
-SHORTEST_PROBE = 1.0
-LOOKS_AGAIN = 1.0
-LARGEST_DEBT = 1.0
+MIN_PROBE_INTERVAL_SECONDS = 1.0
+MAX_SLEEP_SECONDS = 1.0
+MAX_DEBT_SECONDS = 1.0
 """How far into the future a burst can push the next send."""
-MADE_UP_BY_ANSWERS = 0.5
+REPLY_CATCH_UP_SECONDS = 0.5
 """How much unused sending time replies may make up for in one burst."""
-MADE_UP_BY_THE_OUTBOX = 0.25
+OUTBOX_CATCH_UP_SECONDS = 0.25
 
-GATHERS_FOR = 0.025
-_AT_ONCE = 1e-6  # absorbs floating-point error
+BATCH_WINDOW_SECONDS = 0.025
+_EPSILON = 1e-6  # absorbs floating-point error
 
-REFUSALS_IN_A_ROW = 3
-_FEW = 1_000
+CHATS_BEFORE_GLOBAL_PAUSE = 3
+_MIN_PRUNE_THRESHOLD = 1_000
 
 
 @dataclass
-class Place:
+class SendSlot:
     """One message in the global one-second window."""
 
-    at: float
+    sent_at: float
 
 
 class RateLimiter:
@@ -53,140 +53,153 @@ class RateLimiter:
         sleep: Callable[[float], Awaitable[object]] = asyncio.sleep,
     ) -> None:
         """`messages_per_second` limits new messages across all chats."""
-        self._most = max(1, int(messages_per_second))
-        self._step = 1 / messages_per_second
+        self._max_per_second = max(1, int(messages_per_second))
+        self._interval = 1 / messages_per_second
         self._sleep = sleep
         self.clock = clock
-        self._next = clock()
-        self._lately: deque[Place] = deque()
-        self._line: list[tuple[float, int]] = []
-        self._numbers = count()
-        self.messages = ChatRateLimit(clock, private=TO_A_PERSON, group=TO_A_GROUP)
-        self.edits = ChatRateLimit(clock, private=EDITS, group=TO_A_GROUP)
-        self._outbox_shut_until = clock()
-        self._tried_at, self._tries_after = clock(), SHORTEST_PROBE
+        self._next_send_at = clock()
+        self._window: deque[SendSlot] = deque()
+        self._reply_queue: list[tuple[float, int]] = []
+        self._ticket_numbers = count()
+        self.messages = ChatRateLimit(clock, private=PRIVATE_CHAT_LIMIT, group=GROUP_CHAT_LIMIT)
+        self.edits = ChatRateLimit(clock, private=PRIVATE_EDIT_LIMIT, group=GROUP_CHAT_LIMIT)
+        self._outbox_paused_until = clock()
+        self._last_reply_at, self._probe_interval = clock(), MIN_PROBE_INTERVAL_SECONDS
 
-    async def turn(self, chat_id: int, *, since: float | None = None) -> None:
+    async def acquire_reply_slot(self, chat_id: int, *, since: float | None = None) -> None:
         """Wait until a reply may be sent to the chat, and count it against the limits.
 
         `since` is when the user began to wait (default: now); earlier values are served first.
         """
-        mine = (self.clock() if since is None else since, next(self._numbers))
+        ticket = (self.clock() if since is None else since, next(self._ticket_numbers))
         try:
-            while wait := self._wait(chat_id, mine):
-                await self._sleep(min(wait, LOOKS_AGAIN))
+            while wait := self._enqueue_and_get_delay(chat_id, ticket):
+                await self._sleep(min(wait, MAX_SLEEP_SECONDS))
         finally:
-            self._leave(mine)
-        self._tries_after = 2 * self._tries_after if self._is_silent() else SHORTEST_PROBE
-        self._tried_at = self.clock()
-        self._count(chat_id, 1, made_up=MADE_UP_BY_ANSWERS)
+            self._dequeue(ticket)
+        self._probe_interval = (
+            2 * self._probe_interval if self._is_globally_paused() else MIN_PROBE_INTERVAL_SECONDS
+        )
+        self._last_reply_at = self.clock()
+        self._record_sends(chat_id, 1, catch_up=REPLY_CATCH_UP_SECONDS)
 
-    async def turn_to_edit(self, chat_id: int) -> None:
+    async def acquire_edit_slot(self, chat_id: int) -> None:
         """Wait until a message in the chat may be edited, and count the edit."""
-        while wait := self.edit_wait(chat_id):
-            await self._sleep(min(wait, LOOKS_AGAIN))
-        self.edits.take(chat_id)
+        while wait := self.edit_delay(chat_id):
+            await self._sleep(min(wait, MAX_SLEEP_SECONDS))
+        self.edits.record_send(chat_id)
 
-    def edit_wait(self, chat_id: int) -> float:
+    def edit_delay(self, chat_id: int) -> float:
         """Return the seconds until the chat accepts another edit; 0 if it does now."""
-        return self._left(self.edits.free_at(chat_id))
+        return self._seconds_until(self.edits.available_at(chat_id))
 
-    def spoke(self, chat_id: int, *, messages: int = 1) -> Place:
+    def reserve(self, chat_id: int, *, messages: int = 1) -> SendSlot:
         """Count messages against the limits without waiting; return the last one's slot."""
-        return self._count(chat_id, messages, made_up=MADE_UP_BY_THE_OUTBOX)
+        return self._record_sends(chat_id, messages, catch_up=OUTBOX_CATCH_UP_SECONDS)
 
-    def goes(self, place: Place) -> None:
+    def mark_sending(self, slot: SendSlot) -> None:
         """Set a reserved slot's time to now: a busy event loop may start the send late."""
-        place.at = self.clock()
+        slot.sent_at = self.clock()
 
-    def shut_outbox(self, seconds: float) -> None:
+    def pause_outbox(self, seconds: float) -> None:
         """Stop the outbox from sending for at least `seconds`. Replies are not affected."""
-        self._outbox_shut_until = max(self._outbox_shut_until, self.clock() + seconds)
+        self._outbox_paused_until = max(self._outbox_paused_until, self.clock() + seconds)
 
-    def pause_of(self, chat_id: int) -> float:
+    def remaining_pause(self, chat_id: int) -> float:
         """Return the seconds left of a "retry after" pause on this chat or all chats, or 0."""
-        return self._left(max(self.messages.silent_until, self.messages.paused_until(chat_id)))
+        return self._seconds_until(
+            max(self.messages.all_paused_until, self.messages.paused_until(chat_id))
+        )
 
-    def gather(self) -> float:
+    def batch_delay(self) -> float:
         """Return the seconds to wait so that the outbox can send a small batch at once."""
-        self._forget_old()
-        few = min(max(2, int(GATHERS_FOR / self._step)), self._most)
-        in_pace = self._booked(MADE_UP_BY_THE_OUTBOX) + (few - 1) * self._step
-        too_many = len(self._lately) + few - self._most
-        free = self._lately[too_many - 1].at + 1.0 if too_many > 0 else 0.0
-        return min(self._left(max(in_pace, free)), MADE_UP_BY_THE_OUTBOX / 2)
+        self._prune_window()
+        batch_size = min(max(2, int(BATCH_WINDOW_SECONDS / self._interval)), self._max_per_second)
+        paced_at = self._next_paced_at(OUTBOX_CATCH_UP_SECONDS) + (batch_size - 1) * self._interval
+        excess = len(self._window) + batch_size - self._max_per_second
+        window_free_at = self._window[excess - 1].sent_at + 1.0 if excess > 0 else 0.0
+        return min(self._seconds_until(max(paced_at, window_free_at)), OUTBOX_CATCH_UP_SECONDS / 2)
 
-    def outbox_wait(self) -> float:
+    def outbox_delay(self) -> float:
         """Return the seconds until the outbox may send, after queued replies and pauses."""
-        free = self._free_at(len(self._line), made_up=MADE_UP_BY_THE_OUTBOX)
-        silent = max(self.messages.silent_until, self.edits.silent_until)
-        return self._left(max(free, silent, self._outbox_shut_until))
+        free_at = self._available_at(len(self._reply_queue), catch_up=OUTBOX_CATCH_UP_SECONDS)
+        paused_until = max(self.messages.all_paused_until, self.edits.all_paused_until)
+        return self._seconds_until(max(free_at, paused_until, self._outbox_paused_until))
 
-    def places(self) -> int:
+    def outbox_capacity(self) -> int:
         """Return how many messages the outbox may send now, each to a different chat."""
-        if self.outbox_wait():
+        if self.outbox_delay():
             return 0
-        late = self.clock() - self._booked(MADE_UP_BY_THE_OUTBOX)
-        in_pace = int(late / self._step + _AT_ONCE) + 1
-        return min(in_pace, self._most - len(self._lately)) - len(self._line)
+        unused_seconds = self.clock() - self._next_paced_at(OUTBOX_CATCH_UP_SECONDS)
+        paced_count = int(unused_seconds / self._interval + _EPSILON) + 1
+        return min(paced_count, self._max_per_second - len(self._window)) - len(self._reply_queue)
 
-    def resting(self) -> dict[int, float]:
+    def chat_cooldowns(self) -> dict[int, float]:
         """Return {chat id: seconds left} for the chats that the outbox must skip for now."""
-        rests = {chat: self._left(until) for chat, until in self.messages.rested_at().items()}
-        return {chat: rest for chat, rest in rests.items() if rest}
+        cooldowns = {
+            chat_id: self._seconds_until(until)
+            for chat_id, until in self.messages.cooldown_ends().items()
+        }
+        return {chat_id: seconds for chat_id, seconds in cooldowns.items() if seconds}
 
-    async def pass_time(self, seconds: float) -> None:
+    async def sleep(self, seconds: float) -> None:
         """Sleep on this limiter's clock, which tests can replace."""
         await self._sleep(seconds)
 
-    def _count(self, chat_id: int, messages: int, *, made_up: float) -> Place:
+    def _record_sends(self, chat_id: int, messages: int, *, catch_up: float) -> SendSlot:
         now = self.clock()
-        self._next = min(self._booked(made_up) + messages * self._step, now + LARGEST_DEBT)
-        places = [Place(now) for _ in range(messages)]
-        self._lately.extend(places)
-        self.messages.take(chat_id, messages=messages)
-        return places[-1]
+        self._next_send_at = min(
+            self._next_paced_at(catch_up) + messages * self._interval, now + MAX_DEBT_SECONDS
+        )
+        slots = [SendSlot(now) for _ in range(messages)]
+        self._window.extend(slots)
+        self.messages.record_send(chat_id, messages=messages)
+        return slots[-1]
 
-    def _wait(self, chat_id: int, mine: tuple[float, int]) -> float:
+    def _enqueue_and_get_delay(self, chat_id: int, ticket: tuple[float, int]) -> float:
         """Return the seconds left to wait. A reply leaves the queue while its chat is busy."""
-        if rest := self._left(self.messages.free_at(chat_id)):
-            self._leave(mine)
-            return rest
-        ahead = bisect_left(self._line, mine)
-        if self._line[ahead : ahead + 1] != [mine]:
-            self._line.insert(ahead, mine)
-        if self._is_silent():
-            return SHORTEST_PROBE if ahead else self._left(self._tried_at + self._tries_after)
-        return self._left(self._free_at(ahead, made_up=MADE_UP_BY_ANSWERS))
+        if chat_delay := self._seconds_until(self.messages.available_at(chat_id)):
+            self._dequeue(ticket)
+            return chat_delay
+        ahead = bisect_left(self._reply_queue, ticket)
+        if self._reply_queue[ahead : ahead + 1] != [ticket]:
+            self._reply_queue.insert(ahead, ticket)
+        if self._is_globally_paused():
+            return (
+                MIN_PROBE_INTERVAL_SECONDS
+                if ahead
+                else self._seconds_until(self._last_reply_at + self._probe_interval)
+            )
+        return self._seconds_until(self._available_at(ahead, catch_up=REPLY_CATCH_UP_SECONDS))
 
-    def _is_silent(self) -> bool:
-        return self._left(self.messages.silent_until) > 0
+    def _is_globally_paused(self) -> bool:
+        return self._seconds_until(self.messages.all_paused_until) > 0
 
-    def _leave(self, mine: tuple[float, int]) -> None:
-        at = bisect_left(self._line, mine)
-        if self._line[at : at + 1] == [mine]:
-            del self._line[at]
+    def _dequeue(self, ticket: tuple[float, int]) -> None:
+        index = bisect_left(self._reply_queue, ticket)
+        if self._reply_queue[index : index + 1] == [ticket]:
+            del self._reply_queue[index]
 
-    def _free_at(self, ahead: int, *, made_up: float) -> float:
+    def _available_at(self, ahead: int, *, catch_up: float) -> float:
         """Return when the global limit allows a message with `ahead` others before it."""
-        self._forget_old()
-        in_pace = self._booked(made_up) + ahead * self._step
-        too_many = len(self._lately) + ahead + 1 - self._most
-        is_full = 0 < too_many <= len(self._lately)
-        return max(in_pace, self._lately[too_many - 1].at + 1.0) if is_full else in_pace
+        self._prune_window()
+        paced_at = self._next_paced_at(catch_up) + ahead * self._interval
+        excess = len(self._window) + ahead + 1 - self._max_per_second
+        is_full = 0 < excess <= len(self._window)
+        return max(paced_at, self._window[excess - 1].sent_at + 1.0) if is_full else paced_at
 
-    def _booked(self, made_up: float) -> float:
+    def _next_paced_at(self, catch_up: float) -> float:
         """Return the next evenly spaced send time, which may be slightly in the past."""
-        return max(self._next, self.clock() - max(self._step, made_up))
+        return max(self._next_send_at, self.clock() - max(self._interval, catch_up))
 
-    def _forget_old(self) -> None:
+    def _prune_window(self) -> None:
         now = self.clock()
-        while self._lately and now - self._lately[0].at > 1.0 - _AT_ONCE:
-            self._lately.popleft()
+        while self._window and now - self._window[0].sent_at > 1.0 - _EPSILON:
+            self._window.popleft()
 
-    def _left(self, until: float) -> float:
-        left = until - self.clock()
-        return left if left > _AT_ONCE else 0.0
+    def _seconds_until(self, deadline: float) -> float:
+        seconds = deadline - self.clock()
+        return seconds if seconds > _EPSILON else 0.0
 
 
 class ChatRateLimit:
@@ -206,72 +219,81 @@ class ChatRateLimit:
         self._clock = clock
         self._private = private
         self._group = group
-        self._taken: dict[int, deque[float]] = {}
-        self._paused: dict[int, float] = {}
-        self._many = _FEW
-        self._refused: set[int] = set()
-        self._refused_at = self.silent_until = clock()
+        self._send_times: dict[int, deque[float]] = {}
+        self._paused_until: dict[int, float] = {}
+        self._prune_threshold = _MIN_PRUNE_THRESHOLD
+        self._rejected_chat_ids: set[int] = set()
+        self._last_rejected_at = self.all_paused_until = clock()
 
-    def take(self, chat_id: int, *, messages: int = 1) -> None:
+    def record_send(self, chat_id: int, *, messages: int = 1) -> None:
         """Count messages sent now. Several at once count as if they were evenly spaced."""
-        if len(self._taken) > self._many:
-            self._forget_old()
-            self._many = max(_FEW, 2 * len(self._taken))
-        most, seconds = self._of(chat_id)
-        taken = self._taken.setdefault(chat_id, deque(maxlen=most))
+        if len(self._send_times) > self._prune_threshold:
+            self._prune()
+            self._prune_threshold = max(_MIN_PRUNE_THRESHOLD, 2 * len(self._send_times))
+        limit, seconds = self._limit_for(chat_id)
+        send_times = self._send_times.setdefault(chat_id, deque(maxlen=limit))
         now = self._clock()
-        taken.extend(now + number * seconds / most for number in range(messages))
+        send_times.extend(now + index * seconds / limit for index in range(messages))
 
-    def arrived(self, chat_id: int, *, began: float) -> None:
+    def record_success(self, chat_id: int, *, started_at: float) -> None:
         """Record that a call succeeded, and count its message from now: calls take time.
 
         This ends a global pause, unless the call started before the latest rejection.
         """
-        if taken := self._taken.get(chat_id):
-            taken[-1] = max(taken[-1], self._clock())
-        if began > self._refused_at:
-            self._refused.clear()
-            self.silent_until = min(self.silent_until, began)
+        if send_times := self._send_times.get(chat_id):
+            send_times[-1] = max(send_times[-1], self._clock())
+        if started_at > self._last_rejected_at:
+            self._rejected_chat_ids.clear()
+            self.all_paused_until = min(self.all_paused_until, started_at)
 
-    def refuse(self, chat_id: int, seconds: float) -> None:
+    def pause(self, chat_id: int, seconds: float) -> None:
         """Pause a chat after a "retry after" response.
 
         All chats are paused once CHATS_BEFORE_GLOBAL_PAUSE different chats have been rejected with
         no success in between.
         """
-        self._refused_at = now = self._clock()
+        self._last_rejected_at = now = self._clock()
         until = now + seconds
-        self._paused[chat_id] = max(self._paused.get(chat_id, until), until)
-        self._refused.add(chat_id)
-        if len(self._refused) >= REFUSALS_IN_A_ROW:
-            self.silent_until = max(self.silent_until, until)
+        self._paused_until[chat_id] = max(self._paused_until.get(chat_id, until), until)
+        self._rejected_chat_ids.add(chat_id)
+        if len(self._rejected_chat_ids) >= CHATS_BEFORE_GLOBAL_PAUSE:
+            self.all_paused_until = max(self.all_paused_until, until)
 
     def paused_until(self, chat_id: int) -> float:
         """Return the clock time at which the chat's own pause ends; 0 if none is recorded."""
-        return self._paused.get(chat_id, 0.0)
+        return self._paused_until.get(chat_id, 0.0)
 
-    def free_at(self, chat_id: int) -> float:
+    def available_at(self, chat_id: int) -> float:
         """Return the clock time from which the chat accepts a message, allowing bursts."""
-        most, seconds = self._of(chat_id)
-        taken = self._taken.get(chat_id)
-        full = taken[0] + seconds if taken and len(taken) == most else 0.0
-        return max(full, self.paused_until(chat_id))
+        limit, seconds = self._limit_for(chat_id)
+        send_times = self._send_times.get(chat_id)
+        window_free_at = send_times[0] + seconds if send_times and len(send_times) == limit else 0.0
+        return max(window_free_at, self.paused_until(chat_id))
 
-    def rested_at(self) -> dict[int, float]:
+    def cooldown_ends(self) -> dict[int, float]:
         """Return {chat id: clock time of its next evenly spaced message} for recent chats."""
-        self._forget_old()
-        return {chat: self._rested_at(chat) for chat in self._taken.keys() | self._paused.keys()}
+        self._prune()
+        return {
+            chat_id: self._cooldown_end(chat_id)
+            for chat_id in self._send_times.keys() | self._paused_until.keys()
+        }
 
-    def _rested_at(self, chat_id: int) -> float:
-        most, seconds = self._of(chat_id)
-        taken = self._taken.get(chat_id)
-        rested = taken[-1] + seconds / most if taken else 0.0
-        return max(rested, self.free_at(chat_id))
+    def _cooldown_end(self, chat_id: int) -> float:
+        limit, seconds = self._limit_for(chat_id)
+        send_times = self._send_times.get(chat_id)
+        paced_at = send_times[-1] + seconds / limit if send_times else 0.0
+        return max(paced_at, self.available_at(chat_id))
 
-    def _of(self, chat_id: int) -> tuple[int, float]:
+    def _limit_for(self, chat_id: int) -> tuple[int, float]:
         return self._group if chat_id < 0 else self._private
 
-    def _forget_old(self) -> None:
+    def _prune(self) -> None:
         now = self._clock()
-        self._taken = {c: t for c, t in self._taken.items() if t[-1] + self._of(c)[1] > now}
-        self._paused = {c: until for c, until in self._paused.items() if until > now}
+        self._send_times = {
+            chat_id: times
+            for chat_id, times in self._send_times.items()
+            if times[-1] + self._limit_for(chat_id)[1] > now
+        }
+        self._paused_until = {
+            chat_id: until for chat_id, until in self._paused_until.items() if until > now
+        }

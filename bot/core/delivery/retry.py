@@ -5,21 +5,23 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
-from bot.core.delivery.channel import Failure, Outcome
-from storage.outbox import Delivery, State, Verdict
+from bot.core.delivery.channel import SendFailure, SendOutcome
+from storage.outbox import AttemptResult, Delivery, DeliveryState
 
-SHORTEST_BACKOFF = 2.0
-LONGEST_BACKOFF = 5 * 60.0
-DEATHS_BEFORE_QUARANTINE = 3
-TOKEN_IS_TRIED_AGAIN_AFTER = 60.0
-_DOUBLINGS = 10
+MIN_BACKOFF_SECONDS = 2.0
+MAX_BACKOFF_SECONDS = 5 * 60.0
+CRASHES_BEFORE_QUARANTINE = 3
+BAD_TOKEN_RETRY_SECONDS = 60.0
+_MAX_BACKOFF_EXPONENT = 10
 
-PATIENCE = timedelta(minutes=5)
-IS_TRIED_AGAIN_AFTER = timedelta(minutes=10)
-_ANSWERS = frozenset({Outcome.RECIPIENT_GONE, Outcome.PAYLOAD_BAD})
+OUTAGE_THRESHOLD = timedelta(minutes=5)
+OUTAGE_RETRY_DELAY = timedelta(minutes=10)
+_PER_MESSAGE_FAILURES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD})
 
 
-def verdict_on(delivery: Delivery, failure: Failure, *, now: datetime, chance: float) -> Verdict:
+def decide_retry(
+    delivery: Delivery, failure: SendFailure, *, now: datetime, jitter: float
+) -> AttemptResult:
     """Decide whether a failed delivery is given up or retried, and when.
 
     An unreachable recipient or rejected content is final. A migrated group is retried at once under
@@ -28,82 +30,99 @@ def verdict_on(delivery: Delivery, failure: Failure, *, now: datetime, chance: f
     not increase it.
     """
     detail, outcome = failure.detail, failure.outcome
-    later = now + timedelta(seconds=_pause(delivery, failure, chance))
+    retry_at = now + timedelta(seconds=_retry_delay_seconds(delivery, failure, jitter))
     match outcome:
-        case Outcome.RECIPIENT_GONE:
-            return Verdict(State.FAILED, outcome, detail, failure.why)
-        case Outcome.PAYLOAD_BAD:
-            return Verdict(State.FAILED, outcome, detail, "payload")
-        case Outcome.MAYBE_SENT:
-            return Verdict(State.READY, outcome, detail, not_before=later, maybe=1, tries=1)
-        case _ if failure.moved_to:
-            return _after_a_move(delivery, failure, now)
-    burned = 0 if failure.retry_after or outcome is Outcome.TOKEN_BAD else 1
-    return Verdict(State.READY, outcome, detail, not_before=later, tries=burned)
+        case SendOutcome.RECIPIENT_GONE:
+            return AttemptResult(DeliveryState.FAILED, outcome, detail, failure.reason)
+        case SendOutcome.PAYLOAD_BAD:
+            return AttemptResult(DeliveryState.FAILED, outcome, detail, "payload")
+        case SendOutcome.MAYBE_SENT:
+            return AttemptResult(
+                DeliveryState.READY,
+                outcome,
+                detail,
+                not_before=retry_at,
+                added_maybe_sent=1,
+                added_tries=1,
+            )
+        case _ if failure.new_chat_id:
+            return _decide_after_migration(delivery, failure, now)
+    added_tries = 0 if failure.retry_after or outcome is SendOutcome.TOKEN_BAD else 1
+    return AttemptResult(
+        DeliveryState.READY, outcome, detail, not_before=retry_at, added_tries=added_tries
+    )
 
 
-def _after_a_move(delivery: Delivery, failure: Failure, now: datetime) -> Verdict:
+def _decide_after_migration(
+    delivery: Delivery, failure: SendFailure, now: datetime
+) -> AttemptResult:
     """Follow a group to its new id only once, and never into a private chat."""
     outcome, detail = failure.outcome, failure.detail
-    is_group = delivery.chat < 0 and (failure.moved_to or 0) < 0
+    is_group = delivery.chat_id < 0 and (failure.new_chat_id or 0) < 0
     if delivery.has_moved or not is_group:
-        return Verdict(State.FAILED, outcome, detail, "migrated")
-    moved_to = failure.moved_to
-    return Verdict(State.READY, outcome, detail, "moved", not_before=now, moved_to=moved_to)
+        return AttemptResult(DeliveryState.FAILED, outcome, detail, "migrated")
+    new_chat_id = failure.new_chat_id
+    return AttemptResult(
+        DeliveryState.READY, outcome, detail, "moved", not_before=now, new_chat_id=new_chat_id
+    )
 
 
-def verdict_on_death(delivery: Delivery, deaths: int, *, now: datetime, chance: float) -> Verdict:
+def decide_after_crash(
+    delivery: Delivery, crash_count: int, *, now: datetime, jitter: float
+) -> AttemptResult:
     """Decide what happens to a delivery that was being sent when the process died.
 
     It is retried as a possible duplicate, or quarantined once `crash_count`, which includes this
     crash, reaches CRASHES_BEFORE_QUARANTINE. `jitter` is as in `decide_retry`.
     """
     detail = "the process ended between the attempt and its outcome"
-    if deaths >= DEATHS_BEFORE_QUARANTINE:
-        return Verdict(State.QUARANTINED, "died", detail, "deaths", maybe=1)
-    maybe = verdict_on(delivery, Failure(Outcome.MAYBE_SENT), now=now, chance=chance)
-    return Verdict(
-        maybe.state,
+    if crash_count >= CRASHES_BEFORE_QUARANTINE:
+        return AttemptResult(
+            DeliveryState.QUARANTINED, "died", detail, "deaths", added_maybe_sent=1
+        )
+    retry = decide_retry(delivery, SendFailure(SendOutcome.MAYBE_SENT), now=now, jitter=jitter)
+    return AttemptResult(
+        retry.state,
         "died",
         detail,
-        maybe.why,
-        not_before=maybe.not_before,
-        maybe=maybe.maybe,
-        tries=maybe.tries,
+        retry.reason,
+        not_before=retry.not_before,
+        added_maybe_sent=retry.added_maybe_sent,
+        added_tries=retry.added_tries,
     )
 
 
-def _pause(delivery: Delivery, failure: Failure, chance: float) -> float:
+def _retry_delay_seconds(delivery: Delivery, failure: SendFailure, jitter: float) -> float:
     if failure.retry_after:
         return failure.retry_after
-    if failure.outcome is Outcome.TOKEN_BAD:
-        return TOKEN_IS_TRIED_AGAIN_AFTER
-    doubled = SHORTEST_BACKOFF * (1 << min(delivery.tries, _DOUBLINGS))
-    return min(doubled, LONGEST_BACKOFF) * (1 - chance / 4)
+    if failure.outcome is SendOutcome.TOKEN_BAD:
+        return BAD_TOKEN_RETRY_SECONDS
+    backoff = MIN_BACKOFF_SECONDS * (1 << min(delivery.tries, _MAX_BACKOFF_EXPONENT))
+    return min(backoff, MAX_BACKOFF_SECONDS) * (1 - jitter / 4)
 
 
 @dataclass
-class Outages:
+class OutageTracker:
     """Tracks in memory which channels are down; shared by all outbox workers."""
 
-    _since: dict[str, datetime] = field(default_factory=dict)
-    _lately: dict[str, datetime] = field(default_factory=dict)
+    _first_failure_at: dict[str, datetime] = field(default_factory=dict)
+    _last_failure_at: dict[str, datetime] = field(default_factory=dict)
 
-    def failed(self, door: str, failure: Failure, now: datetime) -> None:
+    def record_failure(self, channel: str, failure: SendFailure, now: datetime) -> None:
         """Count a failure towards an outage of the channel.
 
         A rejected message or recipient, or a "retry after" response, proves that the channel is up
         and counts as a success.
         """
-        if failure.outcome in _ANSWERS or failure.retry_after:
-            self.worked(door)
+        if failure.outcome in _PER_MESSAGE_FAILURES or failure.retry_after:
+            self.record_success(channel)
             return
-        self._since.setdefault(door, now)
-        self._lately[door] = now
+        self._first_failure_at.setdefault(channel, now)
+        self._last_failure_at[channel] = now
 
-    def worked(self, door: str) -> None:
+    def record_success(self, channel: str) -> None:
         """Mark the channel as up, ending any outage."""
-        self._since.pop(door, None)
+        self._first_failure_at.pop(channel, None)
 
     def list_down(self, now: datetime) -> list[str]:
         """Return the names of channels that have only failed for OUTAGE_THRESHOLD or longer.
@@ -111,8 +130,8 @@ class Outages:
         A channel leaves the list OUTAGE_RETRY_DELAY after its last failure, so it is tried again.
         """
         return [
-            door
-            for door, since in self._since.items()
-            if self._lately[door] - since >= PATIENCE
-            and now - self._lately[door] < IS_TRIED_AGAIN_AFTER
+            channel
+            for channel, first_failure_at in self._first_failure_at.items()
+            if self._last_failure_at[channel] - first_failure_at >= OUTAGE_THRESHOLD
+            and now - self._last_failure_at[channel] < OUTAGE_RETRY_DELAY
         ]

@@ -7,68 +7,75 @@ from typing import TYPE_CHECKING, TypeVar
 
 import structlog
 
-from bot.address import Address, telegram_account
-from bot.core.inbound.events import Incoming, InGroup, Pressed, Reached, Said, text_length
-from bot.core.inbound.form_input import CutMessages
-from bot.core.inbound.reply import Reply, is_document, note_screen
-from bot.core.inbound.router import Router, offered
-from bot.core.inbound.throttling import DoubleTapGuard, Flood, Reaction
-from bot.ui.callbacks import UnknownCallbackError, is_lasting
+from bot.address import Address, telegram_address
+from bot.core.inbound.events import (
+    ButtonPress,
+    GroupCommand,
+    InboundEvent,
+    IncomingUpdate,
+    ReachabilityChange,
+    text_length,
+)
+from bot.core.inbound.form_input import SplitMessageDetector
+from bot.core.inbound.reply import Reply, is_permanent_reply, track_live_cards
+from bot.core.inbound.router import Router, hide_unavailable_buttons
+from bot.core.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecision
+from bot.ui.callbacks import UnknownCallbackError, is_marked_permanent
 from bot.ui.feature import Command
-from bot.ui.i18n import Language, guessed
-from bot.ui.parsing.text import LONGEST_MESSAGE
-from bot.ui.permissions import Actor, actor_of
+from bot.ui.i18n import Language, language_from_code
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.ui.permissions import Actor, load_actor
 from bot.ui.request import Request, Sender
 from bot.ui.screen import Screen, Text, screen
-from storage.database import Busy
+from storage.database import DatabaseUnavailableError
 
 if TYPE_CHECKING:
     from collections.abc import Callable
     from datetime import datetime
 
-    from bot.core.inbound.form_input import OpenForms
-    from bot.people.privacy.rules import Standing
+    from bot.core.inbound.form_input import OpenFormTracker
+    from bot.people.accounts.rules import Standing
     from bot.ui.app_context import AppContext
     from bot.ui.forms.engine import Draft
     from storage.database import Database
     from storage.live_cards import LiveCard
     from storage.store import Store
 
-_MOST_PEOPLE = 1_000
+_MAX_TRACKED_USERS = 1_000
 _TEXT_TOO_LONG = Screen(
-    (Text.of("text-too-long", limit=LONGEST_MESSAGE),), send_as_new=True, refused=True
+    (Text.of("text-too-long", limit=MAX_MESSAGE_UTF16_UNITS),), send_as_new=True, is_refusal=True
 )
 T = TypeVar("T")
 
 log = structlog.get_logger(__name__)
 
 
-class Dispatch:
+class Dispatcher:
     """The entry point for all channels: identifies the user, throttles, routes, renders."""
 
     def __init__(
         self,
         database: Database,
         app_context: AppContext,
-        open_forms: OpenForms,
+        open_forms: OpenFormTracker,
         *,
         now: Callable[[], datetime],
-        flood: Flood,
+        throttle: Throttle,
         bot_id: int,
     ) -> None:
         """`now` is read once per transaction, after BEGIN. `bot_id` scopes the update ids."""
         self._database = database
-        self._house = app_context
+        self._app_context = app_context
         self._router = Router(app_context)
         self._now = now
-        self._flood = flood
-        self._cut_messages = CutMessages()
-        self._documents = DoubleTapGuard()
-        self._forms = open_forms
-        self._pressed: dict[Address, datetime] = {}
+        self._throttle = throttle
+        self._split_messages = SplitMessageDetector()
+        self._double_tap_guard = DoubleTapGuard()
+        self._open_forms = open_forms
+        self._last_pressed_at: dict[Address, datetime] = {}
         self._bot_id = bot_id
 
-    async def decide(self, incoming: Incoming) -> Reply | None:
+    async def handle(self, incoming: IncomingUpdate) -> Reply | None:
         """Process an update, commit, and return the reply to send, or None for no reply.
 
         A duplicate update only shows the current state. If a handler raises unexpectedly, its
@@ -79,82 +86,88 @@ class Dispatch:
             DatabaseUnavailableError: If the database is locked or cannot be written to.
         """
         try:
-            return await self._database.transaction(lambda store: self._decided(store, incoming))
-        except Busy:
+            return await self._database.transaction(
+                lambda store: self._handle_in_transaction(store, incoming)
+            )
+        except DatabaseUnavailableError:
             raise
-        except Exception as bug:  # noqa: BLE001 - any bug must end in an apology
-            return await self._apologised(incoming, bug)
+        except Exception as error:  # noqa: BLE001 - any bug must end in an apology
+            return await self._handle_error(incoming, error)
 
-    def _decided(self, store: Store, incoming: Incoming) -> Reply | None:
+    def _handle_in_transaction(self, store: Store, incoming: IncomingUpdate) -> Reply | None:
         now = self._now()
-        is_new = store.inbox.take(self._bot_id, incoming.update_id, now)
+        is_new = store.inbox.mark_handled(self._bot_id, incoming.update_id, now)
         standing = store.people.find_standing(incoming.sender.address)
-        request = self._request(store, incoming.sender, standing, now)
-        if isinstance(incoming.said, Reached):
-            _note_reach(request, standing, incoming.said)
+        request = self._build_request(store, incoming.sender, standing, now)
+        if isinstance(incoming.event, ReachabilityChange):
+            _update_reachability(request, standing, incoming.event)
             return None
         if standing is not None:
-            store.people.mark_reachable(standing.person.id, by=incoming.sender.address.channel)
-        draft = self._forms.find(request, incoming, is_new=is_new) if standing else None
-        reply = self._weighed(request, incoming, draft, is_new=is_new)
+            store.people.mark_reachable(standing.person.id, channel=incoming.sender.address.channel)
+        draft = self._open_forms.find_draft(request, incoming, is_new=is_new) if standing else None
+        reply = self._throttle_and_route(request, incoming, draft, is_new=is_new)
         if standing:
-            self._forms.note(request, incoming)
+            self._open_forms.record_channel(request, incoming)
         return reply
 
-    def _weighed(
-        self, request: Request, incoming: Incoming, draft: Draft | None, *, is_new: bool
+    def _throttle_and_route(
+        self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
     ) -> Reply | None:
-        is_private = not isinstance(incoming.said, InGroup)
-        who = incoming.sender.address if is_private else telegram_account(incoming.chat_id)
-        if self._cut_messages.is_rest(incoming):
+        is_private = not isinstance(incoming.event, GroupCommand)
+        address = incoming.sender.address if is_private else telegram_address(incoming.chat_id)
+        if self._split_messages.is_continuation(incoming):
             return None
-        match self._flood.weigh(who, costs=self._costs(incoming, draft, is_new=is_new)):
-            case Reaction.SILENT:
+        match self._throttle.admit(
+            address, costs_token=self._costs_token(incoming, draft, is_new=is_new)
+        ):
+            case ThrottleDecision.IGNORE:
                 return None
-            case Reaction.WARN:
-                warning = _warning(incoming.said)
-                return self._reply(request, warning, incoming.said) if is_private else None
-        if isinstance(incoming.said, Pressed | Command):
-            self._note_press(who, request.now)
-        if text_length(incoming.said) > LONGEST_MESSAGE:
-            answer: Screen | None = _TEXT_TOO_LONG
+            case ThrottleDecision.WARN:
+                warning = _throttle_warning_screen(incoming.event)
+                return self._build_reply(request, warning, incoming.event) if is_private else None
+        if isinstance(incoming.event, ButtonPress | Command):
+            self._record_press_time(address, request.now)
+        if text_length(incoming.event) > MAX_MESSAGE_UTF16_UNITS:
+            response: Screen | None = _TEXT_TOO_LONG
         else:
-            answer = self._router.answered(request, incoming, draft, is_new=is_new)
-        if answer is not None and answer.refused:
-            self._flood.charge(who)
-        if answer is None:
+            response = self._router.route(request, incoming, draft, is_new=is_new)
+        if response is not None and response.is_refusal:
+            self._throttle.charge(address)
+        if response is None:
             return None
-        said = self._reply(request, answer, incoming.said)
-        reply = self._documents.spared(incoming, said, request.now)
-        note_screen(request, incoming.said, reply)
+        unguarded_reply = self._build_reply(request, response, incoming.event)
+        reply = self._double_tap_guard.adjust_reply(incoming, unguarded_reply, request.now)
+        track_live_cards(request, incoming.event, reply)
         return reply
 
-    async def look_again(self, card: LiveCard) -> Reply | None:
+    async def render_live_card(self, card: LiveCard) -> Reply | None:
         """Render a live card's current state, or return None if its viewer lost access."""
 
         def unit(store: Store) -> Reply | None:
-            address = telegram_account(card.telegram_id)
+            address = telegram_address(card.telegram_id)
             standing = store.people.find_standing(address)
             name = standing.person.name if standing else ""
             sender = Sender(address, name)
-            request = self._request(store, sender, standing, self._now())
-            shown = self._router.shown_again(request, card.press)
-            if shown is None:
+            request = self._build_request(store, sender, standing, self._now())
+            response = self._router.refresh_screen(request, card.press)
+            if response is None:
                 return None
-            return self._reply(request, replace(shown, permanent=is_lasting(card.press)), None)
+            return self._build_reply(
+                request, replace(response, permanent=is_marked_permanent(card.press)), None
+            )
 
         return await self._database.read(unit)
 
-    async def look_into(self, sender: Sender, unit: Callable[[Request], T]) -> T:
+    async def read_as(self, sender: Sender, unit: Callable[[Request], T]) -> T:
         """Call `unit` with a read-only request on behalf of `sender`; return its result."""
 
-        def looked(store: Store) -> T:
+        def run(store: Store) -> T:
             standing = store.people.find_standing(sender.address)
-            return unit(self._request(store, sender, standing, self._now()))
+            return unit(self._build_request(store, sender, standing, self._now()))
 
-        return await self._database.read(looked)
+        return await self._database.read(run)
 
-    async def look(self, incoming: Incoming) -> Reply | None:
+    async def handle_read_only(self, incoming: IncomingUpdate) -> Reply | None:
         """Return the reply that shows the current state for an update, without acting on it.
 
         The update is neither recorded nor throttled. None means that there is nothing to show.
@@ -165,118 +178,129 @@ class Dispatch:
 
         def unit(store: Store) -> Reply | None:
             standing = store.people.find_standing(incoming.sender.address)
-            request = self._request(store, incoming.sender, standing, self._now())
+            request = self._build_request(store, incoming.sender, standing, self._now())
             draft = store.drafts.find_open(request.actor.id) if standing else None
-            shown = self._router.answered(request, incoming, draft, is_new=False)
-            return self._reply(request, shown, incoming.said) if shown else None
+            response = self._router.route(request, incoming, draft, is_new=False)
+            return self._build_reply(request, response, incoming.event) if response else None
 
         return await self._database.read(unit)
 
-    def only_shows(self, data: str) -> bool:
+    def is_read_only_callback(self, data: str) -> bool:
         """Return whether encoded callback data only shows a screen; False if it is unknown."""
         try:
-            callback = self._house.renderer.codec.decode(data)
+            callback = self._app_context.renderer.codec.decode(data)
         except UnknownCallbackError:
             return False
-        return self._house.routes[type(callback)].only_shows
+        return self._app_context.routes[type(callback)].is_read_only
 
-    def _costs(self, incoming: Incoming, draft: Draft | None, *, is_new: bool) -> bool:
+    def _costs_token(self, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool) -> bool:
         if not is_new:
             return True
-        if isinstance(incoming.said, Pressed):
-            return not self._flood.is_fresh(incoming.chat_id, incoming.said.message_id)
-        return draft is None or isinstance(incoming.said, Command | InGroup)
+        if isinstance(incoming.event, ButtonPress):
+            return not self._throttle.use_free_press(incoming.chat_id, incoming.event.message_id)
+        return draft is None or isinstance(incoming.event, Command | GroupCommand)
 
-    def _request(
+    def _build_request(
         self, store: Store, sender: Sender, standing: Standing | None, now: datetime
     ) -> Request:
         if standing is None:
-            language = guessed(sender.language_code, self._house.default_language)
+            language = language_from_code(sender.language_code, self._app_context.default_language)
             stranger = Actor(sender.address)
-            return Request(now, store, self._house, stranger, language, sender)
+            return Request(now, store, self._app_context, stranger, language, sender)
         person = standing.person
-        actor = actor_of(store, sender.address, standing)
-        pressed_at = self._pressed.get(sender.address)
+        actor = load_actor(store, sender.address, standing)
+        pressed_at = self._last_pressed_at.get(sender.address)
         language = Language(person.language)
-        return Request(now, store, self._house, actor, language, sender, pressed_at=pressed_at)
-
-    def _note_press(self, who: Address, now: datetime) -> None:
-        """Remember the time of the last press or command, for the most recent users only."""
-        self._pressed.pop(who, None)
-        self._pressed[who] = now
-        while len(self._pressed) > _MOST_PEOPLE:
-            del self._pressed[next(iter(self._pressed))]
-
-    def _reply(self, request: Request, answer: Screen, said: Said | None) -> Reply:
-        answer = offered(request, answer)
-        language = Language(answer.language) if answer.language else request.language
-        rendered, lasts = request.rendered(answer, language), is_document(request, answer, said)
-        return Reply(
-            rendered=rendered.lasting() if lasts else rendered,
-            kept=answer.send_as_new or answer.permanent,
-            paper=answer.file,
-            receipts=tuple(request.receipts),
-            roles=request.actor.roles,
-            language=language,
-            lasts=lasts,
-            renews=answer.edit_in_place,
-            moves_on=answer.remove_buttons,
-            refused=answer.refused,
+        return Request(
+            now, store, self._app_context, actor, language, sender, last_action_at=pressed_at
         )
 
-    async def _apologised(self, incoming: Incoming, bug: Exception) -> Reply | None:
+    def _record_press_time(self, address: Address, now: datetime) -> None:
+        """Remember the time of the last press or command, for the most recent users only."""
+        self._last_pressed_at.pop(address, None)
+        self._last_pressed_at[address] = now
+        while len(self._last_pressed_at) > _MAX_TRACKED_USERS:
+            del self._last_pressed_at[next(iter(self._last_pressed_at))]
+
+    def _build_reply(self, request: Request, response: Screen, event: InboundEvent | None) -> Reply:
+        response = hide_unavailable_buttons(request, response)
+        language = Language(response.language) if response.language else request.language
+        rendered, permanent = (
+            request.render(response, language),
+            is_permanent_reply(request, response, event),
+        )
+        return Reply(
+            rendered=rendered.as_permanent() if permanent else rendered,
+            send_as_new=response.send_as_new or response.permanent,
+            file=response.file,
+            receipt_ids=tuple(request.receipt_ids),
+            roles=request.actor.roles,
+            language=language,
+            permanent=permanent,
+            edit_in_place=response.edit_in_place,
+            remove_buttons=response.remove_buttons,
+            refused=response.is_refusal,
+        )
+
+    async def _handle_error(self, incoming: IncomingUpdate, error: Exception) -> Reply | None:
         """Log an unexpected error and return an apology, or None if that fails too.
 
         The update is recorded either way, or it would be redelivered for ever and block the others.
         """
-        code = self._house.new_ref()[:6]
-        log.error("an update failed", update_id=incoming.update_id, code=code, exc_info=bug)
+        error_code = self._app_context.new_ref()[:6]
+        log.error("an update failed", update_id=incoming.update_id, code=error_code, exc_info=error)
         try:
-            return await self._excused(incoming, bug, code)
-        except Busy:
+            return await self._report_and_apologise(incoming, error, error_code)
+        except DatabaseUnavailableError:
             raise
-        except Exception as worse:
-            log.exception("not even an apology", update_id=incoming.update_id, exc_info=worse)
+        except Exception as apology_error:
+            log.exception(
+                "not even an apology", update_id=incoming.update_id, exc_info=apology_error
+            )
 
         def unit(store: Store) -> None:
-            id_, now = incoming.update_id, self._now()
-            store.inbox.take(self._bot_id, id_, now, fault=code)
+            update_id, now = incoming.update_id, self._now()
+            store.inbox.mark_handled(self._bot_id, update_id, now, error_code=error_code)
 
         await self._database.transaction(unit)
         return None
 
-    async def _excused(self, incoming: Incoming, bug: Exception, code: str) -> Reply:
+    async def _report_and_apologise(
+        self, incoming: IncomingUpdate, error: Exception, error_code: str
+    ) -> Reply:
         def unit(store: Store) -> Reply:
             now = self._now()
-            store.inbox.take(self._bot_id, incoming.update_id, now, fault=code)
+            store.inbox.mark_handled(self._bot_id, incoming.update_id, now, error_code=error_code)
             standing = store.people.find_standing(incoming.sender.address)
-            request = self._request(store, incoming.sender, standing, now)
-            _report_fault(request, bug, code)
-            sentence = Text.of("apology", code=code)
-            is_press = isinstance(incoming.said, Pressed)
-            apology = Screen((), alert=sentence) if is_press else screen(sentence)
-            return self._reply(request, apology, incoming.said)
+            request = self._build_request(store, incoming.sender, standing, now)
+            _notify_organisers_of_error(request, error, error_code)
+            message = Text.of("apology", code=error_code)
+            is_press = isinstance(incoming.event, ButtonPress)
+            apology = Screen((), alert=message) if is_press else screen(message)
+            return self._build_reply(request, apology, incoming.event)
 
         return await self._database.transaction(unit)
 
 
-def _note_reach(request: Request, standing: Standing | None, said: Reached) -> None:
+def _update_reachability(
+    request: Request, standing: Standing | None, event: ReachabilityChange
+) -> None:
     if standing is None:
         return
-    if not said.can_be_written_to:
+    if not event.is_reachable:
         request.store.people.mark_unreachable(standing.person.id, request.now)
     else:
         request.store.people.mark_reachable(standing.person.id)
 
 
-def _report_fault(request: Request, bug: Exception, code: str) -> None:
+def _notify_organisers_of_error(request: Request, error: Exception, error_code: str) -> None:
     """Notify each organiser at most once a day per exception class."""
-    notice = screen(Text.of("fault-notice", code=code, kind=type(bug).__name__))
-    about = f"{type(bug).__name__}:{request.today.isoformat()}"
+    notice = screen(Text.of("fault-notice", code=error_code, kind=type(error).__name__))
+    key = f"{type(error).__name__}:{request.today.isoformat()}"
     for organiser in request.store.organisers.list_all():
-        request.notify(organiser, notice, kind="fault", key=about)
+        request.notify(organiser, notice, kind="fault", key=key)
 
 
-def _warning(said: object) -> Screen:
+def _throttle_warning_screen(event: object) -> Screen:
     warning = Text("flood-warning")
-    return Screen((), alert=warning) if isinstance(said, Pressed) else screen(warning)
+    return Screen((), alert=warning) if isinstance(event, ButtonPress) else screen(warning)

@@ -6,14 +6,14 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
 from bot.address import Address
-from bot.ui.callbacks import is_lasting
+from bot.ui.callbacks import is_marked_permanent
 from bot.ui.feature import ChatMembership, Command
-from bot.ui.parsing.rich_text import words
+from bot.ui.parsing.rich_text import strip_html
 from bot.ui.request import ForwardedFrom, Sender
 
 
 @dataclass(frozen=True)
-class Pressed:
+class ButtonPress:
     """A button was pressed under one of the bot's messages."""
 
     data: str
@@ -27,9 +27,9 @@ class Pressed:
     """When the message got its current buttons, if the channel knows."""
 
     @property
-    def is_on_document(self) -> bool:
+    def is_on_permanent(self) -> bool:
         """Whether the message is permanent: another screen must not overwrite it."""
-        return is_lasting(self.data)
+        return is_marked_permanent(self.data)
 
 
 @dataclass(frozen=True)
@@ -43,7 +43,7 @@ class RepliedTo:
 
 
 @dataclass(frozen=True)
-class Typed:
+class TextMessage:
     """A text typed in a chat or into a field of the web page."""
 
     text: str
@@ -52,10 +52,10 @@ class Typed:
     """The same text with its formatting."""
     message_id: int = field(default=0, compare=False)
     replied_to: RepliedTo | None = field(default=None, compare=False)
-    speaker: ForwardedFrom | None = field(default=None, compare=False)
-    is_sought: bool = field(default=False, compare=False)
+    forwarded_from: ForwardedFrom | None = field(default=None, compare=False)
+    is_search: bool = field(default=False, compare=False)
     """Whether it was entered in a search field."""
-    asked: int | None = field(default=None, compare=False)
+    draft_version: int | None = field(default=None, compare=False)
     """The draft that a web field belonged to; 0 for none. None in a chat, which cannot tell."""
 
 
@@ -66,11 +66,11 @@ class SharedContact:
     phone: str
     owner: Address | None
     """The account that the phone number belongs to, if the channel knows."""
-    card: str = field(default="", compare=False)
+    vcard: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True)
-class SentFile:
+class FileMessage:
     """A document or photo sent by a user."""
 
     reference: str
@@ -83,18 +83,18 @@ class SentFile:
     album: str = field(default="", compare=False)
     """The id shared by the files of an album, which arrive separately; otherwise ""."""
     message_id: int = field(default=0, compare=False)
-    card: str = field(default="", compare=False)
+    vcard: str = field(default="", compare=False)
     """The content of the file if it is a vCard; otherwise ""."""
-    asked: int | None = field(default=None, compare=False)
+    draft_version: int | None = field(default=None, compare=False)
     """See `TextMessage.draft_version`."""
 
 
 @dataclass(frozen=True)
-class Mailed:
+class EmailReceived:
     """An incoming email. It never counts as a button press or an answer to a form."""
 
     text: str
-    name: str
+    email_id: str
     """The email's own Message-ID."""
     subject: str
     files: tuple[str, ...] = ()
@@ -103,72 +103,72 @@ class Mailed:
 
 
 @dataclass(frozen=True)
-class Unreadable:
+class UnsupportedMessage:
     """A message that the bot cannot use, such as a sticker, voice message or location."""
 
 
 @dataclass(frozen=True)
-class Edited:
+class MessageEdit:
     """A user edited an earlier message."""
 
-    now: Typed | SentFile | None = None
+    message: TextMessage | FileMessage | None = None
     """The new content; None if it is of a kind that cannot answer a question."""
 
 
 @dataclass(frozen=True)
-class Reached:
+class ReachabilityChange:
     """A user blocked or unblocked the bot."""
 
-    can_be_written_to: bool
+    is_reachable: bool
 
 
 @dataclass(frozen=True)
-class InGroup:
+class GroupCommand:
     """A command in a group chat, which is answered with a link to the private chat."""
 
-    bot: str = ""
+    bot_username: str = ""
     """The bot named in "/command@bot"; "" if none was."""
 
 
-Said = (
+InboundEvent = (
     Command
-    | Pressed
-    | Typed
+    | ButtonPress
+    | TextMessage
     | SharedContact
-    | SentFile
-    | Mailed
-    | Unreadable
-    | Edited
-    | Reached
-    | InGroup
+    | FileMessage
+    | EmailReceived
+    | UnsupportedMessage
+    | MessageEdit
+    | ReachabilityChange
+    | GroupCommand
     | ChatMembership
 )
 
 
 @dataclass(frozen=True)
-class Incoming:
+class IncomingUpdate:
     """An event with its sender and the chat that it came from."""
 
     update_id: int
     """Used to recognise an update that is delivered twice."""
     chat_id: int
     sender: Sender
-    said: Said
-    by_page: bool = field(default=False, compare=False)
+    event: InboundEvent
+    is_from_web: bool = field(default=False, compare=False)
 
     @property
     def album(self) -> str:
         """The album id if the event is a file in an album; otherwise ""."""
-        return self.said.album if isinstance(self.said, SentFile) else ""
+        return self.event.album if isinstance(self.event, FileMessage) else ""
 
 
-def text_length(said: Said | None) -> int:
+def text_length(event: InboundEvent | None) -> int:
     """Return the number of characters in a message, caption or command argument; 0 for others."""
-    match said:
-        case Typed(text=text) | Mailed(text=text) | Command(payload=text):
+    match event:
+        case TextMessage(text=text) | EmailReceived(text=text) | Command(payload=text):
             return len(text)
-        case SentFile(caption=caption):
-            return len(words(caption))
-        case Edited(now=message):
+        case FileMessage(caption=caption):
+            return len(strip_html(caption))
+        case MessageEdit(message=message):
             return text_length(message)
     return 0

@@ -7,74 +7,90 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.address import Address
-from bot.core.inbound.events import Edited, Incoming, Mailed, SentFile, SharedContact, Typed
+from bot.core.inbound.events import (
+    EmailReceived,
+    FileMessage,
+    IncomingUpdate,
+    MessageEdit,
+    SharedContact,
+    TextMessage,
+)
 from bot.refusal import Refusal
 from bot.ui.feature import FreeMessage
 from bot.ui.forms import engine as forms
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.multi_message import gathered
-from bot.ui.forms.services import take_answer, take_navigation, take_part
-from bot.ui.parsing.rich_text import RichText, words
-from bot.ui.parsing.text import LONGEST_MESSAGE
+from bot.ui.forms.multi_message import collected_parts
+from bot.ui.forms.services import handle_answer, handle_answer_part, handle_typed_navigation
+from bot.ui.parsing.rich_text import RichText, strip_html
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.request import Request
-from bot.ui.screen import Screen, Tappable, Text, screen
-from storage.files import Sent
+from bot.ui.screen import Linkified, Screen, Text, screen
+from storage.files import NewFile
 
-FILE_LIMIT = 20 * 1024 * 1024
+MAX_FILE_BYTES = 20 * 1024 * 1024
 
-_MOST = 1_000
+_MAX_TRACKED_DRAFTS = 1_000
 
-SENT_TOGETHER = timedelta(seconds=2)
-_MOST_PEOPLE = 1_000
+SPLIT_MESSAGE_WINDOW = timedelta(seconds=2)
+_MAX_TRACKED_USERS = 1_000
 
 
-def is_known_to(draft: Draft, said: object) -> bool:
+def is_edit_of_answer(draft: Draft, event: object) -> bool:
     """Return whether the event edits a message that answered a question of this draft."""
-    number = str(said.now.message_id) if isinstance(said, Edited) and said.now else ""
-    return number in draft.messages
+    message_id = (
+        str(event.message.message_id) if isinstance(event, MessageEdit) and event.message else ""
+    )
+    return message_id in draft.messages
 
 
-def answered_elsewhere(said: Typed | SentFile) -> Screen:
+def question_closed_screen(event: TextMessage | FileMessage) -> Screen:
     """Say that the question was closed, as in another tab, and quote the unused answer."""
-    typed = words(_written(said).html)
-    back = [Text.of("form-answer-back", text=Tappable(typed))] if typed else []
-    return screen(Text("form-answered-elsewhere"), *back)
+    text = strip_html(_to_rich_text(event).html)
+    quote = [Text.of("form-answer-back", text=Linkified(text))] if text else []
+    return screen(Text("form-answered-elsewhere"), *quote)
 
 
-def at_its_question(request: Request, said: object, form: forms.Form, draft: Draft) -> Draft:
+def link_message_to_question(
+    request: Request, event: object, form: forms.Form, draft: Draft
+) -> Draft:
     """Record which question a message answers; save and return the updated draft.
 
     An edited message moves the draft back to the question that it answered. Call this before
     validation: the link must survive a refusal, so that the user can fix the answer by editing it.
     """
-    if isinstance(said, Edited) and said.now:
-        draft = forms.jumped(form, draft, draft.messages[str(said.now.message_id)])
-    elif isinstance(said, SentFile) and _question_for_files(form, draft):
+    if isinstance(event, MessageEdit) and event.message:
+        draft = forms.jump_to_question(form, draft, draft.messages[str(event.message.message_id)])
+    elif isinstance(event, FileMessage) and _find_attachment_question(form, draft):
         return draft
-    elif isinstance(said, Typed | SentFile) and draft.step != forms.REVIEW:
-        draft = replace(draft, messages={**draft.messages, str(said.message_id): draft.step})
+    elif isinstance(event, TextMessage | FileMessage) and draft.step != forms.REVIEW_STEP:
+        draft = replace(draft, messages={**draft.messages, str(event.message_id): draft.step})
     else:
         return draft
-    request.store.drafts.keep(request.actor.id, draft, request.now)
+    request.store.drafts.save_as_open(request.actor.id, draft, request.now)
     return draft
 
 
-def unasked(said: object) -> FreeMessage | None:
+def to_free_message(event: object) -> FreeMessage | None:
     """Convert a text, file, email or edit for the features' hooks; None for other events."""
-    now = said.now if isinstance(said, Edited) else said
-    if isinstance(now, Mailed):
-        written = RichText(html.escape(now.text, quote=False), " ".join(now.files))
-        return FreeMessage(0, written, letter=(now.name, now.subject))
-    if not isinstance(now, Typed | SentFile):
+    content = event.message if isinstance(event, MessageEdit) else event
+    if isinstance(content, EmailReceived):
+        rich_text = RichText(html.escape(content.text, quote=False), " ".join(content.files))
+        return FreeMessage(0, rich_text, email_headers=(content.email_id, content.subject))
+    if not isinstance(content, TextMessage | FileMessage):
         return None
-    message, is_edited = FreeMessage(now.message_id, _written(now)), isinstance(said, Edited)
-    if isinstance(now, SentFile):
-        return replace(message, album=now.album, file_name=now.name, is_edited=is_edited)
-    loose = replace(message, speaker=now.speaker, is_sought=now.is_sought)
-    return replace(loose, is_edited=is_edited)
+    message, is_edited = (
+        FreeMessage(content.message_id, _to_rich_text(content)),
+        isinstance(event, MessageEdit),
+    )
+    if isinstance(content, FileMessage):
+        return replace(message, album_id=content.album, file_name=content.name, is_edited=is_edited)
+    text_message = replace(
+        message, forwarded_from=content.forwarded_from, is_search=content.is_search
+    )
+    return replace(text_message, is_edited=is_edited)
 
 
-def into_form(request: Request, said: object, form: forms.Form, draft: Draft) -> Screen:
+def apply_form_input(request: Request, event: object, form: forms.Form, draft: Draft) -> Screen:
     """Use a new or edited message as an answer to the form and return the next screen.
 
     A file sent during a text question goes to the form's attachment question, if it has one, and
@@ -83,172 +99,209 @@ def into_form(request: Request, said: object, form: forms.Form, draft: Draft) ->
     Raises:
         Refusal: If the question does not accept this input.
     """
-    said = said.now if isinstance(said, Edited) else said
-    is_amid = draft.step != forms.REVIEW and _question_for_files(form, draft) is not None
-    if isinstance(said, SentFile) and said.caption and is_amid:
-        return _file_and_answer(request, said, form, draft)
-    return _answer(request, said, form, draft)
+    event = event.message if isinstance(event, MessageEdit) else event
+    accepts_extra_file = (
+        draft.step != forms.REVIEW_STEP and _find_attachment_question(form, draft) is not None
+    )
+    if isinstance(event, FileMessage) and event.caption and accepts_extra_file:
+        return _apply_file_and_caption(request, event, form, draft)
+    return _apply_answer(request, event, form, draft)
 
 
-def _answer(request: Request, said: object, form: forms.Form, draft: Draft) -> Screen:
-    if isinstance(said, SentFile) and (waiting := _question_for_files(form, draft)):
-        draft = forms.jumped(form, draft, waiting.key)
-        request.store.drafts.keep(request.actor.id, draft, request.now)
-    question = forms.question_at(form, draft)
-    takes = question.takes if question else forms.Takes.TEXT
-    if isinstance(said, Typed) and (moved := take_navigation(request, draft, said.text)):
-        is_bare = takes is forms.Takes.CONTACT and not moved.keys
-        return with_first_words_ahead(moved) if is_bare else moved
-    if takes is forms.Takes.MESSAGE and isinstance(said, Typed | SentFile):
-        return _message_into_form(request, said, question, draft)
-    match said:
-        case Typed(text=text) if takes is not forms.Takes.FILE:
-            return take_answer(request, draft, text)
-        case SharedContact(phone=phone, owner=owner) if takes is forms.Takes.CONTACT:
+def _apply_answer(request: Request, event: object, form: forms.Form, draft: Draft) -> Screen:
+    if isinstance(event, FileMessage) and (file_question := _find_attachment_question(form, draft)):
+        draft = forms.jump_to_question(form, draft, file_question.key)
+        request.store.drafts.save_as_open(request.actor.id, draft, request.now)
+    question = forms.current_question(form, draft)
+    input_kind = question.input_kind if question else forms.InputKind.TEXT
+    if isinstance(event, TextMessage) and (
+        next_screen := handle_typed_navigation(request, draft, event.text)
+    ):
+        closes_keyboard = input_kind is forms.InputKind.CONTACT and not next_screen.reply_keyboard
+        return with_keyboard_removed(next_screen) if closes_keyboard else next_screen
+    if input_kind is forms.InputKind.MESSAGE and isinstance(event, TextMessage | FileMessage):
+        return _apply_message_answer(request, event, question, draft)
+    match event:
+        case TextMessage(text=text) if input_kind is not forms.InputKind.FILE:
+            return handle_answer(request, draft, text)
+        case SharedContact(phone=phone, owner=owner) if input_kind is forms.InputKind.CONTACT:
             if owner != request.actor.address:
                 raise Refusal("form-contact-foreign")
-            return take_answer(request, draft, f"+{phone.lstrip('+')}")
-        case SharedContact(card=card) | SentFile(card=card) if card and takes is forms.Takes.CARD:
-            return take_answer(request, draft, card)
-        case SentFile() as file if question is not None and takes is forms.Takes.FILE:
-            _check_file(file, question.kinds)
-            _expect(request, file, owner=request.actor.id)
-            return take_answer(request, draft, file.reference)
-    raise Refusal(_expected(question))
+            return handle_answer(request, draft, f"+{phone.lstrip('+')}")
+        case SharedContact(vcard=vcard) | FileMessage(vcard=vcard) if (
+            vcard and input_kind is forms.InputKind.CARD
+        ):
+            return handle_answer(request, draft, vcard)
+        case FileMessage() as file if question is not None and input_kind is forms.InputKind.FILE:
+            _check_file(file, question.file_extensions)
+            _queue_download(request, file, owner_id=request.actor.id)
+            return handle_answer(request, draft, file.reference)
+    raise Refusal(_wrong_input_key(question))
 
 
-def _file_and_answer(request: Request, said: SentFile, form: forms.Form, draft: Draft) -> Screen:
-    filed = _answer(request, replace(said, caption=""), form, draft)
-    since = request.store.drafts.find_open(request.actor.id)
-    if filed.refused or since is None:
-        return filed
-    return take_answer(request, forms.jumped(form, since, draft.step), words(said.caption))
+def _apply_file_and_caption(
+    request: Request, event: FileMessage, form: forms.Form, draft: Draft
+) -> Screen:
+    file_screen = _apply_answer(request, replace(event, caption=""), form, draft)
+    updated_draft = request.store.drafts.find_open(request.actor.id)
+    if file_screen.is_refusal or updated_draft is None:
+        return file_screen
+    return handle_answer(
+        request, forms.jump_to_question(form, updated_draft, draft.step), strip_html(event.caption)
+    )
 
 
-def _question_for_files(form: forms.Form, draft: Draft) -> forms.Question | None:
+def _find_attachment_question(form: forms.Form, draft: Draft) -> forms.Question | None:
     """Return the question that collects files sent during the review or a text question."""
-    waiting = next((q for q in form.questions if q.waits and q.takes is forms.Takes.FILE), None)
-    present = forms.question_at(form, draft)
-    return waiting if present is None or present.takes is forms.Takes.TEXT else None
+    file_question = next(
+        (
+            question
+            for question in form.questions
+            if question.on_demand and question.input_kind is forms.InputKind.FILE
+        ),
+        None,
+    )
+    current = forms.current_question(form, draft)
+    return file_question if current is None or current.input_kind is forms.InputKind.TEXT else None
 
 
-def with_first_words_ahead(shown: Screen) -> Screen:
+def with_keyboard_removed(response: Screen) -> Screen:
     """Return the screen with a preceding message that removes the reply keyboard.
 
     Telegram cannot remove a keyboard in a message with inline buttons. The first paragraph becomes
     the extra message; if it is the only one, a note that the form is saved is used.
     """
-    first, *others = shown.paragraphs
+    first, *others = response.paragraphs
     if not others:
-        return replace(shown, closing=Text("form-kept"))
-    return replace(shown, closing=first, paragraphs=tuple(others))
+        return replace(response, keyboard_removal_text=Text("form-kept"))
+    return replace(response, keyboard_removal_text=first, paragraphs=tuple(others))
 
 
-def _message_into_form(
-    request: Request, said: Typed | SentFile, question: forms.Question | None, draft: Draft
+def _apply_message_answer(
+    request: Request,
+    event: TextMessage | FileMessage,
+    question: forms.Question | None,
+    draft: Draft,
 ) -> Screen:
     """Use a formatted message as the whole answer, or as one part of it."""
-    if isinstance(said, SentFile):
-        _expect(request, said, owner=None)
-    if gathered(draft) or _is_part(said, question):
-        part = _written(said)
-        return take_part(request, draft, part, message_id=said.message_id)
-    return take_answer(request, draft, _written(said).kept())
+    if isinstance(event, FileMessage):
+        _queue_download(request, event, owner_id=None)
+    if collected_parts(draft) or _expects_more_parts(event, question):
+        part = _to_rich_text(event)
+        return handle_answer_part(request, draft, part, message_id=event.message_id)
+    return handle_answer(request, draft, _to_rich_text(event).to_json())
 
 
-def _expect(request: Request, file: SentFile, *, owner: int | None) -> None:
-    sent = Sent(file.reference, file.name, file.size, request.now, owner)
-    request.store.files.expect(sent)
+def _queue_download(request: Request, file: FileMessage, *, owner_id: int | None) -> None:
+    new_file = NewFile(file.reference, file.name, file.size, request.now, owner_id)
+    request.store.files.queue_download(new_file)
 
 
-def _is_part(said: Typed | SentFile, question: forms.Question | None) -> bool:
-    may_gather = question is not None and question.joins is not None
-    return isinstance(said, SentFile) and bool(said.album or (may_gather and not said.caption))
-
-
-def _written(said: Typed | SentFile) -> RichText:
-    return (
-        RichText(said.html) if isinstance(said, Typed) else RichText(said.caption, said.reference)
+def _expects_more_parts(event: TextMessage | FileMessage, question: forms.Question | None) -> bool:
+    is_multipart = question is not None and question.join_parts is not None
+    return isinstance(event, FileMessage) and bool(
+        event.album or (is_multipart and not event.caption)
     )
 
 
-def _expected(question: forms.Question | None) -> str:
+def _to_rich_text(event: TextMessage | FileMessage) -> RichText:
+    return (
+        RichText(event.html)
+        if isinstance(event, TextMessage)
+        else RichText(event.caption, event.reference)
+    )
+
+
+def _wrong_input_key(question: forms.Question | None) -> str:
     """Return the locale key of the message that explains what input this step needs."""
     if question is None:
         return "form-review-takes-buttons"
-    if question.takes is forms.Takes.FILE:
+    if question.input_kind is forms.InputKind.FILE:
         return "form-expects-file" if question.optional else "form-expects-this-file"
-    if question.takes is forms.Takes.MESSAGE:
-        return "form-expects-parts" if question.joins else "form-expects-message"
-    if question.takes is forms.Takes.CARD:
+    if question.input_kind is forms.InputKind.MESSAGE:
+        return "form-expects-parts" if question.join_parts else "form-expects-message"
+    if question.input_kind is forms.InputKind.CARD:
         return "form-expects-card"
     return "form-choose-button" if question.choices else "form-expects-text"
 
 
-def _check_file(file: SentFile, kinds: tuple[str, ...]) -> None:
-    if file.size > FILE_LIMIT:
+def _check_file(file: FileMessage, extensions: tuple[str, ...]) -> None:
+    if file.size > MAX_FILE_BYTES:
         raise Refusal("form-file-too-large")
     if file.size == 0:
         raise Refusal("form-file-empty")
-    if not file.name.lower().endswith(kinds):
-        raise Refusal("form-file-kind", kinds=", ".join(kind[1:].upper() for kind in kinds))
+    if not file.name.lower().endswith(extensions):
+        raise Refusal(
+            "form-file-kind", kinds=", ".join(extension[1:].upper() for extension in extensions)
+        )
 
 
-class OpenForms:
+class OpenFormTracker:
     """Remembers whose current form question was shown only on the web page.
 
     The state is in memory: after a restart an open form accepts chat messages again.
     """
 
     def __init__(self) -> None:
-        self._on_page: dict[int, int] = {}
+        self._web_draft_versions: dict[int, int] = {}
 
-    def find(self, request: Request, incoming: Incoming, *, is_new: bool) -> Draft | None:
+    def find_draft(
+        self, request: Request, incoming: IncomingUpdate, *, is_new: bool
+    ) -> Draft | None:
         """Return the draft that an update applies to, or None.
 
         Web input names its draft by version. Anything else goes to the user's open draft, except
         that a chat text never answers a question shown only on the web: the user does not see it.
         """
-        drafts, me, said = request.store.drafts, request.actor.id, incoming.said
-        found = drafts.find_open(me)
-        if not is_new or not isinstance(said, Typed | SentFile):
-            return found
-        if said.asked is not None:
-            return drafts.find_by_version(me, said.asked) if said.asked else None
-        is_elsewhere = found is not None and self._on_page.get(me) == found.version
-        return None if is_elsewhere and isinstance(said, Typed) else found
+        drafts, person_id, event = request.store.drafts, request.actor.id, incoming.event
+        draft = drafts.find_open(person_id)
+        if not is_new or not isinstance(event, TextMessage | FileMessage):
+            return draft
+        if event.draft_version is not None:
+            return (
+                drafts.find_by_version(person_id, event.draft_version)
+                if event.draft_version
+                else None
+            )
+        is_shown_on_web = (
+            draft is not None and self._web_draft_versions.get(person_id) == draft.version
+        )
+        return None if is_shown_on_web and isinstance(event, TextMessage) else draft
 
-    def note(self, request: Request, incoming: Incoming) -> None:
+    def record_channel(self, request: Request, incoming: IncomingUpdate) -> None:
         """After an update, remember whether the open question was last shown on the web."""
-        me = request.actor.id
-        if not incoming.by_page and me not in self._on_page:
+        person_id = request.actor.id
+        if not incoming.is_from_web and person_id not in self._web_draft_versions:
             return
-        found = request.store.drafts.find_open(me)
-        if found is None or (not incoming.by_page and found.changed_at == request.now):
-            self._on_page.pop(me, None)
-        elif incoming.by_page:
-            self._on_page[me] = found.version
-            while len(self._on_page) > _MOST:
-                del self._on_page[next(iter(self._on_page))]
+        draft = request.store.drafts.find_open(person_id)
+        if draft is None or (not incoming.is_from_web and draft.changed_at == request.now):
+            self._web_draft_versions.pop(person_id, None)
+        elif incoming.is_from_web:
+            self._web_draft_versions[person_id] = draft.version
+            while len(self._web_draft_versions) > _MAX_TRACKED_DRAFTS:
+                del self._web_draft_versions[next(iter(self._web_draft_versions))]
 
 
-class CutMessages:
+class SplitMessageDetector:
     """Recognises the later parts of a long text that Telegram split into several messages."""
 
     def __init__(self) -> None:
-        self._cut: dict[Address, datetime] = {}
+        self._full_length_sent_at: dict[Address, datetime] = {}
 
-    def is_rest(self, incoming: Incoming) -> bool:
+    def is_continuation(self, incoming: IncomingUpdate) -> bool:
         """Return whether a text directly follows a maximum-length one from the same sender.
 
         Call it once for each update: it also remembers this message for the next call.
         """
-        who, said = incoming.sender.address, incoming.said
-        if not isinstance(said, Typed):
+        address, event = incoming.sender.address, incoming.event
+        if not isinstance(event, TextMessage):
             return False
-        began = self._cut.pop(who, None)
-        if len(said.text.encode("utf-16-le")) // 2 >= LONGEST_MESSAGE:
-            self._cut[who] = said.sent_at
-        while len(self._cut) > _MOST_PEOPLE:
-            del self._cut[next(iter(self._cut))]
-        return began is not None and said.sent_at - began <= SENT_TOGETHER
+        previous_sent_at = self._full_length_sent_at.pop(address, None)
+        if len(event.text.encode("utf-16-le")) // 2 >= MAX_MESSAGE_UTF16_UNITS:
+            self._full_length_sent_at[address] = event.sent_at
+        while len(self._full_length_sent_at) > _MAX_TRACKED_USERS:
+            del self._full_length_sent_at[next(iter(self._full_length_sent_at))]
+        return (
+            previous_sent_at is not None
+            and event.sent_at - previous_sent_at <= SPLIT_MESSAGE_WINDOW
+        )

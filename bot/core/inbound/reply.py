@@ -7,20 +7,20 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.core.inbound.events import InGroup, Mailed, Pressed
+from bot.core.inbound.events import ButtonPress, EmailReceived, GroupCommand
 from bot.threads import call_for_future
 from bot.ui.i18n import Language
-from bot.ui.parsing.rich_text import words
-from bot.ui.parsing.text import LONGEST_MESSAGE
+from bot.ui.parsing.rich_text import strip_html
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.permissions import Role
 from bot.ui.screen import LazyFile, Screen, TextFile
 
 if TYPE_CHECKING:
-    from bot.core.inbound.events import Said
-    from bot.ui.rendering import Rendered
+    from bot.core.inbound.events import InboundEvent
+    from bot.ui.rendering import RenderedScreen
     from bot.ui.request import Request
 
-_DRAWERS = ThreadPoolExecutor(4, "drawing")
+_RENDER_POOL = ThreadPoolExecutor(4, "drawing")
 """Small, because each rendering thread competes with request handling."""
 
 
@@ -28,101 +28,108 @@ _DRAWERS = ThreadPoolExecutor(4, "drawing")
 class Reply:
     """A rendered screen with instructions for the channel that shows it."""
 
-    rendered: Rendered
-    kept: bool = False
+    rendered: RenderedScreen
+    send_as_new: bool = False
     """Send a new message instead of editing the one whose button was pressed."""
-    paper: TextFile | LazyFile | None = None
-    receipts: tuple[int, ...] = ()
+    file: TextFile | LazyFile | None = None
+    receipt_ids: tuple[int, ...] = ()
     """Queued outbox messages to cancel once this reply has arrived."""
     roles: frozenset[Role] = frozenset()
     """With `language`, selects the command menu that the user should see."""
     language: Language = Language.RU
-    lasts: bool = False
+    permanent: bool = False
     """Later screens must not overwrite this message."""
-    renews: bool = False
+    edit_in_place: bool = False
     """This is the pressed card in its current state, so it may replace a permanent message."""
-    moves_on: bool = False
+    remove_buttons: bool = False
     """Remove the buttons of the message whose button was pressed."""
     refused: bool = False
     """The input was rejected, and the reply starts with the reason."""
 
     @property
-    def live(self) -> str:
+    def live_callback(self) -> str:
         """The encoded callback that renders this live card again; "" for other screens."""
         return self.rendered.live
 
     @property
-    def is_aside(self) -> bool:
+    def keeps_previous_buttons(self) -> bool:
         """Whether this is a side note that leaves the previous screen usable."""
-        return self.kept and not self.lasts
+        return self.send_as_new and not self.permanent
 
-    def fits_in(self, said: Pressed) -> bool:
+    def can_replace_message(self, press: ButtonPress) -> bool:
         """Return whether the reply can be shown by editing the message that was pressed.
 
         Files, reply keyboards, long texts and `send_as_new` need a new message. A permanent message
         is replaced only with `edit_in_place`.
         """
-        if said.is_on_document and not self.renews:
+        if press.is_on_permanent and not self.edit_in_place:
             return False
         rendered = self.rendered
-        is_other_kind = rendered.keys or rendered.closing or rendered.document or self.paper
-        return not (self.kept or is_other_kind or said.is_on_file or is_long(rendered))
+        needs_new_message = rendered.keys or rendered.closing or rendered.document or self.file
+        return not (
+            self.send_as_new
+            or needs_new_message
+            or press.is_on_file
+            or exceeds_message_limit(rendered)
+        )
 
 
-def is_document(request: Request, answer: Screen, said: Said | None) -> bool:
+def is_permanent_reply(request: Request, response: Screen, event: InboundEvent | None) -> bool:
     """Return whether later screens must not overwrite the message showing `response`.
 
     That holds for screens marked permanent and for receipts other than live cards. A permanent
     message also stays so when it is refreshed or only its buttons change.
     """
-    if answer.permanent or (request.receipts and not answer.live):
+    if response.permanent or (request.receipt_ids and not response.live):
         return True
-    stays = answer.edit_in_place or not answer.paragraphs
-    return stays and isinstance(said, Pressed) and said.is_on_document
+    updates_same_message = response.edit_in_place or not response.paragraphs
+    return updates_same_message and isinstance(event, ButtonPress) and event.is_on_permanent
 
 
-def note_screen(request: Request, said: Said, reply: Reply) -> None:
+def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> None:
     """Record how a reply changes the live cards in an organiser's or secretary's chat.
 
     An edited message starts or stops being a live card, so that a refresh cannot overwrite another
     screen. A reply to a message or command marks earlier cards as having lost their buttons. Does
     nothing for other users.
     """
-    is_alone = isinstance(said, InGroup | Mailed) or not reply.rendered.html
-    is_alone |= reply.is_aside and not isinstance(said, Pressed)
-    if is_alone or not request.actor.roles & {Role.ORGANISER, Role.SECRETARY}:
+    leaves_cards_unchanged = (
+        isinstance(event, GroupCommand | EmailReceived) or not reply.rendered.html
+    )
+    leaves_cards_unchanged |= reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
+    if leaves_cards_unchanged or not request.actor.roles & {Role.ORGANISER, Role.SECRETARY}:
         return
-    cards, person = request.store.live_cards, request.actor.id
-    if not isinstance(said, Pressed):
-        cards.strip(person)
-    elif said.message_id is None or not reply.fits_in(said):
+    cards, person_id = request.store.live_cards, request.actor.id
+    if not isinstance(event, ButtonPress):
+        cards.mark_buttons_removed(person_id)
+    elif event.message_id is None or not reply.can_replace_message(event):
         return
-    elif reply.live:
-        shown = reply.rendered.digest()
-        cards.open(person, said.message_id, reply.live, shown=shown, now=request.now)
+    elif reply.live_callback:
+        digest = reply.rendered.content_hash()
+        cards.add(person_id, event.message_id, reply.live_callback, digest=digest, now=request.now)
     else:
-        cards.leave(person, said.message_id)
+        cards.delete_by_message(person_id, event.message_id)
 
 
-def is_long(rendered: Rendered) -> bool:
+def exceeds_message_limit(rendered: RenderedScreen) -> bool:
     """Return whether the text, in UTF-16 units, is too long for one Telegram message."""
-    return len(words(rendered.html).encode("utf-16-le")) // 2 > LONGEST_MESSAGE
+    return len(strip_html(rendered.html).encode("utf-16-le")) // 2 > MAX_MESSAGE_UTF16_UNITS
 
 
-async def files_of(paper: TextFile | LazyFile) -> list[tuple[str, bytes]]:
+async def render_files(file: TextFile | LazyFile) -> list[tuple[str, bytes]]:
     """Return (name, content) for a file, preceded by any files chained before it.
 
     Raises:
         DocxError: If a Word document cannot be rendered now.
     """
-    if isinstance(paper, TextFile):
-        return [(paper.name, paper.content.encode())]
-    earlier = await files_of(paper.first) if paper.first else []
-    return [*earlier, (paper.name, await drawn(paper))]
+    if isinstance(file, TextFile):
+        return [(file.name, file.content.encode())]
+    earlier = await render_files(file.preceded_by) if file.preceded_by else []
+    return [*earlier, (file.name, await render_file(file))]
 
 
-async def drawn(drawing: LazyFile) -> bytes:
+async def render_file(file: LazyFile) -> bytes:
     """Render a file in a dedicated thread pool, so reads of stored files need not wait."""
     return await asyncio.get_running_loop().run_in_executor(
-        _DRAWERS, call_for_future, drawing.render
+        _RENDER_POOL, call_for_future, file.render
     )

@@ -9,40 +9,40 @@ from enum import Enum
 from typing import TYPE_CHECKING, Any
 
 from bot.address import Address
-from bot.core.inbound.events import Pressed
-from bot.ui.rendering import Rendered
+from bot.core.inbound.events import ButtonPress
+from bot.ui.rendering import RenderedScreen
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from bot.core.inbound.events import Incoming
+    from bot.core.inbound.events import IncomingUpdate
     from bot.core.inbound.reply import Reply
 
-ROOM = 20.0
-_MOST_KEPT = 10_000
+BUCKET_CAPACITY = 20.0
+_MAX_THROTTLE_ENTRIES = 10_000
 
-DOUBLE_TAP = timedelta(seconds=2)
-_MOST = 1000
-PER_SECOND = ROOM / 60
-DEPTH = -ROOM
+DOUBLE_TAP_WINDOW = timedelta(seconds=2)
+_MAX_GUARD_ENTRIES = 1000
+TOKENS_PER_SECOND = BUCKET_CAPACITY / 60
+MIN_TOKENS = -BUCKET_CAPACITY
 
 
-class Reaction(Enum):
+class ThrottleDecision(Enum):
     """Whether to handle an action, reject it with a warning, or ignore it."""
 
-    PASS = 1
+    ALLOW = 1
     WARN = 2
-    SILENT = 3
+    IGNORE = 3
 
 
 @dataclass
 class _Bucket:
-    left: float
-    seen_at: float
+    tokens: float
+    refilled_at: float
     warned: bool = False
 
 
-class Flood:
+class Throttle:
     """An in-memory token bucket for each address: twenty actions a minute.
 
     All commands in a group share a bucket. An answer to one's own open form and the first press on
@@ -52,54 +52,56 @@ class Flood:
     be a single atomic operation.
     """
 
-    def __init__(self, time: Callable[[], float]) -> None:
+    def __init__(self, clock: Callable[[], float]) -> None:
         """`clock` returns monotonic time in seconds."""
-        self._time = time
+        self._clock = clock
         self._buckets: OrderedDict[Address, _Bucket] = OrderedDict()
-        self._fresh: OrderedDict[tuple[int, int], bool] = OrderedDict()
+        self._unpressed: OrderedDict[tuple[int, int], bool] = OrderedDict()
 
-    def weigh(self, who: Address, *, costs: bool) -> Reaction:
+    def admit(self, address: Address, *, costs_token: bool) -> ThrottleDecision:
         """Decide on an action, and take a token if it is allowed and costs one.
 
         The first action over the limit gets WARN and later ones IGNORE. The warning is given again
         only after the bucket has been half full.
         """
-        bucket = self._bucket(who)
-        if bucket.left >= 1 or (not costs and bucket.left > DEPTH):
-            bucket.left -= 1 if costs else 0
-            bucket.warned = bucket.warned and bucket.left < ROOM / 2
-            return Reaction.PASS
-        first = not bucket.warned
+        bucket = self._refill_bucket(address)
+        if bucket.tokens >= 1 or (not costs_token and bucket.tokens > MIN_TOKENS):
+            bucket.tokens -= 1 if costs_token else 0
+            bucket.warned = bucket.warned and bucket.tokens < BUCKET_CAPACITY / 2
+            return ThrottleDecision.ALLOW
+        is_first_rejection = not bucket.warned
         bucket.warned = True
-        return Reaction.WARN if first else Reaction.SILENT
+        return ThrottleDecision.WARN if is_first_rejection else ThrottleDecision.IGNORE
 
-    def charge(self, who: Address) -> None:
+    def charge(self, address: Address) -> None:
         """Take a token for a refused action, going into debt down to MIN_TOKENS."""
-        bucket = self._bucket(who)
-        bucket.left = max(DEPTH, bucket.left - 1)
+        bucket = self._refill_bucket(address)
+        bucket.tokens = max(MIN_TOKENS, bucket.tokens - 1)
 
-    def showed(self, chat_id: int, message_id: int) -> None:
+    def grant_free_press(self, chat_id: int, message_id: int) -> None:
         """Exempt the next button press on a newly shown message from throttling."""
-        self._fresh.pop((chat_id, message_id), None)
-        self._fresh[chat_id, message_id] = True
-        _forget_oldest(self._fresh)
+        self._unpressed.pop((chat_id, message_id), None)
+        self._unpressed[chat_id, message_id] = True
+        _trim_throttle_entries(self._unpressed)
 
-    def is_fresh(self, chat_id: int, message_id: int | None) -> bool:
+    def use_free_press(self, chat_id: int, message_id: int | None) -> bool:
         """Use up the message's free button press; return False if it has none."""
-        return self._fresh.pop((chat_id, message_id or 0), False)
+        return self._unpressed.pop((chat_id, message_id or 0), False)
 
-    def _bucket(self, who: Address) -> _Bucket:
-        now = self._time()
-        bucket = self._buckets.pop(who, None) or _Bucket(ROOM, now)
-        self._buckets[who] = bucket
-        _forget_oldest(self._buckets)
-        bucket.left = min(ROOM, bucket.left + (now - bucket.seen_at) * PER_SECOND)
-        bucket.seen_at = now
+    def _refill_bucket(self, address: Address) -> _Bucket:
+        now = self._clock()
+        bucket = self._buckets.pop(address, None) or _Bucket(BUCKET_CAPACITY, now)
+        self._buckets[address] = bucket
+        _trim_throttle_entries(self._buckets)
+        bucket.tokens = min(
+            BUCKET_CAPACITY, bucket.tokens + (now - bucket.refilled_at) * TOKENS_PER_SECOND
+        )
+        bucket.refilled_at = now
         return bucket
 
 
-def _forget_oldest(entries: OrderedDict[Any, Any]) -> None:
-    while len(entries) > _MOST_KEPT:
+def _trim_throttle_entries(entries: OrderedDict[Any, Any]) -> None:
+    while len(entries) > _MAX_THROTTLE_ENTRIES:
         entries.popitem(last=False)
 
 
@@ -110,43 +112,60 @@ class DoubleTapGuard:
     """
 
     def __init__(self) -> None:
-        self._given: dict[tuple[int, int], str] = {}
-        self._below: dict[int, tuple[int | None, str, datetime]] = {}
+        self._permanent_digests: dict[tuple[int, int], str] = {}
+        self._last_replies: dict[int, tuple[int | None, str, datetime]] = {}
 
-    def spared(self, incoming: Incoming, reply: Reply, now: datetime) -> Reply:
+    def adjust_reply(self, incoming: IncomingUpdate, reply: Reply, now: datetime) -> Reply:
         """Return the reply, changed if it answers the second press of a double tap.
 
         A reply that would overwrite a message that has just become permanent is sent as a new
         message. One that repeats the previous reply below a permanent message within
         DOUBLE_TAP_WINDOW is reduced to its alert.
         """
-        said = incoming.said
-        if not isinstance(said, Pressed) or said.message_id is None or not reply.rendered.html:
-            self._below.pop(incoming.chat_id, None)
+        event = incoming.event
+        if (
+            not isinstance(event, ButtonPress)
+            or event.message_id is None
+            or not reply.rendered.html
+        ):
+            self._last_replies.pop(incoming.chat_id, None)
             return reply
-        if said.is_on_document and not reply.fits_in(said):
-            return self._once(incoming.chat_id, said, reply, now)
-        where, again = (incoming.chat_id, said.message_id), reply.rendered.lasting()
-        if where in self._given and not reply.renews:
-            is_same = self._given[where] == again.digest()
-            return replace(reply, rendered=again) if is_same else replace(reply, kept=True)
-        if reply.lasts and reply.fits_in(said):
-            self._note(where, again.digest())
+        if event.is_on_permanent and not reply.can_replace_message(event):
+            return self._suppress_duplicate(incoming.chat_id, event, reply, now)
+        message_key, as_permanent = (
+            (incoming.chat_id, event.message_id),
+            reply.rendered.as_permanent(),
+        )
+        if message_key in self._permanent_digests and not reply.edit_in_place:
+            is_same = self._permanent_digests[message_key] == as_permanent.content_hash()
+            return (
+                replace(reply, rendered=as_permanent)
+                if is_same
+                else replace(reply, send_as_new=True)
+            )
+        if reply.permanent and reply.can_replace_message(event):
+            self._remember_permanent(message_key, as_permanent.content_hash())
         return reply
 
-    def _once(self, chat_id: int, said: Pressed, reply: Reply, now: datetime) -> Reply:
-        before = self._below.get(chat_id)
-        self._below[chat_id] = (said.message_id, reply.rendered.digest(), now)
-        _forget_oldest_documents(self._below)
-        if before and before[:2] == self._below[chat_id][:2] and abs(now - before[2]) < DOUBLE_TAP:
-            return replace(reply, rendered=Rendered("", alert=reply.rendered.alert))
+    def _suppress_duplicate(
+        self, chat_id: int, press: ButtonPress, reply: Reply, now: datetime
+    ) -> Reply:
+        previous = self._last_replies.get(chat_id)
+        self._last_replies[chat_id] = (press.message_id, reply.rendered.content_hash(), now)
+        _trim_guard_entries(self._last_replies)
+        if (
+            previous
+            and previous[:2] == self._last_replies[chat_id][:2]
+            and abs(now - previous[2]) < DOUBLE_TAP_WINDOW
+        ):
+            return replace(reply, rendered=RenderedScreen("", alert=reply.rendered.alert))
         return reply
 
-    def _note(self, where: tuple[int, int], digest: str) -> None:
-        self._given[where] = digest
-        _forget_oldest_documents(self._given)
+    def _remember_permanent(self, message_key: tuple[int, int], digest: str) -> None:
+        self._permanent_digests[message_key] = digest
+        _trim_guard_entries(self._permanent_digests)
 
 
-def _forget_oldest_documents(known: dict[Any, Any]) -> None:
-    while len(known) > _MOST:
-        del known[next(iter(known))]
+def _trim_guard_entries(entries: dict[Any, Any]) -> None:
+    while len(entries) > _MAX_GUARD_ENTRIES:
+        del entries[next(iter(entries))]

@@ -13,14 +13,14 @@ if TYPE_CHECKING:
     from storage.database import Database
     from storage.store import Store
 
-TURNS_BETWEEN_SWEEPS = 3600
+ITERATIONS_BETWEEN_PURGES = 3600
 """About an hour at the default poll interval."""
 
 
-CARDS_A_TURN = 20
+INDEX_BATCH_SIZE = 20
 
 
-class Housekeeping(Worker):
+class CleanupWorker(Worker):
     """Cancels redundant receipts, deletes expired data and fills the search index.
 
     Receipts are cancelled in batches, so that a reply needs no extra commit. After an upgrade the
@@ -34,49 +34,49 @@ class Housekeeping(Worker):
         super().__init__()
         self._database = database
         self._now = now
-        self._needless: list[int] = []
-        self._turns = 0
-        self._has_unread_cards = True
+        self._redundant_receipt_ids: list[int] = []
+        self._iterations = 0
+        self._has_unindexed_cards = True
 
-    def served(self, receipts: tuple[int, ...]) -> None:
+    def mark_receipts_redundant(self, receipt_ids: tuple[int, ...]) -> None:
         """Remember to cancel these queued receipts, because the direct reply arrived."""
-        self._needless.extend(receipts)
+        self._redundant_receipt_ids.extend(receipt_ids)
 
-    async def _turn(self) -> None:
-        self._turns += 1
-        await self.cancel_needless()
-        if self._has_unread_cards:
-            self._has_unread_cards = await self._database.transaction(_read_cards)
-        if self._turns % TURNS_BETWEEN_SWEEPS == 1:
-            await self.sweep()
+    async def _run_once(self) -> None:
+        self._iterations += 1
+        await self.cancel_redundant_receipts()
+        if self._has_unindexed_cards:
+            self._has_unindexed_cards = await self._database.transaction(_index_card_batch)
+        if self._iterations % ITERATIONS_BETWEEN_PURGES == 1:
+            await self.purge_expired()
 
-    async def cancel_needless(self) -> None:
+    async def cancel_redundant_receipts(self) -> None:
         """Cancel in the outbox the receipts collected by `mark_receipts_redundant`."""
-        receipts = tuple(self._needless)
-        if receipts:
+        receipt_ids = tuple(self._redundant_receipt_ids)
+        if receipt_ids:
             await self._database.transaction(
-                lambda store: store.deliveries.cancel_receipts(receipts, self._now())
+                lambda store: store.deliveries.cancel(receipt_ids, self._now())
             )
-            del self._needless[: len(receipts)]
+            del self._redundant_receipt_ids[: len(receipt_ids)]
 
-    async def sweep(self) -> None:
+    async def purge_expired(self) -> None:
         """Delete stored data whose retention period has ended, in one transaction."""
-        await self._database.transaction(self._swept)
+        await self._database.transaction(self._delete_expired_rows)
 
-    def _swept(self, store: Store) -> None:
+    def _delete_expired_rows(self, store: Store) -> None:
         now = self._now()
-        store.inbox.forget_old(now)
-        store.applications.forget_turned_down(now)
-        store.questions.forget_counts(now)
-        store.unaddressed.forget_old(now)
-        store.drafts.forget_sent(now)
-        store.uploads.forget_old(now)
-        store.live_cards.forget_old(now)
-        store.searches.forget_old(now)
+        store.inbox.delete_expired(now)
+        store.applications.erase_expired_answers(now)
+        store.inquiries.delete_expired_counts(now)
+        store.free_messages.delete_expired(now)
+        store.drafts.delete_expired_submissions(now)
+        store.uploads.discard_expired(now)
+        store.live_cards.delete_expired(now)
+        store.searches.delete_expired(now)
         store.deliveries.purge(now)
-        store.sessions.forget_old(now)
+        store.sessions.delete_expired(now)
 
 
-def _read_cards(store: Store) -> bool:
+def _index_card_batch(store: Store) -> bool:
     """Index a batch of organisation cards and return whether there were any."""
-    return store.directory.read_changes(many=CARDS_A_TURN) > 0
+    return store.directory.reindex_changed(limit=INDEX_BATCH_SIZE) > 0

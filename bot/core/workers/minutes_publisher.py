@@ -7,12 +7,16 @@ from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.core.delivery.channel import NotDelivered
-from bot.core.inbound.reply import drawn
+from bot.core.delivery.channel import DeliveryError
+from bot.core.inbound.reply import render_file
 from bot.core.worker import Worker
-from bot.meetings.minutes_approval.services import corrected_by_hand, draw, publish
+from bot.meetings.minutes_approval.services import (
+    build_approved_minutes_file,
+    find_edited_minutes_file,
+    publish_minutes,
+)
 from bot.ui.request import Context
-from storage.database import Busy
+from storage.database import DatabaseUnavailableError
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -26,7 +30,7 @@ if TYPE_CHECKING:
 log = structlog.get_logger("veche.printing")
 
 
-class Printing(Worker):
+class MinutesPublisher(Worker):
     """Publishes minutes after their approval commits; a crash only makes it start over."""
 
     name = "printing"
@@ -38,60 +42,74 @@ class Printing(Worker):
         file_store: FileStore,
         *,
         now: Callable[[], datetime],
-        committed: Callable[[], None],
+        on_commit: Callable[[], None],
     ) -> None:
         """`on_commit` is called after messages were queued, to wake the outbox workers."""
         super().__init__()
         self._database = database
-        self._house = app_context
-        self._shelf = file_store
+        self._app_context = app_context
+        self._file_store = file_store
         self._now = now
-        self._committed = committed
+        self._on_commit = on_commit
 
-    async def print_waiting(self) -> None:
+    async def publish_pending(self) -> None:
         """Render and save all approved but unpublished minutes, and queue their notices.
 
         Minutes that fail to render are published without the generated file.
         """
-        for meeting_id in await self._database.read(lambda s: s.minutes.list_to_publish()):
-            await self._print(meeting_id)
+        for meeting_id in await self._database.read(
+            lambda store: store.minutes.list_unpublished_ids()
+        ):
+            await self._publish(meeting_id)
 
-    async def _print(self, meeting_id: int) -> None:
-        reference, number = await self._drawn(meeting_id)
-        corrected = await self._corrected(meeting_id)
+    async def _publish(self, meeting_id: int) -> None:
+        reference, digest = await self._render_and_save(meeting_id)
+        corrected_reference = await self._copy_corrected_file(meeting_id)
 
-        def send(store: Store) -> None:
-            publish(self._at(store), meeting_id, reference, number, corrected=corrected)
+        def unit(store: Store) -> None:
+            publish_minutes(
+                self._make_context(store),
+                meeting_id,
+                reference,
+                digest,
+                edited_reference=corrected_reference,
+            )
 
-        await self._database.transaction(send)
-        self._committed()
+        await self._database.transaction(unit)
+        self._on_commit()
 
-    async def _turn(self) -> None:
-        await self.print_waiting()
+    async def _run_once(self) -> None:
+        await self.publish_pending()
 
-    def _at(self, store: Store) -> Context:
-        return Context(self._now(), store, self._house)
+    def _make_context(self, store: Store) -> Context:
+        return Context(self._now(), store, self._app_context)
 
-    async def _corrected(self, meeting_id: int) -> str:
+    async def _copy_corrected_file(self, meeting_id: int) -> str:
         """Save a manually corrected file under its final name; return its reference or ""."""
-        found = await self._database.read(lambda s: corrected_by_hand(self._at(s), meeting_id))
-        if found is None:
+        corrected_file = await self._database.read(
+            lambda store: find_edited_minutes_file(self._make_context(store), meeting_id)
+        )
+        if corrected_file is None:
             return ""
-        reference, name = found
+        reference, name = corrected_file
         try:
-            return await self._shelf.put(name, await self._shelf.bring(reference))
-        except NotDelivered as failure:
-            log.warning("minutes keep the name of their file", meeting=meeting_id, exc_info=failure)
+            return await self._file_store.add(
+                name, await self._file_store.read_or_download(reference)
+            )
+        except DeliveryError as error:
+            log.warning("minutes keep the name of their file", meeting=meeting_id, exc_info=error)
             return reference
 
-    async def _drawn(self, meeting_id: int) -> tuple[str, str]:
+    async def _render_and_save(self, meeting_id: int) -> tuple[str, str]:
         """Return the file's (reference, SHA-256), or ("", "") if rendering fails."""
         try:
-            paper = await self._database.read(lambda store: draw(self._at(store), meeting_id))
-            content = await drawn(paper)
-        except Busy:
+            file = await self._database.read(
+                lambda store: build_approved_minutes_file(self._make_context(store), meeting_id)
+            )
+            content = await render_file(file)
+        except DatabaseUnavailableError:
             raise
-        except Exception as bug:
-            log.exception("minutes go out without a file", meeting=meeting_id, exc_info=bug)
+        except Exception as error:
+            log.exception("minutes go out without a file", meeting=meeting_id, exc_info=error)
             return "", ""
-        return await self._shelf.put(paper.name, content), sha256(content).hexdigest()
+        return await self._file_store.add(file.name, content), sha256(content).hexdigest()

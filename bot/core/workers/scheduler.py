@@ -10,7 +10,7 @@ import structlog
 
 from bot.core.worker import Worker
 from bot.ui.request import JobContext
-from storage.database import Busy
+from storage.database import DatabaseUnavailableError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -20,12 +20,12 @@ if TYPE_CHECKING:
     from bot.ui.app_context import AppContext
     from bot.ui.feature import JobHandler
     from storage.database import Database
-    from storage.jobs import Work
+    from storage.jobs import Job
     from storage.store import Store
 
-AT_ONCE = 100
-SECONDS_BEFORE_ANOTHER_TRY = timedelta(seconds=30)
-TRIES = 3
+JOB_BATCH_SIZE = 100
+RETRY_DELAY = timedelta(seconds=30)
+MAX_ATTEMPTS = 3
 
 log = structlog.get_logger("veche.clockwork")
 
@@ -45,60 +45,60 @@ class Scheduler(Worker):
         self,
         database: Database,
         app_context: AppContext,
-        serves: Mapping[str, JobHandler],
+        handlers: Mapping[str, JobHandler],
         *,
         now: Callable[[], datetime],
         failpoints: FailPoints,
-        committed: Callable[[], None],
+        on_commit: Callable[[], None],
     ) -> None:
         """`handlers` are keyed by job kind. `on_commit` wakes the outbox after each batch."""
         super().__init__()
         self._database = database
-        self._house = app_context
-        self._serves = serves
+        self._app_context = app_context
+        self._handlers = handlers
         self._now = now
         self._failpoints = failpoints
-        self._committed = committed
+        self._on_commit = on_commit
 
-    async def _turn(self) -> None:
-        await self.serve_due()
+    async def _run_once(self) -> None:
+        await self.run_due_jobs()
 
-    async def serve_due(self) -> None:
+    async def run_due_jobs(self) -> None:
         """Run jobs until none is due, committing after each batch.
 
         A job that raises is rolled back and retried after RETRY_DELAY. After MAX_ATTEMPTS it is
         marked as failed.
         """
-        while await self._database.transaction(self._serve_some):
+        while await self._database.transaction(self._run_batch):
             self._failpoints.reach("due-committed")
-            self._committed()
+            self._on_commit()
 
-    def _serve_some(self, store: Store) -> int:
+    def _run_batch(self, store: Store) -> int:
         now = self._now()
-        due = store.jobs.list_due(now, many=AT_ONCE)
-        restored_at = store.restoration.find_moment() if due else None
-        for work in due:
-            was_before = restored_at is not None and work.due_at <= restored_at
-            with store.restoration.holding() if was_before else nullcontext():
-                self._serve(store, work, now)
-        if due:
+        jobs = store.jobs.list_due(now, limit=JOB_BATCH_SIZE)
+        restored_at = store.held_messages.find_pending_restore_time() if jobs else None
+        for job in jobs:
+            predates_restore = restored_at is not None and job.due_at <= restored_at
+            with store.held_messages.hold_new_messages() if predates_restore else nullcontext():
+                self._run_job(store, job, now)
+        if jobs:
             self._failpoints.reach("due-before-commit")
-        return len(due)
+        return len(jobs)
 
-    def _serve(self, store: Store, work: Work, now: datetime) -> None:
+    def _run_job(self, store: Store, job: Job, now: datetime) -> None:
         try:
-            with store.undoable():
-                if store.jobs.take(work, now):
-                    context = JobContext(now, store, self._house, work.about, work.due_at)
-                    self._serves[work.kind](context)
-        except Busy:
+            with store.savepoint():
+                if store.jobs.claim(job, now):
+                    context = JobContext(now, store, self._app_context, job.about, job.due_at)
+                    self._handlers[job.kind](context)
+        except DatabaseUnavailableError:
             raise
-        except Exception as bug:
-            log.exception("due work failed", kind=work.kind, about=work.about, exc_info=bug)
-            self._put_off(store, work, now)
+        except Exception as error:
+            log.exception("due work failed", kind=job.kind, about=job.about, exc_info=error)
+            self._retry_or_fail(store, job, now)
 
-    def _put_off(self, store: Store, work: Work, now: datetime) -> None:
-        if work.tries + 1 >= TRIES:
-            store.jobs.give_up(work, now)
+    def _retry_or_fail(self, store: Store, job: Job, now: datetime) -> None:
+        if job.tries + 1 >= MAX_ATTEMPTS:
+            store.jobs.mark_failed(job, now)
             return
-        store.jobs.put_off(work, now + SECONDS_BEFORE_ANOTHER_TRY)
+        store.jobs.retry_later(job, now + RETRY_DELAY)

@@ -6,14 +6,14 @@ from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.core.delivery.channel import NotDelivered, Outcome
-from bot.core.worker import LOOKS_EVERY, Worker, pause
-from bot.core.workers.spreadsheet_process import read_apart
-from bot.people.spreadsheets.rules import Listing
-from bot.people.spreadsheets.services import take_in
-from bot.reports.spreadsheet_reader import Fault
+from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.worker import POLL_INTERVAL_SECONDS, Worker, wait_for_event
+from bot.core.workers.spreadsheet_process import parse_in_subprocess
+from bot.people.spreadsheets.rules import ParsedSheet
+from bot.people.spreadsheets.services import save_parse_result
+from bot.reports.spreadsheet_reader import UnreadableReason
 from bot.ui.request import Context
-from storage.database import Busy
+from storage.database import DatabaseUnavailableError
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -24,14 +24,14 @@ if TYPE_CHECKING:
     from storage.database import Database
     from storage.store import Store
 
-AFTER_TROUBLE = 15.0
-_LOST = Listing(fault="lost")
-_FINAL = (Outcome.PAYLOAD_BAD, Outcome.RECIPIENT_GONE)
+RETRY_DELAY_SECONDS = 15.0
+_FILE_LOST = ParsedSheet(fault="lost")
+_PERMANENT_FAILURES = (SendOutcome.PAYLOAD_BAD, SendOutcome.RECIPIENT_GONE)
 
 log = structlog.get_logger("veche.lists")
 
 
-class ListReader(Worker):
+class SpreadsheetImportWorker(Worker):
     """Parses pending uploads one at a time; one interrupted by a crash is parsed again."""
 
     name = "reader of lists"
@@ -40,58 +40,62 @@ class ListReader(Worker):
         self,
         database: Database,
         app_context: AppContext,
-        fetch: Callable[[str], Awaitable[bytes]],
+        read_file: Callable[[str], Awaitable[bytes]],
         *,
         now: Callable[[], datetime],
-        committed: Callable[[], None],
+        on_commit: Callable[[], None],
     ) -> None:
         """`read_file` returns the bytes for a file reference, or raises DeliveryError."""
         super().__init__()
         self._database = database
-        self._house = app_context
-        self._fetch = fetch
+        self._app_context = app_context
+        self._read_file = read_file
         self._now = now
-        self._committed = committed
-        self._pause = LOOKS_EVERY
+        self._on_commit = on_commit
+        self._wait_seconds = POLL_INTERVAL_SECONDS
 
-    async def read_waiting(self) -> None:
+    async def parse_pending(self) -> None:
         """Parse all pending uploads and notify each uploader of the result.
 
         An upload whose download fails temporarily stays pending.
         """
-        for upload in await self._database.read(lambda store: store.uploads.list_to_read()):
-            listing = await self._listing(upload)
+        for upload in await self._database.read(lambda store: store.uploads.list_queued()):
+            listing = await self._download_and_parse(upload)
             if listing is not None:
-                await self._take_in(upload, listing)
+                await self._commit_result(upload, listing)
 
-    async def _turn(self) -> None:
-        self._pause = LOOKS_EVERY
-        await self.read_waiting()
+    async def _run_once(self) -> None:
+        self._wait_seconds = POLL_INTERVAL_SECONDS
+        await self.parse_pending()
 
-    async def _rest(self) -> None:
-        await pause(self._awake, self._pause)
+    async def _wait_for_work(self) -> None:
+        await wait_for_event(self._wakeup, self._wait_seconds)
 
-    async def _listing(self, upload: Upload) -> Listing | None:
+    async def _download_and_parse(self, upload: Upload) -> ParsedSheet | None:
         """Return the parsed spreadsheet, or None if the download should be retried."""
         try:
-            content = await self._fetch(upload.file)
-        except NotDelivered as trouble:
-            log.warning("a list was not fetched", why=trouble.failure.detail)
-            self._pause = AFTER_TROUBLE
-            return _LOST if trouble.failure.outcome in _FINAL else None
-        return await read_apart(content)
+            content = await self._read_file(upload.file)
+        except DeliveryError as error:
+            log.warning("a list was not fetched", why=error.failure.detail)
+            self._wait_seconds = RETRY_DELAY_SECONDS
+            return _FILE_LOST if error.failure.outcome in _PERMANENT_FAILURES else None
+        return await parse_in_subprocess(content)
 
-    async def _take_in(self, upload: Upload, listing: Listing) -> None:
+    async def _commit_result(self, upload: Upload, listing: ParsedSheet) -> None:
         """Record the result; if that raises, report the file as broken to avoid retries."""
         try:
-            await self._database.transaction(lambda store: self._shown(store, upload, listing))
-        except Busy:
+            await self._database.transaction(
+                lambda store: self._record_result(store, upload, listing)
+            )
+        except DatabaseUnavailableError:
             raise
-        except Exception as bug:
-            log.exception("a list is given up", upload=upload.id, exc_info=bug)
-            broken = Listing(fault=Fault.BROKEN)
-            await self._database.transaction(lambda store: self._shown(store, upload, broken))
-        self._committed()
+        except Exception as error:
+            log.exception("a list is given up", upload=upload.id, exc_info=error)
+            broken = ParsedSheet(fault=UnreadableReason.BROKEN)
+            await self._database.transaction(
+                lambda store: self._record_result(store, upload, broken)
+            )
+        self._on_commit()
 
-    def _shown(self, store: Store, upload: Upload, listing: Listing) -> None:
-        take_in(Context(self._now(), store, self._house), upload, listing)
+    def _record_result(self, store: Store, upload: Upload, listing: ParsedSheet) -> None:
+        save_parse_result(Context(self._now(), store, self._app_context), upload, listing)

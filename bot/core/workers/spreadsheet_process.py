@@ -14,95 +14,105 @@ from zoneinfo import ZoneInfo
 
 import structlog
 
-from bot.people.spreadsheets.parser import read_listing
-from bot.people.spreadsheets.rules import Listing
-from bot.reports.process_limits import MEMORY, keep_within_limits, surroundings
-from bot.reports.spreadsheet_reader import Fault, Unreadable, read_sheets
-from bot.ui.i18n import Texts
+from bot.people.spreadsheets.parser import parse_participants
+from bot.people.spreadsheets.rules import ParsedSheet
+from bot.reports.process_limits import MAX_MEMORY_BYTES, apply_resource_limits, child_environment
+from bot.reports.spreadsheet_reader import UnreadableReason, UnreadableSpreadsheetError, read_sheets
+from bot.ui.i18n import Translator
 
-SECONDS_OF_PATIENCE = 120
+PARSE_TIMEOUT_SECONDS = 120
 """The wall-clock limit, generous enough for a busy machine."""
 
-_REPORTS_EVERY = 100
-_OVERRUN = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
+_PROGRESS_STEP_ROWS = 100
+_LIMIT_EXCEEDED_EXIT_CODES = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
 
 log = structlog.get_logger("veche.lists")
 
-Told = Callable[[int, int], None]
+ProgressCallback = Callable[[int, int], None]
 
 
-async def read_apart(content: bytes, told: Told | None = None) -> Listing:
+async def parse_in_subprocess(
+    content: bytes, on_progress: ProgressCallback | None = None
+) -> ParsedSheet:
     """Parse a spreadsheet of organisations in a child process with limited resources.
 
     Calls `on_progress(done, total)` every 100 rows. A bad file, a crash or a timeout sets the
     result's `fault` instead of raising.
     """
-    reader = await asyncio.create_subprocess_exec(
+    process = await asyncio.create_subprocess_exec(
         sys.executable,
         "-m",
         __name__,
         stdin=asyncio.subprocess.PIPE,
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.PIPE,
-        env=surroundings(),
-        limit=MEMORY,
+        env=child_environment(),
+        limit=MAX_MEMORY_BYTES,
     )
     try:
-        async with asyncio.timeout(SECONDS_OF_PATIENCE):
-            said = await _said(reader, content, told)
+        async with asyncio.timeout(PARSE_TIMEOUT_SECONDS):
+            output = await _communicate(process, content, on_progress)
     except TimeoutError:
-        said = b""
+        output = b""
     finally:
-        if reader.returncode is None:
-            reader.kill()
-        code = await reader.wait()
-    if code == 0 and said:
-        return Listing.from_kept(said.decode())
-    log.warning("a list could not be read", code=code)
-    return Listing(fault=Fault.TOO_LARGE if code in _OVERRUN else Fault.BROKEN)
+        if process.returncode is None:
+            process.kill()
+        exit_code = await process.wait()
+    if exit_code == 0 and output:
+        return ParsedSheet.from_json(output.decode())
+    log.warning("a list could not be read", code=exit_code)
+    return ParsedSheet(
+        fault=UnreadableReason.TOO_LARGE
+        if exit_code in _LIMIT_EXCEEDED_EXIT_CODES
+        else UnreadableReason.BROKEN
+    )
 
 
-async def _said(reader: asyncio.subprocess.Process, content: bytes, told: Told | None) -> bytes:
+async def _communicate(
+    process: asyncio.subprocess.Process, content: bytes, on_progress: ProgressCallback | None
+) -> bytes:
     """Write the file to stdin, relay progress from stderr, and return stdout."""
-    if reader.stdin is None or reader.stdout is None or reader.stderr is None:
+    if process.stdin is None or process.stdout is None or process.stderr is None:
         raise RuntimeError
-    answer = asyncio.ensure_future(reader.stdout.read())
-    following = asyncio.ensure_future(_follow(reader.stderr, told))
+    output = asyncio.ensure_future(process.stdout.read())
+    progress_task = asyncio.ensure_future(_relay_progress(process.stderr, on_progress))
     try:
-        reader.stdin.write(content)
-        await reader.stdin.drain()
-        reader.stdin.close()
+        process.stdin.write(content)
+        await process.stdin.drain()
+        process.stdin.close()
     except (BrokenPipeError, ConnectionResetError):
         pass  # the child has exited; the caller checks its exit code
-    await following
-    await reader.wait()
-    return await answer
+    await progress_task
+    await process.wait()
+    return await output
 
 
-async def _follow(line: asyncio.StreamReader, told: Told | None) -> None:
-    async for words in line:
-        done, _, many = words.decode(errors="replace").strip().partition("/")
-        if told and done.isdecimal() and many.isdecimal():
-            told(int(done), int(many))
+async def _relay_progress(
+    stream: asyncio.StreamReader, on_progress: ProgressCallback | None
+) -> None:
+    async for line in stream:
+        done, _, total = line.decode(errors="replace").strip().partition("/")
+        if on_progress and done.isdecimal() and total.isdecimal():
+            on_progress(int(done), int(total))
 
 
 def main() -> None:
     """Parse the spreadsheet on stdin; write the result as JSON to stdout."""
-    keep_within_limits()
-    texts = Texts(ZoneInfo("UTC"))
+    apply_resource_limits()
+    texts = Translator(ZoneInfo("UTC"))
     try:
         sheets = read_sheets(sys.stdin.buffer.read())
-        listing = read_listing(sheets, texts, datetime.now(UTC), _report)
-    except Unreadable as refused:
-        listing = Listing(fault=refused.fault)
+        listing = parse_participants(sheets, texts, datetime.now(UTC), _print_progress)
+    except UnreadableSpreadsheetError as error:
+        listing = ParsedSheet(fault=error.reason)
     except MemoryError:
-        listing = Listing(fault=Fault.TOO_LARGE)
-    sys.stdout.buffer.write(listing.kept().encode())
+        listing = ParsedSheet(fault=UnreadableReason.TOO_LARGE)
+    sys.stdout.buffer.write(listing.to_json().encode())
 
 
-def _report(done: int, many: int) -> None:
-    if done % _REPORTS_EVERY == 0 or done == many:
-        print(f"{done}/{many}", file=sys.stderr, flush=True)  # noqa: T201 - read by the parent
+def _print_progress(done: int, total: int) -> None:
+    if done % _PROGRESS_STEP_ROWS == 0 or done == total:
+        print(f"{done}/{total}", file=sys.stderr, flush=True)  # noqa: T201 - read by the parent
 
 
 if __name__ == "__main__":

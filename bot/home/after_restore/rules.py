@@ -6,10 +6,10 @@ from collections import Counter
 from collections.abc import Iterable
 from datetime import timedelta
 
-ASKS_AFTER = timedelta(seconds=10)
+RESTORE_NOTICE_DELAY = timedelta(seconds=10)
 """Lets overdue jobs run first, so that their messages are counted too."""
 
-SUBJECTS = {
+CATEGORY_BY_KIND_PREFIX = {
     "announcement": "announcements",
     "campaign": "announcements",
     "ballot": "ballots",
@@ -21,9 +21,9 @@ SUBJECTS = {
 """The category shown to organisers, by the first word of a message kind."""
 
 
-def by_subject(kinds: Iterable[tuple[str, int]]) -> dict[str, int]:
+def count_by_category(kind_counts: Iterable[tuple[str, int]]) -> dict[str, int]:
     """Sum (message kind, count) pairs by category, largest first; unknown is "other"."""
-    found: Counter[str] = Counter()
-    for kind, messages in kinds:
-        found[SUBJECTS.get(kind.split()[0].rstrip(":"), "other")] += messages
-    return dict(found.most_common())
+    totals: Counter[str] = Counter()
+    for kind, count in kind_counts:
+        totals[CATEGORY_BY_KIND_PREFIX.get(kind.split()[0].rstrip(":"), "other")] += count
+    return dict(totals.most_common())

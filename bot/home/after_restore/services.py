@@ -3,29 +3,31 @@
 from __future__ import annotations
 
 from bot.home.after_restore import views
-from bot.home.after_restore.rules import by_subject
+from bot.home.after_restore.rules import count_by_category
 from bot.ui.request import Context, JobContext
 from bot.ui.screen import Screen
 
-ASK = "restored"
+RESTORE_NOTICE_JOB = "restored"
 """Stored kind of both the job and its message."""
 
 
-def held(context: Context) -> Screen:
+def restore_status_screen(context: Context) -> Screen:
     """Summarise the messages held after a restore, or say that it is already decided."""
-    store = context.store.restoration
-    restored_at = store.find_moment()
+    repository = context.store.held_messages
+    restored_at = repository.find_pending_restore_time()
     if restored_at is None:
-        return views.settled()
-    kinds = [(each.kind, each.people) for each in store.list_held()]
-    return views.restored(store.find_copied(), restored_at, by_subject(kinds))
+        return views.already_decided_screen()
+    kind_counts = [(group.kind, group.recipient_count) for group in repository.list_groups()]
+    return views.held_messages_screen(
+        repository.get_backup_time(), restored_at, count_by_category(kind_counts)
+    )
 
 
-def ask(job: JobContext) -> None:
+def notify_organisers_of_restore(job: JobContext) -> None:
     """Report a restored backup to organisers and ask what to do with the held messages.
 
     If none are held, no decision is needed and the hold ends at once.
     """
-    job.notify_organisers(held(job), kind=ASK, key=job.key)
-    if not job.store.restoration.list_held():
-        job.store.restoration.let_go()
+    job.notify_organisers(restore_status_screen(job), kind=RESTORE_NOTICE_JOB, key=job.key)
+    if not job.store.held_messages.list_groups():
+        job.store.held_messages.release_all()

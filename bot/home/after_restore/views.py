@@ -11,33 +11,37 @@ from bot.ui.feature import Task
 from bot.ui.screen import Button, Screen, Text, screen
 
 
-def restored(copied_at: datetime, restored_at: datetime, held: Mapping[str, int]) -> Screen:
+def held_messages_screen(
+    backup_at: datetime, restored_at: datetime, counts_by_category: Mapping[str, int]
+) -> Screen:
     """Give the backup's date and offer to send or discard the held messages, if any."""
-    said = Text.of("restored", copied=copied_at)
-    if not held:
-        return screen(said, Text("restored-nothing"), buttons=[[menu_button()]])
-    at = int(restored_at.timestamp())
-    choice = [
-        Button(Text("restored-send"), callbacks.SendHeld(at)),
-        Button(Text("restored-drop"), callbacks.DropHeld(at)),
+    heading = Text.of("restored", copied=backup_at)
+    if not counts_by_category:
+        return screen(heading, Text("restored-nothing"), buttons=[[menu_button()]])
+    restore_timestamp = int(restored_at.timestamp())
+    decision_row = [
+        Button(Text("restored-send"), callbacks.SendHeldMessages(restore_timestamp)),
+        Button(Text("restored-drop"), callbacks.DiscardHeldMessages(restore_timestamp)),
     ]
     lines = tuple(
-        Text.of("restored-line", subject=subject, messages=messages)
-        for subject, messages in held.items()
+        Text.of("restored-line", subject=category, messages=count)
+        for category, count in counts_by_category.items()
     )
-    waits = Text.of("restored-waits", messages=sum(held.values()), lines=lines)
-    return screen(said, waits, Text("restored-choice"), buttons=[choice, [menu_button()]])
+    summary = Text.of("restored-waits", messages=sum(counts_by_category.values()), lines=lines)
+    return screen(
+        heading, summary, Text("restored-choice"), buttons=[decision_row, [menu_button()]]
+    )
 
 
-def decided(answer: str, messages: int) -> Screen:
+def decision_receipt(outcome: str, count: int) -> Screen:
     """Confirm that `count` held messages were "sent" or "dropped"."""
-    return screen(Text.of(f"restored-{answer}", messages=messages), buttons=[[menu_button()]])
+    return screen(Text.of(f"restored-{outcome}", messages=count), buttons=[[menu_button()]])
 
 
-def settled() -> Screen:
+def already_decided_screen() -> Screen:
     return screen(Text("restored-decided"), buttons=[[menu_button()]])
 
 
-def awaited() -> Task:
-    button = Button(Text("desk-restored-open"), callbacks.OpenRestoration())
+def held_messages_task() -> Task:
+    button = Button(Text("desk-restored-open"), callbacks.ShowHeldMessages())
     return Task(None, Text("desk-restored"), button)

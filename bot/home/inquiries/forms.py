@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from bot.ui.forms.questions import one_question
-from bot.ui.parsing.text import paragraph
+from bot.ui.forms.questions import single_question_form
+from bot.ui.parsing.text import paragraph_parser
 
-LONGEST = 3000
+MAX_INQUIRY_CHARS = 3000
 
-words_of = paragraph(LONGEST)
+parse_inquiry_text = paragraph_parser(MAX_INQUIRY_CHARS)
 """Validates an inquiry or answer, whether or not it came through a form."""
 
-INQUIRY = one_question("inquiry", words_of)
-ANSWER = one_question("inquiry_answer", words_of)
-SUPPLEMENT = one_question("inquiry_supplement", words_of)
+INQUIRY_FORM = single_question_form("inquiry", parse_inquiry_text)
+ANSWER_FORM = single_question_form("inquiry_answer", parse_inquiry_text)
+FOLLOW_UP_FORM = single_question_form("inquiry_supplement", parse_inquiry_text)
 
-ANSWER_BY_LETTER = one_question("inquiry_by_letter", words_of, is_final=True)
+EMAIL_ANSWER_FORM = single_question_form(
+    "inquiry_by_letter", parse_inquiry_text, is_irreversible=True
+)
 """An email's sender can be forged, so an emailed answer has to be confirmed."""

@@ -10,8 +10,21 @@ from dataclasses import replace
 
 from bot.home import callbacks
 from bot.home.inquiries import rules, views
-from bot.home.inquiries.forms import ANSWER, ANSWER_BY_LETTER, INQUIRY, SUPPLEMENT, words_of
-from bot.home.inquiries.rules import NO_LETTER, ByLetter, Inquiry, Kind, Subject, Unaddressed
+from bot.home.inquiries.forms import (
+    ANSWER_FORM,
+    EMAIL_ANSWER_FORM,
+    FOLLOW_UP_FORM,
+    INQUIRY_FORM,
+    parse_inquiry_text,
+)
+from bot.home.inquiries.rules import (
+    NO_EMAIL,
+    Inquiry,
+    SavedFreeMessage,
+    SourceEmail,
+    Topic,
+    TopicKind,
+)
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import (
@@ -20,52 +33,59 @@ from bot.ui.feature import (
     FreeMessage,
     MenuEntry,
     PersonalData,
-    Quoted,
+    QuotedMessage,
     Route,
     Task,
     always_send,
     id_from_key,
 )
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.services import find_unfinished, open_form, with_begun
-from bot.ui.parsing.rich_text import words
+from bot.ui.forms.services import find_unfinished_draft, offer_unfinished_draft, open_form
+from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, ForwardedFrom, Request
 from bot.ui.screen import PAGE_SIZE, Screen, Text
 
-OnInquiry = (
-    callbacks.OpenInquiry | callbacks.AnswerInquiry | callbacks.Supplement | callbacks.NoteRead
+InquiryCallback = (
+    callbacks.ShowInquiry
+    | callbacks.AnswerInquiry
+    | callbacks.AddFollowUpAnswer
+    | callbacks.MarkInquiryRead
 )
 
 
-def ask(request: Request, callback: callbacks.Ask) -> Screen:
-    return _ask_about(request, Subject(callback.kind, callback.subject_id))
+def start_inquiry(request: Request, callback: callbacks.StartInquiry) -> Screen:
+    return _open_inquiry_form(request, Topic(callback.kind, callback.subject_id))
 
 
-def ask_about_it(request: Request, callback: callbacks.AskAboutAnnouncement) -> Screen:
-    return _ask_about(request, Subject(Kind.ANNOUNCEMENT, callback.announcement_id))
+def start_announcement_inquiry(
+    request: Request, callback: callbacks.StartAnnouncementInquiry
+) -> Screen:
+    return _open_inquiry_form(request, Topic(TopicKind.ANNOUNCEMENT, callback.announcement_id))
 
 
-def _ask_about(request: Request, subject: Subject) -> Screen:
-    check_may_ask(request, subject)
-    asked = open_form(request, INQUIRY, subject=subject.number)
-    has_written = bool(request.store.questions.list_own(request.actor.id, many=1, skipped=0))
-    return views.with_own(asked) if has_written else asked
+def _open_inquiry_form(request: Request, topic: Topic) -> Screen:
+    check_actor_can_send_inquiry(request, topic)
+    question = open_form(request, INQUIRY_FORM, subject_id=topic.draft_subject)
+    has_inquiries = bool(
+        request.store.inquiries.list_by_author(request.actor.id, limit=1, offset=0)
+    )
+    return views.with_own_inquiries_button(question) if has_inquiries else question
 
 
 def submit_inquiry(request: Request, draft: Draft) -> Screen:
     """Save the user's inquiry, notify staff and return the receipt."""
-    subject = Subject.of_number(draft.subject)
-    return receipt(request, hand_over(request, subject, draft.answers["text"]))
+    topic = Topic.from_draft_subject(draft.subject)
+    return acknowledge_inquiry(request, create_inquiry(request, topic, draft.answers["text"]))
 
 
-def hand_over(
+def create_inquiry(
     request: Request,
-    subject: Subject,
+    topic: Topic,
     text: str,
     *,
     quoted: str = "",
-    by_letter: ByLetter = NO_LETTER,
+    email: SourceEmail = NO_EMAIL,
 ) -> Inquiry:
     """Save the user's inquiry and notify the other organisers and secretaries.
 
@@ -74,146 +94,170 @@ def hand_over(
     Raises:
         Refusal: If `check_actor_can_send_inquiry` fails.
     """
-    check_may_ask(request, subject)
-    store, by = request.store, request.actor.id
-    served = _served(request)
-    about = {"quoted": quoted, "organisation": ", ".join(served.values())}
-    inquiry = store.questions.get(
-        store.questions.ask(subject, text, by=by, now=request.now, by_letter=by_letter, **about)
+    check_actor_can_send_inquiry(request, topic)
+    store, actor_id = request.store, request.actor.id
+    organisation_names = _own_organisation_names(request)
+    details = {"quoted": quoted, "organisation": ", ".join(organisation_names.values())}
+    inquiry = store.inquiries.get(
+        store.inquiries.add(
+            topic, text, author_id=actor_id, now=request.now, email=email, **details
+        )
     )
-    card = views.card(inquiry, _matter(request, subject))
-    shown = replace(card, live=callbacks.OpenInquiry(inquiry.id)) if len(served) > 1 else card
-    request.notify_staff(shown, kind="inquiry", key=str(inquiry.id), mentions_id=by, exclude_id=by)
+    card = views.staff_inquiry_screen(inquiry, _find_topic_link(request, topic))
+    notice = (
+        replace(card, live=callbacks.ShowInquiry(inquiry.id))
+        if len(organisation_names) > 1
+        else card
+    )
+    request.notify_staff(
+        notice, kind="inquiry", key=str(inquiry.id), mentions_id=actor_id, exclude_id=actor_id
+    )
     return inquiry
 
 
-def receipt(request: Request, inquiry: Inquiry, others: Sequence[Screen] = ()) -> Screen:
+def acknowledge_inquiry(request: Request, inquiry: Inquiry, hints: Sequence[Screen] = ()) -> Screen:
     """Journal a new inquiry and give its author a receipt, with any `hints` above it."""
-    served = _served(request)
-    choices = served if len(served) > 1 else None
-    said = views.asked(inquiry, _matter(request, inquiry.subject), choices)
-    for other in others:
-        paragraphs, rows = (*other.paragraphs, *said.paragraphs), (*other.buttons, *said.buttons)
-        said = replace(said, paragraphs=paragraphs, buttons=rows)
-    return request.give_receipt(said, key=_enter(request, "organisers asked", inquiry))
+    organisation_names = _own_organisation_names(request)
+    choices = organisation_names if len(organisation_names) > 1 else None
+    receipt = views.inquiry_receipt(inquiry, _find_topic_link(request, inquiry.topic), choices)
+    for hint in hints:
+        paragraphs, rows = (
+            (*hint.paragraphs, *receipt.paragraphs),
+            (*hint.buttons, *receipt.buttons),
+        )
+        receipt = replace(receipt, paragraphs=paragraphs, buttons=rows)
+    return request.queue_receipt(receipt, key=_audit_inquiry(request, "organisers asked", inquiry))
 
 
-def _served(request: Request) -> dict[int, str]:
-    mine = request.store.organisations.list_of(request.actor.id)
-    return {organisation.id: organisation.particulars.short_name for organisation in mine}
+def _own_organisation_names(request: Request) -> dict[int, str]:
+    own_organisations = request.store.organisations.list_for_person(request.actor.id)
+    return {organisation.id: organisation.details.short_name for organisation in own_organisations}
 
 
-def ask_for(request: Request, callback: callbacks.AskFor) -> Screen:
+def set_inquiry_organisation(
+    request: Request, callback: callbacks.SetInquiryOrganisation
+) -> Screen:
     """Attribute the user's inquiry to one of their organisations; refresh staff's cards."""
-    inquiry, served = _get_own(request, callback.inquiry_id), _served(request)
-    if callback.organisation_id not in served:
+    inquiry, organisation_names = (
+        _get_own_inquiry(request, callback.inquiry_id),
+        _own_organisation_names(request),
+    )
+    if callback.organisation_id not in organisation_names:
         raise Refusal("questions-not-yours")
-    request.store.questions.speak_for(inquiry.id, served[callback.organisation_id])
-    request.refresh_live_cards(callbacks.OpenInquiry(inquiry.id))
-    asked = request.store.questions.get(inquiry.id)
-    return views.asked(asked, _matter(request, asked.subject), {})
+    request.store.inquiries.update_organisation(
+        inquiry.id, organisation_names[callback.organisation_id]
+    )
+    request.refresh_live_cards(callbacks.ShowInquiry(inquiry.id))
+    updated = request.store.inquiries.get(inquiry.id)
+    return views.inquiry_receipt(updated, _find_topic_link(request, updated.topic), {})
 
 
-def check_may_ask(request: Request, subject: Subject) -> None:
+def check_actor_can_send_inquiry(request: Request, topic: Topic) -> None:
     """Raise Refusal if the user cannot send an inquiry about this topic now.
 
     They must be able to see the topic, be under the limit of unanswered inquiries, and have someone
     else on the staff to read it.
     """
-    if subject.kind:
-        request.app.features.inquiry_topics[subject.kind].named(request, subject.id)
-    sender = request.app.hash_address(request.actor.address.value)
-    count = request.store.questions.count_unanswered_of
-    unanswered = count(request.actor.id, sender, request.now)
-    rules.check_may_ask(unanswered=unanswered, is_read=is_read(request))
+    if topic.kind:
+        request.app.features.inquiry_topics[topic.kind].describe(request, topic.id)
+    sender_hash = request.app.hash_address(request.actor.address.value)
+    count_unanswered = request.store.inquiries.count_unanswered
+    unanswered = count_unanswered(request.actor.id, sender_hash, request.now)
+    rules.check_can_send_inquiry(unanswered_count=unanswered, has_readers=has_other_staff(request))
 
 
-def is_read(request: Request) -> bool:
+def has_other_staff(request: Request) -> bool:
     """Return whether there is an organiser or secretary other than the user."""
-    return any(reader.person_id != request.actor.id for reader in request.list_staff())
+    return any(person.person_id != request.actor.id for person in request.list_staff())
 
 
-def _matter(request: Request, subject: Subject) -> views.Matter | None:
+def _find_topic_link(request: Request, topic: Topic) -> views.TopicLink | None:
     """Return None if there is no topic or the user can no longer see it."""
-    if not subject.kind:
+    if not topic.kind:
         return None
-    known = request.app.features.inquiry_topics[subject.kind]
+    provider = request.app.features.inquiry_topics[topic.kind]
     try:
-        return views.Matter(known.named(request, subject.id), known.opens(subject.id))
+        return views.TopicLink(
+            provider.describe(request, topic.id), provider.show_callback(topic.id)
+        )
     except Refusal:
         return None
 
 
-def note_written(request: Request, subject: Subject, messages: Iterable[str]) -> None:
+def mark_messages_submitted(request: Request, topic: Topic, message_ids: Iterable[str]) -> None:
     """Record chat messages as a submitted inquiry, so that later edits get a warning."""
-    sent = Draft(INQUIRY.name, subject.number, messages=dict.fromkeys(messages, "text"))
-    request.store.drafts.note_sent(request.actor.id, sent, request.now)
+    draft = Draft(
+        INQUIRY_FORM.name, topic.draft_subject, messages=dict.fromkeys(message_ids, "text")
+    )
+    request.store.drafts.record_submission(request.actor.id, draft, request.now)
 
 
-def list_written(request: Request, trigger: Callback) -> Screen:
+def show_own_inquiries(request: Request, trigger: Callback) -> Screen:
     """Show a page of the inquiries that the user has sent, newest first."""
-    page = trigger.page if isinstance(trigger, callbacks.OpenWritten) else 0
-    known = request.store.questions.list_own
-    found = known(request.actor.id, many=PAGE_SIZE + 1, skipped=page * PAGE_SIZE)
-    return views.written(found, page=page)
+    page = trigger.page if isinstance(trigger, callbacks.ShowOwnInquiries) else 0
+    list_page = request.store.inquiries.list_by_author
+    inquiries = list_page(request.actor.id, limit=PAGE_SIZE + 1, offset=page * PAGE_SIZE)
+    return views.own_inquiries_screen(inquiries, page=page)
 
 
-def open_written(request: Request, callback: callbacks.OpenOwn) -> Screen:
+def show_own_inquiry(request: Request, callback: callbacks.ShowOwnInquiry) -> Screen:
     """Show an inquiry and its answers to its author; refuse anyone else."""
-    inquiry = _get_own(request, callback.inquiry_id)
-    return views.own_card(inquiry, _matter(request, inquiry.subject))
+    inquiry = _get_own_inquiry(request, callback.inquiry_id)
+    return views.own_inquiry_screen(inquiry, _find_topic_link(request, inquiry.topic))
 
 
-def _get_own(request: Request, inquiry_id: int) -> Inquiry:
-    inquiry = request.store.questions.get(inquiry_id)
+def _get_own_inquiry(request: Request, inquiry_id: int) -> Inquiry:
+    inquiry = request.store.inquiries.get(inquiry_id)
     if inquiry.person_id != request.actor.id:
         raise Refusal("questions-not-yours")
     return inquiry
 
 
-def open_inquiry(request: Request, callback: OnInquiry) -> Screen:
-    return show_inquiry(request, callback.inquiry_id)
+def show_inquiry(request: Request, callback: InquiryCallback) -> Screen:
+    return show_inquiry_by_id(request, callback.inquiry_id)
 
 
-def show_inquiry(request: Request, inquiry_id: int) -> Screen:
-    inquiry = request.store.questions.get(inquiry_id)
-    return views.card(inquiry, _matter(request, inquiry.subject))
+def show_inquiry_by_id(request: Request, inquiry_id: int) -> Screen:
+    inquiry = request.store.inquiries.get(inquiry_id)
+    return views.staff_inquiry_screen(inquiry, _find_topic_link(request, inquiry.topic))
 
 
-def take_files(request: Request, callback: callbacks.TakeFiles) -> Screen:
+def download_attachments(
+    request: Request, callback: callbacks.DownloadInquiryAttachments
+) -> Screen:
     """Send staff the files attached to an emailed inquiry."""
-    return views.files(request.store.questions.get(callback.inquiry_id))
+    return views.attachments_screen(request.store.inquiries.get(callback.inquiry_id))
 
 
-def answer(request: Request, callback: callbacks.AnswerInquiry) -> Screen:
+def start_answer(request: Request, callback: callbacks.AnswerInquiry) -> Screen:
     """Open the form for an inquiry's first answer; refuse if it already has one."""
-    rules.check_may_be_answered(request.store.questions.get(callback.inquiry_id))
-    return open_form(request, ANSWER, subject=callback.inquiry_id)
+    rules.check_can_give_first_answer(request.store.inquiries.get(callback.inquiry_id))
+    return open_form(request, ANSWER_FORM, subject_id=callback.inquiry_id)
 
 
-def supplement(request: Request, callback: callbacks.Supplement) -> Screen:
+def start_follow_up(request: Request, callback: callbacks.AddFollowUpAnswer) -> Screen:
     """Open the form for a further answer to an inquiry."""
-    rules.check_may_be_supplemented(request.store.questions.get(callback.inquiry_id))
-    return open_form(request, SUPPLEMENT, subject=callback.inquiry_id)
+    rules.check_author_not_erased(request.store.inquiries.get(callback.inquiry_id))
+    return open_form(request, FOLLOW_UP_FORM, subject_id=callback.inquiry_id)
 
 
 def submit_answer(request: Request, draft: Draft) -> Screen:
     """Send an inquiry's first answer; refuse if a colleague has answered meanwhile."""
-    rules.check_may_be_answered(request.store.questions.get(draft.subject))
-    return give_answer(request, draft.subject, draft.answers["text"])
+    rules.check_can_give_first_answer(request.store.inquiries.get(draft.subject))
+    return send_answer(request, draft.subject, draft.answers["text"])
 
 
-def confirm_answer(_request: Request, draft: Draft) -> Text:
+def email_answer_warning(_request: Request, draft: Draft) -> Text:
     """Quote an emailed answer for confirmation, since its sender may be forged."""
     return Text.of("questions-confirm-answer", number=draft.subject, text=draft.answers["text"])
 
 
-def submit_supplement(request: Request, draft: Draft) -> Screen:
+def submit_follow_up(request: Request, draft: Draft) -> Screen:
     """Send an answer to an inquiry, whether or not it already has one."""
-    return give_answer(request, draft.subject, draft.answers["text"])
+    return send_answer(request, draft.subject, draft.answers["text"])
 
 
-def give_answer(request: Request, inquiry_id: int, text: str) -> Screen:
+def send_answer(request: Request, inquiry_id: int, text: str) -> Screen:
     """Save and journal an answer, close the inquiry, and notify its author and staff.
 
     An emailed inquiry is answered by email. Returns the updated inquiry card.
@@ -221,302 +265,390 @@ def give_answer(request: Request, inquiry_id: int, text: str) -> Screen:
     Raises:
         Refusal: If the author's data has been erased.
     """
-    store, by = request.store.questions, request.actor.id
-    rules.check_may_be_supplemented(store.get(inquiry_id))
-    store.settle(inquiry_id, request.now)
-    number = store.answer(inquiry_id, text, by=by, now=request.now)
-    inquiry = store.get(inquiry_id)
-    newest, about = inquiry.answers[-1], f"{inquiry.id}:{number}"
-    matter = _matter(request, inquiry.subject)
-    told = views.answered(inquiry, newest, matter)
-    request.notify(inquiry, told, kind="inquiry answer", key=about)
-    if inquiry.by_letter.name:
-        request.store.letters.prefer(inquiry.person_id, "inquiry answer", about)
-    told = views.answered_by_colleague(inquiry, newest)
-    request.notify_staff(told, kind="inquiry answered", key=about, mentions_id=by, exclude_id=by)
-    link = _enter(request, "inquiry answered", inquiry)
-    return request.give_receipt(views.card(inquiry, matter), key=link)
+    repository, actor_id = request.store.inquiries, request.actor.id
+    rules.check_author_not_erased(repository.get(inquiry_id))
+    repository.close(inquiry_id, request.now)
+    answer_id = repository.add_answer(inquiry_id, text, author_id=actor_id, now=request.now)
+    inquiry = repository.get(inquiry_id)
+    answer, key = inquiry.answers[-1], f"{inquiry.id}:{answer_id}"
+    topic_link = _find_topic_link(request, inquiry.topic)
+    notice = views.answer_notice(inquiry, answer, topic_link)
+    request.notify(inquiry, notice, kind="inquiry answer", key=key)
+    if inquiry.email.message_id:
+        request.store.emails.prefer_email(inquiry.person_id, "inquiry answer", key)
+    notice = views.colleague_answered_notice(inquiry, answer)
+    request.notify_staff(
+        notice, kind="inquiry answered", key=key, mentions_id=actor_id, exclude_id=actor_id
+    )
+    entry_hash = _audit_inquiry(request, "inquiry answered", inquiry)
+    return request.queue_receipt(views.staff_inquiry_screen(inquiry, topic_link), key=entry_hash)
 
 
-def note_read(request: Request, callback: callbacks.NoteRead) -> Screen:
+def mark_inquiry_read(request: Request, callback: callbacks.MarkInquiryRead) -> Screen:
     """Close an open inquiry without an answer and notify its author that it was read."""
-    store = request.store.questions
-    if store.settle(callback.inquiry_id, request.now):
-        inquiry = store.get(callback.inquiry_id)
-        request.notify(inquiry, views.read(inquiry), kind="inquiry read", key=str(inquiry.id))
-        _enter(request, "inquiry read", inquiry)
-    return show_inquiry(request, callback.inquiry_id)
+    repository = request.store.inquiries
+    if repository.close(callback.inquiry_id, request.now):
+        inquiry = repository.get(callback.inquiry_id)
+        request.notify(
+            inquiry, views.inquiry_read_notice(inquiry), kind="inquiry read", key=str(inquiry.id)
+        )
+        _audit_inquiry(request, "inquiry read", inquiry)
+    return show_inquiry_by_id(request, callback.inquiry_id)
 
 
-def _enter(request: Request, act: str, inquiry: Inquiry) -> str:
-    subject = inquiry.subject
-    about = {str(subject.kind): subject.id} if subject.kind else {}
-    return request.audit(act, inquiry=inquiry.id, **about)
+def _audit_inquiry(request: Request, action: str, inquiry: Inquiry) -> str:
+    topic = inquiry.topic
+    details = {str(topic.kind): topic.id} if topic.kind else {}
+    return request.audit(action, inquiry=inquiry.id, **details)
 
 
-def list_unanswered(request: Request) -> list[Task]:
+def list_inquiry_tasks(request: Request) -> list[Task]:
     """Return tasks for the oldest unanswered inquiries, if the user may answer them."""
-    if not request.may(Permission.ANSWER_INQUIRIES):
+    if not request.has_permission(Permission.ANSWER_INQUIRIES):
         return []
-    return [views.unanswered(inquiry) for inquiry in request.store.questions.list_unanswered()]
+    return [
+        views.unanswered_inquiry_task(inquiry)
+        for inquiry in request.store.inquiries.list_unanswered()
+    ]
 
 
-def is_waiting(context: Context, _person_id: int, key: str) -> bool:
-    return context.store.questions.get(id_from_key(key)).answered_at is None
+def is_inquiry_unanswered(context: Context, _person_id: int, key: str) -> bool:
+    return context.store.inquiries.get(id_from_key(key)).answered_at is None
 
 
-def show_home(request: Request, _subject: int) -> Screen:
-    return request.app.home(request, None)
+def show_menu_after_form(request: Request, _subject: int) -> Screen:
+    return request.app.show_home(request, None)
 
 
-def list_own(request: Request) -> PersonalData:
+def inquiries_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section on inquiries that the user sent or answered."""
-    written = request.store.questions.list_of(request.actor.id)
-    return PersonalData("kept-questions", [views.own(each) for each in written])
+    rows = request.store.inquiries.list_personal_data(request.actor.id)
+    return PersonalData("kept-questions", [views.inquiry_personal_data_text(row) for row in rows])
 
 
-def take_reply(request: Request, said: FreeMessage, quoted: Quoted) -> Screen | None:
+def handle_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) -> Screen | None:
     """Turn a reply to a bot message into an inquiry about that message's topic.
 
     A staff member's reply to an inquiry answers it instead. Returns None for a chat reply that has
     a file or is not meant for the organisers.
     """
-    if said.is_letter:
-        return _take_letter(request, said, quoted)
-    if said.written.file:
+    if message.is_email:
+        return _handle_email_reply(request, message, quoted)
+    if message.content.file:
         return None
-    text = words_of(words(said.written.html))
-    if (inquiry_id := _answers(request, quoted)) is not None:
-        return give_answer(request, inquiry_id, text)
-    subject = _subject_of(request, quoted)
-    if subject is None or not is_read(request):
+    text = parse_inquiry_text(strip_html(message.content.html))
+    if (inquiry_id := _find_inquiry_being_answered(request, quoted)) is not None:
+        return send_answer(request, inquiry_id, text)
+    topic = _find_reply_topic(request, quoted)
+    if topic is None or not has_other_staff(request):
         return None
-    inquiry = hand_over(request, subject, text, quoted=quoted.text)
-    note_written(request, subject, [str(said.message_id)])
-    return receipt(request, inquiry, heard(request, text, quoted))
+    inquiry = create_inquiry(request, topic, text, quoted=quoted.text)
+    mark_messages_submitted(request, topic, [str(message.message_id)])
+    return acknowledge_inquiry(request, inquiry, list_reply_hints(request, text, quoted))
 
 
-def _answers(request: Request, quoted: Quoted) -> int | None:
+def _find_inquiry_being_answered(request: Request, quoted: QuotedMessage) -> int | None:
     """Return the id of the quoted inquiry, if the user may answer inquiries."""
-    if not request.may(Permission.ANSWER_INQUIRIES):
+    if not request.has_permission(Permission.ANSWER_INQUIRIES):
         return None
-    return next((p.inquiry_id for p in quoted.presses if isinstance(p, OnInquiry)), None)
+    return next(
+        (
+            callback.inquiry_id
+            for callback in quoted.callbacks
+            if isinstance(callback, InquiryCallback)
+        ),
+        None,
+    )
 
 
-def _take_letter(request: Request, said: FreeMessage, quoted: Quoted) -> Screen:
+def _handle_email_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) -> Screen:
     """Turn an email into an inquiry whatever it replies to, or nobody would read it.
 
     A staff member's answer to an inquiry opens a confirmation form instead.
     """
-    text = words_of(words(said.written.html))
-    if (inquiry_id := _answers(request, quoted)) is not None:
-        return open_form(request, ANSWER_BY_LETTER, subject=inquiry_id, answers={"text": text})
-    by_letter = ByLetter(*said.letter, said.written.file)
-    subject = _still_there(request, views.subject_of(quoted.presses))
-    inquiry = hand_over(request, subject, text, quoted=quoted.text, by_letter=by_letter)
-    return receipt(request, inquiry, heard(request, text, quoted))
+    text = parse_inquiry_text(strip_html(message.content.html))
+    if (inquiry_id := _find_inquiry_being_answered(request, quoted)) is not None:
+        return open_form(request, EMAIL_ANSWER_FORM, subject_id=inquiry_id, answers={"text": text})
+    email = SourceEmail(*message.email_headers, message.content.file)
+    topic = _visible_topic_or_general(request, views.topic_from_callbacks(quoted.callbacks))
+    inquiry = create_inquiry(request, topic, text, quoted=quoted.text, email=email)
+    return acknowledge_inquiry(request, inquiry, list_reply_hints(request, text, quoted))
 
 
-def _still_there(request: Request, subject: Subject) -> Subject:
+def _visible_topic_or_general(request: Request, topic: Topic) -> Topic:
     try:
-        if subject.kind:
-            request.app.features.inquiry_topics[subject.kind].named(request, subject.id)
+        if topic.kind:
+            request.app.features.inquiry_topics[topic.kind].describe(request, topic.id)
     except Refusal:
-        return Subject()
-    return subject
+        return Topic()
+    return topic
 
 
-def _subject_of(request: Request, quoted: Quoted) -> Subject | None:
+def _find_reply_topic(request: Request, quoted: QuotedMessage) -> Topic | None:
     """Return the topic of a reply, or None if it is not meant for the organisers.
 
     That covers replies to a menu, to a staff screen, and to the subject of the open form.
     """
-    subject = views.subject_of(quoted.presses)
-    announcement = request.store.questions.find_told(request.actor.id, quoted.message_id)
-    if announcement is None and (not subject.kind or request.may(Permission.ANSWER_INQUIRIES)):
+    topic = views.topic_from_callbacks(quoted.callbacks)
+    announcement_id = request.store.inquiries.find_announcement_id_by_message(
+        request.actor.id, quoted.message_id
+    )
+    if announcement_id is None and (
+        not topic.kind or request.has_permission(Permission.ANSWER_INQUIRIES)
+    ):
         return None
-    if announcement and not subject.kind:
-        subject = Subject(Kind.ANNOUNCEMENT, announcement)
+    if announcement_id and not topic.kind:
+        topic = Topic(TopicKind.ANNOUNCEMENT, announcement_id)
     draft = request.store.drafts.find_open(request.actor.id)
-    is_answer = draft is not None and subject.id and draft.subject == subject.id
-    return None if is_answer else subject
+    is_form_answer = draft is not None and topic.id and draft.subject == topic.id
+    return None if is_form_answer else topic
 
 
-def take(request: Request, said: FreeMessage) -> Screen | None:
+def handle_free_message(request: Request, message: FreeMessage) -> Screen | None:
     """Save a text that nothing else handled and offer to send it on, e.g. as an inquiry.
 
     An edited message updates its saved text. Returns None for files, or if the user can neither
     announce nor reach any staff.
     """
-    if said.is_edited:
-        return _take_change(request, said)
-    may_announce = request.may(Permission.ANNOUNCE)
-    if said.written.file or not (may_announce or is_read(request)):
+    if message.is_edited:
+        return _handle_edited_message(request, message)
+    can_announce = request.has_permission(Permission.ANNOUNCE)
+    if message.content.file or not (can_announce or has_other_staff(request)):
         return None
-    if not may_announce:
-        check_may_ask(request, Subject())
-        words_of(words(said.written.html))
-    kept = _kept(request, said)
-    if said.speaker and may_announce:
-        speakers = {**kept.speakers, str(said.message_id): _name_of(request, said.speaker)}
-        request.store.unaddressed.name_speakers(kept.id, speakers)
-    return _offer(request, kept)
+    if not can_announce:
+        check_actor_can_send_inquiry(request, Topic())
+        parse_inquiry_text(strip_html(message.content.html))
+    saved = _save_free_message(request, message)
+    if message.forwarded_from and can_announce:
+        authors = {
+            **saved.speakers,
+            str(message.message_id): _forwarded_author_name(request, message.forwarded_from),
+        }
+        request.store.free_messages.update_forwarded_authors(saved.id, authors)
+    return _show_free_message_options(request, saved)
 
 
-def _name_of(request: Request, speaker: ForwardedFrom) -> str:
-    known = speaker.address and request.store.people.find_by_address(speaker.address)
-    if not known:
-        return speaker.name
-    acts_for = request.store.organisations.list_of(known.id)
-    where = f" ({acts_for[0].particulars.short_name})" if acts_for else ""
-    return f"{known.name}{where}"
+def _forwarded_author_name(request: Request, author: ForwardedFrom) -> str:
+    person = author.address and request.store.people.find_by_address(author.address)
+    if not person:
+        return author.name
+    organisations = request.store.organisations.list_for_person(person.id)
+    suffix = f" ({organisations[0].details.short_name})" if organisations else ""
+    return f"{person.name}{suffix}"
 
 
-def _kept(request: Request, said: FreeMessage) -> Unaddressed:
+def _save_free_message(request: Request, message: FreeMessage) -> SavedFreeMessage:
     """Save a message, merging it with the user's previous one if that is recent."""
-    store, by, now = request.store.unaddressed, request.actor.id, request.now
-    since = now - rules.JOINS_WITHIN
-    before = store.find_fresh(by, max(since, request.pressed_at or since))
-    alone = {str(said.message_id): said.written.html}
-    if before is not None:
-        joined = {**before.messages, **alone}
-        if len(_plain(joined)) <= rules.LONGEST:
-            return store.rewrite(before.id, _plain(joined), joined, now=now)
-    return store.keep(_plain(alone), alone, by=by, now=now)
+    repository, actor_id, now = request.store.free_messages, request.actor.id, request.now
+    since = now - rules.FREE_MESSAGE_MERGE_WINDOW
+    previous = repository.find_recent_unused(actor_id, max(since, request.last_action_at or since))
+    new_part = {str(message.message_id): message.content.html}
+    if previous is not None:
+        merged = {**previous.messages, **new_part}
+        if len(_join_as_plain_text(merged)) <= rules.MAX_MERGED_CHARS:
+            return repository.update(previous.id, _join_as_plain_text(merged), merged, now=now)
+    return repository.add(_join_as_plain_text(new_part), new_part, author_id=actor_id, now=now)
 
 
-def _plain(messages: Mapping[str, str]) -> str:
-    return "\n".join(words(messages[number]) for number in sorted(messages, key=int))
+def _join_as_plain_text(messages: Mapping[str, str]) -> str:
+    return "\n".join(strip_html(messages[message_id]) for message_id in sorted(messages, key=int))
 
 
-def _offer(request: Request, kept: Unaddressed) -> Screen:
-    may_announce, draft = request.may(Permission.ANNOUNCE), find_unfinished(request)
-    others = [
-        shown
-        for offer in request.app.features.message_suggestions
-        if (shown := offer(request, kept.id))
+def _show_free_message_options(request: Request, saved: SavedFreeMessage) -> Screen:
+    can_announce, draft = (
+        request.has_permission(Permission.ANNOUNCE),
+        find_unfinished_draft(request),
+    )
+    suggestions = [
+        suggestion
+        for suggest in request.app.features.message_suggestions
+        if (suggestion := suggest(request, saved.id))
     ]
-    return views.offer(kept, draft, others, may_announce=may_announce, is_read=is_read(request))
+    return views.free_message_options_screen(
+        saved, draft, suggestions, can_announce=can_announce, has_readers=has_other_staff(request)
+    )
 
 
-def _take_change(request: Request, said: FreeMessage) -> Screen | None:
+def _handle_edited_message(request: Request, message: FreeMessage) -> Screen | None:
     """Update an unsent free message, or warn that the edit came too late."""
-    store, by = request.store.unaddressed, request.actor.id
-    loose = store.find_of_message(by, said.message_id)
-    if loose is None:
-        return _told_that_it_stands(request, said.message_id)
-    messages = {**loose.messages, str(said.message_id): said.written.html}
-    if messages == loose.messages:
+    repository, actor_id = request.store.free_messages, request.actor.id
+    saved = repository.find_by_message_id(actor_id, message.message_id)
+    if saved is None:
+        return _warn_edit_too_late(request, message.message_id)
+    messages = {**saved.messages, str(message.message_id): message.content.html}
+    if messages == saved.messages:
         return None
-    return _offer(request, store.rewrite(loose.id, _plain(messages), messages, now=request.now))
+    return _show_free_message_options(
+        request,
+        repository.update(saved.id, _join_as_plain_text(messages), messages, now=request.now),
+    )
 
 
-def _told_that_it_stands(request: Request, message_id: int) -> Screen | None:
+def _warn_edit_too_late(request: Request, message_id: int) -> Screen | None:
     """Say that editing does not change a submitted form, once per submission."""
-    sent = request.store.drafts.take_sent(request.actor.id, message_id)
-    route = request.app.forms.get(sent.form) if sent else None
-    if sent is None or route is None or not request.may(route.permission):
+    submission = request.store.drafts.pop_submission(request.actor.id, message_id)
+    route = request.app.forms.get(submission.form) if submission else None
+    if submission is None or route is None or not request.has_permission(route.permission):
         return None
-    if sent.form == INQUIRY.name:
-        return views.stands(sent.form, views.write_again(Subject.of_number(sent.subject)))
-    return views.stands(sent.form, route.refresh(request, sent.subject))
+    if submission.form == INQUIRY_FORM.name:
+        return views.with_edit_too_late_warning(
+            submission.form, views.ask_again_screen(Topic.from_draft_subject(submission.subject))
+        )
+    return views.with_edit_too_late_warning(
+        submission.form, route.refresh(request, submission.subject)
+    )
 
 
-def heard(request: Request, text: str, quoted: Quoted) -> list[Screen]:
+def list_reply_hints(request: Request, text: str, quoted: QuotedMessage) -> list[Screen]:
     """Return features' warnings that a typed reply does not count as a vote or an RSVP."""
     return [
-        said for hear in request.app.features.reply_hints if (said := hear(request, text, quoted))
+        hint
+        for build_hint in request.app.features.reply_hints
+        if (hint := build_hint(request, text, quoted))
     ]
 
 
-def pass_on(request: Request, callback: callbacks.PassOn) -> Screen:
+def send_as_inquiry(request: Request, callback: callbacks.SendAsInquiry) -> Screen:
     """Send a saved free message to the organisers; if already used, show the outcome."""
-    store = request.store.unaddressed
-    found = store.get(callback.unaddressed_id, request.actor.id)
-    if found.is_settled:
-        return show_passed_on(request, callback)
-    inquiry = hand_over(request, Subject(), words_of(found.text))
-    note_written(request, Subject(), found.messages)
-    store.settle(found.id, inquiry_id=inquiry.id)
-    return with_begun(request, receipt(request, inquiry))
+    repository = request.store.free_messages
+    saved = repository.get(callback.free_message_id, request.actor.id)
+    if saved.is_used:
+        return show_free_message_status(request, callback)
+    inquiry = create_inquiry(request, Topic(), parse_inquiry_text(saved.text))
+    mark_messages_submitted(request, Topic(), saved.messages)
+    repository.mark_used(saved.id, inquiry_id=inquiry.id)
+    return offer_unfinished_draft(request, acknowledge_inquiry(request, inquiry))
 
 
-def pass_on_last(request: Request, callback: callbacks.PassOnLast) -> Screen:
+def send_last_part_as_inquiry(
+    request: Request, callback: callbacks.SendLastPartAsInquiry
+) -> Screen:
     """Send the last of several merged messages as an inquiry and discard the others."""
-    store, now = request.store.unaddressed, request.now
-    found = store.get(callback.unaddressed_id, request.actor.id)
-    if not found.is_settled:
-        number = max(found.messages, key=int)
-        last = {number: found.messages[number]}
-        store.rewrite(found.id, _plain(last), last, now=now)
-    return pass_on(request, callbacks.PassOn(found.id))
+    repository, now = request.store.free_messages, request.now
+    saved = repository.get(callback.free_message_id, request.actor.id)
+    if not saved.is_used:
+        message_id = max(saved.messages, key=int)
+        last_part = {message_id: saved.messages[message_id]}
+        repository.update(saved.id, _join_as_plain_text(last_part), last_part, now=now)
+    return send_as_inquiry(request, callbacks.SendAsInquiry(saved.id))
 
 
-def show_passed_on(request: Request, callback: callbacks.PassOn | callbacks.PassOnLast) -> Screen:
+def show_free_message_status(
+    request: Request, callback: callbacks.SendAsInquiry | callbacks.SendLastPartAsInquiry
+) -> Screen:
     """Show a free message's options, its inquiry receipt, or the menu if announced."""
-    found = request.store.unaddressed.get(callback.unaddressed_id, request.actor.id)
-    if found.inquiry_id is not None:
-        return views.asked(request.store.questions.get(found.inquiry_id), None)
-    return request.app.home(request, callback) if found.is_settled else _offer(request, found)
+    saved = request.store.free_messages.get(callback.free_message_id, request.actor.id)
+    if saved.inquiry_id is not None:
+        return views.inquiry_receipt(request.store.inquiries.get(saved.inquiry_id), None)
+    return (
+        request.app.show_home(request, callback)
+        if saved.is_used
+        else _show_free_message_options(request, saved)
+    )
 
 
-def list_own_unasked(request: Request) -> PersonalData:
+def free_messages_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section on the user's saved but unsent free messages."""
-    found = request.store.unaddressed.list_of(request.actor.id)
-    return PersonalData("kept-unaddressed", [Text("kept-loose", each) for each in found])
+    rows = request.store.free_messages.list_personal_data(request.actor.id)
+    return PersonalData("kept-unaddressed", [Text("kept-loose", row) for row in rows])
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Ask, ask, Permission.ASK_ORGANISERS, refresh=list_written),
-        Route(callbacks.OpenWritten, list_written, Permission.ASK_ORGANISERS),
-        Route(callbacks.OpenOwn, open_written, Permission.ASK_ORGANISERS, refresh=list_written),
         Route(
-            callbacks.AskAboutAnnouncement,
-            ask_about_it,
+            callbacks.StartInquiry,
+            start_inquiry,
+            Permission.ASK_ORGANISERS,
+            refresh=show_own_inquiries,
+        ),
+        Route(callbacks.ShowOwnInquiries, show_own_inquiries, Permission.ASK_ORGANISERS),
+        Route(
+            callbacks.ShowOwnInquiry,
+            show_own_inquiry,
+            Permission.ASK_ORGANISERS,
+            refresh=show_own_inquiries,
+        ),
+        Route(
+            callbacks.StartAnnouncementInquiry,
+            start_announcement_inquiry,
             Permission.ASK_ORGANISERS,
             has_side_effects=True,
         ),
         Route(
-            callbacks.AskFor,
-            ask_for,
+            callbacks.SetInquiryOrganisation,
+            set_inquiry_organisation,
             Permission.ASK_ORGANISERS,
-            refresh=open_written,
+            refresh=show_own_inquiry,
             edit_in_place=True,
         ),
-        Route(callbacks.OpenInquiry, open_inquiry, Permission.ANSWER_INQUIRIES),
-        Route(callbacks.TakeFiles, take_files, Permission.ANSWER_INQUIRIES),
-        Route(callbacks.AnswerInquiry, answer, Permission.ANSWER_INQUIRIES, refresh=open_inquiry),
-        Route(callbacks.Supplement, supplement, Permission.ANSWER_INQUIRIES, refresh=open_inquiry),
-        Route(callbacks.NoteRead, note_read, Permission.ANSWER_INQUIRIES, refresh=open_inquiry),
-        Route(callbacks.PassOn, pass_on, Permission.ASK_ORGANISERS, refresh=show_passed_on),
+        Route(callbacks.ShowInquiry, show_inquiry, Permission.ANSWER_INQUIRIES),
         Route(
-            callbacks.PassOnLast, pass_on_last, Permission.ASK_ORGANISERS, refresh=show_passed_on
+            callbacks.DownloadInquiryAttachments, download_attachments, Permission.ANSWER_INQUIRIES
+        ),
+        Route(
+            callbacks.AnswerInquiry, start_answer, Permission.ANSWER_INQUIRIES, refresh=show_inquiry
+        ),
+        Route(
+            callbacks.AddFollowUpAnswer,
+            start_follow_up,
+            Permission.ANSWER_INQUIRIES,
+            refresh=show_inquiry,
+        ),
+        Route(
+            callbacks.MarkInquiryRead,
+            mark_inquiry_read,
+            Permission.ANSWER_INQUIRIES,
+            refresh=show_inquiry,
+        ),
+        Route(
+            callbacks.SendAsInquiry,
+            send_as_inquiry,
+            Permission.ASK_ORGANISERS,
+            refresh=show_free_message_status,
+        ),
+        Route(
+            callbacks.SendLastPartAsInquiry,
+            send_last_part_as_inquiry,
+            Permission.ASK_ORGANISERS,
+            refresh=show_free_message_status,
         ),
     ),
     forms=(
-        FormRoute(INQUIRY, Permission.ASK_ORGANISERS, submit_inquiry, show_home, is_aside=True),
-        FormRoute(ANSWER, Permission.ANSWER_INQUIRIES, submit_answer, show_inquiry),
-        FormRoute(SUPPLEMENT, Permission.ANSWER_INQUIRIES, submit_supplement, show_inquiry),
         FormRoute(
-            ANSWER_BY_LETTER,
+            INQUIRY_FORM,
+            Permission.ASK_ORGANISERS,
+            submit_inquiry,
+            show_menu_after_form,
+            offers_unfinished_draft=True,
+        ),
+        FormRoute(ANSWER_FORM, Permission.ANSWER_INQUIRIES, submit_answer, show_inquiry_by_id),
+        FormRoute(
+            FOLLOW_UP_FORM, Permission.ANSWER_INQUIRIES, submit_follow_up, show_inquiry_by_id
+        ),
+        FormRoute(
+            EMAIL_ANSWER_FORM,
             Permission.ANSWER_INQUIRIES,
-            submit_supplement,
-            show_inquiry,
-            warning=confirm_answer,
+            submit_follow_up,
+            show_inquiry_by_id,
+            warning=email_answer_warning,
         ),
     ),
     menu=(
-        MenuEntry("questions-ask", callbacks.Ask(Kind.NOTHING, 0), Permission.ASK_ORGANISERS, 80),
+        MenuEntry(
+            "questions-ask",
+            callbacks.StartInquiry(TopicKind.GENERAL, 0),
+            Permission.ASK_ORGANISERS,
+            80,
+        ),
     ),
-    tasks=(list_unanswered,),
+    tasks=(list_inquiry_tasks,),
     before_send={
-        "inquiry": is_waiting,
+        "inquiry": is_inquiry_unanswered,
         "inquiry answer": always_send,
         "inquiry answered": always_send,
         "inquiry read": always_send,
     },
-    personal_data=(list_own, list_own_unasked),
-    reply_handlers=(take_reply,),
-    message_handlers=(take,),
+    personal_data=(inquiries_personal_data, free_messages_personal_data),
+    reply_handlers=(handle_reply,),
+    message_handlers=(handle_free_message,),
 )

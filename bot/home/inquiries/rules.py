@@ -9,27 +9,27 @@ from enum import StrEnum
 
 from bot.refusal import Refusal
 
-MOST_UNANSWERED = 5
+MAX_UNANSWERED_INQUIRIES = 5
 """The limit for one person."""
 
-LIMIT_COUNTS = timedelta(hours=24)
+ERASED_INQUIRY_LIMIT_PERIOD = timedelta(hours=24)
 """How long after sending an erased person's inquiry still counts towards the limit."""
 
-_KINDS = 16
-_OTHERS = 2**40
+_MAX_TOPIC_KINDS = 16
+_PACKED_TOPIC_OFFSET = 2**40
 
-JOINS_WITHIN = timedelta(minutes=2)
+FREE_MESSAGE_MERGE_WINDOW = timedelta(minutes=2)
 """Messages this close together are merged, unless a button was pressed in between."""
 
-LONGEST = 3000
+MAX_MERGED_CHARS = 3000
 
-IS_KEPT = timedelta(days=30)
+FREE_MESSAGE_TTL = timedelta(days=30)
 
 
-class Kind(StrEnum):
+class TopicKind(StrEnum):
     """What an inquiry can be about. Drafts store a member's index: do not reorder."""
 
-    NOTHING = ""
+    GENERAL = ""
     ANNOUNCEMENT = "announcement"
     MEETING = "meeting"
     BALLOT = "ballot"
@@ -38,43 +38,43 @@ class Kind(StrEnum):
 
 
 @dataclass(frozen=True)
-class Subject:
+class Topic:
     """The meeting, ballot or other object that an inquiry is about; by default, none."""
 
-    kind: Kind = Kind.NOTHING
+    kind: TopicKind = TopicKind.GENERAL
     id: int = 0
 
     @property
-    def number(self) -> int:
+    def draft_subject(self) -> int:
         """The topic packed into one integer for a draft; for an announcement, just its id."""
-        if self.kind in {Kind.NOTHING, Kind.ANNOUNCEMENT}:
+        if self.kind in {TopicKind.GENERAL, TopicKind.ANNOUNCEMENT}:
             return self.id
-        return _OTHERS + self.id * _KINDS + list(Kind).index(self.kind)
+        return _PACKED_TOPIC_OFFSET + self.id * _MAX_TOPIC_KINDS + list(TopicKind).index(self.kind)
 
     @classmethod
-    def of_number(cls, number: int) -> Subject:
+    def from_draft_subject(cls, packed: int) -> Topic:
         """Unpack the integer produced by `draft_subject`."""
-        if number < _OTHERS:
-            return cls(Kind.ANNOUNCEMENT, number) if number else cls()
-        id_, kind = divmod(number - _OTHERS, _KINDS)
-        return cls(list(Kind)[kind], id_)
+        if packed < _PACKED_TOPIC_OFFSET:
+            return cls(TopicKind.ANNOUNCEMENT, packed) if packed else cls()
+        topic_id, kind_index = divmod(packed - _PACKED_TOPIC_OFFSET, _MAX_TOPIC_KINDS)
+        return cls(list(TopicKind)[kind_index], topic_id)
 
 
 @dataclass(frozen=True)
-class ByLetter:
+class SourceEmail:
     """The email in which an inquiry arrived; all fields are "" for other channels."""
 
-    name: str = ""
+    message_id: str = ""
     subject: str = ""
     files: str = ""
     """Space-separated references to the attachments."""
 
 
-NO_LETTER = ByLetter()
+NO_EMAIL = SourceEmail()
 
 
 @dataclass(frozen=True)
-class Answer:
+class InquiryAnswer:
     """An answer given on behalf of the organisers."""
 
     name: str
@@ -89,7 +89,7 @@ class Inquiry:
 
     id: int
     """Also the number shown to users."""
-    subject: Subject
+    topic: Topic
     person_id: int
     name: str
     language: str
@@ -103,33 +103,33 @@ class Inquiry:
     """When it was first answered or closed without an answer."""
     is_erased: bool = False
     """Whether the author's data has been erased."""
-    answers: tuple[Answer, ...] = ()
-    by_letter: ByLetter = NO_LETTER
+    answers: tuple[InquiryAnswer, ...] = ()
+    email: SourceEmail = NO_EMAIL
 
 
-def check_may_ask(*, unanswered: int, is_read: bool) -> None:
+def check_can_send_inquiry(*, unanswered_count: int, has_readers: bool) -> None:
     """Raise Refusal at MAX_UNANSWERED_INQUIRIES, or if no staff would read the inquiry."""
-    if unanswered >= MOST_UNANSWERED:
-        raise Refusal("questions-enough", many=MOST_UNANSWERED)
-    if not is_read:
+    if unanswered_count >= MAX_UNANSWERED_INQUIRIES:
+        raise Refusal("questions-enough", many=MAX_UNANSWERED_INQUIRIES)
+    if not has_readers:
         raise Refusal("questions-nobody-reads")
 
 
-def check_may_be_answered(inquiry: Inquiry) -> None:
+def check_can_give_first_answer(inquiry: Inquiry) -> None:
     """Raise Refusal if the inquiry already has an answer or its author is erased."""
-    check_may_be_supplemented(inquiry)
+    check_author_not_erased(inquiry)
     if inquiry.answers:
         raise Refusal("questions-answered-already", name=inquiry.answers[0].name)
 
 
-def check_may_be_supplemented(inquiry: Inquiry) -> None:
+def check_author_not_erased(inquiry: Inquiry) -> None:
     """Raise Refusal if the author's data is erased, so that no answer can be delivered."""
     if inquiry.is_erased:
         raise Refusal("questions-forgotten")
 
 
 @dataclass(frozen=True)
-class Unaddressed:
+class SavedFreeMessage:
     """Text sent outside any form, saved until its author chooses what to do with it."""
 
     id: int
@@ -144,6 +144,6 @@ class Unaddressed:
     announcement_id: int | None = None
 
     @property
-    def is_settled(self) -> bool:
+    def is_used(self) -> bool:
         """Whether it has become an inquiry or an announcement."""
         return self.inquiry_id is not None or self.announcement_id is not None

@@ -4,34 +4,36 @@ from __future__ import annotations
 
 from datetime import datetime, time, timedelta
 
-STRANGER = ("help",)
-EVERYBODY = ("menu", "help", "language", "cancel", "mydata", "forget")
-DESK = ("desk",)
-APPLICANT = ("organisation",)
-MEMBER = ("participants", "meetings", "ballots", "roadmap")
-GUEST = ("meetings",)
-SECRETARY = ("announce",)
-ORGANISER = ("announce", "applications", "organisers")
+STRANGER_COMMANDS = ("help",)
+COMMON_COMMANDS = ("menu", "help", "language", "cancel", "mydata", "forget")
+TASK_COMMANDS = ("desk",)
+APPLICANT_COMMANDS = ("organisation",)
+MEMBER_COMMANDS = ("participants", "meetings", "ballots", "roadmap")
+GUEST_COMMANDS = ("meetings",)
+SECRETARY_COMMANDS = ("announce",)
+ORGANISER_COMMANDS = ("announce", "applications", "organisers")
 
-WEEK = "week begins"
+WEEKLY_DIGEST_JOB = "week begins"
 """Stored kind of both the job and its message."""
 
-_AT = time(10)
-AHEAD = timedelta(days=14)
+_DIGEST_TIME = time(10)
+DIGEST_HORIZON = timedelta(days=14)
 """Tasks due later than this are left for a later digest."""
 
 
-def next_monday(now: datetime) -> datetime:
+def next_weekly_digest_at(local_now: datetime) -> datetime:
     """Return the first Monday 10:00 strictly after `local_now`, in the same time zone."""
-    days = -now.weekday() % 7
-    found = datetime.combine(now.date() + timedelta(days=days), _AT, now.tzinfo)
+    days = -local_now.weekday() % 7
+    candidate = datetime.combine(
+        local_now.date() + timedelta(days=days), _DIGEST_TIME, local_now.tzinfo
+    )
     return (
-        found
-        if found > now
-        else datetime.combine(found.date() + timedelta(days=7), _AT, now.tzinfo)
+        candidate
+        if candidate > local_now
+        else datetime.combine(candidate.date() + timedelta(days=7), _DIGEST_TIME, local_now.tzinfo)
     )
 
 
-def is_monday(now: datetime) -> bool:
+def is_weekly_digest_time(local_now: datetime) -> bool:
     """Return whether it is Monday, 10:00 or later."""
-    return now.weekday() == 0 and now.time() >= _AT
+    return local_now.weekday() == 0 and local_now.time() >= _DIGEST_TIME

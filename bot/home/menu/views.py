@@ -9,138 +9,163 @@ from itertools import count
 
 from bot.home import callbacks
 from bot.ui.feature import MenuEntry, Task
-from bot.ui.forms.engine import Draft, Form, place_in
-from bot.ui.forms.multi_message import PARTS, gathered
-from bot.ui.forms.views import answer_lines, delete_button, resume_button
+from bot.ui.forms.engine import Draft, Form, step_progress
+from bot.ui.forms.multi_message import PARTS_KEY, collected_parts
+from bot.ui.forms.views import answer_lines, delete_draft_button, resume_draft_button
 from bot.ui.i18n import Language
-from bot.ui.parsing.rich_text import words
-from bot.ui.screen import Button, Screen, Text, in_rows, screen
+from bot.ui.parsing.rich_text import strip_html
+from bot.ui.screen import Button, Screen, Text, button_rows, screen
 
-MOST = 12
+MAX_LISTED_TASKS = 12
 _NO_DEADLINE = datetime.max.replace(tzinfo=UTC)
 
 
-def menu(
-    standing: Text,
+def menu_screen(
+    heading: Text,
     entries: Sequence[MenuEntry],
     draft: Draft | None,
     *,
-    advice: Sequence[Text],
-    page: str,
+    hints: Sequence[Text],
+    web_app_url: str,
 ) -> Screen:
     """Return the main menu, with the buttons for an unfinished `draft` first.
 
     A link to the web app is added unless `web_app_url` is empty.
     """
     buttons = [Button(Text(entry.label), entry.callback) for entry in entries]
-    own = [[Button(Text("menu-page"), url=page)]] if page else []
-    rows = [*resume(draft), *in_rows(buttons), *own]
-    return screen(standing, *advice, *unfinished(draft), buttons=rows)
+    web_app_rows = [[Button(Text("menu-page"), url=web_app_url)]] if web_app_url else []
+    rows = [*unfinished_form_buttons(draft), *button_rows(buttons), *web_app_rows]
+    return screen(heading, *hints, *unfinished_form_lines(draft), buttons=rows)
 
 
-def unfinished(draft: Draft | None) -> list[Text]:
+def unfinished_form_lines(draft: Draft | None) -> list[Text]:
     """Return one line naming the unfinished form, or [] without a draft."""
     return [Text.of("menu-unfinished", form=Text(f"form-name-{draft.form}"))] if draft else []
 
 
-def resume(draft: Draft | None) -> list[list[Button]]:
+def unfinished_form_buttons(draft: Draft | None) -> list[list[Button]]:
     """Return one row of buttons to resume or delete the draft, or [] without a draft."""
-    return [[resume_button(draft), delete_button(draft)]] if draft else []
+    return [[resume_draft_button(draft), delete_draft_button(draft)]] if draft else []
 
 
-def standing(cluster: str, name: str, role: str) -> Text:
-    return Text.of("menu-standing", cluster=cluster, name=name, role=Text(f"role-{role}"))
+def menu_heading(cluster_name: str, person_name: str, role: str) -> Text:
+    return Text.of(
+        "menu-standing", cluster=cluster_name, name=person_name, role=Text(f"role-{role}")
+    )
 
 
-def help_screen(commands: Sequence[str], ask: Sequence[Button]) -> Screen:
+def help_screen(commands: Sequence[str], inquiry_buttons: Sequence[Button]) -> Screen:
     """Return the help text with a description of each of the given commands."""
     lines = tuple(
         Text.of("help-line", command=name, does=Text(f"command-{name}")) for name in commands
     )
-    return screen(Text("help"), Text.of("lines", lines=lines), buttons=[ask, [menu_button()]])
+    return screen(
+        Text("help"), Text.of("lines", lines=lines), buttons=[inquiry_buttons, [menu_button()]]
+    )
 
 
-def languages() -> Screen:
+def languages_screen() -> Screen:
     buttons = [
-        Button(Text(f"language-{each}"), callbacks.SwitchLanguage(each)) for each in Language
+        Button(Text(f"language-{language}"), callbacks.SwitchLanguage(language))
+        for language in Language
     ]
     return screen(Text("entrance-choose"), buttons=[buttons, [menu_button()]])
 
 
 def menu_button() -> Button:
-    return Button(Text("menu-button"), callbacks.OpenMenu())
+    return Button(Text("menu-button"), callbacks.ShowMenu())
 
 
-def in_order(rows: Sequence[Task]) -> list[Task]:
+def sort_tasks(tasks: Sequence[Task]) -> list[Task]:
     """Return tasks sorted by priority, then by deadline with undated ones last."""
-    return sorted(rows, key=lambda row: (row.place, row.until or _NO_DEADLINE))
+    return sorted(tasks, key=lambda task: (task.priority, task.deadline or _NO_DEADLINE))
 
 
-def week(rows: Sequence[Task], *, now: datetime) -> Screen:
+def weekly_digest_notice(tasks: Sequence[Task], *, now: datetime) -> Screen:
     """Return the Monday digest: the first 12 tasks with buttons, and a count of the rest."""
-    listed = _told_apart(rows[:MOST])
-    lines = tuple(_line(row, now) for row in listed)
-    more = [Text.of("desk-more", count=len(rows) - MOST)] if len(rows) > MOST else []
-    buttons = [row.buttons for row in listed]
+    listed = _number_duplicates(tasks[:MAX_LISTED_TASKS])
+    lines = tuple(_task_line(task, now) for task in listed)
+    more = (
+        [Text.of("desk-more", count=len(tasks) - MAX_LISTED_TASKS)]
+        if len(tasks) > MAX_LISTED_TASKS
+        else []
+    )
+    buttons = [task.buttons for task in listed]
     return screen(Text.of("desk-week", lines=lines), *more, buttons=[*buttons, [menu_button()]])
 
 
-def desk(rows: Sequence[Task], *, now: datetime) -> Screen:
+def tasks_screen(tasks: Sequence[Task], *, now: datetime) -> Screen:
     """Return "My tasks": the first 12 as given, with buttons, and a count of the rest."""
-    if not rows:
+    if not tasks:
         return screen(Text("desk-empty"), buttons=[[menu_button()]])
-    shown = _told_apart(rows[:MOST])
-    lines = tuple(_line(row, now) for row in shown)
-    more = [Text.of("desk-more", count=len(rows) - MOST)] if len(rows) > MOST else []
-    buttons = [row.buttons for row in shown]
+    listed = _number_duplicates(tasks[:MAX_LISTED_TASKS])
+    lines = tuple(_task_line(task, now) for task in listed)
+    more = (
+        [Text.of("desk-more", count=len(tasks) - MAX_LISTED_TASKS)]
+        if len(tasks) > MAX_LISTED_TASKS
+        else []
+    )
+    buttons = [task.buttons for task in listed]
     return screen(Text.of("desk", lines=lines), *more, buttons=[*buttons, [menu_button()]])
 
 
-def with_rows(shown: Screen, rows: Sequence[Task], *, now: datetime) -> Screen:
+def with_tasks(base_screen: Screen, tasks: Sequence[Task], *, now: datetime) -> Screen:
     """Append the first 12 tasks to a screen's text and put their buttons above its own."""
-    said = Text.of("desk", lines=tuple(_line(row, now) for row in rows[:MOST]))
-    buttons = tuple((row.button,) for row in rows[:MOST])
-    return replace(shown, paragraphs=(*shown.paragraphs, said), buttons=(*buttons, *shown.buttons))
+    task_list = Text.of(
+        "desk", lines=tuple(_task_line(task, now) for task in tasks[:MAX_LISTED_TASKS])
+    )
+    buttons = tuple((task.button,) for task in tasks[:MAX_LISTED_TASKS])
+    return replace(
+        base_screen,
+        paragraphs=(*base_screen.paragraphs, task_list),
+        buttons=(*buttons, *base_screen.buttons),
+    )
 
 
-def _told_apart(rows: Sequence[Task]) -> list[Task]:
+def _number_duplicates(tasks: Sequence[Task]) -> list[Task]:
     """Number the text and buttons of tasks whose button labels are identical."""
-    labels = [row.button.label for row in rows]
+    labels = [task.button.label for task in tasks]
     numbers = count(1)
     return [
-        _with_number(row, next(numbers)) if labels.count(row.button.label) > 1 else row
-        for row in rows
+        _with_number(task, next(numbers)) if labels.count(task.button.label) > 1 else task
+        for task in tasks
     ]
 
 
-def _with_number(row: Task, number: int) -> Task:
+def _with_number(task: Task, number: int) -> Task:
     button, *others = [
-        replace(b, label=Text.of("desk-button-numbered", number=number, label=b.label))
-        for b in row.buttons
+        replace(
+            original, label=Text.of("desk-button-numbered", number=number, label=original.label)
+        )
+        for original in task.buttons
     ]
-    text = Text.of("desk-numbered", number=number, what=row.text)
-    return replace(row, text=text, button=button, instead=next(iter(others), None))
+    text = Text.of("desk-numbered", number=number, what=task.text)
+    return replace(task, text=text, button=button, secondary_button=next(iter(others), None))
 
 
-def _line(row: Task, now: datetime) -> Text:
-    if row.until is None:
-        return Text.of("desk-line", what=row.text)
-    key = "desk-line-late" if row.until < now else "desk-line-until"
-    return Text.of(key, what=row.text, until=row.until)
+def _task_line(task: Task, now: datetime) -> Text:
+    if task.deadline is None:
+        return Text.of("desk-line", what=task.text)
+    key = "desk-line-late" if task.deadline < now else "desk-line-until"
+    return Text.of(key, what=task.text, until=task.deadline)
 
 
-def unfinished_desk(form: Form, draft: Draft) -> Task:
+def draft_task(form: Form, draft: Draft) -> Task:
     """Return the task of resuming or deleting an unfinished form, showing its progress."""
-    step, total = place_in(form, draft)
+    step, total = step_progress(form, draft)
     text = Text.of("desk-draft", form=Text(f"form-name-{form.name}"), step=step, total=total)
-    delete = replace(delete_button(draft), label=Text("desk-delete"))
-    return Task(None, text, resume_button(draft), instead=delete)
+    delete = replace(delete_draft_button(draft), label=Text("desk-delete"))
+    return Task(None, text, resume_draft_button(draft), secondary_button=delete)
 
 
-def draft(form: Form, begun: Draft) -> Text:
+def draft_personal_data_text(form: Form, draft: Draft) -> Text:
     """List everything entered in an unsubmitted form, for `/mydata`."""
-    messages = (Text.of("as-is", text=words(part.html)) for part in gathered(begun))
-    beside = {PARTS, *(question.key for question in form.questions)}
-    rest = (Text.of("as-is", text=v) for k, v in begun.answers.items() if v and k not in beside)
-    lines = (*messages, *answer_lines(form, begun.answers), *rest)
+    messages = (Text.of("as-is", text=strip_html(part.html)) for part in collected_parts(draft))
+    listed_keys = {PARTS_KEY, *(question.key for question in form.questions)}
+    other_answers = (
+        Text.of("as-is", text=value)
+        for key, value in draft.answers.items()
+        if value and key not in listed_keys
+    )
+    lines = (*messages, *answer_lines(form, draft.answers), *other_answers)
     return Text.of("kept-draft", form=Text(f"form-name-{form.name}"), lines=lines)

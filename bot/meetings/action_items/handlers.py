@@ -6,258 +6,365 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
-from bot.ballots.callbacks import Entrust
-from bot.ballots.results.views import resolution_of
+from bot.ballots.callbacks import AddDecisionActionItems
+from bot.ballots.results.views import decision_text
 from bot.meetings import callbacks
 from bot.meetings.action_items import views
-from bot.meetings.action_items.forms import DUTIES, Line, read_lines
-from bot.meetings.action_items.rules import Duty, DutyState, Source, is_for_all, named
-from bot.meetings.action_items.services import (
-    awaited_by,
-    awaited_of,
-    participants,
-    tell_responsible,
+from bot.meetings.action_items.forms import (
+    ACTION_ITEMS_FORM,
+    ActionItemLine,
+    parse_action_item_lines,
 )
-from bot.meetings.minutes.rules import Part, Place
-from bot.meetings.notes.handlers import reason_first
-from bot.people.directory.rules import Part as Among
-from bot.people.directory.rules import Search
+from bot.meetings.action_items.rules import (
+    ActionItem,
+    ActionItemSource,
+    ActionItemState,
+    find_name_index,
+    means_all_participants,
+)
+from bot.meetings.action_items.services import (
+    list_confirmed_organisations,
+    list_open_organisation_items,
+    list_open_personal_items,
+    notify_assignees,
+)
+from bot.meetings.minutes.rules import NotesLocation, NotesSection
+from bot.meetings.notes.handlers import start_late_item_reason
+from bot.people.directory.rules import Search, SearchField
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.parsing.person_names import is_meant
+from bot.ui.parsing.person_names import matches_name
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Screen, Text
 
-Holder = tuple[Organisation | None, Recipient | None]
+Assignee = tuple[Organisation | None, Recipient | None]
 """(organisation, person). A person alone is an organiser; neither is all participants."""
 
 
-def list_duties(request: Request, callback: callbacks.OpenDuties | callbacks.EntrustItem) -> Screen:
+def show_action_items(
+    request: Request, callback: callbacks.ShowActionItems | callbacks.StartAddActionItems
+) -> Screen:
     """List a meeting's action items. Only staff see unpublished ones."""
-    may_keep = request.may(Permission.CALL_MEETINGS)
-    found = request.store.duties.list_of_meeting(callback.meeting_id)
-    shown = [duty for duty in found if may_keep or duty.told_at]
-    return views.duties(callback.meeting_id, shown, may_keep=may_keep)
+    can_manage = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    action_items = request.store.action_items.list_for_meeting(callback.meeting_id)
+    visible = [item for item in action_items if can_manage or item.told_at]
+    return views.action_item_list_screen(callback.meeting_id, visible, can_manage=can_manage)
 
 
-def entrust(request: Request, callback: callbacks.EntrustItem | Entrust) -> Screen:
+def start_add_action_items(
+    request: Request, callback: callbacks.StartAddActionItems | AddDecisionActionItems
+) -> Screen:
     """Open the form for action items under an agenda item or a ballot's decision.
 
     For a late agenda item, the chair's reason is asked first.
     """
-    if not isinstance(callback, Entrust):
-        if asked := reason_first(request, Place(callback.meeting_id, callback.item, Part.HEARD)):
-            return asked
-        return open_form(request, DUTIES, subject=Source(callback.meeting_id, callback.item).number)
-    decision = request.store.decisions.get_of(callback.ballot_id)
-    asked = open_form(request, DUTIES, subject=Source(ballot_id=callback.ballot_id).number)
-    return views.how_to_give(asked, resolution_of(decision))
+    if not isinstance(callback, AddDecisionActionItems):
+        if question := start_late_item_reason(
+            request, NotesLocation(callback.meeting_id, callback.item, NotesSection.HEARD)
+        ):
+            return question
+        return open_form(
+            request,
+            ACTION_ITEMS_FORM,
+            subject_id=ActionItemSource(callback.meeting_id, callback.item).form_subject,
+        )
+    decision = request.store.decisions.get_for_ballot(callback.ballot_id)
+    question = open_form(
+        request,
+        ACTION_ITEMS_FORM,
+        subject_id=ActionItemSource(ballot_id=callback.ballot_id).form_subject,
+    )
+    return views.prepend_resolution(question, decision_text(decision))
 
 
-def check_who(request: Request, _draft: Draft, typed: str) -> Screen | None:
+def check_assignees(request: Request, _draft: Draft, answer: str) -> Screen | None:
     """Raise Refusal if a line's assignee is unknown or ambiguous; otherwise return None."""
-    for number, line in enumerate(read_lines(typed), 1):
-        _find(request, number, line)
+    for line_number, line in enumerate(parse_action_item_lines(answer), 1):
+        _resolve_assignee(request, line_number, line)
     return None
 
 
-def _find(request: Request, number: int, line: Line) -> Holder:
-    if is_for_all(line.who):
+def _resolve_assignee(request: Request, line_number: int, line: ActionItemLine) -> Assignee:
+    if means_all_participants(line.assignee):
         return None, None
-    if person := _find_person(request, number, line.who):
+    if person := _find_representative(request, line_number, line.assignee):
         is_organisation = person.authority.basis is Basis.SELF
         organisation = request.store.organisations.get(person.organisation_id)
         return organisation, None if is_organisation else person
-    runs = request.store.organisers.list_all()
-    organiser = next((one for one in runs if is_meant(line.who, one.name)), None)
+    organisers = request.store.organisers.list_all()
+    organiser = next(
+        (candidate for candidate in organisers if matches_name(line.assignee, candidate.name)), None
+    )
     if organiser is not None:
         return None, organiser
-    return _find_organisation(request, number, line), None
+    return _resolve_organisation(request, line_number, line), None
 
 
-def _find_person(request: Request, number: int, who: str) -> Representative | None:
+def _find_representative(request: Request, line_number: int, name: str) -> Representative | None:
     """Find a representative or contact by name; raise Refusal if several people match."""
-    people, known = request.store.organisations.list_people(), participants(request)
-    found = [one for each in known for one in people.get(each.id, []) if is_meant(who, one.name)]
-    if len({one.person_id for one in found}) > 1:
-        names = {each.id: each.particulars.short_name for each in known}
-        said = ", ".join(f"{one.name} ({names[one.organisation_id]})" for one in found[:5])
-        raise Refusal("duties-person-unclear", number=number, who=who, names=said)
-    return next(iter(found), None)
+    people, organisations = (
+        request.store.organisations.list_representatives_by_organisation(),
+        list_confirmed_organisations(request),
+    )
+    matches = [
+        person
+        for organisation in organisations
+        for person in people.get(organisation.id, [])
+        if matches_name(name, person.name)
+    ]
+    if len({person.person_id for person in matches}) > 1:
+        names = {organisation.id: organisation.details.short_name for organisation in organisations}
+        candidates = ", ".join(
+            f"{person.name} ({names[person.organisation_id]})" for person in matches[:5]
+        )
+        raise Refusal("duties-person-unclear", number=line_number, who=name, names=candidates)
+    return next(iter(matches), None)
 
 
-def _find_organisation(request: Request, number: int, line: Line) -> Organisation:
-    search = Search(0, line.who, "", Among.ANY, 0, request.now)
+def _resolve_organisation(request: Request, line_number: int, line: ActionItemLine) -> Organisation:
+    search = Search(0, line.assignee, "", SearchField.ANY, 0, request.now)
     matches = request.store.directory.search(search)
-    found = [request.store.organisations.get(m.organisation_id) for m in matches.found]
-    names = [organisation.particulars.short_name for organisation in found]
-    at = named(line.who, names)
-    if at is None:
-        key = "duties-who-unclear" if found else "duties-who-unknown"
-        raise Refusal(key, number=number, who=line.who, names=", ".join(names[:5]))
-    return found[at]
+    organisations = [
+        request.store.organisations.get(match.organisation_id) for match in matches.matches
+    ]
+    names = [organisation.details.short_name for organisation in organisations]
+    index = find_name_index(line.assignee, names)
+    if index is None:
+        key = "duties-who-unclear" if organisations else "duties-who-unknown"
+        raise Refusal(key, number=line_number, who=line.assignee, names=", ".join(names[:5]))
+    return organisations[index]
 
 
-def submit(request: Request, draft: Draft) -> Screen:
+def submit_action_items(request: Request, draft: Draft) -> Screen:
     """Save action items and notify the assignees.
 
     Items of a meeting whose minutes are not yet approved are announced with the minutes instead.
     """
-    source = _place_of(request, Source.of_number(draft.subject))
+    source = _resolve_source(request, ActionItemSource.from_form_subject(draft.subject))
     minutes = request.store.minutes.find(source.meeting_id) if source.meeting_id else None
-    is_told = not source.meeting_id or (minutes is not None and minutes.is_approved)
-    given = [
-        _give(request, source, line, _find(request, number, line), is_told=is_told)
-        for number, line in enumerate(read_lines(draft.answers["duties"]), 1)
+    is_published = not source.meeting_id or (minutes is not None and minutes.is_approved)
+    action_items = [
+        _add_action_item(
+            request,
+            source,
+            line,
+            _resolve_assignee(request, line_number, line),
+            is_published=is_published,
+        )
+        for line_number, line in enumerate(parse_action_item_lines(draft.answers["duties"]), 1)
     ]
-    link = request.audit("assignments given", many=len(given), first=given[0].id)
-    if is_told:
-        tell_responsible(request, given, key=link)
-    return request.give_receipt(views.given(given, is_told=is_told), key=link)
+    entry_hash = request.audit(
+        "assignments given", many=len(action_items), first=action_items[0].id
+    )
+    if is_published:
+        notify_assignees(request, action_items, key=entry_hash)
+    return request.queue_receipt(
+        views.action_items_added_receipt(action_items, is_published=is_published), key=entry_hash
+    )
 
 
-def _place_of(request: Request, source: Source) -> Source:
+def _resolve_source(request: Request, source: ActionItemSource) -> ActionItemSource:
     """Fill in the meeting and agenda item at which a ballot's decision was taken."""
     if not source.ballot_id:
         return source
-    decision = request.store.decisions.get_of(source.ballot_id)
+    decision = request.store.decisions.get_for_ballot(source.ballot_id)
     return replace(source, meeting_id=decision.meeting_id or 0, item=decision.item)
 
 
-def _give(request: Request, source: Source, line: Line, holder: Holder, *, is_told: bool) -> Duty:
-    who, person = holder
-    duty = Duty(
+def _add_action_item(
+    request: Request,
+    source: ActionItemSource,
+    line: ActionItemLine,
+    assignee: Assignee,
+    *,
+    is_published: bool,
+) -> ActionItem:
+    organisation, person = assignee
+    action_item = ActionItem(
         0,
         line.text,
         date.fromisoformat(line.due),
-        organisation_id=who.id if who else None,
+        organisation_id=organisation.id if organisation else None,
         person_id=person.person_id if person else None,
         meeting_id=source.meeting_id or None,
         item=source.item,
         ballot_id=source.ballot_id or None,
-        told_at=request.now if is_told else None,
+        told_at=request.now if is_published else None,
     )
-    id_ = request.store.duties.give(duty, by=request.actor.id, now=request.now)
-    return request.store.duties.get(id_)
+    action_item_id = request.store.action_items.add(
+        action_item, actor_id=request.actor.id, now=request.now
+    )
+    return request.store.action_items.get(action_item_id)
 
 
-def show_source(request: Request, subject: int) -> Screen:
+def show_action_items_by_subject(request: Request, subject: int) -> Screen:
     """List the action items of the meeting that a form subject refers to."""
-    source = _place_of(request, Source.of_number(subject))
-    return list_duties(request, callbacks.OpenDuties(source.meeting_id))
+    source = _resolve_source(request, ActionItemSource.from_form_subject(subject))
+    return show_action_items(request, callbacks.ShowActionItems(source.meeting_id))
 
 
-def open_duty(request: Request, callback: callbacks.OfDuty) -> Screen:
+def show_action_item(request: Request, callback: callbacks.ActionItemCallback) -> Screen:
     """Show an action item's card. Only staff may see an unpublished one."""
-    duty = request.store.duties.get(callback.duty_id)
-    may_keep = request.may(Permission.CALL_MEETINGS)
-    if not duty.told_at and not may_keep:
+    action_item = request.store.action_items.get(callback.action_item_id)
+    can_manage = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    if not action_item.told_at and not can_manage:
         raise Refusal("duties-none-such")
-    may_plan = request.may(Permission.KEEP_ROADMAP)
-    return views.card(duty, is_own=_is_own(request, duty), may_keep=may_keep, may_plan=may_plan)
+    can_edit_roadmap = request.has_permission(Permission.MANAGE_ROADMAP)
+    return views.action_item_screen(
+        action_item,
+        is_assignee=_is_assignee(request, action_item),
+        can_manage=can_manage,
+        can_edit_roadmap=can_edit_roadmap,
+    )
 
 
-def _is_own(request: Request, duty: Duty) -> bool:
+def _is_assignee(request: Request, action_item: ActionItem) -> bool:
     """Return whether the user is the assignee or represents the assigned organisation."""
-    mine = request.store.organisations.list_of(request.actor.id)
-    is_theirs = duty.organisation_id in {organisation.id for organisation in mine}
-    return is_theirs or duty.person_id == request.actor.id
+    organisations = request.store.organisations.list_for_person(request.actor.id)
+    is_representative = action_item.organisation_id in {
+        organisation.id for organisation in organisations
+    }
+    return is_representative or action_item.person_id == request.actor.id
 
 
-def report_done(request: Request, callback: callbacks.ReportDone) -> Screen:
+def complete_action_item(request: Request, callback: callbacks.CompleteActionItem) -> Screen:
     """Mark an action item as done and notify the organisers.
 
     Raises:
         Refusal: If the user is neither an assignee nor staff, or the item is not open.
     """
-    duty = request.store.duties.get(callback.duty_id)
-    if not _is_own(request, duty) and not request.may(Permission.CALL_MEETINGS):
+    action_item = request.store.action_items.get(callback.action_item_id)
+    if not _is_assignee(request, action_item) and not request.has_permission(
+        Permission.SCHEDULE_MEETINGS
+    ):
         raise Refusal("duties-not-yours")
-    link = _settle(request, duty, DutyState.DONE)
-    said = views.reported(duty)
-    request.notify_organisers(said, kind="assignment", key=link, exclude_id=request.actor.id)
-    return open_duty(request, callback)
+    entry_hash = _close_action_item(request, action_item, ActionItemState.DONE)
+    notice = views.action_item_done_notice(action_item)
+    request.notify_organisers(
+        notice, kind="assignment", key=entry_hash, exclude_id=request.actor.id
+    )
+    return show_action_item(request, callback)
 
 
-def _settle(request: Request, duty: Duty, state: DutyState) -> str:
-    if not request.store.duties.settle(duty.id, state, by=request.actor.id, now=request.now):
+def _close_action_item(request: Request, action_item: ActionItem, state: ActionItemState) -> str:
+    if not request.store.action_items.close(
+        action_item.id, state, actor_id=request.actor.id, now=request.now
+    ):
         raise Refusal("duties-settled")
-    return request.audit(f"assignment {state}", assignment=duty.id)
+    return request.audit(f"assignment {state}", assignment=action_item.id)
 
 
-def drop(request: Request, callback: callbacks.Drop) -> Screen:
+def cancel_action_item(request: Request, callback: callbacks.CancelActionItem) -> Screen:
     """Cancel an open action item and, if it was published, notify its named assignee."""
-    duty = request.store.duties.get(callback.duty_id)
-    link = _settle(request, duty, DutyState.DROPPED)
-    return _told(request, callback, duty, "duties-dropped", link)
+    action_item = request.store.action_items.get(callback.action_item_id)
+    entry_hash = _close_action_item(request, action_item, ActionItemState.DROPPED)
+    return _notify_assignee_and_show(request, callback, action_item, "duties-dropped", entry_hash)
 
 
-def reopen(request: Request, callback: callbacks.Reopen) -> Screen:
+def reopen_action_item(request: Request, callback: callbacks.ReopenActionItem) -> Screen:
     """Reopen a done action item and, if it was published, notify its named assignee."""
-    duty = request.store.duties.get(callback.duty_id)
-    if not request.store.duties.reopen(duty.id):
+    action_item = request.store.action_items.get(callback.action_item_id)
+    if not request.store.action_items.reopen(action_item.id):
         raise Refusal("duties-settled")
-    link = request.audit("assignment open again", assignment=duty.id)
-    return _told(request, callback, duty, "duties-reopened", link)
+    entry_hash = request.audit("assignment open again", assignment=action_item.id)
+    return _notify_assignee_and_show(request, callback, action_item, "duties-reopened", entry_hash)
 
 
-def _told(request: Request, callback: callbacks.OfDuty, duty: Duty, key: str, link: str) -> Screen:
-    if not duty.told_at:
-        return open_duty(request, callback)
-    said, by = views.told_of(key, duty), request.actor.id
-    if duty.person_id:
-        person = request.store.people.get(duty.person_id)
-        request.notify_all([person], said, kind="assignment", key=link, exclude_id=by)
-    elif where := duty.organisation_id:
-        request.notify_representatives(where, said, kind="assignment", key=link, exclude_id=by)
-    return open_duty(request, callback)
+def _notify_assignee_and_show(
+    request: Request,
+    callback: callbacks.ActionItemCallback,
+    action_item: ActionItem,
+    text_key: str,
+    entry_hash: str,
+) -> Screen:
+    if not action_item.told_at:
+        return show_action_item(request, callback)
+    notice, actor_id = views.action_item_changed_notice(text_key, action_item), request.actor.id
+    if action_item.person_id:
+        person = request.store.people.get(action_item.person_id)
+        request.notify_all([person], notice, kind="assignment", key=entry_hash, exclude_id=actor_id)
+    elif organisation_id := action_item.organisation_id:
+        request.notify_representatives(
+            organisation_id, notice, kind="assignment", key=entry_hash, exclude_id=actor_id
+        )
+    return show_action_item(request, callback)
 
 
-def list_own(request: Request) -> list[Task]:
+def list_action_item_tasks(request: Request) -> list[Task]:
     """Return tasks for the open action items of the user and their organisations."""
-    mine = request.store.organisations.list_of(request.actor.id)
-    found = {d.id: d for o in mine if o.is_confirmed for d in awaited_of(request, o.id)}
-    return [*list_owed(request, request.actor.id), *_rows(request, [*found.values()])]
+    organisations = request.store.organisations.list_for_person(request.actor.id)
+    by_id = {
+        item.id: item
+        for organisation in organisations
+        if organisation.is_confirmed
+        for item in list_open_organisation_items(request, organisation.id)
+    }
+    return [
+        *list_personal_action_item_tasks(request, request.actor.id),
+        *_to_tasks(request, [*by_id.values()]),
+    ]
 
 
-def list_awaited(context: Context, organisation_id: int) -> list[Task]:
-    return _rows(context, awaited_of(context, organisation_id))
+def list_organisation_action_item_tasks(context: Context, organisation_id: int) -> list[Task]:
+    return _to_tasks(context, list_open_organisation_items(context, organisation_id))
 
 
-def list_owed(context: Context, person_id: int) -> list[Task]:
+def list_personal_action_item_tasks(context: Context, person_id: int) -> list[Task]:
     """Return tasks for the open action items assigned to a person by name."""
-    return _rows(context, awaited_by(context, person_id))
+    return _to_tasks(context, list_open_personal_items(context, person_id))
 
 
-def _rows(context: Context, found: Sequence[Duty]) -> list[Task]:
-    return [views.row(duty, context.app.zone) for duty in found]
+def _to_tasks(context: Context, action_items: Sequence[ActionItem]) -> list[Task]:
+    return [views.action_item_task(item, context.app.zone) for item in action_items]
 
 
-def list_kept(request: Request) -> PersonalData:
+def action_items_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section that lists action items assigned to the user."""
-    found = request.store.duties.list_given_to(request.actor.id)
-    return PersonalData("kept-assignments", [Text("kept-assignment", each) for each in found])
+    rows = request.store.action_items.list_for_person(request.actor.id)
+    return PersonalData("kept-assignments", [Text("kept-assignment", row) for row in rows])
 
 
-_MAY = Permission.CALL_MEETINGS
+_PERMISSION = Permission.SCHEDULE_MEETINGS
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenDuties, list_duties, Permission.SEE_MEETINGS),
-        Route(callbacks.EntrustItem, entrust, _MAY, refresh=list_duties),
-        Route(Entrust, entrust, _MAY, has_side_effects=True),
-        Route(callbacks.OpenDuty, open_duty, Permission.SEE_MEETINGS),
-        Route(callbacks.ReportDone, report_done, Permission.SEE_MEETINGS, refresh=open_duty),
-        Route(callbacks.Reopen, reopen, _MAY, refresh=open_duty),
-        Route(callbacks.Drop, drop, _MAY, refresh=open_duty),
+        Route(callbacks.ShowActionItems, show_action_items, Permission.SEE_MEETINGS),
+        Route(
+            callbacks.StartAddActionItems,
+            start_add_action_items,
+            _PERMISSION,
+            refresh=show_action_items,
+        ),
+        Route(AddDecisionActionItems, start_add_action_items, _PERMISSION, has_side_effects=True),
+        Route(callbacks.ShowActionItem, show_action_item, Permission.SEE_MEETINGS),
+        Route(
+            callbacks.CompleteActionItem,
+            complete_action_item,
+            Permission.SEE_MEETINGS,
+            refresh=show_action_item,
+        ),
+        Route(
+            callbacks.ReopenActionItem, reopen_action_item, _PERMISSION, refresh=show_action_item
+        ),
+        Route(
+            callbacks.CancelActionItem, cancel_action_item, _PERMISSION, refresh=show_action_item
+        ),
     ),
-    forms=(FormRoute(DUTIES, _MAY, submit, show_source, {"duties": check_who}),),
-    tasks=(list_own,),
-    organisation_tasks=(list_awaited,),
-    person_tasks=(list_owed,),
-    personal_data=(list_kept,),
+    forms=(
+        FormRoute(
+            ACTION_ITEMS_FORM,
+            _PERMISSION,
+            submit_action_items,
+            show_action_items_by_subject,
+            {"duties": check_assignees},
+        ),
+    ),
+    tasks=(list_action_item_tasks,),
+    organisation_tasks=(list_organisation_action_item_tasks,),
+    person_tasks=(list_personal_action_item_tasks,),
+    personal_data=(action_items_personal_data,),
     before_send={"assignment": always_send, "assignments": always_send},
 )

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-EVERYBODY = frozenset(
+ALL_PARTICIPANTS_ALIASES = frozenset(
     {
         *("все", "все участники", "участники", "всем", "всем участникам", "участникам"),
         *("all", "everybody", "all participants"),
@@ -16,14 +16,14 @@ EVERYBODY = frozenset(
 )
 
 
-class DutyState(StrEnum):
+class ActionItemState(StrEnum):
     OPEN = "open"
     DONE = "done"
     DROPPED = "dropped"
 
 
 @dataclass(frozen=True)
-class Duty:
+class ActionItem:
     """A task for a person, an organisation or, if both ids are None, all participants."""
 
     id: int
@@ -41,17 +41,17 @@ class Duty:
     item: int = 0
     """Number of the agenda item; 0 for none."""
     ballot_id: int | None = None
-    state: DutyState = DutyState.OPEN
+    state: ActionItemState = ActionItemState.OPEN
     told_at: datetime | None = None
     """When the assignees were notified; None until the minutes are published."""
 
-    def is_owed_by(self, organisation_id: int) -> bool:
+    def is_assigned_to_organisation(self, organisation_id: int) -> bool:
         """Return whether it is for this organisation or for all, and not for one person."""
         return self.person_id is None and self.organisation_id in {None, organisation_id}
 
 
 @dataclass(frozen=True)
-class Source:
+class ActionItemSource:
     """Where action items come from: a ballot's decision, or a meeting. Unused ids are 0."""
 
     meeting_id: int = 0
@@ -60,34 +60,40 @@ class Source:
     ballot_id: int = 0
 
     @property
-    def number(self) -> int:
+    def form_subject(self) -> int:
         """The source packed into one integer: odd for a ballot, even for a meeting."""
         return (
-            2 * self.ballot_id + 1 if self.ballot_id else 2 * (self.meeting_id * _ITEMS + self.item)
+            2 * self.ballot_id + 1
+            if self.ballot_id
+            else 2 * (self.meeting_id * _ITEM_RADIX + self.item)
         )
 
     @classmethod
-    def of_number(cls, number: int) -> Source:
-        known, is_ballot = divmod(number, 2)
-        return cls(ballot_id=known) if is_ballot else cls(known // _ITEMS, known % _ITEMS)
+    def from_form_subject(cls, subject: int) -> ActionItemSource:
+        value, is_ballot = divmod(subject, 2)
+        return cls(ballot_id=value) if is_ballot else cls(value // _ITEM_RADIX, value % _ITEM_RADIX)
 
 
-_ITEMS = 1000
+_ITEM_RADIX = 1000
 
 
-def is_for_all(who: str) -> bool:
+def means_all_participants(assignee: str) -> bool:
     """Return whether a typed assignee is a phrase such as «все» or "everybody"."""
-    return who.casefold().strip(" .") in EVERYBODY
+    return assignee.casefold().strip(" .") in ALL_PARTICIPANTS_ALIASES
 
 
-def named(who: str, names: Sequence[str]) -> int | None:
+def find_name_index(assignee: str, names: Sequence[str]) -> int | None:
     """Return the index of the equal name, else 0 if there is only one name, else None.
 
     Case and punctuation are ignored.
     """
-    same = [at for at, name in enumerate(names) if _bare(name) == _bare(who)]
-    return same[0] if same else 0 if len(names) == 1 else None
+    matches = [
+        index
+        for index, name in enumerate(names)
+        if _normalise_name(name) == _normalise_name(assignee)
+    ]
+    return matches[0] if matches else 0 if len(names) == 1 else None
 
 
-def _bare(name: str) -> str:
+def _normalise_name(name: str) -> str:
     return re.sub(r"[^\w]+", " ", name.casefold().replace("ё", "е")).strip()

@@ -8,141 +8,178 @@ from datetime import date, datetime, time, tzinfo
 
 from bot.home.menu.views import menu_button
 from bot.meetings import callbacks
-from bot.meetings.action_items.rules import Duty, DutyState
+from bot.meetings.action_items.rules import ActionItem, ActionItemState
 from bot.ui.feature import Task
-from bot.ui.pagination import numbered
-from bot.ui.parsing.person_names import initials
+from bot.ui.pagination import numbered_list
+from bot.ui.parsing.person_names import surname_with_initials
 from bot.ui.screen import Button, Screen, Text, screen
 
-MOST = 16
+MAX_ITEMS_ABOVE_AGENDA = 16
 END_OF_DAY = time(23, 59)
 
 
-def who_of(duty: Duty) -> Text:
+def assignee_text(action_item: ActionItem) -> Text:
     """Name the assignee: «ЦКР», «Иванов И. И. (ЦКР)», an organiser or all participants.
 
     An organiser whose data was erased stays the assignee and is shown without a name.
     """
-    if duty.person and not duty.who:
-        return Text.of("as-is", text=initials(duty.person))
-    if duty.person:
-        return Text.of("duties-person", person=initials(duty.person), who=duty.who)
-    if duty.person_id and not duty.who:
+    if action_item.person and not action_item.who:
+        return Text.of("as-is", text=surname_with_initials(action_item.person))
+    if action_item.person:
+        return Text.of(
+            "duties-person", person=surname_with_initials(action_item.person), who=action_item.who
+        )
+    if action_item.person_id and not action_item.who:
         return Text("duties-organiser")
-    return Text.of("as-is", text=duty.who) if duty.who else Text("duties-everybody")
+    return Text.of("as-is", text=action_item.who) if action_item.who else Text("duties-everybody")
 
 
-def duty_line(duty: Duty) -> Text:
+def action_item_line(action_item: ActionItem) -> Text:
     """Return the assignee, task and due date in one line."""
-    return Text.of("minutes-duty", who=who_of(duty), text=duty.text, due=duty.due)
+    return Text.of(
+        "minutes-duty", who=assignee_text(action_item), text=action_item.text, due=action_item.due
+    )
 
 
-def duties(meeting_id: int, found: Sequence[Duty], *, may_keep: bool) -> Screen:
-    back = [[Button(Text("meeting-minutes"), callbacks.OpenMinutes(meeting_id))]]
-    if not found:
-        give = (
-            [[Button(Text("duties-give"), callbacks.EntrustItem(meeting_id, 0))]]
-            if may_keep
+def action_item_list_screen(
+    meeting_id: int, action_items: Sequence[ActionItem], *, can_manage: bool
+) -> Screen:
+    back = [[Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting_id))]]
+    if not action_items:
+        add_rows = (
+            [[Button(Text("duties-give"), callbacks.StartAddActionItems(meeting_id, 0))]]
+            if can_manage
             else []
         )
-        return screen(Text("duties-none"), buttons=[*give, *back])
-    said, rows = numbered(
-        [*map(_listed, found)], [callbacks.OpenDuty(d.id) for d in found], first=1
+        return screen(Text("duties-none"), buttons=[*add_rows, *back])
+    listing, rows = numbered_list(
+        [*map(_line_with_state, action_items)],
+        [callbacks.ShowActionItem(item.id) for item in action_items],
+        start=1,
     )
-    give = (
-        [[Button(Text("duties-give-more"), callbacks.EntrustItem(meeting_id, 0))]]
-        if may_keep
+    add_rows = (
+        [[Button(Text("duties-give-more"), callbacks.StartAddActionItems(meeting_id, 0))]]
+        if can_manage
         else []
     )
-    return screen(Text("duties-of-meeting"), said, buttons=[*rows, *give, *back])
+    return screen(Text("duties-of-meeting"), listing, buttons=[*rows, *add_rows, *back])
 
 
-def _listed(duty: Duty) -> Text:
-    return Text.of("duties-line", state=duty.state.value, what=duty_line(duty))
+def _line_with_state(action_item: ActionItem) -> Text:
+    return Text.of("duties-line", state=action_item.state.value, what=action_item_line(action_item))
 
 
-def card(duty: Duty, *, is_own: bool, may_keep: bool, may_plan: bool) -> Screen:
+def action_item_screen(
+    action_item: ActionItem, *, is_assignee: bool, can_manage: bool, can_edit_roadmap: bool
+) -> Screen:
     """Build the card of an action item with the buttons that the viewer may use."""
-    is_open = duty.state is DutyState.OPEN
-    done = Button(Text("duties-done"), callbacks.ReportDone(duty.id))
-    keep = [
-        [Button(Text("duties-milestone"), callbacks.MakeMilestone(duty.id))]
-        if may_plan and is_open
+    is_open = action_item.state is ActionItemState.OPEN
+    done = Button(Text("duties-done"), callbacks.CompleteActionItem(action_item.id))
+    staff_rows = [
+        [Button(Text("duties-milestone"), callbacks.ConvertActionItemToMilestone(action_item.id))]
+        if can_edit_roadmap and is_open
         else [],
-        [Button(Text("duties-drop"), callbacks.Drop(duty.id))] if may_keep and is_open else [],
-        [Button(Text("duties-reopen"), callbacks.Reopen(duty.id))]
-        if may_keep and duty.state is DutyState.DONE
+        [Button(Text("duties-drop"), callbacks.CancelActionItem(action_item.id))]
+        if can_manage and is_open
+        else [],
+        [Button(Text("duties-reopen"), callbacks.ReopenActionItem(action_item.id))]
+        if can_manage and action_item.state is ActionItemState.DONE
         else [],
     ]
-    source = (
-        [Button(Text("duties-button"), callbacks.OpenDuties(duty.meeting_id))]
-        if duty.meeting_id
+    list_row = (
+        [Button(Text("duties-button"), callbacks.ShowActionItems(action_item.meeting_id))]
+        if action_item.meeting_id
         else []
     )
     return screen(
-        Text.of("duties-card", who=who_of(duty), text=duty.text, due=duty.due),
-        Text(f"duties-state-{duty.state}"),
+        Text.of(
+            "duties-card",
+            who=assignee_text(action_item),
+            text=action_item.text,
+            due=action_item.due,
+        ),
+        Text(f"duties-state-{action_item.state}"),
         buttons=[
-            [done] if is_open and (is_own or may_keep) else [],
-            *keep,
-            source,
+            [done] if is_open and (is_assignee or can_manage) else [],
+            *staff_rows,
+            list_row,
             [menu_button()],
         ],
     )
 
 
-def how_to_give(asked: Screen, decided: Text) -> Screen:
+def prepend_resolution(question: Screen, resolution: Text) -> Screen:
     """Put the text of a resolution above the form's question, so that it can be copied."""
-    now = Text.of("wording-now", text=decided)
-    return replace(asked, paragraphs=(now, *asked.paragraphs))
+    paragraph = Text.of("wording-now", text=resolution)
+    return replace(question, paragraphs=(paragraph, *question.paragraphs))
 
 
-def given(found: Sequence[Duty], *, is_told: bool) -> Screen:
+def action_items_added_receipt(action_items: Sequence[ActionItem], *, is_published: bool) -> Screen:
     """Confirm new action items, saying whether assignees are notified now or later."""
-    said, rows = numbered(
-        [*map(duty_line, found)], [callbacks.OpenDuty(d.id) for d in found], first=1
+    listing, rows = numbered_list(
+        [*map(action_item_line, action_items)],
+        [callbacks.ShowActionItem(item.id) for item in action_items],
+        start=1,
     )
-    key = "duties-given-told" if is_told else "duties-given"
-    meeting_id = found[0].meeting_id
-    back = [Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting_id))] if meeting_id else []
-    return screen(Text.of(key, count=len(found)), said, buttons=[*rows, back, [menu_button()]])
+    key = "duties-given-told" if is_published else "duties-given"
+    meeting_id = action_items[0].meeting_id
+    back = [Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting_id))] if meeting_id else []
+    return screen(
+        Text.of(key, count=len(action_items)), listing, buttons=[*rows, back, [menu_button()]]
+    )
 
 
-def entrusted(found: Sequence[Duty]) -> Screen:
+def action_items_assigned_notice(action_items: Sequence[ActionItem]) -> Screen:
     """Build one notice listing the new action items of a person or organisation."""
-    said, rows = numbered(
-        [*map(duty_line, found)], [callbacks.OpenDuty(d.id) for d in found], first=1
+    listing, rows = numbered_list(
+        [*map(action_item_line, action_items)],
+        [callbacks.ShowActionItem(item.id) for item in action_items],
+        start=1,
     )
-    key = "duties-entrusted-you" if all(duty.person_id for duty in found) else "duties-entrusted"
-    return screen(Text.of(key, count=len(found)), said, buttons=[*rows])
+    key = (
+        "duties-entrusted-you"
+        if all(item.person_id for item in action_items)
+        else "duties-entrusted"
+    )
+    return screen(Text.of(key, count=len(action_items)), listing, buttons=[*rows])
 
 
-def reported(duty: Duty) -> Screen:
+def action_item_done_notice(action_item: ActionItem) -> Screen:
     """Build the notice to organisers that an action item was marked as done."""
-    look = Button(Text("duties-open"), callbacks.OpenDuty(duty.id))
-    return screen(Text.of("duties-reported", what=duty_line(duty)), buttons=[[look]])
+    button = Button(Text("duties-open"), callbacks.ShowActionItem(action_item.id))
+    return screen(
+        Text.of("duties-reported", what=action_item_line(action_item)), buttons=[[button]]
+    )
 
 
-def told_of(key: str, duty: Duty) -> Screen:
+def action_item_changed_notice(text_key: str, action_item: ActionItem) -> Screen:
     """Build a notice to the assignee from the locale message `text_key`."""
-    look = Button(Text("duties-open"), callbacks.OpenDuty(duty.id))
-    return screen(Text.of(key, what=duty_line(duty)), buttons=[[look]])
+    button = Button(Text("duties-open"), callbacks.ShowActionItem(action_item.id))
+    return screen(Text.of(text_key, what=action_item_line(action_item)), buttons=[[button]])
 
 
-def row(duty: Duty, zone: tzinfo) -> Task:
+def action_item_task(action_item: ActionItem, zone: tzinfo) -> Task:
     """Return the entry for "My tasks", due at the end of the item's due date."""
-    until = datetime.combine(duty.due, END_OF_DAY, zone)
-    text = Text.of("desk-duty", text=duty.text)
-    return Task(until, text, Button(Text("duties-open"), callbacks.OpenDuty(duty.id)))
+    deadline = datetime.combine(action_item.due, END_OF_DAY, zone)
+    text = Text.of("desk-duty", text=action_item.text)
+    return Task(
+        deadline, text, Button(Text("duties-open"), callbacks.ShowActionItem(action_item.id))
+    )
 
 
-def first_on_agenda(found: Sequence[Duty], today: date) -> list[Text]:
+def open_action_items_paragraphs(action_items: Sequence[ActionItem], today: date) -> list[Text]:
     """Return the paragraph shown above an agenda, with overdue items marked, if any."""
-    if not found:
+    if not action_items:
         return []
     lines = tuple(
-        Text.of("duties-late", what=duty_line(d)) if d.due < today else duty_line(d)
-        for d in found[:MOST]
+        Text.of("duties-late", what=action_item_line(item))
+        if item.due < today
+        else action_item_line(item)
+        for item in action_items[:MAX_ITEMS_ABOVE_AGENDA]
     )
-    more = [Text.of("duties-more", count=len(found) - MOST)] if len(found) > MOST else []
+    more = (
+        [Text.of("duties-more", count=len(action_items) - MAX_ITEMS_ABOVE_AGENDA)]
+        if len(action_items) > MAX_ITEMS_ABOVE_AGENDA
+        else []
+    )
     return [Text.of("duties-on-agenda", lines=(*lines, *more))]

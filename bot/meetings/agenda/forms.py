@@ -5,65 +5,70 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.meetings.agenda.rules import MOST_AT_ONCE
-from bot.meetings.scheduling.forms import LONGEST_AGENDA
-from bot.meetings.scheduling.rules import agenda_of, written
+from bot.meetings.agenda.parser import format_agenda, parse_agenda
+from bot.meetings.agenda.rules import MAX_AGENDA_CHARS, MAX_FILES_PER_MESSAGE
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Asked, Form, Question, Takes
-from bot.ui.forms.questions import one_question
-from bot.ui.parsing.rich_text import RichText, words
-from bot.ui.parsing.text import line, paragraph
+from bot.ui.forms.engine import Form, InputKind, ParseContext, Question
+from bot.ui.forms.questions import single_question_form
+from bot.ui.parsing.rich_text import RichText, strip_html
+from bot.ui.parsing.text import line_parser, paragraph_parser
 
-LONGEST_NOTE = 300
-
-
-def _items(text: str) -> str:
-    return written(agenda_of(paragraph(LONGEST_AGENDA)(text)))
+MAX_CAPTION_CHARS = 300
 
 
-def _one_item(text: str) -> str:
-    items = agenda_of(paragraph(LONGEST_AGENDA)(text))
+def _parse_items(text: str) -> str:
+    return format_agenda(parse_agenda(paragraph_parser(MAX_AGENDA_CHARS)(text)))
+
+
+def _parse_single_item(text: str) -> str:
+    items = parse_agenda(paragraph_parser(MAX_AGENDA_CHARS)(text))
     if len(items) > 1:
         raise Refusal("agenda-one-item", count=len(items))
-    return written(items)
+    return format_agenda(items)
 
 
-NEW_ITEMS = one_question("agenda_add", _items)
-ITEM = one_question("agenda_item", _one_item)
+ADD_ITEMS_FORM = single_question_form("agenda_add", _parse_items)
+EDIT_ITEM_FORM = single_question_form("agenda_item", _parse_single_item)
 
 
-def note_of(written: RichText) -> str:
+def parse_caption(message: RichText) -> str:
     """Return an upload's caption as one plain line, or ""; raise Refusal if too long."""
-    said = words(written.html)
-    return line(LONGEST_NOTE)(said) if said.strip() else ""
+    caption = strip_html(message.html)
+    return line_parser(MAX_CAPTION_CHARS)(caption) if caption.strip() else ""
 
 
-def _joined(parts: Sequence[RichText]) -> RichText:
-    found = [file for part in parts for file in part.files]
-    if len(found) > MOST_AT_ONCE:
-        raise Refusal("materials-too-many-at-once", most=MOST_AT_ONCE)
-    return RichText(" ".join(part.html for part in parts if part.html), " ".join(found))
+def _merge_messages(parts: Sequence[RichText]) -> RichText:
+    files = [file for part in parts for file in part.files]
+    if len(files) > MAX_FILES_PER_MESSAGE:
+        raise Refusal("materials-too-many-at-once", most=MAX_FILES_PER_MESSAGE)
+    return RichText(" ".join(part.html for part in parts if part.html), " ".join(files))
 
 
-def _files(text: str, _asked: Asked) -> str:
+def _parse_files(text: str, _context: ParseContext) -> str:
     try:
-        written = RichText.from_kept(text)
+        message = RichText.from_json(text)
     except ValueError:
         raise Refusal("materials-no-file") from None
-    if not written.file:
+    if not message.file:
         raise Refusal("materials-no-file")
-    note_of(written)
-    return written.kept()
+    parse_caption(message)
+    return message.to_json()
 
 
-def _one_file(text: str, asked: Asked) -> str:
-    written = RichText.from_kept(_files(text, asked))
-    if len(written.files) > 1:
-        raise Refusal("materials-one-file", count=len(written.files))
-    return written.kept()
+def _parse_single_file(text: str, context: ParseContext) -> str:
+    message = RichText.from_json(_parse_files(text, context))
+    if len(message.files) > 1:
+        raise Refusal("materials-one-file", count=len(message.files))
+    return message.to_json()
 
 
-_QUESTION = Question("text", _files, takes=Takes.MESSAGE, joins=_joined, needs_words=False)
-OF_MEETING = Form("files_of_meeting", (_QUESTION,))
-OF_ITEM = Form("files_of_item", (_QUESTION,))
-AGAIN = Form("file_again", (replace(_QUESTION, parse=_one_file),))
+_FILES_QUESTION = Question(
+    "text",
+    _parse_files,
+    input_kind=InputKind.MESSAGE,
+    join_parts=_merge_messages,
+    requires_text=False,
+)
+MEETING_MATERIALS_FORM = Form("files_of_meeting", (_FILES_QUESTION,))
+ITEM_MATERIALS_FORM = Form("files_of_item", (_FILES_QUESTION,))
+REPLACE_MATERIAL_FORM = Form("file_again", (replace(_FILES_QUESTION, parse=_parse_single_file),))

@@ -5,42 +5,50 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.meetings.agenda import views
-from bot.meetings.agenda.rules import TELL, Difference, difference, told_at
+from bot.meetings.agenda.rules import (
+    AGENDA_CHANGES_JOB,
+    AgendaDiff,
+    change_notice_time,
+    diff_agendas,
+)
 from bot.meetings.overview.rules import Meeting, MeetingStatus
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, JobContext
 
 
-def tell_later(context: Context, meeting: Meeting) -> datetime:
+def schedule_change_notice(context: Context, meeting: Meeting) -> datetime:
     """Schedule one notice of all unannounced agenda and file changes; return its time."""
-    at = told_at(meeting.plan, context.now, context.app.zone)
-    context.store.jobs.schedule(TELL, str(meeting.id), at)
-    return at
+    due_at = change_notice_time(meeting.plan, context.now, context.app.zone)
+    context.store.jobs.schedule(AGENDA_CHANGES_JOB, str(meeting.id), due_at)
+    return due_at
 
 
-def tell_changes(job: JobContext) -> None:
+def send_change_notice(job: JobContext) -> None:
     """Send invitees and organisers one notice of all unannounced agenda and file changes.
 
     If the meeting has started or is over, the changes are only marked as announced.
     """
     meeting = job.store.meetings.get(int(job.key))
-    known = job.store.preparation.take_told(meeting.id, job.now)
-    files = job.store.materials.take_untold(meeting.id, job.now)
+    announced_agenda = job.store.agendas.mark_changes_announced(meeting.id, job.now)
+    materials = job.store.materials.mark_announced(meeting.id, job.now)
     agenda = job.store.meetings.list_agenda(meeting.id)
-    found = difference(known, agenda) if known else Difference()
-    if not (found or files) or not _is_to_come(meeting, job.now):
+    diff = diff_agendas(announced_agenda, agenda) if announced_agenda else AgendaDiff()
+    if not (diff or materials) or not _can_announce_changes(meeting, job.now):
         return
-    said, about = views.changed(meeting, found, files), f"{meeting.id}:{job.now:%Y%m%dT%H%M%S}"
-    job.notify_all(job.store.meetings.list_members(), said, kind="meeting agenda", key=about)
-    job.notify_organisers(said, kind="meeting agenda", key=about)
+    notice, key = (
+        views.agenda_changed_notice(meeting, diff, materials),
+        f"{meeting.id}:{job.now:%Y%m%dT%H%M%S}",
+    )
+    job.notify_all(job.store.meetings.list_invitees(), notice, kind="meeting agenda", key=key)
+    job.notify_organisers(notice, kind="meeting agenda", key=key)
 
 
-def _is_to_come(meeting: Meeting, now: datetime) -> bool:
+def _can_announce_changes(meeting: Meeting, now: datetime) -> bool:
     """Include the start time itself, which is when last-minute changes are announced."""
-    is_on = meeting.status in {MeetingStatus.ANNOUNCED, MeetingStatus.REGISTRATION}
-    return is_on and now <= meeting.plan.starts
+    is_active = meeting.status in {MeetingStatus.ANNOUNCED, MeetingStatus.REGISTRATION}
+    return is_active and now <= meeting.plan.starts
 
 
-def is_still_news(context: Context, _person_id: int, key: str) -> bool:
+def is_agenda_notice_relevant(context: Context, _person_id: int, key: str) -> bool:
     """Return whether the meeting of a queued notice has neither started nor ended."""
-    return _is_to_come(context.store.meetings.get(id_from_key(key)), context.now)
+    return _can_announce_changes(context.store.meetings.get(id_from_key(key)), context.now)

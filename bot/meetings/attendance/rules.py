@@ -8,39 +8,50 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 
-from bot.ballots.counting.rules import needed_for_quorum
-from bot.meetings.overview.rules import Meeting, MeetingStatus, Plan, Seat, check_not_cancelled
-from bot.meetings.rsvp.rules import COMING, Answer
-from bot.people.organisations.rules import Authority, Representative, check_acts, is_in_force
+from bot.ballots.counting.rules import meeting_quorum
+from bot.meetings.overview.rules import (
+    Meeting,
+    MeetingPlan,
+    MeetingStatus,
+    Seat,
+    check_not_cancelled,
+)
+from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, RsvpAnswer
+from bot.people.organisations.rules import (
+    Authority,
+    Representative,
+    check_not_contact,
+    is_authority_valid,
+)
 from bot.refusal import Refusal
 
-ENTERED_WITHIN = timedelta(days=30)
+RETROACTIVE_CHECK_IN_PERIOD = timedelta(days=30)
 """How long after the day of a meeting check-in can still be opened."""
 
 
-OPENS_UNASKED = timedelta(minutes=30)
+EARLY_CHECK_IN_THRESHOLD = timedelta(minutes=30)
 """Opening check-in longer than this before the start needs confirmation."""
 
-_CODES = 10_000
+_CODE_COUNT = 10_000
 _CODE = re.compile(r"[0-9]{4}")
-_LINK = "hall--"
+_LINK_PREFIX = "hall--"
 
-FREE_TRIES = 3
+CODE_ATTEMPTS_BEFORE_DELAY = 3
 
-_LONGEST = 5
-FORGOTTEN_AFTER = timedelta(hours=12)
+_MAX_DELAY_EXPONENT = 5
+FAILED_ATTEMPTS_TTL = timedelta(hours=12)
 
 
-class Mode(StrEnum):
+class AttendanceMode(StrEnum):
     IN_PERSON = "in_person"
     ONLINE = "online"
 
 
 @dataclass(frozen=True)
-class Presence:
+class CheckInRecord:
     """How, when and on what authority an organisation checked in."""
 
-    mode: Mode
+    mode: AttendanceMode
     authority: Authority
     at: datetime
     person: str = ""
@@ -48,11 +59,11 @@ class Presence:
 
 
 @dataclass(frozen=True)
-class RollLine:
+class RollEntry:
     """An organisation that is entitled to check in."""
 
     seat: Seat
-    presence: Presence | None
+    check_in: CheckInRecord | None
     """None unless the organisation is checked in."""
 
 
@@ -71,23 +82,23 @@ class Quorum:
         return 100 * self.registered // self.eligible if self.eligible else 0
 
     @property
-    def is_there(self) -> bool:
+    def is_reached(self) -> bool:
         """Whether at least half have checked in (Civil Code, art. 181.2)."""
-        return self.eligible > 0 and self.registered >= needed_for_quorum(self.eligible)
+        return self.eligible > 0 and self.registered >= meeting_quorum(self.eligible)
 
 
-def quorum(roll: Sequence[RollLine]) -> Quorum:
+def count_quorum(roll: Sequence[RollEntry]) -> Quorum:
     """Count the checked-in and eligible organisations, ignoring observers."""
-    voting = [line for line in roll if line.seat.votes]
-    return Quorum(sum(line.presence is not None for line in voting), len(voting))
+    voting = [entry for entry in roll if entry.seat.votes]
+    return Quorum(sum(entry.check_in is not None for entry in voting), len(voting))
 
 
-def is_early(plan: Plan, now: datetime) -> bool:
+def is_early_for_check_in(plan: MeetingPlan, now: datetime) -> bool:
     """Return whether the start is more than EARLY_CHECK_IN_THRESHOLD away."""
-    return plan.starts - now > OPENS_UNASKED
+    return plan.starts - now > EARLY_CHECK_IN_THRESHOLD
 
 
-def check_may_open(meeting: Meeting, *, today: date, held_on: date) -> None:
+def check_can_open_check_in(meeting: Meeting, *, today: date, held_on: date) -> None:
     """Raise Refusal unless the meeting is announced and its day has come.
 
     Also refuses more than RETROACTIVE_CHECK_IN_PERIOD after that day.
@@ -97,18 +108,20 @@ def check_may_open(meeting: Meeting, *, today: date, held_on: date) -> None:
         raise Refusal("attendance-opened-already")
     if today < held_on:
         raise Refusal("attendance-another-day", at=meeting.plan.starts)
-    if today > held_on + ENTERED_WITHIN:
-        raise Refusal("attendance-too-late", at=meeting.plan.starts, days=ENTERED_WITHIN.days)
+    if today > held_on + RETROACTIVE_CHECK_IN_PERIOD:
+        raise Refusal(
+            "attendance-too-late", at=meeting.plan.starts, days=RETROACTIVE_CHECK_IN_PERIOD.days
+        )
 
 
-def check_may_register(meeting: Meeting, now: datetime) -> None:
+def check_can_self_check_in(meeting: Meeting, now: datetime) -> None:
     """Raise Refusal if check-in is not open, or the meeting is past and only staff may."""
-    check_is_open(meeting)
+    check_meeting_in_progress(meeting)
     if meeting.plan.is_past(now):
         raise Refusal("attendance-entered-by-organisers")
 
 
-def check_is_open(meeting: Meeting) -> None:
+def check_meeting_in_progress(meeting: Meeting) -> None:
     """Raise Refusal unless check-in has been opened and the meeting is not yet closed."""
     check_not_cancelled(meeting)
     if meeting.status is MeetingStatus.ANNOUNCED:
@@ -117,64 +130,75 @@ def check_is_open(meeting: Meeting) -> None:
         raise Refusal("attendance-closed")
 
 
-def check_may_take_part(plan: Plan, mode: Mode) -> None:
+def check_attendance_mode(plan: MeetingPlan, mode: AttendanceMode) -> None:
     """Raise Refusal for in-person attendance without a place, or online without a link."""
-    if not (plan.place if mode is Mode.IN_PERSON else plan.link):
+    if not (plan.place if mode is AttendanceMode.IN_PERSON else plan.link):
         raise Refusal("attendance-mode-impossible")
 
 
 def check_authority(authority: Authority, today: date) -> None:
     """Raise Refusal for a mere contact person or an expired power of attorney."""
-    check_acts(authority)
-    if not is_in_force(authority, today):
+    check_not_contact(authority)
+    if not is_authority_valid(authority, today):
         raise Refusal(
             "attendance-authority-expired", number=authority.number, date=authority.valid_until
         )
 
 
-def in_force(representatives: Sequence[Representative], today: date) -> list[Representative]:
+def filter_authorised(representatives: Sequence[Representative], day: date) -> list[Representative]:
     """Return the representatives whose authority is valid on `day`."""
-    return [one for one in representatives if is_in_force(one.authority, today)]
+    return [person for person in representatives if is_authority_valid(person.authority, day)]
 
 
-def in_order(roll: Sequence[RollLine], promised: Collection[int]) -> list[RollLine]:
+def sort_roll(roll: Sequence[RollEntry], promised_ids: Collection[int]) -> list[RollEntry]:
     """Put those who promised to attend first. Checking in does not change the order."""
-    return sorted(roll, key=lambda line: line.seat.organisation_id not in promised)
+    return sorted(roll, key=lambda entry: entry.seat.organisation_id not in promised_ids)
 
 
-def usual_mode(plan: Plan, *, promised_online: bool) -> Mode:
+def default_attendance_mode(plan: MeetingPlan, *, promised_online: bool) -> AttendanceMode:
     """Return ONLINE if it is the only option, or promised and offered; else IN_PERSON."""
     is_online = not plan.place or (promised_online and bool(plan.link))
-    return Mode.ONLINE if is_online else Mode.IN_PERSON
+    return AttendanceMode.ONLINE if is_online else AttendanceMode.IN_PERSON
 
 
 @dataclass(frozen=True)
-class Arrival:
+class ExpectedAttendee:
     """An organisation that promised to attend, prepared for bulk check-in."""
 
     seat: Seat
-    mode: Mode
-    acting: Representative | None
+    mode: AttendanceMode
+    representative: Representative | None
     """None if nobody has valid authority, in which case it cannot be checked in."""
 
 
-def promised(replies: Mapping[int, Answer]) -> frozenset[int]:
+def attending_organisation_ids(rsvps: Mapping[int, RsvpAnswer]) -> frozenset[int]:
     """Return the organisations whose RSVP is anything other than a decline."""
-    return frozenset(id_ for id_, answer in replies.items() if answer in COMING)
+    return frozenset(
+        organisation_id for organisation_id, answer in rsvps.items() if answer in ATTENDING_ANSWERS
+    )
 
 
-def expected(roll: Sequence[RollLine], coming: frozenset[int]) -> list[Seat]:
+def seats_still_expected(roll: Sequence[RollEntry], promised_ids: frozenset[int]) -> list[Seat]:
     """Return the seats that promised to attend and have not checked in."""
-    return [r.seat for r in roll if r.presence is None and r.seat.organisation_id in coming]
+    return [
+        entry.seat
+        for entry in roll
+        if entry.check_in is None and entry.seat.organisation_id in promised_ids
+    ]
 
 
-def who_came(able: Sequence[Representative], replied: int | None) -> Representative | None:
+def pick_representative(
+    authorised: Sequence[Representative], responder_id: int | None
+) -> Representative | None:
     """Return the person who gave the RSVP, else the first (main) representative, if any."""
-    return next((each for each in able if each.person_id == replied), able[0] if able else None)
+    return next(
+        (person for person in authorised if person.person_id == responder_id),
+        authorised[0] if authorised else None,
+    )
 
 
 @dataclass(frozen=True)
-class HallCode:
+class CheckInCode:
     """The code and link with which attendees check themselves in to a meeting."""
 
     meeting_id: int
@@ -185,7 +209,7 @@ class HallCode:
 
 
 @dataclass(frozen=True)
-class WrongCodes:
+class FailedCodeAttempts:
     """A person's consecutive wrong check-in codes."""
 
     many: int
@@ -194,37 +218,41 @@ class WrongCodes:
     """Time of the last one."""
 
 
-def code_in(text: str) -> str:
+def parse_check_in_code(text: str) -> str:
     """Return the four digits of a code, ignoring spaces and hyphens; "" for other text."""
-    joined = re.sub(r"[\s-]", "", text)
-    return joined if _CODE.fullmatch(joined) and len(text.strip()) <= len("1 2 3 4") else ""
+    digits = re.sub(r"[\s-]", "", text)
+    return digits if _CODE.fullmatch(digits) and len(text.strip()) <= len("1 2 3 4") else ""
 
 
-def new_code(meeting_id: int, chance: str, taken: Collection[str]) -> HallCode:
+def generate_check_in_code(
+    meeting_id: int, random_hex: str, codes_in_use: Collection[str]
+) -> CheckInCode:
     """Derive an unused four-digit code and a deep-link payload from a random value."""
-    number = int(chance, 16) % _CODES
-    while f"{number:04}" in taken:
-        number = (number + 1) % _CODES
-    return HallCode(meeting_id, f"{number:04}", f"{_LINK}{chance}")
+    number = int(random_hex, 16) % _CODE_COUNT
+    while f"{number:04}" in codes_in_use:
+        number = (number + 1) % _CODE_COUNT
+    return CheckInCode(meeting_id, f"{number:04}", f"{_LINK_PREFIX}{random_hex}")
 
 
-def is_of_hall(link: str) -> bool:
-    return link.startswith(_LINK)
+def is_check_in_link(payload: str) -> bool:
+    return payload.startswith(_LINK_PREFIX)
 
 
-def next_try(wrong: WrongCodes | None) -> datetime | None:
+def next_code_attempt_time(failures: FailedCodeAttempts | None) -> datetime | None:
     """Return when another code may be tried, or None if there is no delay.
 
     After CODE_ATTEMPTS_BEFORE_DELAY failures the delay is 1 minute, doubling each time up to 32.
     """
-    if wrong is None or wrong.many < FREE_TRIES:
+    if failures is None or failures.many < CODE_ATTEMPTS_BEFORE_DELAY:
         return None
-    return wrong.at + timedelta(minutes=2 ** min(wrong.many - FREE_TRIES, _LONGEST))
+    return failures.at + timedelta(
+        minutes=2 ** min(failures.many - CODE_ATTEMPTS_BEFORE_DELAY, _MAX_DELAY_EXPONENT)
+    )
 
 
-def check_may_try(wrong: WrongCodes | None, now: datetime) -> None:
+def check_can_try_code(failures: FailedCodeAttempts | None, now: datetime) -> None:
     """Raise Refusal while the delay after repeated wrong codes is running."""
-    at = next_try(wrong)
-    if at is not None and now < at:
-        minutes = -((now - at) // timedelta(minutes=1))
+    retry_at = next_code_attempt_time(failures)
+    if retry_at is not None and now < retry_at:
+        minutes = -((now - retry_at) // timedelta(minutes=1))
         raise Refusal("hall-code-wait", minutes=minutes)

@@ -8,114 +8,137 @@ from functools import partial
 
 from bot.home.menu.views import menu_button
 from bot.meetings import callbacks
-from bot.meetings.attendance.rules import Arrival, RollLine, expected, in_order, quorum
+from bot.meetings.attendance.rules import (
+    ExpectedAttendee,
+    RollEntry,
+    count_quorum,
+    seats_still_expected,
+    sort_roll,
+)
 from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat
-from bot.meetings.overview.views import back_to, buttons_of, quorum_line, with_card
+from bot.meetings.overview.views import (
+    meeting_card_button,
+    notice_with_meeting_card,
+    quorum_line,
+    rsvp_or_check_in_buttons,
+)
 from bot.people.organisations.rules import Representative
-from bot.reports.checkin_poster import Entrance, picture, sheet
-from bot.ui.feature import TODAY, USUAL_PLACE, Task
-from bot.ui.screen import PAGE_SIZE, Button, LazyFile, Screen, Text, pages, screen
+from bot.reports.checkin_poster import CheckinPoster, render_poster_html, render_poster_png
+from bot.ui.feature import PRIORITY_NORMAL, PRIORITY_TODAY, Task
+from bot.ui.pagination import pagination_buttons
+from bot.ui.screen import PAGE_SIZE, Button, LazyFile, Screen, Text, screen
 
 
-def open_button(meeting: Meeting, now: datetime) -> Button:
+def open_check_in_button(meeting: Meeting, now: datetime) -> Button:
     """Return the button that opens check-in, labelled for late entry on a past meeting."""
     label = "attendance-enter" if meeting.plan.is_past(now) else "attendance-open"
-    return Button(Text(label), callbacks.OpenRegistration(meeting.id))
+    return Button(Text(label), callbacks.OpenCheckIn(meeting.id))
 
 
 def roll_button(meeting: Meeting) -> Button:
-    return Button(Text("attendance-roll-button"), callbacks.OpenRoll(meeting.id, 0))
+    return Button(Text("attendance-roll-button"), callbacks.ShowRoll(meeting.id, 0))
 
 
-def close_button(meeting: Meeting) -> Button:
+def close_meeting_button(meeting: Meeting) -> Button:
     return Button(Text("meeting-close"), callbacks.AskToCloseMeeting(meeting.id))
 
 
-def sure_to_open(meeting: Meeting, who: Text, *, now: datetime) -> Screen:
+def confirm_early_check_in_screen(meeting: Meeting, recipients: Text, *, now: datetime) -> Screen:
     """Ask whether to open check-in already, showing the time left and who is notified."""
     hours, minutes = divmod((meeting.plan.starts - now) // timedelta(minutes=1), 60)
-    said = Text.of("attendance-early", hours=hours, minutes=minutes, who=who)
-    yes = Button(Text("attendance-early-yes"), callbacks.OpenEarly(meeting.id))
-    return screen(said, buttons=[[yes], [Button(Text("form-back"), callbacks.Manage(meeting.id))]])
+    text = Text.of("attendance-early", hours=hours, minutes=minutes, who=recipients)
+    confirm = Button(Text("attendance-early-yes"), callbacks.OpenCheckInEarly(meeting.id))
+    return screen(
+        text, buttons=[[confirm], [Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))]]
+    )
 
 
-def opened(meeting: Meeting, seats: Sequence[Seat], *, now: datetime) -> Screen:
+def check_in_opened_notice(meeting: Meeting, seats: Sequence[Seat], *, now: datetime) -> Screen:
     """Build the notice that check-in is open, with buttons for the recipient's seats."""
-    said = Text.of("attendance-opened", form=meeting.plan.form)
-    return with_card(said, meeting, seats, now=now)
+    text = Text.of("attendance-opened", form=meeting.plan.format)
+    return notice_with_meeting_card(text, meeting, seats, now=now)
 
 
-def roll(
+def roll_screen(
     meeting: Meeting,
-    lines: Sequence[RollLine],
-    promised: frozenset[int],
+    roll: Sequence[RollEntry],
+    promised_ids: frozenset[int],
     *,
     page: int,
-    is_unused: bool = False,
+    can_undo_opening: bool = False,
 ) -> Screen:
     """Build a live page of the roll, with the quorum and a check-in toggle per seat.
 
     Those who promised to attend come first. For a closed meeting only the final quorum is shown.
     """
     if meeting.status is MeetingStatus.CLOSED:
-        return _final(meeting, lines)
-    awaited = {seat.organisation_id for seat in expected(lines, promised)}
-    shown = in_order(lines, promised)[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
-    is_more = len(lines) > (page + 1) * PAGE_SIZE
-    turn = pages(page, is_more=is_more, to=lambda at: callbacks.OpenRoll(meeting.id, at))
-    again = Button(Text("attendance-refresh"), callbacks.OpenRoll(meeting.id, page))
-    undo = Button(Text("attendance-take-back"), callbacks.TakeOpeningBack(meeting.id))
-    key = "attendance-roll-late" if meeting.is_entered_late else "attendance-roll"
+        return _closed_roll_screen(meeting, roll)
+    expected_ids = {seat.organisation_id for seat in seats_still_expected(roll, promised_ids)}
+    page_entries = sort_roll(roll, promised_ids)[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
+    has_more = len(roll) > (page + 1) * PAGE_SIZE
+    page_row = pagination_buttons(
+        page, has_next=has_more, page_callback=lambda number: callbacks.ShowRoll(meeting.id, number)
+    )
+    refresh = Button(Text("attendance-refresh"), callbacks.ShowRoll(meeting.id, page))
+    undo = Button(Text("attendance-take-back"), callbacks.UndoOpenCheckIn(meeting.id))
+    key = "attendance-roll-late" if meeting.is_recorded_retroactively else "attendance-roll"
     return screen(
         Text.of(key, title=meeting.title),
-        quorum_line(quorum(lines)),
-        *([Text.of("expected-left", count=len(awaited))] if awaited else []),
-        *_who_is_there(shown),
+        quorum_line(count_quorum(roll)),
+        *([Text.of("expected-left", count=len(expected_ids))] if expected_ids else []),
+        *_attendee_paragraphs(page_entries),
         buttons=[
-            expected_button(meeting, len(awaited)),
-            *([_tick(meeting, line, page, awaited)] for line in shown),
-            turn,
-            [again, close_button(meeting)],
-            [undo] if is_unused else [],
-            [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))],
+            bulk_check_in_buttons(meeting, len(expected_ids)),
+            *([_check_in_toggle(meeting, entry, page, expected_ids)] for entry in page_entries),
+            page_row,
+            [refresh, close_meeting_button(meeting)],
+            [undo] if can_undo_opening else [],
+            [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))],
         ],
-        live=callbacks.OpenRoll(meeting.id, page),
+        live=callbacks.ShowRoll(meeting.id, page),
     )
 
 
-def _who_is_there(shown: Sequence[RollLine]) -> tuple[Text, ...]:
-    came = tuple(
+def _attendee_paragraphs(page_entries: Sequence[RollEntry]) -> tuple[Text, ...]:
+    lines = tuple(
         Text.of(
             "attendance-came",
-            name=line.seat.name,
-            person=line.presence.person,
-            mode=line.presence.mode,
+            name=entry.seat.name,
+            person=entry.check_in.person,
+            mode=entry.check_in.mode,
         )
-        for line in shown
-        if line.presence and line.presence.person
+        for entry in page_entries
+        if entry.check_in and entry.check_in.person
     )
-    return (Text.of("attendance-who-is-there", lines=came),) if came else ()
+    return (Text.of("attendance-who-is-there", lines=lines),) if lines else ()
 
 
-def who_came(callback: callbacks.Tick, able: Sequence[Representative]) -> Screen:
+def choose_representative_screen(
+    callback: callbacks.CheckInOrganisation, authorised: Sequence[Representative]
+) -> Screen:
     """Ask which of an organisation's representatives has come."""
-    where = (callback.meeting_id, callback.page, callback.organisation_id)
+    ids = (callback.meeting_id, callback.page, callback.organisation_id)
     rows = [
-        [Button(Text.of("as-is", text=each.name), callbacks.TickByName(*where, each.person_id))]
-        for each in able
+        [
+            Button(
+                Text.of("as-is", text=person.name),
+                callbacks.CheckInRepresentative(*ids, person.person_id),
+            )
+        ]
+        for person in authorised
     ]
-    back = Button(Text("form-back"), callbacks.OpenRoll(callback.meeting_id, callback.page))
+    back = Button(Text("form-back"), callbacks.ShowRoll(callback.meeting_id, callback.page))
     return screen(Text("attendance-who-came"), buttons=[*rows, [back]])
 
 
-def _final(meeting: Meeting, lines: Sequence[RollLine]) -> Screen:
-    head = Text.of("attendance-over", title=meeting.title)
-    minutes = Button(Text("meeting-minutes"), callbacks.OpenMinutes(meeting.id))
-    buttons = [[minutes], [back_to(meeting)]]
-    return screen(head, quorum_line(quorum(lines)), buttons=buttons)
+def _closed_roll_screen(meeting: Meeting, roll: Sequence[RollEntry]) -> Screen:
+    heading = Text.of("attendance-over", title=meeting.title)
+    minutes = Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))
+    buttons = [[minutes], [meeting_card_button(meeting)]]
+    return screen(heading, quorum_line(count_quorum(roll)), buttons=buttons)
 
 
-def to_run(meeting: Meeting, now: datetime) -> Task | None:
+def open_or_close_task(meeting: Meeting, now: datetime) -> Task | None:
     """Return the task to open check-in or close a past meeting; None while it runs."""
     is_past = meeting.plan.is_past(now)
     if meeting.status is MeetingStatus.ANNOUNCED:
@@ -124,93 +147,111 @@ def to_run(meeting: Meeting, now: datetime) -> Task | None:
         key = "desk-meeting-close"
     else:
         return None
-    is_ahead = meeting.status is MeetingStatus.ANNOUNCED
-    manage = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
-    run = open_button(meeting, now) if is_ahead else manage
-    said = Text.of(key, title=meeting.title, at=meeting.plan.starts)
-    return Task(None, said, run, place=USUAL_PLACE if is_past else TODAY)
+    is_announced = meeting.status is MeetingStatus.ANNOUNCED
+    manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
+    button = open_check_in_button(meeting, now) if is_announced else manage
+    text = Text.of(key, title=meeting.title, at=meeting.plan.starts)
+    return Task(None, text, button, priority=PRIORITY_NORMAL if is_past else PRIORITY_TODAY)
 
 
-def _tick(meeting: Meeting, line: RollLine, page: int, awaited: Collection[int]) -> Button:
-    where = (meeting.id, page, line.seat.organisation_id)
-    if line.presence is None:
-        is_awaited = line.seat.organisation_id in awaited and not meeting.is_entered_late
-        key = "expected-tick" if is_awaited else "attendance-tick"
-        return Button(Text.of(key, name=line.seat.name), callbacks.Tick(*where))
-    label = Text.of(f"attendance-is-{line.presence.mode}", name=line.seat.name)
-    return Button(label, callbacks.Untick(*where))
+def _check_in_toggle(
+    meeting: Meeting, entry: RollEntry, page: int, expected_ids: Collection[int]
+) -> Button:
+    ids = (meeting.id, page, entry.seat.organisation_id)
+    if entry.check_in is None:
+        is_expected = (
+            entry.seat.organisation_id in expected_ids and not meeting.is_recorded_retroactively
+        )
+        key = "expected-tick" if is_expected else "attendance-tick"
+        return Button(Text.of(key, name=entry.seat.name), callbacks.CheckInOrganisation(*ids))
+    label = Text.of(f"attendance-is-{entry.check_in.mode}", name=entry.seat.name)
+    return Button(label, callbacks.WithdrawCheckIn(*ids))
 
 
-def registered(meeting: Meeting, line: RollLine) -> Text:
+def checked_in_text(meeting: Meeting, entry: RollEntry) -> Text:
     """Return the confirmation of an organisation's check-in, with its time."""
-    at = line.presence.at if line.presence else ""
-    return Text.of("attendance-registered", name=line.seat.name, title=meeting.title, at=at)
+    at = entry.check_in.at if entry.check_in else ""
+    return Text.of("attendance-registered", name=entry.seat.name, title=meeting.title, at=at)
 
 
-def expected_button(meeting: Meeting, many: int) -> list[Button]:
+def bulk_check_in_buttons(meeting: Meeting, expected_count: int) -> list[Button]:
     """Return a row with the button to check in all expected; empty for fewer than two."""
-    label = Text.of("expected-all", count=many)
-    return [Button(label, callbacks.AskToTickExpected(meeting.id))] if many > 1 else []
+    label = Text.of("expected-all", count=expected_count)
+    return [Button(label, callbacks.AskToCheckInExpected(meeting.id))] if expected_count > 1 else []
 
 
-def sure(meeting: Meeting, arrivals: Sequence[Arrival], back: Button) -> Screen:
+def confirm_bulk_check_in_screen(
+    meeting: Meeting, attendees: Sequence[ExpectedAttendee], back: Button
+) -> Screen:
     """Ask to confirm, listing who will be checked in and who lacks authority."""
-    able = [each for each in arrivals if each.acting]
-    lines = tuple(_line(each) for each in able)
-    unable = tuple(Text.of("as-is", text=each.seat.name) for each in arrivals if not each.acting)
-    yes = Button(Text.of("expected-yes", count=len(able)), callbacks.TickExpected(meeting.id))
+    authorised = [attendee for attendee in attendees if attendee.representative]
+    lines = tuple(_expected_attendee_line(attendee) for attendee in authorised)
+    unauthorised = tuple(
+        Text.of("as-is", text=attendee.seat.name)
+        for attendee in attendees
+        if not attendee.representative
+    )
+    confirm = Button(
+        Text.of("expected-yes", count=len(authorised)), callbacks.CheckInExpected(meeting.id)
+    )
     return screen(
-        Text.of("expected-sure", count=len(able), lines=lines),
-        *([Text.of("expected-without-authority", lines=unable)] if unable else []),
-        buttons=[[yes] if able else [], [back]],
+        Text.of("expected-sure", count=len(authorised), lines=lines),
+        *([Text.of("expected-without-authority", lines=unauthorised)] if unauthorised else []),
+        buttons=[[confirm] if authorised else [], [back]],
     )
 
 
-def _line(arrival: Arrival) -> Text:
-    person = arrival.acting.name if arrival.acting else ""
-    return Text.of(f"expected-{arrival.mode}", name=arrival.seat.name, person=person)
+def _expected_attendee_line(attendee: ExpectedAttendee) -> Text:
+    person = attendee.representative.name if attendee.representative else ""
+    return Text.of(f"expected-{attendee.mode}", name=attendee.seat.name, person=person)
 
 
-def code_button(meeting: Meeting) -> Button:
-    return Button(Text("hall-code-button"), callbacks.ShowCode(meeting.id))
+def check_in_code_button(meeting: Meeting) -> Button:
+    return Button(Text("hall-code-button"), callbacks.ShowCheckInCode(meeting.id))
 
 
-def on_the_wall(meeting: Meeting, entrance: Entrance) -> Screen:
+def check_in_code_screen(meeting: Meeting, poster: CheckinPoster) -> Screen:
     """Build a message with the check-in code and a PNG of it for a projector."""
-    said = Text.of("hall-code", code=" ".join(entrance.code), title=meeting.title)
-    print_ = Button(Text("hall-code-print"), callbacks.PrintCode(meeting.id))
-    shown = screen(
-        said, buttons=[[print_], [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))]]
+    text = Text.of("hall-code", code=" ".join(poster.code), title=meeting.title)
+    print_button = Button(Text("hall-code-print"), callbacks.DownloadCheckInPoster(meeting.id))
+    base = screen(
+        text,
+        buttons=[
+            [print_button],
+            [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))],
+        ],
     )
     return Screen(
-        shown.paragraphs,
-        shown.buttons,
-        file=LazyFile(f"{entrance.code}.png", partial(picture, entrance)),
+        base.paragraphs,
+        base.buttons,
+        file=LazyFile(f"{poster.code}.png", partial(render_poster_png, poster)),
     )
 
 
-def on_the_door(entrance: Entrance, title: str, steps: Sequence[str], *, language: str) -> Screen:
+def check_in_poster_screen(
+    poster: CheckinPoster, title: str, instructions: Sequence[str], *, language: str
+) -> Screen:
     """Build a message that carries the printable HTML poster with the check-in code."""
-    draw = partial(sheet, entrance, title, steps, language=language)
-    return Screen((Text("hall-code-sheet"),), file=LazyFile(f"{entrance.code}.html", draw))
+    render = partial(render_poster_html, poster, title, instructions, language=language)
+    return Screen((Text("hall-code-sheet"),), file=LazyFile(f"{poster.code}.html", render))
 
 
-def wrong(
-    meetings: Sequence[Meeting], seats: Sequence[Seat], *, now: datetime, is_last: bool
+def wrong_code_screen(
+    meetings: Sequence[Meeting], seats: Sequence[Seat], *, now: datetime, must_wait: bool
 ) -> Screen:
     """Say that the check-in code is wrong and, if `must_wait`, that retries are delayed.
 
     Offers the check-in buttons instead if exactly one meeting is in progress.
     """
-    rows = buttons_of(meetings[0], seats, now=now) if len(meetings) == 1 else []
-    said = [
+    rows = rsvp_or_check_in_buttons(meetings[0], seats, now=now) if len(meetings) == 1 else []
+    paragraphs = [
         Text("hall-code-wrong"),
         *([Text("hall-code-or-button")] if rows else []),
-        *([Text("hall-code-wrong-last")] if is_last else []),
+        *([Text("hall-code-wrong-last")] if must_wait else []),
     ]
-    return screen(*said, buttons=[*rows, [menu_button()]])
+    return screen(*paragraphs, buttons=[*rows, [menu_button()]])
 
 
-def for_nobody() -> Screen:
+def no_organisation_screen() -> Screen:
     """Explain how to check in to someone who represents no confirmed organisation."""
     return screen(Text("hall-code-for-nobody"), buttons=[[menu_button()]])

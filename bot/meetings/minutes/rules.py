@@ -8,27 +8,27 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.ballots.counting.rules import Outcome, Verdict, counted, outcome
+from bot.ballots.counting.rules import Outcome, Verdict, effective_votes, outcome_from_votes
 from bot.ballots.dissents.rules import Dissent
 from bot.ballots.opening.rules import Roll
 from bot.ballots.overview.rules import Ballot
-from bot.ballots.results.rules import ByName, Decision
+from bot.ballots.results.rules import Decision, RollCallVote
 from bot.ballots.voting.rules import Vote
-from bot.meetings.action_items.rules import Duty
-from bot.meetings.attendance.rules import Quorum, RollLine, quorum
-from bot.meetings.overview.rules import Item, Meeting, MeetingStatus
+from bot.meetings.action_items.rules import ActionItem
+from bot.meetings.attendance.rules import Quorum, RollEntry, count_quorum
+from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
 from bot.refusal import Refusal
 
-_MISCELLANEOUS = re.compile(
+_OTHER_BUSINESS = re.compile(
     r"(?:разное|прочее|другие вопросы|any other business|aob|miscellaneous|other matters)\W*",
     re.IGNORECASE,
 )
 
 
-_ITEMS, _PARTS = 1000, 4
+_ITEM_RADIX, _SECTION_RADIX = 1000, 4
 
 
-class Body(StrEnum):
+class GoverningBody(StrEnum):
     """The body that held a meeting. Each numbers its own minutes within a year."""
 
     ASSEMBLY = "assembly"
@@ -37,31 +37,31 @@ class Body(StrEnum):
     GROUP = "group"
 
 
-_BODIES = {
-    Body.FOUNDERS: re.compile("учредит|founder", re.IGNORECASE),
-    Body.COUNCIL: re.compile(r"\bсовет(?!ован)|\bcouncil", re.IGNORECASE),
-    Body.GROUP: re.compile(r"рабоч\w{1,3} групп|working group", re.IGNORECASE),
+_BODY_PATTERNS = {
+    GoverningBody.FOUNDERS: re.compile("учредит|founder", re.IGNORECASE),
+    GoverningBody.COUNCIL: re.compile(r"\bсовет(?!ован)|\bcouncil", re.IGNORECASE),
+    GoverningBody.GROUP: re.compile(r"рабоч\w{1,3} групп|working group", re.IGNORECASE),
 }
 
 
-def body_of(title: str) -> Body:
+def guess_governing_body(title: str) -> GoverningBody:
     """Guess the body from keywords in a meeting's title; the default is ASSEMBLY."""
-    found = (body for body, words in _BODIES.items() if words.search(title))
-    return next(found, Body.ASSEMBLY)
+    matches = (body for body, pattern in _BODY_PATTERNS.items() if pattern.search(title))
+    return next(matches, GoverningBody.ASSEMBLY)
 
 
-def next_body(body: Body) -> Body:
+def next_governing_body(body: GoverningBody) -> GoverningBody:
     """Return the next member of the enum, wrapping around, for a cycling button."""
-    bodies = list(Body)
+    bodies = list(GoverningBody)
     return bodies[(bodies.index(body) + 1) % len(bodies)]
 
 
-def sentence(text: str) -> str:
+def ensure_full_stop(text: str) -> str:
     """Append a full stop unless the text is empty or already ends in punctuation."""
     return f"{text}." if text and text[-1] not in ".!?…:;," else text
 
 
-class Part(StrEnum):
+class NotesSection(StrEnum):
     """The sections of an item in the minutes: presentation, discussion and resolution.
 
     The order of the members is stored in form subjects.
@@ -72,7 +72,7 @@ class Part(StrEnum):
     RESOLVED = "resolved"
 
 
-class Ending(StrEnum):
+class ItemOutcome(StrEnum):
     """A standard outcome of an item without a vote: noted, or no resolution."""
 
     NOTED = "noted"
@@ -80,31 +80,35 @@ class Ending(StrEnum):
 
 
 @dataclass(frozen=True)
-class Place:
+class NotesLocation:
     """One section of the notes on one agenda item."""
 
     meeting_id: int
     item: int
     """Number of the agenda item."""
-    part: Part
+    section: NotesSection
 
     @property
-    def number(self) -> int:
+    def form_subject(self) -> int:
         """The location packed into one integer."""
-        return (self.meeting_id * _ITEMS + self.item) * _PARTS + list(Part).index(self.part)
+        return (self.meeting_id * _ITEM_RADIX + self.item) * _SECTION_RADIX + list(
+            NotesSection
+        ).index(self.section)
 
     @classmethod
-    def of_number(cls, number: int) -> Place:
-        item, part = divmod(number, _PARTS)
-        return cls(item // _ITEMS, item % _ITEMS, list(Part)[part])
+    def from_form_subject(cls, subject: int) -> NotesLocation:
+        packed_item, section_index = divmod(subject, _SECTION_RADIX)
+        return cls(
+            packed_item // _ITEM_RADIX, packed_item % _ITEM_RADIX, list(NotesSection)[section_index]
+        )
 
 
 @dataclass(frozen=True)
-class Protocol:
+class MinutesRecord:
     """The stored state of a meeting's minutes, which are a draft until approved."""
 
     meeting_id: int
-    body: Body
+    body: GoverningBody
     chair: str = ""
     """"Name" or "Name, position"; empty until named. The same goes for `secretary`."""
     secretary: str = ""
@@ -127,44 +131,44 @@ class Protocol:
         return self.approved_at is not None
 
     @property
-    def names_heads(self) -> bool:
+    def has_signatories(self) -> bool:
         """Whether both the chair and the secretary are named."""
         return bool(self.chair and self.secretary)
 
 
-def is_late(line: RollLine, meeting: Meeting, protocol: Protocol) -> bool:
+def is_retroactive_check_in(entry: RollEntry, meeting: Meeting, minutes: MinutesRecord) -> bool:
     """Return whether a closed meeting's check-in was made after it ended or was closed."""
-    if line.presence is None or protocol.closed_at is None:
+    if entry.check_in is None or minutes.closed_at is None:
         return False
-    return meeting.plan.is_past(line.presence.at) or line.presence.at > protocol.closed_at
+    return meeting.plan.is_past(entry.check_in.at) or entry.check_in.at > minutes.closed_at
 
 
 @dataclass(frozen=True)
-class Voted:
+class BallotRecord:
     """A finished ballot with everything that the minutes say about it."""
 
     ballot: Ballot
     outcome: Outcome
     decision: Decision | None
     """The entry in the decision register, if there is one."""
-    by_name: Sequence[ByName]
+    named_votes: Sequence[RollCallVote]
     """Each organisation's vote; empty if only totals were recorded."""
     dissents: Sequence[Dissent]
 
 
 @dataclass(frozen=True)
-class Course:
+class Proceedings:
     """Everything recorded about the agenda items of a meeting."""
 
-    protocol: Protocol
-    items: Sequence[Item]
-    texts: Mapping[tuple[int, Part], str]
+    minutes: MinutesRecord
+    items: Sequence[AgendaItem]
+    notes: Mapping[tuple[int, NotesSection], str]
     """Text by (item number, section). An empty RESOLVED text means "no resolution"."""
-    voted: Sequence[Voted]
-    duties: Sequence[Duty]
+    ballot_records: Sequence[BallotRecord]
+    action_items: Sequence[ActionItem]
     has_quorum: bool
 
-    def unsaid(self) -> list[int]:
+    def unresolved_item_numbers(self) -> list[int]:
         """Return the items that have no ballot, action item or recorded outcome.
 
         Unused "any other business" is left out. Without a quorum the result is empty, since nothing
@@ -172,20 +176,26 @@ class Course:
         """
         if not self.has_quorum:
             return []
-        said = {v.ballot.item for v in self.voted} | {duty.item for duty in self.duties}
-        said |= {item for item, part in self.texts if part is Part.RESOLVED}
-        return [i.number for i in self.items if i.number not in said and not self.is_unused(i)]
+        resolved = {record.ballot.item for record in self.ballot_records} | {
+            action_item.item for action_item in self.action_items
+        }
+        resolved |= {item for item, section in self.notes if section is NotesSection.RESOLVED}
+        return [
+            item.number
+            for item in self.items
+            if item.number not in resolved and not self.is_unused_other_business(item)
+        ]
 
-    def is_unused(self, item: Item) -> bool:
+    def is_unused_other_business(self, item: AgendaItem) -> bool:
         """Return whether an item is "any other business" and has no notes."""
-        written = any(text for (number, _), text in self.texts.items() if number == item.number)
-        return _MISCELLANEOUS.fullmatch(item.title.strip()) is not None and not written
+        has_notes = any(text for (number, _), text in self.notes.items() if number == item.number)
+        return _OTHER_BUSINESS.fullmatch(item.title.strip()) is not None and not has_notes
 
 
-class FileKind(StrEnum):
-    DRAWN = "drawn"
+class MinutesFileKind(StrEnum):
+    GENERATED = "drawn"
     """Generated by the bot from the records."""
-    CORRECTED = "corrected"
+    EDITED = "corrected"
     """Edited in a word processor before approval."""
     SIGNED = "signed"
     """A scan of the signed minutes."""
@@ -194,7 +204,7 @@ class FileKind(StrEnum):
 @dataclass(frozen=True)
 class MinutesFile:
     id: int
-    kind: FileKind
+    kind: MinutesFileKind
     reference: str
     at: datetime
     """When the file was added."""
@@ -204,7 +214,7 @@ class MinutesFile:
 
 
 @dataclass(frozen=True)
-class Correction:
+class MinutesCorrection:
     """A published note about a mistake in approved minutes."""
 
     text: str
@@ -212,7 +222,7 @@ class Correction:
 
 
 @dataclass(frozen=True)
-class Acting:
+class AttendingRepresentative:
     """The person who represented an organisation at a meeting."""
 
     organisation_id: int
@@ -220,70 +230,74 @@ class Acting:
     position: str
 
 
-def latest(files: list[MinutesFile], kind: FileKind) -> MinutesFile | None:
+def find_latest_file(files: list[MinutesFile], kind: MinutesFileKind) -> MinutesFile | None:
     """Return the last file of a kind from a list ordered oldest first, or None."""
     return next((file for file in reversed(files) if file.kind is kind), None)
 
 
-def check_is_draft(protocol: Protocol) -> None:
+def check_is_draft(minutes: MinutesRecord) -> None:
     """Raise Refusal if the minutes are already approved."""
-    if protocol.is_approved:
-        raise Refusal("minutes-are-approved", number=protocol.number or 0)
+    if minutes.is_approved:
+        raise Refusal("minutes-are-approved", number=minutes.number or 0)
 
 
-def check_is_approved(protocol: Protocol) -> None:
+def check_is_approved(minutes: MinutesRecord) -> None:
     """Raise Refusal if the minutes are still a draft."""
-    if not protocol.is_approved:
+    if not minutes.is_approved:
         raise Refusal("minutes-are-a-draft")
 
 
-def check_takes_notes(meeting: Meeting, protocol: Protocol | None) -> None:
+def check_can_edit_notes(meeting: Meeting, minutes: MinutesRecord | None) -> None:
     """Raise Refusal unless the meeting is in progress or its minutes are a draft."""
-    if protocol is not None:
-        check_is_draft(protocol)
+    if minutes is not None:
+        check_is_draft(minutes)
     elif meeting.status is not MeetingStatus.REGISTRATION:
         raise Refusal("minutes-not-yet")
 
 
-class Was(StrEnum):
+class AttendanceStatus(StrEnum):
     """The status that a correction of attendance gives an organisation."""
 
-    THERE = "there"
-    AWAY = "away"
+    PRESENT = "there"
+    ABSENT = "away"
 
 
 @dataclass(frozen=True)
-class Cast:
+class VoteImpact:
     """An organisation's vote, and the verdict had the organisation been absent."""
 
     ballot: Ballot
     choice: str
-    without: Verdict
+    verdict_if_absent: Verdict
 
     @property
     def was_decisive(self) -> bool:
-        return self.without != self.ballot.verdict
+        return self.verdict_if_absent != self.ballot.verdict
 
 
-def cast_by(
+def assess_vote_impact(
     organisation_id: int,
     ballot: Ballot,
     roll: Roll,
     votes: Sequence[Vote],
-    present: frozenset[int],
-) -> Cast | None:
+    present_ids: frozenset[int],
+) -> VoteImpact | None:
     """Recount a ballot as if an organisation were absent; None if no vote of it counted."""
-    vote = counted(ballot, votes).get(organisation_id)
+    vote = effective_votes(ballot, votes).get(organisation_id)
     if vote is None:
         return None
-    others = [one for one in votes if one.organisation_id != organisation_id]
-    without = outcome(ballot, roll, others, present=present - {organisation_id})
-    return Cast(ballot, vote.choice, without.verdict)
+    other_votes = [other for other in votes if other.organisation_id != organisation_id]
+    recount = outcome_from_votes(ballot, roll, other_votes, present=present_ids - {organisation_id})
+    return VoteImpact(ballot, vote.choice, recount.verdict)
 
 
-def quorum_after(roll: Sequence[RollLine], organisation_id: int, was: Was) -> Quorum:
+def quorum_after_correction(
+    roll: Sequence[RollEntry], organisation_id: int, status: AttendanceStatus
+) -> Quorum:
     """Return the quorum after an organisation's attendance is switched to `status`."""
-    now = quorum(roll)
-    votes = any(line.seat.votes and line.seat.organisation_id == organisation_id for line in roll)
-    change = 1 if was is Was.THERE else -1
-    return Quorum(now.registered + change * votes, now.eligible)
+    current = count_quorum(roll)
+    has_vote = any(
+        entry.seat.votes and entry.seat.organisation_id == organisation_id for entry in roll
+    )
+    change = 1 if status is AttendanceStatus.PRESENT else -1
+    return Quorum(current.registered + change * has_vote, current.eligible)

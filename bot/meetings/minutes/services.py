@@ -8,288 +8,418 @@ from functools import partial
 
 from bot.ballots.counting.rules import Verdict
 from bot.ballots.overview.rules import Ballot
-from bot.ballots.results.rules import ByName, matter_of
-from bot.ballots.results.views import entry_line, resolution_of, resolved, took_part
-from bot.ballots.voting.views import choice_text
-from bot.meetings.action_items.rules import Duty
-from bot.meetings.action_items.views import duty_line, who_of
-from bot.meetings.attendance.rules import Mode, RollLine, quorum
-from bot.meetings.minutes.rules import (
-    Acting,
-    Course,
-    Part,
-    Protocol,
-    Voted,
-    body_of,
-    is_late,
-    sentence,
+from bot.ballots.results.rules import RollCallVote, strip_round_suffix
+from bot.ballots.results.views import (
+    decision_text,
+    participation_text,
+    register_reference_line,
+    resolution_text,
 )
-from bot.meetings.overview.rules import Item, Meeting
-from bot.meetings.rsvp.rules import Answer, replied
-from bot.people.non_responders.views import with_source
-from bot.people.organisations.views import ground_of
+from bot.ballots.voting.views import choice_text
+from bot.meetings import callbacks
+from bot.meetings.action_items.rules import ActionItem
+from bot.meetings.action_items.views import action_item_line, assignee_text
+from bot.meetings.attendance.rules import AttendanceMode, RollEntry, count_quorum
+from bot.meetings.minutes import views
+from bot.meetings.minutes.rules import (
+    AttendingRepresentative,
+    BallotRecord,
+    MinutesRecord,
+    NotesSection,
+    Proceedings,
+    ensure_full_stop,
+    guess_governing_body,
+    is_retroactive_check_in,
+)
+from bot.meetings.minutes_approval.views import report_file
+from bot.meetings.overview.rules import AgendaItem, Meeting
+from bot.meetings.rsvp.rules import RsvpAnswer, list_rsvps
+from bot.people.non_responders.views import name_with_source_text
+from bot.people.organisations.views import minutes_authority_text
 from bot.refusal import Refusal
 from bot.reports import models
 from bot.ui.i18n import Language
-from bot.ui.request import Context
-from bot.ui.screen import Text
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
+from bot.ui.screen import Screen, Text
 
-MOST_VOTERS = 10_000
-Say = Callable[[Text], str]
+MAX_VOTERS = 10_000
+TranslateText = Callable[[Text], str]
 
 
-def speech(context: Context, language: Language) -> models.Say:
+def show_minutes_by_meeting_id(request: Request, meeting_id: int) -> Screen:
+    """Show the approved minutes or the draft's summary. Does not check read access."""
+    return load_minutes_screen(request, request.store.meetings.get(meeting_id))
+
+
+def load_minutes_screen(
+    request: Request, meeting: Meeting, *, full_text: bool = False, with_file: bool = False
+) -> Screen:
+    """Build the screen of approved or draft minutes. Does not check read access.
+
+    For a draft, `full_text` replaces the summary with the text and `with_file` attaches the DOCX.
+    """
+    record = request.store.minutes.get(meeting.id)
+    if record.is_approved:
+        return _load_approved_screen(request, meeting, record)
+    proceedings = load_proceedings(request, meeting)
+    minutes = build_minutes(request, meeting, request.language, proceedings)
+    can_edit = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    result = views.draft_minutes_screen(
+        meeting,
+        minutes,
+        proceedings.unresolved_item_numbers(),
+        can_edit=can_edit,
+        full_text=full_text,
+    )
+    if not with_file:
+        return result
+    translate = report_translator(request, request.language)
+    return replace(result, file=report_file(callbacks.ReportKind.MINUTES, minutes, translate))
+
+
+def _load_approved_screen(request: Request, meeting: Meeting, record: MinutesRecord) -> Screen:
+    corrections = request.store.minutes.list_corrections(meeting.id)
+    can_correct = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    paragraphs = load_approved_paragraphs(request, meeting, record)
+    return views.approved_minutes_screen(meeting, paragraphs, corrections, can_correct=can_correct)
+
+
+def load_approved_paragraphs(
+    request: Request, meeting: Meeting, record: MinutesRecord
+) -> tuple[Text, ...]:
+    """Return the text frozen on approval, or rebuild it if an earlier release saved none."""
+    frozen_html = record.russian if request.language is Language.RU else record.english
+    return (
+        views.frozen_minutes_paragraphs(frozen_html)
+        if frozen_html
+        else views.minutes_paragraphs(build_minutes(request, meeting, request.language))
+    )
+
+
+def report_translator(context: Context, language: Language) -> models.Translate:
     """Return a function from a locale key and its variables to plain text in `language`."""
-    plain = context.app.renderer.texts.plain
+    render_plain = context.app.renderer.translator.to_plain_text
 
-    def say(key: str, /, **values: object) -> str:
-        return plain(Text(key, values), language)
+    def translate(key: str, /, **values: object) -> str:
+        return render_plain(Text(key, values), language)
 
-    return say
+    return translate
 
 
-def course_of(context: Context, meeting: Meeting) -> Course:
+def load_proceedings(context: Context, meeting: Meeting) -> Proceedings:
     """Load a meeting's agenda, notes, finished ballots, action items and quorum.
 
     Before the meeting is closed, an unsaved blank draft is used as its minutes.
     """
     store = context.store
-    protocol = store.minutes.find(meeting.id)
-    ballots = [b for b in store.ballots.list_of_meeting(meeting.id) if b.verdict]
-    return Course(
-        protocol or Protocol(meeting.id, body_of(meeting.title)),
+    minutes = store.minutes.find(meeting.id)
+    ballots = [ballot for ballot in store.ballots.list_for_meeting(meeting.id) if ballot.verdict]
+    return Proceedings(
+        minutes or MinutesRecord(meeting.id, guess_governing_body(meeting.title)),
         store.meetings.list_agenda(meeting.id),
-        store.minutes.texts(meeting.id),
-        [_voted(context, ballot) for ballot in ballots],
-        store.duties.list_of_meeting(meeting.id),
-        quorum(store.attendance.list_roll(meeting.id)).is_there,
+        store.minutes.list_notes(meeting.id),
+        [_load_ballot_record(context, ballot) for ballot in ballots],
+        store.action_items.list_for_meeting(meeting.id),
+        count_quorum(store.attendance.list_roll(meeting.id)).is_reached,
     )
 
 
-def _voted(context: Context, ballot: Ballot) -> Voted:
+def _load_ballot_record(context: Context, ballot: Ballot) -> BallotRecord:
     """Recount a finished ballot; its votes can no longer change."""
     store = context.store
     outcome = store.ballots.get_outcome(ballot)
-    by_name = store.ballots.list_votes_by_name(ballot.id, many=MOST_VOTERS, skipped=0)
-    return Voted(
+    named_votes = store.ballots.list_roll_call(ballot.id, limit=MAX_VOTERS, offset=0)
+    return BallotRecord(
         ballot,
         outcome,
-        store.decisions.find_of(ballot.id),
-        () if outcome.is_by_hands else by_name,
-        store.dissents.list_of_ballot(ballot.id),
+        store.decisions.find_for_ballot(ballot.id),
+        () if outcome.is_headcount else named_votes,
+        store.dissents.list_for_ballot(ballot.id),
     )
 
 
-def write(
-    context: Context, meeting: Meeting, language: Language, course: Course | None = None
-) -> models.Minutes:
+def build_minutes(
+    context: Context, meeting: Meeting, language: Language, proceedings: Proceedings | None = None
+) -> models.MinutesReport:
     """Build the report model of the minutes from the current records. Saves nothing.
 
     A draft gets its provisional number. Pass `proceedings` if they are already loaded.
     """
-    course = course or course_of(context, meeting)
-    texts, app_context = context.app.renderer.texts, context.app
-    say, protocol = partial(texts.plain, language=language), course.protocol
+    proceedings = proceedings or load_proceedings(context, meeting)
+    texts, app_context = context.app.renderer.translator, context.app
+    translate, minutes = partial(texts.to_plain_text, language=language), proceedings.minutes
     roll = context.store.attendance.list_roll(meeting.id)
-    acting = context.store.minutes.list_acting(meeting.id)
-    counted, held_on = quorum(roll), meeting.plan.day(app_context.zone)
-    return models.Minutes(
+    representatives = context.store.minutes.list_attending_representatives(meeting.id)
+    turnout, held_on = count_quorum(roll), meeting.plan.local_date(app_context.zone)
+    return models.MinutesReport(
         cluster=app_context.cluster_name,
         body=meeting.title,
-        number=protocol.number or context.store.minutes.plan_number(protocol, held_on.year),
+        number=minutes.number or context.store.minutes.provisional_number(minutes, held_on.year),
         held_on=held_on,
-        is_draft=not protocol.is_approved,
-        hours=texts.hours(meeting.plan.starts, protocol.closed_at, language),
+        is_draft=not minutes.is_approved,
+        hours=texts.format_time_range(meeting.plan.starts, minutes.closed_at, language),
         place=", ".join(filter(None, (meeting.plan.place, meeting.plan.link))),
-        form=say(Text(f"meeting-form-{meeting.plan.form}")),
-        chair=_person(protocol.chair),
-        secretary=_person(protocol.secretary),
-        counting=tuple(models.Person(name) for name in protocol.counted.split("\n") if name),
-        present=tuple(
-            _present(one, acting, say, is_late=is_late(one, meeting, protocol))
-            for one in roll
-            if one.presence
+        form=translate(Text(f"meeting-form-{meeting.plan.format}")),
+        chair=_parse_person(minutes.chair),
+        secretary=_parse_person(minutes.secretary),
+        vote_counters=tuple(models.Signatory(name) for name in minutes.counted.split("\n") if name),
+        attendees=tuple(
+            _build_attendee(
+                entry,
+                representatives,
+                translate,
+                is_retroactive=is_retroactive_check_in(entry, meeting, minutes),
+            )
+            for entry in roll
+            if entry.check_in
         ),
-        apologies=_apologies(context, meeting, roll, say),
-        quorum=models.Quorum(counted.registered, counted.eligible, counted.is_there),
-        items=tuple(item_of(course, item.number, say) for item in course.items),
-        assignments=tuple(map(partial(assignment, say=say), course.duties)),
-        annexes=_annexes(course),
-        remarks=_remarks(context, meeting, roll, course, say),
+        apologies=_apologies(context, meeting, roll, translate),
+        quorum=models.Quorum(turnout.registered, turnout.eligible, turnout.is_reached),
+        items=tuple(
+            build_minutes_item(proceedings, item.number, translate) for item in proceedings.items
+        ),
+        action_items=tuple(
+            map(partial(_build_action_item, translate=translate), proceedings.action_items)
+        ),
+        annexes=_annexes(proceedings),
+        remarks=_remarks(context, meeting, roll, proceedings, translate),
     )
 
 
-def _person(written: str) -> models.Person | None:
+def _parse_person(text: str) -> models.Signatory | None:
     """Split «Сидоров П. П., генеральный директор» into name and position."""
-    name, _, position = written.partition(", ")
-    return models.Person(name, position) if name else None
+    name, _, position = text.partition(", ")
+    return models.Signatory(name, position) if name else None
 
 
-def _present(
-    line: RollLine, acting: Mapping[int, Acting], say: Say, *, is_late: bool
-) -> models.Present:
-    presence, who = line.presence, acting.get(line.seat.organisation_id)
-    if presence is None:
-        return models.Present(line.seat.name, votes=line.seat.votes)
-    return models.Present(
-        line.seat.name,
-        who.name if who else "",
-        who.position if who else "",
-        say(ground_of(presence.authority)),
-        votes=line.seat.votes,
-        is_online=presence.mode is Mode.ONLINE,
-        remark=say(Text("minutes-line-late")) if is_late else "",
+def _build_attendee(
+    entry: RollEntry,
+    representatives: Mapping[int, AttendingRepresentative],
+    translate: TranslateText,
+    *,
+    is_retroactive: bool,
+) -> models.Attendee:
+    check_in, person = entry.check_in, representatives.get(entry.seat.organisation_id)
+    if check_in is None:
+        return models.Attendee(entry.seat.name, has_vote=entry.seat.votes)
+    return models.Attendee(
+        entry.seat.name,
+        person.name if person else "",
+        person.position if person else "",
+        translate(minutes_authority_text(check_in.authority)),
+        has_vote=entry.seat.votes,
+        is_online=check_in.mode is AttendanceMode.ONLINE,
+        remark=translate(Text("minutes-line-late")) if is_retroactive else "",
     )
 
 
-def item_of(course: Course, number: int, say: Say) -> models.Item:
+def build_minutes_item(
+    proceedings: Proceedings, item_number: int, translate: TranslateText
+) -> models.MinutesItem:
     """Build the report model of one agenda item: notes, resolutions and dissents.
 
     Raises:
         Refusal: If the agenda has no item with this number.
     """
-    item = next((each for each in course.items if each.number == number), None)
+    item = next(
+        (candidate for candidate in proceedings.items if candidate.number == item_number), None
+    )
     if item is None:
         raise Refusal("course-no-such-item")
-    written = {part: course.texts.get((item.number, part), "") for part in Part}
-    voted = [one for one in course.voted if one.ballot.item == number]
-    resolved = (
-        *(_resolution(one, say) for one in voted),
-        *_without_votes(item, written[Part.RESOLVED], course, say),
+    notes = {section: proceedings.notes.get((item.number, section), "") for section in NotesSection}
+    records = [record for record in proceedings.ballot_records if record.ballot.item == item_number]
+    resolutions = (
+        *(_ballot_resolution(record, translate) for record in records),
+        *_resolutions_without_ballot(item, notes[NotesSection.RESOLVED], proceedings, translate),
     )
-    return models.Item(
+    return models.MinutesItem(
         item.number,
         item.title,
         item.speaker,
         is_added=item.is_added,
-        added=item.reason,
-        noticed=item.noticed,
-        heard=sentence(written[Part.HEARD]),
-        spoke=tuple(map(sentence, written[Part.SPOKE].splitlines())),
-        resolved=resolved,
-        opinions=tuple(
-            models.Opinion(d.name, sentence(d.text)) for one in voted for d in one.dissents
+        change_reason=item.reason,
+        original_title=item.noticed,
+        report=ensure_full_stop(notes[NotesSection.HEARD]),
+        discussion=tuple(map(ensure_full_stop, notes[NotesSection.SPOKE].splitlines())),
+        resolutions=resolutions,
+        dissents=tuple(
+            models.DissentingOpinion(dissent.name, ensure_full_stop(dissent.text))
+            for record in records
+            for dissent in record.dissents
         ),
-        undecided="" if resolved else _undecided(item, course, say),
+        no_decision_text="" if resolutions else _no_resolution_remark(item, proceedings, translate),
     )
 
 
-def _undecided(item: Item, course: Course, say: Say) -> str:
-    if course.protocol.closed_at is None or course.protocol.is_brief:
+def _no_resolution_remark(
+    item: AgendaItem, proceedings: Proceedings, translate: TranslateText
+) -> str:
+    if proceedings.minutes.closed_at is None or proceedings.minutes.is_brief:
         return ""
-    return say(Text("minutes-nothing-raised" if course.is_unused(item) else "minutes-undecided"))
+    return translate(
+        Text(
+            "minutes-nothing-raised"
+            if proceedings.is_unused_other_business(item)
+            else "minutes-undecided"
+        )
+    )
 
 
-def _without_votes(
-    item: Item, written: str, course: Course, say: Say
+def _resolutions_without_ballot(
+    item: AgendaItem, notes: str, proceedings: Proceedings, translate: TranslateText
 ) -> tuple[models.Resolution, ...]:
     """Return the typed resolutions, plus one for action items that they do not mention."""
-    said = [models.Resolution(sentence(line)) for line in written.splitlines()]
-    of_item = [duty for duty in course.duties if duty.item == item.number]
-    given = [duty for duty in of_item if duty.text.casefold() not in written.casefold()]
-    if given:
-        text = duty_line(given[0]) if len(given) == 1 else Text("minutes-duties-given")
-        said.append(models.Resolution(say(text)))
-    return tuple(said)
-
-
-def _resolution(voted: Voted, say: Say) -> models.Resolution:
-    ballot, came = voted.ballot, voted.outcome
-    return models.Resolution(
-        sentence(say(_text_of(voted))),
-        is_adopted=came.verdict is Verdict.ADOPTED,
-        tallies=tuple((_choice(ballot, c, say), votes) for c, votes in came.tallies.items()),
-        outcome=" ".join(map(say, _came_to(voted))),
-        against=tuple(dissent.name for dissent in voted.dissents),
-        by_name=tuple(_named_vote(ballot, one, say) for one in voted.by_name),
-    )
-
-
-def _came_to(voted: Voted) -> list[Text]:
-    """Return verdict, turnout, register entry and, if reworded later, the original motion."""
-    came, decision = voted.outcome, voted.decision
-    again = [Text("minutes-voted-again")] if voted.ballot.repeats else []
-    said = [Text(f"minutes-verdict-{came.verdict}"), *again, took_part(voted.ballot, came)]
-    if decision:
-        said.append(entry_line(decision))
-        as_put = resolution_of(replace(decision, resolution=""))
-        if as_put != resolution_of(decision):
-            said.append(Text.of("minutes-as-put", text=as_put))
-    return said
-
-
-def _text_of(voted: Voted) -> Text:
-    if voted.decision is not None:
-        return resolution_of(voted.decision)
-    if voted.ballot.options:
-        return Text.of("resolution-open", title=matter_of(voted.ballot.title))
-    return resolved(voted.ballot.title, voted.ballot.question, None)
-
-
-def _choice(ballot: Ballot, choice: str, say: Say) -> str:
-    is_option = any(option.key == choice for option in ballot.options)
-    return say(choice_text(ballot, choice) if is_option else Text(f"minutes-choice-{choice}"))
-
-
-def _named_vote(ballot: Ballot, one: ByName, say: Say) -> models.NamedVote:
-    choice = _choice(ballot, one.choice, say) if one.choice else ""
-    ground = say(Text(f"minutes-ground-{one.ground}")) if one.ground else ""
-    return models.NamedVote(one.name, choice, ground, was_there=one.was_there)
-
-
-def assignment(duty: Duty, *, say: Say) -> models.Assignment:
-    return models.Assignment(duty.text, say(who_of(duty)), duty.due)
-
-
-def _annexes(course: Course) -> tuple[models.Annex, ...]:
-    if course.protocol.is_brief:
-        return ()
-    has_names = any(voted.by_name for voted in course.voted)
-    return (
-        *([models.Annex.DUTIES] if course.duties else []),
-        models.Annex.ATTENDANCE,
-        *([models.Annex.VOTES] if has_names else []),
-    )
-
-
-def _apologies(context: Context, meeting: Meeting, roll: Sequence[RollLine], say: Say) -> str:
-    """Name the absentees who had declined, with the source of RSVPs entered by staff."""
-    replies, store = context.store.replies, context.store
-    answers = replied(
-        store.meetings.list_seats(), replies.of_meeting(meeting.id), replies.sources(meeting.id)
-    )
-    absent = {line.seat.organisation_id for line in roll if line.presence is None}
-    names = [
-        say(with_source(Text.of("as-is", text=each.seat.name), each.source))
-        for each in answers
-        if each.answer is Answer.DECLINED and each.seat.organisation_id in absent
+    resolutions = [models.Resolution(ensure_full_stop(line)) for line in notes.splitlines()]
+    action_items = [
+        action_item for action_item in proceedings.action_items if action_item.item == item.number
     ]
-    return say(Text.of("minutes-apologies", names="; ".join(names))) if names else ""
+    unmentioned = [
+        action_item
+        for action_item in action_items
+        if action_item.text.casefold() not in notes.casefold()
+    ]
+    if unmentioned:
+        text = (
+            action_item_line(unmentioned[0])
+            if len(unmentioned) == 1
+            else Text("minutes-duties-given")
+        )
+        resolutions.append(models.Resolution(translate(text)))
+    return tuple(resolutions)
+
+
+def _ballot_resolution(record: BallotRecord, translate: TranslateText) -> models.Resolution:
+    ballot, outcome = record.ballot, record.outcome
+    return models.Resolution(
+        ensure_full_stop(translate(_motion_text(record))),
+        is_adopted=outcome.verdict is Verdict.ADOPTED,
+        tallies=tuple(
+            (_choice_label(ballot, choice, translate), votes)
+            for choice, votes in outcome.tallies.items()
+        ),
+        outcome=" ".join(map(translate, _ballot_outcome_texts(record))),
+        against=tuple(dissent.name for dissent in record.dissents),
+        roll_call=tuple(_named_vote(ballot, vote, translate) for vote in record.named_votes),
+    )
+
+
+def _ballot_outcome_texts(record: BallotRecord) -> list[Text]:
+    """Return verdict, turnout, register entry and, if reworded later, the original motion."""
+    outcome, decision = record.outcome, record.decision
+    repeat_remark = [Text("minutes-voted-again")] if record.ballot.repeats else []
+    texts = [
+        Text(f"minutes-verdict-{outcome.verdict}"),
+        *repeat_remark,
+        participation_text(record.ballot, outcome),
+    ]
+    if decision:
+        texts.append(register_reference_line(decision))
+        original_wording = decision_text(replace(decision, resolution=""))
+        if original_wording != decision_text(decision):
+            texts.append(Text.of("minutes-as-put", text=original_wording))
+    return texts
+
+
+def _motion_text(record: BallotRecord) -> Text:
+    if record.decision is not None:
+        return decision_text(record.decision)
+    if record.ballot.options:
+        return Text.of("resolution-open", title=strip_round_suffix(record.ballot.title))
+    return resolution_text(record.ballot.title, record.ballot.question, None)
+
+
+def _choice_label(ballot: Ballot, choice: str, translate: TranslateText) -> str:
+    is_option = any(option.key == choice for option in ballot.options)
+    return translate(choice_text(ballot, choice) if is_option else Text(f"minutes-choice-{choice}"))
+
+
+def _named_vote(
+    ballot: Ballot, vote: RollCallVote, translate: TranslateText
+) -> models.RollCallVote:
+    choice = _choice_label(ballot, vote.choice, translate) if vote.choice else ""
+    ground = translate(Text(f"minutes-ground-{vote.ground}")) if vote.ground else ""
+    return models.RollCallVote(vote.name, choice, ground, was_present=vote.was_there)
+
+
+def _build_action_item(action_item: ActionItem, *, translate: TranslateText) -> models.ReportTask:
+    return models.ReportTask(
+        action_item.text, translate(assignee_text(action_item)), action_item.due
+    )
+
+
+def _annexes(proceedings: Proceedings) -> tuple[models.Annex, ...]:
+    if proceedings.minutes.is_brief:
+        return ()
+    has_named_votes = any(record.named_votes for record in proceedings.ballot_records)
+    return (
+        *([models.Annex.ACTION_ITEMS] if proceedings.action_items else []),
+        models.Annex.ATTENDANCE,
+        *([models.Annex.VOTES] if has_named_votes else []),
+    )
+
+
+def _apologies(
+    context: Context, meeting: Meeting, roll: Sequence[RollEntry], translate: TranslateText
+) -> str:
+    """Name the absentees who had declined, with the source of RSVPs entered by staff."""
+    rsvps, store = context.store.rsvps, context.store
+    answers = list_rsvps(
+        store.meetings.list_seats(), rsvps.list_answers(meeting.id), rsvps.list_sources(meeting.id)
+    )
+    absent_ids = {entry.seat.organisation_id for entry in roll if entry.check_in is None}
+    names = [
+        translate(name_with_source_text(Text.of("as-is", text=rsvp.seat.name), rsvp.source))
+        for rsvp in answers
+        if rsvp.answer is RsvpAnswer.DECLINED and rsvp.seat.organisation_id in absent_ids
+    ]
+    return translate(Text.of("minutes-apologies", names="; ".join(names))) if names else ""
 
 
 def _remarks(
-    context: Context, meeting: Meeting, roll: Sequence[RollLine], course: Course, say: Say
+    context: Context,
+    meeting: Meeting,
+    roll: Sequence[RollEntry],
+    proceedings: Proceedings,
+    translate: TranslateText,
 ) -> tuple[str, ...]:
-    late = (
-        [Text.of("minutes-entered-late", at=meeting.opened_at)] if meeting.is_entered_late else []
+    retroactive = (
+        [Text.of("minutes-entered-late", at=meeting.opened_at)]
+        if meeting.is_recorded_retroactively
+        else []
     )
-    classes = dict.fromkeys(voted.ballot.terms.decision_class for voted in course.voted)
-    force = [say(Text(f"minutes-force-{each}")) for each in classes]
-    return (*map(say, late), *map(say, _counted_then(context, roll, course)), *force)
-
-
-def _counted_then(context: Context, roll: Sequence[RollLine], course: Course) -> list[Text]:
-    """Explain any difference between the listed attendees and those that ballots counted."""
-    seats = {line.seat.organisation_id: line for line in roll if line.seat.votes}
-    listed = {id_ for id_, line in seats.items() if line.presence}
-    present_at = context.store.attendance.list_present
-    then = [
-        present_at(voted.ballot.meeting_id, voted.ballot.closed_at) & seats.keys()
-        for voted in course.voted
+    decision_classes = dict.fromkeys(
+        record.ballot.terms.decision_class for record in proceedings.ballot_records
+    )
+    legal_force = [
+        translate(Text(f"minutes-force-{decision_class}")) for decision_class in decision_classes
     ]
-    if all(counted == listed for counted in then):
+    return (
+        *map(translate, retroactive),
+        *map(translate, _attendance_mismatch_remarks(context, roll, proceedings)),
+        *legal_force,
+    )
+
+
+def _attendance_mismatch_remarks(
+    context: Context, roll: Sequence[RollEntry], proceedings: Proceedings
+) -> list[Text]:
+    """Explain any difference between the listed attendees and those that ballots counted."""
+    voters = {entry.seat.organisation_id: entry for entry in roll if entry.seat.votes}
+    listed_ids = {id_ for id_, entry in voters.items() if entry.check_in}
+    present_at = context.store.attendance.list_present_ids
+    present_per_ballot = [
+        present_at(record.ballot.meeting_id, record.ballot.closed_at) & voters.keys()
+        for record in proceedings.ballot_records
+    ]
+    if all(present_ids == listed_ids for present_ids in present_per_ballot):
         return []
-    numbers = ", ".join(map(str, dict.fromkeys(map(len, then))))
-    said = [Text.of("minutes-counted-then", numbers=numbers)]
-    gone = [seats[id_].seat.name for id_ in sorted(set().union(*then) - listed)]
-    return [*said, *([Text.of("minutes-taken-out", names="; ".join(gone))] if gone else [])]
+    numbers = ", ".join(map(str, dict.fromkeys(map(len, present_per_ballot))))
+    texts = [Text.of("minutes-counted-then", numbers=numbers)]
+    removed_names = [
+        voters[id_].seat.name for id_ in sorted(set().union(*present_per_ballot) - listed_ids)
+    ]
+    return [
+        *texts,
+        *([Text.of("minutes-taken-out", names="; ".join(removed_names))] if removed_names else []),
+    ]

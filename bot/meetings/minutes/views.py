@@ -6,304 +6,357 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import reduce
 
-from bot.ballots.callbacks import AskToCloseBallot, OpenBallot
+from bot.ballots.callbacks import AskToCloseBallot, ShowBallot
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.voting.views import choice_text
 from bot.meetings import callbacks
 from bot.meetings.attendance import rules as attendance
-from bot.meetings.attendance.rules import RollLine, quorum
-from bot.meetings.minutes.rules import Cast, Correction, Was
-from bot.meetings.minutes_approval.views import files_button
+from bot.meetings.attendance.rules import RollEntry, count_quorum
+from bot.meetings.minutes.rules import AttendanceStatus, MinutesCorrection, VoteImpact
+from bot.meetings.minutes_approval.views import minutes_files_button
 from bot.meetings.overview.rules import Meeting
-from bot.meetings.overview.views import back_to, quorum_line
+from bot.meetings.overview.views import meeting_card_button, quorum_line
 from bot.people.organisations.rules import Representative
-from bot.reports.models import Item, Minutes, Person, Present, Quorum, Resolution
+from bot.reports.models import Attendee, MinutesItem, MinutesReport, Quorum, Resolution, Signatory
 from bot.ui.feature import Task
-from bot.ui.screen import PAGE_SIZE, Button, Markup, Screen, Text, pages, screen
-from bot.ui.sharing import take
+from bot.ui.pagination import pagination_buttons
+from bot.ui.screen import PAGE_SIZE, Button, Markup, Screen, Text, screen
+from bot.ui.sharing import email_text_button
 
 
-def ballot_first(meeting: Meeting, ballot: Ballot) -> Screen:
+def unfinished_ballot_screen(meeting: Meeting, ballot: Ballot) -> Screen:
     """Explain that a running ballot must end before the meeting can be closed."""
-    is_closable = ballot.is_opened and ballot.closes_at is None and ballot.closed_at is None
-    end = Button(Text("ballot-close"), AskToCloseBallot(ballot.id))
-    look = Button(Text("ballot-progress"), OpenBallot(ballot.id))
-    back = Button(Text("form-back"), callbacks.Manage(meeting.id))
-    said = Text.of("minutes-ballot-first", title=ballot.title)
-    return screen(said, buttons=[[end if is_closable else look], [back]])
+    is_closable = ballot.has_opened and ballot.closes_at is None and ballot.closed_at is None
+    close_button = Button(Text("ballot-close"), AskToCloseBallot(ballot.id))
+    progress_button = Button(Text("ballot-progress"), ShowBallot(ballot.id))
+    back = Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))
+    text = Text.of("minutes-ballot-first", title=ballot.title)
+    return screen(text, buttons=[[close_button if is_closable else progress_button], [back]])
 
 
-def sure_to_close(meeting: Meeting, roll: Sequence[RollLine], waiting: Sequence[Ballot]) -> Screen:
+def confirm_close_meeting_screen(
+    meeting: Meeting, roll: Sequence[RollEntry], unopened_ballots: Sequence[Ballot]
+) -> Screen:
     """Ask whether to close the meeting, showing the quorum and any unopened ballots."""
-    yes = Button(Text("meeting-close-yes"), callbacks.CloseMeeting(meeting.id))
-    back = Button(Text("form-back"), callbacks.Manage(meeting.id))
-    left = tuple(Text.of("minutes-ballot-left", item=b.item, title=b.title) for b in waiting)
+    confirm = Button(Text("meeting-close-yes"), callbacks.CloseMeeting(meeting.id))
+    back = Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))
+    ballot_lines = tuple(
+        Text.of("minutes-ballot-left", item=ballot.item, title=ballot.title)
+        for ballot in unopened_ballots
+    )
     return screen(
         Text("meeting-close-sure"),
-        quorum_line(attendance.quorum(roll)),
-        *((Text.of("minutes-ballots-left", lines=left),) if left else ()),
-        buttons=[[yes], [back]],
+        quorum_line(attendance.count_quorum(roll)),
+        *((Text.of("minutes-ballots-left", lines=ballot_lines),) if ballot_lines else ()),
+        buttons=[[confirm], [back]],
     )
 
 
-def closed(meeting: Meeting) -> Screen:
+def meeting_closed_notice(meeting: Meeting) -> Screen:
     """Build the notice to organisers that a meeting is closed and its draft is ready."""
-    said = Text.of("meeting-closed", title=meeting.title)
+    text = Text.of("meeting-closed", title=meeting.title)
     return screen(
-        said, buttons=[[Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting.id))]]
+        text, buttons=[[Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting.id))]]
     )
 
 
-def to_approve(meeting: Meeting) -> Task:
-    open_ = Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting.id))
-    return Task(None, Text.of("desk-minutes", title=meeting.title), open_)
+def approve_minutes_task(meeting: Meeting) -> Task:
+    button = Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting.id))
+    return Task(None, Text.of("desk-minutes", title=meeting.title), button)
 
 
-def draft(
-    meeting: Meeting, minutes: Minutes, unsaid: Sequence[int], *, may_write: bool, is_whole: bool
+def draft_minutes_screen(
+    meeting: Meeting,
+    minutes: MinutesReport,
+    unresolved_numbers: Sequence[int],
+    *,
+    can_edit: bool,
+    full_text: bool,
 ) -> Screen:
     """Build the draft's summary or full text, followed by what is still missing.
 
     `unresolved_numbers` are the agenda items without a recorded outcome.
     """
-    numbers = ", ".join(map(str, unsaid))
+    numbers = ", ".join(map(str, unresolved_numbers))
     todo = [
-        *([Text.of("minutes-unsaid", items=numbers, count=len(unsaid))] if unsaid else []),
+        *(
+            [Text.of("minutes-unsaid", items=numbers, count=len(unresolved_numbers))]
+            if unresolved_numbers
+            else []
+        ),
         *([] if minutes.chair and minutes.secretary else [Text("minutes-heads-unsaid")]),
     ]
-    write = [
-        [Button(Text("minutes-approve"), callbacks.AskToApprove(meeting.id))],
-        [Button(Text("minutes-correct"), callbacks.OpenItems(meeting.id))],
-        [presence_button(meeting)],
-        [Button(Text("minutes-heads"), callbacks.NameHeads(meeting.id))],
-        [_duties(meeting), files_button(meeting)],
+    edit_rows = [
+        [Button(Text("minutes-approve"), callbacks.AskToApproveMinutes(meeting.id))],
+        [Button(Text("minutes-correct"), callbacks.ShowMinutesItems(meeting.id))],
+        [attendance_editor_button(meeting)],
+        [Button(Text("minutes-heads"), callbacks.StartEditSignatories(meeting.id))],
+        [_action_items_button(meeting), minutes_files_button(meeting)],
     ]
-    counted = [_quorum(minutes.quorum)] if minutes.quorum else []
-    said = screen(
-        *(words_of(minutes) if is_whole else (_named_draft(minutes), *counted)),
+    quorum_lines = [_report_quorum_line(minutes.quorum)] if minutes.quorum else []
+    result = screen(
+        *(minutes_paragraphs(minutes) if full_text else (_draft_title(minutes), *quorum_lines)),
         Text.of("lines", lines=(*todo, Text("minutes-draft-hidden"))),
         buttons=[
-            [] if is_whole else [Button(Text("minutes-read"), callbacks.ReadDraft(meeting.id))],
-            *(write if may_write else []),
-            [back_to(meeting)],
+            []
+            if full_text
+            else [Button(Text("minutes-read"), callbacks.ShowFullMinutes(meeting.id))],
+            *(edit_rows if can_edit else []),
+            [meeting_card_button(meeting)],
         ],
     )
-    return replace(said, permanent=is_whole)
+    return replace(result, permanent=full_text)
 
 
-def approved(
+def approved_minutes_screen(
     meeting: Meeting,
-    words: Sequence[Text],
-    corrections: Sequence[Correction],
+    paragraphs: Sequence[Text],
+    corrections: Sequence[MinutesCorrection],
     *,
-    may_correct: bool,
+    can_correct: bool,
 ) -> Screen:
     """Build a permanent message with the approved text and any later corrections."""
-    said = screen(
-        *with_corrections(words, corrections),
+    result = screen(
+        *append_corrections(paragraphs, corrections),
         buttons=[
-            [_duties(meeting), files_button(meeting)],
-            [Button(Text("minutes-wrong"), callbacks.Correct(meeting.id))] if may_correct else [],
-            [take(callbacks.TakeLetter(meeting.id))] if may_correct else [],
-            [back_to(meeting)],
+            [_action_items_button(meeting), minutes_files_button(meeting)],
+            [Button(Text("minutes-wrong"), callbacks.StartMinutesCorrection(meeting.id))]
+            if can_correct
+            else [],
+            [email_text_button(callbacks.DownloadMinutesText(meeting.id))] if can_correct else [],
+            [meeting_card_button(meeting)],
         ],
     )
-    return replace(said, permanent=True)
+    return replace(result, permanent=True)
 
 
-def with_corrections(words: Sequence[Text], corrections: Sequence[Correction]) -> Sequence[Text]:
-    wrong = tuple(Text.of("minutes-correction", at=c.at, text=c.text) for c in corrections)
-    return (*words, *((Text.of("minutes-corrections", lines=wrong),) if wrong else ()))
+def append_corrections(
+    paragraphs: Sequence[Text], corrections: Sequence[MinutesCorrection]
+) -> Sequence[Text]:
+    lines = tuple(
+        Text.of("minutes-correction", at=correction.at, text=correction.text)
+        for correction in corrections
+    )
+    return (*paragraphs, *((Text.of("minutes-corrections", lines=lines),) if lines else ()))
 
 
-def frozen(html: str) -> tuple[Text, ...]:
+def frozen_minutes_paragraphs(html: str) -> tuple[Text, ...]:
     """Wrap the HTML saved on approval as a single paragraph, without escaping it."""
     return (Text.of("as-is", text=Markup(html)),)
 
 
-def _duties(meeting: Meeting) -> Button:
-    return Button(Text("duties-button"), callbacks.OpenDuties(meeting.id))
+def _action_items_button(meeting: Meeting) -> Button:
+    return Button(Text("duties-button"), callbacks.ShowActionItems(meeting.id))
 
 
-def words_of(minutes: Minutes) -> tuple[Text, ...]:
+def minutes_paragraphs(minutes: MinutesReport) -> tuple[Text, ...]:
     """Return the full minutes as message text, with the same facts as the DOCX file."""
-    place = [Text.of("as-is", text=t) for t in (minutes.hours, minutes.place, minutes.form) if t]
-    head = Text.of(
+    details = [
+        Text.of("as-is", text=detail)
+        for detail in (minutes.hours, minutes.place, minutes.form)
+        if detail
+    ]
+    heading = Text.of(
         "minutes-draft-head" if minutes.is_draft else "minutes-head",
         number=minutes.number or 0,
         date=minutes.held_on,
         title=minutes.body,
-        lines=(*place, *_heads(minutes)),
+        lines=(*details, *_signatory_lines(minutes)),
     )
-    duties = tuple(
-        Text.of("minutes-duty", who=d.who, text=d.text, due=d.due) for d in minutes.assignments
+    action_items = tuple(
+        Text.of("minutes-duty", who=item.assignee, text=item.text, due=item.due)
+        for item in minutes.action_items
     )
     annexes = tuple(
         Text.of("minutes-annex", number=number, what=Text(f"minutes-annex-{annex}"))
         for number, annex in enumerate(minutes.annexes, 1)
     )
     return (
-        head,
-        *present_words(minutes),
+        heading,
+        *attendance_paragraphs(minutes),
         *([Text.of("as-is", text=minutes.apologies)] if minutes.apologies else []),
-        *([_quorum(minutes.quorum)] if minutes.quorum else []),
-        *map(item_words, minutes.items),
-        *([Text.of("minutes-duties", lines=duties)] if duties else []),
-        Text.of("lines", lines=tuple(Text.of("as-is", text=r) for r in minutes.remarks)),
+        *([_report_quorum_line(minutes.quorum)] if minutes.quorum else []),
+        *map(minutes_item_text, minutes.items),
+        *([Text.of("minutes-duties", lines=action_items)] if action_items else []),
+        Text.of("lines", lines=tuple(Text.of("as-is", text=remark) for remark in minutes.remarks)),
         *([Text.of("minutes-annexes", lines=annexes)] if annexes else []),
         _signatures(minutes),
     )
 
 
-def _named_draft(minutes: Minutes) -> Text:
+def _draft_title(minutes: MinutesReport) -> Text:
     number, day = minutes.number or 0, minutes.held_on
     return Text.of("minutes-draft-named", number=number, date=day, title=minutes.body)
 
 
-def _heads(minutes: Minutes) -> list[Text]:
-    found = {"chair": minutes.chair, "secretary": minutes.secretary}
-    named = [Text.of(f"minutes-{role}", name=_named(p)) for role, p in found.items() if p]
-    counted = ", ".join(map(_named, minutes.counting))
-    return [*named, *([Text.of("minutes-counted", names=counted)] if counted else [])]
+def _signatory_lines(minutes: MinutesReport) -> list[Text]:
+    signatories = {"chair": minutes.chair, "secretary": minutes.secretary}
+    lines = [
+        Text.of(f"minutes-{role}", name=_name_and_position(person))
+        for role, person in signatories.items()
+        if person
+    ]
+    tellers = ", ".join(map(_name_and_position, minutes.vote_counters))
+    return [*lines, *([Text.of("minutes-counted", names=tellers)] if tellers else [])]
 
 
-def _named(person: Person) -> str:
+def _name_and_position(person: Signatory) -> str:
     return f"{person.name}, {person.position}" if person.position else person.name
 
 
-def _quorum(quorum: Quorum) -> Text:
+def _report_quorum_line(quorum: Quorum) -> Text:
     return quorum_line(attendance.Quorum(quorum.registered, quorum.eligible))
 
 
-def present_words(minutes: Minutes) -> list[Text]:
+def attendance_paragraphs(minutes: MinutesReport) -> list[Text]:
     """List voting attendees, then observers, with their representatives and authority."""
-    voting = [one for one in minutes.present if one.votes]
-    others = tuple(_line(one) for one in minutes.present if not one.votes)
-    online = sum(one.is_online for one in voting)
-    said = Text.of(
+    voting = [attendee for attendee in minutes.attendees if attendee.has_vote]
+    observer_lines = tuple(
+        _attendee_line(attendee) for attendee in minutes.attendees if not attendee.has_vote
+    )
+    online_count = sum(attendee.is_online for attendee in voting)
+    text = Text.of(
         "minutes-present",
         count=len(voting),
-        in_person=len(voting) - online,
-        online=online,
-        lines=tuple(map(_line, voting)),
+        in_person=len(voting) - online_count,
+        online=online_count,
+        lines=tuple(map(_attendee_line, voting)),
     )
-    return [said, *([Text.of("minutes-invited", lines=others)] if others else [])]
+    return [text, *([Text.of("minutes-invited", lines=observer_lines)] if observer_lines else [])]
 
 
-def _line(one: Present) -> Text:
-    acting = ", ".join(part for part in (one.person, one.position) if part)
-    mode = "online" if one.is_online else "in_person"
+def _attendee_line(attendee: Attendee) -> Text:
+    representative = ", ".join(part for part in (attendee.person, attendee.position) if part)
+    mode = "online" if attendee.is_online else "in_person"
     return Text.of(
         "minutes-line",
-        name=one.organisation,
+        name=attendee.organisation,
         mode=Text(f"minutes-mode-{mode}"),
-        acting=f"{acting}; " if acting else "",
-        authority=one.authority,
-        remark=f"; {one.remark}" if one.remark else "",
+        acting=f"{representative}; " if representative else "",
+        authority=attendee.authority,
+        remark=f"; {attendee.remark}" if attendee.remark else "",
     )
 
 
-def item_words(item: Item) -> Text:
+def minutes_item_text(item: MinutesItem) -> Text:
     """Return one item of the minutes: presentation, discussion, resolutions, dissents."""
     speaker = Text.of("agenda-speaker", name=item.speaker) if item.speaker else ""
-    heard = Text.of("minutes-heard", number=item.number, title=item.title, speaker=speaker)
-    more = [*_late(item), *([Text.of("as-is", text=item.heard)] if item.heard else [])]
-    spoke = tuple(Text.of("as-is", text=one) for one in item.spoke)
+    heading = Text.of("minutes-heard", number=item.number, title=item.title, speaker=speaker)
+    details = [
+        *_late_item_lines(item),
+        *([Text.of("as-is", text=item.report)] if item.report else []),
+    ]
+    discussion = tuple(Text.of("as-is", text=entry) for entry in item.discussion)
     return Text.of(
         "lines",
         lines=(
-            heard,
-            *more,
-            *([Text.of("minutes-spoke", lines=spoke)] if spoke else []),
-            *(line for one in item.resolved for line in _resolved(one)),
-            *([Text.of("as-is", text=item.undecided)] if item.undecided else []),
-            *(Text.of("minutes-opinion", who=o.whose, text=o.text) for o in item.opinions),
+            heading,
+            *details,
+            *([Text.of("minutes-spoke", lines=discussion)] if discussion else []),
+            *(line for entry in item.resolutions for line in _resolution_lines(entry)),
+            *([Text.of("as-is", text=item.no_decision_text)] if item.no_decision_text else []),
+            *(
+                Text.of("minutes-opinion", who=dissent.author, text=dissent.text)
+                for dissent in item.dissents
+            ),
         ),
     )
 
 
-def _late(item: Item) -> list[Text]:
+def _late_item_lines(item: MinutesItem) -> list[Text]:
     """Say that an item was added or retitled after the notice, with the chair's reason."""
-    if item.noticed:
-        reason = [Text.of("minutes-admitted", reason=item.added)] if item.added else []
-        return [Text.of("minutes-reworded", was=item.noticed), *reason]
-    if item.added:
-        return [Text.of("minutes-added", reason=item.added)]
+    if item.original_title:
+        reason = (
+            [Text.of("minutes-admitted", reason=item.change_reason)] if item.change_reason else []
+        )
+        return [Text.of("minutes-reworded", was=item.original_title), *reason]
+    if item.change_reason:
+        return [Text.of("minutes-added", reason=item.change_reason)]
     return [Text("minutes-added-late")] if item.is_added else []
 
 
-def _resolved(one: Resolution) -> list[Text]:
-    key = "minutes-resolved" if one.is_adopted else "minutes-proposed"
-    said = [Text.of(key, text=one.text)]
-    if one.tallies:
-        each = [Text.of("minutes-tally", choice=c, votes=many) for c, many in one.tallies]
-        votes = reduce(lambda before, one: Text.of("minutes-and", before=before, one=one), each)
-        said.append(Text.of("minutes-votes", votes=votes, verdict=one.outcome))
-    if one.entered:
-        said.append(Text.of("paper-entered", votes=one.entered))
-    if one.against:
-        said.append(Text.of("minutes-against", names=", ".join(one.against)))
-    return said
+def _resolution_lines(resolution: Resolution) -> list[Text]:
+    key = "minutes-resolved" if resolution.is_adopted else "minutes-proposed"
+    lines = [Text.of(key, text=resolution.text)]
+    if resolution.tallies:
+        tallies = [
+            Text.of("minutes-tally", choice=choice, votes=count)
+            for choice, count in resolution.tallies
+        ]
+        votes = reduce(
+            lambda before, tally: Text.of("minutes-and", before=before, one=tally),
+            tallies,
+        )
+        lines.append(Text.of("minutes-votes", votes=votes, verdict=resolution.outcome))
+    if resolution.manual_votes_text:
+        lines.append(Text.of("paper-entered", votes=resolution.manual_votes_text))
+    if resolution.against:
+        lines.append(Text.of("minutes-against", names=", ".join(resolution.against)))
+    return lines
 
 
-def _signatures(minutes: Minutes) -> Text:
-    signing = {"chair": minutes.chair, "secretary": minutes.secretary}
-    names = {role: p.name if p else "" for role, p in signing.items()}
+def _signatures(minutes: MinutesReport) -> Text:
+    signatories = {"chair": minutes.chair, "secretary": minutes.secretary}
+    names = {role: person.name if person else "" for role, person in signatories.items()}
     return Text.of("minutes-signatures", **names)
 
 
-def presence_button(meeting: Meeting) -> Button:
-    return Button(Text("presence-button"), callbacks.OpenPresence(meeting.id, 0))
+def attendance_editor_button(meeting: Meeting) -> Button:
+    return Button(Text("presence-button"), callbacks.ShowAttendanceEditor(meeting.id, 0))
 
 
-def roll(meeting: Meeting, lines: Sequence[RollLine], *, page: int) -> Screen:
+def attendance_editor_screen(meeting: Meeting, roll: Sequence[RollEntry], *, page: int) -> Screen:
     """Build a page of the roll with a present/absent toggle per organisation."""
-    shown = lines[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
-    is_more = len(lines) > (page + 1) * PAGE_SIZE
+    page_entries = roll[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
+    has_more = len(roll) > (page + 1) * PAGE_SIZE
     return screen(
         Text.of("presence", title=meeting.title),
-        quorum_line(quorum(lines)),
+        quorum_line(count_quorum(roll)),
         buttons=[
-            *([_line_presence(meeting, line)] for line in shown),
-            pages(page, is_more=is_more, to=lambda at: callbacks.OpenPresence(meeting.id, at)),
-            [_back(meeting.id)],
+            *([_attendance_toggle(meeting, entry)] for entry in page_entries),
+            pagination_buttons(
+                page,
+                has_next=has_more,
+                page_callback=lambda number: callbacks.ShowAttendanceEditor(meeting.id, number),
+            ),
+            [_draft_minutes_button(meeting.id)],
         ],
     )
 
 
-def _line_presence(meeting: Meeting, line: RollLine) -> Button:
-    where = (meeting.id, line.seat.organisation_id, 0)
-    if line.presence is None:
+def _attendance_toggle(meeting: Meeting, entry: RollEntry) -> Button:
+    ids = (meeting.id, entry.seat.organisation_id, 0)
+    if entry.check_in is None:
         return Button(
-            Text.of("presence-was-away", name=line.seat.name),
-            callbacks.CorrectPresence(*where, Was.THERE),
+            Text.of("presence-was-away", name=entry.seat.name),
+            callbacks.CorrectAttendance(*ids, AttendanceStatus.PRESENT),
         )
-    label = Text.of(f"attendance-is-{line.presence.mode}", name=line.seat.name)
-    return Button(label, callbacks.CorrectPresence(*where, Was.AWAY))
+    label = Text.of(f"attendance-is-{entry.check_in.mode}", name=entry.seat.name)
+    return Button(label, callbacks.CorrectAttendance(*ids, AttendanceStatus.ABSENT))
 
 
-def who_came(
-    callback: callbacks.CorrectPresence, able: Sequence[Representative], *, page: int
+def choose_attendee_screen(
+    callback: callbacks.CorrectAttendance, authorised: Sequence[Representative], *, page: int
 ) -> Screen:
     """Ask which of an organisation's representatives attended."""
-    where = (callback.meeting_id, callback.organisation_id)
+    ids = (callback.meeting_id, callback.organisation_id)
     rows = [
         [
             Button(
-                Text.of("as-is", text=one.name),
-                callbacks.CorrectPresence(*where, one.person_id, callback.was),
+                Text.of("as-is", text=person.name),
+                callbacks.CorrectAttendance(*ids, person.person_id, callback.status),
             )
         ]
-        for one in able
+        for person in authorised
     ]
-    back = Button(Text("form-back"), callbacks.OpenPresence(callback.meeting_id, page))
+    back = Button(Text("form-back"), callbacks.ShowAttendanceEditor(callback.meeting_id, page))
     return screen(Text("attendance-who-came"), buttons=[*rows, [back]])
 
 
-def sure(
-    callback: callbacks.CorrectPresence,
-    name: str,
-    cast: Sequence[Cast],
+def confirm_attendance_correction_screen(
+    callback: callbacks.CorrectAttendance,
+    organisation_name: str,
+    impacts: Sequence[VoteImpact],
     quorums: tuple[attendance.Quorum, attendance.Quorum] | None,
     *,
     page: int,
@@ -312,31 +365,37 @@ def sure(
 
     `quorums` is (before, after) if the correction gains or loses the quorum, otherwise None.
     """
-    surely = callbacks.CorrectSurely(
-        callback.meeting_id, callback.organisation_id, callback.person_id, callback.was
+    confirm = callbacks.ConfirmAttendanceCorrection(
+        callback.meeting_id, callback.organisation_id, callback.person_id, callback.status
     )
-    back = Button(Text("form-back"), callbacks.OpenPresence(callback.meeting_id, page))
+    back = Button(Text("form-back"), callbacks.ShowAttendanceEditor(callback.meeting_id, page))
     return screen(
-        Text.of(f"presence-sure-{callback.was}", name=name),
-        *([Text.of("presence-voted", lines=tuple(map(_voted, cast)))] if cast else []),
-        *(_turns(*quorums) if quorums else []),
-        buttons=[[Button(Text("presence-yes"), surely)], [back]],
+        Text.of(f"presence-sure-{callback.status}", name=organisation_name),
+        *(
+            [Text.of("presence-voted", lines=tuple(map(_vote_impact_line, impacts)))]
+            if impacts
+            else []
+        ),
+        *(_quorum_change_paragraphs(*quorums) if quorums else []),
+        buttons=[[Button(Text("presence-yes"), confirm)], [back]],
     )
 
 
-def _voted(one: Cast) -> Text:
-    said = {"title": one.ballot.title, "choice": choice_text(one.ballot, one.choice)}
-    if not one.was_decisive:
-        return Text.of("presence-vote", **said)
-    return Text.of("presence-vote-decisive", **said, verdict=Text(f"verdict-{one.without}"))
+def _vote_impact_line(impact: VoteImpact) -> Text:
+    params = {"title": impact.ballot.title, "choice": choice_text(impact.ballot, impact.choice)}
+    if not impact.was_decisive:
+        return Text.of("presence-vote", **params)
+    return Text.of(
+        "presence-vote-decisive", **params, verdict=Text(f"verdict-{impact.verdict_if_absent}")
+    )
 
 
-def _turns(now: attendance.Quorum, then: attendance.Quorum) -> list[Text]:
+def _quorum_change_paragraphs(before: attendance.Quorum, after: attendance.Quorum) -> list[Text]:
     return [
-        Text.of("presence-quorum", now=quorum_line(now), then=quorum_line(then)),
-        Text("presence-gains-quorum" if then.is_there else "presence-loses-quorum"),
+        Text.of("presence-quorum", now=quorum_line(before), then=quorum_line(after)),
+        Text("presence-gains-quorum" if after.is_reached else "presence-loses-quorum"),
     ]
 
 
-def _back(meeting_id: int) -> Button:
-    return Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting_id))
+def _draft_minutes_button(meeting_id: int) -> Button:
+    return Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting_id))

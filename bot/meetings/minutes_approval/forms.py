@@ -2,24 +2,31 @@
 
 from __future__ import annotations
 
-from bot.meetings.minutes_approval.rules import read_heads
+from bot.meetings.minutes_approval.rules import parse_signatories
 from bot.ui.forms.engine import Form
-from bot.ui.forms.questions import SCANS, attachment, one_question
-from bot.ui.parsing.text import name, paragraph
+from bot.ui.forms.questions import SCAN_EXTENSIONS, file_question, single_question_form
+from bot.ui.parsing.text import name_parser, paragraph_parser
 
-_LONGEST_NAME = 150
+_MAX_NAME_CHARS = 150
 
 
-def heads(text: str) -> str:
+def validate_signatories(text: str) -> str:
     """Return the stripped text; raise Refusal if any name in it is invalid."""
-    named = [each for lines in read_heads(text).values() for each in lines]
-    for each in named or [text]:
-        name(_LONGEST_NAME)(each)
+    names = [entry for lines in parse_signatories(text).values() for entry in lines]
+    for entry in names or [text]:
+        name_parser(_MAX_NAME_CHARS)(entry)
     return text.strip()
 
 
-HEADS = one_question("minutes_heads", heads)
-WRITTEN = (".docx", ".doc", ".odt", ".rtf", ".pdf")
-CORRECTED = Form("minutes_file", (attachment("minutes_file", kinds=WRITTEN, optional=False),))
-SIGNED = Form("minutes_scan", (attachment("minutes_scan", kinds=SCANS, optional=False),))
-CORRECTION = one_question("minutes_correction", paragraph(1000), is_final=True)
+SIGNATORIES_FORM = single_question_form("minutes_heads", validate_signatories)
+EDITED_FILE_EXTENSIONS = (".docx", ".doc", ".odt", ".rtf", ".pdf")
+EDITED_MINUTES_FORM = Form(
+    "minutes_file",
+    (file_question("minutes_file", extensions=EDITED_FILE_EXTENSIONS, optional=False),),
+)
+SIGNED_MINUTES_FORM = Form(
+    "minutes_scan", (file_question("minutes_scan", extensions=SCAN_EXTENSIONS, optional=False),)
+)
+MINUTES_CORRECTION_FORM = single_question_form(
+    "minutes_correction", paragraph_parser(1000), is_irreversible=True
+)

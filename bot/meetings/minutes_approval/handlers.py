@@ -5,411 +5,545 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bot.meetings import callbacks
-from bot.meetings.minutes.handlers import show_minutes
 from bot.meetings.minutes.rules import (
-    FileKind,
     MinutesFile,
-    Protocol,
+    MinutesFileKind,
+    MinutesRecord,
     check_is_approved,
     check_is_draft,
-    latest,
-    next_body,
+    find_latest_file,
+    next_governing_body,
 )
-from bot.meetings.minutes.services import course_of, speech, write
-from bot.meetings.minutes.views import item_words, present_words, words_of
+from bot.meetings.minutes.services import (
+    build_minutes,
+    load_proceedings,
+    report_translator,
+    show_minutes_by_meeting_id,
+)
+from bot.meetings.minutes.views import attendance_paragraphs, minutes_item_text, minutes_paragraphs
 from bot.meetings.minutes_approval import views
-from bot.meetings.minutes_approval.forms import CORRECTED, CORRECTION, HEADS, SIGNED, WRITTEN
-from bot.meetings.minutes_approval.rules import day_in, names_minutes, read_heads
-from bot.meetings.minutes_approval.services import KEPT, enter_file, readers
+from bot.meetings.minutes_approval.forms import (
+    EDITED_FILE_EXTENSIONS,
+    EDITED_MINUTES_FORM,
+    MINUTES_CORRECTION_FORM,
+    SIGNATORIES_FORM,
+    SIGNED_MINUTES_FORM,
+)
+from bot.meetings.minutes_approval.rules import (
+    is_minutes_file_name,
+    parse_date_in_file_name,
+    parse_signatories,
+)
+from bot.meetings.minutes_approval.services import (
+    RECORD_FILE_HASH_JOB,
+    list_minutes_recipients,
+    record_file_hash,
+)
 from bot.meetings.overview.rules import Meeting, Seat, check_not_cancelled
-from bot.people.organisations.rules import is_in_force
+from bot.people.organisations.rules import is_authority_valid
 from bot.refusal import Refusal
-from bot.reports.models import Minutes, Present
+from bot.reports.models import Attendee, MinutesReport
 from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, always_send
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.questions import SCANS
+from bot.ui.forms.questions import SCAN_EXTENSIONS
 from bot.ui.forms.services import open_form
 from bot.ui.i18n import Language
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
-_MOST_OFFERED = 3
+_MAX_SUGGESTED_MEETINGS = 3
 
 
-def ask_to_approve(request: Request, callback: callbacks.OfMeeting) -> Screen:
+def ask_to_approve_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Ask to confirm the approval, or first for the signatories if no chair is named.
 
     If no secretary is named, the current user is saved as the secretary.
     """
-    meeting, protocol = _draft(request, callback.meeting_id)
-    if not protocol.chair:
-        return ask_for_heads(request, callback)
-    if not protocol.secretary:
-        protocol = _name_heads(request, protocol, {})
-    number = request.store.minutes.plan_number(protocol, _year(request, meeting))
-    people = len(readers(request))
-    following, course = next_body(protocol.body), course_of(request, meeting)
-    corrected = latest(request.store.minutes.list_files(meeting.id), FileKind.CORRECTED)
-    return views.sure_to_approve(
+    meeting, record = _get_meeting_and_draft(request, callback.meeting_id)
+    if not record.chair:
+        return start_edit_signatories(request, callback)
+    if not record.secretary:
+        record = _save_signatories(request, record, {})
+    number = request.store.minutes.provisional_number(record, _meeting_year(request, meeting))
+    recipient_count = len(list_minutes_recipients(request))
+    other_body, proceedings = next_governing_body(record.body), load_proceedings(request, meeting)
+    edited_file = find_latest_file(
+        request.store.minutes.list_files(meeting.id), MinutesFileKind.EDITED
+    )
+    return views.confirm_approval_screen(
         meeting,
-        protocol,
+        record,
         number,
-        people,
-        undecided=[item for item in course.items if item.number in course.unsaid()],
-        following=following,
-        corrected=corrected,
+        recipient_count,
+        unresolved_items=[
+            item
+            for item in proceedings.items
+            if item.number in proceedings.unresolved_item_numbers()
+        ],
+        next_body=other_body,
+        edited_file=edited_file,
     )
 
 
-def _draft(request: Request, meeting_id: int) -> tuple[Meeting, Protocol]:
-    protocol = request.store.minutes.get(meeting_id)
-    check_is_draft(protocol)
-    return request.store.meetings.get(meeting_id), protocol
+def _get_meeting_and_draft(request: Request, meeting_id: int) -> tuple[Meeting, MinutesRecord]:
+    record = request.store.minutes.get(meeting_id)
+    check_is_draft(record)
+    return request.store.meetings.get(meeting_id), record
 
 
-def _year(request: Request, meeting: Meeting) -> int:
-    return meeting.plan.day(request.app.zone).year
+def _meeting_year(request: Request, meeting: Meeting) -> int:
+    return meeting.plan.local_date(request.app.zone).year
 
 
-def ask_for_heads(request: Request, callback: callbacks.OfMeeting) -> Screen:
+def start_edit_signatories(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Open the form for the chair, secretary and tellers, showing those already named."""
-    _, protocol = _draft(request, callback.meeting_id)
-    known = views.heads(protocol)
-    if protocol.names_heads:
-        plain, language = request.app.renderer.texts.plain, request.language
-        named = "\n".join(plain(each, language) for each in known)
-        return open_form(request, HEADS, subject=callback.meeting_id, given={"text": named})
-    return views.with_known(open_form(request, HEADS, subject=callback.meeting_id), known)
+    _, record = _get_meeting_and_draft(request, callback.meeting_id)
+    lines = views.signatory_lines(record)
+    if record.has_signatories:
+        translate, language = request.app.renderer.translator.to_plain_text, request.language
+        current_text = "\n".join(translate(line, language) for line in lines)
+        return open_form(
+            request,
+            SIGNATORIES_FORM,
+            subject_id=callback.meeting_id,
+            initial={"text": current_text},
+        )
+    return views.prepend_current_signatories(
+        open_form(request, SIGNATORIES_FORM, subject_id=callback.meeting_id), lines
+    )
 
 
-def submit_heads(request: Request, draft: Draft) -> Screen:
+def submit_signatories(request: Request, draft: Draft) -> Screen:
     """Save the signatories and ask to confirm the approval; refuse without a chair."""
-    _, protocol = _draft(request, draft.subject)
-    if not _name_heads(request, protocol, read_heads(draft.answers["text"])).chair:
+    _, record = _get_meeting_and_draft(request, draft.subject)
+    if not _save_signatories(request, record, parse_signatories(draft.answers["text"])).chair:
         raise Refusal("minutes-heads-missing")
-    return ask_to_approve(request, callbacks.AskToApprove(draft.subject))
+    return ask_to_approve_minutes(request, callbacks.AskToApproveMinutes(draft.subject))
 
 
-def _name_heads(request: Request, protocol: Protocol, named: Mapping[str, list[str]]) -> Protocol:
+def _save_signatories(
+    request: Request, record: MinutesRecord, names_by_role: Mapping[str, list[str]]
+) -> MinutesRecord:
     """Update the given roles. The secretary defaults to the current user."""
-    own = request.store.people.get(request.actor.id).name
-    known = {role: getattr(protocol, role) for role in ("chair", "secretary", "counted")}
-    names = known | {role: "\n".join(lines) for role, lines in named.items()}
-    names["secretary"] = names["secretary"] or own
-    request.store.minutes.name_heads(protocol.meeting_id, **names)
-    return request.store.minutes.get(protocol.meeting_id)
+    user_name = request.store.people.get(request.actor.id).name
+    current = {role: getattr(record, role) for role in ("chair", "secretary", "counted")}
+    names = current | {role: "\n".join(lines) for role, lines in names_by_role.items()}
+    names["secretary"] = names["secretary"] or user_name
+    request.store.minutes.update_signatories(record.meeting_id, **names)
+    return request.store.minutes.get(record.meeting_id)
 
 
-def turn_body(request: Request, callback: callbacks.TurnBody) -> Screen:
+def set_governing_body(request: Request, callback: callbacks.SetGoverningBody) -> Screen:
     """Assign the draft minutes to another body and ask to confirm the approval again."""
-    _draft(request, callback.meeting_id)
-    request.store.minutes.turn_to(callback.meeting_id, callback.body)
-    return ask_to_approve(request, callback)
+    _get_meeting_and_draft(request, callback.meeting_id)
+    request.store.minutes.update_governing_body(callback.meeting_id, callback.body)
+    return ask_to_approve_minutes(request, callback)
 
 
-def approve(request: Request, callback: callbacks.Approve) -> Screen:
+def approve_minutes(request: Request, callback: callbacks.ApproveMinutes) -> Screen:
     """Number the minutes and freeze their text. A worker publishes them after the commit.
 
     Raises:
         Refusal: If they are already approved, lack signatories, or would get another number than
             the user confirmed.
     """
-    meeting, protocol = _draft(request, callback.meeting_id)
-    minutes, by = request.store.minutes, request.actor.id
-    if not protocol.names_heads:
+    meeting, record = _get_meeting_and_draft(request, callback.meeting_id)
+    repository, actor_id = request.store.minutes, request.actor.id
+    if not record.has_signatories:
         raise Refusal("minutes-heads-missing")
-    if minutes.plan_number(protocol, _year(request, meeting)) != callback.number:
+    if repository.provisional_number(record, _meeting_year(request, meeting)) != callback.number:
         raise Refusal("approval-number-taken")
-    number = minutes.approve(protocol, year=_year(request, meeting), by=by, now=request.now)
+    number = repository.approve(
+        record, year=_meeting_year(request, meeting), actor_id=actor_id, now=request.now
+    )
     if number is None:
         raise Refusal("minutes-are-approved", number=callback.number)
     meeting = request.store.meetings.get(meeting.id)
-    _freeze(request, meeting)
-    link = request.audit("minutes approved", meeting=meeting.id, number=number)
-    return request.give_receipt(views.approved(meeting, minutes.get(meeting.id)), key=link)
+    _freeze_text(request, meeting)
+    entry_hash = request.audit("minutes approved", meeting=meeting.id, number=number)
+    return request.queue_receipt(
+        views.minutes_approved_receipt(meeting, repository.get(meeting.id)), key=entry_hash
+    )
 
 
-def _freeze(request: Request, meeting: Meeting) -> None:
+def _freeze_text(request: Request, meeting: Meeting) -> None:
     """Save the rendered text in both languages, because names and records may change."""
     render = request.app.renderer.render
     russian, english = (
-        render(Screen(words_of(write(request, meeting, language))), language).html
+        render(Screen(minutes_paragraphs(build_minutes(request, meeting, language))), language).html
         for language in (Language.RU, Language.EN)
     )
-    request.store.minutes.freeze(meeting.id, russian=russian, english=english)
+    request.store.minutes.save_approved_text(meeting.id, russian=russian, english=english)
 
 
-def show_state(request: Request, callback: callbacks.OfMeeting) -> Screen:
-    return show_minutes(request, callback.meeting_id)
+def _refresh_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+    return show_minutes_by_meeting_id(request, callback.meeting_id)
 
 
-def ask_for_corrected(request: Request, callback: callbacks.OfMeeting) -> Screen:
+def start_upload_edited_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Open the form for uploading a hand-edited file of the draft minutes."""
-    _draft(request, callback.meeting_id)
-    return open_form(request, CORRECTED, subject=callback.meeting_id)
+    _get_meeting_and_draft(request, callback.meeting_id)
+    return open_form(request, EDITED_MINUTES_FORM, subject_id=callback.meeting_id)
 
 
-def submit_corrected(request: Request, draft: Draft) -> Screen:
+def submit_edited_minutes(request: Request, draft: Draft) -> Screen:
     """Save a hand-edited file to publish on approval, and notify the other organisers."""
-    _draft(request, draft.subject)
-    return _keep(request, draft.subject, FileKind.CORRECTED, draft.answers["minutes_file"])
+    _get_meeting_and_draft(request, draft.subject)
+    return _save_file(request, draft.subject, MinutesFileKind.EDITED, draft.answers["minutes_file"])
 
 
-def ask_for_signed(request: Request, callback: callbacks.OfMeeting) -> Screen:
+def start_upload_signed_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Open the form for uploading a signed scan of the approved minutes."""
-    _approved(request, callback.meeting_id)
-    return open_form(request, SIGNED, subject=callback.meeting_id)
+    _get_approved_minutes(request, callback.meeting_id)
+    return open_form(request, SIGNED_MINUTES_FORM, subject_id=callback.meeting_id)
 
 
-def submit_signed(request: Request, draft: Draft) -> Screen:
+def submit_signed_minutes(request: Request, draft: Draft) -> Screen:
     """Save the scan and mark the approved minutes as signed."""
-    return _keep_signed(request, draft.subject, draft.answers["minutes_scan"])
+    return _save_signed_file(request, draft.subject, draft.answers["minutes_scan"])
 
 
-def _keep_signed(request: Request, meeting_id: int, reference: str) -> Screen:
-    _approved(request, meeting_id)
-    request.store.minutes.note_signed(meeting_id, request.now)
-    return _keep(request, meeting_id, FileKind.SIGNED, reference)
+def _save_signed_file(request: Request, meeting_id: int, reference: str) -> Screen:
+    _get_approved_minutes(request, meeting_id)
+    request.store.minutes.mark_signed(meeting_id, request.now)
+    return _save_file(request, meeting_id, MinutesFileKind.SIGNED, reference)
 
 
-def _approved(request: Request, meeting_id: int) -> Protocol:
-    protocol = request.store.minutes.get(meeting_id)
-    check_is_approved(protocol)
-    return protocol
+def _get_approved_minutes(request: Request, meeting_id: int) -> MinutesRecord:
+    record = request.store.minutes.get(meeting_id)
+    check_is_approved(record)
+    return record
 
 
-def _keep(request: Request, meeting_id: int, kind: FileKind, reference: str) -> Screen:
+def _save_file(request: Request, meeting_id: int, kind: MinutesFileKind, reference: str) -> Screen:
     """Attach a file to the minutes and schedule the job that records its hash."""
-    by, now, minutes = request.actor.id, request.now, request.store.minutes
+    actor_id, now, repository = request.actor.id, request.now, request.store.minutes
     meeting = request.store.meetings.get(meeting_id)
-    request.store.files.share(reference)
-    file_id = minutes.add_file(meeting_id, kind, reference, by=by, now=now)
-    about = f"{meeting_id}:{file_id}"
-    request.store.jobs.schedule(KEPT, about, now)
-    file = next(one for one in _files(request, meeting_id) if one.id == file_id)
-    if kind is FileKind.CORRECTED:
-        told = views.came_from_colleague(meeting, file, request.store.people.get(by).name)
-        request.notify_organisers(told, kind="minutes file", key=about, exclude_id=by)
-    day = day_in(file.name)
-    other_day = day if day != meeting.plan.day(request.app.zone) else None
-    said = views.kept(meeting, file, other_day=other_day)
-    return request.give_receipt(said, key=f"minutes file:{about}")
+    request.store.files.mark_shared(reference)
+    file_id = repository.add_file(meeting_id, kind, reference, actor_id=actor_id, now=now)
+    key = f"{meeting_id}:{file_id}"
+    request.store.jobs.schedule(RECORD_FILE_HASH_JOB, key, now)
+    file = next(
+        candidate for candidate in _list_files(request, meeting_id) if candidate.id == file_id
+    )
+    if kind is MinutesFileKind.EDITED:
+        notice = views.edited_file_notice(meeting, file, request.store.people.get(actor_id).name)
+        request.notify_organisers(notice, kind="minutes file", key=key, exclude_id=actor_id)
+    date_in_name = parse_date_in_file_name(file.name)
+    mismatched_date = (
+        date_in_name if date_in_name != meeting.plan.local_date(request.app.zone) else None
+    )
+    receipt = views.file_saved_receipt(meeting, file, mismatched_date=mismatched_date)
+    return request.queue_receipt(receipt, key=f"minutes file:{key}")
 
 
-def _files(request: Request, meeting_id: int) -> list[MinutesFile]:
+def _list_files(request: Request, meeting_id: int) -> list[MinutesFile]:
     return request.store.minutes.list_files(meeting_id)
 
 
-def drop_file(request: Request, callback: callbacks.DropFile) -> Screen:
+def discard_minutes_file(request: Request, callback: callbacks.DiscardMinutesFile) -> Screen:
     """Discard an uploaded file of the draft minutes and show the remaining files."""
-    _draft(request, callback.meeting_id)
-    if request.store.minutes.drop_file(callback.meeting_id, callback.file_id, request.now):
+    _get_meeting_and_draft(request, callback.meeting_id)
+    if request.store.minutes.discard_file(callback.meeting_id, callback.file_id, request.now):
         request.audit("minutes file dropped", meeting=callback.meeting_id, file=callback.file_id)
-    return open_files(request, callbacks.OpenFiles(callback.meeting_id))
+    return show_minutes_files(request, callbacks.ShowMinutesFiles(callback.meeting_id))
 
 
-def take_unasked(request: Request, said: FreeMessage) -> Screen | None:
+def suggest_minutes_file(request: Request, message: FreeMessage) -> Screen | None:
     """Offer to attach a file sent by staff outside a form as edited or signed minutes.
 
     Prefers meetings held on the date in the file name. Returns None if the message is not such a
     file.
     """
-    name = said.file_name.lower()
-    if said.is_edited or not name.endswith((*WRITTEN, *SCANS)) or not _may(request):
+    name = message.file_name.lower()
+    if (
+        message.is_edited
+        or not name.endswith((*EDITED_FILE_EXTENSIONS, *SCAN_EXTENSIONS))
+        or not _can_upload(request)
+    ):
         return None
     meetings = request.store.meetings
-    found = [
-        (meetings.get(id_), kind)
-        for kind, kinds, ids in (
-            (FileKind.CORRECTED, WRITTEN, request.store.minutes.list_in_draft()),
-            (FileKind.SIGNED, SCANS, request.store.minutes.list_unsigned()),
+    candidates = [
+        (meetings.get(meeting_id), kind)
+        for kind, extensions, meeting_ids in (
+            (
+                MinutesFileKind.EDITED,
+                EDITED_FILE_EXTENSIONS,
+                request.store.minutes.list_draft_ids(),
+            ),
+            (MinutesFileKind.SIGNED, SCAN_EXTENSIONS, request.store.minutes.list_unsigned_ids()),
         )
-        if name.endswith(kinds)
-        for id_ in ids
+        if name.endswith(extensions)
+        for meeting_id in meeting_ids
     ]
-    day, zone = day_in(name), request.app.zone
-    of_day = [one for one in found if one[0].plan.day(zone) == day]
-    found = (of_day or found)[:_MOST_OFFERED]
-    if not found:
-        return _too_late(request, name)
-    file = request.store.files.note(said.written.file, said.file_name, request.now)
-    return views.offer(found, file)
+    day, zone = parse_date_in_file_name(name), request.app.zone
+    same_day = [candidate for candidate in candidates if candidate[0].plan.local_date(zone) == day]
+    candidates = (same_day or candidates)[:_MAX_SUGGESTED_MEETINGS]
+    if not candidates:
+        return _explain_already_approved(request, name)
+    file_id = request.store.files.add_shared(message.content.file, message.file_name, request.now)
+    return views.attach_file_suggestion_screen(candidates, file_id)
 
 
-def _too_late(request: Request, name: str) -> Screen | None:
-    approved = request.store.minutes.list_unsigned()
-    if not (approved and names_minutes(name)):
+def _explain_already_approved(request: Request, name: str) -> Screen | None:
+    unsigned_ids = request.store.minutes.list_unsigned_ids()
+    if not (unsigned_ids and is_minutes_file_name(name)):
         return None
-    meeting = request.store.meetings.get(approved[0])
-    return views.too_late(meeting, request.store.minutes.get(meeting.id))
+    meeting = request.store.meetings.get(unsigned_ids[0])
+    return views.already_approved_screen(meeting, request.store.minutes.get(meeting.id))
 
 
-def _may(request: Request) -> bool:
-    return request.may(Permission.CALL_MEETINGS)
+def _can_upload(request: Request) -> bool:
+    return request.has_permission(Permission.SCHEDULE_MEETINGS)
 
 
-def take_offered(request: Request, callback: callbacks.FileIsMinutes) -> Screen:
+def attach_minutes_file(request: Request, callback: callbacks.AttachMinutesFile) -> Screen:
     """Attach a file sent outside a form as the edited or signed minutes."""
-    reference = request.store.files.get_shared(callback.file_id)
-    if callback.kind is FileKind.SIGNED:
-        return _keep_signed(request, callback.meeting_id, reference)
-    _draft(request, callback.meeting_id)
-    return _keep(request, callback.meeting_id, FileKind.CORRECTED, reference)
+    reference = request.store.files.get_shared_reference(callback.file_id)
+    if callback.kind is MinutesFileKind.SIGNED:
+        return _save_signed_file(request, callback.meeting_id, reference)
+    _get_meeting_and_draft(request, callback.meeting_id)
+    return _save_file(request, callback.meeting_id, MinutesFileKind.EDITED, reference)
 
 
-def ask_for_correction(request: Request, callback: callbacks.OfMeeting) -> Screen:
+def start_minutes_correction(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Open the form for a correction to approved minutes."""
-    _approved(request, callback.meeting_id)
-    return open_form(request, CORRECTION, subject=callback.meeting_id)
+    _get_approved_minutes(request, callback.meeting_id)
+    return open_form(request, MINUTES_CORRECTION_FORM, subject_id=callback.meeting_id)
 
 
-def warn_of_correction(request: Request, draft: Draft) -> Text:
+def minutes_correction_warning(request: Request, draft: Draft) -> Text:
     """Return the form's review text: the correction and how many people will receive it."""
-    people = len(readers(request))
-    return views.sure_to_correct(_approved(request, draft.subject), draft.answers["text"], people)
+    recipient_count = len(list_minutes_recipients(request))
+    return views.correction_warning_text(
+        _get_approved_minutes(request, draft.subject), draft.answers["text"], recipient_count
+    )
 
 
-def submit_correction(request: Request, draft: Draft) -> Screen:
+def submit_minutes_correction(request: Request, draft: Draft) -> Screen:
     """Save a correction and send it to everyone. The approved text is not changed."""
-    protocol, text = _approved(request, draft.subject), draft.answers["text"]
-    by, now = request.actor.id, request.now
-    request.store.minutes.correct(draft.subject, text, by=by, now=now)
-    link = request.audit("minutes corrected", meeting=draft.subject)
-    said = views.corrected(request.store.meetings.get(draft.subject), protocol, text)
-    request.notify_all(readers(request), said, kind="minutes corrected", key=link, exclude_id=by)
-    return request.give_receipt(said, key=link)
+    record, text = _get_approved_minutes(request, draft.subject), draft.answers["text"]
+    actor_id, now = request.actor.id, request.now
+    request.store.minutes.add_correction(draft.subject, text, actor_id=actor_id, now=now)
+    entry_hash = request.audit("minutes corrected", meeting=draft.subject)
+    notice = views.minutes_corrected_notice(request.store.meetings.get(draft.subject), record, text)
+    request.notify_all(
+        list_minutes_recipients(request),
+        notice,
+        kind="minutes corrected",
+        key=entry_hash,
+        exclude_id=actor_id,
+    )
+    return request.queue_receipt(notice, key=entry_hash)
 
 
-def open_files(request: Request, callback: callbacks.OfMeeting) -> Screen:
-    meeting, protocol = _readable(request, callback.meeting_id)
-    kept = request.store.minutes.list_files(meeting.id)
-    may_keep = request.may(Permission.CALL_MEETINGS)
-    return views.files(meeting, kept, may_keep=may_keep, is_approved=protocol.is_approved)
+def show_minutes_files(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+    meeting, record = _get_readable_minutes(request, callback.meeting_id)
+    files = request.store.minutes.list_files(meeting.id)
+    can_upload = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    return views.minutes_files_screen(
+        meeting, files, can_upload=can_upload, is_approved=record.is_approved
+    )
 
 
-def _readable(request: Request, meeting_id: int) -> tuple[Meeting, Protocol]:
+def _get_readable_minutes(request: Request, meeting_id: int) -> tuple[Meeting, MinutesRecord]:
     """Return the meeting and its minutes. Only staff may read the files of a draft."""
     meeting = request.store.meetings.get(meeting_id)
-    protocol = request.store.minutes.get(meeting_id)
-    if not protocol.is_approved and not request.may(Permission.CALL_MEETINGS):
+    record = request.store.minutes.get(meeting_id)
+    if not record.is_approved and not request.has_permission(Permission.SCHEDULE_MEETINGS):
         raise Refusal("minutes-not-approved-yet")
-    return meeting, protocol
+    return meeting, record
 
 
-def take_paper(request: Request, callback: callbacks.TakePaper) -> Screen:
+def download_report(request: Request, callback: callbacks.DownloadReport) -> Screen:
     """Send the minutes, attendance list or votes as DOCX. Published minutes are reused."""
-    meeting, _ = _readable(request, callback.meeting_id)
-    drawn = latest(request.store.minutes.list_files(meeting.id), FileKind.DRAWN)
-    if callback.kind is callbacks.PaperKind.MINUTES and drawn is not None:
-        return views.kept_files(meeting.id, drawn)
-    told = write(request, meeting, request.language)
-    paper = views.drawing(callback.kind, told, speech(request, request.language))
-    return views.drawn(meeting.id, paper, _words(callback.kind, told))
+    meeting, _ = _get_readable_minutes(request, callback.meeting_id)
+    generated = find_latest_file(
+        request.store.minutes.list_files(meeting.id), MinutesFileKind.GENERATED
+    )
+    if callback.kind is callbacks.ReportKind.MINUTES and generated is not None:
+        return views.stored_file_screen(meeting.id, generated)
+    report = build_minutes(request, meeting, request.language)
+    file = views.report_file(callback.kind, report, report_translator(request, request.language))
+    return views.report_screen(meeting.id, file, _report_paragraphs(callback.kind, report))
 
 
-def _words(kind: callbacks.PaperKind, told: Minutes) -> list[Text]:
+def _report_paragraphs(kind: callbacks.ReportKind, report: MinutesReport) -> list[Text]:
     match kind:
-        case callbacks.PaperKind.MINUTES:
-            return [*words_of(told)]
-        case callbacks.PaperKind.ATTENDANCE:
-            return present_words(told)
-        case callbacks.PaperKind.VOTES:
-            return views.votes_by_name(told) or [Text("papers-no-votes")]
+        case callbacks.ReportKind.MINUTES:
+            return [*minutes_paragraphs(report)]
+        case callbacks.ReportKind.ATTENDANCE:
+            return attendance_paragraphs(report)
+        case callbacks.ReportKind.VOTES:
+            return views.named_votes_paragraphs(report) or [Text("papers-no-votes")]
 
 
-def take_kept(request: Request, callback: callbacks.TakeKept) -> Screen:
+def download_minutes_file(request: Request, callback: callbacks.DownloadMinutesFile) -> Screen:
     """Send a stored file of the minutes with its hash."""
-    meeting, _ = _readable(request, callback.meeting_id)
-    found = request.store.minutes.list_files(meeting.id)
-    file = next((one for one in found if one.id == callback.file_id), None)
+    meeting, _ = _get_readable_minutes(request, callback.meeting_id)
+    files = request.store.minutes.list_files(meeting.id)
+    file = next((candidate for candidate in files if candidate.id == callback.file_id), None)
     if file is None:
         raise Refusal("papers-none-such")
-    return views.kept_files(meeting.id, file)
+    return views.stored_file_screen(meeting.id, file)
 
 
-def choose_extract(request: Request, callback: callbacks.OfMeeting) -> Screen:
+def choose_extract(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Ask which agenda item an extract from the minutes should cover."""
-    meeting, _ = _readable(request, callback.meeting_id)
-    return views.which_item(meeting, request.store.meetings.list_agenda(meeting.id))
+    meeting, _ = _get_readable_minutes(request, callback.meeting_id)
+    return views.choose_extract_screen(meeting, request.store.meetings.list_agenda(meeting.id))
 
 
-def take_extract(request: Request, callback: callbacks.TakeExtract) -> Screen:
+def download_extract(request: Request, callback: callbacks.DownloadExtract) -> Screen:
     """Send one agenda item of the minutes as a separate DOCX."""
-    meeting, _ = _readable(request, callback.meeting_id)
-    told = write(request, meeting, request.language)
-    item = next((one for one in told.items if one.number == callback.item), None)
+    meeting, _ = _get_readable_minutes(request, callback.meeting_id)
+    report = build_minutes(request, meeting, request.language)
+    item = next(
+        (candidate for candidate in report.items if candidate.number == callback.item), None
+    )
     if item is None:
         raise Refusal("course-no-such-item")
-    say = speech(request, request.language)
-    return views.extract(meeting.id, told, callback.item, say, item_words(item))
+    translate = report_translator(request, request.language)
+    return views.extract_screen(
+        meeting.id, report, callback.item, translate, minutes_item_text(item)
+    )
 
 
-def take_sheet(request: Request, callback: callbacks.TakeSheet) -> Screen:
+def download_sign_in_sheet(request: Request, callback: callbacks.DownloadSignInSheet) -> Screen:
     """Send a DOCX list of the invited organisations, for attendees to sign at the venue."""
     meeting = request.store.meetings.get(callback.meeting_id)
     check_not_cancelled(meeting)
-    app_context, say = request.app, speech(request, request.language)
-    held_on, people = meeting.plan.day(app_context.zone), request.store.organisations.list_people()
-    came = {line.seat: line.presence for line in request.store.attendance.list_roll(meeting.id)}
+    app_context, translate = request.app, report_translator(request, request.language)
+    held_on, people = (
+        meeting.plan.local_date(app_context.zone),
+        request.store.organisations.list_representatives_by_organisation(),
+    )
+    check_ins = {
+        sheet_row.seat: sheet_row.check_in
+        for sheet_row in request.store.attendance.list_roll(meeting.id)
+    }
 
-    def line(seat: Seat) -> Present:
-        acting = people.get(seat.organisation_id, ())
-        able = [one for one in acting if is_in_force(one.authority, held_on)]
-        there = came.get(seat)
-        return views.expected(seat, able, there.person if there else "", say)
+    def sheet_row(seat: Seat) -> Attendee:
+        representatives = people.get(seat.organisation_id, ())
+        authorised = [
+            person for person in representatives if is_authority_valid(person.authority, held_on)
+        ]
+        check_in = check_ins.get(seat)
+        return views.sign_in_sheet_row(
+            seat, authorised, check_in.person if check_in else "", translate
+        )
 
-    told = Minutes(
+    report = MinutesReport(
         app_context.cluster_name,
         meeting.title,
         None,
         held_on,
-        hours=app_context.renderer.texts.hours(meeting.plan.starts, None, request.language),
+        hours=app_context.renderer.translator.format_time_range(
+            meeting.plan.starts, None, request.language
+        ),
         place=meeting.plan.place,
-        present=tuple(map(line, came or request.store.meetings.list_seats())),
+        attendees=tuple(map(sheet_row, check_ins or request.store.meetings.list_seats())),
     )
-    return views.to_sign(meeting, told, say)
+    return views.sign_in_sheet_screen(meeting, report, translate)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.AskToApprove, ask_to_approve, Permission.CALL_MEETINGS, refresh=show_state),
-        Route(callbacks.NameHeads, ask_for_heads, Permission.CALL_MEETINGS, refresh=show_state),
-        Route(callbacks.TurnBody, turn_body, Permission.CALL_MEETINGS, refresh=show_state),
-        Route(callbacks.Approve, approve, Permission.CALL_MEETINGS, refresh=show_state),
         Route(
-            callbacks.SendCorrected, ask_for_corrected, Permission.CALL_MEETINGS, refresh=show_state
+            callbacks.AskToApproveMinutes,
+            ask_to_approve_minutes,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=_refresh_minutes,
         ),
-        Route(callbacks.SendSigned, ask_for_signed, Permission.CALL_MEETINGS, refresh=show_state),
-        Route(callbacks.DropFile, drop_file, Permission.CALL_MEETINGS, refresh=show_state),
-        Route(callbacks.FileIsMinutes, take_offered, Permission.CALL_MEETINGS, refresh=show_state),
-        Route(callbacks.Correct, ask_for_correction, Permission.CALL_MEETINGS, refresh=show_state),
-        Route(callbacks.OpenFiles, open_files, Permission.SEE_MEETINGS),
-        Route(callbacks.TakePaper, take_paper, Permission.SEE_MEETINGS),
-        Route(callbacks.TakeSheet, take_sheet, Permission.RUN_MEETINGS),
-        Route(callbacks.TakeKept, take_kept, Permission.SEE_MEETINGS),
+        Route(
+            callbacks.StartEditSignatories,
+            start_edit_signatories,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=_refresh_minutes,
+        ),
+        Route(
+            callbacks.SetGoverningBody,
+            set_governing_body,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=_refresh_minutes,
+        ),
+        Route(
+            callbacks.ApproveMinutes,
+            approve_minutes,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=_refresh_minutes,
+        ),
+        Route(
+            callbacks.StartUploadEditedMinutes,
+            start_upload_edited_minutes,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=_refresh_minutes,
+        ),
+        Route(
+            callbacks.StartUploadSignedMinutes,
+            start_upload_signed_minutes,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=_refresh_minutes,
+        ),
+        Route(
+            callbacks.DiscardMinutesFile,
+            discard_minutes_file,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=_refresh_minutes,
+        ),
+        Route(
+            callbacks.AttachMinutesFile,
+            attach_minutes_file,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=_refresh_minutes,
+        ),
+        Route(
+            callbacks.StartMinutesCorrection,
+            start_minutes_correction,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=_refresh_minutes,
+        ),
+        Route(callbacks.ShowMinutesFiles, show_minutes_files, Permission.SEE_MEETINGS),
+        Route(callbacks.DownloadReport, download_report, Permission.SEE_MEETINGS),
+        Route(callbacks.DownloadSignInSheet, download_sign_in_sheet, Permission.RUN_MEETINGS),
+        Route(callbacks.DownloadMinutesFile, download_minutes_file, Permission.SEE_MEETINGS),
         Route(callbacks.ChooseExtract, choose_extract, Permission.SEE_MEETINGS),
-        Route(callbacks.TakeExtract, take_extract, Permission.SEE_MEETINGS),
+        Route(callbacks.DownloadExtract, download_extract, Permission.SEE_MEETINGS),
     ),
     forms=(
-        FormRoute(HEADS, Permission.CALL_MEETINGS, submit_heads, show_minutes, precondition=_draft),
         FormRoute(
-            CORRECTED, Permission.CALL_MEETINGS, submit_corrected, show_minutes, precondition=_draft
+            SIGNATORIES_FORM,
+            Permission.SCHEDULE_MEETINGS,
+            submit_signatories,
+            show_minutes_by_meeting_id,
+            precondition=_get_meeting_and_draft,
         ),
         FormRoute(
-            SIGNED, Permission.CALL_MEETINGS, submit_signed, show_minutes, precondition=_approved
+            EDITED_MINUTES_FORM,
+            Permission.SCHEDULE_MEETINGS,
+            submit_edited_minutes,
+            show_minutes_by_meeting_id,
+            precondition=_get_meeting_and_draft,
         ),
         FormRoute(
-            CORRECTION,
-            Permission.CALL_MEETINGS,
-            submit_correction,
-            show_minutes,
-            warning=warn_of_correction,
-            precondition=_approved,
+            SIGNED_MINUTES_FORM,
+            Permission.SCHEDULE_MEETINGS,
+            submit_signed_minutes,
+            show_minutes_by_meeting_id,
+            precondition=_get_approved_minutes,
+        ),
+        FormRoute(
+            MINUTES_CORRECTION_FORM,
+            Permission.SCHEDULE_MEETINGS,
+            submit_minutes_correction,
+            show_minutes_by_meeting_id,
+            warning=minutes_correction_warning,
+            precondition=_get_approved_minutes,
         ),
     ),
-    jobs={KEPT: enter_file},
-    message_handlers=(take_unasked,),
+    jobs={RECORD_FILE_HASH_JOB: record_file_hash},
+    message_handlers=(suggest_minutes_file,),
     before_send={
         "minutes": always_send,
         "minutes file": always_send,

@@ -7,52 +7,59 @@ from datetime import timedelta
 from pathlib import PurePath
 
 from bot.meetings import callbacks
-from bot.meetings.action_items.services import tell_of_meeting
-from bot.meetings.minutes.rules import FileKind, latest
-from bot.meetings.minutes.services import speech, write
+from bot.meetings.action_items.services import publish_meeting_action_items
+from bot.meetings.minutes.rules import MinutesFileKind, find_latest_file
+from bot.meetings.minutes.services import build_minutes, report_translator
 from bot.meetings.minutes_approval import views
-from bot.meetings.overview.rules import Meeting, by_person
+from bot.meetings.overview.rules import Meeting, group_seats_by_person
 from bot.ui.request import Context, JobContext, Recipient
 from bot.ui.screen import LazyFile, Screen
 
-KEPT = "minutes file"
+RECORD_FILE_HASH_JOB = "minutes file"
 
-LOOKS_AGAIN = timedelta(seconds=10)
-LOOKS_FOR = timedelta(days=1)
+HASH_POLL_INTERVAL = timedelta(seconds=10)
+HASH_WAIT_TIMEOUT = timedelta(days=1)
 
 
-def readers(context: Context) -> list[Recipient]:
+def list_minutes_recipients(context: Context) -> list[Recipient]:
     """Return all representatives of confirmed organisations and organisers, each once."""
-    members: list[Recipient] = [*by_person(context.store.meetings.list_members())]
-    known = {person.person_id for person in members}
+    invitees: list[Recipient] = [*group_seats_by_person(context.store.meetings.list_invitees())]
+    invitee_ids = {person.person_id for person in invitees}
     organisers = context.store.organisers.list_all()
-    return [*members, *(one for one in organisers if one.person_id not in known)]
+    return [
+        *invitees,
+        *(organiser for organiser in organisers if organiser.person_id not in invitee_ids),
+    ]
 
 
-def draw(context: Context, meeting_id: int) -> LazyFile:
+def build_approved_minutes_file(context: Context, meeting_id: int) -> LazyFile:
     """Return the DOCX of approved minutes in the cluster's language, not yet rendered."""
     meeting, language = context.store.meetings.get(meeting_id), context.app.default_language
-    told = write(context, meeting, language)
-    paper = views.drawing(callbacks.PaperKind.MINUTES, told, speech(context, language))
-    return replace(paper, name=_name(context, meeting_id, ".docx"))
+    minutes = build_minutes(context, meeting, language)
+    file = views.report_file(
+        callbacks.ReportKind.MINUTES, minutes, report_translator(context, language)
+    )
+    return replace(file, name=_approved_file_name(context, meeting_id, ".docx"))
 
 
-def _name(context: Context, meeting_id: int, ending: str) -> str:
+def _approved_file_name(context: Context, meeting_id: int, extension: str) -> str:
     number = context.store.minutes.get(meeting_id).number or 0
-    say = speech(context, context.app.default_language)
-    return f"{say('papers-name-approved', number=number)}{ending}"
+    translate = report_translator(context, context.app.default_language)
+    return f"{translate('papers-name-approved', number=number)}{extension}"
 
 
-def corrected_by_hand(context: Context, meeting_id: int) -> tuple[str, str] | None:
+def find_edited_minutes_file(context: Context, meeting_id: int) -> tuple[str, str] | None:
     """Return (reference, name to publish under) of the latest hand-edited file, or None."""
-    file = latest(context.store.minutes.list_files(meeting_id), FileKind.CORRECTED)
+    file = find_latest_file(context.store.minutes.list_files(meeting_id), MinutesFileKind.EDITED)
     if file is None:
         return None
-    return file.reference, _name(context, meeting_id, PurePath(file.name).suffix.lower() or ".docx")
+    return file.reference, _approved_file_name(
+        context, meeting_id, PurePath(file.name).suffix.lower() or ".docx"
+    )
 
 
-def publish(
-    context: Context, meeting_id: int, reference: str, sha256: str, *, corrected: str = ""
+def publish_minutes(
+    context: Context, meeting_id: int, reference: str, sha256: str, *, edited_reference: str = ""
 ) -> None:
     """Send approved minutes to everyone and announce their action items, only once.
 
@@ -62,46 +69,55 @@ def publish(
         edited_reference: A hand-edited file to attach instead. With neither, only the notice is
             sent.
     """
-    minutes, now = context.store.minutes, context.now
-    if not minutes.note_published(meeting_id, now):
+    repository, now = context.store.minutes, context.now
+    if not repository.mark_published(meeting_id, now):
         return
     if reference:
-        minutes.add_file(meeting_id, FileKind.DRAWN, reference, by=None, now=now)
+        repository.add_file(
+            meeting_id, MinutesFileKind.GENERATED, reference, actor_id=None, now=now
+        )
         context.audit("minutes drawn", meeting=meeting_id, sha256=sha256)
-    if corrected not in {"", *(file.reference for file in minutes.list_files(meeting_id))}:
-        minutes.add_file(meeting_id, FileKind.CORRECTED, corrected, by=None, now=now)
+    if edited_reference not in {
+        "",
+        *(file.reference for file in repository.list_files(meeting_id)),
+    }:
+        repository.add_file(
+            meeting_id, MinutesFileKind.EDITED, edited_reference, actor_id=None, now=now
+        )
     meeting = context.store.meetings.get(meeting_id)
-    said = views.published(meeting, minutes.get(meeting_id))
-    said = replace(said, document=corrected or reference)
-    _tell(context, said, meeting)
-    tell_of_meeting(context, meeting_id, key=f"{meeting_id}:minutes")
+    notice = views.minutes_published_notice(meeting, repository.get(meeting_id))
+    notice = replace(notice, attachments=edited_reference or reference)
+    _notify_recipients(context, notice, meeting)
+    publish_meeting_action_items(context, meeting_id, key=f"{meeting_id}:minutes")
 
 
-def _tell(context: Context, said: Screen, meeting: Meeting) -> None:
-    context.notify_all(readers(context), said, kind="minutes", key=str(meeting.id))
+def _notify_recipients(context: Context, notice: Screen, meeting: Meeting) -> None:
+    context.notify_all(
+        list_minutes_recipients(context), notice, kind="minutes", key=str(meeting.id)
+    )
 
 
-def enter_file(job: JobContext) -> None:
+def record_file_hash(job: JobContext) -> None:
     """Write an uploaded file's SHA-256 to the journal; notify organisers of a signed one.
 
     The job key is "<meeting id>:<file id>". The job repeats until the content is stored, for up to
     HASH_WAIT_TIMEOUT. A file identical to the previous one replaces it without a new entry.
     """
     meeting_id, file_id = map(int, job.key.split(":"))
-    found = job.store.minutes.list_files(meeting_id)
-    file = next((one for one in found if one.id == file_id), None)
+    files = job.store.minutes.list_files(meeting_id)
+    file = next((candidate for candidate in files if candidate.id == file_id), None)
     if file is None:
         return
     if not file.sha256:
-        if job.now - file.at < LOOKS_FOR:
-            job.store.jobs.schedule(KEPT, job.key, job.now + LOOKS_AGAIN)
+        if job.now - file.at < HASH_WAIT_TIMEOUT:
+            job.store.jobs.schedule(RECORD_FILE_HASH_JOB, job.key, job.now + HASH_POLL_INTERVAL)
         return
-    before = latest(found[: found.index(file)], file.kind)
-    if before is not None and before.sha256 == file.sha256:
-        job.store.minutes.drop_file(meeting_id, before.id, job.now)
+    previous = find_latest_file(files[: files.index(file)], file.kind)
+    if previous is not None and previous.sha256 == file.sha256:
+        job.store.minutes.discard_file(meeting_id, previous.id, job.now)
         return
-    about = {"meeting": meeting_id, "kind": file.kind.value, "sha256": file.sha256}
-    link = job.audit("minutes file kept", **about)
-    if file.kind is FileKind.SIGNED:
-        said = views.hashed(job.store.meetings.get(meeting_id), file)
-        job.notify_organisers(said, kind="minutes signed", key=link)
+    details = {"meeting": meeting_id, "kind": file.kind.value, "sha256": file.sha256}
+    entry_hash = job.audit("minutes file kept", **details)
+    if file.kind is MinutesFileKind.SIGNED:
+        notice = views.signed_file_notice(job.store.meetings.get(meeting_id), file)
+        job.notify_organisers(notice, kind="minutes signed", key=entry_hash)

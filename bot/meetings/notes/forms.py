@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 from bot.ui.forms.engine import Form
-from bot.ui.forms.questions import one_question, typed
-from bot.ui.parsing.text import paragraph, reason
+from bot.ui.forms.questions import single_question_form, text_question
+from bot.ui.parsing.text import paragraph_parser, reason_parser
 
-LONGEST = 2000
+MAX_NOTES_CHARS = 2000
 
 
-PART = Form("minutes_part", (typed("minutes_part", paragraph(LONGEST)),))
-PART_AGAIN = Form("minutes_part_again", (typed("minutes_part", paragraph(LONGEST), optional=True),))
+ADD_NOTES_FORM = Form(
+    "minutes_part", (text_question("minutes_part", paragraph_parser(MAX_NOTES_CHARS)),)
+)
+EDIT_NOTES_FORM = Form(
+    "minutes_part_again",
+    (text_question("minutes_part", paragraph_parser(MAX_NOTES_CHARS), optional=True),),
+)
 """For a section that already has text, which may also be deleted."""
 
-ADMISSION = one_question("item_added", reason(300))
+LATE_ITEM_REASON_FORM = single_question_form("item_added", reason_parser(300))
 """Asks why the chair allows a decision on an item that was not in the meeting notice."""

@@ -5,194 +5,256 @@ from __future__ import annotations
 from functools import partial
 
 from bot.ballots.counting.rules import Verdict
-from bot.ballots.dissents.handlers import objectors, record, show_opinions
-from bot.ballots.dissents.rules import Objector, is_opinion, opinion_in
-from bot.ballots.opening.rules import item_without_reason
+from bot.ballots.dissents.handlers import show_dissents
+from bot.ballots.dissents.rules import Dissenter, has_dissent_prefix, strip_dissent_prefix
+from bot.ballots.dissents.services import list_possible_dissenters, record_dissent
+from bot.ballots.opening.rules import find_late_item_without_reason
 from bot.ballots.overview.rules import Choice
-from bot.home.inquiries.rules import Unaddressed
+from bot.home.inquiries.rules import SavedFreeMessage
 from bot.meetings import callbacks
-from bot.meetings.action_items.forms import DUTIES
-from bot.meetings.action_items.rules import Source
-from bot.meetings.minutes.rules import Ending, Part, Place, check_takes_notes
-from bot.meetings.minutes.services import course_of, item_of
-from bot.meetings.minutes.views import item_words
+from bot.meetings.action_items.forms import ACTION_ITEMS_FORM
+from bot.meetings.action_items.rules import ActionItemSource
+from bot.meetings.minutes.rules import (
+    ItemOutcome,
+    NotesLocation,
+    NotesSection,
+    check_can_edit_notes,
+)
+from bot.meetings.minutes.services import build_minutes_item, load_proceedings
+from bot.meetings.minutes.views import minutes_item_text
 from bot.meetings.notes import views
-from bot.meetings.notes.forms import ADMISSION, LONGEST, PART, PART_AGAIN
+from bot.meetings.notes.forms import (
+    ADD_NOTES_FORM,
+    EDIT_NOTES_FORM,
+    LATE_ITEM_REASON_FORM,
+    MAX_NOTES_CHARS,
+)
 from bot.meetings.overview.rules import MeetingStatus
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.parsing.rich_text import words
+from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
-OnItem = (
-    callbacks.EndItem
-    | callbacks.OpenItemCourse
-    | callbacks.WritePart
-    | callbacks.MakeResolution
-    | callbacks.NoteAt
+ItemNotesCallback = (
+    callbacks.SetItemOutcome
+    | callbacks.ShowItemNotes
+    | callbacks.StartEditNotes
+    | callbacks.ConvertNoteToResolution
+    | callbacks.AddNote
 )
 
 
-def open_items(request: Request, callback: callbacks.OfMeeting) -> Screen:
+def show_minutes_items(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """List the agenda items so that one can be chosen for editing in the minutes."""
     meeting = request.store.meetings.get(callback.meeting_id)
-    return views.items(meeting, request.store.meetings.list_agenda(meeting.id))
+    return views.minutes_items_screen(meeting, request.store.meetings.list_agenda(meeting.id))
 
 
-def open_item(request: Request, callback: OnItem) -> Screen:
-    return _item(request, callback.meeting_id, callback.item)
+def show_item_notes(request: Request, callback: ItemNotesCallback) -> Screen:
+    return _load_notes_screen(request, callback.meeting_id, callback.item)
 
 
-def _item(request: Request, meeting_id: int, number: int) -> Screen:
+def _load_notes_screen(request: Request, meeting_id: int, item_number: int) -> Screen:
     """Build an item's screen. Voted resolutions are reworded in the decision register."""
-    words = _words(request, meeting_id, number)
-    protocol = request.store.minutes.find(meeting_id)
-    if protocol is not None and protocol.is_approved:
-        return views.item(meeting_id, number, words, (), parts=())
-    ballots = request.store.ballots.list_of_meeting(meeting_id)
-    decided = [b.id for b in ballots if b.item == number and request.store.decisions.find_of(b.id)]
-    is_written = bool(_text_at(request, Place(meeting_id, number, Part.RESOLVED)))
-    parts = [part for part in Part if part is not Part.RESOLVED or is_written or not decided]
-    endings = _endings(request, meeting_id, number)
-    opposed = _opposed(request, meeting_id, number)
-    return views.item(
-        meeting_id, number, words, decided, parts=parts, endings=endings, opposed=opposed
+    item_text = _load_item_text(request, meeting_id, item_number)
+    minutes = request.store.minutes.find(meeting_id)
+    if minutes is not None and minutes.is_approved:
+        return views.item_notes_screen(meeting_id, item_number, item_text, (), sections=())
+    ballots = request.store.ballots.list_for_meeting(meeting_id)
+    decided_ballot_ids = [
+        ballot.id
+        for ballot in ballots
+        if ballot.item == item_number and request.store.decisions.find_for_ballot(ballot.id)
+    ]
+    has_resolution_text = bool(
+        _read_notes(request, NotesLocation(meeting_id, item_number, NotesSection.RESOLVED))
+    )
+    sections = [
+        section
+        for section in NotesSection
+        if section is not NotesSection.RESOLVED or has_resolution_text or not decided_ballot_ids
+    ]
+    outcomes = _available_outcomes(request, meeting_id, item_number)
+    opposed_ballot_ids = _list_opposed_ballot_ids(request, meeting_id, item_number)
+    return views.item_notes_screen(
+        meeting_id,
+        item_number,
+        item_text,
+        decided_ballot_ids,
+        sections=sections,
+        outcomes=outcomes,
+        opposed_ballot_ids=opposed_ballot_ids,
     )
 
 
-def _opposed(request: Request, meeting_id: int, number: int) -> list[int]:
+def _list_opposed_ballot_ids(request: Request, meeting_id: int, item_number: int) -> list[int]:
     """Return the item's ballots that were adopted with at least one vote against."""
-    voted = course_of(request, request.store.meetings.get(meeting_id)).voted
+    results = load_proceedings(request, request.store.meetings.get(meeting_id)).ballot_records
     return [
-        one.ballot.id
-        for one in voted
-        if one.ballot.item == number
-        and one.outcome.verdict is Verdict.ADOPTED
-        and one.outcome.tallies.get(Choice.AGAINST)
+        result.ballot.id
+        for result in results
+        if result.ballot.item == item_number
+        and result.outcome.verdict is Verdict.ADOPTED
+        and result.outcome.tallies.get(Choice.AGAINST)
     ]
 
 
-def _endings(request: Request, meeting_id: int, number: int) -> list[Ending]:
+def _available_outcomes(request: Request, meeting_id: int, item_number: int) -> list[ItemOutcome]:
     """Offer no standard outcome if a ballot or action items already provide one."""
-    course = course_of(request, request.store.meetings.get(meeting_id))
-    text = course.texts.get((number, Part.RESOLVED))
-    is_open = text is not None or number in course.unsaid()
-    is_voted = any(one.ballot.item == number for one in course.voted)
-    if not is_open or is_voted:
+    proceedings = load_proceedings(request, request.store.meetings.get(meeting_id))
+    text = proceedings.notes.get((item_number, NotesSection.RESOLVED))
+    is_open = text is not None or item_number in proceedings.unresolved_item_numbers()
+    has_ballot = any(result.ballot.item == item_number for result in proceedings.ballot_records)
+    if not is_open or has_ballot:
         return []
-    return [*([] if text else [Ending.NOTED]), *([] if text == "" else [Ending.NONE])]
+    return [*([] if text else [ItemOutcome.NOTED]), *([] if text == "" else [ItemOutcome.NONE])]
 
 
-def end_item(request: Request, callback: callbacks.EndItem) -> Screen:
+def set_item_outcome(request: Request, callback: callbacks.SetItemOutcome) -> Screen:
     """Record "noted" or "no resolution" for an item, and show the next unresolved one."""
-    place = _writable(request, Place(callback.meeting_id, callback.item, Part.RESOLVED).number)
-    plain, language = request.app.renderer.texts.plain, request.app.default_language
-    noted = plain(Text("minutes-noted"), language)
-    _write(request, place, noted if callback.how is Ending.NOTED else "")
-    left = course_of(request, request.store.meetings.get(place.meeting_id)).unsaid()
-    if not left:
-        return _item(request, place.meeting_id, place.item)
-    following = next((number for number in left if number > place.item), left[0])
-    return views.next_to_end(place.item, _item(request, place.meeting_id, following))
+    location = _get_writable_location(
+        request,
+        NotesLocation(callback.meeting_id, callback.item, NotesSection.RESOLVED).form_subject,
+    )
+    translate, language = (
+        request.app.renderer.translator.to_plain_text,
+        request.app.default_language,
+    )
+    noted_text = translate(Text("minutes-noted"), language)
+    _save_notes(request, location, noted_text if callback.outcome is ItemOutcome.NOTED else "")
+    unresolved = load_proceedings(
+        request, request.store.meetings.get(location.meeting_id)
+    ).unresolved_item_numbers()
+    if not unresolved:
+        return _load_notes_screen(request, location.meeting_id, location.item)
+    next_number = next(
+        (item_number for item_number in unresolved if item_number > location.item), unresolved[0]
+    )
+    return views.prepend_outcome_receipt(
+        location.item, _load_notes_screen(request, location.meeting_id, next_number)
+    )
 
 
-def _words(request: Request, meeting_id: int, number: int) -> Text:
+def _load_item_text(request: Request, meeting_id: int, item_number: int) -> Text:
     meeting = request.store.meetings.get(meeting_id)
-    say = partial(request.app.renderer.texts.plain, language=request.language)
-    return item_words(item_of(course_of(request, meeting), number, say))
+    translate = partial(request.app.renderer.translator.to_plain_text, language=request.language)
+    return minutes_item_text(
+        build_minutes_item(load_proceedings(request, meeting), item_number, translate)
+    )
 
 
-def ask_for_part(request: Request, callback: callbacks.WritePart) -> Screen:
+def start_edit_notes(request: Request, callback: callbacks.StartEditNotes) -> Screen:
     """Open the form for a section of an item's notes, showing any existing text.
 
     For a resolution on a late item, the chair's reason is asked first.
     """
-    place = Place(callback.meeting_id, callback.item, callback.part)
-    _writable(request, place.number)
-    if place.part is Part.RESOLVED and (asked := reason_first(request, place)):
-        return asked
-    text = _text_at(request, place)
+    location = NotesLocation(callback.meeting_id, callback.item, callback.section)
+    _get_writable_location(request, location.form_subject)
+    if location.section is NotesSection.RESOLVED and (
+        reason_form := start_late_item_reason(request, location)
+    ):
+        return reason_form
+    text = _read_notes(request, location)
     if not text:
-        return open_form(request, PART, subject=place.number)
-    return open_form(request, PART_AGAIN, subject=place.number, given={"minutes_part": text})
+        return open_form(request, ADD_NOTES_FORM, subject_id=location.form_subject)
+    return open_form(
+        request, EDIT_NOTES_FORM, subject_id=location.form_subject, initial={"minutes_part": text}
+    )
 
 
-def _text_at(request: Request, place: Place) -> str:
-    return request.store.minutes.texts(place.meeting_id).get((place.item, place.part), "")
+def _read_notes(request: Request, location: NotesLocation) -> str:
+    return request.store.minutes.list_notes(location.meeting_id).get(
+        (location.item, location.section), ""
+    )
 
 
-def _writable(request: Request, subject: int) -> Place:
+def _get_writable_location(request: Request, subject: int) -> NotesLocation:
     """Decode a form subject; refuse before the meeting and after approval."""
-    place = Place.of_number(subject)
-    meeting = request.store.meetings.get(place.meeting_id)
-    check_takes_notes(meeting, request.store.minutes.find(meeting.id))
-    if place.item not in {item.number for item in request.store.meetings.list_agenda(meeting.id)}:
+    location = NotesLocation.from_form_subject(subject)
+    meeting = request.store.meetings.get(location.meeting_id)
+    check_can_edit_notes(meeting, request.store.minutes.find(meeting.id))
+    if location.item not in {
+        item.number for item in request.store.meetings.list_agenda(meeting.id)
+    }:
         raise Refusal("course-no-such-item")
-    return place
+    return location
 
 
-def submit_part(request: Request, draft_: Draft) -> Screen:
+def submit_notes(request: Request, draft: Draft) -> Screen:
     """Replace the text of one section of an item's notes."""
-    place = _writable(request, draft_.subject)
-    _write(request, place, draft_.answers.get("minutes_part", ""))
-    return _item(request, place.meeting_id, place.item)
+    location = _get_writable_location(request, draft.subject)
+    _save_notes(request, location, draft.answers.get("minutes_part", ""))
+    return _load_notes_screen(request, location.meeting_id, location.item)
 
 
-def _write(request: Request, place: Place, text: str) -> int:
-    return request.store.minutes.write(place, text, by=request.actor.id, now=request.now)
+def _save_notes(request: Request, location: NotesLocation, text: str) -> int:
+    return request.store.minutes.save_notes(
+        location, text, actor_id=request.actor.id, now=request.now
+    )
 
 
-def show_part(request: Request, subject: int) -> Screen:
+def show_notes_by_subject(request: Request, subject: int) -> Screen:
     """Show the notes of the item that a form subject (`NotesLocation`) refers to."""
-    place = Place.of_number(subject)
-    return _item(request, place.meeting_id, place.item)
+    location = NotesLocation.from_form_subject(subject)
+    return _load_notes_screen(request, location.meeting_id, location.item)
 
 
-def offer_note(request: Request, unaddressed_id: int) -> Screen | None:
+def suggest_note(request: Request, free_message_id: int) -> Screen | None:
     """Offer to save a free message as a note for the minutes; None for non-staff.
 
     The offer covers the meetings in progress, or else the latest draft minutes.
     """
-    if not request.may(Permission.CALL_MEETINGS):
+    if not request.has_permission(Permission.SCHEDULE_MEETINGS):
         return None
-    ids = _going_on(request) or request.store.minutes.list_in_draft()[-1:]
-    return views.offered(unaddressed_id, ids)
+    meeting_ids = _list_running_meeting_ids(request) or request.store.minutes.list_draft_ids()[-1:]
+    return views.note_suggestion_screen(free_message_id, meeting_ids)
 
 
-def _going_on(request: Request) -> list[int]:
-    ahead = request.store.meetings.list_ahead()
-    return [meeting.id for meeting in ahead if meeting.status is MeetingStatus.REGISTRATION]
+def _list_running_meeting_ids(request: Request) -> list[int]:
+    meetings = request.store.meetings.list_active()
+    return [meeting.id for meeting in meetings if meeting.status is MeetingStatus.REGISTRATION]
 
 
-def choose_item(request: Request, callback: callbacks.ChooseItem) -> Screen:
+def choose_item_for_note(request: Request, callback: callbacks.ChooseItemForNote) -> Screen:
     """Ask which agenda item the user's free message is a note for."""
-    request.store.unaddressed.get(callback.unaddressed_id, request.actor.id)
+    request.store.free_messages.get(callback.free_message_id, request.actor.id)
     meeting = request.store.meetings.get(callback.meeting_id)
-    check_takes_notes(meeting, request.store.minutes.find(meeting.id))
-    found = request.store.meetings.list_agenda(meeting.id)
-    return views.which_item(callback.unaddressed_id, meeting, found)
+    check_can_edit_notes(meeting, request.store.minutes.find(meeting.id))
+    agenda = request.store.meetings.list_agenda(meeting.id)
+    return views.choose_note_item_screen(callback.free_message_id, meeting, agenda)
 
 
-def note(request: Request, callback: callbacks.NoteAt) -> Screen:
+def add_note(request: Request, callback: callbacks.AddNote) -> Screen:
     """Move a saved free message into the discussion notes of an agenda item."""
-    found = request.store.unaddressed.get(callback.unaddressed_id, request.actor.id)
-    place = _writable(request, Place(callback.meeting_id, callback.item, Part.SPOKE).number)
-    written = _add(request, place, _spoken(found))
-    speaker = found.speakers.get(max(found.messages, key=int), "")
-    after = len(f"{speaker}: ") if speaker else 0
-    request.store.unaddressed.drop(found.id)
-    words = _words(request, place.meeting_id, place.item)
-    opposed = _opposed(request, place.meeting_id, place.item) if is_opinion(found.text) else []
-    return views.noted(
-        place.meeting_id, place.item, words, written=written, after=after, opposed=opposed
+    message = request.store.free_messages.get(callback.free_message_id, request.actor.id)
+    location = _get_writable_location(
+        request, NotesLocation(callback.meeting_id, callback.item, NotesSection.SPOKE).form_subject
+    )
+    revision_id = _append_notes(request, location, _format_note(message))
+    speaker = message.speakers.get(max(message.messages, key=int), "")
+    prefix_length = len(f"{speaker}: ") if speaker else 0
+    request.store.free_messages.delete(message.id)
+    item_text = _load_item_text(request, location.meeting_id, location.item)
+    opposed_ballot_ids = (
+        _list_opposed_ballot_ids(request, location.meeting_id, location.item)
+        if has_dissent_prefix(message.text)
+        else []
+    )
+    return views.note_added_screen(
+        location.meeting_id,
+        location.item,
+        item_text,
+        revision_id=revision_id,
+        prefix_length=prefix_length,
+        opposed_ballot_ids=opposed_ballot_ids,
     )
 
 
-def make_opinion(request: Request, callback: callbacks.MakeOpinion) -> Screen:
+def convert_note_to_dissent(request: Request, callback: callbacks.ConvertNoteToDissent) -> Screen:
     """Move an item's last discussion note to the ballot's dissents.
 
     Asks whose dissent it is unless that is already clear.
@@ -203,40 +265,46 @@ def make_opinion(request: Request, callback: callbacks.MakeOpinion) -> Screen:
     ballot = request.store.ballots.get(callback.ballot_id)
     if not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
-    spoke = _writable(request, Place(ballot.meeting_id or 0, ballot.item, Part.SPOKE).number)
-    if request.store.minutes.find_latest(spoke) != callback.written:
+    location = _get_writable_location(
+        request, NotesLocation(ballot.meeting_id or 0, ballot.item, NotesSection.SPOKE).form_subject
+    )
+    if request.store.minutes.find_notes_revision_id(location) != callback.revision_id:
         raise Refusal("course-changed-meanwhile")
-    names = objectors(request, ballot)
-    whose = callback.organisation_id or (next(iter(names)) if len(names) == 1 else 0)
-    if not whose:
-        return views.whose_opinion(callback, spoke, names)
-    *before, last = _text_at(request, spoke).splitlines()
-    record(request, Objector(callback.ballot_id, whose), opinion_in(last))
-    _write(request, spoke, "\n".join(before))
-    return _item(request, spoke.meeting_id, spoke.item)
+    names = list_possible_dissenters(request, ballot)
+    organisation_id = callback.organisation_id or (next(iter(names)) if len(names) == 1 else 0)
+    if not organisation_id:
+        return views.choose_dissenter_screen(callback, location, names)
+    *earlier_lines, last_line = _read_notes(request, location).splitlines()
+    record_dissent(
+        request, Dissenter(callback.ballot_id, organisation_id), strip_dissent_prefix(last_line)
+    )
+    _save_notes(request, location, "\n".join(earlier_lines))
+    return _load_notes_screen(request, location.meeting_id, location.item)
 
 
-def _spoken(said: Unaddressed) -> str:
+def _format_note(message: SavedFreeMessage) -> str:
     """Return one line, or a "Speaker: text" line per message if any were forwarded."""
-    if not said.speakers:
-        return " ".join(said.text.split())
+    if not message.speakers:
+        return " ".join(message.text.split())
     lines = []
-    for number in sorted(said.messages, key=int):
-        line = " ".join(words(said.messages[number]).split())
-        who = said.speakers.get(number)
-        lines.append(f"{who}: {line}" if who else line)
+    for message_id in sorted(message.messages, key=int):
+        line = " ".join(strip_html(message.messages[message_id]).split())
+        speaker = message.speakers.get(message_id)
+        lines.append(f"{speaker}: {line}" if speaker else line)
     return "\n".join(lines)
 
 
-def _add(request: Request, place: Place, text: str) -> int:
+def _append_notes(request: Request, location: NotesLocation, text: str) -> int:
     """Append a line and return the revision id; refuse if the section gets too long."""
-    written = "\n".join(filter(None, (_text_at(request, place), text)))
-    if len(written) > LONGEST * 2:
-        raise Refusal("course-full", number=place.item)
-    return _write(request, place, written)
+    combined = "\n".join(filter(None, (_read_notes(request, location), text)))
+    if len(combined) > MAX_NOTES_CHARS * 2:
+        raise Refusal("course-full", number=location.item)
+    return _save_notes(request, location, combined)
 
 
-def make_resolution(request: Request, callback: callbacks.MakeResolution) -> Screen:
+def convert_note_to_resolution(
+    request: Request, callback: callbacks.ConvertNoteToResolution
+) -> Screen:
     """Move an item's last discussion note to its resolutions.
 
     For a late item, the chair's reason is asked first.
@@ -244,62 +312,108 @@ def make_resolution(request: Request, callback: callbacks.MakeResolution) -> Scr
     Raises:
         Refusal: If the notes changed since the button was shown, or are no longer editable.
     """
-    spoke = _writable(request, Place(callback.meeting_id, callback.item, Part.SPOKE).number)
-    if request.store.minutes.find_latest(spoke) != callback.written:
+    location = _get_writable_location(
+        request, NotesLocation(callback.meeting_id, callback.item, NotesSection.SPOKE).form_subject
+    )
+    if request.store.minutes.find_notes_revision_id(location) != callback.revision_id:
         raise Refusal("course-changed-meanwhile")
-    return reason_first(request, spoke) or _resolve_last(request, spoke, callback.after)
+    return start_late_item_reason(request, location) or _move_last_note_to_resolutions(
+        request, location, callback.prefix_length
+    )
 
 
-def _resolve_last(request: Request, spoke: Place, after: int = 0) -> Screen:
-    *before, last = _text_at(request, spoke).splitlines()
-    _write(request, spoke, "\n".join(before))
-    _add(request, Place(spoke.meeting_id, spoke.item, Part.RESOLVED), last[after:])
-    return _item(request, spoke.meeting_id, spoke.item)
+def _move_last_note_to_resolutions(
+    request: Request, location: NotesLocation, prefix_length: int = 0
+) -> Screen:
+    *earlier_lines, last_line = _read_notes(request, location).splitlines()
+    _save_notes(request, location, "\n".join(earlier_lines))
+    _append_notes(
+        request,
+        NotesLocation(location.meeting_id, location.item, NotesSection.RESOLVED),
+        last_line[prefix_length:],
+    )
+    return _load_notes_screen(request, location.meeting_id, location.item)
 
 
-def reason_first(request: Request, place: Place) -> Screen | None:
+def start_late_item_reason(request: Request, location: NotesLocation) -> Screen | None:
     """Open the form for the chair's reason to decide an item that was not in the notice.
 
     Returns None if no reason is needed. `location.section` encodes the action to resume afterwards:
     RESOLVED to edit the resolution, SPOKE to convert the last note, HEARD to add action items.
     """
-    agenda = request.store.meetings.list_agenda(place.meeting_id)
-    minutes = request.store.minutes.find(place.meeting_id)
-    if item_without_reason(place.item, agenda) is None or (minutes and minutes.is_approved):
+    agenda = request.store.meetings.list_agenda(location.meeting_id)
+    minutes = request.store.minutes.find(location.meeting_id)
+    if find_late_item_without_reason(location.item, agenda) is None or (
+        minutes and minutes.is_approved
+    ):
         return None
-    return open_form(request, ADMISSION, subject=place.number)
+    return open_form(request, LATE_ITEM_REASON_FORM, subject_id=location.form_subject)
 
 
-def submit_reason(request: Request, draft_: Draft) -> Screen:
+def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
     """Save the chair's reason for deciding a late item, and resume the pending action."""
-    place = _writable(request, draft_.subject)
-    agenda = request.store.meetings.list_agenda(place.meeting_id)
-    if item := item_without_reason(place.item, agenda):
-        request.store.preparation.record_reason(item.id, draft_.answers["text"])
-        request.audit("late item admitted", meeting=place.meeting_id, item=item.number)
-    if place.part is Part.SPOKE:
-        return _resolve_last(request, place)
-    if place.part is Part.HEARD:
-        return open_form(request, DUTIES, subject=Source(place.meeting_id, place.item).number)
-    return ask_for_part(request, callbacks.WritePart(place.meeting_id, place.item, place.part))
+    location = _get_writable_location(request, draft.subject)
+    agenda = request.store.meetings.list_agenda(location.meeting_id)
+    if item := find_late_item_without_reason(location.item, agenda):
+        request.store.agendas.save_late_item_reason(item.id, draft.answers["text"])
+        request.audit("late item admitted", meeting=location.meeting_id, item=item.number)
+    if location.section is NotesSection.SPOKE:
+        return _move_last_note_to_resolutions(request, location)
+    if location.section is NotesSection.HEARD:
+        return open_form(
+            request,
+            ACTION_ITEMS_FORM,
+            subject_id=ActionItemSource(location.meeting_id, location.item).form_subject,
+        )
+    return start_edit_notes(
+        request, callbacks.StartEditNotes(location.meeting_id, location.item, location.section)
+    )
 
 
-_MAY = Permission.CALL_MEETINGS
+_PERMISSION = Permission.SCHEDULE_MEETINGS
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenItems, open_items, _MAY),
-        Route(callbacks.OpenItemCourse, open_item, _MAY),
-        Route(callbacks.WritePart, ask_for_part, _MAY, refresh=open_item),
-        Route(callbacks.EndItem, end_item, _MAY, refresh=open_item),
-        Route(callbacks.ChooseItem, choose_item, _MAY),
-        Route(callbacks.NoteAt, note, _MAY, refresh=open_item),
-        Route(callbacks.MakeResolution, make_resolution, _MAY, refresh=open_item),
-        Route(callbacks.MakeOpinion, make_opinion, _MAY, refresh=show_opinions),
+        Route(callbacks.ShowMinutesItems, show_minutes_items, _PERMISSION),
+        Route(callbacks.ShowItemNotes, show_item_notes, _PERMISSION),
+        Route(callbacks.StartEditNotes, start_edit_notes, _PERMISSION, refresh=show_item_notes),
+        Route(callbacks.SetItemOutcome, set_item_outcome, _PERMISSION, refresh=show_item_notes),
+        Route(callbacks.ChooseItemForNote, choose_item_for_note, _PERMISSION),
+        Route(callbacks.AddNote, add_note, _PERMISSION, refresh=show_item_notes),
+        Route(
+            callbacks.ConvertNoteToResolution,
+            convert_note_to_resolution,
+            _PERMISSION,
+            refresh=show_item_notes,
+        ),
+        Route(
+            callbacks.ConvertNoteToDissent,
+            convert_note_to_dissent,
+            _PERMISSION,
+            refresh=show_dissents,
+        ),
     ),
     forms=(
-        FormRoute(ADMISSION, _MAY, submit_reason, show_part, precondition=_writable),
-        FormRoute(PART, _MAY, submit_part, show_part, precondition=_writable),
-        FormRoute(PART_AGAIN, _MAY, submit_part, show_part, precondition=_writable),
+        FormRoute(
+            LATE_ITEM_REASON_FORM,
+            _PERMISSION,
+            submit_late_item_reason,
+            show_notes_by_subject,
+            precondition=_get_writable_location,
+        ),
+        FormRoute(
+            ADD_NOTES_FORM,
+            _PERMISSION,
+            submit_notes,
+            show_notes_by_subject,
+            precondition=_get_writable_location,
+        ),
+        FormRoute(
+            EDIT_NOTES_FORM,
+            _PERMISSION,
+            submit_notes,
+            show_notes_by_subject,
+            precondition=_get_writable_location,
+        ),
     ),
-    message_suggestions=(offer_note,),
+    message_suggestions=(suggest_note,),
 )

@@ -5,38 +5,44 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from bot.ballots.callbacks import ChooseObjector, Word
+from bot.ballots.callbacks import ChooseDissenter, RewordDecision
 from bot.meetings import callbacks
-from bot.meetings.minutes.rules import Ending, Part, Place
-from bot.meetings.overview.rules import Item, Meeting
-from bot.ui.pagination import numbered
+from bot.meetings.minutes.rules import ItemOutcome, NotesLocation, NotesSection
+from bot.meetings.overview.rules import AgendaItem, Meeting
+from bot.ui.pagination import numbered_list
 from bot.ui.screen import Button, Screen, Text, screen
 
-LONGEST_TITLE = 120
+MAX_LISTED_TITLE_CHARS = 120
 
 
-def items(meeting: Meeting, found: Sequence[Item]) -> Screen:
+def minutes_items_screen(meeting: Meeting, agenda: Sequence[AgendaItem]) -> Screen:
     """Build the list of agenda items from which to choose one to edit in the minutes."""
-    lines = [Text.of("as-is", text=shorter(item.title)) for item in found]
-    said, rows = numbered(
-        lines, [callbacks.OpenItemCourse(meeting.id, i.number) for i in found], first=1
+    lines = [Text.of("as-is", text=truncate_title(item.title)) for item in agenda]
+    listing, rows = numbered_list(
+        lines, [callbacks.ShowItemNotes(meeting.id, item.number) for item in agenda], start=1
     )
-    return screen(Text("course-which"), said, buttons=[*rows, [_back(meeting.id)]])
+    return screen(
+        Text("course-which"), listing, buttons=[*rows, [_draft_minutes_button(meeting.id)]]
+    )
 
 
-def shorter(title: str) -> str:
-    return title if len(title) <= LONGEST_TITLE else f"{title[:LONGEST_TITLE].rstrip()}…"
+def truncate_title(title: str) -> str:
+    return (
+        title
+        if len(title) <= MAX_LISTED_TITLE_CHARS
+        else f"{title[:MAX_LISTED_TITLE_CHARS].rstrip()}…"
+    )
 
 
-def item(
+def item_notes_screen(
     meeting_id: int,
-    number: int,
-    words: Text,
-    decisions: Sequence[int],
+    item_number: int,
+    item_text: Text,
+    decided_ballot_ids: Sequence[int],
     *,
-    parts: Sequence[Part],
-    endings: Sequence[Ending] = (),
-    opposed: Sequence[int] = (),
+    sections: Sequence[NotesSection],
+    outcomes: Sequence[ItemOutcome] = (),
+    opposed_ballot_ids: Sequence[int] = (),
 ) -> Screen:
     """Build the screen of one item of the minutes, with its editing buttons.
 
@@ -46,90 +52,123 @@ def item(
         outcomes: Standard outcomes to offer.
         opposed_ballot_ids: Ballots adopted with votes against, for which a dissent can be added.
     """
-    write = [
-        Button(Text(f"course-{part}"), callbacks.WritePart(meeting_id, number, part))
-        for part in parts
+    section_row = [
+        Button(
+            Text(f"course-{section}"), callbacks.StartEditNotes(meeting_id, item_number, section)
+        )
+        for section in sections
     ]
-    word = [[Button(_wording(n, decisions), Word(id_))] for n, id_ in enumerate(decisions, 1)]
-    end = [
-        Button(Text(f"course-end-{how}"), callbacks.EndItem(meeting_id, number, how))
-        for how in endings
+    wording_rows = [
+        [Button(_wording_label(position, decided_ballot_ids), RewordDecision(ballot_id))]
+        for position, ballot_id in enumerate(decided_ballot_ids, 1)
     ]
-    give = Button(Text("duties-give"), callbacks.EntrustItem(meeting_id, number))
-    opinions = [[Button(Text("dissent-button"), ChooseObjector(id_, 0))] for id_ in opposed]
-    others = Button(Text("course-items"), callbacks.OpenItems(meeting_id))
+    outcome_row = [
+        Button(
+            Text(f"course-end-{outcome}"),
+            callbacks.SetItemOutcome(meeting_id, item_number, outcome),
+        )
+        for outcome in outcomes
+    ]
+    add_action_items = Button(
+        Text("duties-give"), callbacks.StartAddActionItems(meeting_id, item_number)
+    )
+    dissent_rows = [
+        [Button(Text("dissent-button"), ChooseDissenter(ballot_id, 0))]
+        for ballot_id in opposed_ballot_ids
+    ]
+    all_items = Button(Text("course-items"), callbacks.ShowMinutesItems(meeting_id))
     return screen(
-        words, buttons=[write, *word, end, *opinions, [give], [others], [_back(meeting_id)]]
+        item_text,
+        buttons=[
+            section_row,
+            *wording_rows,
+            outcome_row,
+            *dissent_rows,
+            [add_action_items],
+            [all_items],
+            [_draft_minutes_button(meeting_id)],
+        ],
     )
 
 
-def next_to_end(ended: int, shown: Screen) -> Screen:
+def prepend_outcome_receipt(item_number: int, next_screen: Screen) -> Screen:
     """Put the confirmation of an item's outcome above the screen of the next item."""
-    said = Text.of("course-ended", number=ended)
-    return replace(shown, paragraphs=(said, *shown.paragraphs))
+    receipt = Text.of("course-ended", number=item_number)
+    return replace(next_screen, paragraphs=(receipt, *next_screen.paragraphs))
 
 
-def _wording(number: int, decisions: Sequence[int]) -> Text:
-    if len(decisions) == 1:
+def _wording_label(number: int, decided_ballot_ids: Sequence[int]) -> Text:
+    if len(decided_ballot_ids) == 1:
         return Text("course-wording")
     return Text.of("course-wording-several", number=number)
 
 
-def which_item(unaddressed_id: int, meeting: Meeting, found: Sequence[Item]) -> Screen:
+def choose_note_item_screen(
+    free_message_id: int, meeting: Meeting, agenda: Sequence[AgendaItem]
+) -> Screen:
     """Ask which agenda item a free message is a note for."""
-    lines = [Text.of("as-is", text=shorter(each.title)) for each in found]
-    callbacks_ = [callbacks.NoteAt(unaddressed_id, meeting.id, each.number) for each in found]
-    said, rows = numbered(lines, callbacks_, first=1)
-    return screen(Text("course-note-which"), said, buttons=rows)
+    lines = [Text.of("as-is", text=truncate_title(item.title)) for item in agenda]
+    item_callbacks = [
+        callbacks.AddNote(free_message_id, meeting.id, item.number) for item in agenda
+    ]
+    listing, rows = numbered_list(lines, item_callbacks, start=1)
+    return screen(Text("course-note-which"), listing, buttons=rows)
 
 
-def offered(unaddressed_id: int, meetings: Sequence[int]) -> Screen:
+def note_suggestion_screen(free_message_id: int, meeting_ids: Sequence[int]) -> Screen:
     """Build a screen of buttons only, one per meeting, to save a message as a note."""
     return screen(
         buttons=[
-            [Button(Text("course-note"), callbacks.ChooseItem(unaddressed_id, id_))]
-            for id_ in meetings
+            [Button(Text("course-note"), callbacks.ChooseItemForNote(free_message_id, meeting_id))]
+            for meeting_id in meeting_ids
         ]
     )
 
 
-def noted(
+def note_added_screen(
     meeting_id: int,
-    number: int,
-    words: Text,
+    item_number: int,
+    item_text: Text,
     *,
-    written: int,
-    after: int,
-    opposed: Sequence[int] = (),
+    revision_id: int,
+    prefix_length: int,
+    opposed_ballot_ids: Sequence[int] = (),
 ) -> Screen:
     """Confirm a note, with buttons to turn it into a resolution or a dissent.
 
     There is one dissent button per id in `opposed_ballot_ids`. For `revision_id` and
     `prefix_length`, see `ConvertNoteToResolution`.
     """
-    opinions = [
-        [Button(Text("course-note-opinion"), callbacks.MakeOpinion(ballot, written, 0))]
-        for ballot in opposed
+    dissent_rows = [
+        [
+            Button(
+                Text("course-note-opinion"),
+                callbacks.ConvertNoteToDissent(ballot_id, revision_id, 0),
+            )
+        ]
+        for ballot_id in opposed_ballot_ids
     ]
-    resolve = callbacks.MakeResolution(meeting_id, number, written, after)
-    decision = Button(Text("course-note-resolved"), resolve)
-    look = Button(Text("course-item"), callbacks.OpenItemCourse(meeting_id, number))
+    resolve = callbacks.ConvertNoteToResolution(meeting_id, item_number, revision_id, prefix_length)
+    resolution_button = Button(Text("course-note-resolved"), resolve)
+    show_notes = Button(Text("course-item"), callbacks.ShowItemNotes(meeting_id, item_number))
     return screen(
-        Text.of("course-noted", number=number), words, buttons=[*opinions, [decision], [look]]
+        Text.of("course-noted", number=item_number),
+        item_text,
+        buttons=[*dissent_rows, [resolution_button], [show_notes]],
     )
 
 
-def whose_opinion(
-    callback: callbacks.MakeOpinion, place: Place, names: Mapping[int, str]
+def choose_dissenter_screen(
+    callback: callbacks.ConvertNoteToDissent, location: NotesLocation, names: Mapping[int, str]
 ) -> Screen:
     """Ask which organisation a dissent belongs to; `names` is keyed by their ids."""
     rows = [
-        [Button(Text.of("as-is", text=name), replace(callback, organisation_id=id_))]
-        for id_, name in names.items()
+        [Button(Text.of("as-is", text=name), replace(callback, organisation_id=organisation_id))]
+        for organisation_id, name in names.items()
     ]
-    back = Button(Text("course-item"), callbacks.OpenItemCourse(place.meeting_id, place.item))
+    back = Button(Text("course-item"), callbacks.ShowItemNotes(location.meeting_id, location.item))
     return screen(Text("course-whose-opinion"), buttons=[*rows, [back]])
 
 
-def _back(meeting_id: int) -> Button:
-    return Button(Text("minutes-draft"), callbacks.OpenMinutes(meeting_id))
+def _draft_minutes_button(meeting_id: int) -> Button:
+    return Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting_id))

@@ -10,13 +10,13 @@ from zoneinfo import ZoneInfo
 
 from bot.refusal import Refusal
 
-USUAL_LENGTH = timedelta(hours=2)
+DEFAULT_MEETING_DURATION = timedelta(hours=2)
 """Assumed when the agenda does not give a duration for every item."""
 
-LONGEST = timedelta(hours=12)
+MAX_MEETING_DURATION = timedelta(hours=12)
 """Time from the start after which a meeting counts as past and self check-in ends."""
 
-MEETING_IS_OVER = "meeting: ballots"
+MEETING_ENDED_JOB = "meeting: ballots"
 """Releases the unopened ballots of a meeting that was closed or cancelled."""
 
 
@@ -31,7 +31,7 @@ class MeetingStatus(StrEnum):
 
 
 @dataclass(frozen=True)
-class Item:
+class AgendaItem:
     """An item on the agenda. The field names are stored as JSON keys."""
 
     number: int
@@ -51,7 +51,7 @@ class Item:
 
 
 @dataclass(frozen=True)
-class Plan:
+class MeetingPlan:
     """The time, venue and RSVP deadline, which can change after the announcement."""
 
     starts: datetime
@@ -63,16 +63,16 @@ class Plan:
     """The RSVP deadline, inclusive."""
 
     @property
-    def form(self) -> str:
+    def format(self) -> str:
         """One of "in_person", "online" and "mixed"."""
         return "mixed" if self.place and self.link else "in_person" if self.place else "online"
 
-    def day(self, zone: ZoneInfo) -> date:
+    def local_date(self, zone: ZoneInfo) -> date:
         return self.starts.astimezone(zone).date()
 
-    def is_past(self, moment: datetime) -> bool:
+    def is_past(self, at: datetime) -> bool:
         """Return whether `at` is at least MAX_MEETING_DURATION after the start."""
-        return moment >= self.starts + LONGEST
+        return at >= self.starts + MAX_MEETING_DURATION
 
 
 @dataclass(frozen=True)
@@ -81,7 +81,7 @@ class Meeting:
     ref: str
     """Random identifier, used as the UID of the calendar event."""
     title: str
-    plan: Plan
+    plan: MeetingPlan
     status: MeetingStatus
     edition: int
     """Version number, incremented by each change of plan and by cancellation."""
@@ -91,7 +91,7 @@ class Meeting:
     """Why the meeting was cancelled."""
     opened_at: datetime | None = None
     """When check-in opened."""
-    minutes: int | None = None
+    minutes_number: int | None = None
     """Number of the approved minutes within their year; None before approval."""
 
     @property
@@ -100,19 +100,19 @@ class Meeting:
         return self.status in {MeetingStatus.CLOSED, MeetingStatus.CANCELLED}
 
     @property
-    def standing(self) -> str:
+    def display_status(self) -> str:
         """The status value, or a more specific locale key suffix.
 
         "entering": attendance is being entered retroactively. "written": the meeting is closed and
         its minutes are a draft.
         """
-        if self.status is MeetingStatus.REGISTRATION and self.is_entered_late:
+        if self.status is MeetingStatus.REGISTRATION and self.is_recorded_retroactively:
             return "entering"
-        is_draft = self.status is MeetingStatus.CLOSED and self.minutes is None
+        is_draft = self.status is MeetingStatus.CLOSED and self.minutes_number is None
         return "written" if is_draft else self.status.value
 
     @property
-    def is_entered_late(self) -> bool:
+    def is_recorded_retroactively(self) -> bool:
         """Whether check-in was opened only when the meeting was already past."""
         return self.opened_at is not None and self.plan.is_past(self.opened_at)
 
@@ -128,7 +128,7 @@ class Seat:
 
 
 @dataclass(frozen=True)
-class Member:
+class Invitee:
     """A person as the representative of one invited organisation."""
 
     person_id: int
@@ -136,12 +136,12 @@ class Member:
     seat: Seat
 
 
-def is_ahead(meeting: Meeting, now: datetime) -> bool:
+def is_upcoming(meeting: Meeting, now: datetime) -> bool:
     """Return whether a meeting is announced, has not started and has no check-in yet."""
     return meeting.status is MeetingStatus.ANNOUNCED and now < meeting.plan.starts
 
 
-def is_to_begin(meeting: Meeting, now: datetime) -> bool:
+def is_before_start(meeting: Meeting, now: datetime) -> bool:
     """Return whether a meeting is still to start, even if check-in is already open."""
     return not meeting.is_over and now < meeting.plan.starts
 
@@ -151,24 +151,24 @@ def check_not_cancelled(meeting: Meeting) -> None:
         raise Refusal("meeting-is-cancelled", reason=meeting.reason)
 
 
-def ends(plan: Plan, agenda: Sequence[Item]) -> datetime:
+def estimate_end_time(plan: MeetingPlan, agenda: Sequence[AgendaItem]) -> datetime:
     """Return the start time plus the durations of the agenda items.
 
     If any item has no duration, the meeting lasts at least DEFAULT_MEETING_DURATION.
     """
-    known = timedelta(minutes=sum(item.minutes for item in agenda))
-    is_known = bool(agenda) and all(item.minutes for item in agenda)
-    return plan.starts + (known if is_known else max(known, USUAL_LENGTH))
+    total = timedelta(minutes=sum(item.minutes for item in agenda))
+    all_timed = bool(agenda) and all(item.minutes for item in agenda)
+    return plan.starts + (total if all_timed else max(total, DEFAULT_MEETING_DURATION))
 
 
-def by_person(members: Sequence[Member]) -> dict[Member, tuple[Seat, ...]]:
+def group_seats_by_person(invitees: Sequence[Invitee]) -> dict[Invitee, tuple[Seat, ...]]:
     """Map each person (their first entry) to all the seats that they represent."""
-    found: dict[int, list[Member]] = {}
-    for member in members:
-        found.setdefault(member.person_id, []).append(member)
-    return {acting[0]: tuple(m.seat for m in acting) for acting in found.values()}
+    by_person_id: dict[int, list[Invitee]] = {}
+    for invitee in invitees:
+        by_person_id.setdefault(invitee.person_id, []).append(invitee)
+    return {entries[0]: tuple(entry.seat for entry in entries) for entries in by_person_id.values()}
 
 
-def names_of(seats: Sequence[Seat]) -> dict[int, str]:
+def seat_names_by_id(seats: Sequence[Seat]) -> dict[int, str]:
     """Map organisation ids to organisation names."""
     return {seat.organisation_id: seat.name for seat in seats}

@@ -2,16 +2,130 @@
 
 from __future__ import annotations
 
-from bot.meetings.overview.rules import Seat
-from bot.people.organisations.rules import OrganisationStatus
-from bot.ui.request import Context
+from collections.abc import Callable
+
+from bot.meetings.agenda.views import materials_paragraphs
+from bot.meetings.attendance import rules
+from bot.meetings.attendance.rules import count_quorum
+from bot.meetings.overview import views
+from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat, group_seats_by_person
+from bot.meetings.scheduling.views import meeting_roles_paragraphs
+from bot.people.organisations.rules import OrganisationStatus, Representative, is_authority_valid
+from bot.refusal import Refusal
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
+from bot.ui.screen import Screen
 
 
-def seats_of(context: Context, person_id: int) -> tuple[Seat, ...]:
+def get_authorised_representatives(
+    request: Request, meeting: Meeting, organisation_id: int
+) -> list[Representative]:
+    """Return who may act for an organisation at the meeting; raise Refusal if nobody."""
+    authorised = list_authorised_representatives(request, meeting, organisation_id)
+    if not authorised:
+        raise Refusal("attendance-no-authority")
+    return authorised
+
+
+def list_authorised_representatives(
+    request: Request, meeting: Meeting, organisation_id: int
+) -> list[Representative]:
+    """Return those with valid authority on the day of the meeting, or today if earlier."""
+    people = request.store.organisations.list_representatives(organisation_id)
+    held_on = meeting.plan.local_date(request.app.zone)
+    return rules.filter_authorised(people, min(request.today, held_on))
+
+
+def load_meeting_card(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Screen:
+    """Build the current meeting card for the user as the representative of `seats`."""
+    roll = request.store.attendance.list_roll(meeting.id)
+    present_ids = frozenset(line.seat.organisation_id for line in roll if line.check_in)
+    participation = views.Participation(
+        seats,
+        request.store.rsvps.list_answers(meeting.id),
+        request.store.rsvps.list_sources(meeting.id),
+        present_ids,
+        _unauthorised_ids(request, meeting, seats) - present_ids,
+    )
+    role_paragraphs = meeting_roles_paragraphs(
+        request.store.meeting_roles.list_for_meeting(meeting.id)
+    )
+    return views.meeting_card_screen(
+        meeting,
+        participation,
+        now=request.now,
+        quorum=count_quorum(roll) if roll else None,
+        extra_paragraphs=(
+            *role_paragraphs,
+            *materials_paragraphs(request.store.materials.list_for_meeting(meeting.id)),
+        ),
+        can_manage=request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id),
+    )
+
+
+def _unauthorised_ids(
+    request: Request, meeting: Meeting, seats: tuple[Seat, ...]
+) -> frozenset[int]:
+    """Return the organisations that the user cannot check in for lack of authority."""
+    if meeting.status is not MeetingStatus.REGISTRATION or meeting.plan.is_past(request.now):
+        return frozenset()
+    list_representatives, today = request.store.organisations.list_representatives, request.today
+    return frozenset(
+        seat.organisation_id
+        for seat in seats
+        for representative in list_representatives(seat.organisation_id)
+        if representative.person_id == request.actor.id
+        and not is_authority_valid(representative.authority, today)
+    )
+
+
+def list_own_seats(request: Request) -> tuple[Seat, ...]:
+    """Return the confirmed organisations that the current user represents."""
+    return list_person_seats(request, request.actor.id)
+
+
+def get_own_seat(request: Request, organisation_id: int) -> Seat:
+    """Return the seat of one of the current user's organisations.
+
+    Raises:
+        Refusal: If the user does not represent it, or it is not confirmed.
+    """
+    for seat in list_own_seats(request):
+        if seat.organisation_id == organisation_id:
+            return seat
+    raise Refusal("meeting-not-yours")
+
+
+def notify_invitees(
+    request: Request,
+    meeting: Meeting,
+    build_notice: Callable[[tuple[Seat, ...]], Screen],
+    *,
+    kind: str,
+    key: str,
+) -> int:
+    """Notify all representatives and holders of meeting roles, each person once.
+
+    `build_notice` receives the recipient's seats, which are empty for a role holder who represents
+    nobody. Returns the number of representatives.
+    """
+    seats_by_person = group_seats_by_person(request.store.meetings.list_invitees())
+    for person, seats in seats_by_person.items():
+        request.notify(person, build_notice(seats), kind=kind, key=key)
+    request.notify_all(
+        request.store.meeting_roles.list_for_meeting(meeting.id),
+        build_notice(()),
+        kind=kind,
+        key=key,
+    )
+    return len(seats_by_person)
+
+
+def list_person_seats(context: Context, person_id: int) -> tuple[Seat, ...]:
     """Return the confirmed organisations, observers included, that a person represents."""
-    found = context.store.organisations.list_of(person_id)
+    organisations = context.store.organisations.list_for_person(person_id)
     return tuple(
-        Seat(o.id, o.particulars.short_name, o.votes)
-        for o in found
-        if o.status is OrganisationStatus.CONFIRMED
+        Seat(organisation.id, organisation.details.short_name, organisation.votes)
+        for organisation in organisations
+        if organisation.status is OrganisationStatus.CONFIRMED
     )

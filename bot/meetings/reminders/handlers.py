@@ -8,103 +8,133 @@ from functools import partial
 from bot.meetings import callbacks
 from bot.meetings.overview.rules import Meeting, MeetingStatus
 from bot.meetings.reminders import rules, services, views
-from bot.meetings.reminders.rules import TO_COME, Reminder, another_deadline, is_on, replies_over_at
-from bot.meetings.rsvp.rules import forecast, silent, takes_replies
-from bot.meetings.scheduling.handlers import manage
-from bot.meetings.scheduling.rules import check_may_change
-from bot.people.callbacks import RemindSilent
-from bot.people.non_responders.handlers import remind, show_silent
+from bot.meetings.reminders.rules import (
+    ATTENDEE_REMINDERS,
+    MeetingReminder,
+    extended_rsvp_deadline,
+    is_reminder_enabled,
+    rsvp_summary_time,
+)
+from bot.meetings.rsvp.rules import forecast_quorum, is_rsvp_open, seats_without_rsvp
+from bot.meetings.scheduling.handlers import show_management
+from bot.meetings.scheduling.rules import check_can_change_meeting
+from bot.people.callbacks import RemindNonResponders
+from bot.people.non_responders.handlers import remind_non_responders, show_non_responders_for
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, Route, Task
-from bot.ui.pending_responses import Matter
+from bot.ui.pending_responses import ResponseKind
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
-_MAY = Permission.CALL_MEETINGS
+_PERMISSION = Permission.SCHEDULE_MEETINGS
 
 
-def list_to_lead(request: Request) -> list[Task]:
+def list_staff_meeting_tasks(request: Request) -> list[Task]:
     """Return staff tasks for meetings in progress, short of a quorum or missing RSVPs."""
-    if not request.may(Permission.CALL_MEETINGS):
+    if not request.has_permission(Permission.SCHEDULE_MEETINGS):
         return []
-    return [row for each in request.store.meetings.list_ahead() for row in _rows(request, each)]
+    return [
+        task
+        for meeting in request.store.meetings.list_active()
+        for task in _meeting_tasks(request, meeting)
+    ]
 
 
-def _rows(request: Request, meeting: Meeting) -> list[Task]:
+def _meeting_tasks(request: Request, meeting: Meeting) -> list[Task]:
     """Return at most one task; a quorum at risk takes priority over missing RSVPs."""
     if meeting.status is MeetingStatus.REGISTRATION:
-        return [] if meeting.plan.is_past(request.now) else [views.under_way(meeting)]
+        return (
+            [] if meeting.plan.is_past(request.now) else [views.meeting_in_progress_task(meeting)]
+        )
     store, now = request.store, request.now
-    seats, replies = store.meetings.list_seats(), store.replies.of_meeting(meeting.id)
-    if rules.is_quorum_in_danger(meeting, seats, replies, now):
-        phone = rules.whom_to_phone(seats, replies, store.preparation.count_attendance())
-        contacts = store.silent.list_contacts(phone)
-        is_open = takes_replies(meeting, now)
-        return [views.in_danger(meeting, forecast(seats, replies), contacts, takes_replies=is_open)]
-    if rules.are_replies_due(meeting, seats, replies, now):
-        return [views.replies_due(meeting, len(silent(seats, replies)))]
+    seats, rsvps = store.meetings.list_seats(), store.rsvps.list_answers(meeting.id)
+    if rules.is_quorum_at_risk(meeting, seats, rsvps, now):
+        organisation_ids = rules.pick_organisations_to_phone(
+            seats, rsvps, store.agendas.count_attendance()
+        )
+        contacts = store.non_responders.list_contacts(organisation_ids)
+        is_open = is_rsvp_open(meeting, now)
+        return [
+            views.quorum_at_risk_task(
+                meeting, forecast_quorum(seats, rsvps), contacts, is_rsvp_open=is_open
+            )
+        ]
+    if rules.is_rsvp_deadline_at_risk(meeting, seats, rsvps, now):
+        return [views.missing_rsvps_task(meeting, len(seats_without_rsvp(seats, rsvps)))]
     return []
 
 
-def extend_replies(request: Request, callback: callbacks.ExtendReplies) -> Screen:
+def extend_rsvp_deadline(request: Request, callback: callbacks.ExtendRsvpDeadline) -> Screen:
     """Extend the RSVP deadline if it has passed, and remind non-responders."""
     meeting = request.store.meetings.get(callback.meeting_id)
-    check_may_change(meeting)
-    if not takes_replies(meeting, request.now):
-        _extend(request, meeting)
+    check_can_change_meeting(meeting)
+    if not is_rsvp_open(meeting, request.now):
+        _save_extended_deadline(request, meeting)
     try:
-        return remind(request, RemindSilent(Matter.MEETING, meeting.id))
+        return remind_non_responders(request, RemindNonResponders(ResponseKind.MEETING, meeting.id))
     except Refusal:  # they were reminded recently
-        return show_silent(request, Matter.MEETING, meeting.id)
+        return show_non_responders_for(request, ResponseKind.MEETING, meeting.id)
 
 
-def _extend(request: Request, meeting: Meeting) -> None:
-    until = another_deadline(meeting.plan, request.now, request.app.zone)
-    plan, by = replace(meeting.plan, reply_by=until), request.actor.id
-    if not request.store.meetings.change(meeting, plan, by=by, now=request.now):
+def _save_extended_deadline(request: Request, meeting: Meeting) -> None:
+    deadline = extended_rsvp_deadline(meeting.plan, request.now, request.app.zone)
+    plan, actor_id = replace(meeting.plan, reply_by=deadline), request.actor.id
+    if not request.store.meetings.update_plan(meeting, plan, actor_id=actor_id, now=request.now):
         raise Refusal("meeting-changed-meanwhile")
     request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition + 1)
-    over = replies_over_at(plan, request.app.zone)
-    request.store.jobs.schedule(Reminder.REPLIES_OVER, str(meeting.id), over)
+    summary_at = rsvp_summary_time(plan, request.app.zone)
+    request.store.jobs.schedule(MeetingReminder.REPLIES_OVER, str(meeting.id), summary_at)
 
 
-def open_reminders(
-    request: Request, callback: callbacks.OpenReminders | callbacks.ChooseReminder
+def show_reminder_settings(
+    request: Request, callback: callbacks.ShowReminderSettings | callbacks.ToggleReminder
 ) -> Screen:
     meeting = request.store.meetings.get(callback.meeting_id)
-    chosen = request.store.preparation.list_reminder_choices(meeting.id)
-    return views.choices(meeting, chosen, request.app.zone)
+    overrides = request.store.agendas.list_reminder_overrides(meeting.id)
+    return views.reminder_settings_screen(meeting, overrides, request.app.zone)
 
 
-def choose_reminder(request: Request, callback: callbacks.ChooseReminder) -> Screen:
+def toggle_reminder(request: Request, callback: callbacks.ToggleReminder) -> Screen:
     """Turn an attendee reminder of the meeting on or off, and reschedule the jobs."""
     meeting = request.store.meetings.get(callback.meeting_id)
-    check_may_change(meeting)
-    store = request.store.preparation
-    was_on = is_on(callback.which, store.list_reminder_choices(meeting.id))
-    store.choose_reminder(meeting.id, callback.which, is_on=not was_on)
-    services.set_chosen(request, meeting)
-    return open_reminders(request, callback)
+    check_can_change_meeting(meeting)
+    repository = request.store.agendas
+    was_enabled = is_reminder_enabled(
+        callback.reminder, repository.list_reminder_overrides(meeting.id)
+    )
+    repository.set_reminder_override(meeting.id, callback.reminder, is_enabled=not was_enabled)
+    services.reschedule_attendee_reminders(request, meeting)
+    return show_reminder_settings(request, callback)
 
 
 FEATURE = Feature(
-    tasks=(list_to_lead,),
+    tasks=(list_staff_meeting_tasks,),
     routes=(
-        Route(callbacks.ExtendReplies, extend_replies, _MAY, refresh=manage),
-        Route(callbacks.OpenReminders, open_reminders, _MAY),
-        Route(callbacks.ChooseReminder, choose_reminder, _MAY, refresh=open_reminders),
+        Route(
+            callbacks.ExtendRsvpDeadline, extend_rsvp_deadline, _PERMISSION, refresh=show_management
+        ),
+        Route(callbacks.ShowReminderSettings, show_reminder_settings, _PERMISSION),
+        Route(
+            callbacks.ToggleReminder, toggle_reminder, _PERMISSION, refresh=show_reminder_settings
+        ),
     ),
     jobs={
-        Reminder.TO_REPLY: services.remind_to_reply,
-        Reminder.TO_OPEN: services.remind_to_open,
-        Reminder.REPLIES_OVER: services.tell_who_replied,
-        **{which: partial(services.remind_to_come, which) for which in TO_COME},
+        MeetingReminder.TO_REPLY: services.send_rsvp_reminder,
+        MeetingReminder.TO_OPEN: services.send_check_in_reminder,
+        MeetingReminder.REPLIES_OVER: services.send_rsvp_summary,
+        **{
+            reminder: partial(services.send_attendee_reminder, reminder)
+            for reminder in ATTENDEE_REMINDERS
+        },
     },
     before_send={
-        Reminder.TO_REPLY: services.is_reply_awaited,
-        Reminder.TO_OPEN: services.remind_still_to_open,
-        Reminder.REPLIES_OVER: services.say_who_replied,
-        **{which: partial(services.is_expected, which) for which in TO_COME},
+        MeetingReminder.TO_REPLY: services.is_rsvp_reminder_relevant,
+        MeetingReminder.TO_OPEN: services.refresh_check_in_reminder,
+        MeetingReminder.REPLIES_OVER: services.refresh_rsvp_summary,
+        **{
+            reminder: partial(services.is_attendee_reminder_relevant, reminder)
+            for reminder in ATTENDEE_REMINDERS
+        },
     },
 )

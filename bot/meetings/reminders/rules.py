@@ -7,58 +7,76 @@ from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
 
-from bot.meetings.overview.rules import LONGEST, Meeting, Plan, Seat, is_ahead
-from bot.meetings.rsvp.rules import Answer, forecast, silent
-from bot.quiet_hours import LATEST, OPENS, halfway, is_open, next_at, next_opening, open_moment
+from bot.meetings.overview.rules import (
+    MAX_MEETING_DURATION,
+    Meeting,
+    MeetingPlan,
+    Seat,
+    is_upcoming,
+)
+from bot.meetings.rsvp.rules import RsvpAnswer, forecast_quorum, seats_without_rsvp
+from bot.quiet_hours import (
+    MIN_LEAD_TIME,
+    SENDING_STARTS,
+    is_sending_time,
+    move_out_of_quiet_hours,
+    next_sending_start,
+    next_weekday_at,
+    round_midpoint,
+)
 
-QUORUM_MATTERS = timedelta(days=7)
+QUORUM_WARNING_PERIOD = timedelta(days=7)
 """How long before a meeting staff are warned that too few have promised to come."""
 
-REPLIES_MATTER = timedelta(days=2)
+RSVP_WARNING_PERIOD = timedelta(days=2)
 """How long before the RSVP deadline staff are warned about non-responders."""
 
-MOST_TO_PHONE = 3
+MAX_ORGANISATIONS_TO_PHONE = 3
 
-SILENT_ARE_REMINDED = timedelta(days=5)
+RSVP_REMINDER_LEAD_TIME = timedelta(days=5)
 """How long before the meeting non-responders are reminded."""
 
-DAY_BEFORE_AT = time(10)
+REMINDER_TIME_OF_DAY = time(10)
 """Local time of the reminders that are sent one or more days ahead."""
 
-SOON = timedelta(hours=2)
+SOON_REMINDER_LEAD_TIME = timedelta(hours=2)
 
 _FRIDAY = 4
 
 
-def is_quorum_in_danger(
-    meeting: Meeting, seats: Sequence[Seat], replies: Mapping[int, Answer], now: datetime
+def is_quorum_at_risk(
+    meeting: Meeting, seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], now: datetime
 ) -> bool:
     """Return whether too few have promised to attend an upcoming meeting.
 
     Applies only within QUORUM_WARNING_PERIOD of the start, or after the RSVP deadline.
     """
-    expected = forecast(seats, replies)
-    is_near = meeting.plan.starts - now <= QUORUM_MATTERS or now > meeting.plan.reply_by
-    return is_ahead(meeting, now) and is_near and expected.promised < expected.needed
+    turnout = forecast_quorum(seats, rsvps)
+    is_near = meeting.plan.starts - now <= QUORUM_WARNING_PERIOD or now > meeting.plan.reply_by
+    return is_upcoming(meeting, now) and is_near and turnout.promised < turnout.needed
 
 
-def are_replies_due(
-    meeting: Meeting, seats: Sequence[Seat], replies: Mapping[int, Answer], now: datetime
+def is_rsvp_deadline_at_risk(
+    meeting: Meeting, seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], now: datetime
 ) -> bool:
     """Return whether RSVPs are missing and close within RSVP_WARNING_PERIOD."""
-    left = meeting.plan.reply_by - now
-    return timedelta(0) <= left <= REPLIES_MATTER and bool(silent(seats, replies))
+    time_left = meeting.plan.reply_by - now
+    return timedelta(0) <= time_left <= RSVP_WARNING_PERIOD and bool(
+        seats_without_rsvp(seats, rsvps)
+    )
 
 
-def whom_to_phone(
-    seats: Sequence[Seat], replies: Mapping[int, Answer], came: Mapping[int, int]
+def pick_organisations_to_phone(
+    seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], attendance_counts: Mapping[int, int]
 ) -> list[int]:
     """Return the ids of the few voting non-responders that attended the most meetings."""
-    voters = [seat.organisation_id for seat in silent(seats, replies) if seat.votes]
-    return sorted(voters, key=lambda id_: -came.get(id_, 0))[:MOST_TO_PHONE]
+    voter_ids = [seat.organisation_id for seat in seats_without_rsvp(seats, rsvps) if seat.votes]
+    return sorted(voter_ids, key=lambda id_: -attendance_counts.get(id_, 0))[
+        :MAX_ORGANISATIONS_TO_PHONE
+    ]
 
 
-class Reminder(StrEnum):
+class MeetingReminder(StrEnum):
     """Kinds of reminder. Values are stored job and message kinds; names form locale keys."""
 
     TO_REPLY = "meeting: reply"
@@ -76,123 +94,148 @@ class Reminder(StrEnum):
     """Sends organisers a summary after the RSVP deadline."""
 
 
-TO_COME = (
-    Reminder.WEEK_BEFORE,
-    Reminder.DAYS_BEFORE,
-    Reminder.DAY_BEFORE,
-    Reminder.SOON,
-    Reminder.HOUR_BEFORE,
+ATTENDEE_REMINDERS = (
+    MeetingReminder.WEEK_BEFORE,
+    MeetingReminder.DAYS_BEFORE,
+    MeetingReminder.DAY_BEFORE,
+    MeetingReminder.SOON,
+    MeetingReminder.HOUR_BEFORE,
 )
 """The reminders that staff can turn on or off per meeting, earliest first."""
 
-USUAL = frozenset({Reminder.DAY_BEFORE, Reminder.SOON, Reminder.HOUR_BEFORE})
+DEFAULT_REMINDERS = frozenset(
+    {MeetingReminder.DAY_BEFORE, MeetingReminder.SOON, MeetingReminder.HOUR_BEFORE}
+)
 
-_STAYS = (Reminder.SOON, Reminder.HOUR_BEFORE, *TO_COME)
+_REMINDER_PRIORITY = (MeetingReminder.SOON, MeetingReminder.HOUR_BEFORE, *ATTENDEE_REMINDERS)
 """Of reminders due at the same time, only the one listed first is sent."""
 
 
-def is_on(which: Reminder, choices: Mapping[str, bool]) -> bool:
+def is_reminder_enabled(reminder: MeetingReminder, overrides: Mapping[str, bool]) -> bool:
     """Return the meeting's own setting for a reminder, or else the default."""
-    return choices.get(which, which in USUAL)
+    return overrides.get(reminder, reminder in DEFAULT_REMINDERS)
 
 
-def to_come(plan: Plan, zone: ZoneInfo, choices: Mapping[str, bool]) -> dict[Reminder, datetime]:
+def attendee_reminder_times(
+    plan: MeetingPlan, zone: ZoneInfo, overrides: Mapping[str, bool]
+) -> dict[MeetingReminder, datetime]:
     """Return when each enabled attendee reminder is due, keeping one per instant."""
-    wanted = {which: come_at(which, plan, zone) for which in _STAYS if is_on(which, choices)}
-    first: dict[datetime, Reminder] = {}
-    for which, at in wanted.items():
-        first.setdefault(at, which)
-    return {which: at for at, which in first.items()}
+    times = {
+        reminder: attendee_reminder_time(reminder, plan, zone)
+        for reminder in _REMINDER_PRIORITY
+        if is_reminder_enabled(reminder, overrides)
+    }
+    by_time: dict[datetime, MeetingReminder] = {}
+    for reminder, at in times.items():
+        by_time.setdefault(at, reminder)
+    return {reminder: at for at, reminder in by_time.items()}
 
 
-def come_at(which: Reminder, plan: Plan, zone: ZoneInfo) -> datetime:
+def attendee_reminder_time(
+    reminder: MeetingReminder, plan: MeetingPlan, zone: ZoneInfo
+) -> datetime:
     """Return when an attendee reminder is due, moved out of quiet hours."""
-    hours = {Reminder.SOON: SOON, Reminder.HOUR_BEFORE: LATEST}
-    if which in hours:
-        return open_moment(plan.starts - hours[which], plan.starts, zone)
-    days = {Reminder.WEEK_BEFORE: 7, Reminder.DAYS_BEFORE: 3, Reminder.DAY_BEFORE: 1}[which]
-    day = plan.day(zone) - timedelta(days=days)
-    return open_moment(datetime.combine(day, DAY_BEFORE_AT, tzinfo=zone), plan.starts, zone)
+    lead_times = {
+        MeetingReminder.SOON: SOON_REMINDER_LEAD_TIME,
+        MeetingReminder.HOUR_BEFORE: MIN_LEAD_TIME,
+    }
+    if reminder in lead_times:
+        return move_out_of_quiet_hours(plan.starts - lead_times[reminder], plan.starts, zone)
+    days = {
+        MeetingReminder.WEEK_BEFORE: 7,
+        MeetingReminder.DAYS_BEFORE: 3,
+        MeetingReminder.DAY_BEFORE: 1,
+    }[reminder]
+    day = plan.local_date(zone) - timedelta(days=days)
+    return move_out_of_quiet_hours(
+        datetime.combine(day, REMINDER_TIME_OF_DAY, tzinfo=zone), plan.starts, zone
+    )
 
 
-def holds_until(
-    which: Reminder, plan: Plan, zone: ZoneInfo, choices: Mapping[str, bool]
+def reminder_expiry_time(
+    reminder: MeetingReminder, plan: MeetingPlan, zone: ZoneInfo, overrides: Mapping[str, bool]
 ) -> datetime | None:
     """Return when the next attendee reminder, or the start, makes this one obsolete.
 
     Returns None if the reminder is disabled or replaced by another that is due at the same time.
     """
-    known = to_come(plan, zone, choices)
-    if which not in known:
+    times = attendee_reminder_times(plan, zone, overrides)
+    if reminder not in times:
         return None
-    return min((at for at in known.values() if at > known[which]), default=plan.starts)
+    return min((at for at in times.values() if at > times[reminder]), default=plan.starts)
 
 
-def reminders(
-    plan: Plan, now: datetime, zone: ZoneInfo, choices: Mapping[str, bool] | None = None
-) -> dict[Reminder, datetime]:
+def upcoming_reminder_times(
+    plan: MeetingPlan, now: datetime, zone: ZoneInfo, overrides: Mapping[str, bool] | None = None
+) -> dict[MeetingReminder, datetime]:
     """Return the due time of every reminder of a meeting that is still in the future.
 
     Non-responders are reminded RSVP_REMINDER_LEAD_TIME before the start, or halfway to the RSVP
     deadline if that is not between now and the deadline. `overrides` turns attendee reminders on or
     off.
     """
-    five_days = plan.starts - SILENT_ARE_REMINDED
-    is_in_time = now < five_days < plan.reply_by
-    to_reply = five_days if is_in_time else now + (plan.reply_by - now) / 2
-    wanted = {
-        Reminder.TO_REPLY: open_moment(to_reply, plan.reply_by, zone),
-        Reminder.REPLIES_OVER: replies_over_at(plan, zone),
-        **to_come(plan, zone, choices or {}),
+    preferred = plan.starts - RSVP_REMINDER_LEAD_TIME
+    is_in_time = now < preferred < plan.reply_by
+    rsvp_at = preferred if is_in_time else now + (plan.reply_by - now) / 2
+    times = {
+        MeetingReminder.TO_REPLY: move_out_of_quiet_hours(rsvp_at, plan.reply_by, zone),
+        MeetingReminder.REPLIES_OVER: rsvp_summary_time(plan, zone),
+        **attendee_reminder_times(plan, zone, overrides or {}),
     }
-    to_open = next_call_to_open(plan, now, zone)
+    check_in_at = next_check_in_reminder_time(plan, now, zone)
     return {
-        **{which: at for which, at in wanted.items() if at > now},
-        **({Reminder.TO_OPEN: to_open} if to_open else {}),
+        **{reminder: at for reminder, at in times.items() if at > now},
+        **({MeetingReminder.TO_OPEN: check_in_at} if check_in_at else {}),
     }
 
 
-def replies_over_at(plan: Plan, zone: ZoneInfo) -> datetime:
+def rsvp_summary_time(plan: MeetingPlan, zone: ZoneInfo) -> datetime:
     """Return when organisers get the RSVP summary: just after the deadline.
 
     The summary waits for the end of quiet hours unless the meeting would start first.
     """
-    over = plan.reply_by + timedelta(seconds=1)
-    opening = over if is_open(over, zone) else next_opening(over, zone)
-    return opening if opening < plan.starts else over
+    after_deadline = plan.reply_by + timedelta(seconds=1)
+    send_at = (
+        after_deadline
+        if is_sending_time(after_deadline, zone)
+        else next_sending_start(after_deadline, zone)
+    )
+    return send_at if send_at < plan.starts else after_deadline
 
 
-def another_deadline(plan: Plan, now: datetime, zone: ZoneInfo) -> datetime:
+def extended_rsvp_deadline(plan: MeetingPlan, now: datetime, zone: ZoneInfo) -> datetime:
     """Return a new deadline: the old time of day on the next working day.
 
     Falls back to halfway to the start if the meeting would begin first.
     """
-    wanted = next_at(plan.reply_by.astimezone(zone).time(), now, zone)
-    if wanted < plan.starts:
-        return wanted
-    return halfway(now, plan.starts, zone)
+    deadline = next_weekday_at(plan.reply_by.astimezone(zone).time(), now, zone)
+    if deadline < plan.starts:
+        return deadline
+    return round_midpoint(now, plan.starts, zone)
 
 
-def calls_to_open(plan: Plan, zone: ZoneInfo) -> tuple[datetime, ...]:
+def check_in_reminder_times(plan: MeetingPlan, zone: ZoneInfo) -> tuple[datetime, ...]:
     """Return the four times at which staff are reminded to open check-in.
 
     They are the previous working day, the morning of the meeting, its start, and the next working
     morning, since attendance can be entered retroactively.
     """
-    day = plan.day(zone)
-    eve = datetime.combine(_working_day_before(day), DAY_BEFORE_AT, tzinfo=zone)
-    morning = datetime.combine(day, OPENS, tzinfo=zone)
+    day = plan.local_date(zone)
+    eve = datetime.combine(_working_day_before(day), REMINDER_TIME_OF_DAY, tzinfo=zone)
+    morning = datetime.combine(day, SENDING_STARTS, tzinfo=zone)
     return (
         eve.astimezone(UTC),
         min(morning, plan.starts - timedelta(hours=1)).astimezone(UTC),
         plan.starts,
-        next_opening(plan.starts + LONGEST, zone),
+        next_sending_start(plan.starts + MAX_MEETING_DURATION, zone),
     )
 
 
-def next_call_to_open(plan: Plan, now: datetime, zone: ZoneInfo) -> datetime | None:
+def next_check_in_reminder_time(
+    plan: MeetingPlan, now: datetime, zone: ZoneInfo
+) -> datetime | None:
     """Return when staff are next reminded to open check-in; None after the last time."""
-    return next((at for at in calls_to_open(plan, zone) if at > now), None)
+    return next((at for at in check_in_reminder_times(plan, zone) if at > now), None)
 
 
 def _working_day_before(day: date) -> date:

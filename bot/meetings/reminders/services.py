@@ -8,34 +8,46 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
 
-from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat, by_person, is_ahead
-from bot.meetings.reminders.rules import (
-    TO_COME,
-    Reminder,
-    another_deadline,
-    calls_to_open,
-    holds_until,
-    next_call_to_open,
-    reminders,
-    to_come,
+from bot.meetings.overview.rules import (
+    Meeting,
+    MeetingStatus,
+    Seat,
+    group_seats_by_person,
+    is_upcoming,
 )
-from bot.meetings.reminders.views import reminder, replies_over, to_open
-from bot.meetings.rsvp.rules import COMING, Answer, silent, takes_replies
-from bot.meetings.scheduling.views import promise
-from bot.quiet_hours import is_open, next_opening
+from bot.meetings.reminders.rules import (
+    ATTENDEE_REMINDERS,
+    MeetingReminder,
+    attendee_reminder_times,
+    check_in_reminder_times,
+    extended_rsvp_deadline,
+    next_check_in_reminder_time,
+    reminder_expiry_time,
+    upcoming_reminder_times,
+)
+from bot.meetings.reminders.views import (
+    meeting_reminder_notice,
+    open_check_in_reminder_notice,
+    rsvp_summary_notice,
+)
+from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, RsvpAnswer, is_rsvp_open, seats_without_rsvp
+from bot.meetings.scheduling.views import quorum_forecast_text
+from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.ui.request import Context, JobContext
 from bot.ui.screen import Screen
 
 
-def remind_to_reply(job: JobContext) -> None:
+def send_rsvp_reminder(job: JobContext) -> None:
     """Remind non-responders, outside quiet hours, if RSVPs are still open."""
     meeting = job.store.meetings.find(int(job.key))
-    if meeting is not None and takes_replies(meeting, job.now):
-        replies = job.store.replies.of_meeting(meeting.id)
-        _remind(job, Reminder.TO_REPLY, meeting, lambda s: s.organisation_id not in replies)
+    if meeting is not None and is_rsvp_open(meeting, job.now):
+        rsvps = job.store.rsvps.list_answers(meeting.id)
+        _send_or_postpone(
+            job, MeetingReminder.TO_REPLY, meeting, lambda seat: seat.organisation_id not in rsvps
+        )
 
 
-def remind_to_come(which: Reminder, job: JobContext) -> None:
+def send_attendee_reminder(reminder: MeetingReminder, job: JobContext) -> None:
     """Remind those who promised to attend, outside quiet hours.
 
     Does nothing if a later reminder is already due, or the meeting has started or is cancelled.
@@ -43,69 +55,84 @@ def remind_to_come(which: Reminder, job: JobContext) -> None:
     meeting = job.store.meetings.find(int(job.key))
     if meeting is None or meeting.status is MeetingStatus.CANCELLED:
         return
-    if _is_newest(job, which, meeting):
-        replies = job.store.replies.of_meeting(meeting.id)
-        _remind(job, which, meeting, lambda s: replies.get(s.organisation_id) in COMING)
+    if _is_latest_reminder(job, reminder, meeting):
+        rsvps = job.store.rsvps.list_answers(meeting.id)
+        _send_or_postpone(
+            job,
+            reminder,
+            meeting,
+            lambda seat: rsvps.get(seat.organisation_id) in ATTENDING_ANSWERS,
+        )
 
 
-def _is_newest(context: Context, which: Reminder, meeting: Meeting) -> bool:
-    choices = context.store.preparation.list_reminder_choices(meeting.id)
-    until = holds_until(which, meeting.plan, context.app.zone, choices)
-    return until is not None and context.now < until
+def _is_latest_reminder(context: Context, reminder: MeetingReminder, meeting: Meeting) -> bool:
+    overrides = context.store.agendas.list_reminder_overrides(meeting.id)
+    expires_at = reminder_expiry_time(reminder, meeting.plan, context.app.zone, overrides)
+    return expires_at is not None and context.now < expires_at
 
 
-def set_reminders(context: Context, meeting: Meeting) -> None:
+def reschedule_reminders(context: Context, meeting: Meeting) -> None:
     """Replace all reminder jobs of a meeting to match its current plan."""
-    drop_reminders(context, meeting, Reminder)
-    choices = context.store.preparation.list_reminder_choices(meeting.id)
-    wanted = reminders(meeting.plan, context.now, context.app.zone, choices)
-    _schedule(context, meeting, wanted)
+    cancel_reminders(context, meeting, MeetingReminder)
+    overrides = context.store.agendas.list_reminder_overrides(meeting.id)
+    times = upcoming_reminder_times(meeting.plan, context.now, context.app.zone, overrides)
+    _schedule_future_jobs(context, meeting, times)
 
 
-def set_chosen(context: Context, meeting: Meeting) -> None:
+def reschedule_attendee_reminders(context: Context, meeting: Meeting) -> None:
     """Replace the attendee reminder jobs to match the meeting's reminder settings."""
-    drop_reminders(context, meeting, TO_COME)
-    choices = context.store.preparation.list_reminder_choices(meeting.id)
-    _schedule(context, meeting, to_come(meeting.plan, context.app.zone, choices))
+    cancel_reminders(context, meeting, ATTENDEE_REMINDERS)
+    overrides = context.store.agendas.list_reminder_overrides(meeting.id)
+    _schedule_future_jobs(
+        context, meeting, attendee_reminder_times(meeting.plan, context.app.zone, overrides)
+    )
 
 
-def _schedule(context: Context, meeting: Meeting, wanted: Mapping[Reminder, datetime]) -> None:
-    for which, at in wanted.items():
+def _schedule_future_jobs(
+    context: Context, meeting: Meeting, times: Mapping[MeetingReminder, datetime]
+) -> None:
+    for reminder, at in times.items():
         if at > context.now:
-            context.store.jobs.schedule(which, str(meeting.id), at)
+            context.store.jobs.schedule(reminder, str(meeting.id), at)
 
 
-def drop_reminders(context: Context, meeting: Meeting, among: Iterable[Reminder]) -> None:
-    for which in among:
-        context.store.jobs.drop(which, str(meeting.id), context.now)
+def cancel_reminders(
+    context: Context, meeting: Meeting, reminders: Iterable[MeetingReminder]
+) -> None:
+    for reminder in reminders:
+        context.store.jobs.cancel(reminder, str(meeting.id), context.now)
 
 
-def tell_who_replied(job: JobContext) -> None:
+def send_rsvp_summary(job: JobContext) -> None:
     """After the RSVP deadline, send organisers the expected turnout and non-responders."""
     meeting = job.store.meetings.find(int(job.key))
-    if meeting is not None and is_ahead(meeting, job.now) and job.now > meeting.plan.reply_by:
-        about = f"{meeting.id}:{meeting.edition}"
-        job.notify_organisers(_who_replied(job, meeting), kind=Reminder.REPLIES_OVER, key=about)
+    if meeting is not None and is_upcoming(meeting, job.now) and job.now > meeting.plan.reply_by:
+        key = f"{meeting.id}:{meeting.edition}"
+        job.notify_organisers(
+            _build_rsvp_summary(job, meeting), kind=MeetingReminder.REPLIES_OVER, key=key
+        )
 
 
-def _who_replied(context: Context, meeting: Meeting) -> Screen:
+def _build_rsvp_summary(context: Context, meeting: Meeting) -> Screen:
     seats = context.store.meetings.list_seats()
-    replies = context.store.replies.of_meeting(meeting.id)
-    quiet = {seat.organisation_id for seat in silent(seats, replies)}
-    contacts = context.store.silent.list_contacts(quiet)
-    until = another_deadline(meeting.plan, context.now, context.app.zone)
-    return replies_over(meeting, promise(seats, replies), contacts, until=until)
+    rsvps = context.store.rsvps.list_answers(meeting.id)
+    non_responder_ids = {seat.organisation_id for seat in seats_without_rsvp(seats, rsvps)}
+    contacts = context.store.non_responders.list_contacts(non_responder_ids)
+    new_deadline = extended_rsvp_deadline(meeting.plan, context.now, context.app.zone)
+    return rsvp_summary_notice(
+        meeting, quorum_forecast_text(seats, rsvps), contacts, new_deadline=new_deadline
+    )
 
 
-def say_who_replied(context: Context, _person_id: int, key: str) -> Screen | bool:
+def refresh_rsvp_summary(context: Context, _person_id: int, key: str) -> Screen | bool:
     """Rebuild a queued summary; False if the meeting changed or is no longer upcoming."""
-    meeting = _as_planned(context, key)
-    if meeting is None or not is_ahead(meeting, context.now):
+    meeting = _find_unchanged_meeting(context, key)
+    if meeting is None or not is_upcoming(meeting, context.now):
         return False
-    return _who_replied(context, meeting)
+    return _build_rsvp_summary(context, meeting)
 
 
-def remind_to_open(job: JobContext) -> None:
+def send_check_in_reminder(job: JobContext) -> None:
     """Remind staff to open check-in and schedule the next such reminder.
 
     Does nothing once check-in has been opened or the meeting is cancelled.
@@ -113,94 +140,110 @@ def remind_to_open(job: JobContext) -> None:
     meeting = job.store.meetings.find(int(job.key))
     if meeting is None or meeting.status is not MeetingStatus.ANNOUNCED:
         return
-    if passed := _calls_so_far(job, meeting):
-        about = f"{meeting.id}:{meeting.edition}:{passed}"
-        job.notify_staff(_to_open(job, meeting), kind=Reminder.TO_OPEN, key=about)
-    set_next_call(job, meeting)
+    if due_count := _count_due_check_in_reminders(job, meeting):
+        key = f"{meeting.id}:{meeting.edition}:{due_count}"
+        job.notify_staff(
+            _build_check_in_reminder(job, meeting), kind=MeetingReminder.TO_OPEN, key=key
+        )
+    schedule_check_in_reminder(job, meeting)
 
 
-def set_next_call(context: Context, meeting: Meeting) -> None:
+def schedule_check_in_reminder(context: Context, meeting: Meeting) -> None:
     """Schedule the next reminder for staff to open check-in, if one is left."""
-    following = next_call_to_open(meeting.plan, context.now, context.app.zone)
-    if following is not None:
-        context.store.jobs.schedule(Reminder.TO_OPEN, str(meeting.id), following)
+    due_at = next_check_in_reminder_time(meeting.plan, context.now, context.app.zone)
+    if due_at is not None:
+        context.store.jobs.schedule(MeetingReminder.TO_OPEN, str(meeting.id), due_at)
 
 
-def remind_still_to_open(context: Context, _person_id: int, key: str) -> Screen | bool:
+def refresh_check_in_reminder(context: Context, _person_id: int, key: str) -> Screen | bool:
     """Rebuild a queued reminder to open check-in, or return False to drop it.
 
     It is dropped if the meeting's plan or status has changed, or a later reminder is due.
     """
-    meeting = _as_planned(context, key)
+    meeting = _find_unchanged_meeting(context, key)
     if meeting is None or meeting.status is not MeetingStatus.ANNOUNCED:
         return False
-    is_last = key.endswith(f":{_calls_so_far(context, meeting)}")
-    return is_last and _to_open(context, meeting)
+    is_latest = key.endswith(f":{_count_due_check_in_reminders(context, meeting)}")
+    return is_latest and _build_check_in_reminder(context, meeting)
 
 
-def _calls_so_far(context: Context, meeting: Meeting) -> int:
-    return sum(at <= context.now for at in calls_to_open(meeting.plan, context.app.zone))
+def _count_due_check_in_reminders(context: Context, meeting: Meeting) -> int:
+    return sum(at <= context.now for at in check_in_reminder_times(meeting.plan, context.app.zone))
 
 
-def _to_open(context: Context, meeting: Meeting) -> Screen:
-    is_day = context.today >= meeting.plan.day(context.app.zone)
-    return to_open(meeting, context.now, is_day=is_day)
+def _build_check_in_reminder(context: Context, meeting: Meeting) -> Screen:
+    has_day_come = context.today >= meeting.plan.local_date(context.app.zone)
+    return open_check_in_reminder_notice(meeting, context.now, has_day_come=has_day_come)
 
 
-def _remind(
-    job: JobContext, which: Reminder, meeting: Meeting, concerns: Callable[[Seat], bool]
+def _send_or_postpone(
+    job: JobContext,
+    reminder: MeetingReminder,
+    meeting: Meeting,
+    includes_seat: Callable[[Seat], bool],
 ) -> None:
     """Send now, or after quiet hours. Skip the reminder if that would be too late."""
-    if is_open(job.now, job.app.zone):
-        _remind_now(job, which, meeting, concerns)
+    if is_sending_time(job.now, job.app.zone):
+        _send_reminder(job, reminder, meeting, includes_seat)
         return
-    event = meeting.plan.reply_by if which is Reminder.TO_REPLY else meeting.plan.starts
-    opening = next_opening(job.now, job.app.zone)
-    if opening < event:
-        job.store.jobs.schedule(which, job.key, opening)
+    deadline = (
+        meeting.plan.reply_by if reminder is MeetingReminder.TO_REPLY else meeting.plan.starts
+    )
+    quiet_hours_end = next_sending_start(job.now, job.app.zone)
+    if quiet_hours_end < deadline:
+        job.store.jobs.schedule(reminder, job.key, quiet_hours_end)
 
 
-def _remind_now(
-    job: JobContext, which: Reminder, meeting: Meeting, concerns: Callable[[Seat], bool]
+def _send_reminder(
+    job: JobContext, kind: MeetingReminder, meeting: Meeting, includes_seat: Callable[[Seat], bool]
 ) -> None:
-    members = [m for m in job.store.meetings.list_members() if concerns(m.seat)]
-    about, replies = f"{meeting.id}:{meeting.edition}", job.store.replies.of_meeting(meeting.id)
-    for person, seats in by_person(members).items():
+    invitees = [
+        invitee for invitee in job.store.meetings.list_invitees() if includes_seat(invitee.seat)
+    ]
+    key, rsvps = f"{meeting.id}:{meeting.edition}", job.store.rsvps.list_answers(meeting.id)
+    for person, seats in group_seats_by_person(invitees).items():
         job.notify(
-            person, reminder(which, meeting, seats, replies, now=job.now), kind=which, key=about
+            person,
+            meeting_reminder_notice(kind, meeting, seats, rsvps, now=job.now),
+            kind=kind,
+            key=key,
         )
 
 
-def is_reply_awaited(context: Context, person_id: int, key: str) -> bool:
+def is_rsvp_reminder_relevant(context: Context, person_id: int, key: str) -> bool:
     """Return whether the plan is unchanged, RSVPs are open and the person still owes one."""
-    meeting = _as_planned(context, key)
-    if meeting is None or not takes_replies(meeting, context.now):
+    meeting = _find_unchanged_meeting(context, key)
+    if meeting is None or not is_rsvp_open(meeting, context.now):
         return False
-    return None in _answers(context, person_id, meeting)
+    return None in _person_answers(context, person_id, meeting)
 
 
-def is_expected(which: Reminder, context: Context, person_id: int, about: str) -> bool:
+def is_attendee_reminder_relevant(
+    reminder: MeetingReminder, context: Context, person_id: int, key: str
+) -> bool:
     """Return whether a queued attendee reminder should still be sent.
 
     The meeting must be upcoming and unchanged, one of the person's organisations must be attending,
     and no later reminder may be due.
     """
-    meeting = _as_planned(context, about)
-    if meeting is None or not is_ahead(meeting, context.now):
+    meeting = _find_unchanged_meeting(context, key)
+    if meeting is None or not is_upcoming(meeting, context.now):
         return False
-    is_coming = not COMING.isdisjoint(_answers(context, person_id, meeting))
-    return is_coming and _is_newest(context, which, meeting)
+    is_coming = not ATTENDING_ANSWERS.isdisjoint(_person_answers(context, person_id, meeting))
+    return is_coming and _is_latest_reminder(context, reminder, meeting)
 
 
-def _as_planned(context: Context, about: str) -> Meeting | None:
+def _find_unchanged_meeting(context: Context, key: str) -> Meeting | None:
     """Return None if the meeting changed: the change notice supersedes the reminder."""
-    meeting_id, edition, *_ = about.split(":")
+    meeting_id, version, *_ = key.split(":")
     meeting = context.store.meetings.get(int(meeting_id))
-    return meeting if edition == str(meeting.edition) else None
+    return meeting if version == str(meeting.edition) else None
 
 
-def _answers(context: Context, person_id: int, meeting: Meeting) -> set[Answer | None]:
+def _person_answers(context: Context, person_id: int, meeting: Meeting) -> set[RsvpAnswer | None]:
     """Return the RSVPs of a person's organisations, with None for a missing one."""
-    replies = context.store.replies.of_meeting(meeting.id)
-    mine = context.store.organisations.list_of(person_id)
-    return {replies.get(organisation.id) for organisation in mine if organisation.is_confirmed}
+    rsvps = context.store.rsvps.list_answers(meeting.id)
+    organisations = context.store.organisations.list_for_person(person_id)
+    return {
+        rsvps.get(organisation.id) for organisation in organisations if organisation.is_confirmed
+    }

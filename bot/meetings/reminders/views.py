@@ -8,68 +8,79 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from bot.meetings import callbacks
-from bot.meetings.attendance.views import open_button
-from bot.meetings.overview.rules import Meeting, Plan, Seat
-from bot.meetings.overview.views import card_of, more_of, plan_lines, with_card
-from bot.meetings.reminders.rules import TO_COME, Reminder, come_at, is_on
-from bot.meetings.rsvp.rules import Answer, Forecast
-from bot.people.non_responders.rules import Contact
-from bot.people.non_responders.views import MOST as MOST_TO_PHONE
-from bot.people.non_responders.views import contact_line, silent_button
-from bot.ui.feature import IN_DANGER, TODAY, Task
-from bot.ui.pending_responses import Matter
+from bot.meetings.attendance.views import open_check_in_button
+from bot.meetings.overview.rules import Meeting, MeetingPlan, Seat
+from bot.meetings.overview.views import (
+    meeting_info_buttons,
+    meeting_summary_paragraphs,
+    notice_with_meeting_card,
+    time_and_venue_lines,
+)
+from bot.meetings.reminders.rules import (
+    ATTENDEE_REMINDERS,
+    MeetingReminder,
+    attendee_reminder_time,
+    is_reminder_enabled,
+)
+from bot.meetings.rsvp.rules import QuorumForecast, RsvpAnswer
+from bot.people.non_responders.rules import PhoneContact
+from bot.people.non_responders.views import (
+    MAX_CONTACTS_ON_CARD,
+    non_responders_button,
+    phone_contact_line,
+)
+from bot.ui.feature import PRIORITY_AT_RISK, PRIORITY_TODAY, Task
+from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import Button, Screen, Text, screen
 
 
-def unanswered(meeting: Meeting) -> Task:
-    """Return the task that asks a representative to RSVP by the deadline."""
-    button = Button(Text("desk-meeting-open"), callbacks.OpenMeeting(meeting.id))
-    return Task(meeting.plan.reply_by, Text.of("desk-meeting", title=meeting.title), button)
-
-
-def under_way(meeting: Meeting) -> Task:
-    run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
+def meeting_in_progress_task(meeting: Meeting) -> Task:
+    manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
     text = Text.of("desk-meeting-under-way", title=meeting.title)
-    return Task(None, text, run, place=TODAY)
+    return Task(None, text, manage, priority=PRIORITY_TODAY)
 
 
-def in_danger(
-    meeting: Meeting, expected: Forecast, contacts: Sequence[Contact], *, takes_replies: bool
+def quorum_at_risk_task(
+    meeting: Meeting,
+    forecast: QuorumForecast,
+    contacts: Sequence[PhoneContact],
+    *,
+    is_rsvp_open: bool,
 ) -> Task:
     """Return the staff task showing promised and needed attendance, and whom to phone."""
-    lines = tuple(contact_line(each) for each in contacts)
+    lines = tuple(phone_contact_line(contact) for contact in contacts)
     text = Text.of(
         "desk-quorum-phone" if lines else "desk-quorum-move",
         title=meeting.title,
         at=meeting.plan.starts,
-        promised=expected.promised,
-        needed=expected.needed,
+        promised=forecast.promised,
+        needed=forecast.needed,
         lines=lines,
     )
-    who = Button(Text("meeting-who-answered-button"), callbacks.OpenReplies(meeting.id))
+    show_rsvps = Button(Text("meeting-who-answered-button"), callbacks.ShowRsvps(meeting.id))
     if not lines:
-        run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
-        return Task(None, text, run, place=IN_DANGER)
-    remind = _remind(meeting, takes_replies=takes_replies)
-    return Task(None, text, remind, instead=who, place=IN_DANGER)
+        manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
+        return Task(None, text, manage, priority=PRIORITY_AT_RISK)
+    remind = _remind_or_extend_button(meeting, is_rsvp_open=is_rsvp_open)
+    return Task(None, text, remind, secondary_button=show_rsvps, priority=PRIORITY_AT_RISK)
 
 
-def _remind(meeting: Meeting, *, takes_replies: bool) -> Button:
-    if takes_replies:
-        return silent_button(Matter.MEETING, meeting.id)
-    return Button(Text("meeting-extend"), callbacks.ExtendReplies(meeting.id))
+def _remind_or_extend_button(meeting: Meeting, *, is_rsvp_open: bool) -> Button:
+    if is_rsvp_open:
+        return non_responders_button(ResponseKind.MEETING, meeting.id)
+    return Button(Text("meeting-extend"), callbacks.ExtendRsvpDeadline(meeting.id))
 
 
-def replies_due(meeting: Meeting, silent: int) -> Task:
-    text = Text.of("desk-replies-due", title=meeting.title, count=silent)
-    return Task(meeting.plan.reply_by, text, _remind(meeting, takes_replies=True))
+def missing_rsvps_task(meeting: Meeting, non_responder_count: int) -> Task:
+    text = Text.of("desk-replies-due", title=meeting.title, count=non_responder_count)
+    return Task(meeting.plan.reply_by, text, _remind_or_extend_button(meeting, is_rsvp_open=True))
 
 
-def reminder(
-    which: Reminder,
+def meeting_reminder_notice(
+    reminder: MeetingReminder,
     meeting: Meeting,
     seats: Sequence[Seat],
-    replies: Mapping[int, Answer],
+    rsvps: Mapping[int, RsvpAnswer],
     *,
     now: datetime,
 ) -> Screen:
@@ -77,81 +88,95 @@ def reminder(
 
     Reminders in the last hours show only the start and the place or link that matches the RSVP.
     """
-    if which is Reminder.TO_REPLY:
+    if reminder is MeetingReminder.TO_REPLY:
         names = ", ".join(seat.name for seat in seats)
-        said = Text.of("meeting-remind-reply", names=names, until=meeting.plan.reply_by)
-        return with_card(said, meeting, seats, now=now)
-    if which in {Reminder.SOON, Reminder.HOUR_BEFORE}:
-        answers = {replies.get(seat.organisation_id) for seat in seats}
-        way = Text.of("meeting-card", title=meeting.title, lines=_way(meeting.plan, answers))
-        return screen(Text("meeting-remind"), way, buttons=more_of(meeting))
-    return screen(Text("meeting-remind"), *card_of(meeting), buttons=more_of(meeting))
+        text = Text.of("meeting-remind-reply", names=names, until=meeting.plan.reply_by)
+        return notice_with_meeting_card(text, meeting, seats, now=now)
+    if reminder in {MeetingReminder.SOON, MeetingReminder.HOUR_BEFORE}:
+        answers = {rsvps.get(seat.organisation_id) for seat in seats}
+        directions = Text.of(
+            "meeting-card", title=meeting.title, lines=_joining_lines(meeting.plan, answers)
+        )
+        return screen(Text("meeting-remind"), directions, buttons=meeting_info_buttons(meeting))
+    return screen(
+        Text("meeting-remind"),
+        *meeting_summary_paragraphs(meeting),
+        buttons=meeting_info_buttons(meeting),
+    )
 
 
-def _way(plan: Plan, answers: Collection[Answer | None]) -> tuple[Text, ...]:
-    is_online = Answer.ONLINE in answers or not plan.place
-    is_there = answers != {Answer.ONLINE}
-    shown = replace(plan, place=plan.place * is_there, link=plan.link * is_online)
-    when, _held, *way = plan_lines(shown)
-    return when, *way
+def _joining_lines(plan: MeetingPlan, answers: Collection[RsvpAnswer | None]) -> tuple[Text, ...]:
+    is_online = RsvpAnswer.ONLINE in answers or not plan.place
+    is_in_person = answers != {RsvpAnswer.ONLINE}
+    relevant_plan = replace(plan, place=plan.place * is_in_person, link=plan.link * is_online)
+    when, _format, *venue = time_and_venue_lines(relevant_plan)
+    return when, *venue
 
 
-def replies_over(
-    meeting: Meeting, promised: Text, contacts: Sequence[Contact], *, until: datetime
+def rsvp_summary_notice(
+    meeting: Meeting,
+    forecast_text: Text,
+    contacts: Sequence[PhoneContact],
+    *,
+    new_deadline: datetime,
 ) -> Screen:
     """Build the notice to organisers that RSVPs have closed.
 
     If there are `contacts` of non-responders, lists them and offers an extension to `new_deadline`.
     """
-    run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
-    over = Text.of("meeting-replies-over", title=meeting.title, at=meeting.plan.starts)
+    manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
+    heading = Text.of("meeting-replies-over", title=meeting.title, at=meeting.plan.starts)
     if not contacts:
-        return screen(over, promised, Text("meeting-replies-all"), buttons=[[run]])
-    shown = contacts[:MOST_TO_PHONE]
-    lines = [contact_line(each) for each in shown]
-    rest = len(contacts) - len(shown)
-    more = [Text.of("silent-more", count=rest)] if rest else []
+        return screen(heading, forecast_text, Text("meeting-replies-all"), buttons=[[manage]])
+    listed = contacts[:MAX_CONTACTS_ON_CARD]
+    lines = [phone_contact_line(contact) for contact in listed]
+    omitted_count = len(contacts) - len(listed)
+    more = [Text.of("silent-more", count=omitted_count)] if omitted_count else []
     missing = Text.of("meeting-replies-missing", count=len(contacts), lines=(*lines, *more))
-    extend = Button(Text("meeting-extend"), callbacks.ExtendReplies(meeting.id))
-    who = Button(Text("meeting-who-answered-button"), callbacks.OpenReplies(meeting.id))
+    extend = Button(Text("meeting-extend"), callbacks.ExtendRsvpDeadline(meeting.id))
+    show_rsvps = Button(Text("meeting-who-answered-button"), callbacks.ShowRsvps(meeting.id))
     return screen(
-        over,
-        promised,
+        heading,
+        forecast_text,
         missing,
-        Text.of("meeting-extend-until", until=until),
-        buttons=[[extend], [who], [run]],
+        Text.of("meeting-extend-until", until=new_deadline),
+        buttons=[[extend], [show_rsvps], [manage]],
     )
 
 
-def choices(meeting: Meeting, chosen: Mapping[str, bool], zone: ZoneInfo) -> Screen:
+def reminder_settings_screen(
+    meeting: Meeting, overrides: Mapping[str, bool], zone: ZoneInfo
+) -> Screen:
     """Build the list of attendee reminders with their times and on/off buttons."""
     lines, buttons = [], []
-    for which in TO_COME:
-        name = Text(f"meeting-reminder-{which.name.lower().replace('_', '-')}")
-        state = "on" if is_on(which, chosen) else "off"
-        at = come_at(which, meeting.plan, zone)
+    for reminder in ATTENDEE_REMINDERS:
+        name = Text(f"meeting-reminder-{reminder.name.lower().replace('_', '-')}")
+        state = "on" if is_reminder_enabled(reminder, overrides) else "off"
+        at = attendee_reminder_time(reminder, meeting.plan, zone)
         lines.append(Text.of(f"reminders-{state}", name=name, at=at))
         label = Text.of(f"reminders-turn-{state}", name=name)
-        buttons.append([Button(label, callbacks.ChooseReminder(meeting.id, which))])
+        buttons.append([Button(label, callbacks.ToggleReminder(meeting.id, reminder))])
     return screen(
         Text.of("reminders-of", title=meeting.title, lines=tuple(lines)),
-        buttons=[*buttons, [Button(Text("meeting-manage"), callbacks.Manage(meeting.id))]],
+        buttons=[*buttons, [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))]],
     )
 
 
-def to_open(meeting: Meeting, now: datetime, *, is_day: bool) -> Screen:
+def open_check_in_reminder_notice(meeting: Meeting, now: datetime, *, has_day_come: bool) -> Screen:
     """Build the reminder for staff to open check-in, with its button if `has_day_come`."""
-    run = Button(Text("meeting-manage"), callbacks.Manage(meeting.id))
-    said = Text.of(
-        f"meeting-to-open-{_when(meeting, now, is_day=is_day)}",
+    manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
+    text = Text.of(
+        f"meeting-to-open-{_timing_variant(meeting, now, has_day_come=has_day_come)}",
         title=meeting.title,
         at=meeting.plan.starts,
     )
-    return screen(said, buttons=[[open_button(meeting, now)] if is_day else [], [run]])
+    return screen(
+        text, buttons=[[open_check_in_button(meeting, now)] if has_day_come else [], [manage]]
+    )
 
 
-def _when(meeting: Meeting, now: datetime, *, is_day: bool) -> str:
-    if not is_day:
+def _timing_variant(meeting: Meeting, now: datetime, *, has_day_come: bool) -> str:
+    if not has_day_come:
         return "ahead"
     if meeting.plan.is_past(now):
         return "past"

@@ -5,237 +5,299 @@ from __future__ import annotations
 from functools import partial
 
 from bot.meetings import callbacks
-from bot.meetings.overview.handlers import card_for, open_for, own_seat, own_seats
-from bot.meetings.overview.rules import Seat, by_person, is_ahead
-from bot.meetings.overview.services import seats_of
-from bot.meetings.overview.views import done, told
-from bot.meetings.reminders.rules import Reminder
-from bot.meetings.reminders.views import reminder
+from bot.meetings.overview.handlers import show_meeting_for_organisation
+from bot.meetings.overview.rules import Seat, group_seats_by_person, is_upcoming
+from bot.meetings.overview.services import (
+    get_own_seat,
+    list_own_seats,
+    list_person_seats,
+    load_meeting_card,
+)
+from bot.meetings.overview.views import notice_with_meeting_button, prepend_paragraph
+from bot.meetings.reminders.rules import MeetingReminder
+from bot.meetings.reminders.views import meeting_reminder_notice
 from bot.meetings.rsvp import views
 from bot.meetings.rsvp.rules import (
-    Answer,
-    check_may_enter,
-    check_may_reply,
-    meant,
+    RsvpAnswer,
+    check_can_rsvp,
+    check_can_rsvp_on_behalf,
+    guess_rsvp_answers,
+    is_rsvp_open,
+    list_rsvps,
     possible_answers,
-    replied,
-    silent,
-    takes_replies,
+    seats_without_rsvp,
 )
-from bot.people.non_responders.handlers import show_silent
+from bot.people.non_responders.handlers import show_non_responders_for
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
-from bot.ui.feature import Feature, PersonalData, Quoted, Route, always_send
+from bot.ui.feature import Feature, PersonalData, QuotedMessage, Route, always_send
 from bot.ui.i18n import Language
-from bot.ui.parsing.rich_text import words
-from bot.ui.pending_responses import Awaited, Awaits, Entered, Matter, Owed, Reminders
+from bot.ui.parsing.rich_text import strip_html
+from bot.ui.pending_responses import (
+    PendingResponse,
+    PendingResponseHooks,
+    PendingResponseList,
+    RecordedResponse,
+    Reminders,
+    ResponseKind,
+)
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text
 
 
-def reply(request: Request, callback: callbacks.Reply) -> Screen:
+def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
     """Save an organisation's RSVP and, if it changed, notify its other representatives."""
     meeting = request.store.meetings.get(callback.meeting_id)
-    seat = own_seat(request, callback.organisation_id)
-    check_may_reply(meeting, callback.answer, now=request.now)
-    said = views.taken(meeting, seat, callback.answer)
-    if request.store.replies.record(
-        meeting.id, seat.organisation_id, callback.answer, by=request.actor.id, now=request.now
+    seat = get_own_seat(request, callback.organisation_id)
+    check_can_rsvp(meeting, callback.answer, now=request.now)
+    receipt = views.rsvp_recorded_text(meeting, seat, callback.answer)
+    if request.store.rsvps.save(
+        meeting.id,
+        seat.organisation_id,
+        callback.answer,
+        actor_id=request.actor.id,
+        now=request.now,
     ):
-        _follow(request, callback, told(said, meeting))
-    shown = done(said, card_for(request, meeting, own_seats(request)))
+        _audit_and_notify(request, callback, notice_with_meeting_button(receipt, meeting))
+    card = prepend_paragraph(receipt, load_meeting_card(request, meeting, list_own_seats(request)))
     return (
-        _with_way_for_colleague(request, seat, shown) if callback.answer is Answer.DEPUTY else shown
+        _add_colleague_invitation(request, seat, card)
+        if callback.answer is RsvpAnswer.DEPUTY
+        else card
     )
 
 
-def _with_way_for_colleague(request: Request, seat: Seat, shown: Screen) -> Screen:
+def _add_colleague_invitation(request: Request, seat: Seat, card: Screen) -> Screen:
     organisation = request.store.organisations.get(seat.organisation_id)
     people = request.store.organisations.list_representatives(organisation.id)
-    names = [each.name for each in people if each.person_id != request.actor.id]
-    particulars = organisation.particulars
-    words = views.invitation(particulars.short_name, particulars.inn)
-    invitation = request.app.renderer.texts.plain(words, request.language)
-    door = request.actor.address.channel
-    share = views.share_button(request.app, invitation, door=door)
-    return views.with_colleague(shown, names, share)
+    names = [person.name for person in people if person.person_id != request.actor.id]
+    requisites = organisation.details
+    text = views.colleague_invitation_text(requisites.short_name, requisites.inn)
+    invitation = request.app.renderer.translator.to_plain_text(text, request.language)
+    channel = request.actor.address.channel
+    share = views.share_button(request.app, invitation, channel=channel)
+    return views.add_colleague_instructions(card, names, share)
 
 
-def _follow(request: Request, callback: callbacks.Reply, said: Screen) -> None:
-    link = request.audit(
+def _audit_and_notify(request: Request, callback: callbacks.RecordRsvp, receipt: Screen) -> None:
+    entry_hash = request.audit(
         "meeting answered",
         meeting=callback.meeting_id,
         organisation=callback.organisation_id,
         answer=callback.answer,
     )
-    request.give_receipt(said, key=link)
+    request.queue_receipt(receipt, key=entry_hash)
     for colleague in request.store.organisations.list_representatives(callback.organisation_id):
         if colleague.person_id != request.actor.id:
-            request.notify(colleague, said, kind="meeting answered", key=link)
+            request.notify(colleague, receipt, kind="meeting answered", key=entry_hash)
 
 
-def open_replies(
-    request: Request, callback: callbacks.OpenReplies | callbacks.OpenAnswers
-) -> Screen:
+def show_rsvps(request: Request, callback: callbacks.ShowRsvps | callbacks.ShowRsvpsPage) -> Screen:
     """Show who is coming. Those who run the meeting also see declines and whom to phone."""
     meeting = request.store.meetings.get(callback.meeting_id)
     seats = request.store.meetings.list_seats()
-    replies, sources = _replies(request, meeting.id)
-    found = replied(seats, replies, sources)
-    page = callback.page if isinstance(callback, callbacks.OpenAnswers) else 0
-    if not request.may(Permission.RUN_MEETINGS, meeting_id=meeting.id):
-        return views.who_comes(meeting, found, page=page)
-    quiet = {seat.organisation_id for seat in silent(seats, replies)}
-    lost = request.store.silent.list_lost(quiet) if request.may(Permission.ENTER_ANSWERS) else []
-    return views.who_answered(meeting, found, lost, silent=len(quiet), page=page)
+    rsvps, sources = _load_answers_and_sources(request, meeting.id)
+    entries = list_rsvps(seats, rsvps, sources)
+    page = callback.page if isinstance(callback, callbacks.ShowRsvpsPage) else 0
+    if not request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id):
+        return views.attendees_screen(meeting, entries, page=page)
+    non_responder_ids = {seat.organisation_id for seat in seats_without_rsvp(seats, rsvps)}
+    unreachable = (
+        request.store.non_responders.list_unreachable(non_responder_ids)
+        if request.has_permission(Permission.RECORD_RESPONSES)
+        else []
+    )
+    return views.all_rsvps_screen(
+        meeting, entries, unreachable, non_responder_count=len(non_responder_ids), page=page
+    )
 
 
-def _replies(context: Context, meeting_id: int) -> tuple[dict[int, Answer], dict[int, str]]:
-    store = context.store.replies
-    return store.of_meeting(meeting_id), store.sources(meeting_id)
+def _load_answers_and_sources(
+    context: Context, meeting_id: int
+) -> tuple[dict[int, RsvpAnswer], dict[int, str]]:
+    repository = context.store.rsvps
+    return repository.list_answers(meeting_id), repository.list_sources(meeting_id)
 
 
-def open_silent(request: Request, callback: callbacks.OfMeeting) -> Screen:
-    return show_silent(request, Matter.MEETING, callback.meeting_id)
+def show_rsvp_non_responders(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+    return show_non_responders_for(request, ResponseKind.MEETING, callback.meeting_id)
 
 
-def _look(context: Context, meeting_id: int) -> Awaited:
+def _load_pending_rsvps(context: Context, meeting_id: int) -> PendingResponseList:
     """Return the non-responders and the organisations whose RSVP staff may replace.
 
     After the deadline that is everyone, because changes can then only be made through staff.
     """
     meeting, now = context.store.meetings.get(meeting_id), context.now
-    replies, sources = _replies(context, meeting.id)
-    theirs = {} if takes_replies(meeting, now) else replies
-    answers = (a for a in possible_answers(meeting.plan) if a is not Answer.DEPUTY)
-    return Awaited(
+    rsvps, sources = _load_answers_and_sources(context, meeting.id)
+    overridable = {} if is_rsvp_open(meeting, now) else rsvps
+    answers = (
+        answer for answer in possible_answers(meeting.plan) if answer is not RsvpAnswer.DEPUTY
+    )
+    return PendingResponseList(
         Text.of("as-is", text=meeting.title),
-        Button(Text("meeting-who-answered-button"), callbacks.OpenReplies(meeting.id)),
+        Button(Text("meeting-who-answered-button"), callbacks.ShowRsvps(meeting.id)),
         [
-            Owed(id_, id_, meeting.called_at, entered=views.reply_of(id_, replies, sources))
+            PendingResponse(
+                id_,
+                id_,
+                meeting.called_at,
+                manual_response=views.rsvp_answer_text(id_, rsvps, sources),
+            )
             for id_ in (seat.organisation_id for seat in context.store.meetings.list_seats())
-            if id_ not in replies or id_ in sources or id_ in theirs
+            if id_ not in rsvps or id_ in sources or id_ in overridable
         ],
         {answer.value: Text(f"meeting-entered-{answer}") for answer in answers}
-        if is_ahead(meeting, now)
+        if is_upcoming(meeting, now)
         else {},
     )
 
 
-def _remind(context: Context, meeting_id: int) -> Reminders:
+def _build_rsvp_reminders(context: Context, meeting_id: int) -> Reminders:
     meeting = context.store.meetings.get(meeting_id)
-    if not takes_replies(meeting, context.now):
+    if not is_rsvp_open(meeting, context.now):
         return ()
-    replies = context.store.replies.of_meeting(meeting.id)
-    members = context.store.meetings.list_members()
-    quiet = by_person([m for m in members if m.seat.organisation_id not in replies])
-    said = partial(reminder, Reminder.TO_REPLY, meeting, now=context.now)
+    rsvps = context.store.rsvps.list_answers(meeting.id)
+    invitees = context.store.meetings.list_invitees()
+    non_responders = group_seats_by_person(
+        [invitee for invitee in invitees if invitee.seat.organisation_id not in rsvps]
+    )
+    build_notice = partial(
+        meeting_reminder_notice, MeetingReminder.TO_REPLY, meeting, now=context.now
+    )
     return [
-        (person, said(quiet[person], replies)) for person in context.store.silent.reached(quiet)
+        (person, build_notice(non_responders[person], rsvps))
+        for person in context.store.non_responders.filter_reachable(non_responders)
     ]
 
 
-def _is_silent(context: Context, meeting_id: int, person_id: int) -> bool:
+def _is_rsvp_pending(context: Context, meeting_id: int, person_id: int) -> bool:
     meeting = context.store.meetings.get(meeting_id)
-    replies = context.store.replies.of_meeting(meeting.id)
-    mine = seats_of(context, person_id)
-    return takes_replies(meeting, context.now) and any(
-        seat.organisation_id not in replies for seat in mine
+    rsvps = context.store.rsvps.list_answers(meeting.id)
+    seats = list_person_seats(context, person_id)
+    return is_rsvp_open(meeting, context.now) and any(
+        seat.organisation_id not in rsvps for seat in seats
     )
 
 
-def _enter(
+def _record_rsvp_on_behalf(
     request: Request, meeting_id: int, organisation_id: int, answer: str, source: str
-) -> Entered:
-    meeting, reply = request.store.meetings.get(meeting_id), Answer(answer)
-    check_may_enter(meeting, reply, now=request.now)
-    by, now = request.actor.id, request.now
-    if not request.store.replies.record(
-        meeting.id, organisation_id, reply, by=by, now=now, source=source
+) -> RecordedResponse:
+    meeting, rsvp_answer = request.store.meetings.get(meeting_id), RsvpAnswer(answer)
+    check_can_rsvp_on_behalf(meeting, rsvp_answer, now=request.now)
+    actor_id, now = request.actor.id, request.now
+    if not request.store.rsvps.save(
+        meeting.id, organisation_id, rsvp_answer, actor_id=actor_id, now=now, source=source
     ):
         raise Refusal("silent-entered-already")
     seats = request.store.meetings.list_seats()
     seat = next(seat for seat in seats if seat.organisation_id == organisation_id)
-    return Entered(organisation_id, views.entered(meeting, seat, reply, source, now=now))
+    return RecordedResponse(
+        organisation_id, views.rsvp_entered_notice(meeting, seat, rsvp_answer, source, now=now)
+    )
 
 
-AWAITS = Awaits(
-    may_see=lambda request, meeting_id: request.may(Permission.RUN_MEETINGS, meeting_id=meeting_id),
-    look=_look,
-    remind=_remind,
-    holds=_is_silent,
-    enter=_enter,
+PENDING_RSVP_HOOKS = PendingResponseHooks(
+    can_view=lambda request, meeting_id: request.has_permission(
+        Permission.RUN_MEETINGS, meeting_id=meeting_id
+    ),
+    list_pending=_load_pending_rsvps,
+    build_reminders=_build_rsvp_reminders,
+    is_pending_for=_is_rsvp_pending,
+    record_response=_record_rsvp_on_behalf,
 )
 
 
-def offer_reply(request: Request, unaddressed_id: int) -> Screen | None:
+def suggest_rsvp(request: Request, free_message_id: int) -> Screen | None:
     """Offer RSVP buttons if a saved free message reads like an RSVP; else return None.
 
     Requires exactly one meeting that awaits the user's answer, or else exactly one that is open for
     RSVPs.
     """
-    messages = request.store.unaddressed.get(unaddressed_id, request.actor.id).messages
-    latest = (meant(words(messages[number])) for number in sorted(messages, key=int, reverse=True))
-    answers = next(filter(None, latest), ())
-    seats = own_seats(request) if answers else ()
-    if not seats or not request.may(Permission.REPLY_TO_MEETINGS):
+    messages = request.store.free_messages.get(free_message_id, request.actor.id).messages
+    guesses = (
+        guess_rsvp_answers(strip_html(messages[message_id]))
+        for message_id in sorted(messages, key=int, reverse=True)
+    )
+    answers = next(filter(None, guesses), ())
+    seats = list_own_seats(request) if answers else ()
+    if not seats or not request.has_permission(Permission.RSVP):
         return None
-    store, now = request.store.meetings, request.now
-    open_ = [meeting for meeting in store.list_ahead() if takes_replies(meeting, now)]
-    waiting = store.list_awaiting(request.actor.id, now)
-    for found in (waiting, open_):
-        if len(found) == 1:
-            return views.is_it_a_reply(found[0], seats, answers, now=now)
+    repository, now = request.store.meetings, request.now
+    open_meetings = [meeting for meeting in repository.list_active() if is_rsvp_open(meeting, now)]
+    unanswered = repository.list_awaiting_rsvp(request.actor.id, now)
+    for candidates in (unanswered, open_meetings):
+        if len(candidates) == 1:
+            return views.rsvp_suggestion_screen(candidates[0], seats, answers, now=now)
     return None
 
 
-def say_it_is_no_reply(request: Request, text: str, quoted: Quoted) -> Screen | None:
+def rsvp_reply_hint(request: Request, text: str, quoted: QuotedMessage) -> Screen | None:
     """Explain that a typed reply is not an RSVP, and offer the matching buttons.
 
     Returns None unless the text reads like an RSVP and refers to exactly one meeting that is open
     for RSVPs.
     """
-    answers, seats = meant(text), own_seats(request)
-    if not answers or not seats or not request.may(Permission.REPLY_TO_MEETINGS):
+    answers, seats = guess_rsvp_answers(text), list_own_seats(request)
+    if not answers or not seats or not request.has_permission(Permission.RSVP):
         return None
-    store, now = request.store.meetings, request.now
-    about = {
+    repository, now = request.store.meetings, request.now
+    meeting_ids = {
         callback.meeting_id
-        for callback in quoted.presses
-        if isinstance(callback, callbacks.OfMeeting)
+        for callback in quoted.callbacks
+        if isinstance(callback, callbacks.MeetingCallback)
     }
-    found = [store.get(each) for each in about] or store.list_awaiting(request.actor.id, now)
-    open_ = [meeting for meeting in found if takes_replies(meeting, now)]
-    return views.no_reply(open_[0], seats, answers, now=now) if len(open_) == 1 else None
+    candidates = [
+        repository.get(meeting_id) for meeting_id in meeting_ids
+    ] or repository.list_awaiting_rsvp(request.actor.id, now)
+    open_meetings = [meeting for meeting in candidates if is_rsvp_open(meeting, now)]
+    return (
+        views.rsvp_hint_screen(open_meetings[0], seats, answers, now=now)
+        if len(open_meetings) == 1
+        else None
+    )
 
 
-def tabulate(context: Context, language: Language) -> Table:
+def export_rsvps(context: Context, language: Language) -> Table:
     """Return the RSVP table of up to MAX_EXPORTED_MEETINGS meetings, nearest first."""
-    store, say = context.store, partial(context.app.renderer.texts.plain, language=language)
-    meetings = [store.meetings.get(id_) for id_ in store.meetings.list_order()[: views.MEETINGS]]
-    found = [(meeting, *_replies(context, meeting.id)) for meeting in meetings]
-    return views.table(found, store.meetings.list_seats(), say, context.local_now)
+    store, translate = (
+        context.store,
+        partial(context.app.renderer.translator.to_plain_text, language=language),
+    )
+    meetings = [
+        store.meetings.get(meeting_id)
+        for meeting_id in store.meetings.list_ids()[: views.MAX_EXPORTED_MEETINGS]
+    ]
+    entries = [(meeting, *_load_answers_and_sources(context, meeting.id)) for meeting in meetings]
+    return views.rsvp_table(entries, store.meetings.list_seats(), translate, context.local_now)
 
 
-def list_own(request: Request) -> PersonalData:
+def rsvp_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section that lists the user's RSVPs."""
-    replies = request.store.replies.list_of(request.actor.id)
-    return PersonalData("kept-replies", [views.own(reply) for reply in replies])
+    rsvps = request.store.rsvps.list_for_person(request.actor.id)
+    return PersonalData("kept-replies", [views.rsvp_personal_data_line(rsvp) for rsvp in rsvps])
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Reply, reply, Permission.REPLY_TO_MEETINGS, refresh=open_for),
-        Route(callbacks.OpenReplies, open_replies, Permission.SEE_MEETINGS),
-        Route(callbacks.OpenAnswers, open_replies, Permission.SEE_MEETINGS),
-        Route(callbacks.OpenSilent, open_silent, Permission.RUN_MEETINGS),
-        Route(callbacks.Nudge, open_silent, Permission.RUN_MEETINGS),
+        Route(
+            callbacks.RecordRsvp,
+            record_rsvp,
+            Permission.RSVP,
+            refresh=show_meeting_for_organisation,
+        ),
+        Route(callbacks.ShowRsvps, show_rsvps, Permission.SEE_MEETINGS),
+        Route(callbacks.ShowRsvpsPage, show_rsvps, Permission.SEE_MEETINGS),
+        Route(callbacks.LegacyShowNonResponders, show_rsvp_non_responders, Permission.RUN_MEETINGS),
+        Route(
+            callbacks.LegacyRemindNonResponders, show_rsvp_non_responders, Permission.RUN_MEETINGS
+        ),
     ),
     before_send={"meeting answered": always_send},
-    personal_data=(list_own,),
-    message_suggestions=(offer_reply,),
-    reply_hints=(say_it_is_no_reply,),
-    pending_responses={Matter.MEETING: AWAITS},
-    exports={"replies": tabulate},
+    personal_data=(rsvp_personal_data,),
+    message_suggestions=(suggest_rsvp,),
+    reply_hints=(rsvp_reply_hint,),
+    pending_responses={ResponseKind.MEETING: PENDING_RSVP_HOOKS},
+    exports={"replies": export_rsvps},
 )

@@ -9,19 +9,19 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.ballots.counting.rules import needed_for_quorum
+from bot.ballots.counting.rules import meeting_quorum
 from bot.meetings.overview.rules import (
     Meeting,
+    MeetingPlan,
     MeetingStatus,
-    Plan,
     Seat,
     check_not_cancelled,
-    is_ahead,
+    is_upcoming,
 )
 from bot.refusal import Refusal
 
 
-class Answer(StrEnum):
+class RsvpAnswer(StrEnum):
     IN_PERSON = "in_person"
     ONLINE = "online"
     DEPUTY = "deputy"
@@ -29,34 +29,34 @@ class Answer(StrEnum):
     DECLINED = "declined"
 
 
-COMING = frozenset({Answer.IN_PERSON, Answer.ONLINE, Answer.DEPUTY})
+ATTENDING_ANSWERS = frozenset({RsvpAnswer.IN_PERSON, RsvpAnswer.ONLINE, RsvpAnswer.DEPUTY})
 
-_END = r"(?=\W*(?:$|очно|онлайн|на\s|вдво|втро|вместе|лично|there))"
-_TO_COME = (
+_PHRASE_END = r"(?=\W*(?:$|очно|онлайн|на\s|вдво|втро|вместе|лично|there))"
+_ATTEND_VERB = (
     r"(?:при(?:йти|ехать|быть|соединиться|сутствовать)|быть|(?:по)?участвовать|подключиться"
     r"|подъехать|подойти|попасть)\b"
 )
-_TO_DO_ELSE = rf"(?:\s+\w+){{0,2}}\s+(?!{_TO_COME})[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b"
+_OTHER_VERB = rf"(?:\s+\w+){{0,2}}\s+(?!{_ATTEND_VERB})[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b"
 """A verb after «не смогу» that is not about attending, as in «открыть файл»."""
 
 _DECLINES = re.compile(
-    rf"\bне\s+(?:при(?:ду|д[её]м|еду|едем)|участву(?:ю|ем)|буд(?:у|ем)(?:\s+{_TO_COME}|{_END})"
-    rf"|(?:смо(?:гу|жем)|получится|успе(?:ю|ем|ваю|ваем))\b(?:\s+{_TO_COME}|(?!{_TO_DO_ELSE})))"
+    rf"\bне\s+(?:при(?:ду|д[её]м|еду|едем)|участву(?:ю|ем)|буд(?:у|ем)(?:\s+{_ATTEND_VERB}|{_PHRASE_END})"
+    rf"|(?:смо(?:гу|жем)|получится|успе(?:ю|ем|ваю|ваем))\b(?:\s+{_ATTEND_VERB}|(?!{_OTHER_VERB})))"
     r"|\b(?:can(?: ?not|'t)|won't|unable to|not)(?: be able to)?"
     r" (?:com(?:e|ing)|attend(?:ing)?|join|participate|make it|be there)\b"
     r"|\b(?:can(?:not|'t)|won't)(?=\W*$)",
     re.IGNORECASE,
 )
 _ONLINE = re.compile(r"онлайн|подключ|дистанц|удал[её]нно|online|remote", re.IGNORECASE)
-_COMES = re.compile(
-    rf"\b(?:при(?:ду|д[её]м|еду|едем)|подключ(?:усь|имся)|участву(?:ю|ем)|буд(?:у|ем){_END})\b"
+_ACCEPTS = re.compile(
+    rf"\b(?:при(?:ду|д[её]м|еду|едем)|подключ(?:усь|имся)|участву(?:ю|ем)|буд(?:у|ем){_PHRASE_END})\b"
     r"|\b(?:i|we)(?:'ll| will| are|'re|'m| am) (?:com|attend|join|be there)",
     re.IGNORECASE,
 )
 
 
 @dataclass(frozen=True)
-class Forecast:
+class QuorumForecast:
     """Expected turnout, counting only organisations with a vote."""
 
     promised: int
@@ -66,23 +66,23 @@ class Forecast:
 
 
 @dataclass(frozen=True)
-class Replied:
+class Rsvp:
     """An organisation's answer to a meeting notice."""
 
     seat: Seat
-    answer: Answer
+    answer: RsvpAnswer
     source: str = ""
     """How staff received the answer, if they entered it; otherwise empty."""
 
 
-def possible_answers(plan: Plan) -> tuple[Answer, ...]:
+def possible_answers(plan: MeetingPlan) -> tuple[RsvpAnswer, ...]:
     """Return the answers on offer: IN_PERSON needs a place and ONLINE a link."""
-    in_person = (Answer.IN_PERSON,) if plan.place else ()
-    online = (Answer.ONLINE,) if plan.link else ()
-    return (*in_person, *online, Answer.DEPUTY, Answer.DECLINED)
+    in_person = (RsvpAnswer.IN_PERSON,) if plan.place else ()
+    online = (RsvpAnswer.ONLINE,) if plan.link else ()
+    return (*in_person, *online, RsvpAnswer.DEPUTY, RsvpAnswer.DECLINED)
 
 
-def meant(text: str) -> tuple[Answer, ...]:
+def guess_rsvp_answers(text: str) -> tuple[RsvpAnswer, ...]:
     """Return the answers that Russian or English free text («не приду») may mean.
 
     The result is empty for a question, and for text that does not read like an RSVP.
@@ -91,65 +91,69 @@ def meant(text: str) -> tuple[Answer, ...]:
     if "?" in text:
         return ()
     if _DECLINES.search(text):
-        return (Answer.DECLINED, Answer.DEPUTY)
-    if not _COMES.search(text):
+        return (RsvpAnswer.DECLINED, RsvpAnswer.DEPUTY)
+    if not _ACCEPTS.search(text):
         return ()
-    return (Answer.ONLINE,) if _ONLINE.search(text) else (Answer.IN_PERSON, Answer.ONLINE)
+    return (
+        (RsvpAnswer.ONLINE,) if _ONLINE.search(text) else (RsvpAnswer.IN_PERSON, RsvpAnswer.ONLINE)
+    )
 
 
-def takes_replies(meeting: Meeting, now: datetime) -> bool:
+def is_rsvp_open(meeting: Meeting, now: datetime) -> bool:
     """Return whether the meeting is announced and its RSVP deadline has not passed."""
     return meeting.status is MeetingStatus.ANNOUNCED and now <= meeting.plan.reply_by
 
 
-def check_may_reply(meeting: Meeting, answer: Answer, *, now: datetime) -> None:
+def check_can_rsvp(meeting: Meeting, answer: RsvpAnswer, *, now: datetime) -> None:
     """Raise Refusal if RSVPs are closed or the meeting does not offer this answer."""
     check_not_cancelled(meeting)
-    if not takes_replies(meeting, now):
+    if not is_rsvp_open(meeting, now):
         raise Refusal("meeting-replies-closed", at=meeting.plan.reply_by)
     if answer not in possible_answers(meeting.plan):
         raise Refusal("meeting-answer-impossible")
 
 
-def check_may_enter(meeting: Meeting, answer: Answer, *, now: datetime) -> None:
+def check_can_rsvp_on_behalf(meeting: Meeting, answer: RsvpAnswer, *, now: datetime) -> None:
     """Raise Refusal unless the meeting is upcoming and offers this answer.
 
     Staff may enter an RSVP for an organisation even after the deadline.
     """
     check_not_cancelled(meeting)
-    if not is_ahead(meeting, now):
+    if not is_upcoming(meeting, now):
         raise Refusal("silent-nothing-to-enter")
     if answer not in possible_answers(meeting.plan):
         raise Refusal("meeting-answer-impossible")
 
 
-def forecast(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Forecast:
+def forecast_quorum(seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]) -> QuorumForecast:
     """Count the voting organisations that promised to attend; observers are ignored."""
     voting = [seat for seat in seats if seat.votes]
-    promised = sum(replies.get(seat.organisation_id) in COMING for seat in voting)
-    return Forecast(promised, len(voting), needed_for_quorum(len(voting)))
+    promised = sum(rsvps.get(seat.organisation_id) in ATTENDING_ANSWERS for seat in voting)
+    return QuorumForecast(promised, len(voting), meeting_quorum(len(voting)))
 
 
-def replied(
-    seats: Sequence[Seat], replies: Mapping[int, Answer], sources: Mapping[int, str]
-) -> list[Replied]:
+def list_rsvps(
+    seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], sources: Mapping[int, str]
+) -> list[Rsvp]:
     """Return an entry for each seat that has answered, sorted by kind of answer.
 
     Both mappings are keyed by organisation id.
     """
-    order = list(Answer)
-    found = [
-        Replied(seat, replies[seat.organisation_id], sources.get(seat.organisation_id, ""))
+    order = list(RsvpAnswer)
+    entries = [
+        Rsvp(seat, rsvps[seat.organisation_id], sources.get(seat.organisation_id, ""))
         for seat in seats
-        if seat.organisation_id in replies
+        if seat.organisation_id in rsvps
     ]
-    return sorted(found, key=lambda each: order.index(each.answer))
+    return sorted(entries, key=lambda rsvp: order.index(rsvp.answer))
 
 
-def silent(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> tuple[Seat, ...]:
-    return tuple(seat for seat in seats if seat.organisation_id not in replies)
+def seats_without_rsvp(seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]) -> tuple[Seat, ...]:
+    return tuple(seat for seat in seats if seat.organisation_id not in rsvps)
 
 
-def counted(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Mapping[Answer | None, int]:
+def count_answers(
+    seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]
+) -> Mapping[RsvpAnswer | None, int]:
     """Return the number of seats per answer; the key None counts non-responders."""
-    return Counter(replies.get(seat.organisation_id) for seat in seats)
+    return Counter(rsvps.get(seat.organisation_id) for seat in seats)

@@ -9,35 +9,48 @@ from urllib.parse import quote, urlencode
 
 from bot.address import TELEGRAM
 from bot.meetings import callbacks
-from bot.meetings.minutes_approval.views import sheet_button
+from bot.meetings.minutes_approval.views import sign_in_sheet_button
 from bot.meetings.overview.rules import Meeting, Seat
-from bot.meetings.overview.views import back_to, buttons_of
+from bot.meetings.overview.views import meeting_card_button, rsvp_or_check_in_buttons
 from bot.meetings.rsvp.rules import (
-    COMING,
-    Answer,
-    Replied,
-    counted,
+    ATTENDING_ANSWERS,
+    Rsvp,
+    RsvpAnswer,
+    count_answers,
+    is_rsvp_open,
     possible_answers,
-    takes_replies,
 )
-from bot.people.non_responders.rules import Contact
+from bot.people.non_responders.rules import PhoneContact
 from bot.people.non_responders.views import (
-    said_by,
-    silent_button,
-    source_text,
-    whom_to_phone,
-    with_source,
+    name_with_source_text,
+    non_responders_button,
+    response_source_text,
+    response_with_source_text,
+    unreachable_contacts_paragraphs,
 )
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.app_context import AppContext
-from bot.ui.pending_responses import Matter
-from bot.ui.screen import Button, Screen, Text, in_rows, pages, screen
-from bot.ui.sharing import letter_button
+from bot.ui.feature import Task
+from bot.ui.pagination import pagination_buttons
+from bot.ui.pending_responses import ResponseKind
+from bot.ui.screen import Button, Screen, Text, button_rows, screen
+from bot.ui.sharing import mailto_button
 
-ON_PAGE = 20
+RSVPS_PER_PAGE = 20
 
 
-def taken(meeting: Meeting, seat: Seat, answer: Answer) -> Text:
+MAX_EXPORTED_MEETINGS = 10
+
+EXPORT_COLUMNS = ("meeting", "name", "votes", "answer", "how")
+
+
+def rsvp_task(meeting: Meeting) -> Task:
+    """Return the task that asks a representative to RSVP by the deadline."""
+    button = Button(Text("desk-meeting-open"), callbacks.ShowMeeting(meeting.id))
+    return Task(meeting.plan.reply_by, Text.of("desk-meeting", title=meeting.title), button)
+
+
+def rsvp_recorded_text(meeting: Meeting, seat: Seat, answer: RsvpAnswer) -> Text:
     """Return the confirmation of an RSVP, with the deadline for changing it."""
     return Text.of(
         "meeting-reply-taken",
@@ -48,172 +61,199 @@ def taken(meeting: Meeting, seat: Seat, answer: Answer) -> Text:
     )
 
 
-def reply_of(
-    organisation_id: int, replies: Mapping[int, Answer], sources: Mapping[int, str]
+def rsvp_answer_text(
+    organisation_id: int, rsvps: Mapping[int, RsvpAnswer], sources: Mapping[int, str]
 ) -> Text | None:
     """Return an organisation's answer, with its source if staff entered it, or None."""
-    if organisation_id not in replies:
+    if organisation_id not in rsvps:
         return None
-    said, source = Text(f"meeting-entered-{replies[organisation_id]}"), sources.get(organisation_id)
-    return said_by(said, source) if source else said
+    text, source = Text(f"meeting-entered-{rsvps[organisation_id]}"), sources.get(organisation_id)
+    return response_with_source_text(text, source) if source else text
 
 
-def entered(meeting: Meeting, seat: Seat, answer: Answer, source: str, *, now: datetime) -> Screen:
+def rsvp_entered_notice(
+    meeting: Meeting, seat: Seat, answer: RsvpAnswer, source: str, *, now: datetime
+) -> Screen:
     """Build the notice to an organisation that staff entered an RSVP on its behalf."""
-    key = "meeting-reply-entered" if takes_replies(meeting, now) else "meeting-reply-entered-late"
-    said = said_by(Text(f"meeting-entered-{answer}"), source)
-    plan = {"title": meeting.title, "until": meeting.plan.reply_by}
-    buttons = [*buttons_of(meeting, [seat], now=now), [back_to(meeting)]]
-    return screen(Text.of(key, name=seat.name, answer=said, **plan), buttons=buttons)
+    key = "meeting-reply-entered" if is_rsvp_open(meeting, now) else "meeting-reply-entered-late"
+    answer_text = response_with_source_text(Text(f"meeting-entered-{answer}"), source)
+    params = {"title": meeting.title, "until": meeting.plan.reply_by}
+    buttons = [*rsvp_or_check_in_buttons(meeting, [seat], now=now), [meeting_card_button(meeting)]]
+    return screen(Text.of(key, name=seat.name, answer=answer_text, **params), buttons=buttons)
 
 
-def is_it_a_reply(
-    meeting: Meeting, seats: Sequence[Seat], answers: Collection[Answer], *, now: datetime
+def rsvp_suggestion_screen(
+    meeting: Meeting, seats: Sequence[Seat], answers: Collection[RsvpAnswer], *, now: datetime
 ) -> Screen:
     """Ask whether a free message was meant as an RSVP, with buttons for `answers`."""
-    said = Text.of("meeting-is-it-a-reply", title=meeting.title, at=meeting.plan.starts)
-    return screen(said, buttons=_meant(meeting, seats, answers, now=now))
+    text = Text.of("meeting-is-it-a-reply", title=meeting.title, at=meeting.plan.starts)
+    return screen(text, buttons=_suggested_answer_buttons(meeting, seats, answers, now=now))
 
 
-def no_reply(
-    meeting: Meeting, seats: Sequence[Seat], answers: Collection[Answer], *, now: datetime
+def rsvp_hint_screen(
+    meeting: Meeting, seats: Sequence[Seat], answers: Collection[RsvpAnswer], *, now: datetime
 ) -> Screen:
     """Explain that a typed reply does not count as an RSVP, with buttons for `answers`."""
-    said = Text.of("meeting-not-by-words", title=meeting.title, at=meeting.plan.starts)
-    return screen(said, buttons=_meant(meeting, seats, answers, now=now))
+    text = Text.of("meeting-not-by-words", title=meeting.title, at=meeting.plan.starts)
+    return screen(text, buttons=_suggested_answer_buttons(meeting, seats, answers, now=now))
 
 
-def _meant(
-    meeting: Meeting, seats: Sequence[Seat], answers: Collection[Answer], *, now: datetime
+def _suggested_answer_buttons(
+    meeting: Meeting, seats: Sequence[Seat], answers: Collection[RsvpAnswer], *, now: datetime
 ) -> list[Sequence[Button]]:
     if len(seats) > 1:
-        return buttons_of(meeting, seats, now=now)
-    own, able = seats[0].organisation_id, possible_answers(meeting.plan)
-    meant = [
-        Button(Text(f"meeting-answer-{answer}"), callbacks.Reply(meeting.id, own, answer))
+        return rsvp_or_check_in_buttons(meeting, seats, now=now)
+    organisation_id, allowed = seats[0].organisation_id, possible_answers(meeting.plan)
+    buttons = [
+        Button(
+            Text(f"meeting-answer-{answer}"),
+            callbacks.RecordRsvp(meeting.id, organisation_id, answer),
+        )
         for answer in answers
-        if answer in able
+        if answer in allowed
     ]
-    return in_rows(meant)
+    return button_rows(buttons)
 
 
-def invitation(organisation: str, inn: str) -> Text:
+def colleague_invitation_text(organisation_name: str, inn: str) -> Text:
     """Return the text to forward to a colleague who does not use the bot yet."""
-    return Text.of("meeting-invitation", name=organisation, inn=inn)
+    return Text.of("meeting-invitation", name=organisation_name, inn=inn)
 
 
-def share_button(app_context: AppContext, words: str, *, door: str) -> Button:
+def share_button(app_context: AppContext, text: str, *, channel: str) -> Button:
     """Return a link that shares `text` in Telegram, or by email on other channels."""
     label = Text("meeting-invite-colleague")
-    if door != TELEGRAM:
-        return letter_button(
-            label, subject=app_context.cluster_name, body=f"{words}\n{app_context.public_url}"
+    if channel != TELEGRAM:
+        return mailto_button(
+            label, subject=app_context.cluster_name, body=f"{text}\n{app_context.public_url}"
         )
-    query = urlencode({"url": app_context.address, "text": words}, quote_via=quote)
+    query = urlencode({"url": app_context.entry_url, "text": text}, quote_via=quote)
     return Button(label, url=f"https://t.me/share/url?{query}")
 
 
-def with_colleague(shown: Screen, names: Sequence[str], share: Button) -> Screen:
+def add_colleague_instructions(
+    base: Screen, colleague_names: Sequence[str], share: Button
+) -> Screen:
     """Add how a colleague can attend after the first paragraph, and the share button."""
-    key = "meeting-colleagues-known" if names else "meeting-colleague-unknown"
-    recorded, *others = shown.paragraphs
-    paragraphs = (recorded, Text.of(key, names=", ".join(names)), *others)
-    return replace(shown, paragraphs=paragraphs, buttons=((share,), *shown.buttons))
+    key = "meeting-colleagues-known" if colleague_names else "meeting-colleague-unknown"
+    receipt, *others = base.paragraphs
+    paragraphs = (receipt, Text.of(key, names=", ".join(colleague_names)), *others)
+    return replace(base, paragraphs=paragraphs, buttons=((share,), *base.buttons))
 
 
-MEETINGS = 10
-
-REPLY = ("meeting", "name", "votes", "answer", "how")
-
-
-def who_comes(meeting: Meeting, replied: Sequence[Replied], *, page: int) -> Screen:
+def attendees_screen(meeting: Meeting, rsvps: Sequence[Rsvp], *, page: int) -> Screen:
     """Build one page of the organisations that promised to attend."""
-    coming = [each for each in replied if each.answer in COMING]
-    head = Text.of("meeting-who-comes", title=meeting.title)
-    none = [] if coming else [Text("meeting-nobody-yet")]
-    turn = _turn(meeting, coming, page)
-    return screen(head, *_groups(coming, page), *none, buttons=[turn, [back_to(meeting)]])
+    coming = [rsvp for rsvp in rsvps if rsvp.answer in ATTENDING_ANSWERS]
+    heading = Text.of("meeting-who-comes", title=meeting.title)
+    empty_hint = [] if coming else [Text("meeting-nobody-yet")]
+    page_row = _page_buttons(meeting, coming, page)
+    return screen(
+        heading,
+        *_answer_groups(coming, page),
+        *empty_hint,
+        buttons=[page_row, [meeting_card_button(meeting)]],
+    )
 
 
-def who_answered(
-    meeting: Meeting, replied: Sequence[Replied], lost: Sequence[Contact], *, silent: int, page: int
+def all_rsvps_screen(
+    meeting: Meeting,
+    rsvps: Sequence[Rsvp],
+    unreachable: Sequence[PhoneContact],
+    *,
+    non_responder_count: int,
+    page: int,
 ) -> Screen:
     """Build one page of all RSVPs for staff; the first starts with contacts to phone."""
-    rest = [silent_button(Matter.MEETING, meeting.id)] if silent else []
+    non_responders_row = (
+        [non_responders_button(ResponseKind.MEETING, meeting.id)] if non_responder_count else []
+    )
     return screen(
         Text.of("meeting-who-answered", title=meeting.title),
-        *(whom_to_phone(lost) if not page else ()),
-        *_groups(replied, page),
-        *([Text.of("meeting-silent-count", count=silent)] if silent else []),
+        *(unreachable_contacts_paragraphs(unreachable) if not page else ()),
+        *_answer_groups(rsvps, page),
+        *(
+            [Text.of("meeting-silent-count", count=non_responder_count)]
+            if non_responder_count
+            else []
+        ),
         buttons=[
-            _turn(meeting, replied, page),
-            rest,
-            [sheet_button(meeting)],
-            [Button(Text("form-back"), callbacks.Manage(meeting.id))],
+            _page_buttons(meeting, rsvps, page),
+            non_responders_row,
+            [sign_in_sheet_button(meeting)],
+            [Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))],
         ],
     )
 
 
-def _turn(meeting: Meeting, replied: Sequence[Replied], page: int) -> list[Button]:
-    is_more = len(replied) > (page + 1) * ON_PAGE
-    return pages(page, is_more=is_more, to=lambda at: callbacks.OpenAnswers(meeting.id, at))
+def _page_buttons(meeting: Meeting, rsvps: Sequence[Rsvp], page: int) -> list[Button]:
+    has_more = len(rsvps) > (page + 1) * RSVPS_PER_PAGE
+    return pagination_buttons(
+        page,
+        has_next=has_more,
+        page_callback=lambda number: callbacks.ShowRsvpsPage(meeting.id, number),
+    )
 
 
-def _groups(replied: Sequence[Replied], page: int) -> list[Text]:
+def _answer_groups(rsvps: Sequence[Rsvp], page: int) -> list[Text]:
     """Group the page's RSVPs by answer. Headings show the count over all pages."""
-    shown = replied[page * ON_PAGE : (page + 1) * ON_PAGE]
-    found = []
-    for answer in Answer:
-        lines = tuple(_line(each) for each in shown if each.answer is answer)
-        count = sum(each.answer is answer for each in replied)
-        found += [Text.of(f"meeting-group-{answer}", count=count, lines=lines)] if lines else []
-    return found
+    page_rsvps = rsvps[page * RSVPS_PER_PAGE : (page + 1) * RSVPS_PER_PAGE]
+    groups = []
+    for answer in RsvpAnswer:
+        lines = tuple(_rsvp_line(rsvp) for rsvp in page_rsvps if rsvp.answer is answer)
+        count = sum(rsvp.answer is answer for rsvp in rsvps)
+        groups += [Text.of(f"meeting-group-{answer}", count=count, lines=lines)] if lines else []
+    return groups
 
 
-def _line(one: Replied) -> Text:
-    seat = one.seat
+def _rsvp_line(rsvp: Rsvp) -> Text:
+    seat = rsvp.seat
     name = Text.of("meeting-voter" if seat.votes else "meeting-observer", name=seat.name)
-    return with_source(name, one.source)
+    return name_with_source_text(name, rsvp.source)
 
 
-def counts(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Text:
+def answer_counts_line(seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]) -> Text:
     """Return the number of organisations per answer, including observers."""
-    found = counted(seats, replies)
-    known = {answer.value: found.get(answer, 0) for answer in Answer}
-    return Text("meeting-counts", {**known, "silent": found.get(None, 0)})
+    counts = count_answers(seats, rsvps)
+    params = {answer.value: counts.get(answer, 0) for answer in RsvpAnswer}
+    return Text("meeting-counts", {**params, "silent": counts.get(None, 0)})
 
 
-def table(
-    found: Sequence[tuple[Meeting, Mapping[int, Answer], Mapping[int, str]]],
+def rsvp_table(
+    meetings: Sequence[tuple[Meeting, Mapping[int, RsvpAnswer], Mapping[int, str]]],
     seats: Sequence[Seat],
-    say: Callable[[Text], str],
+    translate: Callable[[Text], str],
     now: datetime,
 ) -> Table:
     """Build the export with a row per meeting and seat, including non-responders.
 
     Each entry of `meetings` is (meeting, answers, sources), the last two keyed by organisation id.
     """
-    head = tuple(say(Text(f"table-reply-{column}")) for column in REPLY)
+    header = tuple(translate(Text(f"table-reply-{column}")) for column in EXPORT_COLUMNS)
     rows = tuple(
         (
             meeting.title,
             seat.name,
-            say(Text("list-is-votes" if seat.votes else "list-is-observes")),
-            say(Text(f"meeting-answer-{replies[seat.organisation_id]}"))
-            if seat.organisation_id in replies
-            else say(Text("table-reply-none")),
-            say(source_text(sources[seat.organisation_id]))
+            translate(Text("list-is-votes" if seat.votes else "list-is-observes")),
+            translate(Text(f"meeting-answer-{rsvps[seat.organisation_id]}"))
+            if seat.organisation_id in rsvps
+            else translate(Text("table-reply-none")),
+            translate(response_source_text(sources[seat.organisation_id]))
             if seat.organisation_id in sources
             else "",
         )
-        for meeting, replies, sources in found
+        for meeting, rsvps, sources in meetings
         for seat in seats
     )
-    opens = tuple(callbacks.OpenReplies(meeting.id) for meeting, *_ in found for _ in seats)
-    return Table(say(Text("table-replies")), head, rows, now, opens=opens)
+    row_callbacks = tuple(
+        callbacks.ShowRsvps(meeting.id) for meeting, *_ in meetings for _ in seats
+    )
+    return Table(translate(Text("table-replies")), header, rows, now, row_callbacks=row_callbacks)
 
 
-def own(reply: Mapping[str, object]) -> Text:
+def rsvp_personal_data_line(rsvp: Mapping[str, object]) -> Text:
     """Format a row of `RsvpRepository.list_for_person` for `/mydata`."""
-    answer, source = Text(f"meeting-answer-{reply['answer']}"), str(reply["source"])
-    return Text("kept-reply", {**reply, "answer": said_by(answer, source) if source else answer})
+    answer, source = Text(f"meeting-answer-{rsvp['answer']}"), str(rsvp["source"])
+    return Text(
+        "kept-reply",
+        {**rsvp, "answer": response_with_source_text(answer, source) if source else answer},
+    )

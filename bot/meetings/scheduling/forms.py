@@ -9,149 +9,169 @@ from typing import cast
 from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo
 
+from bot.meetings.agenda.parser import format_agenda, parse_agenda
 from bot.meetings.agenda.rules import (
-    MOST,
-    Attached,
+    MAX_AGENDA_CHARS,
+    MAX_MATERIALS_PER_MEETING,
+    DraftAttachment,
     Material,
-    answer_of,
-    attached,
-    moved_along,
-    placed,
+    assign_attachments,
+    decode_attachments,
+    encode_attachments,
+    remap_attachments,
 )
-from bot.meetings.overview.rules import Item, Meeting, Plan
-from bot.meetings.overview.views import agenda_lines
-from bot.meetings.scheduling.rules import agenda_of, written
+from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingPlan
+from bot.meetings.overview.views import agenda_text
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Asked, Form, Offer, Question, Takes
-from bot.ui.forms.questions import FILE, PAPERS, one_question
-from bot.ui.parsing.datetimes import moment
-from bot.ui.parsing.text import line, name, paragraph
+from bot.ui.forms.engine import Form, InputKind, ParseContext, Question, Suggestions
+from bot.ui.forms.questions import DOCUMENT_EXTENSIONS, FILE_REFERENCE, single_question_form
+from bot.ui.parsing.datetimes import parse_future_datetime
+from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser
 from bot.ui.screen import Text
 
 Answers = Mapping[str, str]
 
-FORMS_OF_MEETING = ("in_person", "online", "mixed")
-LONGEST_AGENDA = 2500
-SEVERAL = 2
-_WHOLE, _ALL_WHOLE = "0", "00"
-_BARE_ADDRESS = re.compile(r"(?:[\w-]+\.)+[^\W\d_]{2,}(?:[/?:]|$)")
+MEETING_FORMATS = ("in_person", "online", "mixed")
+MIN_ITEMS_TO_CHOOSE_FROM = 2
+_WHOLE_MEETING, _REST_TO_WHOLE_MEETING = "0", "00"
+_URL_WITHOUT_SCHEME = re.compile(r"(?:[\w-]+\.)+[^\W\d_]{2,}(?:[/?:]|$)")
 _SPACE = re.compile(r"\s")
-CANCELLATION = one_question("meeting_cancel", paragraph(500), is_final=True)
+CANCEL_MEETING_FORM = single_question_form(
+    "meeting_cancel", paragraph_parser(500), is_irreversible=True
+)
 
-OFFICER = one_question("officer", line(60))
+MEETING_ROLE_FORM = single_question_form("officer", line_parser(60))
 
 
-def _title(text: str, _asked: Asked) -> str:
+def _parse_title(text: str, _context: ParseContext) -> str:
     """Accept one line only: several usually mean an agenda pasted at the wrong step."""
-    lines = [each for each in text.splitlines() if each.strip()]
+    lines = [raw_line for raw_line in text.splitlines() if raw_line.strip()]
     if len(lines) > 1:
         raise Refusal("meeting-title-lines", count=len(lines))
-    return name(200)(text)
+    return name_parser(200)(text)
 
 
-def _form(text: str, _asked: Asked) -> str:
-    if text not in FORMS_OF_MEETING:
+def _parse_format(text: str, _context: ParseContext) -> str:
+    if text not in MEETING_FORMATS:
         raise Refusal("form-choose-button")
     return text
 
 
-def _moment(text: str, asked: Asked) -> datetime:
+def _parse_datetime_answer(text: str, context: ParseContext) -> datetime:
     """Parse a typed date and time, or a previously saved ISO 8601 answer."""
-    zone = cast("ZoneInfo", asked.now.tzinfo)  # form contexts carry the cluster's time zone
-    return _kept(text) or moment(text, asked.now, zone)
+    zone = cast("ZoneInfo", context.now.tzinfo)  # form contexts carry the cluster's time zone
+    return _parse_saved_datetime(text) or parse_future_datetime(text, context.now, zone)
 
 
-def _kept(text: str) -> datetime | None:
+def _parse_saved_datetime(text: str) -> datetime | None:
     try:
-        known = datetime.fromisoformat(text)
+        parsed = datetime.fromisoformat(text)
     except ValueError:
         return None
-    return known if known.tzinfo else None
+    return parsed if parsed.tzinfo else None
 
 
-def _starts(text: str, asked: Asked) -> str:
-    at = _moment(text, asked)
-    if at <= asked.now:
-        raise Refusal("meeting-starts-past", at=at)
-    return at.isoformat()
+def _parse_start(text: str, context: ParseContext) -> str:
+    starts = _parse_datetime_answer(text, context)
+    if starts <= context.now:
+        raise Refusal("meeting-starts-past", at=starts)
+    return starts.isoformat()
 
 
-def _reply_by(text: str, asked: Asked) -> str:
+def _parse_rsvp_deadline(text: str, context: ParseContext) -> str:
     """Parse the deadline. That it is in the future is checked on submission."""
-    at = _moment(text, asked)
-    starts = _kept(asked.answers.get("meeting_starts", ""))
-    if starts is not None and at >= starts:
+    deadline = _parse_datetime_answer(text, context)
+    starts = _parse_saved_datetime(context.answers.get("meeting_starts", ""))
+    if starts is not None and deadline >= starts:
         raise Refusal("meeting-reply-by-late", at=starts)
-    return at.isoformat()
+    return deadline.isoformat()
 
 
-def _link(text: str, _asked: Asked) -> str:
+def _parse_link(text: str, _context: ParseContext) -> str:
     """Validate an HTTP(S) URL, adding "https://" if the scheme is missing."""
-    typed = line(300)(text)
-    typed = f"https://{typed}" if _BARE_ADDRESS.match(typed) else typed
-    parts = urlsplit(typed)
-    if parts.scheme.lower() not in {"http", "https"} or not parts.netloc or _SPACE.search(typed):
+    url = line_parser(300)(text)
+    url = f"https://{url}" if _URL_WITHOUT_SCHEME.match(url) else url
+    parts = urlsplit(url)
+    if parts.scheme.lower() not in {"http", "https"} or not parts.netloc or _SPACE.search(url):
         raise Refusal("meeting-link-shape")
-    return typed
+    return url
 
 
-def _agenda(text: str, _asked: Asked) -> str:
-    return written(agenda_of(paragraph(LONGEST_AGENDA)(text)))
+def _normalise_agenda(text: str, _context: ParseContext) -> str:
+    return format_agenda(parse_agenda(paragraph_parser(MAX_AGENDA_CHARS)(text)))
 
 
-def _new_agenda(text: str, asked: Asked) -> Mapping[str, str]:
+def _apply_agenda_answer(text: str, context: ParseContext) -> Mapping[str, str]:
     """Return the updated answers, keeping files attached to their renumbered items."""
-    before, now = asked.answers.get("meeting_agenda"), _agenda(text, asked)
-    if not before:
-        return {"meeting_agenda": now}
-    files = moved_along(files_of(asked.answers), agenda_of(before), agenda_of(now))
-    return {"meeting_agenda": now, "meeting_files": answer_of(files)}
+    old_agenda, new_agenda = context.answers.get("meeting_agenda"), _normalise_agenda(text, context)
+    if not old_agenda:
+        return {"meeting_agenda": new_agenda}
+    files = remap_attachments(
+        attachments_from_answers(context.answers),
+        parse_agenda(old_agenda),
+        parse_agenda(new_agenda),
+    )
+    return {"meeting_agenda": new_agenda, "meeting_files": encode_attachments(files)}
 
 
-def files_of(answers: Answers) -> list[Attached]:
-    return attached(answers.get("meeting_files", ""))
+def attachments_from_answers(answers: Answers) -> list[DraftAttachment]:
+    return decode_attachments(answers.get("meeting_files", ""))
 
 
-def _files(text: str, asked: Asked) -> str:
-    known = files_of(asked.answers)
-    there = {file.reference for file in known}
-    found = [*known, *(file for file in attached(text) if file.reference not in there)]
-    if not all(FILE.fullmatch(file.reference) for file in found):
-        raise Refusal("form-expects-file")
-    if len(found) > MOST:
-        raise Refusal("materials-too-many", most=MOST)
-    return answer_of(found)
-
-
-def without_place(answers: Answers) -> list[Attached]:
-    """Return the files not yet assigned to an agenda item; none for a one-item agenda."""
-    is_one = len(answers.get("meeting_agenda", "").splitlines()) < SEVERAL
-    return [] if is_one else [file for file in files_of(answers) if file.item is None]
-
-
-def _place(text: str, asked: Asked) -> Mapping[str, str | None]:
-    """Assign the next file to an item, and clear the answer so the question repeats."""
-    items = [str(item.number) for item in agenda_of(asked.answers["meeting_agenda"])]
-    if text not in {*items, _WHOLE, _ALL_WHOLE}:
-        raise Refusal("form-choose-button")
-    item = int(text) if text in items else 0
-    files = placed(files_of(asked.answers), item, rest=text == _ALL_WHOLE)
-    return {"meeting_files": answer_of(files), "meeting_file_item": None}
-
-
-def _places(answers: Answers) -> Offer:
-    items = agenda_of(answers["meeting_agenda"])
-    whole = [(Text("materials-whole"), _WHOLE)]
-    if (left := len(without_place(answers))) > 1:
-        whole.append((Text.of("materials-whole-rest", count=left), _ALL_WHOLE))
-    named = [
-        (Text.of("materials-to", number=i.number, title=i.title), str(i.number)) for i in items
+def _append_attachments(text: str, context: ParseContext) -> str:
+    existing = attachments_from_answers(context.answers)
+    references = {file.reference for file in existing}
+    attachments = [
+        *existing,
+        *(file for file in decode_attachments(text) if file.reference not in references),
     ]
-    return Offer((*named, *whole))
+    if not all(FILE_REFERENCE.fullmatch(file.reference) for file in attachments):
+        raise Refusal("form-expects-file")
+    if len(attachments) > MAX_MATERIALS_PER_MEETING:
+        raise Refusal("materials-too-many", most=MAX_MATERIALS_PER_MEETING)
+    return encode_attachments(attachments)
 
 
-def _alone(parse: Callable[[str], str]) -> Callable[[str, Asked], str]:
-    return lambda text, _asked: parse(text)
+def unassigned_attachments(answers: Answers) -> list[DraftAttachment]:
+    """Return the files not yet assigned to an agenda item; none for a one-item agenda."""
+    has_single_item = len(answers.get("meeting_agenda", "").splitlines()) < MIN_ITEMS_TO_CHOOSE_FROM
+    return (
+        []
+        if has_single_item
+        else [file for file in attachments_from_answers(answers) if file.item is None]
+    )
+
+
+def _apply_file_item_answer(text: str, context: ParseContext) -> Mapping[str, str | None]:
+    """Assign the next file to an item, and clear the answer so the question repeats."""
+    item_numbers = [str(item.number) for item in parse_agenda(context.answers["meeting_agenda"])]
+    if text not in {*item_numbers, _WHOLE_MEETING, _REST_TO_WHOLE_MEETING}:
+        raise Refusal("form-choose-button")
+    item = int(text) if text in item_numbers else 0
+    files = assign_attachments(
+        attachments_from_answers(context.answers),
+        item,
+        all_remaining=text == _REST_TO_WHOLE_MEETING,
+    )
+    return {"meeting_files": encode_attachments(files), "meeting_file_item": None}
+
+
+def _file_item_choices(answers: Answers) -> Suggestions:
+    items = parse_agenda(answers["meeting_agenda"])
+    meeting_choices = [(Text("materials-whole"), _WHOLE_MEETING)]
+    if (remaining := len(unassigned_attachments(answers))) > 1:
+        meeting_choices.append(
+            (Text.of("materials-whole-rest", count=remaining), _REST_TO_WHOLE_MEETING)
+        )
+    item_choices = [
+        (Text.of("materials-to", number=item.number, title=item.title), str(item.number))
+        for item in items
+    ]
+    return Suggestions((*item_choices, *meeting_choices))
+
+
+def _ignore_context(parse: Callable[[str], str]) -> Callable[[str, ParseContext], str]:
+    return lambda text, _context: parse(text)
 
 
 def _has_place(answers: Answers) -> bool:
@@ -162,53 +182,65 @@ def _has_link(answers: Answers) -> bool:
     return answers.get("meeting_form") in {"online", "mixed"}
 
 
-_TITLE = Question("meeting_title", _title)
-_PLAN = (
-    Question("meeting_starts", _starts, shown=datetime.fromisoformat),
+_TITLE_QUESTION = Question("meeting_title", _parse_title)
+_PLAN_QUESTIONS = (
+    Question("meeting_starts", _parse_start, display=datetime.fromisoformat),
     Question(
         "meeting_form",
-        _form,
-        choices=FORMS_OF_MEETING,
-        labels="meeting-form",
-        shown=lambda value: Text(f"meeting-form-{value}"),
+        _parse_format,
+        choices=MEETING_FORMATS,
+        label_prefix="meeting-form",
+        display=lambda value: Text(f"meeting-form-{value}"),
     ),
-    Question("meeting_place", _alone(line(300)), when=_has_place),
-    Question("meeting_link", _link, when=_has_link),
+    Question("meeting_place", _ignore_context(line_parser(300)), when=_has_place),
+    Question("meeting_link", _parse_link, when=_has_link),
 )
-_AGENDA = Question(
+_AGENDA_QUESTION = Question(
     "meeting_agenda",
-    _agenda,
-    reads=_new_agenda,
-    shown=lambda value: Text.of("agenda-in-review", lines=(agenda_lines(agenda_of(value)),)),
+    _normalise_agenda,
+    parse_many=_apply_agenda_answer,
+    display=lambda value: Text.of("agenda-in-review", lines=(agenda_text(parse_agenda(value)),)),
 )
-_FILES = Question(
+_FILES_QUESTION = Question(
     "meeting_files",
-    _files,
-    shown=lambda value: Text.of("materials-count", count=len(value.split())),
+    _append_attachments,
+    display=lambda value: Text.of("materials-count", count=len(value.split())),
     optional=True,
-    takes=Takes.FILE,
-    kinds=PAPERS,
-    waits=True,
+    input_kind=InputKind.FILE,
+    file_extensions=DOCUMENT_EXTENSIONS,
+    on_demand=True,
 )
-_FILE_ITEM = Question(
+_FILE_ITEM_QUESTION = Question(
     "meeting_file_item",
-    _alone(str),
-    when=lambda answers: bool(without_place(answers)),
-    reads=_place,
-    offers=_places,
-    said_by=(_FILES.key,),
+    _ignore_context(str),
+    when=lambda answers: bool(unassigned_attachments(answers)),
+    parse_many=_apply_file_item_answer,
+    suggest=_file_item_choices,
+    filled_by=(_FILES_QUESTION.key,),
 )
-_REPLY_BY = Question("meeting_reply_by", _reply_by, shown=datetime.fromisoformat)
+_RSVP_DEADLINE_QUESTION = Question(
+    "meeting_reply_by", _parse_rsvp_deadline, display=datetime.fromisoformat
+)
 
-MEETING = Form("meeting", (_TITLE, *_PLAN, _AGENDA, _REPLY_BY, _FILES, _FILE_ITEM))
+MEETING_FORM = Form(
+    "meeting",
+    (
+        _TITLE_QUESTION,
+        *_PLAN_QUESTIONS,
+        _AGENDA_QUESTION,
+        _RSVP_DEADLINE_QUESTION,
+        _FILES_QUESTION,
+        _FILE_ITEM_QUESTION,
+    ),
+)
 """The subject is the id of the meeting being repeated, or 0."""
-CHANGE = Form("meeting_change", (*_PLAN, _REPLY_BY))
-REPLY_BY, FILES = _REPLY_BY.key, _FILES.key
-OF_PLAN = tuple(question.key for question in _PLAN)
+CHANGE_MEETING_FORM = Form("meeting_change", (*_PLAN_QUESTIONS, _RSVP_DEADLINE_QUESTION))
+RSVP_DEADLINE_KEY, FILES_KEY = _RSVP_DEADLINE_QUESTION.key, _FILES_QUESTION.key
+PLAN_KEYS = tuple(question.key for question in _PLAN_QUESTIONS)
 
 
-def plan_of(answers: Answers) -> Plan:
-    return Plan(
+def plan_from_answers(answers: Answers) -> MeetingPlan:
+    return MeetingPlan(
         starts=datetime.fromisoformat(answers["meeting_starts"]),
         place=answers.get("meeting_place", ""),
         link=answers.get("meeting_link", ""),
@@ -216,27 +248,31 @@ def plan_of(answers: Answers) -> Plan:
     )
 
 
-def answers_of(plan: Plan) -> dict[str, str]:
+def plan_to_answers(plan: MeetingPlan) -> dict[str, str]:
     """Return the form answers that describe a plan, omitting empty values."""
-    given = {
+    answers = {
         "meeting_starts": plan.starts.isoformat(),
-        "meeting_form": plan.form,
+        "meeting_form": plan.format,
         "meeting_place": plan.place,
         "meeting_link": plan.link,
         "meeting_reply_by": plan.reply_by.isoformat(),
     }
-    return {key: value for key, value in given.items() if value}
+    return {key: value for key, value in answers.items() if value}
 
 
-def answers_to_repeat(
-    meeting: Meeting, agenda: Sequence[Item], files: Sequence[Material]
+def repeat_meeting_answers(
+    meeting: Meeting, agenda: Sequence[AgendaItem], materials: Sequence[Material]
 ) -> dict[str, str]:
     """Return form answers that copy a meeting, except its start and RSVP deadline."""
-    dated = {"meeting_starts", "meeting_reply_by"}
-    plan = {key: value for key, value in answers_of(meeting.plan).items() if key not in dated}
+    date_keys = {"meeting_starts", "meeting_reply_by"}
+    plan = {
+        key: value for key, value in plan_to_answers(meeting.plan).items() if key not in date_keys
+    }
     return {
         "meeting_title": meeting.title,
         **plan,
-        "meeting_agenda": written(agenda),
-        "meeting_files": answer_of([Attached(file.reference, file.item) for file in files]),
+        "meeting_agenda": format_agenda(agenda),
+        "meeting_files": encode_attachments(
+            [DraftAttachment(material.reference, material.item) for material in materials]
+        ),
     }

@@ -8,440 +8,548 @@ from datetime import datetime
 from functools import partial
 
 from bot.meetings import callbacks
-from bot.meetings.attendance.rules import quorum
-from bot.meetings.overview.handlers import list_meetings, open_meeting, tell_invited
-from bot.meetings.overview.rules import MEETING_IS_OVER, Meeting, MeetingStatus, Seat, is_ahead
-from bot.meetings.overview.views import agenda_lines, card_of, done
-from bot.meetings.reminders.rules import Reminder
-from bot.meetings.reminders.services import drop_reminders, set_reminders
-from bot.meetings.rsvp.rules import silent
+from bot.meetings.agenda import parser
+from bot.meetings.overview.handlers import show_meeting, show_meetings
+from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting, MeetingStatus, Seat, is_upcoming
+from bot.meetings.overview.services import notify_invitees
+from bot.meetings.overview.views import agenda_text, meeting_summary_paragraphs, prepend_paragraph
+from bot.meetings.reminders.rules import MeetingReminder
+from bot.meetings.reminders.services import cancel_reminders, reschedule_reminders
 from bot.meetings.scheduling import rules, views
 from bot.meetings.scheduling.forms import (
-    CANCELLATION,
-    CHANGE,
-    FILES,
-    MEETING,
-    OF_PLAN,
-    OFFICER,
-    REPLY_BY,
-    answers_of,
-    answers_to_repeat,
-    files_of,
-    plan_of,
-    without_place,
+    CANCEL_MEETING_FORM,
+    CHANGE_MEETING_FORM,
+    FILES_KEY,
+    MEETING_FORM,
+    MEETING_ROLE_FORM,
+    PLAN_KEYS,
+    RSVP_DEADLINE_KEY,
+    attachments_from_answers,
+    plan_from_answers,
+    plan_to_answers,
+    repeat_meeting_answers,
+    unassigned_attachments,
 )
-from bot.meetings.scheduling.rules import check_may_name, reply_by
-from bot.meetings.scheduling.services import is_news, notice_of, say_call
-from bot.people.non_responders.handlers import without_messenger
-from bot.people.staff.handlers import ROLE, ask_who, look_for, picked
+from bot.meetings.scheduling.rules import check_can_change_roles, suggest_rsvp_deadline
+from bot.meetings.scheduling.services import (
+    is_change_notice_relevant,
+    load_management_screen,
+    meeting_notice_builder,
+    refresh_meeting_notice,
+)
+from bot.people.non_responders.handlers import build_non_telegram_instructions
+from bot.people.staff.handlers import (
+    DRAFT_ROLE_KEY,
+    get_picked_person,
+    search_person_picker,
+    start_person_picker,
+)
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, always_send
-from bot.ui.forms.engine import REVIEW, Draft, asked, is_complete, question_at, started
-from bot.ui.forms.services import ask, open_form
+from bot.ui.forms.engine import (
+    REVIEW_STEP,
+    Draft,
+    applicable_questions,
+    current_question,
+    is_complete,
+    new_draft,
+)
+from bot.ui.forms.services import open_form, save_and_show_step
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
-from bot.ui.sharing import letter
+from bot.ui.sharing import email_text_screen
 
-OnOne = callbacks.Manage | callbacks.Change | callbacks.Cancel
+ManagementCallback = (
+    callbacks.ManageMeeting | callbacks.StartChangeMeeting | callbacks.StartCancelMeeting
+)
 
-OnOffice = callbacks.OpenOffices | callbacks.NameOfficer | callbacks.TakeOffice
+MeetingRolesCallback = (
+    callbacks.ShowMeetingRoles | callbacks.StartAssignMeetingRole | callbacks.RevokeMeetingRole
+)
 
 
-def call_meeting(request: Request, _callback: callbacks.CallMeeting) -> Screen:
+def start_schedule_meeting(request: Request, _callback: callbacks.StartScheduleMeeting) -> Screen:
     """Open the form for a new meeting."""
-    return open_form(request, MEETING)
+    return open_form(request, MEETING_FORM)
 
 
 def submit_meeting(request: Request, draft: Draft) -> Screen:
     """Create the meeting, schedule its reminders and notify invitees and staff."""
-    plan = plan_of(draft.answers)
+    plan = plan_from_answers(draft.answers)
     rules.check_plan(plan, request.now)
-    number = request.store.meetings.call(
+    meeting_id = request.store.meetings.add(
         draft.answers["meeting_title"],
         plan,
-        rules.agenda_of(draft.answers["meeting_agenda"]),
+        parser.parse_agenda(draft.answers["meeting_agenda"]),
         ref=request.app.new_ref(),
-        by=request.actor.id,
+        actor_id=request.actor.id,
         now=request.now,
     )
-    meeting = request.store.meetings.get(number)
-    _keep_files(request, meeting, draft)
+    meeting = request.store.meetings.get(meeting_id)
+    _save_materials(request, meeting, draft)
     if draft.subject:
-        carry_over(request, draft.subject, meeting)
-    link = _journal(request, "meeting called", meeting)
-    set_reminders(request, meeting)
-    told = _tell_everybody(request, meeting, notice_of(request, meeting), kind="meeting called")
-    return _done(request, meeting, Text.of("meeting-called", count=told), about=link)
+        carry_over_from_meeting(request, draft.subject, meeting)
+    entry_hash = _audit_meeting(request, "meeting called", meeting)
+    reschedule_reminders(request, meeting)
+    notified_count = _notify_invitees_and_staff(
+        request, meeting, meeting_notice_builder(request, meeting), kind="meeting called"
+    )
+    return _give_management_receipt(
+        request, meeting, Text.of("meeting-called", count=notified_count), key=entry_hash
+    )
 
 
-def _keep_files(request: Request, meeting: Meeting, draft: Draft) -> None:
-    store, by, now = request.store, request.actor.id, request.now
-    items = {item.number: item.id for item in store.meetings.list_agenda(meeting.id)}
-    for file in files_of(draft.answers):
-        item = items.get(file.item or 0)
-        store.materials.add(meeting.id, file.reference, item_id=item, by=by, now=now, told_at=now)
+def _save_materials(request: Request, meeting: Meeting, draft: Draft) -> None:
+    store, actor_id, now = request.store, request.actor.id, request.now
+    item_ids = {item.number: item.id for item in store.meetings.list_agenda(meeting.id)}
+    for file in attachments_from_answers(draft.answers):
+        item = item_ids.get(file.item or 0)
+        store.materials.add(
+            meeting.id, file.reference, item_id=item, actor_id=actor_id, now=now, announced_at=now
+        )
 
 
-def ask_for_item(request: Request, draft: Draft, answer: str) -> Screen | None:
+def acknowledge_attachment(request: Request, draft: Draft, answer: str) -> Screen | None:
     """Show the next form question with the name of an uploaded file above it.
 
     Names the file whose agenda item is being asked for, or else the one just uploaded. Returns
     None, to continue as usual, if there is neither.
     """
-    files, question = files_of(draft.answers), question_at(MEETING, draft)
-    waiting = without_place(draft.answers) if question and FILES in question.said_by else []
-    if not waiting and (question is None or answer != draft.answers.get(FILES)):
+    files, question = attachments_from_answers(draft.answers), current_question(MEETING_FORM, draft)
+    unassigned = (
+        unassigned_attachments(draft.answers)
+        if question and FILES_KEY in question.filled_by
+        else []
+    )
+    if not unassigned and (question is None or answer != draft.answers.get(FILES_KEY)):
         return None
-    name = request.store.files.get_name((waiting or files[-1:])[0].reference)
-    return done(views.about_file(name, is_asked=bool(waiting)), ask(request, draft))
-
-
-def manage(request: Request, callback: OnOne) -> Screen:
-    """Show the management screen, as a live card while check-in is open."""
-    shown = show_console(request, callback.meeting_id)
-    status = request.store.meetings.get(callback.meeting_id).status
-    is_under_way = status is MeetingStatus.REGISTRATION
-    return replace(shown, live=callbacks.Manage(callback.meeting_id)) if is_under_way else shown
-
-
-def show_console(request: Request, meeting_id: int) -> Screen:
-    """Build the screen for running a meeting from its current RSVPs, roll and ballots."""
-    meeting = request.store.meetings.get(meeting_id)
-    roll = request.store.attendance.list_roll(meeting.id)
-    seats = request.store.meetings.list_seats()
-    replies = request.store.replies.of_meeting(meeting.id)
-    quiet = {seat.organisation_id for seat in silent(seats, replies)}
-    return views.console(
-        meeting,
-        seats,
-        replies,
-        lost=request.store.silent.list_lost(quiet) if request.may(Permission.ENTER_ANSWERS) else (),
-        quorum=quorum(roll) if roll else None,
-        ballots=request.store.ballots.list_of_meeting(meeting.id),
-        now=request.local_now,
+    name = request.store.files.get_name((unassigned or files[-1:])[0].reference)
+    return prepend_paragraph(
+        views.attachment_text(name, needs_item=bool(unassigned)), save_and_show_step(request, draft)
     )
 
 
-def change(request: Request, callback: callbacks.Change) -> Screen:
+def show_management(request: Request, callback: ManagementCallback) -> Screen:
+    """Show the management screen, as a live card while check-in is open."""
+    result = load_management_screen(request, callback.meeting_id)
+    status = request.store.meetings.get(callback.meeting_id).status
+    is_under_way = status is MeetingStatus.REGISTRATION
+    return (
+        replace(result, live=callbacks.ManageMeeting(callback.meeting_id))
+        if is_under_way
+        else result
+    )
+
+
+def start_change_meeting(request: Request, callback: callbacks.StartChangeMeeting) -> Screen:
     """Open the change form, prefilled with the current plan."""
-    meeting = _changeable(request, callback.meeting_id)
-    return open_form(request, CHANGE, subject=meeting.id, given=answers_of(meeting.plan))
+    meeting = _get_changeable_meeting(request, callback.meeting_id)
+    return open_form(
+        request, CHANGE_MEETING_FORM, subject_id=meeting.id, initial=plan_to_answers(meeting.plan)
+    )
 
 
-def _changeable(request: Request, meeting_id: int) -> Meeting:
+def _get_changeable_meeting(request: Request, meeting_id: int) -> Meeting:
     meeting = request.store.meetings.get(meeting_id)
-    rules.check_may_change(meeting)
+    rules.check_can_change_meeting(meeting)
     return meeting
 
 
-def ask_for_deadline(request: Request, draft: Draft, _answer: str) -> Screen | None:
+def ask_for_new_rsvp_deadline(request: Request, draft: Draft, _answer: str) -> Screen | None:
     """Ask for the deadline again if it has passed and the change invalidates RSVPs.
 
     Returns None if the form can continue as usual.
     """
-    if not is_complete(CHANGE, draft):
+    if not is_complete(CHANGE_MEETING_FORM, draft):
         return None
-    old, new = request.store.meetings.get(draft.subject).plan, plan_of(draft.answers)
-    if not rules.needs_deadline(old, new, request.now):
+    old, new = request.store.meetings.get(draft.subject).plan, plan_from_answers(draft.answers)
+    if not rules.needs_new_rsvp_deadline(old, new, request.now):
         return None
-    known = {key: value for key, value in draft.answers.items() if key != REPLY_BY}
-    begun = started(CHANGE, subject=draft.subject, answers=known)
-    asked = replace(begun, version=draft.version + 1)
-    return ask(request, asked, refusal=Refusal("meeting-reply-by-past", at=new.reply_by))
+    answers = {key: value for key, value in draft.answers.items() if key != RSVP_DEADLINE_KEY}
+    restarted = new_draft(CHANGE_MEETING_FORM, subject_id=draft.subject, answers=answers)
+    next_draft = replace(restarted, version=draft.version + 1)
+    return save_and_show_step(
+        request, next_draft, refusal=Refusal("meeting-reply-by-past", at=new.reply_by)
+    )
 
 
-def submit_change(request: Request, draft: Draft) -> Screen:
+def submit_meeting_change(request: Request, draft: Draft) -> Screen:
     """Save the new plan, reset reminders and invalidated RSVPs, and notify everyone."""
-    old = _changeable(request, draft.subject)
-    plan = plan_of(draft.answers)
-    rules.check_change(old.plan, plan, request.now)
-    if not request.store.meetings.change(old, plan, by=request.actor.id, now=request.now):
+    old = _get_changeable_meeting(request, draft.subject)
+    plan = plan_from_answers(draft.answers)
+    rules.check_plan_change(old.plan, plan, request.now)
+    if not request.store.meetings.update_plan(
+        old, plan, actor_id=request.actor.id, now=request.now
+    ):
         raise Refusal("meeting-changed-meanwhile")
     meeting = request.store.meetings.get(old.id)
-    link = _journal(request, "meeting changed", meeting)
-    _forget_other_drafts(request, meeting)
-    set_reminders(request, meeting)
-    replies = request.store.replies.of_meeting(meeting.id)
-    gone = rules.outdated(old.plan, plan)
-    request.store.replies.supersede_all(meeting.id, gone, request.now)
-    standing = views.Replies(replies, gone)
-    said = partial(views.changed, meeting, old.plan, replies=standing, now=request.now)
-    _tell_everybody(request, meeting, said, kind="meeting called" if gone else "meeting changed")
-    return _done(request, meeting, Text("meeting-change-told"), about=link)
+    entry_hash = _audit_meeting(request, "meeting changed", meeting)
+    _delete_stale_change_drafts(request, meeting)
+    reschedule_reminders(request, meeting)
+    rsvps = request.store.rsvps.list_answers(meeting.id)
+    invalidated = rules.invalidated_answers(old.plan, plan)
+    request.store.rsvps.invalidate(meeting.id, invalidated, request.now)
+    previous_rsvps = views.PreviousRsvps(rsvps, invalidated)
+    build_notice = partial(
+        views.meeting_changed_notice, meeting, old.plan, rsvps=previous_rsvps, now=request.now
+    )
+    _notify_invitees_and_staff(
+        request, meeting, build_notice, kind="meeting called" if invalidated else "meeting changed"
+    )
+    return _give_management_receipt(request, meeting, Text("meeting-change-told"), key=entry_hash)
 
 
-def _forget_other_drafts(request: Request, meeting: Meeting) -> None:
+def _delete_stale_change_drafts(request: Request, meeting: Meeting) -> None:
     """Delete other staff members' change drafts, which are based on the old plan."""
     drafts = request.store.drafts
-    for organiser in request.list_staff():
-        draft = drafts.find(organiser.person_id, CHANGE.name, meeting.id)
-        if draft is not None and organiser.person_id != request.actor.id:
-            drafts.drop(organiser.person_id, draft)
+    for staff_member in request.list_staff():
+        draft = drafts.find(staff_member.person_id, CHANGE_MEETING_FORM.name, meeting.id)
+        if draft is not None and staff_member.person_id != request.actor.id:
+            drafts.delete(staff_member.person_id, draft)
 
 
-def cancel(request: Request, callback: callbacks.Cancel) -> Screen:
+def start_cancel_meeting(request: Request, callback: callbacks.StartCancelMeeting) -> Screen:
     """Open the form that asks for the reason for cancelling."""
-    meeting = _changeable(request, callback.meeting_id)
-    return open_form(request, CANCELLATION, subject=meeting.id)
+    meeting = _get_changeable_meeting(request, callback.meeting_id)
+    return open_form(request, CANCEL_MEETING_FORM, subject_id=meeting.id)
 
 
-def warn_of_cancellation(request: Request, draft: Draft) -> Text:
+def cancellation_warning(request: Request, draft: Draft) -> Text:
     """Return the form's review text: the meeting, the reason and the recipient count."""
     meeting = request.store.meetings.get(draft.subject)
-    return views.sure_to_cancel(meeting, draft.answers["text"], _who_is_told(request))
+    return views.cancellation_warning_text(
+        meeting, draft.answers["text"], _recipient_count_text(request)
+    )
 
 
-def warn_of_call(request: Request, _draft: Draft) -> Text:
+def new_meeting_warning(request: Request, _draft: Draft) -> Text:
     """Return the form's review text: how many people will be notified."""
-    return Text.of("meeting-call-sure", who=_who_is_told(request))
+    return Text.of("meeting-call-sure", who=_recipient_count_text(request))
 
 
-def warn_of_change(request: Request, _draft: Draft) -> Text:
+def meeting_change_warning(request: Request, _draft: Draft) -> Text:
     """Return the form's review text: how many people will be notified."""
-    return Text.of("meeting-change-sure", who=_who_is_told(request))
+    return Text.of("meeting-change-sure", who=_recipient_count_text(request))
 
 
-def _who_is_told(request: Request) -> Text:
-    return views.who_is_told(request.store.meetings.list_members())
+def _recipient_count_text(request: Request) -> Text:
+    return views.recipient_count_text(request.store.meetings.list_invitees())
 
 
 def submit_cancellation(request: Request, draft: Draft) -> Screen:
     """Cancel the meeting and its reminders, and notify everyone, even in quiet hours."""
-    meeting = _changeable(request, draft.subject)
-    reason, by = draft.answers["text"], request.actor.id
-    if not request.store.meetings.cancel(meeting.id, reason=reason, by=by, now=request.now):
+    meeting = _get_changeable_meeting(request, draft.subject)
+    reason, actor_id = draft.answers["text"], request.actor.id
+    if not request.store.meetings.cancel(
+        meeting.id, reason=reason, actor_id=actor_id, now=request.now
+    ):
         raise Refusal("meeting-changed-meanwhile")
     meeting = request.store.meetings.get(meeting.id)
-    link = _journal(request, "meeting cancelled", meeting)
-    drop_reminders(request, meeting, Reminder)
-    request.store.jobs.schedule(MEETING_IS_OVER, str(meeting.id), request.now)
-    said = views.cancelled(meeting)
-    _tell_everybody(request, meeting, lambda _seats: said, kind="meeting")
-    return _done(request, meeting, Text("meeting-cancel-told"), about=link)
+    entry_hash = _audit_meeting(request, "meeting cancelled", meeting)
+    cancel_reminders(request, meeting, MeetingReminder)
+    request.store.jobs.schedule(MEETING_ENDED_JOB, str(meeting.id), request.now)
+    notice = views.meeting_cancelled_notice(meeting)
+    _notify_invitees_and_staff(request, meeting, lambda _seats: notice, kind="meeting")
+    return _give_management_receipt(request, meeting, Text("meeting-cancel-told"), key=entry_hash)
 
 
-def _done(request: Request, meeting: Meeting, said: Text, *, about: str) -> Screen:
-    shown = done(said, show_console(request, meeting.id))
-    request.give_receipt(shown, key=about)
-    return shown
+def _give_management_receipt(
+    request: Request, meeting: Meeting, receipt: Text, *, key: str
+) -> Screen:
+    result = prepend_paragraph(receipt, load_management_screen(request, meeting.id))
+    request.queue_receipt(result, key=key)
+    return result
 
 
-def _tell_everybody(
-    request: Request, meeting: Meeting, said: Callable[[tuple[Seat, ...]], Screen], *, kind: str
+def _notify_invitees_and_staff(
+    request: Request,
+    meeting: Meeting,
+    build_notice: Callable[[tuple[Seat, ...]], Screen],
+    *,
+    kind: str,
 ) -> int:
     """Return the number of invitees. The shared key prevents duplicates to invited staff."""
-    about = f"{meeting.id}:{meeting.edition}"
-    invited = tell_invited(request, meeting, said, kind=kind, about=about)
-    shown = views.for_organisers(said(()), meeting)
-    request.notify_staff(shown, kind=kind, key=about, exclude_id=request.actor.id)
-    return invited
+    key = f"{meeting.id}:{meeting.edition}"
+    invitee_count = notify_invitees(request, meeting, build_notice, kind=kind, key=key)
+    staff_notice = views.notice_for_staff(build_notice(()), meeting)
+    request.notify_staff(staff_notice, kind=kind, key=key, exclude_id=request.actor.id)
+    return invitee_count
 
 
-def _journal(request: Request, act: str, meeting: Meeting) -> str:
-    return request.audit(act, meeting=meeting.id, edition=meeting.edition)
+def _audit_meeting(request: Request, action: str, meeting: Meeting) -> str:
+    return request.audit(action, meeting=meeting.id, edition=meeting.edition)
 
 
-def propose_deadline(request: Request, draft: Draft, _answer: str) -> Screen | None:
+def prefill_rsvp_deadline(request: Request, draft: Draft, _answer: str) -> Screen | None:
     """When repeating a meeting, fill in the RSVP deadline and go to the form's review.
 
     Returns None for a new meeting, or unless the deadline is the only missing answer.
     """
-    missing = {question.key for question in asked(MEETING, draft.answers)} - draft.answers.keys()
-    if not draft.subject or missing != {REPLY_BY}:
+    missing = {
+        question.key for question in applicable_questions(MEETING_FORM, draft.answers)
+    } - draft.answers.keys()
+    if not draft.subject or missing != {RSVP_DEADLINE_KEY}:
         return None
-    before = request.store.meetings.get(draft.subject).plan
+    previous_plan = request.store.meetings.get(draft.subject).plan
     starts = datetime.fromisoformat(draft.answers["meeting_starts"])
-    proposed = reply_by(before, starts, request.now, request.app.zone).isoformat()
-    return ask(request, replace(draft, answers={**draft.answers, REPLY_BY: proposed}, step=REVIEW))
+    proposed = suggest_rsvp_deadline(
+        previous_plan, starts, request.now, request.app.zone
+    ).isoformat()
+    return save_and_show_step(
+        request,
+        replace(draft, answers={**draft.answers, RSVP_DEADLINE_KEY: proposed}, step=REVIEW_STEP),
+    )
 
 
-def call_again(request: Request, callback: callbacks.CallAgain) -> Screen:
+def start_repeat_meeting(request: Request, callback: callbacks.StartRepeatMeeting) -> Screen:
     """Open the form for a new meeting, copying all but the dates from an earlier one."""
     meeting = request.store.meetings.get(callback.meeting_id)
     agenda = request.store.meetings.list_agenda(meeting.id)
-    files = request.store.materials.list_of(meeting.id)
-    given = answers_to_repeat(meeting, agenda, files)
-    return open_form(request, MEETING, subject=meeting.id, given=given)
+    materials = request.store.materials.list_for_meeting(meeting.id)
+    answers = repeat_meeting_answers(meeting, agenda, materials)
+    return open_form(request, MEETING_FORM, subject_id=meeting.id, initial=answers)
 
 
-def carry_over(request: Request, before_id: int, meeting: Meeting) -> None:
+def carry_over_from_meeting(request: Request, previous_id: int, meeting: Meeting) -> None:
     """Carry reminder settings, unopened ballots and roles over to a repeated meeting.
 
     Roles are copied, and their holders notified, only if the user may assign roles.
     """
-    store, by, now = request.store, request.actor.id, request.now
-    for kind, is_on in store.preparation.list_reminder_choices(before_id).items():
-        store.preparation.choose_reminder(meeting.id, kind, is_on=is_on)
-    items = {item.title: item.number for item in store.meetings.list_agenda(meeting.id)}
-    store.preparation.put_off_ballots(before_id, meeting.id, items)
-    officers = store.meeting_roles.list_of(before_id) if request.may(Permission.GIVE_ROLES) else []
-    for one in officers:
-        store.meeting_roles.give(meeting.id, one.person_id, one.role, by=by, now=now)
-        link = request.audit(
+    store, actor_id, now = request.store, request.actor.id, request.now
+    for kind, is_enabled in store.agendas.list_reminder_overrides(previous_id).items():
+        store.agendas.set_reminder_override(meeting.id, kind, is_enabled=is_enabled)
+    item_numbers = {item.title: item.number for item in store.meetings.list_agenda(meeting.id)}
+    store.agendas.carry_over_ballots(previous_id, meeting.id, item_numbers)
+    holders = (
+        store.meeting_roles.list_for_meeting(previous_id)
+        if request.has_permission(Permission.ASSIGN_ROLES)
+        else []
+    )
+    for holder in holders:
+        store.meeting_roles.assign(
+            meeting.id, holder.person_id, holder.role, actor_id=actor_id, now=now
+        )
+        entry_hash = request.audit(
             "meeting role given",
             meeting=meeting.id,
-            person=store.people.get(one.person_id).ref,
-            role=one.role,
+            person=store.people.get(holder.person_id).ref,
+            role=holder.role,
         )
         request.notify_all(
-            [one], views.named(meeting, callbacks.Office(one.role)), kind="meeting role", key=link
+            [holder],
+            views.role_assigned_notice(meeting, callbacks.MeetingRole(holder.role)),
+            kind="meeting role",
+            key=entry_hash,
         )
 
 
-def open_offices(request: Request, callback: OnOffice) -> Screen:
-    return _shown(request, request.store.meetings.get(callback.meeting_id))
+def show_meeting_roles(request: Request, callback: MeetingRolesCallback) -> Screen:
+    return _load_roles_screen(request, request.store.meetings.get(callback.meeting_id))
 
 
-def _staffed(request: Request, meeting_id: int) -> Meeting:
+def _get_meeting_for_role_change(request: Request, meeting_id: int) -> Meeting:
     meeting = request.store.meetings.get(meeting_id)
-    check_may_name(meeting)
+    check_can_change_roles(meeting)
     return meeting
 
 
-def ask_for_officer(request: Request, callback: callbacks.NameOfficer) -> Screen:
+def start_assign_meeting_role(
+    request: Request, callback: callbacks.StartAssignMeetingRole
+) -> Screen:
     """Open the form that asks who gets a meeting role."""
-    meeting = _staffed(request, callback.meeting_id)
-    return ask_who(request, OFFICER, callback.office, subject=meeting.id)
+    meeting = _get_meeting_for_role_change(request, callback.meeting_id)
+    return start_person_picker(request, MEETING_ROLE_FORM, callback.role, subject_id=meeting.id)
 
 
-def name_officer(request: Request, draft: Draft) -> Screen:
+def submit_meeting_role(request: Request, draft: Draft) -> Screen:
     """Assign a role and notify the person. A new chair or minute taker replaces the old.
 
     Raises:
         Refusal: If the person already has the role, or the meeting is over.
     """
-    meeting, person = _staffed(request, draft.subject), picked(request, draft)
-    office, by, now = callbacks.Office(draft.given[ROLE]), request.actor.id, request.now
+    meeting, person = (
+        _get_meeting_for_role_change(request, draft.subject),
+        get_picked_person(request, draft),
+    )
+    role, actor_id, now = (
+        callbacks.MeetingRole(draft.given[DRAFT_ROLE_KEY]),
+        request.actor.id,
+        request.now,
+    )
     roles = request.store.meeting_roles
-    if not roles.give(meeting.id, person.person_id, office, by=by, now=now):
+    if not roles.assign(meeting.id, person.person_id, role, actor_id=actor_id, now=now):
         raise Refusal("roles-has-it", name=person.name)
-    link = _enter(request, meeting.id, person.person_id, office, "meeting role given")
-    if person.is_here and person.person_id != by:
-        request.notify(person, views.named(meeting, office), kind="meeting role", key=link)
-    said = Text.of("offices-named", name=person.name, role=Text(f"role-{office}"))
-    return _shown(request, meeting, said)
+    entry_hash = _audit_role_change(
+        request, meeting.id, person.person_id, role, "meeting role given"
+    )
+    if person.has_account and person.person_id != actor_id:
+        request.notify(
+            person, views.role_assigned_notice(meeting, role), kind="meeting role", key=entry_hash
+        )
+    receipt = Text.of("offices-named", name=person.name, role=Text(f"role-{role}"))
+    return _load_roles_screen(request, meeting, receipt)
 
 
-def show_offices(request: Request, meeting_id: int) -> Screen:
-    return _shown(request, request.store.meetings.get(meeting_id))
+def show_meeting_roles_by_id(request: Request, meeting_id: int) -> Screen:
+    return _load_roles_screen(request, request.store.meetings.get(meeting_id))
 
 
-def take_office(request: Request, callback: callbacks.TakeOffice) -> Screen:
+def revoke_meeting_role(request: Request, callback: callbacks.RevokeMeetingRole) -> Screen:
     """End a person's meeting role and notify them."""
-    meeting, now = _staffed(request, callback.meeting_id), request.now
-    if not request.store.meeting_roles.take(meeting.id, callback.person_id, callback.office, now):
+    meeting, now = _get_meeting_for_role_change(request, callback.meeting_id), request.now
+    if not request.store.meeting_roles.revoke(meeting.id, callback.person_id, callback.role, now):
         raise Refusal("roles-taken-before")
-    link = _enter(request, meeting.id, callback.person_id, callback.office, "meeting role taken")
+    entry_hash = _audit_role_change(
+        request, meeting.id, callback.person_id, callback.role, "meeting role taken"
+    )
     person = request.store.people.get(callback.person_id)
-    told = views.relieved(meeting, callback.office)
-    request.notify(person, told, kind="meeting role", key=link)
-    said = Text.of("offices-taken", name=person.name, role=Text(f"role-{callback.office}"))
-    return _shown(request, meeting, said)
+    notice = views.role_revoked_notice(meeting, callback.role)
+    request.notify(person, notice, kind="meeting role", key=entry_hash)
+    receipt = Text.of("offices-taken", name=person.name, role=Text(f"role-{callback.role}"))
+    return _load_roles_screen(request, meeting, receipt)
 
 
-def _enter(
-    request: Request, meeting_id: int, person_id: int, office: callbacks.Office, act: str
+def _audit_role_change(
+    request: Request, meeting_id: int, person_id: int, role: callbacks.MeetingRole, action: str
 ) -> str:
     ref = request.store.people.get(person_id).ref
-    return request.audit(act, meeting=meeting_id, person=ref, role=office)
+    return request.audit(action, meeting=meeting_id, person=ref, role=role)
 
 
-def _shown(request: Request, meeting: Meeting, said: Text | None = None) -> Screen:
-    return views.offices(meeting, request.store.meeting_roles.list_of(meeting.id), said)
+def _load_roles_screen(request: Request, meeting: Meeting, receipt: Text | None = None) -> Screen:
+    return views.meeting_roles_screen(
+        meeting, request.store.meeting_roles.list_for_meeting(meeting.id), receipt
+    )
 
 
-def list_own(request: Request) -> PersonalData:
+def meeting_roles_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section that lists the user's meeting roles."""
     store = request.store
     return PersonalData(
         "kept-meeting-roles",
         [
-            Text.of("offices-line", name=store.meetings.get(id_).title, role=Text(f"role-{role}"))
-            for id_, roles in store.meeting_roles.held_by(request.actor.id).items()
+            Text.of(
+                "offices-line", name=store.meetings.get(meeting_id).title, role=Text(f"role-{role}")
+            )
+            for meeting_id, roles in store.meeting_roles.list_for_person(request.actor.id).items()
             for role in sorted(roles)
         ],
     )
 
 
-def take_letter(request: Request, callback: callbacks.TakeLetterLetters) -> Screen:
+def download_notice_text(request: Request, callback: callbacks.DownloadNoticeText) -> Screen:
     """Send the meeting or cancellation notice as plain text to paste into an email."""
     meeting = request.store.meetings.get(callback.meeting_id)
     if meeting.status is MeetingStatus.CANCELLED:
-        shown = views.cancelled(meeting)
+        notice = views.meeting_cancelled_notice(meeting)
     else:
-        shown = _notice(request, meeting)
-    return letter(f"meeting-{meeting.id}", request.rendered(shown, request.language).html)
+        notice = _notice_for_email(request, meeting)
+    return email_text_screen(f"meeting-{meeting.id}", request.render(notice, request.language).html)
 
 
-def _notice(request: Request, meeting: Meeting) -> Screen:
+def _notice_for_email(request: Request, meeting: Meeting) -> Screen:
     store = request.store
     return Screen(
         (
-            *card_of(meeting),
-            agenda_lines(store.meetings.list_agenda(meeting.id)),
-            *views.attached(store.materials.list_of(meeting.id)),
-            *(without_messenger(request, "reply") if is_ahead(meeting, request.now) else ()),
+            *meeting_summary_paragraphs(meeting),
+            agenda_text(store.meetings.list_agenda(meeting.id)),
+            *views.email_attachments_paragraphs(store.materials.list_for_meeting(meeting.id)),
+            *(
+                build_non_telegram_instructions(request, "reply")
+                if is_upcoming(meeting, request.now)
+                else ()
+            ),
         )
     )
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.CallMeeting, call_meeting, Permission.CALL_MEETINGS, refresh=list_meetings),
-        Route(callbacks.Manage, manage, Permission.RUN_MEETINGS),
-        Route(callbacks.Change, change, Permission.CALL_MEETINGS, refresh=manage),
-        Route(callbacks.Cancel, cancel, Permission.CALL_MEETINGS, refresh=manage),
-        Route(callbacks.CallAgain, call_again, Permission.CALL_MEETINGS, refresh=open_meeting),
-        Route(callbacks.OpenOffices, open_offices, Permission.GIVE_ROLES),
-        Route(callbacks.NameOfficer, ask_for_officer, Permission.GIVE_ROLES, refresh=open_offices),
-        Route(callbacks.TakeOffice, take_office, Permission.GIVE_ROLES, refresh=open_offices),
-        Route(callbacks.TakeLetterLetters, take_letter, Permission.CALL_MEETINGS),
+        Route(
+            callbacks.StartScheduleMeeting,
+            start_schedule_meeting,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=show_meetings,
+        ),
+        Route(callbacks.ManageMeeting, show_management, Permission.RUN_MEETINGS),
+        Route(
+            callbacks.StartChangeMeeting,
+            start_change_meeting,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=show_management,
+        ),
+        Route(
+            callbacks.StartCancelMeeting,
+            start_cancel_meeting,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=show_management,
+        ),
+        Route(
+            callbacks.StartRepeatMeeting,
+            start_repeat_meeting,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=show_meeting,
+        ),
+        Route(callbacks.ShowMeetingRoles, show_meeting_roles, Permission.ASSIGN_ROLES),
+        Route(
+            callbacks.StartAssignMeetingRole,
+            start_assign_meeting_role,
+            Permission.ASSIGN_ROLES,
+            refresh=show_meeting_roles,
+        ),
+        Route(
+            callbacks.RevokeMeetingRole,
+            revoke_meeting_role,
+            Permission.ASSIGN_ROLES,
+            refresh=show_meeting_roles,
+        ),
+        Route(callbacks.DownloadNoticeText, download_notice_text, Permission.SCHEDULE_MEETINGS),
     ),
     forms=(
         FormRoute(
-            MEETING,
-            Permission.CALL_MEETINGS,
+            MEETING_FORM,
+            Permission.SCHEDULE_MEETINGS,
             submit_meeting,
-            list_meetings,
+            show_meetings,
             checks={
-                "meeting_starts": propose_deadline,
-                REPLY_BY: ask_for_item,
-                FILES: ask_for_item,
+                "meeting_starts": prefill_rsvp_deadline,
+                RSVP_DEADLINE_KEY: acknowledge_attachment,
+                FILES_KEY: acknowledge_attachment,
             },
-            warning=warn_of_call,
+            warning=new_meeting_warning,
         ),
         FormRoute(
-            CHANGE,
-            Permission.CALL_MEETINGS,
-            submit_change,
-            show_console,
-            checks=dict.fromkeys(OF_PLAN, ask_for_deadline),
-            warning=warn_of_change,
-            precondition=_changeable,
+            CHANGE_MEETING_FORM,
+            Permission.SCHEDULE_MEETINGS,
+            submit_meeting_change,
+            load_management_screen,
+            checks=dict.fromkeys(PLAN_KEYS, ask_for_new_rsvp_deadline),
+            warning=meeting_change_warning,
+            precondition=_get_changeable_meeting,
         ),
         FormRoute(
-            CANCELLATION,
-            Permission.CALL_MEETINGS,
+            CANCEL_MEETING_FORM,
+            Permission.SCHEDULE_MEETINGS,
             submit_cancellation,
-            show_console,
-            warning=warn_of_cancellation,
-            precondition=_changeable,
+            load_management_screen,
+            warning=cancellation_warning,
+            precondition=_get_changeable_meeting,
         ),
         FormRoute(
-            OFFICER,
-            Permission.GIVE_ROLES,
-            name_officer,
-            show_offices,
-            {"text": look_for},
-            precondition=_staffed,
+            MEETING_ROLE_FORM,
+            Permission.ASSIGN_ROLES,
+            submit_meeting_role,
+            show_meeting_roles_by_id,
+            {"text": search_person_picker},
+            precondition=_get_meeting_for_role_change,
         ),
     ),
     before_send={
         "meeting": always_send,
-        "meeting called": say_call,
-        "meeting changed": is_news,
+        "meeting called": refresh_meeting_notice,
+        "meeting changed": is_change_notice_relevant,
         "meeting role": always_send,
     },
-    personal_data=(list_own,),
+    personal_data=(meeting_roles_personal_data,),
 )

@@ -8,44 +8,61 @@ from datetime import datetime
 from itertools import accumulate
 
 from bot.ballots.counting.rules import Verdict
-from bot.ballots.opening.views import at_meeting, look_at, move_button, next_about
+from bot.ballots.opening.views import (
+    ballot_action_rows,
+    ballot_status_line,
+    new_motion_button,
+    view_ballot_row,
+)
 from bot.ballots.overview.rules import Ballot
 from bot.meetings import callbacks
 from bot.meetings.agenda import views as agenda_views
 from bot.meetings.agenda.rules import Material
-from bot.meetings.agenda.views import file_line
+from bot.meetings.agenda.views import material_line
 from bot.meetings.attendance.rules import Quorum
-from bot.meetings.attendance.views import close_button, code_button, open_button, roll_button
-from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, Member, Plan, Seat
-from bot.meetings.overview.views import (
-    agenda_line,
-    back_to,
-    buttons_of,
-    card_of,
-    more_of,
-    plan_lines,
-    quorum_line,
+from bot.meetings.attendance.views import (
+    check_in_code_button,
+    close_meeting_button,
+    open_check_in_button,
+    roll_button,
 )
-from bot.meetings.rsvp.rules import Answer, forecast, takes_replies
-from bot.meetings.rsvp.views import counts
-from bot.meetings.scheduling.rules import OFFICES, Officer, of_role
-from bot.people.non_responders.rules import Contact
-from bot.people.non_responders.views import silent_button, whom_to_phone
-from bot.quiet_hours import HOURS
-from bot.ui.pagination import numbered
-from bot.ui.pending_responses import Matter
-from bot.ui.screen import Button, Screen, Tappable, Text, in_rows, screen
-from bot.ui.sharing import take
+from bot.meetings.overview.rules import (
+    AgendaItem,
+    Invitee,
+    Meeting,
+    MeetingPlan,
+    MeetingStatus,
+    Seat,
+)
+from bot.meetings.overview.views import (
+    agenda_item_line,
+    meeting_card_button,
+    meeting_info_buttons,
+    meeting_summary_paragraphs,
+    quorum_line,
+    rsvp_or_check_in_buttons,
+    time_and_venue_lines,
+)
+from bot.meetings.rsvp.rules import RsvpAnswer, forecast_quorum, is_rsvp_open
+from bot.meetings.rsvp.views import answer_counts_line
+from bot.meetings.scheduling.rules import MEETING_ROLES, MeetingRoleHolder, filter_by_role
+from bot.people.non_responders.rules import PhoneContact
+from bot.people.non_responders.views import non_responders_button, unreachable_contacts_paragraphs
+from bot.quiet_hours import QUIET_HOURS_PARAMS
+from bot.ui.pagination import numbered_list
+from bot.ui.pending_responses import ResponseKind
+from bot.ui.screen import Button, Linkified, Screen, Text, button_rows, screen
+from bot.ui.sharing import email_text_button
 
-ROOM_FOR_AGENDA = 1_500
+MAX_NOTICE_AGENDA_CHARS = 1_500
 
 
-def console(
+def management_screen(
     meeting: Meeting,
     seats: Sequence[Seat],
-    replies: Mapping[int, Answer],
+    rsvps: Mapping[int, RsvpAnswer],
     *,
-    lost: Sequence[Contact],
+    unreachable: Sequence[PhoneContact],
     quorum: Quorum | None,
     ballots: Sequence[Ballot],
     now: datetime,
@@ -57,124 +74,145 @@ def console(
         quorum: None before check-in opens; the RSVP forecast is shown instead.
         now: The current time in the cluster's time zone.
     """
-    standing = quorum_line(quorum) if quorum else promise(seats, replies)
-    urgent = [Text("meeting-urgent", HOURS)] if meeting.status is MeetingStatus.ANNOUNCED else []
-    present = quorum.registered if quorum else 0
-    votes = tuple(at_meeting(ballot, present) for ballot in ballots)
-    said = (
-        *card_of(meeting),
-        standing,
-        *(whom_to_phone(lost) if meeting.status is MeetingStatus.ANNOUNCED else ()),
-        *urgent,
-        *([Text.of("lines", lines=votes)] if votes else []),
+    turnout = quorum_line(quorum) if quorum else quorum_forecast_text(seats, rsvps)
+    quiet_hours_hint = (
+        [Text("meeting-urgent", QUIET_HOURS_PARAMS)]
+        if meeting.status is MeetingStatus.ANNOUNCED
+        else []
     )
-    others = [[take(callbacks.TakeLetterLetters(meeting.id))], [offices_button(meeting)]]
-    is_on = meeting.status is MeetingStatus.REGISTRATION
-    is_settled = {ballot.id for ballot in ballots if ballot.verdict or not is_on}
-    buttons = [
-        *_next(meeting, ballots, quorum, now),
-        *in_rows(_acts(meeting)),
-        *others,
-        *(look_at(ballot) for ballot in ballots if ballot.id in is_settled),
-        [back_to(meeting)],
+    present_count = quorum.registered if quorum else 0
+    ballot_lines = tuple(ballot_status_line(ballot, present_count) for ballot in ballots)
+    paragraphs = (
+        *meeting_summary_paragraphs(meeting),
+        turnout,
+        *(
+            unreachable_contacts_paragraphs(unreachable)
+            if meeting.status is MeetingStatus.ANNOUNCED
+            else ()
+        ),
+        *quiet_hours_hint,
+        *([Text.of("lines", lines=ballot_lines)] if ballot_lines else []),
+    )
+    other_rows = [
+        [email_text_button(callbacks.DownloadNoticeText(meeting.id))],
+        [meeting_roles_button(meeting)],
     ]
-    return screen(*said, buttons=buttons)
+    is_in_progress = meeting.status is MeetingStatus.REGISTRATION
+    view_only_ids = {ballot.id for ballot in ballots if ballot.verdict or not is_in_progress}
+    buttons = [
+        *_next_step_buttons(meeting, ballots, quorum, now),
+        *button_rows(_secondary_buttons(meeting)),
+        *other_rows,
+        *(view_ballot_row(ballot) for ballot in ballots if ballot.id in view_only_ids),
+        [meeting_card_button(meeting)],
+    ]
+    return screen(*paragraphs, buttons=buttons)
 
 
-def _next(
+def _next_step_buttons(
     meeting: Meeting, ballots: Sequence[Ballot], quorum: Quorum | None, now: datetime
 ) -> list[Sequence[Button]]:
     """Return rows with the next step first. `now` must be in the cluster's time zone."""
     match meeting.status:
         case MeetingStatus.ANNOUNCED:
-            is_day = meeting.plan.starts.astimezone(now.tzinfo).date() <= now.date()
-            return [[open_button(meeting, now)]] if is_day else []
+            has_day_come = meeting.plan.starts.astimezone(now.tzinfo).date() <= now.date()
+            return [[open_check_in_button(meeting, now)]] if has_day_come else []
         case MeetingStatus.CLOSED:
-            return [[Button(Text("meeting-minutes"), callbacks.OpenMinutes(meeting.id))]]
+            return [[Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))]]
         case MeetingStatus.CANCELLED:
             return []
         case MeetingStatus.REGISTRATION:
-            return _going_on(meeting, ballots, quorum, now)
+            return _in_progress_buttons(meeting, ballots, quorum, now)
 
 
-def _going_on(
+def _in_progress_buttons(
     meeting: Meeting, ballots: Sequence[Ballot], quorum: Quorum | None, now: datetime
 ) -> list[Sequence[Button]]:
     """Put check-in first until there is a quorum or a ballot is open."""
-    present, repeated = quorum.registered if quorum else 0, {ballot.repeats for ballot in ballots}
+    present_count, repeated_ids = (
+        quorum.registered if quorum else 0,
+        {ballot.repeats for ballot in ballots},
+    )
 
-    def rows_of(found: Iterable[Ballot]) -> list[Sequence[Button]]:
+    def ballot_rows(group: Iterable[Ballot]) -> list[Sequence[Button]]:
         return [
             row
-            for ballot in found
-            for row in next_about(ballot, meeting, present, is_repeated=ballot.id in repeated)
+            for ballot in group
+            for row in ballot_action_rows(
+                ballot, meeting, present_count, is_repeated=ballot.id in repeated_ids
+            )
         ]
 
-    voting = [ballot for ballot in ballots if ballot.is_opened and not ballot.verdict]
+    voting = [ballot for ballot in ballots if ballot.has_opened and not ballot.verdict]
     undecided = {"", Verdict.NO_QUORUM}
-    waiting = [b for b in ballots if b not in voting and b.verdict in undecided]
-    over = [b for b in ballots if b.verdict not in undecided]
-    code = [] if meeting.plan.is_past(now) else [code_button(meeting)]
-    people: list[Sequence[Button]] = [[roll_button(meeting)], code]
-    next_ones = [*rows_of(waiting), [move_button(meeting)], [close_button(meeting)], *rows_of(over)]
-    if voting or (quorum and quorum.is_there):
-        return [*rows_of(voting), *next_ones, *people]
-    return [*people, *next_ones]
+    waiting = [ballot for ballot in ballots if ballot not in voting and ballot.verdict in undecided]
+    decided = [ballot for ballot in ballots if ballot.verdict not in undecided]
+    code_row = [] if meeting.plan.is_past(now) else [check_in_code_button(meeting)]
+    check_in_rows: list[Sequence[Button]] = [[roll_button(meeting)], code_row]
+    business_rows = [
+        *ballot_rows(waiting),
+        [new_motion_button(meeting)],
+        [close_meeting_button(meeting)],
+        *ballot_rows(decided),
+    ]
+    if voting or (quorum and quorum.is_reached):
+        return [*ballot_rows(voting), *business_rows, *check_in_rows]
+    return [*check_in_rows, *business_rows]
 
 
-def _acts(meeting: Meeting) -> list[Button]:
-    answered = Button(Text("meeting-who-answered-button"), callbacks.OpenReplies(meeting.id))
-    agenda = Button(Text("agenda-change"), callbacks.EditAgenda(meeting.id))
+def _secondary_buttons(meeting: Meeting) -> list[Button]:
+    rsvps = Button(Text("meeting-who-answered-button"), callbacks.ShowRsvps(meeting.id))
+    agenda = Button(Text("agenda-change"), callbacks.ShowAgendaEditor(meeting.id))
     if meeting.status is not MeetingStatus.ANNOUNCED:
-        files = Button(Text("materials-keep"), callbacks.KeepMaterials(meeting.id))
+        materials = Button(Text("materials-keep"), callbacks.ShowMaterialsEditor(meeting.id))
         is_under_way = meeting.status is MeetingStatus.REGISTRATION
-        return [answered, files, agenda] if is_under_way else [files]
+        return [rsvps, materials, agenda] if is_under_way else [materials]
     return [
-        silent_button(Matter.MEETING, meeting.id),
-        answered,
-        Button(Text("reminders-open"), callbacks.OpenReminders(meeting.id)),
-        Button(Text("meeting-change"), callbacks.Change(meeting.id)),
-        Button(Text("materials-keep"), callbacks.KeepMaterials(meeting.id)),
+        non_responders_button(ResponseKind.MEETING, meeting.id),
+        rsvps,
+        Button(Text("reminders-open"), callbacks.ShowReminderSettings(meeting.id)),
+        Button(Text("meeting-change"), callbacks.StartChangeMeeting(meeting.id)),
+        Button(Text("materials-keep"), callbacks.ShowMaterialsEditor(meeting.id)),
         agenda,
-        Button(Text("meeting-cancel"), callbacks.Cancel(meeting.id)),
+        Button(Text("meeting-cancel"), callbacks.StartCancelMeeting(meeting.id)),
     ]
 
 
-def about_file(name: str, *, is_asked: bool) -> Text:
+def attachment_text(name: str, *, needs_item: bool) -> Text:
     """Name an uploaded file, either to ask for its agenda item or to confirm receipt."""
-    key = "materials-which" if is_asked else "materials-taken-along"
+    key = "materials-which" if needs_item else "materials-taken-along"
     return Text.of(key, name=name or Text("materials-photo"))
 
 
-def promise(seats: Sequence[Seat], replies: Mapping[int, Answer]) -> Text:
+def quorum_forecast_text(seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]) -> Text:
     """Return how many organisations promised to come and how many a quorum needs."""
-    expected = forecast(seats, replies)
+    turnout = forecast_quorum(seats, rsvps)
     return Text.of(
         "meeting-forecast",
-        promised=expected.promised,
-        eligible=expected.eligible,
-        needed=expected.needed,
-        counts=counts(seats, replies),
+        promised=turnout.promised,
+        eligible=turnout.eligible,
+        needed=turnout.needed,
+        counts=answer_counts_line(seats, rsvps),
     )
 
 
-def who_is_told(members: Sequence[Member]) -> Text:
+def recipient_count_text(invitees: Sequence[Invitee]) -> Text:
     """Return how many people from how many organisations will be notified."""
-    people = len({member.person_id for member in members})
-    organisations = len({member.seat.organisation_id for member in members})
+    people = len({invitee.person_id for invitee in invitees})
+    organisations = len({invitee.seat.organisation_id for invitee in invitees})
     return Text.of("meeting-who-is-told", people=people, organisations=organisations)
 
 
-def sure_to_cancel(meeting: Meeting, reason: str, who: Text) -> Text:
+def cancellation_warning_text(meeting: Meeting, reason: str, recipients: Text) -> Text:
     at = meeting.plan.starts
-    return Text.of("meeting-cancel-sure", title=meeting.title, at=at, reason=reason, who=who)
+    return Text.of("meeting-cancel-sure", title=meeting.title, at=at, reason=reason, who=recipients)
 
 
-def notice(
+def meeting_notice(
     meeting: Meeting,
     seats: Sequence[Seat],
-    agenda: Sequence[Item],
-    files: Sequence[Material],
+    agenda: Sequence[AgendaItem],
+    materials: Sequence[Material],
     *,
     now: datetime,
 ) -> Screen:
@@ -184,7 +222,7 @@ def notice(
     line becomes the subject of an email.
     """
     key, plan = (
-        "meeting-notice" if takes_replies(meeting, now) else "meeting-notice-late",
+        "meeting-notice" if is_rsvp_open(meeting, now) else "meeting-notice-late",
         meeting.plan,
     )
     return screen(
@@ -194,132 +232,159 @@ def notice(
             title=meeting.title,
         ),
         Text.of(key, until=plan.reply_by),
-        Text.of("lines", lines=plan_lines(plan)),
-        _agenda(agenda),
-        *agenda_views.named(files),
-        buttons=[*buttons_of(meeting, seats, now=now), *more_of(meeting)],
-    )
-
-
-def _agenda(items: Sequence[Item]) -> Text:
-    room = accumulate(len(item.title) + len(item.speaker) for item in items)
-    shown = sum(taken <= ROOM_FOR_AGENDA for taken in room)
-    left = len(items) - shown
-    more = (Text.of("list-more", count=left),) if left else ()
-    lines = (*map(agenda_line, items[:shown]), *more)
-    return Text.of("meeting-notice-agenda", lines=lines)
-
-
-@dataclass(frozen=True)
-class Replies:
-    """The RSVPs as they were before a change of plan."""
-
-    given: Mapping[int, Answer]
-    gone: frozenset[Answer]
-    """The kinds of answer that must be given again."""
-
-
-def changed(
-    meeting: Meeting, old: Plan, seats: Sequence[Seat], *, replies: Replies, now: datetime
-) -> Screen:
-    """Build a notice of what changed and whether the recipient must RSVP again."""
-    lines = difference(old, meeting.plan)
-    return screen(
-        Text.of("meeting-changed", title=meeting.title, lines=lines),
-        *_asked_again(meeting, seats, replies),
-        buttons=[*buttons_of(meeting, seats, now=now), *more_of(meeting)],
-    )
-
-
-def _asked_again(meeting: Meeting, seats: Sequence[Seat], replies: Replies) -> list[Text]:
-    answers = {replies.given.get(seat.organisation_id) for seat in seats} - {None}
-    if answers & replies.gone:
-        return [Text.of("meeting-asked-again", until=meeting.plan.reply_by)]
-    return [Text("meeting-reply-stands")] if answers else []
-
-
-def difference(old: Plan, new: Plan) -> tuple[Text, ...]:
-    """Return a line with the old and new value of each changed field."""
-    pairs = {
-        "starts": (old.starts, new.starts),
-        "place": (old.place, new.place),
-        "link": tuple(link and Tappable(link) for link in (old.link, new.link)),
-        "reply-by": (old.reply_by, new.reply_by),
-    }
-    none = Text("meeting-difference-none")
-    return tuple(
-        Text.of(f"meeting-difference-{what}", before=was or none, after=now or none)
-        for what, (was, now) in pairs.items()
-        if was != now
-    )
-
-
-def cancelled(meeting: Meeting) -> Screen:
-    at, reason = meeting.plan.starts, Tappable(meeting.reason)
-    said = Text.of("meeting-cancelled", title=meeting.title, at=at, reason=reason)
-    return screen(said, buttons=[*more_of(meeting), [back_to(meeting)]])
-
-
-def for_organisers(said: Screen, meeting: Meeting) -> Screen:
-    """Return the notice with its buttons replaced by one for the management screen."""
-    return screen(
-        *said.paragraphs, buttons=[[Button(Text("meeting-manage"), callbacks.Manage(meeting.id))]]
-    )
-
-
-def offices_button(meeting: Meeting) -> Button:
-    return Button(Text("offices-button"), callbacks.OpenOffices(meeting.id))
-
-
-def officers_of(officers: Sequence[Officer]) -> tuple[Text, ...]:
-    """Return one paragraph naming the holders of each role; none if there are none."""
-    found = ((role, of_role(officers, role)) for role in OFFICES)
-    lines = tuple(
-        Text.of(f"offices-{role}", names=", ".join(officer.name for officer in held))
-        for role, held in found
-        if held
-    )
-    return (Text.of("lines", lines=lines),) if lines else ()
-
-
-def offices(meeting: Meeting, officers: Sequence[Officer], said: Text | None = None) -> Screen:
-    """Build the list of role holders, with buttons to assign and revoke roles."""
-    callbacks_ = [
-        callbacks.TakeOffice(meeting.id, o.person_id, callbacks.Office(o.role)) for o in officers
-    ]
-    listed, rows = numbered([_line(officer) for officer in officers], callbacks_, first=1)
-    name = [
-        Button(Text(f"offices-name-{office}"), callbacks.NameOfficer(meeting.id, office))
-        for office in callbacks.Office
-    ]
-    return screen(
-        *([said] if said else []),
-        Text.of("offices-of", title=meeting.title),
-        *([listed, Text("offices-take-how")] if officers else []),
+        Text.of("lines", lines=time_and_venue_lines(plan)),
+        _truncated_agenda_text(agenda),
+        *agenda_views.materials_paragraphs(materials),
         buttons=[
-            *rows,
-            *in_rows(name, width=1),
-            [Button(Text("form-back"), callbacks.Manage(meeting.id))],
+            *rsvp_or_check_in_buttons(meeting, seats, now=now),
+            *meeting_info_buttons(meeting),
         ],
     )
 
 
-def _line(officer: Officer) -> Text:
-    return Text.of("offices-line", name=officer.name, role=Text(f"role-{officer.role}"))
+def _truncated_agenda_text(items: Sequence[AgendaItem]) -> Text:
+    running_lengths = accumulate(len(item.title) + len(item.speaker) for item in items)
+    shown_count = sum(length <= MAX_NOTICE_AGENDA_CHARS for length in running_lengths)
+    omitted_count = len(items) - shown_count
+    more = (Text.of("list-more", count=omitted_count),) if omitted_count else ()
+    lines = (*map(agenda_item_line, items[:shown_count]), *more)
+    return Text.of("meeting-notice-agenda", lines=lines)
 
 
-def named(meeting: Meeting, office: callbacks.Office) -> Screen:
+@dataclass(frozen=True)
+class PreviousRsvps:
+    """The RSVPs as they were before a change of plan."""
+
+    by_organisation: Mapping[int, RsvpAnswer]
+    invalidated: frozenset[RsvpAnswer]
+    """The kinds of answer that must be given again."""
+
+
+def meeting_changed_notice(
+    meeting: Meeting,
+    old_plan: MeetingPlan,
+    seats: Sequence[Seat],
+    *,
+    rsvps: PreviousRsvps,
+    now: datetime,
+) -> Screen:
+    """Build a notice of what changed and whether the recipient must RSVP again."""
+    lines = plan_change_lines(old_plan, meeting.plan)
+    return screen(
+        Text.of("meeting-changed", title=meeting.title, lines=lines),
+        *_rsvp_validity_paragraphs(meeting, seats, rsvps),
+        buttons=[
+            *rsvp_or_check_in_buttons(meeting, seats, now=now),
+            *meeting_info_buttons(meeting),
+        ],
+    )
+
+
+def _rsvp_validity_paragraphs(
+    meeting: Meeting, seats: Sequence[Seat], rsvps: PreviousRsvps
+) -> list[Text]:
+    answers = {rsvps.by_organisation.get(seat.organisation_id) for seat in seats} - {None}
+    if answers & rsvps.invalidated:
+        return [Text.of("meeting-asked-again", until=meeting.plan.reply_by)]
+    return [Text("meeting-reply-stands")] if answers else []
+
+
+def plan_change_lines(old: MeetingPlan, new: MeetingPlan) -> tuple[Text, ...]:
+    """Return a line with the old and new value of each changed field."""
+    pairs = {
+        "starts": (old.starts, new.starts),
+        "place": (old.place, new.place),
+        "link": tuple(link and Linkified(link) for link in (old.link, new.link)),
+        "reply-by": (old.reply_by, new.reply_by),
+    }
+    placeholder = Text("meeting-difference-none")
+    return tuple(
+        Text.of(
+            f"meeting-difference-{field}", before=before or placeholder, after=after or placeholder
+        )
+        for field, (before, after) in pairs.items()
+        if before != after
+    )
+
+
+def meeting_cancelled_notice(meeting: Meeting) -> Screen:
+    at, reason = meeting.plan.starts, Linkified(meeting.reason)
+    text = Text.of("meeting-cancelled", title=meeting.title, at=at, reason=reason)
+    return screen(text, buttons=[*meeting_info_buttons(meeting), [meeting_card_button(meeting)]])
+
+
+def notice_for_staff(notice: Screen, meeting: Meeting) -> Screen:
+    """Return the notice with its buttons replaced by one for the management screen."""
+    return screen(
+        *notice.paragraphs,
+        buttons=[[Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))]],
+    )
+
+
+def meeting_roles_button(meeting: Meeting) -> Button:
+    return Button(Text("offices-button"), callbacks.ShowMeetingRoles(meeting.id))
+
+
+def meeting_roles_paragraphs(holders: Sequence[MeetingRoleHolder]) -> tuple[Text, ...]:
+    """Return one paragraph naming the holders of each role; none if there are none."""
+    by_role = ((role, filter_by_role(holders, role)) for role in MEETING_ROLES)
+    lines = tuple(
+        Text.of(f"offices-{role}", names=", ".join(holder.name for holder in group))
+        for role, group in by_role
+        if group
+    )
+    return (Text.of("lines", lines=lines),) if lines else ()
+
+
+def meeting_roles_screen(
+    meeting: Meeting, holders: Sequence[MeetingRoleHolder], receipt: Text | None = None
+) -> Screen:
+    """Build the list of role holders, with buttons to assign and revoke roles."""
+    revoke_callbacks = [
+        callbacks.RevokeMeetingRole(
+            meeting.id, holder.person_id, callbacks.MeetingRole(holder.role)
+        )
+        for holder in holders
+    ]
+    listing, rows = numbered_list(
+        [_role_holder_line(holder) for holder in holders], revoke_callbacks, start=1
+    )
+    assign_buttons = [
+        Button(Text(f"offices-name-{role}"), callbacks.StartAssignMeetingRole(meeting.id, role))
+        for role in callbacks.MeetingRole
+    ]
+    return screen(
+        *([receipt] if receipt else []),
+        Text.of("offices-of", title=meeting.title),
+        *([listing, Text("offices-take-how")] if holders else []),
+        buttons=[
+            *rows,
+            *button_rows(assign_buttons, per_row=1),
+            [Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))],
+        ],
+    )
+
+
+def _role_holder_line(holder: MeetingRoleHolder) -> Text:
+    return Text.of("offices-line", name=holder.name, role=Text(f"role-{holder.role}"))
+
+
+def role_assigned_notice(meeting: Meeting, role: callbacks.MeetingRole) -> Screen:
     """Build the notice for a new role holder, with the meeting's time and venue."""
-    said = Text.of(f"offices-you-{office}", title=meeting.title)
-    return screen(said, *card_of(meeting)[:1], buttons=[*more_of(meeting), [back_to(meeting)]])
+    text = Text.of(f"offices-you-{role}", title=meeting.title)
+    return screen(
+        text,
+        *meeting_summary_paragraphs(meeting)[:1],
+        buttons=[*meeting_info_buttons(meeting), [meeting_card_button(meeting)]],
+    )
 
 
-def relieved(meeting: Meeting, office: callbacks.Office) -> Screen:
-    said = Text.of("offices-relieved", title=meeting.title, role=Text(f"role-{office}"))
-    return screen(said)
+def role_revoked_notice(meeting: Meeting, role: callbacks.MeetingRole) -> Screen:
+    text = Text.of("offices-relieved", title=meeting.title, role=Text(f"role-{role}"))
+    return screen(text)
 
 
-def attached(files: Sequence[Material]) -> tuple[Text, ...]:
+def email_attachments_paragraphs(materials: Sequence[Material]) -> tuple[Text, ...]:
     """Return a paragraph listing the files for the plain-text notice, if there are any."""
-    lines = tuple(file_line(file) for file in files)
+    lines = tuple(material_line(material) for material in materials)
     return (Text.of("letters-files", lines=lines),) if lines else ()

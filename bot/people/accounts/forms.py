@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.ui.forms.questions import one_question
-from bot.ui.parsing.text import name
+from bot.ui.forms.questions import single_question_form
+from bot.ui.parsing.text import name_parser
 
-PERSON_NAME = one_question("person_name", name(100))
+PERSON_NAME_FORM = single_question_form("person_name", name_parser(100))

@@ -3,51 +3,103 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import timedelta
+from dataclasses import dataclass
+from datetime import datetime, timedelta
 
 from bot.address import EMAIL, TELEGRAM, Address
-from bot.people.privacy.rules import Identity
 from bot.refusal import Refusal
 
-CODE_LIVES = timedelta(minutes=30)
+LINK_CODE_TTL = timedelta(minutes=30)
 
 
-def is_nameless(name: str, address: Address) -> bool:
+def is_placeholder_name(name: str, address: Address) -> bool:
     """Return whether `name` is just the part of the email address before the "@"."""
     return address.value.startswith(f"{name}@")
 
 
-def preferred(identities: Sequence[Identity]) -> str:
+@dataclass(frozen=True)
+class Identity:
+    """A sign-in method: a person's address on one channel."""
+
+    channel: str
+    address: str
+    verified_at: datetime | None
+    """None until the person has signed in with the address and given consent there."""
+    unreachable_since: datetime | None
+    """When delivery to the address began to fail; None while it works."""
+    is_preferred: bool = False
+
+
+def notification_channel(identities: Sequence[Identity]) -> str:
     """Return the verified channel that receives notifications, or "" if there is none.
 
     Reachable channels come first; among those the preferred one, then the earliest listed.
     """
-    open_ones = [each for each in identities if each.verified_at]
-    first = sorted(
-        open_ones, key=lambda each: (bool(each.unreachable_since), not each.is_preferred)
+    verified = [identity for identity in identities if identity.verified_at]
+    ranked = sorted(
+        verified, key=lambda identity: (bool(identity.unreachable_since), not identity.is_preferred)
     )
-    return first[0].channel if first else ""
+    return ranked[0].channel if ranked else ""
 
 
-def check_may_prefer(identities: Sequence[Identity], channel: str) -> None:
+def check_channel_verified(identities: Sequence[Identity], channel: str) -> None:
     """Raise Refusal unless one of the identities is on this channel and verified."""
-    if not any(each.channel == channel and each.verified_at for each in identities):
+    if not any(identity.channel == channel and identity.verified_at for identity in identities):
         raise Refusal("door-not-open")
 
 
-def check_may_join(
-    one: Sequence[Identity], other: Sequence[Identity], *, parts: Sequence[int]
+def check_can_merge(
+    first: Sequence[Identity], second: Sequence[Identity], *, priorities: Sequence[int]
 ) -> None:
     """Raise Refusal if two accounts share a verified channel or neither can be given up.
 
     `priorities` ranks each account's role in the cluster; a tie above 0 prevents the merge.
     """
-    doors = [{each.channel for each in known if each.verified_at} for known in (one, other)]
-    if min(parts) == max(parts) > 0 or doors[0] & doors[1]:
+    channels = [
+        {identity.channel for identity in identities if identity.verified_at}
+        for identities in (first, second)
+    ]
+    if min(priorities) == max(priorities) > 0 or channels[0] & channels[1]:
         raise Refusal("door-two-people")
 
 
-def missing(identities: Sequence[Identity], doors: Sequence[str]) -> list[str]:
+def unlinked_channels(identities: Sequence[Identity], enabled_channels: Sequence[str]) -> list[str]:
     """Return the enabled channels on which the person has no identity."""
-    known = {each.channel for each in identities}
-    return [door for door in (TELEGRAM, EMAIL) if door in doors and door not in known]
+    linked = {identity.channel for identity in identities}
+    return [
+        channel
+        for channel in (TELEGRAM, EMAIL)
+        if channel in enabled_channels and channel not in linked
+    ]
+
+
+@dataclass(frozen=True)
+class Person:
+    """A user who has given consent, or a contact entered by someone else."""
+
+    id: int
+    ref: str
+    """Random pseudonym used in the journal; it survives erasure."""
+    name: str
+    language: str
+    """Either "ru" or "en"."""
+
+    @property
+    def person_id(self) -> int:
+        """Alias of `id` that satisfies the `Recipient` protocol."""
+        return self.id
+
+
+@dataclass(frozen=True)
+class Standing:
+    """The facts about a person from which their current roles are derived."""
+
+    person: Person
+    is_organiser: bool
+    votes: bool | None
+    """Whether any active organisation of theirs has a voting right; None if they have none."""
+    has_applied: bool
+    is_secretary: bool = False
+    is_guest: bool = False
+    serves_meetings: bool = False
+    """Whether they hold a role at any meeting."""

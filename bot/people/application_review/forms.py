@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from bot.ui.forms.questions import one_question
-from bot.ui.parsing.text import paragraph
+from bot.ui.forms.questions import single_question_form
+from bot.ui.parsing.text import paragraph_parser
 
-LONGEST = 1000
+MAX_TEXT_CHARS = 1000
 
-QUESTION = one_question("question", paragraph(LONGEST))
-RETURN_REASON = one_question("return_reason", paragraph(LONGEST))
-REFUSAL_REASON = one_question("refusal_reason", paragraph(LONGEST), is_final=True)
+QUESTION_FORM = single_question_form("question", paragraph_parser(MAX_TEXT_CHARS))
+RETURN_REASON_FORM = single_question_form("return_reason", paragraph_parser(MAX_TEXT_CHARS))
+REFUSAL_REASON_FORM = single_question_form(
+    "refusal_reason", paragraph_parser(MAX_TEXT_CHARS), is_irreversible=True
+)

@@ -11,155 +11,180 @@ from dataclasses import replace
 from datetime import date
 from functools import partial
 
-from bot.people.applications.rules import Kind, acts_as, is_entrepreneur, is_numbered
+from bot.people.applications.rules import (
+    ApplicationKind,
+    infer_basis,
+    is_entrepreneur,
+    is_valid_proxy_number,
+)
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import LEGAL_FORMS, Basis
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Answers, Asked, Form, Offer, Question, Takes
-from bot.ui.forms.questions import attachment, choice, typed
+from bot.ui.forms.engine import Answers, Form, InputKind, ParseContext, Question, Suggestions
+from bot.ui.forms.questions import choice_question, file_question, text_question
 from bot.ui.parsing import legal_forms, requisites
-from bot.ui.parsing.contacts import email, looks_like_phone, phone, shown_phone
-from bot.ui.parsing.dates import checked_date
-from bot.ui.parsing.identifiers import check_ogrn_fits, inn, kpp, ogrn
-from bot.ui.parsing.person_names import person
-from bot.ui.parsing.power_of_attorney import power_of_attorney
+from bot.ui.parsing.contacts import looks_like_phone, parse_email, parse_phone, phone_text
+from bot.ui.parsing.document_dates import parse_and_check_date
+from bot.ui.parsing.identifiers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
+from bot.ui.parsing.person_names import split_name_and_position
+from bot.ui.parsing.power_of_attorney import split_power_of_attorney
 from bot.ui.parsing.requisites import Requisites
-from bot.ui.parsing.text import line, name, paragraph, sensible
-from bot.ui.screen import Tappable, Text
+from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser, reject_gibberish
+from bot.ui.screen import Linkified, Text
 
-Read = Mapping[str, str | None]
+AnswerUpdates = Mapping[str, str | None]
 """Answers parsed from one message, by question key; None clears an answer."""
 
-_HEAD, _NONE, _BY_PROXY = "head", "none", ("proxy_number",)
-_WITHOUT = re.compile(
+_HEAD_ANSWER, _NO_PROXY_ANSWER, _FROM_PROXY_NUMBER = "head", "none", ("proxy_number",)
+_NO_PROXY_PATTERN = re.compile(
     r"\W*(?:(?:пока\s+)?(?:нет|без)\s+доверенност\w+|доверенност\w+\s+(?:пока\s+|ещё\s+|еще\s+)?нет"
     r"|(?:i have )?no power of attorney)\W*",
     re.IGNORECASE,
 )
-_SHORT_LABEL = 26
-_EARLIEST_PROXY = date(1990, 1, 1)
+_MAX_LABEL_CHARS = 26
+_MIN_PROXY_DATE = date(1990, 1, 1)
 
-_name, _position = sensible(name(100)), sensible(name(100))
+_parse_name, _parse_position = (
+    reject_gibberish(name_parser(100)),
+    reject_gibberish(name_parser(100)),
+)
 
-ORGANISATION_FORMS = tuple(form for form in LEGAL_FORMS if form != "ip")
+ORGANISATION_LEGAL_FORMS = tuple(form for form in LEGAL_FORMS if form != "ip")
 """Entrepreneurs are recognised by the length of their INN and are not asked for a legal form."""
 
-PASTED, READ = "pasted", "read"
-"""Extra draft keys: pasted text with several INNs, and a marker that requisites were parsed."""
+PASTED_TEXT_KEY = "pasted"
+"""Draft key of a pasted text with several INNs, until the user picks one."""
+REQUISITES_PARSED_KEY = "read"
+"""Draft key that marks answers as parsed from requisites, to be confirmed by the user."""
 
-_OF_REQUISITES = ("ogrn", "kpp", "full_name", "short_name", "legal_form", "address")
-_BY_CARD, _BY_NAME = ("requisites",), ("requisites", "full_name")
-_LONGEST_LINE, _LONGEST_OFFER = 200, 500
+_REQUISITE_KEYS = ("ogrn", "kpp", "full_name", "short_name", "legal_form", "address")
+_FROM_REQUISITES, _FROM_REQUISITES_OR_NAME = ("requisites",), ("requisites", "full_name")
+_MAX_SPECIALISATION_CHARS = 200
+_MAX_OFFER_CHARS = 500
 
-_full_name, _short_name = sensible(name(300)), sensible(name(100))
+_parse_full_name, _parse_short_name = (
+    reject_gibberish(name_parser(300)),
+    reject_gibberish(name_parser(100)),
+)
 
-_WORDS_AND_SCAN = (typed("text", paragraph(1000)), replace(attachment("scan"), waits=True))
+_REPLY_QUESTIONS = (
+    text_question("text", paragraph_parser(1000)),
+    replace(file_question("scan"), on_demand=True),
+)
 """A reply can include a scan, because reviewers often ask for a missing one."""
 
-whole_reply = paragraph(3000)
+parse_combined_reply = paragraph_parser(3000)
 """Validates a reply together with its later additions."""
 
 
-def _read_oneself(text: str, asked: Asked) -> Read:
-    told = person(text)
-    if is_entrepreneur(asked.answers):
-        return {"name": _name(told.name)}
-    position = _read_position(told.position, asked) if told.position else {}
-    return {"name": _name(told.name), **position}
+def _extract_name_and_position(text: str, context: ParseContext) -> AnswerUpdates:
+    parsed = split_name_and_position(text)
+    if is_entrepreneur(context.answers):
+        return {"name": _parse_name(parsed.name)}
+    position = _extract_position_and_basis(parsed.position, context) if parsed.position else {}
+    return {"name": _parse_name(parsed.name), **position}
 
 
-def _read_position(text: str, _asked: Asked) -> Read:
-    position = _position(text)
-    return {"position": position, "basis": acts_as(position)}
+def _extract_position_and_basis(text: str, _context: ParseContext) -> AnswerUpdates:
+    position = _parse_position(text)
+    return {"position": position, "basis": infer_basis(position)}
 
 
-def _is_it_you(answers: Answers) -> Offer:
+def _suggest_head(answers: Answers) -> Suggestions:
     """Suggest the head of the organisation named in the requisites as the applicant."""
     head, position = answers.get("head", ""), answers.get("head_position", "")
     if not head:
-        return Offer()
-    said = ", ".join(filter(None, (head, position)))
-    return Offer(((Text("offer-me"), said),), Text.of("offer-head", head=said))
+        return Suggestions()
+    name_and_position = ", ".join(filter(None, (head, position)))
+    return Suggestions(
+        ((Text("offer-me"), name_and_position),), Text.of("offer-head", head=name_and_position)
+    )
 
 
-def _known(key: str, shown: Callable[[str], Text]) -> Callable[[Answers], Offer]:
+def _suggest_saved_value(
+    key: str, make_label: Callable[[str], Text]
+) -> Callable[[Answers], Suggestions]:
 
-    def offer(answers: Answers) -> Offer:
-        known = answers.get(key)
-        return Offer(((shown(known), known),)) if known else Offer()
+    def suggest(answers: Answers) -> Suggestions:
+        value = answers.get(key)
+        return Suggestions(((make_label(value), value),)) if value else Suggestions()
 
-    return offer
+    return suggest
 
 
-def _short(address: str) -> Text:
+def _email_label(address: str) -> Text:
     """Use the address as the button label only if it fits on a phone screen."""
-    is_short = len(address) <= _SHORT_LABEL
+    is_short = len(address) <= _MAX_LABEL_CHARS
     return Text.of("as-is", text=address) if is_short else Text("offer-known-email")
 
 
-def _read_proxy(text: str, asked: Asked) -> Read:
+def _extract_proxy(text: str, context: ParseContext) -> AnswerUpdates:
     """Parse the number of a power of attorney and any dates written with it."""
-    if text == _HEAD:
+    if text == _HEAD_ANSWER:
         return {"basis": Basis.HEAD}
-    said = power_of_attorney(text)
-    found: dict[str, str] = {"proxy_number": _proxy_number(said.number)}
+    parsed = split_power_of_attorney(text)
+    answers: dict[str, str] = {"proxy_number": _parse_proxy_number(parsed.number)}
     for key, day, parse in (
-        ("proxy_date", said.issued, _proxy_date),
-        ("proxy_until", said.until, _proxy_until),
+        ("proxy_date", parsed.issued_on, _parse_proxy_date),
+        ("proxy_until", parsed.valid_until, _parse_proxy_expiry),
     ):
         if day:
-            found[key] = parse(day, Asked({**asked.answers, **found}, asked.now))
-    return found
+            answers[key] = parse(day, ParseContext({**context.answers, **answers}, context.now))
+    return answers
 
 
-def _read_proxy_or_none(text: str, asked: Asked) -> Read:
+def _extract_optional_proxy(text: str, context: ParseContext) -> AnswerUpdates:
     """Also accept "no power of attorney", which makes the colleague a contact."""
-    if text == _NONE or _WITHOUT.fullmatch(text):
+    if text == _NO_PROXY_ANSWER or _NO_PROXY_PATTERN.fullmatch(text):
         return {"basis": Basis.CONTACT}
-    return _read_proxy(text, asked)
+    return _extract_proxy(text, context)
 
 
-def _proxy_number(text: str) -> str:
-    number = line(50)(text)
-    if not is_numbered(number):
+def _parse_proxy_number(text: str) -> str:
+    number = line_parser(50)(text)
+    if not is_valid_proxy_number(number):
         raise Refusal("form-proxy-number")
     return number
 
 
-def _not_needed(_answers: Answers) -> Offer:
-    return Offer(((Text("offer-head-needs-none"), _HEAD),))
+def _suggest_head_basis(_answers: Answers) -> Suggestions:
+    return Suggestions(((Text("offer-head-needs-none"), _HEAD_ANSWER),))
 
 
-def _may_have_none(answers: Answers) -> Offer:
-    return Offer((*_not_needed(answers).answers, (Text("basis-contact"), _NONE)))
+def _suggest_head_or_contact_basis(answers: Answers) -> Suggestions:
+    return Suggestions(
+        (*_suggest_head_basis(answers).answers, (Text("basis-contact"), _NO_PROXY_ANSWER))
+    )
 
 
-def _proxy_date(text: str, asked: Asked) -> str:
-    return checked_date(text, asked.today, check=partial(_check_proxy_date, today=asked.today))
+def _parse_proxy_date(text: str, context: ParseContext) -> str:
+    return parse_and_check_date(
+        text, context.today, check=partial(_check_proxy_date, today=context.today)
+    )
 
 
 def _check_proxy_date(day: date, *, today: date) -> None:
     if day > today:
         raise Refusal("form-proxy-date-future", date=day)
-    if day < _EARLIEST_PROXY:
+    if day < _MIN_PROXY_DATE:
         raise Refusal("form-proxy-too-old", date=day)
 
 
-def _proxy_until(text: str, asked: Asked) -> str:
-    given = date.fromisoformat(asked.answers.get("proxy_date") or _EARLIEST_PROXY.isoformat())
-    return checked_date(
-        text, asked.today, check=partial(_check_term, given=given, today=asked.today)
+def _parse_proxy_expiry(text: str, context: ParseContext) -> str:
+    issued = date.fromisoformat(context.answers.get("proxy_date") or _MIN_PROXY_DATE.isoformat())
+    return parse_and_check_date(
+        text, context.today, check=partial(_check_proxy_expiry, issued=issued, today=context.today)
     )
 
 
-def _check_term(day: date, *, given: date, today: date) -> None:
-    if day < given:
-        raise Refusal("form-proxy-before-date", date=day, given=given)
+def _check_proxy_expiry(day: date, *, issued: date, today: date) -> None:
+    if day < issued:
+        raise Refusal("form-proxy-before-date", date=day, given=issued)
     if day < today:
         raise Refusal("form-proxy-expired", date=day)
 
 
-def of_organisation(key: str) -> Callable[[Answers], bool]:
+def _skip_for_entrepreneurs(key: str) -> Callable[[Answers], bool]:
     """Build a condition that hides a question from entrepreneurs unless already answered."""
     return lambda answers: not is_entrepreneur(answers) or bool(answers.get(key))
 
@@ -168,245 +193,303 @@ def _is_proxy(answers: Answers) -> bool:
     return answers.get("basis") == Basis.PROXY
 
 
-REPRESENTATIVE = (
+REPRESENTATIVE_QUESTIONS = (
     Question(
         "name",
-        lambda text, _asked: _name(text),
-        reads=_read_oneself,
-        offers=_is_it_you,
-        asks=lambda answers: "own_name" if is_entrepreneur(answers) else "name",
+        lambda text, _context: _parse_name(text),
+        parse_many=_extract_name_and_position,
+        suggest=_suggest_head,
+        prompt_key=lambda answers: "own_name" if is_entrepreneur(answers) else "name",
     ),
     Question(
         "position",
-        lambda text, _asked: _position(text),
-        reads=_read_position,
-        said_by=("name",),
-        when=of_organisation("position"),
+        lambda text, _context: _parse_position(text),
+        parse_many=_extract_position_and_basis,
+        filled_by=("name",),
+        when=_skip_for_entrepreneurs("position"),
     ),
     replace(
-        choice("basis", (Basis.HEAD, Basis.PROXY), when=of_organisation("basis")), said_by=("name",)
+        choice_question("basis", (Basis.HEAD, Basis.PROXY), when=_skip_for_entrepreneurs("basis")),
+        filled_by=("name",),
     ),
     Question(
         "proxy_number",
-        lambda text, _asked: _proxy_number(text),
-        reads=_read_proxy,
-        offers=_not_needed,
+        lambda text, _context: _parse_proxy_number(text),
+        parse_many=_extract_proxy,
+        suggest=_suggest_head_basis,
         when=_is_proxy,
     ),
     Question(
-        "proxy_date", _proxy_date, when=_is_proxy, shown=date.fromisoformat, said_by=_BY_PROXY
+        "proxy_date",
+        _parse_proxy_date,
+        when=_is_proxy,
+        display=date.fromisoformat,
+        filled_by=_FROM_PROXY_NUMBER,
     ),
     Question(
-        "proxy_until", _proxy_until, when=_is_proxy, shown=date.fromisoformat, said_by=_BY_PROXY
+        "proxy_until",
+        _parse_proxy_expiry,
+        when=_is_proxy,
+        display=date.fromisoformat,
+        filled_by=_FROM_PROXY_NUMBER,
     ),
-    attachment("scan", when=_is_proxy),
+    file_question("scan", when=_is_proxy),
     Question(
         "phone",
-        lambda text, _asked: phone(text),
-        shown=shown_phone,
-        takes=Takes.CONTACT,
-        offers=_known("known_phone", shown_phone),
-        is_meant_by=looks_like_phone,
+        lambda text, _context: parse_phone(text),
+        display=phone_text,
+        input_kind=InputKind.CONTACT,
+        suggest=_suggest_saved_value("known_phone", phone_text),
+        recognises=looks_like_phone,
     ),
     Question(
         "email",
-        lambda text, _asked: email(text),
-        shown=Tappable,
-        offers=_known("known_email", _short),
-        is_meant_by=lambda text: "@" in text and "\n" not in text,
+        lambda text, _context: parse_email(text),
+        display=Linkified,
+        suggest=_suggest_saved_value("known_email", _email_label),
+        recognises=lambda text: "@" in text and "\n" not in text,
     ),
 )
 
-_OF_COLLEAGUES = {
-    "basis": replace(choice("basis", tuple(Basis)), said_by=("name",)),
+_COLLEAGUE_OVERRIDES = {
+    "basis": replace(choice_question("basis", tuple(Basis)), filled_by=("name",)),
     "proxy_number": replace(
-        next(question for question in REPRESENTATIVE if question.key == "proxy_number"),
-        reads=_read_proxy_or_none,
-        offers=_may_have_none,
+        next(question for question in REPRESENTATIVE_QUESTIONS if question.key == "proxy_number"),
+        parse_many=_extract_optional_proxy,
+        suggest=_suggest_head_or_contact_basis,
     ),
 }
-COLLEAGUE = tuple(_OF_COLLEAGUES.get(question.key, question) for question in REPRESENTATIVE)
+COLLEAGUE_QUESTIONS = tuple(
+    _COLLEAGUE_OVERRIDES.get(question.key, question) for question in REPRESENTATIVE_QUESTIONS
+)
 """For joining a registered organisation, where a person without authority can be a contact."""
-_address, _activity = sensible(line(300)), sensible(line(_LONGEST_LINE))
+_parse_address, _parse_specialisation = (
+    reject_gibberish(line_parser(300)),
+    reject_gibberish(line_parser(_MAX_SPECIALISATION_CHARS)),
+)
 
 
-def _read_inn(text: str, asked: Asked) -> Read:
-    if pasted := asked.answers.get(PASTED):
-        return _understood(requisites.read(pasted, inn=inn(text)))
-    found = requisites.read(text)
-    if len(found.inns) > 1:
-        return {PASTED: text}
-    if not (found.has_words or (found.inns and found.has_numbers)):
-        return {"inn": inn(text)}
-    return _understood(found)
+def _extract_inn_or_requisites(text: str, context: ParseContext) -> AnswerUpdates:
+    if pasted := context.answers.get(PASTED_TEXT_KEY):
+        return _answers_from_requisites(requisites.extract_requisites(pasted, inn=parse_inn(text)))
+    parsed = requisites.extract_requisites(text)
+    if len(parsed.inns) > 1:
+        return {PASTED_TEXT_KEY: text}
+    if not (parsed.has_name_or_address or (parsed.inns and parsed.has_ogrn_or_kpp)):
+        return {"inn": parse_inn(text)}
+    return _answers_from_requisites(parsed)
 
 
-def _understood(found: Requisites) -> Read:
+def _answers_from_requisites(parsed: Requisites) -> AnswerUpdates:
     """Convert requisites to answers. Text needs confirmation; validated numbers do not."""
-    said = {key: getattr(found, key) for key in _OF_REQUISITES}
-    said |= {"inn": "".join(found.inns), "known_phone": found.phone, "known_email": found.email}
-    said |= {"head": found.person.name, "head_position": found.person.position}
-    if is_entrepreneur(said):
-        said |= {"legal_form": "", "kpp": ""}
-    again = {READ: "", "requisites": None} if found.has_words else {}
-    return {PASTED: None, **{key: value for key, value in said.items() if value}, **again}
+    answers = {key: getattr(parsed, key) for key in _REQUISITE_KEYS}
+    answers |= {
+        "inn": "".join(parsed.inns),
+        "known_phone": parsed.phone,
+        "known_email": parsed.email,
+    }
+    answers |= {"head": parsed.person.name, "head_position": parsed.person.position}
+    if is_entrepreneur(answers):
+        answers |= {"legal_form": "", "kpp": ""}
+    confirmation = (
+        {REQUISITES_PARSED_KEY: "", "requisites": None} if parsed.has_name_or_address else {}
+    )
+    return {
+        PASTED_TEXT_KEY: None,
+        **{key: value for key, value in answers.items() if value},
+        **confirmation,
+    }
 
 
-def _read_more(text: str, asked: Asked) -> Read:
+def _extract_confirmation_or_requisites(text: str, context: ParseContext) -> AnswerUpdates:
     if text == "yes":
         return {"requisites": text}
-    found = _understood(requisites.read(text, inn=asked.answers.get("inn", "")))
-    if not {*_OF_REQUISITES} & found.keys():
+    answers = _answers_from_requisites(
+        requisites.extract_requisites(text, inn=context.answers.get("inn", ""))
+    )
+    if not {*_REQUISITE_KEYS} & answers.keys():
         raise Refusal("form-choose-button")
-    return found
+    return answers
 
 
-def _or_requisites(read: Callable[[str, Asked], Read]) -> Callable[[str, Asked], Read]:
+def _or_requisites(
+    extract_field: Callable[[str, ParseContext], AnswerUpdates],
+) -> Callable[[str, ParseContext], AnswerUpdates]:
     """Wrap the parser of one field so that it also accepts a whole block of requisites."""
 
-    def reads(text: str, asked: Asked) -> Read:
-        found = requisites.read(text)
-        if not (found.has_words and (found.inns or found.has_numbers)):
-            return read(text, asked)
-        if len(found.inns) != 1:
-            found = requisites.read(text, inn=asked.answers.get("inn", ""))
-        return _understood(found)
+    def extract(text: str, context: ParseContext) -> AnswerUpdates:
+        parsed = requisites.extract_requisites(text)
+        if not (parsed.has_name_or_address and (parsed.inns or parsed.has_ogrn_or_kpp)):
+            return extract_field(text, context)
+        if len(parsed.inns) != 1:
+            parsed = requisites.extract_requisites(text, inn=context.answers.get("inn", ""))
+        return _answers_from_requisites(parsed)
 
-    return reads
+    return extract
 
 
-def _which_inn(answers: Answers) -> Offer:
+def _suggest_inns(answers: Answers) -> Suggestions:
     """Offer a choice if the pasted text has several INNs, or say that it has none."""
-    if not answers.get(PASTED):
-        is_missing = READ in answers and "inn" not in answers
-        return Offer(said=Text("requisites-no-inn") if is_missing else None)
-    inns = requisites.read(answers[PASTED]).inns
-    return Offer(tuple((Text.of("as-is", text=n), n) for n in inns), Text("requisites-which-inn"))
+    if not answers.get(PASTED_TEXT_KEY):
+        is_missing = REQUISITES_PARSED_KEY in answers and "inn" not in answers
+        return Suggestions(hint=Text("requisites-no-inn") if is_missing else None)
+    inns = requisites.extract_requisites(answers[PASTED_TEXT_KEY]).inns
+    return Suggestions(
+        tuple((Text.of("as-is", text=number), number) for number in inns),
+        Text("requisites-which-inn"),
+    )
 
 
-def _beside(answers: Answers) -> Offer:
+def _contact_details_preview(answers: Answers) -> Suggestions:
     """Show the applicant's details so far, falling back to those found in the requisites."""
-    label, who = ("label-name", "name") if answers.get("name") else ("offer-of-head", "head")
-    position = answers.get("position" if who == "name" else "head_position")
-    known = {
-        label: ", ".join(filter(None, (answers.get(who), position))),
+    label, name_key = ("label-name", "name") if answers.get("name") else ("offer-of-head", "head")
+    position = answers.get("position" if name_key == "name" else "head_position")
+    details = {
+        label: ", ".join(filter(None, (answers.get(name_key), position))),
         "label-phone": answers.get("phone") or answers.get("known_phone", ""),
         "label-email": answers.get("email") or answers.get("known_email", ""),
     }
     lines = tuple(
-        Text.of("form-line", label=Text(key), value=shown_phone(v) if key == "label-phone" else v)
-        for key, v in known.items()
-        if v
+        Text.of(
+            "form-line", label=Text(key), value=phone_text(value) if key == "label-phone" else value
+        )
+        for key, value in details.items()
+        if value
     )
-    return Offer(said=Text.of("lines", lines=lines) if lines else None)
+    return Suggestions(hint=Text.of("lines", lines=lines) if lines else None)
 
 
-def _read_ogrn(text: str, asked: Asked) -> Read:
-    found = requisites.read(text)
-    if not (found.ogrn and found.kpp):
-        return {"ogrn": _fitting_ogrn(text, asked)}
-    return {"ogrn": _fitting_ogrn(found.ogrn, asked), "kpp": found.kpp}
+def _extract_ogrn_and_kpp(text: str, context: ParseContext) -> AnswerUpdates:
+    parsed = requisites.extract_requisites(text)
+    if not (parsed.ogrn and parsed.kpp):
+        return {"ogrn": _parse_matching_ogrn(text, context)}
+    return {"ogrn": _parse_matching_ogrn(parsed.ogrn, context), "kpp": parsed.kpp}
 
 
-def _fitting_ogrn(text: str, asked: Asked) -> str:
-    number = ogrn(text)
-    check_ogrn_fits(number, asked.answers.get("inn", ""))
+def _parse_matching_ogrn(text: str, context: ParseContext) -> str:
+    number = parse_ogrn(text)
+    check_ogrn_matches_inn(number, context.answers.get("inn", ""))
     return number
 
 
-def _read_name(text: str, _asked: Asked) -> Read:
-    said = _full_name(text)
-    full, short = legal_forms.full_name(said), legal_forms.short_name(said)
-    form = legal_forms.legal_form(said)
+def _extract_names_and_legal_form(text: str, _context: ParseContext) -> AnswerUpdates:
+    entered = _parse_full_name(text)
+    full, short = legal_forms.expand_legal_form(entered), legal_forms.abbreviate_legal_form(entered)
+    form = legal_forms.detect_legal_form(entered)
     return {
-        "full_name": full if len(full) <= requisites.LONGEST_NAME else said,
-        "short_name": short if len(short) <= requisites.LONGEST_SHORT_NAME else None,
+        "full_name": full if len(full) <= requisites.MAX_FULL_NAME_CHARS else entered,
+        "short_name": short if len(short) <= requisites.MAX_SHORT_NAME_CHARS else None,
         "legal_form": form or None,
     }
 
 
-def _read_activity(text: str, _asked: Asked) -> Read:
+def _extract_specialisation_and_offers(text: str, _context: ParseContext) -> AnswerUpdates:
     """Use the first line as the specialisation, and any overflow or further lines as offers."""
-    said = paragraph(_LONGEST_LINE + 1 + _LONGEST_OFFER)(text)
-    first, _, rest = said.partition("\n")
-    if len(first) > _LONGEST_LINE:
-        cut = max(first.rfind(sign, 0, _LONGEST_LINE) for sign in (". ", "; ", ", "))
-        cut = cut if cut > 0 else first.rfind(" ", 0, _LONGEST_LINE)
+    entered = paragraph_parser(_MAX_SPECIALISATION_CHARS + 1 + _MAX_OFFER_CHARS)(text)
+    first, _, rest = entered.partition("\n")
+    if len(first) > _MAX_SPECIALISATION_CHARS:
+        cut = max(
+            first.rfind(separator, 0, _MAX_SPECIALISATION_CHARS) for separator in (". ", "; ", ", ")
+        )
+        cut = cut if cut > 0 else first.rfind(" ", 0, _MAX_SPECIALISATION_CHARS)
         first, rest = first[: cut + 1].strip(" ,;"), f"{first[cut + 1 :].strip()}\n{rest}".strip()
-    offers = {"offers": paragraph(_LONGEST_OFFER)(rest)} if rest else {}
-    return {"specialisation": _activity(first), **offers}
+    offers = {"offers": paragraph_parser(_MAX_OFFER_CHARS)(rest)} if rest else {}
+    return {"specialisation": _parse_specialisation(first), **offers}
 
 
 def _is_organisation(answers: Answers) -> bool:
     return not is_entrepreneur(answers)
 
 
-def _was_told(key: str) -> Callable[[Answers], bool]:
+def _if_answered(key: str) -> Callable[[Answers], bool]:
     """Show a question only if another answer, or an older version of the form, filled it in."""
     return lambda answers: key in answers
 
 
-_ORGANISATION = (
+_ORGANISATION_QUESTIONS = (
     Question(
         "inn",
-        lambda text, _asked: inn(text),
-        reads=_read_inn,
-        offers=_which_inn,
-        takes=Takes.CARD,
-        is_meant_by=lambda text: bool(requisites.read(text).inns),
+        lambda text, _context: parse_inn(text),
+        parse_many=_extract_inn_or_requisites,
+        suggest=_suggest_inns,
+        input_kind=InputKind.CARD,
+        recognises=lambda text: bool(requisites.extract_requisites(text).inns),
     ),
     replace(
-        choice("requisites", ("yes",), when=_was_told(READ)),
-        reads=_read_more,
-        offers=_beside,
-        confirms=("inn", *_OF_REQUISITES),
-        beside=("name", "phone", "email"),
+        choice_question("requisites", ("yes",), when=_if_answered(REQUISITES_PARSED_KEY)),
+        parse_many=_extract_confirmation_or_requisites,
+        suggest=_contact_details_preview,
+        confirms=("inn", *_REQUISITE_KEYS),
+        also_editable=("name", "phone", "email"),
     ),
     Question(
         "ogrn",
-        _fitting_ogrn,
-        reads=_or_requisites(_read_ogrn),
-        said_by=_BY_CARD,
-        asks=lambda answers: "ogrnip" if is_entrepreneur(answers) else "ogrn",
+        _parse_matching_ogrn,
+        parse_many=_or_requisites(_extract_ogrn_and_kpp),
+        filled_by=_FROM_REQUISITES,
+        prompt_key=lambda answers: "ogrnip" if is_entrepreneur(answers) else "ogrn",
     ),
     replace(
-        typed("kpp", kpp, when=_is_organisation, optional=True, said_by=(*_BY_CARD, "ogrn")),
-        reads=_or_requisites(lambda text, _asked: {"kpp": kpp(text)}),
+        text_question(
+            "kpp",
+            parse_kpp,
+            when=_is_organisation,
+            optional=True,
+            filled_by=(*_FROM_REQUISITES, "ogrn"),
+        ),
+        parse_many=_or_requisites(lambda text, _context: {"kpp": parse_kpp(text)}),
     ),
     Question(
         "full_name",
-        lambda text, _asked: _full_name(text),
-        reads=_or_requisites(_read_name),
-        said_by=_BY_CARD,
-        when=of_organisation("full_name"),
+        lambda text, _context: _parse_full_name(text),
+        parse_many=_or_requisites(_extract_names_and_legal_form),
+        filled_by=_FROM_REQUISITES,
+        when=_skip_for_entrepreneurs("full_name"),
     ),
-    typed("short_name", _short_name, when=of_organisation("short_name"), said_by=_BY_NAME),
-    replace(choice("legal_form", ORGANISATION_FORMS, when=_is_organisation), said_by=_BY_NAME),
+    text_question(
+        "short_name",
+        _parse_short_name,
+        when=_skip_for_entrepreneurs("short_name"),
+        filled_by=_FROM_REQUISITES_OR_NAME,
+    ),
     replace(
-        typed("address", _address, said_by=_BY_CARD),
-        reads=_or_requisites(lambda text, _asked: {"address": _address(text)}),
+        choice_question("legal_form", ORGANISATION_LEGAL_FORMS, when=_is_organisation),
+        filled_by=_FROM_REQUISITES_OR_NAME,
     ),
-    choice("cluster_role", CLUSTER_ROLES),
-    Question("specialisation", lambda text, _asked: _activity(text), reads=_read_activity),
-    typed(
+    replace(
+        text_question("address", _parse_address, filled_by=_FROM_REQUISITES),
+        parse_many=_or_requisites(lambda text, _context: {"address": _parse_address(text)}),
+    ),
+    choice_question("cluster_role", CLUSTER_ROLES),
+    Question(
+        "specialisation",
+        lambda text, _context: _parse_specialisation(text),
+        parse_many=_extract_specialisation_and_offers,
+    ),
+    text_question(
         "offers",
-        paragraph(_LONGEST_OFFER),
-        when=_was_told("offers"),
+        paragraph_parser(_MAX_OFFER_CHARS),
+        when=_if_answered("offers"),
         optional=True,
-        said_by=("specialisation",),
+        filled_by=("specialisation",),
     ),
-    typed(
+    text_question(
         "needs",
-        paragraph(_LONGEST_OFFER),
-        when=_was_told("needs"),
+        paragraph_parser(_MAX_OFFER_CHARS),
+        when=_if_answered("needs"),
         optional=True,
-        said_by=("specialisation",),
+        filled_by=("specialisation",),
     ),
 )
 
-APPLICATION = Form("application", _ORGANISATION + REPRESENTATIVE, takes_a_while=True)
-JOINING = Form("joining", COLLEAGUE, takes_a_while=True)
-FORMS = {Kind.ORGANISATION: APPLICATION, Kind.JOINING: JOINING}
+APPLICATION_FORM = Form(
+    "application", _ORGANISATION_QUESTIONS + REPRESENTATIVE_QUESTIONS, is_long=True
+)
+JOINING_FORM = Form("joining", COLLEAGUE_QUESTIONS, is_long=True)
+FORMS_BY_KIND = {
+    ApplicationKind.ORGANISATION: APPLICATION_FORM,
+    ApplicationKind.JOINING: JOINING_FORM,
+}
 
-REPLY = Form("reply", _WORDS_AND_SCAN)
-SUPPLEMENT = Form("reply_supplement", _WORDS_AND_SCAN)
+REPLY_FORM = Form("reply", _REPLY_QUESTIONS)
+REPLY_SUPPLEMENT_FORM = Form("reply_supplement", _REPLY_QUESTIONS)

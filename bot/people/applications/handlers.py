@@ -6,26 +6,28 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.people import callbacks
-from bot.people.application_review.services import look_into, recall_on_promised_day, tell_deciders
-from bot.people.application_review.views import application_card, reply_arrived
+from bot.people.application_review.services import load_review, notify_reviewers
+from bot.people.application_review.views import applicant_replied_notice, review_card
 from bot.people.applications import rules, views
 from bot.people.applications.forms import (
-    APPLICATION,
-    FORMS,
-    JOINING,
-    REPLY,
-    SUPPLEMENT,
-    whole_reply,
+    APPLICATION_FORM,
+    FORMS_BY_KIND,
+    JOINING_FORM,
+    REPLY_FORM,
+    REPLY_SUPPLEMENT_FORM,
+    parse_combined_reply,
 )
-from bot.people.applications.rules import Application, ApplicationStatus, Kind
+from bot.people.applications.rules import Application, ApplicationKind, ApplicationStatus
 from bot.people.applications.services import (
-    AWAITS,
-    DRAFT_WAITS,
-    draft_waits_still,
-    recall_draft,
-    recall_next_working_day,
+    DRAFT_REMINDER,
+    PENDING_APPLICANT_RESPONSES,
+    count_recent_applications,
+    create_application,
+    is_draft_unchanged,
+    schedule_draft_reminder,
+    send_draft_reminder,
 )
-from bot.people.organisations.handlers import open_card, open_mine
+from bot.people.organisations.handlers import show_my_organisation, show_organisation
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
 from bot.ui.feature import (
@@ -34,354 +36,379 @@ from bot.ui.feature import (
     FreeMessage,
     MenuEntry,
     PersonalData,
-    Quoted,
+    QuotedMessage,
     Route,
     Task,
 )
 from bot.ui.forms.engine import Draft, Form
-from bot.ui.forms.services import open_draft, open_form, show_open_form, take_answer
+from bot.ui.forms.services import find_open_draft, handle_answer, open_form, show_open_form
 from bot.ui.parsing import requisites
-from bot.ui.parsing.rich_text import words
-from bot.ui.pending_responses import Matter
-from bot.ui.permissions import MEMBERS, Permission, Role
+from bot.ui.parsing.rich_text import strip_html
+from bot.ui.pending_responses import ResponseKind
+from bot.ui.permissions import MEMBER_ROLES, Permission, Role
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
-OnMine = (
-    callbacks.OpenApplication
-    | callbacks.Correct
-    | callbacks.AskToWithdraw
-    | callbacks.Withdraw
-    | callbacks.WithdrawToCorrect
-    | callbacks.GiveReply
+OwnApplicationCallback = (
+    callbacks.ShowOwnApplication
+    | callbacks.CorrectApplication
+    | callbacks.AskToWithdrawApplication
+    | callbacks.WithdrawApplication
+    | callbacks.WithdrawAndCorrectApplication
+    | callbacks.ReplyToReviewer
 )
 
 
-def apply(request: Request, callback: callbacks.Apply) -> Screen:
+def start_application(request: Request, callback: callbacks.StartApplication) -> Screen:
     """Open or resume the form that registers an organisation.
 
     A user with a pending application, an active organisation or a withdrawn application that can
     still be corrected is shown that instead.
     """
-    latest = request.store.applications.find_latest_of(request.actor.id)
-    if latest is not None and latest.status in rules.WAITING:
-        return views.my_application(latest)
+    latest = request.store.applications.find_latest_for_person(request.actor.id)
+    if latest is not None and latest.status in rules.PENDING_STATUSES:
+        return views.own_application_screen(latest)
     drafts = request.store.drafts
-    begun = drafts.find_open(request.actor.id)
-    is_under_way = begun is not None and begun.form == APPLICATION.name
-    mine = request.store.organisations.list_of(request.actor.id)
-    if any(each.is_confirmed for each in mine) and not is_under_way:
-        return views.acts_already(open_mine(request, callback))
+    saved_draft = drafts.find_open(request.actor.id)
+    is_in_progress = saved_draft is not None and saved_draft.form == APPLICATION_FORM.name
+    organisations = request.store.organisations.list_for_person(request.actor.id)
+    if any(organisation.is_confirmed for organisation in organisations) and not is_in_progress:
+        return views.with_already_representative_note(show_my_organisation(request, callback))
     is_withdrawn = latest is not None and latest.status is ApplicationStatus.WITHDRAWN
-    if latest and is_withdrawn and latest.answers and not drafts.list_of(request.actor.id):
-        return views.my_application(latest)
-    return _begin(request, APPLICATION)
+    if latest and is_withdrawn and latest.answers and not drafts.list_for_person(request.actor.id):
+        return views.own_application_screen(latest)
+    return _open_form_with_reminder(request, APPLICATION_FORM)
 
 
-def _begin(
+def _open_form_with_reminder(
     request: Request, form: Form, *, subject: int = 0, answers: Mapping[str, str] | None = None
 ) -> Screen:
-    recall_next_working_day(request, form.name, subject)
-    return open_form(request, form, subject=subject, answers=answers)
+    schedule_draft_reminder(request, form.name, subject)
+    return open_form(request, form, subject_id=subject, answers=answers)
 
 
-def take_loose_requisites(request: Request, said: FreeMessage) -> Screen | None:
+def start_application_from_message(request: Request, message: FreeMessage) -> Screen | None:
     """Start an application when a user without roles sends an INN or requisites unprompted.
 
     A draft for the same organisation takes the text as an answer; a draft for another one is shown
     unchanged. Returns None for any other message.
     """
-    is_new = request.actor.roles <= {Role.PERSON} and not said.is_edited
-    text = words(said.written.html)
-    inns = requisites.read(text).inns
-    if not is_new or said.written.file or not inns:
+    is_new = request.actor.roles <= {Role.PERSON} and not message.is_edited
+    text = strip_html(message.content.html)
+    inns = requisites.extract_requisites(text).inns
+    if not is_new or message.content.file or not inns:
         return None
-    opened = _begin(request, APPLICATION)
-    draft = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
+    form_screen = _open_form_with_reminder(request, APPLICATION_FORM)
+    draft = request.store.drafts.find(request.actor.id, APPLICATION_FORM.name, 0)
     if draft is None or draft.answers.get("inn", inns[0]) not in inns:
-        return opened
-    first = APPLICATION.questions[0].key
-    noted = replace(draft, step=first, messages={**draft.messages, str(said.message_id): first})
-    return take_answer(request, noted, text)
+        return form_screen
+    first_key = APPLICATION_FORM.questions[0].key
+    updated_draft = replace(
+        draft, step=first_key, messages={**draft.messages, str(message.message_id): first_key}
+    )
+    return handle_answer(request, updated_draft, text)
 
 
-def apply_for_another(request: Request, _callback: callbacks.ApplyForAnother) -> Screen:
+def start_another_application(
+    request: Request, _callback: callbacks.StartAnotherApplication
+) -> Screen:
     """Open the registration form even if the user already represents an organisation."""
-    return _begin(request, APPLICATION)
+    return _open_form_with_reminder(request, APPLICATION_FORM)
 
 
-def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
+def redirect_registered_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
     """Offer to join or claim the active organisation with this INN, interrupting the form.
 
     Its own representatives get its card. Returns None, so that the form continues, if the INN is
     new, the organisation is inactive, or the draft already claims it.
     """
-    known = request.store.organisations.find_by_inn(inn) if inn else None
-    if known is None or not known.is_confirmed or known.id == draft.subject:
+    existing = request.store.organisations.find_by_inn(inn) if inn else None
+    if existing is None or not existing.is_confirmed or existing.id == draft.subject:
         return None
-    if known in request.store.organisations.list_of(request.actor.id):
-        return views.acts_already(open_card(request, callbacks.OpenCard(known.id)))
-    return views.already_known(known)
+    if existing in request.store.organisations.list_for_person(request.actor.id):
+        return views.with_already_representative_note(
+            show_organisation(request, callbacks.ShowOrganisation(existing.id))
+        )
+    return views.already_registered_screen(existing)
 
 
-def ask_to_join(request: Request, callback: callbacks.AskToJoin) -> Screen:
+def start_joining(request: Request, callback: callbacks.JoinOrganisation) -> Screen:
     """Open the short form for joining a registered organisation as a representative."""
-    organisation = _foreign(request, callback.organisation_id)
-    begun = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
-    if begun is not None and not begun.answers:
-        request.store.drafts.drop(request.actor.id, begun)
-    return _begin(request, JOINING, subject=organisation.id)
+    organisation = _get_joinable_organisation(request, callback.organisation_id)
+    saved_draft = request.store.drafts.find(request.actor.id, APPLICATION_FORM.name, 0)
+    if saved_draft is not None and not saved_draft.answers:
+        request.store.drafts.delete(request.actor.id, saved_draft)
+    return _open_form_with_reminder(request, JOINING_FORM, subject=organisation.id)
 
 
-def claim(request: Request, callback: callbacks.Claim) -> Screen:
+def start_claim(request: Request, callback: callbacks.ClaimOrganisation) -> Screen:
     """Continue the full application form to take over an organisation that others represent."""
-    organisation = _foreign(request, callback.organisation_id)
-    begun = request.store.drafts.find(request.actor.id, APPLICATION.name, 0)
-    if begun is not None:
-        request.store.drafts.drop(request.actor.id, begun)
-    answers = {**(begun.answers if begun else {}), "inn": organisation.particulars.inn}
-    return _begin(request, APPLICATION, subject=organisation.id, answers=answers)
+    organisation = _get_joinable_organisation(request, callback.organisation_id)
+    saved_draft = request.store.drafts.find(request.actor.id, APPLICATION_FORM.name, 0)
+    if saved_draft is not None:
+        request.store.drafts.delete(request.actor.id, saved_draft)
+    answers = {**(saved_draft.answers if saved_draft else {}), "inn": organisation.details.inn}
+    return _open_form_with_reminder(
+        request, APPLICATION_FORM, subject=organisation.id, answers=answers
+    )
 
 
-def _foreign(request: Request, organisation_id: int) -> Organisation:
-    organisation = rules.check_may_join(request.store.organisations.find(organisation_id))
-    if organisation in request.store.organisations.list_of(request.actor.id):
+def _get_joinable_organisation(request: Request, organisation_id: int) -> Organisation:
+    organisation = rules.check_joinable(request.store.organisations.find(organisation_id))
+    if organisation in request.store.organisations.list_for_person(request.actor.id):
         raise Refusal("application-already-acts")
     return organisation
 
 
 def submit_application(request: Request, draft: Draft) -> Screen:
     """Save an application for a new or claimed organisation and notify the organisers."""
-    answers = rules.completed(draft.answers)
-    known = request.store.organisations.find_by_inn(answers["inn"])
-    known_id = known.id if known else None
-    return _send(request, Kind.ORGANISATION, answers["inn"], answers, organisation_id=known_id)
+    answers = rules.with_entrepreneur_defaults(draft.answers)
+    existing = request.store.organisations.find_by_inn(answers["inn"])
+    existing_id = existing.id if existing else None
+    return _submit(
+        request, ApplicationKind.ORGANISATION, answers["inn"], answers, organisation_id=existing_id
+    )
 
 
 def submit_joining(request: Request, draft: Draft) -> Screen:
     """Save a request to join the organisation `draft.subject` and notify its reviewers."""
-    organisation = rules.check_may_join(request.store.organisations.find(draft.subject))
-    p = organisation.particulars
-    answers = {**draft.answers, "short_name": p.short_name}
-    return _send(request, Kind.JOINING, p.inn, answers, organisation_id=organisation.id)
+    organisation = rules.check_joinable(request.store.organisations.find(draft.subject))
+    details = organisation.details
+    answers = {**draft.answers, "short_name": details.short_name}
+    return _submit(
+        request, ApplicationKind.JOINING, details.inn, answers, organisation_id=organisation.id
+    )
 
 
-def _send(
+def _submit(
     request: Request,
-    kind: Kind,
+    kind: ApplicationKind,
     inn: str,
     answers: dict[str, str],
     organisation_id: int | None = None,
 ) -> Screen:
-    application = record(request, kind, inn, answers, organisation_id)
-    case = look_into(request, application)
-    live = callbacks.Open(application.id) if case.decider is None else None
-    card, about = replace(application_card(case), live=live), str(application.id)
-    is_heard = tell_deciders(request, application, card, kind="application", about=about)
-    said = views.sent(application, is_heard=is_heard)
-    return request.give_receipt(said, key=f"application:{about}")
-
-
-def count_of_day(request: Request) -> int:
-    """Count the user's applications in the last 24 hours, including any before an erasure."""
-    sender = request.app.hash_address(request.actor.address.value)
-    return request.store.applications.count_of_day(request.actor.id, sender, request.now)
-
-
-def record(
-    request: Request, kind: Kind, inn: str, answers: dict[str, str], organisation_id: int | None
-) -> Application:
-    """Save and journal the user's application, and schedule the review reminder.
-
-    Also sets the user's name from the answers. The caller notifies the reviewers.
-
-    Raises:
-        Refusal: If the daily limit is reached or the user already has a pending application.
-    """
-    applications, actor = request.store.applications, request.actor
-    rules.check_may_send(count_of_day(request))
-    number = applications.send(
-        kind, actor.id, inn=inn, answers=answers, now=request.now, organisation_id=organisation_id
+    application = create_application(request, kind, inn, answers, organisation_id)
+    review = load_review(request, application)
+    live = (
+        callbacks.ReviewApplication(application.id) if review.colleague_reviewer is None else None
     )
-    if number is None:
-        raise Refusal("application-already-waits")
-    request.store.people.rename(actor.id, answers["name"])
-    request.audit("application sent", application=number, kind=kind, inn=inn)
-    application = applications.get(number)
-    recall_on_promised_day(request, application)
-    return application
+    card, key = replace(review_card(review), live=live), str(application.id)
+    has_reviewers = notify_reviewers(request, application, card, kind="application", key=key)
+    receipt = views.application_receipt(application, has_reviewers=has_reviewers)
+    return request.queue_receipt(receipt, key=f"application:{key}")
 
 
 def _show_latest(request: Request, _subject: int) -> Screen:
-    latest = request.store.applications.find_latest_of(request.actor.id)
-    return views.my_application(latest) if latest else request.app.home(request, None)
+    latest = request.store.applications.find_latest_for_person(request.actor.id)
+    return views.own_application_screen(latest) if latest else request.app.show_home(request, None)
 
 
-def open_application(request: Request, callback: OnMine) -> Screen:
-    return show_mine(request, callback.application_id)
+def show_own_application(request: Request, callback: OwnApplicationCallback) -> Screen:
+    return show_own_application_by_id(request, callback.application_id)
 
 
-def show_mine(request: Request, application_id: int) -> Screen:
-    return views.my_application(_mine(request, application_id))
+def show_own_application_by_id(request: Request, application_id: int) -> Screen:
+    return views.own_application_screen(_get_own_application(request, application_id))
 
 
-def correct(request: Request, callback: callbacks.Correct) -> Screen:
+def start_correction(request: Request, callback: callbacks.CorrectApplication) -> Screen:
     """Reopen the form of a returned or withdrawn application with its answers filled in."""
-    application = _mine(request, callback.application_id)
-    rules.check_may_correct(application, request.actor.id)
-    form, subject = FORMS[application.kind], application.organisation_id or 0
+    application = _get_own_application(request, callback.application_id)
+    rules.check_can_correct(application, request.actor.id)
+    form, subject = FORMS_BY_KIND[application.kind], application.organisation_id or 0
     if application.status is ApplicationStatus.RETURNED:
-        return open_form(request, form, subject=subject, given=application.answers)
+        return open_form(request, form, subject_id=subject, initial=application.answers)
     if request.store.drafts.find(request.actor.id, form.name, subject):
-        return open_form(request, form, subject=subject)
-    return _begin_again(request, application)
+        return open_form(request, form, subject_id=subject)
+    return _reopen_as_draft(request, application)
 
 
-def _begin_again(request: Request, application: Application) -> Screen:
+def _reopen_as_draft(request: Request, application: Application) -> Screen:
     """Copy the answers to a draft, with a reminder because nobody is reviewing them now."""
-    form, subject = FORMS[application.kind], application.organisation_id or 0
-    recall_next_working_day(request, form.name, subject)
-    return open_form(request, form, subject=subject, answers=application.answers)
+    form, subject = FORMS_BY_KIND[application.kind], application.organisation_id or 0
+    schedule_draft_reminder(request, form.name, subject)
+    return open_form(request, form, subject_id=subject, answers=application.answers)
 
 
-def withdraw_to_correct(request: Request, callback: callbacks.WithdrawToCorrect) -> Screen:
+def withdraw_and_correct(
+    request: Request, callback: callbacks.WithdrawAndCorrectApplication
+) -> Screen:
     """Withdraw a pending application and reopen its form with the answers filled in.
 
     Raises:
         Refusal: If it is not pending, or the daily limit would prevent resubmitting it.
     """
-    if count_of_day(request) >= rules.PER_DAY:
-        raise Refusal("application-correct-tomorrow", limit=rules.PER_DAY)
-    _take_back(request, callback.application_id)
-    application = _mine(request, callback.application_id)
-    return views.withdrawn_to_correct(application, _begin_again(request, application))
+    if count_recent_applications(request) >= rules.MAX_APPLICATIONS_PER_DAY:
+        raise Refusal("application-correct-tomorrow", limit=rules.MAX_APPLICATIONS_PER_DAY)
+    _withdraw(request, callback.application_id)
+    application = _get_own_application(request, callback.application_id)
+    return views.with_withdrawn_note(application, _reopen_as_draft(request, application))
 
 
-def ask_to_withdraw(request: Request, callback: callbacks.AskToWithdraw) -> Screen:
-    application = _mine(request, callback.application_id)
-    rules.check_is_waiting(application)
-    return views.sure_to_withdraw(application)
+def ask_to_withdraw(request: Request, callback: callbacks.AskToWithdrawApplication) -> Screen:
+    application = _get_own_application(request, callback.application_id)
+    rules.check_application_pending(application)
+    return views.confirm_withdrawal_screen(application)
 
 
-def withdraw(request: Request, callback: callbacks.Withdraw) -> Screen:
-    _take_back(request, callback.application_id)
-    return show_mine(request, callback.application_id)
+def withdraw_application(request: Request, callback: callbacks.WithdrawApplication) -> Screen:
+    _withdraw(request, callback.application_id)
+    return show_own_application_by_id(request, callback.application_id)
 
 
-def _take_back(request: Request, application_id: int) -> None:
-    application = _mine(request, application_id)
-    rules.check_is_waiting(application)
+def _withdraw(request: Request, application_id: int) -> None:
+    application = _get_own_application(request, application_id)
+    rules.check_application_pending(application)
     request.store.applications.decide(
-        application.id, ApplicationStatus.WITHDRAWN, by=request.actor.id, now=request.now
+        application.id, ApplicationStatus.WITHDRAWN, decided_by=request.actor.id, now=request.now
     )
-    request.refresh_live_cards(callbacks.Open(application.id))
+    request.refresh_live_cards(callbacks.ReviewApplication(application.id))
     request.audit("application withdrawn", application=application.id)
 
 
-def give_reply(request: Request, callback: callbacks.GiveReply) -> Screen:
+def start_reply(request: Request, callback: callbacks.ReplyToReviewer) -> Screen:
     """Open the form for replying to the reviewer's question, or for adding to the reply."""
-    application = _mine(request, callback.application_id)
-    rules.check_may_reply(application)
-    form = SUPPLEMENT if application.reply else REPLY
-    return open_form(request, form, subject=application.id)
+    application = _get_own_application(request, callback.application_id)
+    rules.check_can_reply(application)
+    form = REPLY_SUPPLEMENT_FORM if application.reply else REPLY_FORM
+    return open_form(request, form, subject_id=application.id)
 
 
-def take_loose_reply(request: Request, said: FreeMessage) -> Screen | None:
+def handle_free_text_reply(request: Request, message: FreeMessage) -> Screen | None:
     """Treat a free text message as the reply to a reviewer's open question, or return None.
 
     Many applicants type their reply without pressing the button.
     """
-    latest = request.store.applications.find_latest_of(request.actor.id)
+    latest = request.store.applications.find_latest_for_person(request.actor.id)
     is_awaited = latest is not None and latest.status is ApplicationStatus.ASKED
-    if latest is None or not is_awaited or said.is_edited or said.written.file:
+    if latest is None or not is_awaited or message.is_edited or message.content.file:
         return None
-    open_form(request, REPLY, subject=latest.id)
-    draft = open_draft(request)
-    return take_answer(request, draft, words(said.written.html)) if draft else None
+    open_form(request, REPLY_FORM, subject_id=latest.id)
+    draft = find_open_draft(request)
+    return handle_answer(request, draft, strip_html(message.content.html)) if draft else None
 
 
-def take_quoting_reply(request: Request, said: FreeMessage, quoted: Quoted) -> Screen | None:
+def handle_quoted_reply(
+    request: Request, message: FreeMessage, quoted: QuotedMessage
+) -> Screen | None:
     """Treat a message that quotes the reviewer's question as the reply; None for others."""
-    is_reply = any(isinstance(callback, callbacks.GiveReply) for callback in quoted.presses)
-    return take_loose_reply(request, said) if is_reply else None
+    is_reply = any(isinstance(callback, callbacks.ReplyToReviewer) for callback in quoted.callbacks)
+    return handle_free_text_reply(request, message) if is_reply else None
 
 
 def submit_reply(request: Request, draft: Draft) -> Screen:
     """Append the applicant's reply to any earlier one, save a scan, and notify reviewers."""
-    application = _mine(request, draft.subject)
-    rules.check_may_reply(application)
-    reply = whole_reply(f"{application.reply}\n{draft.answers['text']}")
+    application = _get_own_application(request, draft.subject)
+    rules.check_can_reply(application)
+    reply = parse_combined_reply(f"{application.reply}\n{draft.answers['text']}")
     scan = draft.answers.get("scan")
     answers = {**application.answers, "scan": scan} if scan else None
-    if not request.store.applications.reply(
+    if not request.store.applications.save_reply(
         application.id, request.actor.id, reply, answers=answers
     ):
         raise Refusal("application-nothing-asked")
-    answered = _mine(request, application.id)
-    about = f"{answered.id}:{request.now.isoformat()}"
-    said = reply_arrived(answered)
-    tell_deciders(request, answered, said, kind="application replied", about=about)
-    return views.replied(answered)
+    answered = _get_own_application(request, application.id)
+    key = f"{answered.id}:{request.now.isoformat()}"
+    notice = applicant_replied_notice(answered)
+    notify_reviewers(request, answered, notice, kind="application replied", key=key)
+    return views.reply_sent_screen(answered)
 
 
-def _mine(request: Request, application_id: int) -> Application:
+def _get_own_application(request: Request, application_id: int) -> Application:
     application = request.store.applications.get(application_id)
     if application.person_id != request.actor.id:
         raise Refusal("application-none")
     return application
 
 
-def list_mine(request: Request) -> list[Task]:
+def list_applicant_tasks(request: Request) -> list[Task]:
     """Return a task if the user's latest application needs a reply or a correction."""
-    latest = request.store.applications.find_latest_of(request.actor.id)
-    return views.owed(latest) if latest else []
+    latest = request.store.applications.find_latest_for_person(request.actor.id)
+    return views.applicant_tasks(latest) if latest else []
 
 
-def list_own(request: Request) -> PersonalData:
-    found = request.store.applications.list_of(request.actor.id)
+def applications_personal_data(request: Request) -> PersonalData:
+    applications = request.store.applications.list_for_person(request.actor.id)
     return PersonalData(
-        "kept-applications", [p for a in found for p in views.my_application(a).paragraphs]
+        "kept-applications",
+        [
+            paragraph
+            for application in applications
+            for paragraph in views.own_application_screen(application).paragraphs
+        ],
     )
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Apply, apply, Permission.APPLY, refresh=show_open_form),
         Route(
-            callbacks.ApplyForAnother, apply_for_another, Permission.APPLY, refresh=show_open_form
+            callbacks.StartApplication, start_application, Permission.APPLY, refresh=show_open_form
         ),
-        Route(callbacks.Claim, claim, Permission.APPLY, refresh=show_open_form),
-        Route(callbacks.AskToJoin, ask_to_join, Permission.APPLY, refresh=show_open_form),
-        Route(callbacks.OpenApplication, open_application, Permission.APPLY),
-        Route(callbacks.Correct, correct, Permission.APPLY, refresh=open_application),
-        Route(callbacks.AskToWithdraw, ask_to_withdraw, Permission.APPLY, refresh=open_application),
-        Route(callbacks.Withdraw, withdraw, Permission.APPLY, refresh=open_application),
         Route(
-            callbacks.WithdrawToCorrect,
-            withdraw_to_correct,
+            callbacks.StartAnotherApplication,
+            start_another_application,
             Permission.APPLY,
-            refresh=open_application,
+            refresh=show_open_form,
         ),
-        Route(callbacks.GiveReply, give_reply, Permission.APPLY, refresh=open_application),
+        Route(callbacks.ClaimOrganisation, start_claim, Permission.APPLY, refresh=show_open_form),
+        Route(callbacks.JoinOrganisation, start_joining, Permission.APPLY, refresh=show_open_form),
+        Route(callbacks.ShowOwnApplication, show_own_application, Permission.APPLY),
+        Route(
+            callbacks.CorrectApplication,
+            start_correction,
+            Permission.APPLY,
+            refresh=show_own_application,
+        ),
+        Route(
+            callbacks.AskToWithdrawApplication,
+            ask_to_withdraw,
+            Permission.APPLY,
+            refresh=show_own_application,
+        ),
+        Route(
+            callbacks.WithdrawApplication,
+            withdraw_application,
+            Permission.APPLY,
+            refresh=show_own_application,
+        ),
+        Route(
+            callbacks.WithdrawAndCorrectApplication,
+            withdraw_and_correct,
+            Permission.APPLY,
+            refresh=show_own_application,
+        ),
+        Route(
+            callbacks.ReplyToReviewer, start_reply, Permission.APPLY, refresh=show_own_application
+        ),
     ),
     forms=(
         FormRoute(
-            APPLICATION,
+            APPLICATION_FORM,
             Permission.APPLY,
             submit_application,
             _show_latest,
-            checks={"inn": check_inn},
+            checks={"inn": redirect_registered_inn},
         ),
-        FormRoute(JOINING, Permission.APPLY, submit_joining, _show_latest),
-        FormRoute(REPLY, Permission.APPLY, submit_reply, show_mine),
-        FormRoute(SUPPLEMENT, Permission.APPLY, submit_reply, show_mine),
+        FormRoute(JOINING_FORM, Permission.APPLY, submit_joining, _show_latest),
+        FormRoute(REPLY_FORM, Permission.APPLY, submit_reply, show_own_application_by_id),
+        FormRoute(
+            REPLY_SUPPLEMENT_FORM, Permission.APPLY, submit_reply, show_own_application_by_id
+        ),
     ),
-    jobs={DRAFT_WAITS: recall_draft},
-    before_send={DRAFT_WAITS: draft_waits_still},
-    message_handlers=(take_loose_requisites, take_loose_reply),
-    menu=(MenuEntry("menu-apply", callbacks.Apply(), Permission.APPLY, 10, needless_for=MEMBERS),),
-    tasks=(list_mine,),
-    reply_handlers=(take_quoting_reply,),
-    personal_data=(list_own,),
-    pending_responses={Matter.APPLICATION: AWAITS},
+    jobs={DRAFT_REMINDER: send_draft_reminder},
+    before_send={DRAFT_REMINDER: is_draft_unchanged},
+    message_handlers=(start_application_from_message, handle_free_text_reply),
+    menu=(
+        MenuEntry(
+            "menu-apply",
+            callbacks.StartApplication(),
+            Permission.APPLY,
+            10,
+            hidden_for=MEMBER_ROLES,
+        ),
+    ),
+    tasks=(list_applicant_tasks,),
+    reply_handlers=(handle_quoted_reply,),
+    personal_data=(applications_personal_data,),
+    pending_responses={ResponseKind.APPLICATION: PENDING_APPLICANT_RESPONSES},
 )

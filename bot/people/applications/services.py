@@ -5,98 +5,161 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.people import callbacks
-from bot.people.application_review.views import asked, returned
-from bot.people.applications.rules import REMINDED_AT, Application, ApplicationStatus, Unanswered
-from bot.people.applications.views import draft_waits, subject
-from bot.people.non_responders.rules import Contact
+from bot.people.application_review.services import schedule_review_reminder
+from bot.people.application_review.views import (
+    application_returned_notice,
+    reviewer_question_notice,
+)
+from bot.people.applications import rules
+from bot.people.applications.rules import (
+    REMINDER_TIME,
+    Application,
+    ApplicationKind,
+    ApplicationStatus,
+    UnansweredApplication,
+)
+from bot.people.applications.views import draft_reminder_notice, organisation_label
+from bot.people.non_responders.rules import PhoneContact
+from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.forms.engine import Draft
-from bot.ui.pending_responses import Awaited, Awaits, Owed, Reminders
+from bot.ui.pending_responses import (
+    PendingResponse,
+    PendingResponseHooks,
+    PendingResponseList,
+    Reminders,
+)
 from bot.ui.permissions import Permission
-from bot.ui.request import Context, JobContext
+from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Button, Screen, Text
-from bot.working_days import working_days_after
+from bot.working_days import add_working_days
 
-DRAFT_WAITS = "draft waits"
+DRAFT_REMINDER = "draft waits"
 """Both a job kind and a message kind. Keys start with "person id:subject:form name"."""
 
 
-def recall_next_working_day(context: Context, form: str, subject: int) -> None:
+def count_recent_applications(request: Request) -> int:
+    """Count the user's applications in the last 24 hours, including any before an erasure."""
+    sender_hash = request.app.hash_address(request.actor.address.value)
+    return request.store.applications.count_recent(request.actor.id, sender_hash, request.now)
+
+
+def create_application(
+    request: Request,
+    kind: ApplicationKind,
+    inn: str,
+    answers: dict[str, str],
+    organisation_id: int | None,
+) -> Application:
+    """Save and journal the user's application, and schedule the review reminder.
+
+    Also sets the user's name from the answers. The caller notifies the reviewers.
+
+    Raises:
+        Refusal: If the daily limit is reached or the user already has a pending application.
+    """
+    applications, actor = request.store.applications, request.actor
+    rules.check_daily_limit(count_recent_applications(request))
+    application_id = applications.add(
+        kind, actor.id, inn=inn, answers=answers, now=request.now, organisation_id=organisation_id
+    )
+    if application_id is None:
+        raise Refusal("application-already-waits")
+    request.store.people.rename(actor.id, answers["name"])
+    request.audit("application sent", application=application_id, kind=kind, inn=inn)
+    application = applications.get(application_id)
+    schedule_review_reminder(request, application)
+    return application
+
+
+def schedule_draft_reminder(context: Context, form_name: str, subject: int) -> None:
     """Schedule a reminder of the user's unfinished form for the next working morning."""
-    _recall(context, f"{context.actor_id}:{subject}:{form}")
+    _schedule_reminder(context, f"{context.actor_id}:{subject}:{form_name}")
 
 
-def recall_draft(job: JobContext) -> None:
+def send_draft_reminder(job: JobContext) -> None:
     """Remind a person of an unfinished form; postpone by a working day if edited today."""
-    draft = _find(job, job.key)
-    if draft is None or not draft.is_begun or draft.changed_at is None:
+    draft = _find_draft(job, job.key)
+    if draft is None or not draft.has_changes or draft.changed_at is None:
         return
     if draft.changed_at.astimezone(job.app.zone).date() == job.today:
-        _recall(job, job.key)
+        _schedule_reminder(job, job.key)
         return
     person = job.store.people.get(id_from_key(job.key))
-    about = f"{job.key}:{draft.version}"
-    job.notify(person, draft_waits(draft), kind=DRAFT_WAITS, key=about)
+    key = f"{job.key}:{draft.version}"
+    job.notify(person, draft_reminder_notice(draft), kind=DRAFT_REMINDER, key=key)
 
 
-def draft_waits_still(context: Context, _person_id: int, key: str) -> bool:
+def is_draft_unchanged(context: Context, _person_id: int, key: str) -> bool:
     """Return whether the draft still exists in the version that the reminder was queued for."""
-    draft = _find(context, key)
+    draft = _find_draft(context, key)
     return draft is not None and key.endswith(f":{draft.version}")
 
 
-def _recall(context: Context, about: str) -> None:
-    day = working_days_after(context.today, 1)
-    at = datetime.combine(day, REMINDED_AT, tzinfo=context.app.zone)
-    context.store.jobs.schedule(DRAFT_WAITS, about, at)
+def _schedule_reminder(context: Context, key: str) -> None:
+    day = add_working_days(context.today, 1)
+    at = datetime.combine(day, REMINDER_TIME, tzinfo=context.app.zone)
+    context.store.jobs.schedule(DRAFT_REMINDER, key, at)
 
 
-def _find(context: Context, about: str) -> Draft | None:
-    person, subject, form = about.split(":")[:3]
-    return context.store.drafts.find(int(person), form, int(subject))
+def _find_draft(context: Context, key: str) -> Draft | None:
+    person_id, subject, form_name = key.split(":")[:3]
+    return context.store.drafts.find(int(person_id), form_name, int(subject))
 
 
-def _look(context: Context, _subject: int) -> Awaited:
-    waiting = context.store.applications.list_awaiting()
-    back = Button(Text("menu-applications"), callbacks.OpenQueue(0))
-    return Awaited(Text("applications-silent"), back, [_owed(context, one) for one in waiting])
+def _list_non_responders(context: Context, _subject: int) -> PendingResponseList:
+    unanswered = context.store.applications.list_unanswered()
+    back = Button(Text("menu-applications"), callbacks.ShowApplicationQueue(0))
+    return PendingResponseList(
+        Text("applications-silent"), back, [_pending_response(context, item) for item in unanswered]
+    )
 
 
-def _owed(context: Context, one: Unanswered) -> Owed:
-    application = one.application
-    about = Text.of("applications-silent-about", number=application.id, state=application.status)
-    contact = Contact(
+def _pending_response(context: Context, unanswered: UnansweredApplication) -> PendingResponse:
+    application = unanswered.application
+    description = Text.of(
+        "applications-silent-about", number=application.id, state=application.status
+    )
+    contact = PhoneContact(
         organisation_id=0,
-        name=context.app.plain(Text.of("as-is", text=subject(application))),
+        name=context.app.in_default_language(
+            Text.of("as-is", text=organisation_label(application))
+        ),
         person=context.store.people.get(application.person_id).name,
         phone=application.answers.get("phone", ""),
-        is_lost=one.is_lost,
+        is_unreachable=unanswered.is_unreachable,
     )
-    return Owed(application.id, 0, one.since, about=about, contact=contact)
+    return PendingResponse(
+        application.id, 0, unanswered.since, description=description, contact=contact
+    )
 
 
-def _remind(context: Context, _subject: int) -> Reminders:
+def _build_reminders(context: Context, _subject: int) -> Reminders:
     people = context.store.people
     return [
-        (people.get(one.application.person_id), _said(one.application))
-        for one in context.store.applications.list_awaiting()
-        if not one.is_lost
+        (people.get(item.application.person_id), _reminder_notice(item.application))
+        for item in context.store.applications.list_unanswered()
+        if not item.is_unreachable
     ]
 
 
-def _said(application: Application) -> Screen:
+def _reminder_notice(application: Application) -> Screen:
     is_asked = application.status is ApplicationStatus.ASKED
-    return asked(application) if is_asked else returned(application)
+    return (
+        reviewer_question_notice(application)
+        if is_asked
+        else application_returned_notice(application)
+    )
 
 
-def _is_silent(context: Context, _subject: int, person_id: int) -> bool:
-    waiting = context.store.applications.list_awaiting()
-    return any(one.application.person_id == person_id for one in waiting)
+def _is_non_responder(context: Context, _subject: int, person_id: int) -> bool:
+    unanswered = context.store.applications.list_unanswered()
+    return any(item.application.person_id == person_id for item in unanswered)
 
 
-AWAITS = Awaits(
-    may_see=lambda request, _subject: request.may(Permission.DECIDE_APPLICATIONS),
-    look=_look,
-    remind=_remind,
-    holds=_is_silent,
+PENDING_APPLICANT_RESPONSES = PendingResponseHooks(
+    can_view=lambda request, _subject: request.has_permission(Permission.DECIDE_APPLICATIONS),
+    list_pending=_list_non_responders,
+    build_reminders=_build_reminders,
+    is_pending_for=_is_non_responder,
 )

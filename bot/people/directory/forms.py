@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from bot.ui.forms.engine import Form
-from bot.ui.forms.questions import typed
-from bot.ui.parsing.text import paragraph
+from bot.ui.forms.questions import text_question
+from bot.ui.parsing.text import paragraph_parser
 
-INTRODUCTION = Form("introduction", (typed("text", paragraph(500), optional=True),))
+CONTACT_REQUEST_FORM = Form(
+    "introduction", (text_question("text", paragraph_parser(500), optional=True),)
+)

@@ -7,16 +7,26 @@ from dataclasses import replace
 
 from bot.people import callbacks
 from bot.people.directory import rules, views
-from bot.people.directory.forms import INTRODUCTION
-from bot.people.directory.rules import Acquaintance, Matches, Part, Search, recent
-from bot.people.directory.services import UNHEARD, look_soon, say_if_unheard
-from bot.people.membership.views import absent_button, acts_on
-from bot.people.onboarding.views import invite_all_button
+from bot.people.directory.forms import CONTACT_REQUEST_FORM
+from bot.people.directory.rules import (
+    ContactRequest,
+    Search,
+    SearchField,
+    SearchResults,
+    request_in_cooldown,
+)
+from bot.people.directory.services import (
+    REACHABILITY_CHECK_JOB,
+    notify_if_unreachable,
+    schedule_reachability_check,
+)
+from bot.people.membership.views import inactive_organisations_button, membership_buttons
+from bot.people.onboarding.views import invite_unrepresented_button
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import Basis, Organisation, Representative
-from bot.people.organisations.views import correct_button
-from bot.people.second_approval.services import list_prospects
-from bot.people.spreadsheets.views import send_button, tables_button
+from bot.people.organisations.views import edit_organisation_button
+from bot.people.second_approval.services import list_pending_approvals
+from bot.people.spreadsheets.views import exports_button, upload_spreadsheet_button
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import (
@@ -33,174 +43,225 @@ from bot.ui.feature import (
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.parsing.rich_text import words
-from bot.ui.parsing.text import tidy
+from bot.ui.parsing.rich_text import strip_html
+from bot.ui.parsing.text import normalise_text
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import PAGE_SIZE, Button, Screen, Text
 
-OnOne = (
-    callbacks.OpenParticipant
-    | callbacks.Exclude
-    | callbacks.Confirm
-    | callbacks.Drop
-    | callbacks.ProposeVote
+ParticipantCallback = (
+    callbacks.ShowParticipant
+    | callbacks.ProposeExclusion
+    | callbacks.ConfirmProposal
+    | callbacks.DropProposal
+    | callbacks.ProposeVotingRight
 )
 
-OnRequest = callbacks.OpenRequest | callbacks.GiveContact | callbacks.NotNow
+ContactRequestCallback = (
+    callbacks.ShowContactRequest | callbacks.AcceptContactRequest | callbacks.DeclineContactRequest
+)
 
 
-def list_participants(request: Request, trigger: Callback | Command) -> Screen:
+def show_directory(request: Request, trigger: Callback | Command) -> Screen:
     """Show a page of all participants, or search for the text after the command."""
-    sought = tidy(trigger.payload) if isinstance(trigger, Command) else ""
-    if sought:
-        return _look_for(request, sought)
-    page = trigger.page if isinstance(trigger, callbacks.OpenList) else 0
-    return _page(request, request.store.searches.begin(request.actor.id, "", request.now), page)
+    query = normalise_text(trigger.payload) if isinstance(trigger, Command) else ""
+    if query:
+        return _run_search(request, query)
+    page = trigger.page if isinstance(trigger, callbacks.ShowDirectory) else 0
+    return _show_search_page(
+        request, request.store.searches.start(request.actor.id, "", request.now), page
+    )
 
 
-def page_of_participants(request: Request, page: int) -> list[Organisation]:
-    """Return a zero-based page of confirmed organisations, sorted by name.
-
-    Returns up to `PAGE_SIZE + 1` items: the extra one signals that a next page exists.
-    """
-    return request.store.organisations.list_confirmed(many=PAGE_SIZE + 1, skipped=page * PAGE_SIZE)
-
-
-def search_again(request: Request, said: FreeMessage) -> Screen | None:
+def search_by_free_message(request: Request, message: FreeMessage) -> Screen | None:
     """Treat a message as a directory search, or return None to leave it to others.
 
     Applies to text typed into a search field or while the directory is the last screen opened. Text
     that matches no participant is only taken if the directory is open and the text looks like a
     search.
     """
-    text = tidy(words(said.written.html))
-    if said.is_edited or said.written.file or not request.may(Permission.SEE_PARTICIPANTS):
+    text = normalise_text(strip_html(message.content.html))
+    if (
+        message.is_edited
+        or message.content.file
+        or not request.has_permission(Permission.SEE_PARTICIPANTS)
+    ):
         return None
-    latest = request.store.searches.find_latest(request.actor.id)
-    is_open = rules.is_on_screen(latest, pressed_at=request.pressed_at, now=request.now)
-    if not (is_open or said.is_sought) or not rules.may_be_name(text):
+    last_search = request.store.searches.find_latest(request.actor.id)
+    is_directory_open = rules.is_search_active(
+        last_search, pressed_at=request.last_action_at, now=request.now
+    )
+    if not (is_directory_open or message.is_search) or not rules.can_be_query(text):
         return None
-    is_call = is_open and rules.is_call(text)
-    return _look_for(request, text) if is_call or _names_somebody(request, text) else None
+    is_search = is_directory_open and rules.looks_like_search(text)
+    return _run_search(request, text) if is_search or _has_full_match(request, text) else None
 
 
-def _names_somebody(request: Request, text: str) -> bool:
-    sought = rules.sought_in(text)
-    matches = request.store.directory.search(Search(0, sought, "", Part.ANY, 0, request.now))
-    return bool(matches.found) and not matches.is_near
+def _has_full_match(request: Request, text: str) -> bool:
+    query = rules.extract_query(text)
+    matches = request.store.directory.search(Search(0, query, "", SearchField.ANY, 0, request.now))
+    return bool(matches.matches) and not matches.is_partial
 
 
-def _look_for(request: Request, text: str) -> Screen:
+def _run_search(request: Request, text: str) -> Screen:
     """Save and run a search. A single full match opens that participant's card."""
-    sought = rules.sought_in(text)
-    search = request.store.searches.begin(request.actor.id, sought, request.now)
-    matches = _others(request, search)
-    if len(matches.found) == 1 and not matches.is_near:
-        return show_participant(request, matches.found[0].organisation_id)
-    return _found(request, search, matches)
+    query = rules.extract_query(text)
+    search = request.store.searches.start(request.actor.id, query, request.now)
+    matches = _search_excluding_own(request, search)
+    if len(matches.matches) == 1 and not matches.is_partial:
+        return show_participant_by_id(request, matches.matches[0].organisation_id)
+    return _show_matches(request, search, matches)
 
 
-def open_search(request: Request, callback: callbacks.OpenSearch) -> Screen:
+def show_search_results(request: Request, callback: callbacks.ShowSearchResults) -> Screen:
     search = request.store.searches.get(callback.search_id, request.actor.id)
-    return _page(request, search, callback.page)
+    return _show_search_page(request, search, callback.page)
 
 
-def _page(request: Request, search: Search, page: int) -> Screen:
-    request.store.searches.look(search, page, request.now)
+def _show_search_page(request: Request, search: Search, page: int) -> Screen:
+    request.store.searches.mark_viewed(search, page, request.now)
     search = replace(search, page=page)
     if not search.words:
-        return _everybody(request, search)
-    return _found(request, search, _others(request, search))
+        return _show_all_participants(request, search)
+    return _show_matches(request, search, _search_excluding_own(request, search))
 
 
-def _others(request: Request, search: Search) -> Matches:
-    mine = {o.id for o in request.store.organisations.list_of(request.actor.id)}
-    return rules.others(request.store.directory.search(search), mine)
+def _search_excluding_own(request: Request, search: Search) -> SearchResults:
+    own_ids = {
+        organisation.id
+        for organisation in request.store.organisations.list_for_person(request.actor.id)
+    }
+    return rules.exclude_own_organisations(request.store.directory.search(search), own_ids)
 
 
-def _everybody(request: Request, search: Search) -> Screen:
-    found = request.store.organisations.list_confirmed(
-        many=PAGE_SIZE + 1, skipped=search.page * PAGE_SIZE, cluster_role=search.cluster_role
+def _show_all_participants(request: Request, search: Search) -> Screen:
+    organisations = request.store.organisations.list_confirmed(
+        limit=PAGE_SIZE + 1, offset=search.page * PAGE_SIZE, cluster_role=search.cluster_role
     )
-    tools = [send_button(), tables_button()] if request.may(Permission.KEEP_REGISTER) else []
-    if not found:
-        return _with_absent(request, views.nobody_yet(tools))
-    here = [(organisation, Part.ANY) for organisation in found[:PAGE_SIZE]]
-    shown = views.participants(search, here, is_near=False, is_more=len(found) > PAGE_SIZE)
-    if not request.may(Permission.EXCLUDE):
-        return shown
-    made = views.made_acquaintances(request.store.acquaintances.count())
-    *rows, menu = shown.buttons
-    with_tools = (*rows, tuple(tools), *_invite_all(request), menu)
-    return _with_absent(
-        request, replace(shown, paragraphs=(*shown.paragraphs, made), buttons=with_tools)
+    spreadsheet_buttons = (
+        [upload_spreadsheet_button(), exports_button()]
+        if request.has_permission(Permission.MANAGE_PARTICIPANTS)
+        else []
+    )
+    if not organisations:
+        return _with_inactive_participants_button(
+            request, views.empty_directory_screen(spreadsheet_buttons)
+        )
+    page_items = [(organisation, SearchField.ANY) for organisation in organisations[:PAGE_SIZE]]
+    result = views.directory_screen(
+        search, page_items, is_partial=False, has_next_page=len(organisations) > PAGE_SIZE
+    )
+    if not request.has_permission(Permission.EXCLUDE):
+        return result
+    statistics = views.connected_pairs_text(request.store.contact_requests.count_connected_pairs())
+    *rows, menu_row = result.buttons
+    buttons = (*rows, tuple(spreadsheet_buttons), *_invite_all_rows(request), menu_row)
+    return _with_inactive_participants_button(
+        request, replace(result, paragraphs=(*result.paragraphs, statistics), buttons=buttons)
     )
 
 
-def _invite_all(request: Request) -> list[tuple[Button]]:
-    return [(invite_all_button(),)] if request.store.invitations.list_unrepresented(many=1) else []
+def _invite_all_rows(request: Request) -> list[tuple[Button]]:
+    return (
+        [(invite_unrepresented_button(),)]
+        if request.store.invitations.list_unrepresented_organisation_ids(limit=1)
+        else []
+    )
 
 
-def _with_absent(request: Request, shown: Screen) -> Screen:
-    if not request.may(Permission.EXCLUDE) or not request.store.organisations.list_absent(many=1):
-        return shown
-    return replace(shown, buttons=(*shown.buttons[:-1], (absent_button(),), *shown.buttons[-1:]))
+def _with_inactive_participants_button(request: Request, base_screen: Screen) -> Screen:
+    if not request.has_permission(
+        Permission.EXCLUDE
+    ) or not request.store.organisations.list_inactive(limit=1):
+        return base_screen
+    return replace(
+        base_screen,
+        buttons=(
+            *base_screen.buttons[:-1],
+            (inactive_organisations_button(),),
+            *base_screen.buttons[-1:],
+        ),
+    )
 
 
-def _found(request: Request, search: Search, matches: Matches) -> Screen:
-    if not matches.found:
-        return views.nobody_found(search, request.store.organisations.count_roles())
+def _show_matches(request: Request, search: Search, matches: SearchResults) -> Screen:
+    if not matches.matches:
+        return views.no_results_screen(search, request.store.organisations.count_by_cluster_role())
     start, end = search.page * PAGE_SIZE, (search.page + 1) * PAGE_SIZE
-    here = [(_get(request, m.organisation_id), m.part) for m in matches.found[start:end]]
-    is_more = len(matches.found) > end
-    return views.participants(search, here, is_near=matches.is_near, is_more=is_more)
+    page_items = [
+        (_get_organisation(request, match.organisation_id), match.part)
+        for match in matches.matches[start:end]
+    ]
+    has_next_page = len(matches.matches) > end
+    return views.directory_screen(
+        search, page_items, is_partial=matches.is_partial, has_next_page=has_next_page
+    )
 
 
-def _get(request: Request, organisation_id: int) -> Organisation:
+def _get_organisation(request: Request, organisation_id: int) -> Organisation:
     return request.store.organisations.get(organisation_id)
 
 
-def choose_role(request: Request, callback: callbacks.ChooseRole) -> Screen:
+def show_cluster_role_filter(request: Request, callback: callbacks.ShowClusterRoleFilter) -> Screen:
     """Show the cluster roles among a search's results, with a count for each."""
     search = request.store.searches.get(callback.search_id, request.actor.id)
     if not search.words:
-        return views.choose_role(search, request.store.organisations.count_roles())
-    found = _others(request, replace(search, cluster_role="")).found
-    roles = Counter(_get(request, m.organisation_id).particulars.cluster_role for m in found)
-    return views.choose_role(search, roles)
+        return views.cluster_role_filter_screen(
+            search, request.store.organisations.count_by_cluster_role()
+        )
+    matches = _search_excluding_own(request, replace(search, cluster_role="")).matches
+    role_counts = Counter(
+        _get_organisation(request, match.organisation_id).details.cluster_role for match in matches
+    )
+    return views.cluster_role_filter_screen(search, role_counts)
 
 
-def list_of_role(request: Request, callback: callbacks.OfRole) -> Screen:
+def filter_by_cluster_role(request: Request, callback: callbacks.FilterByClusterRole) -> Screen:
     """Repeat a search within one cluster role; with no search, list all of that role."""
     if callback.cluster_role and callback.cluster_role not in CLUSTER_ROLES:
         raise Refusal("press-out-of-date")
-    searches, person = request.store.searches, request.actor.id
-    sought = searches.get(callback.search_id, person).words if callback.search_id else ""
-    search = searches.begin(person, sought, request.now, cluster_role=callback.cluster_role)
-    return _page(request, search, 0)
+    searches, person_id = request.store.searches, request.actor.id
+    query = searches.get(callback.search_id, person_id).words if callback.search_id else ""
+    search = searches.start(person_id, query, request.now, cluster_role=callback.cluster_role)
+    return _show_search_page(request, search, 0)
 
 
-def find_partners(request: Request, callback: callbacks.WhoNeeds | callbacks.WhoOffers) -> Screen:
+def find_partners(
+    request: Request, callback: callbacks.FindCustomers | callbacks.FindSuppliers
+) -> Screen:
     """Match the offers of the user's organisation against others' needs, or vice versa.
 
     Saves the search and shows its first page.
     """
-    mine = request.store.organisations.list_of(request.actor.id)
-    own = next((o for o in mine if o.id == callback.organisation_id), None)
-    if own is None:
+    own_organisations = request.store.organisations.list_for_person(request.actor.id)
+    own_organisation = next(
+        (
+            organisation
+            for organisation in own_organisations
+            if organisation.id == callback.organisation_id
+        ),
+        None,
+    )
+    if own_organisation is None:
         raise Refusal("organisation-none")
-    p, needed = own.particulars, isinstance(callback, callbacks.WhoNeeds)
-    sought, part = (p.offers, Part.NEEDS) if needed else (p.needs, Part.OFFERS)
-    search = request.store.searches.begin(request.actor.id, sought, request.now, part=part)
-    return _page(request, search, 0)
+    details, is_seeking_customers = (
+        own_organisation.details,
+        isinstance(callback, callbacks.FindCustomers),
+    )
+    query, field = (
+        (details.offers, SearchField.NEEDS)
+        if is_seeking_customers
+        else (details.needs, SearchField.OFFERS)
+    )
+    search = request.store.searches.start(request.actor.id, query, request.now, field=field)
+    return _show_search_page(request, search, 0)
 
 
-def open_participant(request: Request, callback: OnOne) -> Screen:
-    return show_participant(request, callback.organisation_id)
+def show_participant(request: Request, callback: ParticipantCallback) -> Screen:
+    return show_participant_by_id(request, callback.organisation_id)
 
 
-def show_participant(request: Request, organisation_id: int) -> Screen:
+def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
     """Show a participant's card in the directory.
 
     Organisers and the participant's own representatives see contact details. Others see the public
@@ -209,197 +270,318 @@ def show_participant(request: Request, organisation_id: int) -> Screen:
     Raises:
         Refusal: If the organisation is not a current participant and the user is no organiser.
     """
-    organisation = _get(request, organisation_id)
-    latest = request.store.searches.find_latest(request.actor.id)
-    if latest:
-        request.store.searches.look(latest, latest.page, request.now)
-    back, today = views.back_to(latest), request.today
-    found = request.store.organisations.list_representatives(organisation.id)
-    if request.may(Permission.EXCLUDE):
-        return _for_organiser(request, organisation, found, back)
+    organisation = _get_organisation(request, organisation_id)
+    last_search = request.store.searches.find_latest(request.actor.id)
+    if last_search:
+        request.store.searches.mark_viewed(last_search, last_search.page, request.now)
+    back, today = views.back_to_search_button(last_search), request.today
+    representatives = request.store.organisations.list_representatives(organisation.id)
+    if request.has_permission(Permission.EXCLUDE):
+        return _show_participant_to_organiser(request, organisation, representatives, back)
     if not organisation.is_confirmed:
         raise Refusal("participants-none-such")
-    if request.actor.id in {r.person_id for r in found}:
-        return views.participant_for_colleagues(organisation, found, today=today, back=back)
-    contact, act = _acquaintance(request, organisation)
-    speaker = next((r for r in found if r.authority.basis is not Basis.CONTACT), None)
-    return views.participant(organisation, speaker, contact=contact, act=act, back=back)
+    if request.actor.id in {representative.person_id for representative in representatives}:
+        return views.own_participant_screen(organisation, representatives, today=today, back=back)
+    contact_status, contact_button = _contact_status_and_button(request, organisation)
+    spokesperson = next(
+        (
+            representative
+            for representative in representatives
+            if representative.authority.basis is not Basis.CONTACT
+        ),
+        None,
+    )
+    return views.public_participant_screen(
+        organisation,
+        spokesperson,
+        contact_status=contact_status,
+        contact_button=contact_button,
+        back=back,
+    )
 
 
-def _for_organiser(
-    request: Request, organisation: Organisation, team: list[Representative], back: Button
+def _show_participant_to_organiser(
+    request: Request,
+    organisation: Organisation,
+    representatives: list[Representative],
+    back: Button,
 ) -> Screen:
     """Add the editing and membership buttons, unless the organiser represents it."""
-    proposals = list_prospects(request, organisation.id)
-    shown = views.participant_for_organisers(
-        organisation, team, proposals, today=request.today, back=back
+    proposals = list_pending_approvals(request, organisation.id)
+    card = views.organiser_participant_screen(
+        organisation, representatives, proposals, today=request.today, back=back
     )
-    if any(one.person_id == request.actor.id for one in team):
-        return shown
-    proposed = {each.proposal.act for each in proposals}
-    acts = [[correct_button(organisation.id)], *acts_on(organisation, proposed)]
-    return replace(shown, buttons=(*shown.buttons[:-2], *map(tuple, acts), *shown.buttons[-2:]))
+    if any(representative.person_id == request.actor.id for representative in representatives):
+        return card
+    proposed_actions = {prospect.proposal.act for prospect in proposals}
+    action_rows = [
+        [edit_organisation_button(organisation.id)],
+        *membership_buttons(organisation, proposed_actions),
+    ]
+    return replace(card, buttons=(*card.buttons[:-2], *map(tuple, action_rows), *card.buttons[-2:]))
 
 
-def _acquaintance(
+def _contact_status_and_button(
     request: Request, organisation: Organisation
 ) -> tuple[Text | None, Button | None]:
     store = request.store
-    own = next((o for o in store.organisations.list_of(request.actor.id) if o.is_confirmed), None)
-    if own is None:
-        return None, None
-    latest = store.acquaintances.find_latest(of=own.id, to=organisation.id)
-    team = store.organisations.list_representatives(organisation.id)
-    giver = next(
-        (r for r in team if latest and latest.is_made and r.person_id == latest.answered_by), None
+    own_organisation = next(
+        (
+            candidate
+            for candidate in store.organisations.list_for_person(request.actor.id)
+            if candidate.is_confirmed
+        ),
+        None,
     )
-    if latest and (giver or recent(latest, request.now)):
-        return views.standing(latest, giver), None
-    if not store.acquaintances.is_within_reach(organisation.id):
-        return views.out_of_reach()
-    return None, views.ask_for_contact(organisation.id)
+    if own_organisation is None:
+        return None, None
+    last_request = store.contact_requests.find_latest(
+        from_id=own_organisation.id, to_id=organisation.id
+    )
+    representatives = store.organisations.list_representatives(organisation.id)
+    responder = next(
+        (
+            representative
+            for representative in representatives
+            if last_request
+            and last_request.is_accepted
+            and representative.person_id == last_request.answered_by
+        ),
+        None,
+    )
+    if last_request and (responder or request_in_cooldown(last_request, request.now)):
+        return views.contact_status_text(last_request, responder), None
+    if not store.contact_requests.is_reachable(organisation.id):
+        return views.unreachable_text_and_button()
+    return None, views.request_contact_button(organisation.id)
 
 
-def list_own(request: Request) -> PersonalData:
-    known = request.store.searches.list_of(request.actor.id)
-    return PersonalData("kept-searches", [Text("kept-search", each) for each in known])
+def searches_personal_data(request: Request) -> PersonalData:
+    searches = request.store.searches.list_personal_data(request.actor.id)
+    return PersonalData("kept-searches", [Text("kept-search", search) for search in searches])
 
 
-def ask(request: Request, callback: callbacks.AskForContact) -> Screen:
+def start_contact_request(request: Request, callback: callbacks.StartContactRequest) -> Screen:
     """Open the contact request form, or show the other side's pending request if any."""
-    own = _asking(request, callback.organisation_id)
-    theirs = request.store.acquaintances.find_latest(of=callback.organisation_id, to=own.id)
-    if theirs and theirs.waits:
-        return _shown(request, theirs)
-    return open_form(request, INTRODUCTION, subject=callback.organisation_id)
+    own_organisation = _get_requesting_organisation(request, callback.organisation_id)
+    incoming_request = request.store.contact_requests.find_latest(
+        from_id=callback.organisation_id, to_id=own_organisation.id
+    )
+    if incoming_request and incoming_request.is_pending:
+        return _show_incoming_request(request, incoming_request)
+    return open_form(request, CONTACT_REQUEST_FORM, subject_id=callback.organisation_id)
 
 
-def _asking(request: Request, organisation_id: int) -> Organisation:
+def _get_requesting_organisation(request: Request, organisation_id: int) -> Organisation:
     """Return the user's organisation; refuse if it cannot ask `organisation_id` now."""
     store = request.store
     if not store.organisations.get(organisation_id).is_confirmed:
         raise Refusal("participants-none-such")
-    mine = [o for o in store.organisations.list_of(request.actor.id) if o.is_confirmed]
-    if not mine or organisation_id in {o.id for o in mine}:
+    own_organisations = [
+        organisation
+        for organisation in store.organisations.list_for_person(request.actor.id)
+        if organisation.is_confirmed
+    ]
+    if not own_organisations or organisation_id in {
+        organisation.id for organisation in own_organisations
+    }:
         raise Refusal("acquaintance-own")
-    rules.check_may_ask(
-        store.acquaintances.find_latest(of=mine[0].id, to=organisation_id), request.now
+    rules.check_can_request_contact(
+        store.contact_requests.find_latest(from_id=own_organisations[0].id, to_id=organisation_id),
+        request.now,
     )
-    if not store.acquaintances.is_within_reach(organisation_id):
+    if not store.contact_requests.is_reachable(organisation_id):
         raise Refusal("acquaintance-out-of-reach")
-    return mine[0]
+    return own_organisations[0]
 
 
-def submit(request: Request, draft: Draft) -> Screen:
+def submit_contact_request(request: Request, draft: Draft) -> Screen:
     """Save a contact request and notify the other organisation's representatives.
 
     Also schedules a check that at least one of them can be reached.
     """
-    own, by = _asking(request, draft.subject), request.actor.id
-    words = draft.answers["text"]
-    asked = request.store.acquaintances.ask(by, words, request.now, of=own.id, to=draft.subject)
+    own_organisation, actor_id = (
+        _get_requesting_organisation(request, draft.subject),
+        request.actor.id,
+    )
+    message = draft.answers["text"]
+    contact_request = request.store.contact_requests.add(
+        actor_id, message, request.now, from_id=own_organisation.id, to_id=draft.subject
+    )
     for person in request.store.organisations.list_representatives(draft.subject):
-        said = views.request(asked, own, person)
-        request.notify(person, said, kind="contact asked", key=str(asked.id), mentions_id=by)
-    look_soon(request, asked)
-    return request.give_receipt(views.sent(asked), key=f"contact:{asked.id}")
+        notice = views.incoming_request_screen(contact_request, own_organisation, person)
+        request.notify(
+            person, notice, kind="contact asked", key=str(contact_request.id), mentions_id=actor_id
+        )
+    schedule_reachability_check(request, contact_request)
+    return request.queue_receipt(
+        views.contact_request_receipt(contact_request), key=f"contact:{contact_request.id}"
+    )
 
 
-def open_request(request: Request, callback: OnRequest) -> Screen:
-    return _shown(request, request.store.acquaintances.get(callback.acquaintance_id))
+def show_contact_request(request: Request, callback: ContactRequestCallback) -> Screen:
+    return _show_incoming_request(
+        request, request.store.contact_requests.get(callback.contact_request_id)
+    )
 
 
-def _shown(request: Request, acquaintance: Acquaintance) -> Screen:
-    asking = request.store.organisations.get(acquaintance.from_organisation_id)
-    return views.request(acquaintance, asking, _own_mandate(request, acquaintance))
+def _show_incoming_request(request: Request, contact_request: ContactRequest) -> Screen:
+    from_organisation = request.store.organisations.get(contact_request.from_organisation_id)
+    return views.incoming_request_screen(
+        contact_request, from_organisation, _get_responder(request, contact_request)
+    )
 
 
-def _own_mandate(request: Request, acquaintance: Acquaintance) -> Representative:
+def _get_responder(request: Request, contact_request: ContactRequest) -> Representative:
     """Return the user as a representative of the requested organisation, or refuse."""
-    team = request.store.organisations.list_representatives(acquaintance.organisation_id)
-    own = next((r for r in team if r.person_id == request.actor.id), None)
-    if own is None:
+    representatives = request.store.organisations.list_representatives(
+        contact_request.organisation_id
+    )
+    responder = next(
+        (
+            representative
+            for representative in representatives
+            if representative.person_id == request.actor.id
+        ),
+        None,
+    )
+    if responder is None:
         raise Refusal("acquaintance-none")
-    return own
+    return responder
 
 
-def give_contact(request: Request, callback: callbacks.GiveContact) -> Screen:
+def accept_contact_request(request: Request, callback: callbacks.AcceptContactRequest) -> Screen:
     """Accept a contact request and send the user's contact details to the requester."""
-    acquaintance, own = _answered(request, callback, is_made=True)
-    said, about = views.contact(acquaintance, own), str(acquaintance.id)
-    request.notify(acquaintance, said, kind="contact given", key=about, mentions_id=own.person_id)
-    return request.give_receipt(views.settled(acquaintance), key=f"contact given:{about}")
+    contact_request, responder = _save_response(request, callback, is_accepted=True)
+    notice, key = views.request_accepted_notice(contact_request, responder), str(contact_request.id)
+    request.notify(
+        contact_request, notice, kind="contact given", key=key, mentions_id=responder.person_id
+    )
+    return request.queue_receipt(
+        views.request_outcome_screen(contact_request), key=f"contact given:{key}"
+    )
 
 
-def say_not_now(request: Request, callback: callbacks.NotNow) -> Screen:
+def decline_contact_request(request: Request, callback: callbacks.DeclineContactRequest) -> Screen:
     """Decline a contact request and notify the requester. It can still be accepted later."""
-    acquaintance, _ = _answered(request, callback, is_made=False)
-    said = views.not_now(acquaintance)
-    request.notify(acquaintance, said, kind="contact declined", key=str(acquaintance.id))
-    return views.settled(acquaintance)
+    contact_request, _ = _save_response(request, callback, is_accepted=False)
+    notice = views.request_declined_notice(contact_request)
+    request.notify(contact_request, notice, kind="contact declined", key=str(contact_request.id))
+    return views.request_outcome_screen(contact_request)
 
 
-def _answered(
-    request: Request, callback: callbacks.GiveContact | callbacks.NotNow, *, is_made: bool
-) -> tuple[Acquaintance, Representative]:
+def _save_response(
+    request: Request,
+    callback: callbacks.AcceptContactRequest | callbacks.DeclineContactRequest,
+    *,
+    is_accepted: bool,
+) -> tuple[ContactRequest, Representative]:
     """Save the user's response; return the updated request and the responder."""
-    store = request.store.acquaintances
-    own = _own_mandate(request, store.get(callback.acquaintance_id))
-    rules.check_may_answer(store.get(callback.acquaintance_id))
-    store.answer(callback.acquaintance_id, by=own.person_id, is_made=is_made, now=request.now)
-    return store.get(callback.acquaintance_id), own
+    repository = request.store.contact_requests
+    responder = _get_responder(request, repository.get(callback.contact_request_id))
+    rules.check_can_answer_request(repository.get(callback.contact_request_id))
+    repository.save_response(
+        callback.contact_request_id,
+        responder_id=responder.person_id,
+        is_accepted=is_accepted,
+        now=request.now,
+    )
+    return repository.get(callback.contact_request_id), responder
 
 
-def list_waiting(request: Request) -> list[Task]:
+def list_contact_request_tasks(request: Request) -> list[Task]:
     """Return a task for each unanswered contact request to the user's organisations."""
     return [
-        views.waiting(a) for a in request.store.acquaintances.list_waiting_for(request.actor.id)
+        views.contact_request_task(contact_request)
+        for contact_request in request.store.contact_requests.list_pending_for_person(
+            request.actor.id
+        )
     ]
 
 
-def is_waiting(context: Context, _person_id: int, key: str) -> bool:
-    return context.store.acquaintances.get(id_from_key(key)).waits
+def is_contact_request_pending(context: Context, _person_id: int, key: str) -> bool:
+    return context.store.contact_requests.get(id_from_key(key)).is_pending
 
 
-def list_own_acquaintances(request: Request) -> PersonalData:
-    person = request.actor.id
-    known = request.store.acquaintances.list_of(person)
-    return PersonalData("kept-acquaintances", [views.own(each, person) for each in known])
+def contact_requests_personal_data(request: Request) -> PersonalData:
+    person_id = request.actor.id
+    contact_requests = request.store.contact_requests.list_by_person(person_id)
+    return PersonalData(
+        "kept-acquaintances",
+        [
+            views.contact_request_personal_data_text(contact_request, person_id)
+            for contact_request in contact_requests
+        ],
+    )
 
 
 FEATURE = Feature(
     routes=(
-        Route("participants", list_participants, Permission.SEE_PARTICIPANTS),
-        Route(callbacks.OpenList, list_participants, Permission.SEE_PARTICIPANTS),
-        Route(callbacks.OpenSearch, open_search, Permission.SEE_PARTICIPANTS),
-        Route(callbacks.ChooseRole, choose_role, Permission.SEE_PARTICIPANTS),
-        Route(callbacks.OfRole, list_of_role, Permission.SEE_PARTICIPANTS, has_side_effects=True),
+        Route("participants", show_directory, Permission.SEE_PARTICIPANTS),
+        Route(callbacks.ShowDirectory, show_directory, Permission.SEE_PARTICIPANTS),
+        Route(callbacks.ShowSearchResults, show_search_results, Permission.SEE_PARTICIPANTS),
         Route(
-            callbacks.WhoNeeds, find_partners, Permission.SEE_PARTICIPANTS, has_side_effects=True
+            callbacks.ShowClusterRoleFilter, show_cluster_role_filter, Permission.SEE_PARTICIPANTS
         ),
         Route(
-            callbacks.WhoOffers, find_partners, Permission.SEE_PARTICIPANTS, has_side_effects=True
+            callbacks.FilterByClusterRole,
+            filter_by_cluster_role,
+            Permission.SEE_PARTICIPANTS,
+            has_side_effects=True,
         ),
-        Route(callbacks.OpenParticipant, open_participant, Permission.SEE_PARTICIPANTS),
-        Route(callbacks.AskForContact, ask, Permission.GET_ACQUAINTED, refresh=open_participant),
-        Route(callbacks.OpenRequest, open_request, Permission.GET_ACQUAINTED),
-        Route(callbacks.GiveContact, give_contact, Permission.GET_ACQUAINTED, refresh=open_request),
-        Route(callbacks.NotNow, say_not_now, Permission.GET_ACQUAINTED, refresh=open_request),
+        Route(
+            callbacks.FindCustomers,
+            find_partners,
+            Permission.SEE_PARTICIPANTS,
+            has_side_effects=True,
+        ),
+        Route(
+            callbacks.FindSuppliers,
+            find_partners,
+            Permission.SEE_PARTICIPANTS,
+            has_side_effects=True,
+        ),
+        Route(callbacks.ShowParticipant, show_participant, Permission.SEE_PARTICIPANTS),
+        Route(
+            callbacks.StartContactRequest,
+            start_contact_request,
+            Permission.REQUEST_CONTACTS,
+            refresh=show_participant,
+        ),
+        Route(callbacks.ShowContactRequest, show_contact_request, Permission.REQUEST_CONTACTS),
+        Route(
+            callbacks.AcceptContactRequest,
+            accept_contact_request,
+            Permission.REQUEST_CONTACTS,
+            refresh=show_contact_request,
+        ),
+        Route(
+            callbacks.DeclineContactRequest,
+            decline_contact_request,
+            Permission.REQUEST_CONTACTS,
+            refresh=show_contact_request,
+        ),
     ),
-    menu=(MenuEntry("menu-participants", callbacks.OpenList(0), Permission.SEE_PARTICIPANTS, 6),),
-    message_handlers=(search_again,),
-    personal_data=(list_own, list_own_acquaintances),
+    menu=(
+        MenuEntry("menu-participants", callbacks.ShowDirectory(0), Permission.SEE_PARTICIPANTS, 6),
+    ),
+    message_handlers=(search_by_free_message,),
+    personal_data=(searches_personal_data, contact_requests_personal_data),
     forms=(
         FormRoute(
-            INTRODUCTION, Permission.GET_ACQUAINTED, submit, show_participant, precondition=_asking
+            CONTACT_REQUEST_FORM,
+            Permission.REQUEST_CONTACTS,
+            submit_contact_request,
+            show_participant_by_id,
+            precondition=_get_requesting_organisation,
         ),
     ),
-    tasks=(list_waiting,),
-    jobs={UNHEARD: say_if_unheard},
+    tasks=(list_contact_request_tasks,),
+    jobs={REACHABILITY_CHECK_JOB: notify_if_unreachable},
     before_send={
-        "contact asked": is_waiting,
+        "contact asked": is_contact_request_pending,
         "contact given": always_send,
         "contact declined": always_send,
-        "contact unheard": is_waiting,
+        "contact unheard": is_contact_request_pending,
     },
 )

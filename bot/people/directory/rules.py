@@ -8,22 +8,22 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import IntEnum
 
-from bot.people.organisations.rules import Particulars, folded
+from bot.people.organisations.rules import OrganisationDetails, normalise_name
 from bot.refusal import Refusal
 
-STAYS = timedelta(days=1)
+ACTIVE_SEARCH_TTL = timedelta(days=1)
 """How long typed text still counts as a search if no other screen was opened."""
 
-_LONGEST_NAME = 120
-_LONGEST_CALL = 3
+_MAX_QUERY_CHARS = 120
+_MAX_UNMATCHED_QUERY_WORDS = 3
 """Longer text that matches nothing is treated as a message, not as a search."""
 
-_LINE = 90
-_SMALL = re.compile(
+_MAX_EXCERPT_CHARS = 90
+_STOP_WORD = re.compile(
     "а|без|в|во|для|до|за|и|из|или|к|на|над|не|о|об|от|по|под|при|с|со|у"
     "|a|an|and|at|by|for|from|in|of|on|or|the|to|with"
 )
-_ASKING = re.compile(
+_QUERY_PREFIX = re.compile(
     r"^((найди(те)?|найти|покажи(те)?|ищу|ищем|кто|у кого|who|find|show)\b[\s,:]*)+"
     r"((у нас|нам|мне|из них|здесь|есть|может|могут|умеет|умеют"
     r"|(с)?дела(ет|ют|ть)|производ(ит|ят|ить)|выпуска(ет|ют)|занима(ет|ют)ся|предлага(ет|ют)"
@@ -32,22 +32,22 @@ _ASKING = re.compile(
 )
 """Leading phrases such as "find" or "who makes", which are not search terms."""
 
-_ENDING = re.compile(
+_WORD_ENDING = re.compile(
     r"(?<=\w{3})(иями|ями|ами|иях|ях|ах|иям|ям|ам|ией|ей|ой|ий|ый|ов|ев|ия|ие|ии|ию|ыми|ими"
     r"|ого|его|ому|ему|ая|яя|ое|ее|ые|ую|юю|ых|их|ым|им|ом|ем|[аоеыиуюяьйs])$"
 )
 """The longest Russian ending or English plural "s" that leaves three characters."""
 
-_SHORTEST_WITH_A_SLIP = 4
+_MIN_FUZZY_STEM_CHARS = 4
 
-PAUSE = timedelta(days=30)
+CONTACT_REQUEST_COOLDOWN = timedelta(days=30)
 """Minimum time between contact requests from one organisation to the same other one."""
 
-HEARD_WITHIN = timedelta(minutes=15)
+REACHABILITY_CHECK_DELAY = timedelta(minutes=15)
 """Time allowed for delivery attempts before checking if a request reached anyone."""
 
 
-class Part(IntEnum):
+class SearchField(IntEnum):
     """A searchable field of an organisation's card. The stored value is its rank weight."""
 
     ANY = 0
@@ -67,7 +67,7 @@ class Search:
     """The query; "" lists all participants."""
     cluster_role: str
     """Role to filter by; "" for no filter."""
-    part: Part
+    part: SearchField
     """ANY for a normal search. NEEDS or OFFERS for a partner search in that field.
 
     In a partner search `words` are the user's own offers or needs, and any word may match.
@@ -78,24 +78,24 @@ class Search:
 
 
 @dataclass(frozen=True)
-class Match:
+class SearchMatch:
     """An organisation found by a search."""
 
     organisation_id: int
-    part: Part
+    part: SearchField
     """The highest-weighted field that matched."""
 
 
 @dataclass(frozen=True)
-class Matches:
+class SearchResults:
     """The matches of a search, best first."""
 
-    found: Sequence[Match]
-    is_near: bool = False
+    matches: Sequence[SearchMatch]
+    is_partial: bool = False
     """True if no card has all the words, so the matches have only some of them."""
 
 
-def is_on_screen(search: Search | None, *, pressed_at: datetime | None, now: datetime) -> bool:
+def is_search_active(search: Search | None, *, pressed_at: datetime | None, now: datetime) -> bool:
     """Return whether a search is the last thing the user opened, within the past day.
 
     Args:
@@ -103,51 +103,51 @@ def is_on_screen(search: Search | None, *, pressed_at: datetime | None, now: dat
         pressed_at: When they last used a button or command; None if unknown, as after a restart.
         now: The current time.
     """
-    if search is None or now - search.looked_at > STAYS:
+    if search is None or now - search.looked_at > ACTIVE_SEARCH_TTL:
         return False
     return pressed_at is None or pressed_at <= search.looked_at
 
 
-def may_be_name(text: str) -> bool:
+def can_be_query(text: str) -> bool:
     """Return whether text is one line of up to 120 characters that does not end in "!"."""
-    return len(text) <= _LONGEST_NAME and "\n" not in text and not text.endswith("!")
+    return len(text) <= _MAX_QUERY_CHARS and "\n" not in text and not text.endswith("!")
 
 
-def is_call(text: str) -> bool:
+def looks_like_search(text: str) -> bool:
     """Return whether text should count as a search even if it matches nothing.
 
     True if it starts like «кто делает…» or "find…", or is at most three words and not a question.
     Other questions are meant for the organisers.
     """
-    if sought_in(text) != text.rstrip("? "):
+    if extract_query(text) != text.rstrip("? "):
         return True
-    return len(text.split()) <= _LONGEST_CALL and not text.endswith("?")
+    return len(text.split()) <= _MAX_UNMATCHED_QUERY_WORDS and not text.endswith("?")
 
 
-def sought_in(text: str) -> str:
+def extract_query(text: str) -> str:
     """Strip a leading search phrase and trailing question marks from text.
 
     «Найди, кто у нас делает стерилизацию?» gives «стерилизацию». The phrase stays if nothing
     searchable would be left.
     """
-    asked = text.rstrip("? ")
-    found = _ASKING.sub("", asked)
-    return found if stems(found) else asked
+    question = text.rstrip("? ")
+    query = _QUERY_PREFIX.sub("", question)
+    return query if extract_stems(query) else question
 
 
-def stems(text: str) -> list[str]:
+def extract_stems(text: str) -> list[str]:
     """Return the distinct case-folded word stems of a text, in order, without stop words.
 
     Text made only of digits, spaces and hyphens gives a single stem: its digits.
     """
     if re.fullmatch(r"[\d\s-]+", text):
         return ["".join(re.findall(r"\d", text))]
-    words = (word for word in folded(text).split() if not _SMALL.fullmatch(word))
-    return list(dict.fromkeys(_ENDING.sub("", word) for word in words))
+    words = (word for word in normalise_name(text).split() if not _STOP_WORD.fullmatch(word))
+    return list(dict.fromkeys(_WORD_ENDING.sub("", word) for word in words))
 
 
-_GENERAL = frozenset(
-    stems(
+_GENERIC_STEMS = frozenset(
+    extract_stems(
         "услуги продукция товары оборудование производство материалы изделия работы компания"
         " система решения технологии разработка поставка продажа медицинский современный различный"
         " services products equipment production materials works systems solutions technologies"
@@ -157,54 +157,68 @@ _GENERAL = frozenset(
 """Stems too common on cards to be useful for matching partners."""
 
 
-def telling(text: str) -> list[str]:
+def extract_distinctive_stems(text: str) -> list[str]:
     """Return a text's stems without generic ones like "services", unless all are generic."""
-    found = stems(text)
-    return [stem for stem in found if stem not in _GENERAL] or found
+    all_stems = extract_stems(text)
+    return [stem for stem in all_stems if stem not in _GENERIC_STEMS] or all_stems
 
 
-def slips(stem: str) -> set[str]:
+def typo_variants(stem: str) -> set[str]:
     """Return the stem and every string made by deleting one character from it.
 
     Two words that differ by one substitution, insertion, deletion or swap of neighbours share a
     variant. A stem under four characters has only itself.
     """
-    if len(stem) < _SHORTEST_WITH_A_SLIP:
+    if len(stem) < _MIN_FUZZY_STEM_CHARS:
         return {stem}
-    return {stem, *(stem[:place] + stem[place + 1 :] for place in range(len(stem)))}
+    return {stem, *(stem[:index] + stem[index + 1 :] for index in range(len(stem)))}
 
 
-def stems_of(p: Particulars) -> dict[Part, list[str]]:
+def stems_by_field(details: OrganisationDetails) -> dict[SearchField, list[str]]:
     """Return the stems to index for each field. NAME also covers the INN and OGRN."""
     return {
-        Part.NAME: _together(p.short_name, p.full_name, p.inn, p.ogrn),
-        Part.SPECIALISATION: stems(p.specialisation),
-        Part.ADDRESS: stems(p.address),
-        Part.OFFERS: stems(p.offers),
-        Part.NEEDS: stems(p.needs),
+        SearchField.NAME: _unique_stems(
+            details.short_name, details.full_name, details.inn, details.ogrn
+        ),
+        SearchField.SPECIALISATION: extract_stems(details.specialisation),
+        SearchField.ADDRESS: extract_stems(details.address),
+        SearchField.OFFERS: extract_stems(details.offers),
+        SearchField.NEEDS: extract_stems(details.needs),
     }
 
 
-def _together(*texts: str) -> list[str]:
-    return list(dict.fromkeys(stem for text in texts for stem in stems(text)))
+def _unique_stems(*texts: str) -> list[str]:
+    return list(dict.fromkeys(stem for text in texts for stem in extract_stems(text)))
 
 
-def excerpt(text: str, sought: str) -> str:
+def best_matching_excerpt(text: str, query: str) -> str:
     """Return the line or ";"-separated part that best matches a query, cut to 90 chars."""
-    wanted = tuple(stems(sought))
+    query_stems = tuple(extract_stems(query))
     lines = [line.strip(" .,") for line in re.split(r"[\n;]", text) if line.strip(" .,")]
-    best = max(lines, key=lambda line: sum(s.startswith(wanted) for s in stems(line)), default="")
-    return best if len(best) <= _LINE else f"{best[:_LINE].rsplit(' ', 1)[0]}…"
+    best = max(
+        lines,
+        key=lambda line: sum(stem.startswith(query_stems) for stem in extract_stems(line)),
+        default="",
+    )
+    return (
+        best
+        if len(best) <= _MAX_EXCERPT_CHARS
+        else f"{best[:_MAX_EXCERPT_CHARS].rsplit(' ', 1)[0]}…"
+    )
 
 
-def others(matches: Matches, own: Collection[int]) -> Matches:
+def exclude_own_organisations(results: SearchResults, own_ids: Collection[int]) -> SearchResults:
     """Drop the user's own organisations from the results, unless matched by name."""
-    found = [m for m in matches.found if m.part is Part.NAME or m.organisation_id not in own]
-    return Matches(found, matches.is_near)
+    remaining = [
+        match
+        for match in results.matches
+        if match.part is SearchField.NAME or match.organisation_id not in own_ids
+    ]
+    return SearchResults(remaining, results.is_partial)
 
 
 @dataclass(frozen=True)
-class Acquaintance:
+class ContactRequest:
     """One organisation's request for contact details of another.
 
     It can be passed as a `Recipient` to notify the requester.
@@ -217,18 +231,18 @@ class Acquaintance:
     language: str
     position: str
     from_organisation_id: int
-    asking: str
+    from_organisation_name: str
     organisation_id: int
     """The organisation that receives the request."""
-    asked: str
+    organisation_name: str
     words: str
     """The requester's message, or ""."""
     asked_at: datetime
     answered_by: int | None
     """Person id of the representative who answered last."""
     answered_at: datetime | None
-    is_made: bool
-    holds: bool
+    is_accepted: bool
+    is_valid: bool
     """True while both are participants and the requester still represents theirs."""
 
     @property
@@ -237,24 +251,34 @@ class Acquaintance:
         return self.asker_id
 
     @property
-    def waits(self) -> bool:
-        return self.holds and self.answered_at is None
+    def is_pending(self) -> bool:
+        return self.is_valid and self.answered_at is None
 
 
-def recent(latest: Acquaintance | None, now: datetime) -> Acquaintance | None:
+def request_in_cooldown(
+    last_request: ContactRequest | None, now: datetime
+) -> ContactRequest | None:
     """Return `last_request` if it was made within CONTACT_REQUEST_COOLDOWN, else None."""
-    return latest if latest and now < latest.asked_at + PAUSE else None
+    return (
+        last_request
+        if last_request and now < last_request.asked_at + CONTACT_REQUEST_COOLDOWN
+        else None
+    )
 
 
-def check_may_ask(latest: Acquaintance | None, now: datetime) -> None:
+def check_can_request_contact(last_request: ContactRequest | None, now: datetime) -> None:
     """Raise Refusal if the previous request was made within CONTACT_REQUEST_COOLDOWN."""
-    if found := recent(latest, now):
-        raise Refusal("acquaintance-asked-already", organisation=found.asked, at=found.asked_at)
+    if recent_request := request_in_cooldown(last_request, now):
+        raise Refusal(
+            "acquaintance-asked-already",
+            organisation=recent_request.organisation_name,
+            at=recent_request.asked_at,
+        )
 
 
-def check_may_answer(acquaintance: Acquaintance) -> None:
+def check_can_answer_request(contact_request: ContactRequest) -> None:
     """Raise Refusal if a request is accepted or no longer valid. A declined one passes."""
-    if acquaintance.is_made:
-        raise Refusal("acquaintance-made-already", name=acquaintance.asking)
-    if not acquaintance.holds:
-        raise Refusal("acquaintance-over", organisation=acquaintance.asking)
+    if contact_request.is_accepted:
+        raise Refusal("acquaintance-made-already", name=contact_request.from_organisation_name)
+    if not contact_request.is_valid:
+        raise Refusal("acquaintance-over", organisation=contact_request.from_organisation_name)

@@ -3,24 +3,34 @@
 from __future__ import annotations
 
 from bot.people.directory import views
-from bot.people.directory.rules import HEARD_WITHIN, Acquaintance
-from bot.ui.request import Context, JobContext
+from bot.people.directory.rules import REACHABILITY_CHECK_DELAY, ContactRequest
+from bot.people.organisations.rules import Organisation
+from bot.ui.request import Context, JobContext, Request
+from bot.ui.screen import PAGE_SIZE
 
-UNHEARD = "acquaintance: unheard"
+REACHABILITY_CHECK_JOB = "acquaintance: unheard"
 """Stored job kind; the key is the id of the contact request."""
 
 
-def look_soon(context: Context, acquaintance: Acquaintance) -> None:
+def list_participants_page(request: Request, page: int) -> list[Organisation]:
+    """Return a zero-based page of confirmed organisations, sorted by name.
+
+    Returns up to `PAGE_SIZE + 1` items: the extra one signals that a next page exists.
+    """
+    return request.store.organisations.list_confirmed(limit=PAGE_SIZE + 1, offset=page * PAGE_SIZE)
+
+
+def schedule_reachability_check(context: Context, contact_request: ContactRequest) -> None:
     """Schedule `notify_if_unreachable` to run after REACHABILITY_CHECK_DELAY."""
-    when = context.now + HEARD_WITHIN
-    context.store.jobs.schedule(UNHEARD, str(acquaintance.id), when)
+    due_at = context.now + REACHABILITY_CHECK_DELAY
+    context.store.jobs.schedule(REACHABILITY_CHECK_JOB, str(contact_request.id), due_at)
 
 
-def say_if_unheard(job: JobContext) -> None:
+def notify_if_unreachable(job: JobContext) -> None:
     """Notify the sender of a pending contact request if no recipient can be reached."""
-    acquaintance = job.store.acquaintances.get(int(job.key))
-    if not acquaintance.waits:
+    contact_request = job.store.contact_requests.get(int(job.key))
+    if not contact_request.is_pending:
         return
-    if not job.store.acquaintances.is_within_reach(acquaintance.organisation_id):
-        said = views.not_heard(acquaintance)
-        job.notify(acquaintance, said, kind="contact unheard", key=job.key)
+    if not job.store.contact_requests.is_reachable(contact_request.organisation_id):
+        notice = views.request_undelivered_notice(contact_request)
+        job.notify(contact_request, notice, kind="contact unheard", key=job.key)

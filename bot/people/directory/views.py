@@ -5,132 +5,162 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
 
-from bot.home.inquiries.views import ask_button
+from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.directory.rules import Acquaintance, Part, Search, excerpt
-from bot.people.membership.rules import may_be_excluded
-from bot.people.onboarding.views import invite_button
+from bot.people.directory.rules import ContactRequest, Search, SearchField, best_matching_excerpt
+from bot.people.membership.rules import can_be_excluded
+from bot.people.onboarding.views import invitations_button
 from bot.people.organisations.rules import Organisation, Representative
-from bot.people.organisations.views import business_of, card_of, mandate_buttons, people_of
-from bot.people.second_approval.rules import Act, Proposal
-from bot.people.second_approval.views import Prospect, answers_of, drop_button, outlook
+from bot.people.organisations.views import (
+    business_profile_paragraphs,
+    mandate_buttons,
+    organisation_paragraphs,
+    representative_paragraphs,
+)
+from bot.people.second_approval.rules import Proposal, ProposalKind
+from bot.people.second_approval.views import (
+    PendingApproval,
+    drop_proposal_button,
+    pending_approval_paragraphs,
+    permitted_approval_buttons,
+)
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Task
-from bot.ui.pagination import numbered
-from bot.ui.parsing.contacts import shown_phone
-from bot.ui.screen import PAGE_SIZE, Button, Screen, Tappable, Text, pages, screen
+from bot.ui.pagination import numbered_list, pagination_buttons
+from bot.ui.parsing.contacts import phone_text
+from bot.ui.screen import PAGE_SIZE, Button, Linkified, Screen, Text, screen
 
 
-def partner_buttons(organisation: Organisation) -> list[list[Button]]:
+def partner_search_buttons(organisation: Organisation) -> list[list[Button]]:
     """Return button rows to find customers (if it has offers) and suppliers (if needs)."""
-    p = organisation.particulars
-    needed = [Button(Text("participants-who-needs"), callbacks.WhoNeeds(organisation.id))]
-    offered = [Button(Text("participants-who-offers"), callbacks.WhoOffers(organisation.id))]
-    return [*([needed] if p.offers else []), *([offered] if p.needs else [])]
+    details = organisation.details
+    customers_row = [
+        Button(Text("participants-who-needs"), callbacks.FindCustomers(organisation.id))
+    ]
+    suppliers_row = [
+        Button(Text("participants-who-offers"), callbacks.FindSuppliers(organisation.id))
+    ]
+    return [
+        *([customers_row] if details.offers else []),
+        *([suppliers_row] if details.needs else []),
+    ]
 
 
-def participants(
-    search: Search, found: Sequence[tuple[Organisation, Part]], *, is_near: bool, is_more: bool
+def directory_screen(
+    search: Search,
+    page_items: Sequence[tuple[Organisation, SearchField]],
+    *,
+    is_partial: bool,
+    has_next_page: bool,
 ) -> Screen:
     """Return one page of the directory or of search results, as a numbered list.
 
     `page_items` pairs each organisation with the field that matched. `is_partial` says that only
     some of the query words matched.
     """
-    lines = [_line(organisation, part, search) for organisation, part in found]
-    callbacks_ = [callbacks.OpenParticipant(organisation.id) for organisation, _ in found]
-    said, buttons = numbered(lines, callbacks_, first=search.page * PAGE_SIZE + 1)
-    turn = pages(
-        search.page, is_more=is_more, to=lambda page: callbacks.OpenSearch(search.id, page)
+    lines = [_result_line(organisation, field, search) for organisation, field in page_items]
+    item_callbacks = [callbacks.ShowParticipant(organisation.id) for organisation, _ in page_items]
+    list_text, buttons = numbered_list(lines, item_callbacks, start=search.page * PAGE_SIZE + 1)
+    page_row = pagination_buttons(
+        search.page,
+        has_next=has_next_page,
+        page_callback=lambda page: callbacks.ShowSearchResults(search.id, page),
     )
     return screen(
-        _head(search, is_near=is_near),
-        said,
+        _directory_heading(search, is_partial=is_partial),
+        list_text,
         Text("participants-how-to-search"),
-        buttons=[*buttons, turn, _ways(search), [menu_button()]],
+        buttons=[*buttons, page_row, _filter_buttons(search), [menu_button()]],
     )
 
 
-def _head(search: Search, *, is_near: bool) -> Text:
-    role = _among(search.cluster_role)
+def _directory_heading(search: Search, *, is_partial: bool) -> Text:
+    role = _role_filter_text(search.cluster_role)
     if search.part:
         return Text(
             "participants-who-needs-it"
-            if search.part is Part.NEEDS
+            if search.part is SearchField.NEEDS
             else "participants-who-offers-it"
         )
     if not search.words:
         return Text.of("participants-list", among=role)
-    key = "participants-near" if is_near else "participants-found"
+    key = "participants-near" if is_partial else "participants-found"
     return Text.of(key, words=search.words, among=role)
 
 
-def _among(cluster_role: str) -> Text | str:
+def _role_filter_text(cluster_role: str) -> Text | str:
     if not cluster_role:
         return ""
     return Text.of("participants-among", role=Text(f"cluster-role-{cluster_role}"))
 
 
-def _line(organisation: Organisation, part: Part, search: Search) -> Text:
+def _result_line(organisation: Organisation, field: SearchField, search: Search) -> Text:
     """Name a participant with an excerpt of its matching offers, needs or specialisation."""
-    p = organisation.particulars
-    told = {
-        Part.OFFERS: ("participants-line-offers", p.offers),
-        Part.NEEDS: ("participants-line-needs", p.needs),
+    details = organisation.details
+    by_field = {
+        SearchField.OFFERS: ("participants-line-offers", details.offers),
+        SearchField.NEEDS: ("participants-line-needs", details.needs),
     }
-    key, text = told.get(part, ("participants-line", p.specialisation))
+    key, text = by_field.get(field, ("participants-line", details.specialisation))
     if not text:
-        return Text.of("participants-line-name", name=p.short_name)
-    return Text.of(key, name=p.short_name, about=excerpt(text, search.words))
+        return Text.of("participants-line-name", name=details.short_name)
+    return Text.of(key, name=details.short_name, about=best_matching_excerpt(text, search.words))
 
 
-def _ways(search: Search) -> list[Button]:
+def _filter_buttons(search: Search) -> list[Button]:
     if search.part:
-        return [Button(Text("participants-all"), callbacks.OpenList(0))]
-    roles = Button(Text("participants-roles"), callbacks.ChooseRole(search.id))
-    everybody = Button(Text("participants-all"), callbacks.OpenList(0))
-    return [roles, *([everybody] if search.words or search.cluster_role else [])]
+        return [Button(Text("participants-all"), callbacks.ShowDirectory(0))]
+    filter_by_role = Button(Text("participants-roles"), callbacks.ShowClusterRoleFilter(search.id))
+    show_all = Button(Text("participants-all"), callbacks.ShowDirectory(0))
+    return [filter_by_role, *([show_all] if search.words or search.cluster_role else [])]
 
 
-def nobody_yet(tools: Sequence[Button]) -> Screen:
-    return screen(Text("participants-none"), buttons=[tools, [menu_button()]])
+def empty_directory_screen(extra_buttons: Sequence[Button]) -> Screen:
+    return screen(Text("participants-none"), buttons=[extra_buttons, [menu_button()]])
 
 
-def nobody_found(search: Search, roles: Mapping[str, int]) -> Screen:
+def no_results_screen(search: Search, role_counts: Mapping[str, int]) -> Screen:
     """Say that nothing matched; except in a partner search, offer browsing by role."""
     if search.part:
-        none = Text("participants-no-partners")
+        no_partners = Text("participants-no-partners")
         return screen(
-            none,
-            buttons=[[Button(Text("participants-all"), callbacks.OpenList(0))], [menu_button()]],
+            no_partners,
+            buttons=[
+                [Button(Text("participants-all"), callbacks.ShowDirectory(0))],
+                [menu_button()],
+            ],
         )
-    text = Text.of("participants-not-found", words=search.words, among=_among(search.cluster_role))
-    return _roles(text, 0, roles)
+    text = Text.of(
+        "participants-not-found", words=search.words, among=_role_filter_text(search.cluster_role)
+    )
+    return _cluster_roles_screen(text, 0, role_counts)
 
 
-def choose_role(search: Search, roles: Mapping[str, int]) -> Screen:
-    return _roles(Text("participants-which-role"), search.id, roles)
+def cluster_role_filter_screen(search: Search, role_counts: Mapping[str, int]) -> Screen:
+    return _cluster_roles_screen(Text("participants-which-role"), search.id, role_counts)
 
 
-def _roles(head: Text, search_id: int, roles: Mapping[str, int]) -> Screen:
-    roles = {role: count for role, count in roles.items() if role}
+def _cluster_roles_screen(heading: Text, search_id: int, role_counts: Mapping[str, int]) -> Screen:
+    role_counts = {role: count for role, count in role_counts.items() if role}
     lines = [
         Text.of("participants-role", role=Text(f"cluster-role-{role}"), count=count)
-        for role, count in roles.items()
+        for role, count in role_counts.items()
     ]
-    said, buttons = numbered(lines, [callbacks.OfRole(search_id, role) for role in roles], first=1)
-    everybody = Button(Text("participants-all"), callbacks.OpenList(0))
-    body = said if roles else Text("participants-no-roles")
-    return screen(head, body, buttons=[*buttons, [everybody], [menu_button()]])
+    list_text, buttons = numbered_list(
+        lines, [callbacks.FilterByClusterRole(search_id, role) for role in role_counts], start=1
+    )
+    show_all = Button(Text("participants-all"), callbacks.ShowDirectory(0))
+    body = list_text if role_counts else Text("participants-no-roles")
+    return screen(heading, body, buttons=[*buttons, [show_all], [menu_button()]])
 
 
-def participant_rows(
-    found: Sequence[Organisation],
+def participant_picker_buttons(
+    organisations: Sequence[Organisation],
     *,
     page: int,
-    chosen: Callable[[int], Callback],
-    turned: Callable[[int], Callback],
+    select_callback: Callable[[int], Callback],
+    page_callback: Callable[[int], Callback],
 ) -> list[list[Button]]:
     """Return a button row for each organisation on a page, then the pagination row.
 
@@ -141,49 +171,65 @@ def participant_rows(
         page_callback: Builds the callback for a page number.
     """
     rows = [
-        [Button(Text.of("as-is", text=o.particulars.short_name), chosen(o.id))]
-        for o in found[:PAGE_SIZE]
+        [
+            Button(
+                Text.of("as-is", text=organisation.details.short_name),
+                select_callback(organisation.id),
+            )
+        ]
+        for organisation in organisations[:PAGE_SIZE]
     ]
-    return [*rows, pages(page, is_more=len(found) > PAGE_SIZE, to=turned)]
+    return [
+        *rows,
+        pagination_buttons(
+            page, has_next=len(organisations) > PAGE_SIZE, page_callback=page_callback
+        ),
+    ]
 
 
-def participant(
+def public_participant_screen(
     organisation: Organisation,
-    speaker: Representative | None,
+    spokesperson: Representative | None,
     *,
-    contact: Text | None,
-    act: Button | None,
+    contact_status: Text | None,
+    contact_button: Button | None,
     back: Button,
 ) -> Screen:
     """Return a participant's card as other participants see it, without phone numbers.
 
     `contact_status` describes the viewer's contact request, including any details shared in reply.
     """
-    p = organisation.particulars
-    head = Text.of(
+    details = organisation.details
+    heading = Text.of(
         "participants-card",
-        name=p.short_name,
-        role=Text(f"cluster-role-{p.cluster_role}" if p.cluster_role else "participants-no-role"),
+        name=details.short_name,
+        role=Text(
+            f"cluster-role-{details.cluster_role}"
+            if details.cluster_role
+            else "participants-no-role"
+        ),
         vote=Text("organisation-votes" if organisation.votes else "organisation-observes"),
     )
-    who = [_speaker(speaker)] if speaker else []
-    numbers_key = "participants-numbers" if p.ogrn else "participants-inn"
-    numbers = Text.of(numbers_key, full_name=p.full_name, inn=p.inn, ogrn=p.ogrn)
+    spokesperson_lines = [_spokesperson_text(spokesperson)] if spokesperson else []
+    requisites_key = "participants-numbers" if details.ogrn else "participants-inn"
+    requisites = Text.of(
+        requisites_key, full_name=details.full_name, inn=details.inn, ogrn=details.ogrn
+    )
     return screen(
-        head,
-        *business_of(organisation),
-        *who,
-        *([contact] if contact else []),
-        numbers,
-        buttons=[[act] if act else [], [back], [menu_button()]],
+        heading,
+        *business_profile_paragraphs(organisation),
+        *spokesperson_lines,
+        *([contact_status] if contact_status else []),
+        requisites,
+        buttons=[[contact_button] if contact_button else [], [back], [menu_button()]],
     )
 
 
-def _speaker(speaker: Representative) -> Text:
-    return Text.of("participants-speaker", name=speaker.name, position=speaker.position)
+def _spokesperson_text(spokesperson: Representative) -> Text:
+    return Text.of("participants-speaker", name=spokesperson.name, position=spokesperson.position)
 
 
-def participant_for_colleagues(
+def own_participant_screen(
     organisation: Organisation,
     representatives: Sequence[Representative],
     *,
@@ -191,176 +237,214 @@ def participant_for_colleagues(
     back: Button,
 ) -> Screen:
     """Return a participant's card for its own representatives, with contact details."""
-    people = people_of(representatives, today=today)
-    return screen(*card_of(organisation), *people, buttons=[[back], [menu_button()]])
+    people = representative_paragraphs(representatives, today=today)
+    return screen(
+        *organisation_paragraphs(organisation), *people, buttons=[[back], [menu_button()]]
+    )
 
 
-def participant_for_organisers(
+def organiser_participant_screen(
     organisation: Organisation,
     representatives: Sequence[Representative],
-    proposals: Sequence[Prospect],
+    proposals: Sequence[PendingApproval],
     *,
     today: date,
     back: Button,
 ) -> Screen:
     """Return a participant's card for organisers, with contacts and open proposals."""
-    people = people_of(representatives, today=today)
-    said = [text for each in proposals for text in outlook(each)]
-    rows = [row for each in proposals for row in answers_of(each)]
-    may_propose = _proposals(organisation, {each.proposal.act for each in proposals})
-    invite = [invite_button(organisation.id)] if organisation.is_confirmed else []
-    buttons = [*rows, invite, *may_propose, *mandate_buttons(representatives)]
+    people = representative_paragraphs(representatives, today=today)
+    proposal_texts = [
+        text for prospect in proposals for text in pending_approval_paragraphs(prospect)
+    ]
+    approval_rows = [row for prospect in proposals for row in permitted_approval_buttons(prospect)]
+    propose_rows = _propose_buttons(organisation, {prospect.proposal.act for prospect in proposals})
+    invite = [invitations_button(organisation.id)] if organisation.is_confirmed else []
+    buttons = [*approval_rows, invite, *propose_rows, *mandate_buttons(representatives)]
     return screen(
-        *card_of(organisation), *people, *said, buttons=[*buttons, [back], [menu_button()]]
+        *organisation_paragraphs(organisation),
+        *people,
+        *proposal_texts,
+        buttons=[*buttons, [back], [menu_button()]],
     )
 
 
-def _proposals(organisation: Organisation, open_: Collection[Act]) -> list[list[Button]]:
-    where = organisation.id
-    vote = [Button(Text("proposal-propose-vote"), callbacks.ProposeVote(where))]
-    exclusion = [Button(Text("exclusion-propose"), callbacks.Exclude(where))]
-    may_get_vote = organisation.is_confirmed and not organisation.votes and Act.VOTE not in open_
-    may_leave = may_be_excluded(organisation) and Act.EXCLUSION not in open_
-    return [*([vote] if may_get_vote else []), *([exclusion] if may_leave else [])]
+def _propose_buttons(
+    organisation: Organisation, already_proposed: Collection[ProposalKind]
+) -> list[list[Button]]:
+    organisation_id = organisation.id
+    vote = [Button(Text("proposal-propose-vote"), callbacks.ProposeVotingRight(organisation_id))]
+    exclusion = [Button(Text("exclusion-propose"), callbacks.ProposeExclusion(organisation_id))]
+    can_get_vote = (
+        organisation.is_confirmed
+        and not organisation.votes
+        and ProposalKind.VOTE not in already_proposed
+    )
+    can_exclude = can_be_excluded(organisation) and ProposalKind.EXCLUSION not in already_proposed
+    return [*([vote] if can_get_vote else []), *([exclusion] if can_exclude else [])]
 
 
-def second_thoughts(organisation: Organisation, vote: Proposal | None) -> list[list[Button]]:
+def revise_admission_buttons(
+    organisation: Organisation, vote_proposal: Proposal | None
+) -> list[list[Button]]:
     """Return button rows for an organiser who admitted an organisation by mistake.
 
     They withdraw the pending `vote_proposal`, or propose a vote or an exclusion.
     """
-    drop = [[drop_button(vote)]] if vote else []
-    return [*drop, *_proposals(organisation, {vote.act} if vote else ())]
+    withdraw_rows = [[drop_proposal_button(vote_proposal)]] if vote_proposal else []
+    return [
+        *withdraw_rows,
+        *_propose_buttons(organisation, {vote_proposal.act} if vote_proposal else ()),
+    ]
 
 
-def back_to(search: Search | None) -> Button:
+def back_to_search_button(search: Search | None) -> Button:
     """Return a button to the search's last viewed page, or to the directory if None."""
-    where = callbacks.OpenSearch(search.id, search.page) if search else callbacks.OpenList(0)
-    return Button(Text("participants-back"), where)
+    callback = (
+        callbacks.ShowSearchResults(search.id, search.page)
+        if search
+        else callbacks.ShowDirectory(0)
+    )
+    return Button(Text("participants-back"), callback)
 
 
-def made_acquaintances(count: int) -> Text:
+def connected_pairs_text(count: int) -> Text:
     """Say how many pairs of organisations have connected through contact requests."""
     return Text.of("participants-acquaintances", count=count)
 
 
-def ask_for_contact(organisation_id: int) -> Button:
-    return Button(Text("acquaintance-ask"), callbacks.AskForContact(organisation_id))
+def request_contact_button(organisation_id: int) -> Button:
+    return Button(Text("acquaintance-ask"), callbacks.StartContactRequest(organisation_id))
 
 
-def out_of_reach() -> tuple[Text, Button]:
+def unreachable_text_and_button() -> tuple[Text, Button]:
     """Return a note that a participant cannot be reached, and "ask the organisers"."""
-    return Text("acquaintance-out-of-reach"), ask_button()
+    return Text("acquaintance-out-of-reach"), ask_organisers_button()
 
 
-def standing(latest: Acquaintance, giver: Representative | None) -> Text:
+def contact_status_text(last_request: ContactRequest, responder: Representative | None) -> Text:
     """Describe the outcome of the viewer's contact request, for a participant's card.
 
     `responder` is the person who accepted it, if still a representative; their contact details are
     then included.
     """
-    if giver:
-        return Text.of("acquaintance-contact", at=latest.answered_at, **_contact(giver))
-    if latest.is_made:
+    if responder:
+        return Text.of(
+            "acquaintance-contact", at=last_request.answered_at, **_contact_variables(responder)
+        )
+    if last_request.is_accepted:
         key = "acquaintance-contact-gone"
     else:
-        key = "acquaintance-not-now-since" if latest.answered_at else "acquaintance-asked-since"
-    return Text.of(key, at=latest.asked_at)
+        key = (
+            "acquaintance-not-now-since" if last_request.answered_at else "acquaintance-asked-since"
+        )
+    return Text.of(key, at=last_request.asked_at)
 
 
-def sent(acquaintance: Acquaintance) -> Screen:
-    text = Text.of("acquaintance-sent", organisation=acquaintance.asked)
-    return screen(text, *_words(acquaintance), buttons=[[menu_button()]])
+def contact_request_receipt(contact_request: ContactRequest) -> Screen:
+    text = Text.of("acquaintance-sent", organisation=contact_request.organisation_name)
+    return screen(text, *_message_lines(contact_request), buttons=[[menu_button()]])
 
 
-def request(acquaintance: Acquaintance, asking: Organisation, own: Representative) -> Screen:
+def incoming_request_screen(
+    contact_request: ContactRequest, from_organisation: Organisation, recipient: Representative
+) -> Screen:
     """Show a contact request and which of the recipient's details accepting would share.
 
     Shows the outcome instead if the request is no longer pending.
     """
-    if not acquaintance.waits:
-        return settled(acquaintance)
-    head = Text.of(
+    if not contact_request.is_pending:
+        return request_outcome_screen(contact_request)
+    heading = Text.of(
         "acquaintance-request",
-        organisation=acquaintance.asking,
-        name=acquaintance.name,
-        position=acquaintance.position,
+        organisation=contact_request.from_organisation_name,
+        name=contact_request.name,
+        position=contact_request.position,
     )
-    goes = Text.of("acquaintance-what-goes", name=acquaintance.name, **_contact(own))
+    shared_details = Text.of(
+        "acquaintance-what-goes", name=contact_request.name, **_contact_variables(recipient)
+    )
     return screen(
-        head,
-        *_words(acquaintance),
-        *business_of(asking),
-        goes,
-        buttons=[[_give(acquaintance)], [_not_now(acquaintance)]],
+        heading,
+        *_message_lines(contact_request),
+        *business_profile_paragraphs(from_organisation),
+        shared_details,
+        buttons=[[_accept_button(contact_request)], [_decline_button(contact_request)]],
     )
 
 
-def settled(acquaintance: Acquaintance) -> Screen:
+def request_outcome_screen(contact_request: ContactRequest) -> Screen:
     """Show its recipients that a contact request was accepted, declined or has lapsed."""
-    if acquaintance.is_made:
+    if contact_request.is_accepted:
         key, buttons = "acquaintance-given", [[menu_button()]]
-    elif not acquaintance.holds:
+    elif not contact_request.is_valid:
         key, buttons = "acquaintance-over", [[menu_button()]]
     else:
-        key, buttons = "acquaintance-declined", [[_give(acquaintance)], [menu_button()]]
-    text = Text.of(key, organisation=acquaintance.asking, name=acquaintance.name)
+        key, buttons = "acquaintance-declined", [[_accept_button(contact_request)], [menu_button()]]
+    text = Text.of(
+        key, organisation=contact_request.from_organisation_name, name=contact_request.name
+    )
     return screen(text, buttons=buttons)
 
 
-def contact(acquaintance: Acquaintance, giver: Representative) -> Screen:
+def request_accepted_notice(contact_request: ContactRequest, responder: Representative) -> Screen:
     """Return the notice that gives the requester the responder's contact details."""
-    text = Text.of("acquaintance-got", organisation=acquaintance.asked, **_contact(giver))
+    text = Text.of(
+        "acquaintance-got",
+        organisation=contact_request.organisation_name,
+        **_contact_variables(responder),
+    )
     return screen(text, buttons=[[menu_button()]])
 
 
-def not_now(acquaintance: Acquaintance) -> Screen:
-    text = Text.of("acquaintance-not-now-told", organisation=acquaintance.asked)
-    return screen(text, buttons=[[ask_button()], [menu_button()]])
+def request_declined_notice(contact_request: ContactRequest) -> Screen:
+    text = Text.of("acquaintance-not-now-told", organisation=contact_request.organisation_name)
+    return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 
-def not_heard(acquaintance: Acquaintance) -> Screen:
+def request_undelivered_notice(contact_request: ContactRequest) -> Screen:
     """Return the notice to the requester that nobody at the organisation is reachable."""
-    text = Text.of("acquaintance-not-heard", organisation=acquaintance.asked)
-    return screen(text, buttons=[[ask_button()], [menu_button()]])
+    text = Text.of("acquaintance-not-heard", organisation=contact_request.organisation_name)
+    return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 
-def waiting(acquaintance: Acquaintance) -> Task:
-    text = Text.of("acquaintance-waits", organisation=acquaintance.asking)
+def contact_request_task(contact_request: ContactRequest) -> Task:
+    text = Text.of("acquaintance-waits", organisation=contact_request.from_organisation_name)
     return Task(
-        None, text, Button(Text("acquaintance-open"), callbacks.OpenRequest(acquaintance.id))
+        None,
+        text,
+        Button(Text("acquaintance-open"), callbacks.ShowContactRequest(contact_request.id)),
     )
 
 
-def own(acquaintance: Acquaintance, person_id: int) -> Text:
+def contact_request_personal_data_text(contact_request: ContactRequest, person_id: int) -> Text:
     """Describe a request that the person sent or answered, for `/mydata`."""
-    key = "kept-contact-asked" if acquaintance.asker_id == person_id else "kept-contact-answered"
+    key = "kept-contact-asked" if contact_request.asker_id == person_id else "kept-contact-answered"
     return Text.of(
         key,
-        asking=acquaintance.asking,
-        asked=acquaintance.asked,
-        asked_at=acquaintance.asked_at,
-        words=acquaintance.words or Text("kept-no-words"),
+        asking=contact_request.from_organisation_name,
+        asked=contact_request.organisation_name,
+        asked_at=contact_request.asked_at,
+        words=contact_request.words or Text("kept-no-words"),
     )
 
 
-def _words(acquaintance: Acquaintance) -> list[Text]:
-    words = acquaintance.words
-    return [Text.of("acquaintance-words", words=words)] if words else []
+def _message_lines(contact_request: ContactRequest) -> list[Text]:
+    message = contact_request.words
+    return [Text.of("acquaintance-words", words=message)] if message else []
 
 
-def _contact(giver: Representative) -> dict[str, object]:
+def _contact_variables(responder: Representative) -> dict[str, object]:
     return {
-        "person": giver.name,
-        "position": giver.position,
-        "phone": shown_phone(giver.phone),
-        "email": Tappable(giver.email),
+        "person": responder.name,
+        "position": responder.position,
+        "phone": phone_text(responder.phone),
+        "email": Linkified(responder.email),
     }
 
 
-def _give(acquaintance: Acquaintance) -> Button:
-    return Button(Text("acquaintance-give"), callbacks.GiveContact(acquaintance.id))
+def _accept_button(contact_request: ContactRequest) -> Button:
+    return Button(Text("acquaintance-give"), callbacks.AcceptContactRequest(contact_request.id))
 
 
-def _not_now(acquaintance: Acquaintance) -> Button:
-    return Button(Text("acquaintance-not-now"), callbacks.NotNow(acquaintance.id))
+def _decline_button(contact_request: ContactRequest) -> Button:
+    return Button(Text("acquaintance-not-now"), callbacks.DeclineContactRequest(contact_request.id))

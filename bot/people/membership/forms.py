@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from bot.ui.forms.engine import Form
-from bot.ui.forms.questions import one_question, typed
-from bot.ui.parsing.identifiers import inn
-from bot.ui.parsing.text import paragraph
+from bot.ui.forms.questions import single_question_form, text_question
+from bot.ui.parsing.identifiers import parse_inn
+from bot.ui.parsing.text import paragraph_parser
 
-EXCLUSION = Form(
-    "exclusion", (typed("text", paragraph(1000)), typed("inn_again", inn)), prepares=True
+EXCLUSION_FORM = Form(
+    "exclusion",
+    (text_question("text", paragraph_parser(1000)), text_question("inn_again", parse_inn)),
+    has_own_preview=True,
 )
 
-SUSPENSION = one_question("suspension", paragraph(500), is_final=True)
+SUSPENSION_FORM = single_question_form("suspension", paragraph_parser(500), is_irreversible=True)

@@ -5,15 +5,19 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.people import callbacks
-from bot.people.directory.handlers import open_participant, show_participant
+from bot.people.directory.handlers import show_participant, show_participant_by_id
 from bot.people.membership import rules, views
-from bot.people.membership.forms import EXCLUSION, SUSPENSION
-from bot.people.membership.services import begin_again, end_part
-from bot.people.organisations.handlers import open_card
+from bot.people.membership.forms import EXCLUSION_FORM, SUSPENSION_FORM
+from bot.people.membership.services import deactivate_organisation, reactivate_organisation
+from bot.people.organisations.handlers import show_organisation
 from bot.people.organisations.rules import Organisation, OrganisationStatus
-from bot.people.second_approval.rules import Act
-from bot.people.second_approval.services import effective_at, is_proposed, propose
-from bot.people.second_approval.views import proposed
+from bot.people.second_approval.rules import ProposalKind
+from bot.people.second_approval.services import (
+    create_proposal,
+    get_auto_approval_time,
+    is_proposal_open,
+)
+from bot.people.second_approval.views import proposal_created_screen
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
@@ -23,174 +27,234 @@ from bot.ui.request import Request
 from bot.ui.screen import PAGE_SIZE, Screen, Text
 
 
-def exclude(request: Request, callback: callbacks.Exclude) -> Screen:
+def start_exclusion(request: Request, callback: callbacks.ProposeExclusion) -> Screen:
     """Open the form that asks for the reason and, as confirmation, the organisation's INN."""
     organisation = request.store.organisations.get(callback.organisation_id)
-    rules.check_may_be_excluded(organisation)
-    return open_form(request, EXCLUSION, subject=organisation.id)
+    rules.check_can_exclude(organisation)
+    return open_form(request, EXCLUSION_FORM, subject_id=organisation.id)
 
 
-def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
+def check_confirmation_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
     """Raise Refusal unless `inn` is that of the organisation being excluded."""
-    particulars = request.store.organisations.get(draft.subject).particulars
-    if particulars.inn != inn:
-        raise Refusal("exclusion-other-inn", name=particulars.short_name)
+    details = request.store.organisations.get(draft.subject).details
+    if details.inn != inn:
+        raise Refusal("exclusion-other-inn", name=details.short_name)
     return None
 
 
 def submit_exclusion(request: Request, draft: Draft) -> Screen:
     """Propose the exclusion, warn the representatives and ask other organisers to approve."""
     organisation = request.store.organisations.get(draft.subject)
-    rules.check_may_be_excluded(organisation)
+    rules.check_can_exclude(organisation)
     reason = draft.answers["text"]
-    proposal = propose(request, Act.EXCLUSION, organisation.id, reason=reason)
-    about = request.audit("exclusion proposed", exclusion=proposal.id, organisation=organisation.id)
-    warning = views.warning(organisation, reason)
-    but = request.actor.id
+    proposal = create_proposal(request, ProposalKind.EXCLUSION, organisation.id, reason=reason)
+    key = request.audit("exclusion proposed", exclusion=proposal.id, organisation=organisation.id)
+    warning = views.exclusion_warning_notice(organisation, reason)
+    actor_id = request.actor.id
     request.notify_representatives(
-        organisation.id, warning, kind="exclusion", key=about, exclude_id=but
+        organisation.id, warning, kind="exclusion", key=key, exclude_id=actor_id
     )
-    asked, about = views.asked(organisation, proposal), str(proposal.id)
-    request.notify_organisers(asked, kind="exclusion proposed", key=about, exclude_id=but)
-    return proposed(organisation, proposal, at=effective_at(request, proposal))
+    approval_request, key = (
+        views.exclusion_approval_notice(organisation, proposal),
+        str(proposal.id),
+    )
+    request.notify_organisers(
+        approval_request, kind="exclusion proposed", key=key, exclude_id=actor_id
+    )
+    return proposal_created_screen(
+        organisation, proposal, effective_at=get_auto_approval_time(request, proposal)
+    )
 
 
-def ask_why(request: Request, callback: callbacks.Suspend) -> Screen:
-    return open_form(request, SUSPENSION, subject=_to_suspend(request, callback.organisation_id).id)
+def start_suspension(request: Request, callback: callbacks.SuspendMembership) -> Screen:
+    return open_form(
+        request,
+        SUSPENSION_FORM,
+        subject_id=_get_suspendable_organisation(request, callback.organisation_id).id,
+    )
 
 
-def _to_suspend(request: Request, organisation_id: int) -> Organisation:
-    organisation = _foreign(request, organisation_id)
-    rules.check_may_be_suspended(organisation)
+def _get_suspendable_organisation(request: Request, organisation_id: int) -> Organisation:
+    organisation = _get_unaffiliated_organisation(request, organisation_id)
+    rules.check_can_suspend(organisation)
     return organisation
 
 
-def _foreign(request: Request, organisation_id: int) -> Organisation:
-    team = request.store.organisations.list_representatives(organisation_id)
-    rules.check_is_not_own(team, request.actor.id)
+def _get_unaffiliated_organisation(request: Request, organisation_id: int) -> Organisation:
+    representatives = request.store.organisations.list_representatives(organisation_id)
+    rules.check_no_conflict_of_interest(representatives, request.actor.id)
     return request.store.organisations.get(organisation_id)
 
 
-def warn_of_suspension(request: Request, draft: Draft) -> Text:
+def suspension_warning(request: Request, draft: Draft) -> Text:
     """Return the confirmation question shown before an organisation is suspended."""
     organisation = request.store.organisations.get(draft.subject)
-    return views.sure_to_suspend(organisation, draft.answers["text"])
+    return views.confirm_suspension_text(organisation, draft.answers["text"])
 
 
-def suspend(request: Request, draft: Draft) -> Screen:
+def submit_suspension(request: Request, draft: Draft) -> Screen:
     """Suspend an organisation without a second approval; notify its people and organisers."""
-    organisation, reason = _to_suspend(request, draft.subject), draft.answers["text"]
-    end_part(request, organisation, OrganisationStatus.SUSPENDED, reason)
-    about = request.audit("organisation suspended", organisation=organisation.id)
-    said = views.suspended(organisation, reason)
-    request.notify_representatives_and_organisers(
-        organisation.id, said, kind="membership", key=about
+    organisation, reason = (
+        _get_suspendable_organisation(request, draft.subject),
+        draft.answers["text"],
     )
-    return show_participant(request, organisation.id)
+    deactivate_organisation(request, organisation, OrganisationStatus.SUSPENDED, reason)
+    entry_hash = request.audit("organisation suspended", organisation=organisation.id)
+    notice = views.suspended_notice(organisation, reason)
+    request.notify_representatives_and_organisers(
+        organisation.id, notice, kind="membership", key=entry_hash
+    )
+    return show_participant_by_id(request, organisation.id)
 
 
-def resume(request: Request, callback: callbacks.Resume) -> Screen:
+def resume_membership(request: Request, callback: callbacks.ResumeMembership) -> Screen:
     """Lift a suspension and notify the representatives and organisers."""
-    organisation = _foreign(request, callback.organisation_id)
-    rules.check_may_resume(organisation)
-    begin_again(request, organisation)
-    about = request.audit("organisation resumed", organisation=organisation.id)
-    said = views.resumed(organisation)
+    organisation = _get_unaffiliated_organisation(request, callback.organisation_id)
+    rules.check_can_resume(organisation)
+    reactivate_organisation(request, organisation)
+    entry_hash = request.audit("organisation resumed", organisation=organisation.id)
+    notice = views.resumed_notice(organisation)
     request.notify_representatives_and_organisers(
-        organisation.id, said, kind="membership", key=about
+        organisation.id, notice, kind="membership", key=entry_hash
     )
-    return said
+    return notice
 
 
-def ask_to_leave(request: Request, callback: callbacks.AskToLeave) -> Screen:
-    return views.sure_to_leave(_to_leave(request, callback.organisation_id))
+def ask_to_leave_cluster(request: Request, callback: callbacks.AskToLeaveCluster) -> Screen:
+    return views.confirm_leave_cluster_screen(
+        _get_withdrawable_organisation(request, callback.organisation_id)
+    )
 
 
-def leave(request: Request, callback: callbacks.LeaveCluster) -> Screen:
+def leave_cluster(request: Request, callback: callbacks.LeaveCluster) -> Screen:
     """Withdraw the user's organisation from the cluster; notify its people and organisers."""
-    organisation = _to_leave(request, callback.organisation_id)
-    end_part(request, organisation, OrganisationStatus.WITHDRAWN)
-    about = request.audit("organisation left", organisation=organisation.id)
-    said = views.left(organisation, request.actor.name)
+    organisation = _get_withdrawable_organisation(request, callback.organisation_id)
+    deactivate_organisation(request, organisation, OrganisationStatus.WITHDRAWN)
+    entry_hash = request.audit("organisation left", organisation=organisation.id)
+    notice = views.left_cluster_notice(organisation, request.actor.name)
     request.notify_representatives_and_organisers(
-        organisation.id, said, kind="membership", key=about
+        organisation.id, notice, kind="membership", key=entry_hash
     )
-    return request.give_receipt(said, key=about)
+    return request.queue_receipt(notice, key=entry_hash)
 
 
-def _to_leave(request: Request, organisation_id: int) -> Organisation:
+def _get_withdrawable_organisation(request: Request, organisation_id: int) -> Organisation:
     organisation = request.store.organisations.get(organisation_id)
-    team = request.store.organisations.list_representatives(organisation_id)
-    rules.check_may_leave(organisation, team, request.actor.id, request.today)
+    representatives = request.store.organisations.list_representatives(organisation_id)
+    rules.check_can_leave_cluster(organisation, representatives, request.actor.id, request.today)
     return organisation
 
 
-def propose_return(request: Request, callback: callbacks.ProposeReturn) -> Screen:
+def propose_readmission(request: Request, callback: callbacks.ProposeReadmission) -> Screen:
     """Ask the other organisers to approve readmitting an excluded or withdrawn organisation."""
-    organisation = _foreign(request, callback.organisation_id)
-    rules.check_may_return(organisation)
-    proposal = propose(request, Act.READMISSION, organisation.id)
+    organisation = _get_unaffiliated_organisation(request, callback.organisation_id)
+    rules.check_can_readmit(organisation)
+    proposal = create_proposal(request, ProposalKind.READMISSION, organisation.id)
     request.audit("return proposed", proposal=proposal.id, organisation=organisation.id)
-    asked, about = views.asked_to_return(organisation, proposal), str(proposal.id)
-    request.notify_organisers(asked, kind="return proposed", key=about, exclude_id=request.actor.id)
-    return proposed(organisation, proposal, at=effective_at(request, proposal))
+    approval_request, key = (
+        views.readmission_approval_notice(organisation, proposal),
+        str(proposal.id),
+    )
+    request.notify_organisers(
+        approval_request, kind="return proposed", key=key, exclude_id=request.actor.id
+    )
+    return proposal_created_screen(
+        organisation, proposal, effective_at=get_auto_approval_time(request, proposal)
+    )
 
 
-def open_absent(request: Request, callback: callbacks.OpenAbsent) -> Screen:
-    """Show a page of the suspended, excluded and withdrawn organisations."""
-    skipped = callback.page * PAGE_SIZE
-    found = request.store.organisations.list_absent(many=PAGE_SIZE + 1, skipped=skipped)
-    return views.absent(found, callback.page)
-
-
-def remember_application(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
-    """Return (submission time, history line) for each accepted membership application."""
-    sent = request.store.applications.list_accepted(organisation_id)
-    return [views.applied(application.sent_at) for application in sent]
-
-
-def show_own(request: Request, callback: callbacks.AskToLeave | callbacks.LeaveCluster) -> Screen:
-    return open_card(request, callbacks.OpenCard(callback.organisation_id))
-
-
-def show_one(
-    request: Request, callback: callbacks.Suspend | callbacks.Resume | callbacks.ProposeReturn
+def show_inactive_organisations(
+    request: Request, callback: callbacks.ShowInactiveOrganisations
 ) -> Screen:
-    return show_participant(request, callback.organisation_id)
+    """Show a page of the suspended, excluded and withdrawn organisations."""
+    offset = callback.page * PAGE_SIZE
+    organisations = request.store.organisations.list_inactive(limit=PAGE_SIZE + 1, offset=offset)
+    return views.inactive_organisations_screen(organisations, callback.page)
+
+
+def applications_history(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
+    """Return (submission time, history line) for each accepted membership application."""
+    accepted = request.store.applications.list_accepted(organisation_id)
+    return [views.application_history_entry(application.sent_at) for application in accepted]
+
+
+def _refresh_own_organisation(
+    request: Request, callback: callbacks.AskToLeaveCluster | callbacks.LeaveCluster
+) -> Screen:
+    return show_organisation(request, callbacks.ShowOrganisation(callback.organisation_id))
+
+
+def _refresh_participant(
+    request: Request,
+    callback: callbacks.SuspendMembership
+    | callbacks.ResumeMembership
+    | callbacks.ProposeReadmission,
+) -> Screen:
+    return show_participant_by_id(request, callback.organisation_id)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Exclude, exclude, Permission.EXCLUDE, refresh=open_participant),
-        Route(callbacks.Suspend, ask_why, Permission.EXCLUDE, refresh=show_one),
-        Route(callbacks.Resume, resume, Permission.EXCLUDE, refresh=show_one),
-        Route(callbacks.AskToLeave, ask_to_leave, Permission.HAND_OVER, refresh=show_own),
-        Route(callbacks.LeaveCluster, leave, Permission.HAND_OVER, refresh=show_own),
-        Route(callbacks.ProposeReturn, propose_return, Permission.EXCLUDE, refresh=show_one),
-        Route(callbacks.OpenAbsent, open_absent, Permission.EXCLUDE),
+        Route(
+            callbacks.ProposeExclusion,
+            start_exclusion,
+            Permission.EXCLUDE,
+            refresh=show_participant,
+        ),
+        Route(
+            callbacks.SuspendMembership,
+            start_suspension,
+            Permission.EXCLUDE,
+            refresh=_refresh_participant,
+        ),
+        Route(
+            callbacks.ResumeMembership,
+            resume_membership,
+            Permission.EXCLUDE,
+            refresh=_refresh_participant,
+        ),
+        Route(
+            callbacks.AskToLeaveCluster,
+            ask_to_leave_cluster,
+            Permission.HAND_OVER,
+            refresh=_refresh_own_organisation,
+        ),
+        Route(
+            callbacks.LeaveCluster,
+            leave_cluster,
+            Permission.HAND_OVER,
+            refresh=_refresh_own_organisation,
+        ),
+        Route(
+            callbacks.ProposeReadmission,
+            propose_readmission,
+            Permission.EXCLUDE,
+            refresh=_refresh_participant,
+        ),
+        Route(callbacks.ShowInactiveOrganisations, show_inactive_organisations, Permission.EXCLUDE),
     ),
     forms=(
         FormRoute(
-            EXCLUSION,
+            EXCLUSION_FORM,
             Permission.EXCLUDE,
             submit_exclusion,
-            show_participant,
-            checks={"inn_again": check_inn},
+            show_participant_by_id,
+            checks={"inn_again": check_confirmation_inn},
         ),
         FormRoute(
-            SUSPENSION,
+            SUSPENSION_FORM,
             Permission.EXCLUDE,
-            suspend,
-            show_participant,
-            warning=warn_of_suspension,
-            precondition=_to_suspend,
+            submit_suspension,
+            show_participant_by_id,
+            warning=suspension_warning,
+            precondition=_get_suspendable_organisation,
         ),
     ),
     before_send={
         "exclusion": always_send,
-        "exclusion proposed": is_proposed,
+        "exclusion proposed": is_proposal_open,
         "membership": always_send,
-        "return proposed": is_proposed,
+        "return proposed": is_proposal_open,
     },
-    history=(remember_application,),
+    history=(applications_history,),
 )

@@ -3,29 +3,33 @@
 from __future__ import annotations
 
 from bot.people.membership import views
-from bot.people.membership.rules import OUT, check_may_be_excluded, check_may_return
-from bot.people.organisations.rules import ORGANISATION_IS_OUT, Organisation, OrganisationStatus
+from bot.people.membership.rules import FORMER_MEMBER_STATUSES, check_can_exclude, check_can_readmit
+from bot.people.organisations.rules import (
+    ORGANISATION_DEACTIVATED_JOB,
+    Organisation,
+    OrganisationStatus,
+)
 from bot.people.second_approval.rules import Proposal
 from bot.ui.request import Context
 from bot.ui.screen import Screen
 
 
-def exclude(context: Context, proposal: Proposal) -> Screen:
+def exclude_organisation(context: Context, proposal: Proposal) -> Screen:
     """Apply an approved exclusion; notify its people and organisers and return that notice."""
     organisation = context.store.organisations.get(proposal.organisation_id)
-    check_may_be_excluded(organisation)
-    end_part(context, organisation, OrganisationStatus.EXCLUDED, proposal.reason)
-    about = context.audit(
+    check_can_exclude(organisation)
+    deactivate_organisation(context, organisation, OrganisationStatus.EXCLUDED, proposal.reason)
+    entry_hash = context.audit(
         "organisation excluded", exclusion=proposal.id, organisation=organisation.id
     )
-    said = views.excluded(organisation, proposal.reason)
+    notice = views.excluded_notice(organisation, proposal.reason)
     context.notify_representatives_and_organisers(
-        organisation.id, said, kind="exclusion", key=about
+        organisation.id, notice, kind="exclusion", key=entry_hash
     )
-    return said
+    return notice
 
 
-def end_part(
+def deactivate_organisation(
     context: Context, organisation: Organisation, status: OrganisationStatus, reason: str = ""
 ) -> None:
     """Mark an organisation as suspended, excluded or withdrawn, and cancel queued messages.
@@ -33,31 +37,31 @@ def end_part(
     It then has no vote and gets no invitations or announcements. A job asks the organisers to
     reassign its milestones. Open proposals about it are dropped unless it is only suspended.
     """
-    store, where = context.store, organisation.id
-    store.organisations.record_change(
-        where, status, by_ref=context.actor_ref, now=context.now, reason=reason
+    store, organisation_id = context.store, organisation.id
+    store.organisations.update_status(
+        organisation_id, status, actor_ref=context.actor_ref, now=context.now, reason=reason
     )
-    if status in OUT:
-        store.proposals.drop_about(where, context.now)
-    store.deliveries.give_up_for_excluded(where, context.now)
-    store.jobs.schedule(ORGANISATION_IS_OUT, str(where), context.now)
+    if status in FORMER_MEMBER_STATUSES:
+        store.proposals.drop_for_organisation(organisation_id, context.now)
+    store.deliveries.expire_for_excluded(organisation_id, context.now)
+    store.jobs.schedule(ORGANISATION_DEACTIVATED_JOB, str(organisation_id), context.now)
 
 
-def begin_again(context: Context, organisation: Organisation) -> None:
+def reactivate_organisation(context: Context, organisation: Organisation) -> None:
     """Set the status back to confirmed, leaving the voting right as it was."""
-    context.store.organisations.record_change(
-        organisation.id, OrganisationStatus.CONFIRMED, by_ref=context.actor_ref, now=context.now
+    context.store.organisations.update_status(
+        organisation.id, OrganisationStatus.CONFIRMED, actor_ref=context.actor_ref, now=context.now
     )
 
 
-def readmit(context: Context, proposal: Proposal) -> Screen:
+def readmit_organisation(context: Context, proposal: Proposal) -> Screen:
     """Apply an approved readmission; notify its people and organisers and return that notice."""
     organisation = context.store.organisations.get(proposal.organisation_id)
-    check_may_return(organisation)
-    begin_again(context, organisation)
-    about = context.audit("organisation readmitted", organisation=organisation.id)
-    said = views.returned(organisation)
+    check_can_readmit(organisation)
+    reactivate_organisation(context, organisation)
+    entry_hash = context.audit("organisation readmitted", organisation=organisation.id)
+    notice = views.readmitted_notice(organisation)
     context.notify_representatives_and_organisers(
-        organisation.id, said, kind="membership", key=about
+        organisation.id, notice, kind="membership", key=entry_hash
     )
-    return said
+    return notice

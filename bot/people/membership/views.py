@@ -8,114 +8,124 @@ from datetime import datetime
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.organisations.rules import Organisation, OrganisationStatus
-from bot.people.second_approval.rules import Act, Proposal
-from bot.people.second_approval.views import answers
-from bot.ui.pagination import numbered
-from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, pages, screen
+from bot.people.second_approval.rules import Proposal, ProposalKind
+from bot.people.second_approval.views import approval_buttons
+from bot.ui.pagination import numbered_list, pagination_buttons
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, screen
 
 
-def asked(organisation: Organisation, proposal: Proposal) -> Screen:
+def exclusion_approval_notice(organisation: Organisation, proposal: Proposal) -> Screen:
     """Ask an organiser to confirm or drop a proposed exclusion."""
-    name = organisation.particulars.short_name
+    name = organisation.details.short_name
     text = Text.of("exclusion-asks", name=name, reason=proposal.reason)
-    return screen(text, buttons=answers(proposal))
+    return screen(text, buttons=approval_buttons(proposal))
 
 
-def warning(organisation: Organisation, reason: str) -> Screen:
+def exclusion_warning_notice(organisation: Organisation, reason: str) -> Screen:
     """Warn representatives that their organisation's exclusion has been proposed."""
-    name = organisation.particulars.short_name
+    name = organisation.details.short_name
     return screen(Text.of("exclusion-warning", name=name, reason=reason))
 
 
-def excluded(organisation: Organisation, reason: str) -> Screen:
-    name = organisation.particulars.short_name
+def excluded_notice(organisation: Organisation, reason: str) -> Screen:
+    name = organisation.details.short_name
     return screen(Text.of("exclusion-done", name=name, reason=reason), buttons=[[menu_button()]])
 
 
-def applied(at: datetime) -> tuple[datetime, Text]:
+def application_history_entry(sent_at: datetime) -> tuple[datetime, Text]:
     """Return (time, line) saying that the organisation applied for membership."""
-    what = Text("organisation-turn-applied")
-    return at, Text.of("organisation-turn", at=at, what=what, by="", why="")
+    event = Text("organisation-turn-applied")
+    return sent_at, Text.of("organisation-turn", at=sent_at, what=event, by="", why="")
 
 
-def acts_on(organisation: Organisation, proposed: Collection[Act]) -> list[list[Button]]:
+def membership_buttons(
+    organisation: Organisation, open_proposal_kinds: Collection[ProposalKind]
+) -> list[list[Button]]:
     """Return the organiser's button to suspend, resume or readmit, according to the status."""
-    where, status = organisation.id, organisation.status
+    organisation_id, status = organisation.id, organisation.status
     if status is OrganisationStatus.CONFIRMED:
-        return [[Button(Text("membership-suspend"), callbacks.Suspend(where))]]
+        return [[Button(Text("membership-suspend"), callbacks.SuspendMembership(organisation_id))]]
     if status is OrganisationStatus.SUSPENDED:
-        return [[Button(Text("membership-resume"), callbacks.Resume(where))]]
-    back = [Button(Text("membership-propose-return"), callbacks.ProposeReturn(where))]
-    return [] if Act.READMISSION in proposed else [back]
+        return [[Button(Text("membership-resume"), callbacks.ResumeMembership(organisation_id))]]
+    readmit = [
+        Button(Text("membership-propose-return"), callbacks.ProposeReadmission(organisation_id))
+    ]
+    return [] if ProposalKind.READMISSION in open_proposal_kinds else [readmit]
 
 
-def leave_button(organisation: Organisation) -> list[Button]:
+def leave_cluster_buttons(organisation: Organisation) -> list[Button]:
     """Return a row with the button to leave the cluster; [] for an inactive organisation."""
-    leave = Button(Text("membership-leave"), callbacks.AskToLeave(organisation.id))
+    leave = Button(Text("membership-leave"), callbacks.AskToLeaveCluster(organisation.id))
     return [leave] if organisation.is_confirmed else []
 
 
-def sure_to_suspend(organisation: Organisation, reason: str) -> Text:
-    name = organisation.particulars.short_name
+def confirm_suspension_text(organisation: Organisation, reason: str) -> Text:
+    name = organisation.details.short_name
     return Text.of("membership-suspend-sure", name=name, reason=reason)
 
 
-def suspended(organisation: Organisation, reason: str) -> Screen:
-    name = organisation.particulars.short_name
+def suspended_notice(organisation: Organisation, reason: str) -> Screen:
+    name = organisation.details.short_name
     text = Text.of("membership-suspended", name=name, reason=reason)
     return screen(text, buttons=[[menu_button()]])
 
 
-def resumed(organisation: Organisation) -> Screen:
+def resumed_notice(organisation: Organisation) -> Screen:
     """Announce that the organisation's suspension has been lifted."""
-    text = Text.of("membership-resumed", name=organisation.particulars.short_name)
+    text = Text.of("membership-resumed", name=organisation.details.short_name)
     return screen(text, buttons=[[menu_button()]])
 
 
-def sure_to_leave(organisation: Organisation) -> Screen:
+def confirm_leave_cluster_screen(organisation: Organisation) -> Screen:
     yes = Button(Text("membership-leave-yes"), callbacks.LeaveCluster(organisation.id))
-    back = Button(Text("form-back"), callbacks.OpenCard(organisation.id))
-    text = Text.of("membership-leave-sure", name=organisation.particulars.short_name)
+    back = Button(Text("form-back"), callbacks.ShowOrganisation(organisation.id))
+    text = Text.of("membership-leave-sure", name=organisation.details.short_name)
     return screen(text, buttons=[[yes], [back]])
 
 
-def left(organisation: Organisation, by: str) -> Screen:
-    text = Text.of("membership-left", name=organisation.particulars.short_name, by=by)
+def left_cluster_notice(organisation: Organisation, representative_name: str) -> Screen:
+    text = Text.of("membership-left", name=organisation.details.short_name, by=representative_name)
     return screen(text, buttons=[[menu_button()]])
 
 
-def asked_to_return(organisation: Organisation, proposal: Proposal) -> Screen:
+def readmission_approval_notice(organisation: Organisation, proposal: Proposal) -> Screen:
     """Ask an organiser to confirm or drop a proposed readmission."""
-    text = Text.of("membership-return-asks", name=organisation.particulars.short_name)
-    return screen(text, buttons=answers(proposal))
+    text = Text.of("membership-return-asks", name=organisation.details.short_name)
+    return screen(text, buttons=approval_buttons(proposal))
 
 
-def returned(organisation: Organisation) -> Screen:
-    text = Text.of("membership-returned", name=organisation.particulars.short_name)
+def readmitted_notice(organisation: Organisation) -> Screen:
+    text = Text.of("membership-returned", name=organisation.details.short_name)
     return screen(text, buttons=[[menu_button()]])
 
 
-def absent_button() -> Button:
-    return Button(Text("membership-absent"), callbacks.OpenAbsent(0))
+def inactive_organisations_button() -> Button:
+    return Button(Text("membership-absent"), callbacks.ShowInactiveOrganisations(0))
 
 
-def absent(found: Sequence[Organisation], page: int) -> Screen:
+def inactive_organisations_screen(organisations: Sequence[Organisation], page: int) -> Screen:
     """Show a page of suspended, excluded and withdrawn organisations.
 
     Pass more than `PAGE_SIZE` organisations to signal that there is a next page.
     """
-    if not found:
+    if not organisations:
         return screen(Text("membership-none-absent"), buttons=[[menu_button()]])
-    shown = found[:PAGE_SIZE]
+    visible = organisations[:PAGE_SIZE]
     lines = [
         Text.of(
             "membership-absent-line",
-            name=each.particulars.short_name,
-            status=Text(f"organisation-status-{each.status}"),
+            name=organisation.details.short_name,
+            status=Text(f"organisation-status-{organisation.status}"),
         )
-        for each in shown
+        for organisation in visible
     ]
-    callbacks_ = [callbacks.OpenParticipant(each.id) for each in shown]
-    said, rows = numbered(lines, callbacks_, first=page * PAGE_SIZE + 1)
-    turn = pages(page, is_more=len(found) > PAGE_SIZE, to=callbacks.OpenAbsent)
-    return screen(Text("membership-absent-list"), said, buttons=[*rows, turn, [menu_button()]])
+    targets = [callbacks.ShowParticipant(organisation.id) for organisation in visible]
+    listing, rows = numbered_list(lines, targets, start=page * PAGE_SIZE + 1)
+    page_buttons = pagination_buttons(
+        page,
+        has_next=len(organisations) > PAGE_SIZE,
+        page_callback=callbacks.ShowInactiveOrganisations,
+    )
+    return screen(
+        Text("membership-absent-list"), listing, buttons=[*rows, page_buttons, [menu_button()]]
+    )

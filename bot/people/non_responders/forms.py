@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from bot.people.non_responders.rules import LONGEST_SOURCE, SOURCES
-from bot.ui.forms.engine import Asked, Form, Question
-from bot.ui.parsing.text import line
+from bot.people.non_responders.rules import MAX_SOURCE_CHARS, RESPONSE_SOURCES
+from bot.ui.forms.engine import Form, ParseContext, Question
+from bot.ui.parsing.text import line_parser
 
 
-def _source(text: str, _asked: Asked) -> str:
-    return text if text in SOURCES else line(LONGEST_SOURCE)(text)
+def _parse_source(text: str, _context: ParseContext) -> str:
+    return text if text in RESPONSE_SOURCES else line_parser(MAX_SOURCE_CHARS)(text)
 
 
-SOURCE = Form(
+RESPONSE_SOURCE_FORM = Form(
     "answer_source",
-    (Question("source", _source, choices=SOURCES, labels="source-button"),),
+    (Question("source", _parse_source, choices=RESPONSE_SOURCES, label_prefix="source-button"),),
 )

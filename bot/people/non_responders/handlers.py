@@ -9,223 +9,302 @@ from dataclasses import replace
 
 from bot.people import callbacks
 from bot.people.non_responders import views
-from bot.people.non_responders.forms import SOURCE
-from bot.people.non_responders.rules import SOURCES, Contact, check_may_remind
-from bot.quiet_hours import is_open, next_opening
+from bot.people.non_responders.forms import RESPONSE_SOURCE_FORM
+from bot.people.non_responders.rules import RESPONSE_SOURCES, PhoneContact, check_can_remind
+from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.pending_responses import Awaited, Awaits, Matter, Owed
+from bot.ui.pending_responses import (
+    PendingResponse,
+    PendingResponseHooks,
+    PendingResponseList,
+    ResponseKind,
+)
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
-PRESS = "press"
+DRAFT_CALLBACK_KEY = "press"
 """The key under which the source form's draft stores the encoded `RecordResponse`."""
 
-_MATTERS, _ROOM = tuple(Matter), 10
+_KINDS, _MAX_KINDS = tuple(ResponseKind), 10
 """Drafts store the index of a kind, so new kinds must be added at the end."""
 
 
-def without_messenger(request: Request, what: str) -> tuple[Text, ...]:
+def build_non_telegram_instructions(request: Request, action: str) -> tuple[Text, ...]:
     """Return closing paragraphs on how to "reply", "vote" or "read" without Telegram.
 
     They give the web address and the organisers' phone numbers, where available.
     """
-    organisers = request.store.silent.list_organisers()
-    return views.without_messenger(what, request.app.public_url, organisers)
+    organisers = request.store.non_responders.list_organiser_contacts()
+    return views.non_telegram_instructions(action, request.app.public_url, organisers)
 
 
-def open_silent(request: Request, callback: callbacks.OnMatter) -> Screen:
+def show_non_responders(request: Request, callback: callbacks.PendingResponsesCallback) -> Screen:
     """List who has not responded; users who may record responses also see phone numbers."""
-    awaits, awaited = _look(request, callback)
-    found = [(o, c) for o, c in _with_contacts(request, awaited) if o.entered is None]
-    page = callback.page if isinstance(callback, callbacks.OpenSilent) else 0
-    may_enter = request.may(Permission.ENTER_ANSWERS)
-    people = len(awaits.remind(request, callback.subject)) if may_enter else 0
-    return views.silent(
+    provider, status = _get_status(request, callback)
+    non_responders = [
+        (pending, contact)
+        for pending, contact in _pair_with_contacts(request, status)
+        if pending.manual_response is None
+    ]
+    page = callback.page if isinstance(callback, callbacks.ShowNonResponders) else 0
+    can_record = request.has_permission(Permission.RECORD_RESPONSES)
+    recipient_count = (
+        len(provider.build_reminders(request, callback.subject_id)) if can_record else 0
+    )
+    return views.non_responders_screen(
         callback,
-        awaited,
-        found,
+        status,
+        non_responders,
         page=page,
-        people=people,
-        may_enter=may_enter,
+        recipient_count=recipient_count,
+        can_record=can_record,
         zone=request.app.zone,
     )
 
 
-def show_silent(request: Request, matter: Matter, subject: int) -> Screen:
+def show_non_responders_for(request: Request, kind: ResponseKind, subject_id: int) -> Screen:
     """Show the first page of non-responders for a meeting, ballot or other subject."""
-    return open_silent(request, callbacks.OpenSilent(matter, subject, 0))
+    return show_non_responders(request, callbacks.ShowNonResponders(kind, subject_id, 0))
 
 
-def remind(request: Request, callback: callbacks.RemindSilent) -> Screen:
+def remind_non_responders(request: Request, callback: callbacks.RemindNonResponders) -> Screen:
     """Queue a reminder for each reachable non-responder, delayed until quiet hours end.
 
     Raises:
         Refusal: If nobody can be reminded or the last manual reminder was under an hour ago.
     """
-    awaits, _ = _look(request, callback)
-    reminders, store = awaits.remind(request, callback.subject), request.store.silent
-    reminded_at = store.reminded_at(callback.matter, callback.subject)
-    check_may_remind(len(reminders), reminded_at, request.now)
-    store.note_reminder(callback.matter, callback.subject, request.now)
+    provider, _ = _get_status(request, callback)
+    reminders, repository = (
+        provider.build_reminders(request, callback.subject_id),
+        request.store.non_responders,
+    )
+    reminded_at = repository.find_last_reminder_time(callback.kind, callback.subject_id)
+    check_can_remind(len(reminders), reminded_at, request.now)
+    repository.mark_reminded(callback.kind, callback.subject_id, request.now)
     zone = request.app.zone
-    opens = None if is_open(request.now, zone) else next_opening(request.now, zone)
-    about = f"{callback.matter}:{callback.subject}:{int(request.now.timestamp())}"
+    delayed_until = (
+        None if is_sending_time(request.now, zone) else next_sending_start(request.now, zone)
+    )
+    reminder_key = f"{callback.kind}:{callback.subject_id}:{int(request.now.timestamp())}"
     for person, reminder in reminders:
-        request.notify(person, reminder, kind="silent reminder", key=about, not_before=opens)
-    key = "silent-reminder-waits" if opens else "silent-reminder-goes"
-    said = Text.of(key, people=len(reminders), at=opens or request.now)
-    return _below(said, open_silent(request, callback))
+        request.notify(
+            person, reminder, kind="silent reminder", key=reminder_key, not_before=delayed_until
+        )
+    message_key = "silent-reminder-waits" if delayed_until else "silent-reminder-goes"
+    confirmation = Text.of(message_key, people=len(reminders), at=delayed_until or request.now)
+    return _prepend_paragraph(confirmation, show_non_responders(request, callback))
 
 
-def is_still_silent(context: Context, person_id: int, key: str) -> bool:
+def is_response_still_pending(context: Context, person_id: int, key: str) -> bool:
     """Return whether a reminder still applies; `key` is `<kind>:<subject id>:<time>`."""
-    matter, subject, _ = key.split(":")
-    return context.app.features.pending_responses[Matter(matter)].holds(
-        context, int(subject), person_id
+    kind, subject_id, _ = key.split(":")
+    return context.app.features.pending_responses[ResponseKind(kind)].is_pending_for(
+        context, int(subject_id), person_id
     )
 
 
-def choose_owed(request: Request, callback: callbacks.OnMatter) -> Screen:
+def choose_respondent(request: Request, callback: callbacks.PendingResponsesCallback) -> Screen:
     """Ask on whose behalf to record a response, skipping the step if there is only one."""
-    _, awaited = _enterable(request, callback)
-    if len(awaited.owed) > 1:
-        return _list_owed(request, callback)
-    [owed] = awaited.owed
-    return choose_answer(
-        request, callbacks.ChooseAnswer(callback.matter, callback.subject, owed.id)
+    _, status = _get_recordable_status(request, callback)
+    if len(status.responses) > 1:
+        return _show_respondents(request, callback)
+    [pending] = status.responses
+    return choose_response(
+        request, callbacks.ChooseResponse(callback.kind, callback.subject_id, pending.id)
     )
 
 
-def _list_owed(request: Request, callback: callbacks.OnMatter) -> Screen:
-    _, awaited = _enterable(request, callback)
-    page = callback.page if isinstance(callback, callbacks.ChooseOwed) else 0
-    return views.choose_owed(callback, awaited, _with_contacts(request, awaited), page=page)
+def _show_respondents(request: Request, callback: callbacks.PendingResponsesCallback) -> Screen:
+    _, status = _get_recordable_status(request, callback)
+    page = callback.page if isinstance(callback, callbacks.ChooseRespondent) else 0
+    return views.choose_respondent_screen(
+        callback, status, _pair_with_contacts(request, status), page=page
+    )
 
 
-def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
+def choose_response(request: Request, callback: callbacks.ChooseResponse) -> Screen:
     """Ask which response was given, skipping the step if only one is possible."""
-    _, awaited = _enterable(request, callback)
-    owed, contact = _owed(request, awaited, callback.owed_id)
-    if len(awaited.answers) > 1:
-        return views.choose_answer(callback, awaited, owed, contact)
-    [answer] = awaited.answers
-    return enter_answer(
-        request, callbacks.EnterAnswer(callback.matter, callback.subject, callback.owed_id, answer)
+    _, status = _get_recordable_status(request, callback)
+    pending, contact = _get_pending_response(request, status, callback.pending_id)
+    if len(status.manual_options) > 1:
+        return views.choose_response_screen(callback, status, pending, contact)
+    [answer] = status.manual_options
+    return start_recording_response(
+        request,
+        callbacks.RecordResponse(callback.kind, callback.subject_id, callback.pending_id, answer),
     )
 
 
-def enter_answer(request: Request, callback: callbacks.EnterAnswer) -> Screen:
+def start_recording_response(request: Request, callback: callbacks.RecordResponse) -> Screen:
     """Open the form that asks how the chosen response was received."""
-    _, awaited = _enterable(request, callback)
-    _owed(request, awaited, callback.owed_id)
-    if callback.answer not in awaited.answers:
+    _, status = _get_recordable_status(request, callback)
+    _get_pending_response(request, status, callback.pending_id)
+    if callback.answer not in status.manual_options:
         raise Refusal("press-out-of-date")
-    given = {PRESS: request.app.renderer.codec.encode(callback)}
-    asked = open_form(request, SOURCE, subject=_number(callback), given=given)
-    return replace(asked, send_as_new=False)  # reuse one message for successive responses
+    draft_values = {DRAFT_CALLBACK_KEY: request.app.renderer.codec.encode(callback)}
+    question = open_form(
+        request,
+        RESPONSE_SOURCE_FORM,
+        subject_id=_encode_draft_subject(callback),
+        initial=draft_values,
+    )
+    return replace(question, send_as_new=False)  # reuse one message for successive responses
 
 
-def submit_source(request: Request, draft: Draft) -> Screen:
+def submit_recorded_response(request: Request, draft: Draft) -> Screen:
     """Record and journal a response on an organisation's behalf, then offer the next one.
 
     Its representatives are notified, so that they can change it.
     """
-    callback = request.app.renderer.codec.decode(draft.given[PRESS])
-    if not isinstance(callback, callbacks.EnterAnswer):
+    callback = request.app.renderer.codec.decode(draft.given[DRAFT_CALLBACK_KEY])
+    if not isinstance(callback, callbacks.RecordResponse):
         raise TypeError(callback)
     source = draft.answers["source"]
-    awaits, awaited = _enterable(request, callback)
-    _, contact = _owed(request, awaited, callback.owed_id)
-    if awaits.enter is None:
+    provider, status = _get_recordable_status(request, callback)
+    _, contact = _get_pending_response(request, status, callback.pending_id)
+    if provider.record_response is None:
         raise Refusal("press-out-of-date")
-    entered = awaits.enter(request, callback.subject, callback.owed_id, callback.answer, source)
-    link = request.audit(
-        "answer entered",
-        matter=callback.matter.name.lower(),
-        subject=callback.subject,
-        organisation=entered.organisation_id,
-        answer=callback.answer,
-        source=source if source in SOURCES else "other",
+    recorded = provider.record_response(
+        request, callback.subject_id, callback.pending_id, callback.answer, source
     )
-    organisation = entered.organisation_id
-    request.notify_representatives(organisation, entered.told, kind="answer entered", key=link)
-    said = views.entered(contact, awaited.answers[callback.answer], source)
-    return request.give_receipt(_below(said, _next(request, callback)), key=link)
+    entry_hash = request.audit(
+        "answer entered",
+        matter=callback.kind.name.lower(),
+        subject=callback.subject_id,
+        organisation=recorded.organisation_id,
+        answer=callback.answer,
+        source=source if source in RESPONSE_SOURCES else "other",
+    )
+    organisation_id = recorded.organisation_id
+    request.notify_representatives(
+        organisation_id, recorded.notice, kind="answer entered", key=entry_hash
+    )
+    confirmation = views.response_recorded_text(
+        contact, status.manual_options[callback.answer], source
+    )
+    return request.queue_receipt(
+        _prepend_paragraph(confirmation, _show_remaining(request, callback)), key=entry_hash
+    )
 
 
-def _next(request: Request, callback: callbacks.OnMatter) -> Screen:
-    _, awaited = _look(request, callback)
-    is_more = any(owed.entered is None for owed in awaited.owed)
-    return _list_owed(request, callback) if is_more else open_silent(request, callback)
+def _show_remaining(request: Request, callback: callbacks.PendingResponsesCallback) -> Screen:
+    _, status = _get_status(request, callback)
+    has_remaining = any(pending.manual_response is None for pending in status.responses)
+    return (
+        _show_respondents(request, callback)
+        if has_remaining
+        else show_non_responders(request, callback)
+    )
 
 
-def _look(request: Request, callback: callbacks.OnMatter) -> tuple[Awaits, Awaited]:
-    awaits = request.app.features.pending_responses[callback.matter]
-    if not awaits.may_see(request, callback.subject):
+def _get_status(
+    request: Request, callback: callbacks.PendingResponsesCallback
+) -> tuple[PendingResponseHooks, PendingResponseList]:
+    provider = request.app.features.pending_responses[callback.kind]
+    if not provider.can_view(request, callback.subject_id):
         raise Refusal("press-out-of-date")
-    return awaits, awaits.look(request, callback.subject)
+    return provider, provider.list_pending(request, callback.subject_id)
 
 
-def _enterable(request: Request, callback: callbacks.OnMatter) -> tuple[Awaits, Awaited]:
-    awaits, awaited = _look(request, callback)
-    if not awaited.answers or not awaited.owed:
+def _get_recordable_status(
+    request: Request, callback: callbacks.PendingResponsesCallback
+) -> tuple[PendingResponseHooks, PendingResponseList]:
+    provider, status = _get_status(request, callback)
+    if not status.manual_options or not status.responses:
         raise Refusal("silent-nothing-to-enter")
-    return awaits, awaited
+    return provider, status
 
 
-def _owed(request: Request, awaited: Awaited, owed_id: int) -> tuple[Owed, Contact]:
+def _get_pending_response(
+    request: Request, status: PendingResponseList, pending_id: int
+) -> tuple[PendingResponse, PhoneContact]:
     """Return a pending response; refuse if the organisation has responded itself."""
-    found = _with_contacts(request, awaited)
-    pair = next((pair for pair in found if pair[0].id == owed_id), None)
+    pairs = _pair_with_contacts(request, status)
+    pair = next((pair for pair in pairs if pair[0].id == pending_id), None)
     if pair is None:
         raise Refusal("silent-answered-itself")
     return pair
 
 
-def _with_contacts(request: Request, awaited: Awaited) -> list[tuple[Owed, Contact]]:
+def _pair_with_contacts(
+    request: Request, status: PendingResponseList
+) -> list[tuple[PendingResponse, PhoneContact]]:
     """Pair responses with contacts: unrecorded first, then unreachable, then by name."""
-    among = {owed.organisation_id for owed in awaited.owed}
-    known = {c.organisation_id: c for c in request.store.silent.list_contacts(among)}
-    places = {organisation_id: place for place, organisation_id in enumerate(known)}
-    pairs = [(owed, owed.contact or known.get(owed.organisation_id)) for owed in awaited.owed]
-    found = [(owed, contact) for owed, contact in pairs if contact is not None]
-    found.sort(
+    organisation_ids = {pending.organisation_id for pending in status.responses}
+    contacts = {
+        contact.organisation_id: contact
+        for contact in request.store.non_responders.list_contacts(organisation_ids)
+    }
+    name_order = {organisation_id: index for index, organisation_id in enumerate(contacts)}
+    pairs = [
+        (pending, pending.contact or contacts.get(pending.organisation_id))
+        for pending in status.responses
+    ]
+    result = [(pending, contact) for pending, contact in pairs if contact is not None]
+    result.sort(
         key=lambda pair: (
-            pair[0].entered is not None,
-            not pair[1].is_lost,
-            places.get(pair[0].organisation_id, 0),
+            pair[0].manual_response is not None,
+            not pair[1].is_unreachable,
+            name_order.get(pair[0].organisation_id, 0),
         )
     )
-    return found
+    return result
 
 
-def _below(said: Text, shown: Screen) -> Screen:
-    return replace(shown, paragraphs=(said, *shown.paragraphs))
+def _prepend_paragraph(paragraph: Text, base_screen: Screen) -> Screen:
+    return replace(base_screen, paragraphs=(paragraph, *base_screen.paragraphs))
 
 
-def _number(callback: callbacks.OnMatter) -> int:
+def _encode_draft_subject(callback: callbacks.PendingResponsesCallback) -> int:
     """Pack the kind and subject id into the single integer that a draft can store."""
-    return callback.subject * _ROOM + _MATTERS.index(callback.matter) + 1
+    return callback.subject_id * _MAX_KINDS + _KINDS.index(callback.kind) + 1
 
 
-def show_numbered(request: Request, number: int) -> Screen:
+def show_non_responders_after_form(request: Request, draft_subject: int) -> Screen:
     """Show the non-responders for the kind and subject id packed in `draft_subject`."""
-    subject, matter = divmod(number - 1, _ROOM)
-    return show_silent(request, _MATTERS[matter], subject)
+    subject_id, kind_index = divmod(draft_subject - 1, _MAX_KINDS)
+    return show_non_responders_for(request, _KINDS[kind_index], subject_id)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenSilent, open_silent, Permission.SEE_SILENT),
-        Route(callbacks.RemindSilent, remind, Permission.ENTER_ANSWERS, refresh=open_silent),
-        Route(callbacks.ChooseOwed, choose_owed, Permission.ENTER_ANSWERS, refresh=open_silent),
-        Route(callbacks.ChooseAnswer, choose_answer, Permission.ENTER_ANSWERS, refresh=open_silent),
-        Route(callbacks.EnterAnswer, enter_answer, Permission.ENTER_ANSWERS, refresh=open_silent),
+        Route(callbacks.ShowNonResponders, show_non_responders, Permission.SEE_NON_RESPONDERS),
+        Route(
+            callbacks.RemindNonResponders,
+            remind_non_responders,
+            Permission.RECORD_RESPONSES,
+            refresh=show_non_responders,
+        ),
+        Route(
+            callbacks.ChooseRespondent,
+            choose_respondent,
+            Permission.RECORD_RESPONSES,
+            refresh=show_non_responders,
+        ),
+        Route(
+            callbacks.ChooseResponse,
+            choose_response,
+            Permission.RECORD_RESPONSES,
+            refresh=show_non_responders,
+        ),
+        Route(
+            callbacks.RecordResponse,
+            start_recording_response,
+            Permission.RECORD_RESPONSES,
+            refresh=show_non_responders,
+        ),
     ),
-    forms=(FormRoute(SOURCE, Permission.ENTER_ANSWERS, submit_source, show_numbered),),
-    before_send={"silent reminder": is_still_silent, "answer entered": always_send},
+    forms=(
+        FormRoute(
+            RESPONSE_SOURCE_FORM,
+            Permission.RECORD_RESPONSES,
+            submit_recorded_response,
+            show_non_responders_after_form,
+        ),
+    ),
+    before_send={"silent reminder": is_response_still_pending, "answer entered": always_send},
 )

@@ -7,17 +7,17 @@ from datetime import datetime, timedelta
 
 from bot.refusal import Refusal
 
-SOURCES = ("phone", "letter", "paper")
+RESPONSE_SOURCES = ("phone", "letter", "paper")
 """Standard ways of receiving a response outside the bot. Free text is allowed too."""
 
-LONGEST_SOURCE = 60
+MAX_SOURCE_CHARS = 60
 
-REMINDS_EVERY = timedelta(hours=1)
+MANUAL_REMINDER_COOLDOWN = timedelta(hours=1)
 """Minimum time between manual reminders about the same subject."""
 
 
 @dataclass(frozen=True)
-class Contact:
+class PhoneContact:
     """The person to phone at an organisation."""
 
     organisation_id: int
@@ -26,13 +26,17 @@ class Contact:
     person: str
     """The person's name. Like `phone`, "" if the organisation has no representative."""
     phone: str
-    is_lost: bool
+    is_unreachable: bool
     """True if the bot cannot message any of the organisation's representatives."""
 
 
-def check_may_remind(people: int, reminded_at: datetime | None, now: datetime) -> None:
+def check_can_remind(
+    recipient_count: int, last_reminded_at: datetime | None, now: datetime
+) -> None:
     """Raise Refusal if there are no recipients or the last reminder is under an hour old."""
-    if not people:
+    if not recipient_count:
         raise Refusal("silent-nobody-to-remind")
-    if reminded_at is not None and now - reminded_at < REMINDS_EVERY:
-        raise Refusal("silent-reminded", at=reminded_at, next=reminded_at + REMINDS_EVERY)
+    if last_reminded_at is not None and now - last_reminded_at < MANUAL_REMINDER_COOLDOWN:
+        raise Refusal(
+            "silent-reminded", at=last_reminded_at, next=last_reminded_at + MANUAL_REMINDER_COOLDOWN
+        )

@@ -6,73 +6,81 @@ from collections.abc import Sequence
 from datetime import date, tzinfo
 
 from bot.people import callbacks
-from bot.people.non_responders.rules import SOURCES, Contact
-from bot.ui.pagination import numbered
-from bot.ui.parsing.contacts import shown_phone
-from bot.ui.pending_responses import Awaited, Matter, Owed
-from bot.ui.screen import PAGE_SIZE, Button, Screen, Tappable, Text, in_rows, pages, screen
+from bot.people.non_responders.rules import RESPONSE_SOURCES, PhoneContact
+from bot.ui.pagination import numbered_list, pagination_buttons
+from bot.ui.parsing.contacts import phone_text
+from bot.ui.pending_responses import PendingResponse, PendingResponseList, ResponseKind
+from bot.ui.screen import PAGE_SIZE, Button, Linkified, Screen, Text, button_rows, screen
 
-MOST = 12
+MAX_CONTACTS_ON_CARD = 12
 """Further contacts are only counted, to leave room for the rest of the card."""
 
-ON_PAGE = 20
+NON_RESPONDERS_PER_PAGE = 20
 
 
-def whom_to_phone(found: Sequence[Contact]) -> tuple[Text, ...]:
+def unreachable_contacts_paragraphs(contacts: Sequence[PhoneContact]) -> tuple[Text, ...]:
     """Return one paragraph listing whom to phone (the first 12), or () if nobody."""
-    if not found:
+    if not contacts:
         return ()
-    rest = len(found) - MOST
-    more = (Text.of("silent-more", count=rest),) if rest > 0 else ()
-    lines = (*(contact_line(each) for each in found[:MOST]), *more)
-    return (Text.of("silent-whom-to-phone", count=len(found), lines=lines),)
+    omitted_count = len(contacts) - MAX_CONTACTS_ON_CARD
+    more = (Text.of("silent-more", count=omitted_count),) if omitted_count > 0 else ()
+    lines = (*(phone_contact_line(contact) for contact in contacts[:MAX_CONTACTS_ON_CARD]), *more)
+    return (Text.of("silent-whom-to-phone", count=len(contacts), lines=lines),)
 
 
-def contact_line(one: Contact) -> Text:
+def phone_contact_line(contact: PhoneContact) -> Text:
     """Return the organisation, person and phone number, or say there is nobody to phone."""
-    if not one.phone:
-        return Text.of("silent-nobody", name=one.name)
-    return Text.of("silent-line", name=one.name, person=one.person, phone=shown_phone(one.phone))
+    if not contact.phone:
+        return Text.of("silent-nobody", name=contact.name)
+    return Text.of(
+        "silent-line", name=contact.name, person=contact.person, phone=phone_text(contact.phone)
+    )
 
 
-def without_messenger(what: str, pages: str, organisers: Sequence[Contact]) -> tuple[Text, ...]:
+def non_telegram_instructions(
+    action: str, web_url: str, organisers: Sequence[PhoneContact]
+) -> tuple[Text, ...]:
     """Return paragraphs on how to "reply", "vote" or "read" without Telegram.
 
     They point to `web_url` and the organisers' phones, or, with neither, ask for a reply by email.
     """
-    by_page = (Text.of(f"letters-by-page-{what}", address=Tappable(pages)),) if pages else ()
-    lines = tuple(contact_line(each) for each in organisers)
-    by_phone = (Text.of(f"letters-by-phone-{what}", lines=lines),) if lines else ()
-    return (*by_page, *by_phone) or (Text(f"letters-by-mail-{what}"),)
+    by_web = (Text.of(f"letters-by-page-{action}", address=Linkified(web_url)),) if web_url else ()
+    lines = tuple(phone_contact_line(contact) for contact in organisers)
+    by_phone = (Text.of(f"letters-by-phone-{action}", lines=lines),) if lines else ()
+    return (*by_web, *by_phone) or (Text(f"letters-by-mail-{action}"),)
 
 
-def source_text(source: str) -> Text:
+def response_source_text(source: str) -> Text:
     """Return the label of one of RESPONSE_SOURCES, or a free-text source unchanged."""
-    return Text(f"source-{source}") if source in SOURCES else Text.of("as-is", text=source)
+    return Text(f"source-{source}") if source in RESPONSE_SOURCES else Text.of("as-is", text=source)
 
 
-def said_by(answer: Text, source: str) -> Text:
+def response_with_source_text(answer: Text, source: str) -> Text:
     """Quote a response recorded by staff together with how it was received."""
-    return Text.of("silent-answer", answer=answer, source=source_text(source))
+    return Text.of("silent-answer", answer=answer, source=response_source_text(source))
 
 
-def with_source(name: Text, source: str) -> Text:
+def name_with_source_text(name: Text, source: str) -> Text:
     """Add to a name how its response was received; unchanged if `source` is empty."""
-    return Text.of("silent-name", name=name, source=source_text(source)) if source else name
+    return (
+        Text.of("silent-name", name=name, source=response_source_text(source)) if source else name
+    )
 
 
-def silent_button(matter: Matter, subject: int, label: str = "silent-button") -> Button:
-    return Button(Text(label), callbacks.OpenSilent(matter, subject, 0))
+def non_responders_button(
+    kind: ResponseKind, subject_id: int, label_key: str = "silent-button"
+) -> Button:
+    return Button(Text(label_key), callbacks.ShowNonResponders(kind, subject_id, 0))
 
 
-def silent(
-    callback: callbacks.OnMatter,
-    awaited: Awaited,
-    found: Sequence[tuple[Owed, Contact]],
+def non_responders_screen(
+    callback: callbacks.PendingResponsesCallback,
+    status: PendingResponseList,
+    non_responders: Sequence[tuple[PendingResponse, PhoneContact]],
     *,
     page: int,
-    people: int,
-    may_enter: bool,
+    recipient_count: int,
+    can_record: bool,
     zone: tzinfo,
 ) -> Screen:
     """Return a page of non-responders, with the unreachable ones listed first.
@@ -80,111 +88,161 @@ def silent(
     Without `can_record` there are no contacts or actions. The reminder button appears if
     `recipient_count` is not 0; its label counts the reachable entries, not people.
     """
-    shown = list(enumerate(found, start=1))[page * ON_PAGE : (page + 1) * ON_PAGE]
-    days = {_day(owed, zone) for owed, _ in found}
-    since = days.pop() if len(days) == 1 else None
-    head = Text.of("silent-list", title=awaited.title, count=len(found))
-    lost = [(n, pair) for n, pair in shown if pair[1].is_lost and may_enter]
-    rest = [(n, pair) for n, pair in shown if (n, pair) not in lost]
-    able = sum(not contact.is_lost for _, contact in found)
+    page_items = list(enumerate(non_responders, start=1))[
+        page * NON_RESPONDERS_PER_PAGE : (page + 1) * NON_RESPONDERS_PER_PAGE
+    ]
+    days = {_pending_since_date(pending, zone) for pending, _ in non_responders}
+    common_date = days.pop() if len(days) == 1 else None
+    heading = Text.of("silent-list", title=status.title, count=len(non_responders))
+    unreachable = [
+        (number, pair) for number, pair in page_items if pair[1].is_unreachable and can_record
+    ]
+    others = [(number, pair) for number, pair in page_items if (number, pair) not in unreachable]
+    reachable_count = sum(not contact.is_unreachable for _, contact in non_responders)
 
-    def lines(part: list[tuple[int, tuple[Owed, Contact]]]) -> tuple[Text, ...]:
+    def numbered_lines(
+        items: list[tuple[int, tuple[PendingResponse, PhoneContact]]],
+    ) -> tuple[Text, ...]:
         return tuple(
-            Text.of("list-line", number=n, what=_line(*pair, since, zone, may_enter=may_enter))
-            for n, pair in part
+            Text.of(
+                "list-line",
+                number=number,
+                what=_non_responder_line(*pair, common_date, zone, can_record=can_record),
+            )
+            for number, pair in items
         )
 
     return screen(
-        head,
-        *([Text.of("silent-since", day=since)] if since else []),
-        *([Text.of("silent-lost", lines=lines(lost))] if lost else []),
-        *([Text.of("silent-reached" if lost else "lines", lines=lines(rest))] if rest else []),
-        *([] if found else [Text("silent-none")]),
+        heading,
+        *([Text.of("silent-since", day=common_date)] if common_date else []),
+        *([Text.of("silent-lost", lines=numbered_lines(unreachable))] if unreachable else []),
+        *(
+            [Text.of("silent-reached" if unreachable else "lines", lines=numbered_lines(others))]
+            if others
+            else []
+        ),
+        *([] if non_responders else [Text("silent-none")]),
         buttons=[
-            pages(
+            pagination_buttons(
                 page,
-                is_more=len(found) > (page + 1) * ON_PAGE,
-                to=lambda at: callbacks.OpenSilent(callback.matter, callback.subject, at),
+                has_next=len(non_responders) > (page + 1) * NON_RESPONDERS_PER_PAGE,
+                page_callback=lambda target_page: callbacks.ShowNonResponders(
+                    callback.kind, callback.subject_id, target_page
+                ),
             ),
-            *(_acts(callback, awaited, able if people else 0) if may_enter else []),
-            [awaited.back],
+            *(
+                _action_buttons(callback, status, reachable_count if recipient_count else 0)
+                if can_record
+                else []
+            ),
+            [status.back_button],
         ],
     )
 
 
-def _line(
-    owed: Owed, contact: Contact, since: date | None, zone: tzinfo, *, may_enter: bool
+def _non_responder_line(
+    pending: PendingResponse,
+    contact: PhoneContact,
+    common_date: date | None,
+    zone: tzinfo,
+    *,
+    can_record: bool,
 ) -> Text:
-    who = contact_line(contact) if may_enter else Text.of("as-is", text=contact.name)
-    if owed.about is not None:
-        who = Text.of("silent-about", about=owed.about, who=who)
-    day = _day(owed, zone)
-    return Text.of("silent-line-since", who=who, day=day) if day and not since else who
+    label = phone_contact_line(contact) if can_record else Text.of("as-is", text=contact.name)
+    if pending.description is not None:
+        label = Text.of("silent-about", about=pending.description, who=label)
+    day = _pending_since_date(pending, zone)
+    return Text.of("silent-line-since", who=label, day=day) if day and not common_date else label
 
 
-def _day(owed: Owed, zone: tzinfo) -> date | None:
-    return owed.since.astimezone(zone).date() if owed.since else None
+def _pending_since_date(pending: PendingResponse, zone: tzinfo) -> date | None:
+    return pending.since.astimezone(zone).date() if pending.since else None
 
 
-def _acts(callback: callbacks.OnMatter, awaited: Awaited, able: int) -> list[list[Button]]:
+def _action_buttons(
+    callback: callbacks.PendingResponsesCallback, status: PendingResponseList, reachable_count: int
+) -> list[list[Button]]:
     remind = Button(
-        Text.of("silent-remind", count=able),
-        callbacks.RemindSilent(callback.matter, callback.subject),
+        Text.of("silent-remind", count=reachable_count),
+        callbacks.RemindNonResponders(callback.kind, callback.subject_id),
     )
-    enter = Button(Text("silent-enter"), callbacks.ChooseOwed(callback.matter, callback.subject, 0))
+    record = Button(
+        Text("silent-enter"), callbacks.ChooseRespondent(callback.kind, callback.subject_id, 0)
+    )
     return [
-        [remind] if able else [],
-        [enter] if awaited.answers and awaited.owed else [],
-        [awaited.instead] if awaited.instead else [],
+        [remind] if reachable_count else [],
+        [record] if status.manual_options and status.responses else [],
+        [status.manual_entry_button] if status.manual_entry_button else [],
     ]
 
 
-def choose_owed(
-    callback: callbacks.OnMatter,
-    awaited: Awaited,
-    found: Sequence[tuple[Owed, Contact]],
+def choose_respondent_screen(
+    callback: callbacks.PendingResponsesCallback,
+    status: PendingResponseList,
+    respondents: Sequence[tuple[PendingResponse, PhoneContact]],
     *,
     page: int,
 ) -> Screen:
     """Ask on whose behalf to record a response. Recorded ones are listed for correction."""
-    shown = found[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
-    callbacks_ = [
-        callbacks.ChooseAnswer(callback.matter, callback.subject, owed.id) for owed, _ in shown
+    page_items = respondents[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
+    item_callbacks = [
+        callbacks.ChooseResponse(callback.kind, callback.subject_id, pending.id)
+        for pending, _ in page_items
     ]
-    said, rows = numbered([_named(*pair) for pair in shown], callbacks_, first=page * PAGE_SIZE + 1)
-    turn = pages(
-        page,
-        is_more=len(found) > (page + 1) * PAGE_SIZE,
-        to=lambda at: callbacks.ChooseOwed(callback.matter, callback.subject, at),
+    list_text, rows = numbered_list(
+        [_respondent_label(*pair) for pair in page_items],
+        item_callbacks,
+        start=page * PAGE_SIZE + 1,
     )
-    back = Button(Text("form-back"), callbacks.OpenSilent(callback.matter, callback.subject, 0))
-    head = Text.of("silent-choose", title=awaited.title)
-    return screen(head, said, buttons=[*rows, turn, [back]])
+    page_row = pagination_buttons(
+        page,
+        has_next=len(respondents) > (page + 1) * PAGE_SIZE,
+        page_callback=lambda target_page: callbacks.ChooseRespondent(
+            callback.kind, callback.subject_id, target_page
+        ),
+    )
+    back = Button(
+        Text("form-back"), callbacks.ShowNonResponders(callback.kind, callback.subject_id, 0)
+    )
+    heading = Text.of("silent-choose", title=status.title)
+    return screen(heading, list_text, buttons=[*rows, page_row, [back]])
 
 
-def _named(owed: Owed, contact: Contact) -> Text:
+def _respondent_label(pending: PendingResponse, contact: PhoneContact) -> Text:
     name = Text.of("as-is", text=contact.name)
-    named = Text.of("silent-about", about=owed.about, who=name) if owed.about else name
-    if owed.entered is None:
-        return named
-    return Text.of("silent-entered-before", name=named, answer=owed.entered)
+    label = (
+        Text.of("silent-about", about=pending.description, who=name)
+        if pending.description
+        else name
+    )
+    if pending.manual_response is None:
+        return label
+    return Text.of("silent-entered-before", name=label, answer=pending.manual_response)
 
 
-def choose_answer(
-    callback: callbacks.OnMatter, awaited: Awaited, owed: Owed, contact: Contact
+def choose_response_screen(
+    callback: callbacks.PendingResponsesCallback,
+    status: PendingResponseList,
+    pending: PendingResponse,
+    contact: PhoneContact,
 ) -> Screen:
-    rows = in_rows(
+    rows = button_rows(
         [
-            Button(label, callbacks.EnterAnswer(callback.matter, callback.subject, owed.id, answer))
-            for answer, label in awaited.answers.items()
+            Button(
+                label,
+                callbacks.RecordResponse(callback.kind, callback.subject_id, pending.id, answer),
+            )
+            for answer, label in status.manual_options.items()
         ]
     )
-    back = Button(Text("form-back"), callbacks.ChooseOwed(callback.matter, callback.subject, 0))
-    head = Text.of("silent-what", name=_named(owed, contact), title=awaited.title)
-    return screen(head, buttons=[*rows, [back]])
+    back = Button(
+        Text("form-back"), callbacks.ChooseRespondent(callback.kind, callback.subject_id, 0)
+    )
+    heading = Text.of("silent-what", name=_respondent_label(pending, contact), title=status.title)
+    return screen(heading, buttons=[*rows, [back]])
 
 
-def entered(contact: Contact, answer: Text, source: str) -> Text:
+def response_recorded_text(contact: PhoneContact, answer: Text, source: str) -> Text:
     """Confirm a recorded response and say whether the organisation can be notified."""
-    key = "silent-entered-lost" if contact.is_lost else "silent-entered"
-    return Text.of(key, name=contact.name, answer=said_by(answer, source))
+    key = "silent-entered-lost" if contact.is_unreachable else "silent-entered"
+    return Text.of(key, name=contact.name, answer=response_with_source_text(answer, source))

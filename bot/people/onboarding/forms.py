@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.people.applications.forms import COLLEAGUE
+from bot.people.applications.forms import COLLEAGUE_QUESTIONS
 from bot.ui.forms.engine import Form
 
-INVITED = Form("invited", COLLEAGUE, takes_a_while=True)
+INVITEE_FORM = Form("invited", COLLEAGUE_QUESTIONS, is_long=True)

@@ -7,19 +7,19 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-from bot.people.applications.rules import acts_as
+from bot.people.applications.rules import infer_basis
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.refusal import Refusal
 
-GOOD_FOR = timedelta(days=7)
+INVITATION_TTL = timedelta(days=7)
 
-MOST_OPEN = 20
+MAX_OPEN_INVITATIONS = 20
 """Per organisation."""
 
-MOST_AT_ONCE = 500
+MAX_BULK_INVITATIONS = 500
 
 
-class State(StrEnum):
+class InvitationState(StrEnum):
     OPEN = "open"
     EXPIRED = "expired"
     REVOKED = "revoked"
@@ -52,20 +52,20 @@ class Invitation:
     False if they were declined or erased; None until `settled_at` is set.
     """
 
-    def state(self, now: datetime) -> State:
+    def state(self, now: datetime) -> InvitationState:
         """Return the state at `now`. An accepted invitation does not expire."""
         if self.settled_at is not None:
-            return State.CONFIRMED if self.is_confirmed else State.DECLINED
+            return InvitationState.CONFIRMED if self.is_confirmed else InvitationState.DECLINED
         if self.revoked_at is not None:
-            return State.REVOKED
+            return InvitationState.REVOKED
         if self.taken_by is not None:
-            return State.TAKEN
-        return State.OPEN if now < self.expires_at else State.EXPIRED
+            return InvitationState.TAKEN
+        return InvitationState.OPEN if now < self.expires_at else InvitationState.EXPIRED
 
 
-def check_may_invite(
+def check_can_invite(
     organisation: Organisation,
-    team: Sequence[Representative],
+    representatives: Sequence[Representative],
     person_id: int,
     *,
     is_organiser: bool,
@@ -76,69 +76,77 @@ def check_may_invite(
     """
     if not organisation.is_confirmed:
         raise Refusal("participants-none-such")
-    if not (is_organiser or any(r.is_voting and r.person_id == person_id for r in team)):
+    if not (is_organiser or any(r.is_voting and r.person_id == person_id for r in representatives)):
         raise Refusal("invitation-not-yours")
 
 
-def check_has_room(still_open: int) -> None:
+def check_open_invitation_limit(open_count: int) -> None:
     """Raise Refusal if an organisation already has `MAX_OPEN_INVITATIONS` unused links."""
-    if still_open >= MOST_OPEN:
-        raise Refusal("invitation-too-many", limit=MOST_OPEN)
+    if open_count >= MAX_OPEN_INVITATIONS:
+        raise Refusal("invitation-too-many", limit=MAX_OPEN_INVITATIONS)
 
 
-def check_is_good(invitation: Invitation, now: datetime, *, by: int | None) -> None:
+def check_invitation_available(
+    invitation: Invitation, now: datetime, *, visitor_id: int | None
+) -> None:
     """Raise Refusal unless the invitation is open, or reserved by this visitor and unfinished.
 
     Its creator cannot use it. `visitor_id` is None before consent.
     """
-    state, is_theirs = invitation.state(now), by is not None and invitation.taken_by == by
-    if state is State.OPEN and invitation.made_by == by:
+    state, is_theirs = (
+        invitation.state(now),
+        visitor_id is not None and invitation.taken_by == visitor_id,
+    )
+    if state is InvitationState.OPEN and invitation.made_by == visitor_id:
         raise Refusal("invitation-own")
-    if state is State.OPEN or (state is State.TAKEN and is_theirs):
+    if state is InvitationState.OPEN or (state is InvitationState.TAKEN and is_theirs):
         return
-    if state in {State.EXPIRED, State.REVOKED}:
+    if state in {InvitationState.EXPIRED, InvitationState.REVOKED}:
         raise Refusal(f"invitation-is-{state}")
     raise Refusal("invitation-is-done" if is_theirs else "invitation-used")
 
 
-def contacts_of(team: Sequence[Representative]) -> list[Representative]:
+def filter_contacts(representatives: Sequence[Representative]) -> list[Representative]:
     """Return those who are listed only as contacts, with no authority to act."""
-    return [one for one in team if one.authority.basis is Basis.CONTACT]
+    return [person for person in representatives if person.authority.basis is Basis.CONTACT]
 
 
-def check_is_meant(
+def check_invitation_applicable(
     invitation: Invitation,
     organisation: Organisation | None,
-    team: Sequence[Representative],
-    organisers: Collection[int],
+    representatives: Sequence[Representative],
+    organiser_ids: Collection[int],
     *,
-    comes: int | None,
+    visitor_id: int | None,
 ) -> None:
     """Raise Refusal if the inviter may no longer invite, or the visitor already has the role.
 
     An invitation to an inactive organisation is also refused. `organisation` is None for an
     organiser invitation; `visitor_id` is None before consent.
     """
-    leads = {one.person_id for one in team if one.is_voting}
-    if invitation.made_by not in {*organisers, *leads}:
+    voting_ids = {person.person_id for person in representatives if person.is_voting}
+    if invitation.made_by not in {*organiser_ids, *voting_ids}:
         raise Refusal("invitation-is-revoked")
     if organisation is None:
-        if comes in organisers:
+        if visitor_id in organiser_ids:
             raise Refusal("arrival-is-organiser")
     elif not organisation.is_confirmed:
         raise Refusal("invitation-is-revoked")
-    elif any(r.person_id == comes and r.authority.basis is not Basis.CONTACT for r in team):
+    elif any(
+        r.person_id == visitor_id and r.authority.basis is not Basis.CONTACT
+        for r in representatives
+    ):
         raise Refusal("application-already-acts")
 
 
-def answers_of_contact(contact: Representative) -> dict[str, str]:
+def answers_from_contact(contact: Representative) -> dict[str, str]:
     """Prefill form answers from a contact's details, leaving out empty ones."""
-    known = {key: getattr(contact, key) for key in ("name", "position", "phone", "email")}
-    basis = acts_as(contact.position) if contact.position else None
-    return {key: value for key, value in {**known, "basis": basis or ""}.items() if value}
+    answers = {key: getattr(contact, key) for key in ("name", "position", "phone", "email")}
+    basis = infer_basis(contact.position) if contact.position else None
+    return {key: value for key, value in {**answers, "basis": basis or ""}.items() if value}
 
 
-def answers_of_colleague(mandate: Representative) -> dict[str, str]:
+def answers_from_other_mandate(representative: Representative) -> dict[str, str]:
     """Prefill name, phone and email from the person's record at another organisation."""
-    known = {key: getattr(mandate, key) for key in ("name", "phone", "email")}
-    return {key: value for key, value in known.items() if value}
+    answers = {key: getattr(representative, key) for key in ("name", "phone", "email")}
+    return {key: value for key, value in answers.items() if value}

@@ -3,95 +3,161 @@
 from __future__ import annotations
 
 import html
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.address import EMAIL, TELEGRAM
-from bot.home.menu.services import with_what_awaits
-from bot.people.application_review.services import let_act
+from bot.home.menu.services import with_organisation_tasks
+from bot.people.accounts.rules import Identity
+from bot.people.application_review.services import add_representative
 from bot.people.applications.rules import is_contact
-from bot.people.onboarding import views
-from bot.people.onboarding.rules import Invitation, contacts_of
+from bot.people.onboarding import rules, views
+from bot.people.onboarding.rules import MAX_BULK_INVITATIONS, Invitation, filter_contacts
 from bot.people.organisations.rules import Organisation, Representative
-from bot.people.powers_of_attorney.views import welcome_contact
-from bot.people.privacy.rules import Identity
-from bot.people.second_approval.rules import Act
-from bot.people.second_approval.services import effective_at
-from bot.people.staff.rules import new_code
+from bot.people.powers_of_attorney.views import contact_welcome_notice
+from bot.people.second_approval.rules import ProposalKind
+from bot.people.second_approval.services import get_auto_approval_time
+from bot.people.staff.rules import generate_link_code
+from bot.refusal import Refusal
 from bot.ui.request import Context, Request
 from bot.ui.screen import Markup, Screen
 
 
-def look_into(context: Context, invitation: Invitation) -> views.Told:
-    store, where, number = context.store, invitation.organisation_id, invitation.contact_id
-    team = store.organisations.list_representatives(where) if where and number else []
-    return views.Told(
-        invitation,
-        invitation.state(context.now),
-        store.organisations.get(where) if where else None,
-        maker=store.people.get(invitation.made_by).name,
-        contact=next((one for one in contacts_of(team) if one.id == number), None),
-        taker=store.people.get(invitation.taken_by).name if invitation.taken_by else "",
+def invite_organisations(request: Request, organisation_ids: Sequence[int]) -> Screen:
+    """Create one invitation per organisation; return them as a spreadsheet and QR sheets.
+
+    Skips organisations at the limit of open links, and creates at most `MAX_BULK_INVITATIONS`.
+
+    Raises:
+        Refusal: If no organisation is left to invite.
+    """
+    count_open = request.store.invitations.count_open
+    eligible_ids = [
+        organisation_id
+        for organisation_id in organisation_ids
+        if count_open(organisation_id, request.now) < rules.MAX_OPEN_INVITATIONS
+    ]
+    if not eligible_ids:
+        raise Refusal("invitation-nobody-left")
+    links = [
+        _invite_first_contact(request, organisation_id)
+        for organisation_id in eligible_ids[:MAX_BULK_INVITATIONS]
+    ]
+    request.audit("invitations made", organisations=len(links))
+    app_context, language = request.app, request.language
+    return views.bulk_invitations_screen(
+        links, app_context=app_context, language=language, now=request.local_now
     )
 
 
-def who_came(context: Context, told: views.Told) -> Screen:
+def _invite_first_contact(
+    request: Request, organisation_id: int
+) -> tuple[views.InvitationDetails, str]:
+    """Invite the organisation's first contact, or anyone if it has none."""
+    representatives = request.store.organisations.list_representatives(organisation_id)
+    return create_invitation(
+        request, organisation_id, next(iter(rules.filter_contacts(representatives)), None)
+    )
+
+
+def load_invitation_details(context: Context, invitation: Invitation) -> views.InvitationDetails:
+    store, organisation_id, contact_id = (
+        context.store,
+        invitation.organisation_id,
+        invitation.contact_id,
+    )
+    representatives = (
+        store.organisations.list_representatives(organisation_id)
+        if organisation_id and contact_id
+        else []
+    )
+    return views.InvitationDetails(
+        invitation,
+        invitation.state(context.now),
+        store.organisations.get(organisation_id) if organisation_id else None,
+        inviter_name=store.people.get(invitation.made_by).name,
+        contact=next(
+            (contact for contact in filter_contacts(representatives) if contact.id == contact_id),
+            None,
+        ),
+        invitee_name=store.people.get(invitation.taken_by).name if invitation.taken_by else "",
+    )
+
+
+def build_organiser_confirmation(context: Context, details: views.InvitationDetails) -> Screen:
     """Build the screen that asks whether the right person accepted an organiser invitation.
 
     It shows their email address or Telegram profile, because anyone can choose any name.
     """
-    person = context.store.people.get(told.invitation.taken_by or 0)
-    known = context.store.people.list_identities(person.id)
-    return views.came(told, Markup(", ".join(_account(one, person.name) for one in known)))
+    person = context.store.people.get(details.invitation.taken_by or 0)
+    identities = context.store.people.list_identities(person.id)
+    return views.confirm_organiser_screen(
+        details, Markup(", ".join(_identity_html(identity, person.name) for identity in identities))
+    )
 
 
-def _account(identity: Identity, name: str) -> str:
+def _identity_html(identity: Identity, name: str) -> str:
     if identity.channel != TELEGRAM:
         return html.escape(identity.address)
     return f'<a href="tg://user?id={identity.address}">{html.escape(name)}</a> (Telegram)'
 
 
-def make_link(
+def create_invitation(
     context: Context, organisation_id: int | None, contact: Representative | None = None
-) -> tuple[views.Told, str]:
+) -> tuple[views.InvitationDetails, str]:
     """Save a single-use invitation and return (details, URL).
 
     Without `organisation_id` it invites an organiser. Only a hash of the code is stored, so the URL
     cannot be shown again.
     """
-    code = new_code()
-    made = context.store.invitations.make(
+    code = generate_link_code()
+    invitation = context.store.invitations.add(
         code,
-        by=context.actor_id,
+        inviter_id=context.actor_id,
         now=context.now,
         organisation_id=organisation_id,
         contact_id=contact.id if contact else None,
     )
-    app_context, told = context.app, look_into(context, made)
-    has_choice = {TELEGRAM, EMAIL} <= set(app_context.channels)
-    page = app_context.page_with(code) if has_choice else ""
-    return replace(told, page=page), app_context.link_with(code)
+    app_context, details = context.app, load_invitation_details(context, invitation)
+    has_both_channels = {TELEGRAM, EMAIL} <= set(app_context.channels)
+    web_url = app_context.web_start_link(code) if has_both_channels else ""
+    return replace(details, web_url=web_url), app_context.start_link(code)
 
 
-def seat_first(
-    request: Request, told: views.Told, organisation: Organisation, answers: dict[str, str]
+def admit_invitee(
+    request: Request,
+    details: views.InvitationDetails,
+    organisation: Organisation,
+    answers: dict[str, str],
 ) -> Screen:
     """Add the user to the organisation without review, notify the inviter, return a welcome.
 
     For contacts, and for the first representative of an organisation without a voting right.
     """
-    store, actor, number = request.store, request.actor, told.invitation.id
-    about, maker = f"invitation:{number}", store.people.get(told.invitation.made_by)
-    let_act(request, actor.id, answers, organisation, about=about, named_by=maker.id)
+    store, actor, invitation_id = request.store, request.actor, details.invitation.id
+    key, inviter = f"invitation:{invitation_id}", store.people.get(details.invitation.made_by)
+    add_representative(request, actor.id, answers, organisation, key=key, named_by=inviter.id)
     store.people.rename(actor.id, answers["name"])
-    link = request.audit(
-        "representative invited", invitation=number, organisation=organisation.id, person=actor.ref
+    entry_hash = request.audit(
+        "representative invited",
+        invitation=invitation_id,
+        organisation=organisation.id,
+        person=actor.ref,
     )
-    said = views.came_arrivals(organisation, answers)
-    request.notify(maker, said, kind="invitation accepted", key=link, mentions_id=actor.id)
+    message = views.invitation_accepted_notice(organisation, answers)
+    request.notify(
+        inviter, message, kind="invitation accepted", key=entry_hash, mentions_id=actor.id
+    )
     if is_contact(answers):
-        return request.give_receipt(welcome_contact(organisation), key=link)
-    proposals = store.proposals.list_about(organisation.id)
-    votes = [effective_at(request, one) for one in proposals if one.act is Act.VOTE]
-    welcome = views.welcome(organisation, votes_from=next(iter(votes), None))
-    said = with_what_awaits(request, organisation.id, welcome)
-    return request.give_receipt(said, key=link)
+        return request.queue_receipt(contact_welcome_notice(organisation), key=entry_hash)
+    proposals = store.proposals.list_open_for_organisation(organisation.id)
+    vote_start_times = [
+        get_auto_approval_time(request, proposal)
+        for proposal in proposals
+        if proposal.act is ProposalKind.VOTE
+    ]
+    welcome = views.invitee_welcome_screen(
+        organisation, votes_from=next(iter(vote_start_times), None)
+    )
+    message = with_organisation_tasks(request, organisation.id, welcome)
+    return request.queue_receipt(message, key=entry_hash)

@@ -7,415 +7,509 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 
-from bot.home.inquiries.views import ask_button
+from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.onboarding.rules import Invitation, State
+from bot.people.onboarding.rules import Invitation, InvitationState
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.privacy.rules import CONSENT_VERSIONS
-from bot.people.second_approval.views import waits
-from bot.reports.qr import Ticket, picture, sheet
-from bot.reports.spreadsheet_writer import Cell, Table, workbook
+from bot.people.second_approval.views import awaiting_approval_text
+from bot.reports.qr import QrCard, render_qr_png, render_qr_sheet
+from bot.reports.spreadsheet_writer import Cell, Table, render_xlsx
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Task
 from bot.ui.i18n import Language
-from bot.ui.pagination import Page, numbered
-from bot.ui.parsing.contacts import shown_phone
-from bot.ui.screen import Button, LazyFile, Markup, Screen, Tappable, Text, pages, screen
-from bot.ui.sharing import letter_button
+from bot.ui.pagination import Page, numbered_list, pagination_buttons
+from bot.ui.parsing.contacts import phone_text
+from bot.ui.screen import Button, LazyFile, Linkified, Markup, Screen, Text, screen
+from bot.ui.sharing import mailto_button
 
-NO_CODE = "-"
+INVALID_CODE = "-"
 """Replaces a malformed /start payload, so that it fits a button and is rejected as a wrong code."""
 
-COLUMNS = ("organisation", "contact", "phone", "email", "link", "letter")
+INVITATION_COLUMNS = ("organisation", "contact", "phone", "email", "link", "letter")
 
 
-OfLink = callbacks.Accept | callbacks.AcceptAsAnother | callbacks.AskToErase | callbacks.Erase
+InvitationCodeCallback = (
+    callbacks.AcceptInvitation
+    | callbacks.AcceptColleagueInvitation
+    | callbacks.AskToEraseContact
+    | callbacks.EraseContact
+)
 
 
-def greeting(app_context: AppContext, door: str, language: Language, code: str) -> Screen:
+def greeting_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
     """Greet a new visitor and ask for consent; the buttons carry the /start `code`."""
-    shown = consent(app_context, door, language, code)
+    base = consent_screen(app_context, channel, language, code)
     hello = Text.of("entrance-greeting", cluster=app_context.cluster_name)
-    return replace(shown, paragraphs=(hello, *shown.paragraphs))
+    return replace(base, paragraphs=(hello, *base.paragraphs))
 
 
-def another_door(app_context: AppContext, door: str, language: Language, name: str) -> Screen:
+def new_channel_consent_screen(
+    app_context: AppContext, channel: str, language: Language, name: str
+) -> Screen:
     """Ask a known person for consent on a channel that they have not used before."""
-    shown = consent(app_context, door, language, "")
-    paragraphs = (Text.of("entrance-another", name=name), *shown.paragraphs)
-    other = Button(Text.of("entrance-not-me", name=name), callbacks.NotMe(language))
-    return replace(shown, paragraphs=paragraphs, buttons=(*shown.buttons, (other,)))
+    base = consent_screen(app_context, channel, language, "")
+    paragraphs = (Text.of("entrance-another", name=name), *base.paragraphs)
+    not_me = Button(Text.of("entrance-not-me", name=name), callbacks.DenyIdentity(language))
+    return replace(base, paragraphs=paragraphs, buttons=(*base.buttons, (not_me,)))
 
 
-def consent(app_context: AppContext, door: str, language: Language, code: str) -> Screen:
+def consent_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
     """Show the consent's summary and collapsed text, with agree, decline and language buttons."""
-    agree = Button(Text("consent-agree"), callbacks.Agree(language, code))
-    decline = Button(Text("consent-refuse"), callbacks.Decline(language, code))
-    others = tuple(
-        Button(Text(f"language-{each}"), callbacks.ChooseLanguage(each, code))
-        for each in Language
-        if each is not language
+    agree = Button(Text("consent-agree"), callbacks.GiveConsent(language, code))
+    decline = Button(Text("consent-refuse"), callbacks.DeclineConsent(language, code))
+    language_buttons = tuple(
+        Button(Text(f"language-{option}"), callbacks.ShowConsent(option, code))
+        for option in Language
+        if option is not language
     )
-    whole = Text.of("consent-whole", text=consent_text(app_context, door))
-    said = (Text("consent-summary"), whole)
-    return Screen(said, ((agree, decline), others), language=language)
+    full_text = Text.of("consent-whole", text=consent_text(app_context, channel))
+    paragraphs = (Text("consent-summary"), full_text)
+    return Screen(paragraphs, ((agree, decline), language_buttons), language=language)
 
 
-def before_writing(app_context: AppContext, door: str, language: Language) -> Screen:
+def consent_required_screen(app_context: AppContext, channel: str, language: Language) -> Screen:
     """Answer a message sent before consent with the operator's address and a consent request.
 
     The full text is always included, because nothing records whether the sender has seen it.
     """
-    shown = consent(app_context, door, language, "")
+    base = consent_screen(app_context, channel, language, "")
     operator = {"operator": app_context.operator_name, "address": app_context.operator_address}
-    is_known = all(operator.values())
-    otherwise = [Text("entrance-write-to-operator", operator)] if is_known else []
-    said = (Text("entrance-before-writing"), *otherwise, *shown.paragraphs)
-    return replace(shown, paragraphs=said)
+    has_operator = all(operator.values())
+    operator_hint = [Text("entrance-write-to-operator", operator)] if has_operator else []
+    paragraphs = (Text("entrance-before-writing"), *operator_hint, *base.paragraphs)
+    return replace(base, paragraphs=paragraphs)
 
 
-def consent_text(app_context: AppContext, door: str) -> Text:
+def consent_text(app_context: AppContext, channel: str) -> Text:
     """Return the full consent text for one channel. Its hash is stored with the consent."""
     return Text.of(
         "consent-text",
         operator=app_context.operator_name,
         address=app_context.operator_address,
         cluster=app_context.cluster_name,
-        version=CONSENT_VERSIONS[door],
-        door=door,
+        version=CONSENT_VERSIONS[channel],
+        door=channel,
     )
 
 
-def declined(language: Language, code: str) -> Screen:
+def consent_declined_screen(language: Language, code: str) -> Screen:
     """Say that nothing was stored, and offer to read the consent again."""
-    again = Button(Text("consent-read-again"), callbacks.ChooseLanguage(language, code))
+    again = Button(Text("consent-read-again"), callbacks.ShowConsent(language, code))
     return Screen((Text("consent-refused"),), ((again,),), language=language)
 
 
-def door_declined(language: Language) -> Screen:
+def channel_consent_declined_screen(language: Language) -> Screen:
     """Acknowledge that an existing user declined consent for an additional channel."""
     return Screen((Text("entrance-another-refused"),), language=language)
 
 
-def appointed() -> Screen:
+def organiser_appointed_notice() -> Screen:
     """Tell a person that they are now an organiser."""
     return Screen((Text("entrance-organiser"),))
 
 
 @dataclass(frozen=True)
-class Told:
+class InvitationDetails:
     """An invitation with its current state and the names needed to display it."""
 
     invitation: Invitation
-    state: State
+    state: InvitationState
     organisation: Organisation | None
-    maker: str
+    inviter_name: str
     contact: Representative | None
-    taker: str
+    invitee_name: str
     """Empty until someone accepts."""
-    page: str = ""
+    web_url: str = ""
     """Alternative link for people without Telegram; only known right after creation."""
 
     @property
-    def name(self) -> str:
+    def organisation_name(self) -> str:
         """The short name, or "" for an organiser invitation."""
-        return self.organisation.particulars.short_name if self.organisation else ""
+        return self.organisation.details.short_name if self.organisation else ""
 
 
-def invite_button(organisation_id: int) -> Button:
+def invitations_button(organisation_id: int) -> Button:
     """Return the button that opens an organisation's list of invitations."""
-    return Button(Text("invitation-button"), callbacks.OpenInvitations(organisation_id, 0))
+    return Button(Text("invitation-button"), callbacks.ShowInvitations(organisation_id, 0))
 
 
-def invite_all_button() -> Button:
+def invite_unrepresented_button() -> Button:
     """Return the button that creates links for all participants without a representative."""
-    return Button(Text("invitation-all"), callbacks.InviteAll())
+    return Button(Text("invitation-all"), callbacks.InviteUnrepresented())
 
 
-def invitations(
+def invitations_screen(
     organisation: Organisation,
     contacts: Sequence[Representative],
-    shown: Sequence[Told],
+    invitations: Sequence[InvitationDetails],
     page: Page,
     *,
     back: Callback,
 ) -> Screen:
     """Show a page of invitations, with buttons to invite each contact or anyone else."""
-    where = organisation.id
-    head = Text.of("invitation-list", name=organisation.particulars.short_name)
-    known = [
-        [Button(Text.of("invitation-contact", name=one.name), callbacks.Invite(where, one.id))]
-        for one in contacts
+    organisation_id = organisation.id
+    heading = Text.of("invitation-list", name=organisation.details.short_name)
+    contact_rows = [
+        [
+            Button(
+                Text.of("invitation-contact", name=contact.name),
+                callbacks.InviteRepresentative(organisation_id, contact.id),
+            )
+        ]
+        for contact in contacts
     ]
-    new = Button(Text("invitation-new"), callbacks.Invite(where, 0))
-    said, rows = _numbered(shown, first=page.first)
-    turn = pages(page.number, is_more=page.is_more, to=partial(callbacks.OpenInvitations, where))
-    below = [Button(Text("form-back"), back)]
-    return screen(head, *said, buttons=[*known, [new], *rows, turn, below])
+    invite_anyone = Button(
+        Text("invitation-new"), callbacks.InviteRepresentative(organisation_id, 0)
+    )
+    paragraphs, rows = _invitation_list(invitations, first=page.first_item_number)
+    page_buttons = pagination_buttons(
+        page.number,
+        has_next=page.has_next,
+        page_callback=partial(callbacks.ShowInvitations, organisation_id),
+    )
+    back_row = [Button(Text("form-back"), back)]
+    return screen(
+        heading,
+        *paragraphs,
+        buttons=[*contact_rows, [invite_anyone], *rows, page_buttons, back_row],
+    )
 
 
-def _numbered(
-    shown: Sequence[Told], *, first: int
+def _invitation_list(
+    invitations: Sequence[InvitationDetails], *, first: int
 ) -> tuple[list[Text], Sequence[Sequence[Button]]]:
-    if not shown:
+    if not invitations:
         return [], []
-    callbacks_ = [callbacks.OpenInvitation(one.invitation.id) for one in shown]
-    said, rows = numbered([*map(line, shown)], callbacks_, first=first)
-    return [said], rows
+    targets = [callbacks.ShowInvitation(details.invitation.id) for details in invitations]
+    listing, rows = numbered_list([*map(invitation_line, invitations)], targets, start=first)
+    return [listing], rows
 
 
-def line(told: Told) -> Text:
+def invitation_line(details: InvitationDetails) -> Text:
     """Say whom an invitation is for and what state it is in."""
     return Text.of(
-        f"invitation-line-{told.state}",
-        whom=_whom(told),
-        maker=told.maker,
-        taker=told.taker,
-        until=told.invitation.expires_at,
-        at=told.invitation.taken_at or told.invitation.made_at,
+        f"invitation-line-{details.state}",
+        whom=_addressee_text(details),
+        maker=details.inviter_name,
+        taker=details.invitee_name,
+        until=details.invitation.expires_at,
+        at=details.invitation.taken_at or details.invitation.made_at,
     )
 
 
-def _whom(told: Told) -> Text | str:
-    if told.organisation is None:
+def _addressee_text(details: InvitationDetails) -> Text | str:
+    if details.organisation is None:
         return Text("invitation-for-organiser")
-    return told.contact.name if told.contact else Text("invitation-for-anybody")
+    return details.contact.name if details.contact else Text("invitation-for-anybody")
 
 
-def invitation(told: Told) -> Screen:
+def invitation_screen(details: InvitationDetails) -> Screen:
     """Show an invitation's state, with a revoke button while it is open or in progress."""
-    where = told.organisation
-    revoke = [Button(Text("invitation-revoke"), callbacks.Revoke(told.invitation.id))]
-    may_end = told.state in {State.OPEN, State.TAKEN}
-    about = [Text.of("invitation-of", name=told.name)] if where else []
+    organisation = details.organisation
+    revoke = [Button(Text("invitation-revoke"), callbacks.RevokeInvitation(details.invitation.id))]
+    can_revoke = details.state in {InvitationState.OPEN, InvitationState.TAKEN}
+    heading = [Text.of("invitation-of", name=details.organisation_name)] if organisation else []
     back = (
-        Button(Text("form-back"), callbacks.OpenInvitations(where.id, 0))
-        if where
+        Button(Text("form-back"), callbacks.ShowInvitations(organisation.id, 0))
+        if organisation
         else menu_button()
     )
-    return screen(*about, line(told), buttons=[revoke if may_end else [], [back]])
+    return screen(
+        *heading, invitation_line(details), buttons=[revoke if can_revoke else [], [back]]
+    )
 
 
-def link(told: Told, address: str, *, cluster: str) -> Screen:
+def telegram_share_screen(details: InvitationDetails, url: str, *, cluster_name: str) -> Screen:
     """Build the invitation message, with link and QR code, for the inviter to forward."""
-    values = {"maker": told.maker, "cluster": cluster, "until": told.invitation.expires_at}
-    key = "invitation-words" if told.organisation else "invitation-words-organiser"
-    invited = Text(key, {**values, "name": told.name} if told.organisation else values)
-    way = Text("invitation-link", {"link": Tappable(address), "until": values["until"]})
-    code = LazyFile("invitation.png", partial(picture, address))
-    return Screen((invited, way, *_other_way(told)), file=code, alert=Text("invitation-forward"))
+    values = {
+        "maker": details.inviter_name,
+        "cluster": cluster_name,
+        "until": details.invitation.expires_at,
+    }
+    key = "invitation-words" if details.organisation else "invitation-words-organiser"
+    intro = Text(
+        key, {**values, "name": details.organisation_name} if details.organisation else values
+    )
+    link_text = Text("invitation-link", {"link": Linkified(url), "until": values["until"]})
+    qr_file = LazyFile("invitation.png", partial(render_qr_png, url))
+    return Screen(
+        (intro, link_text, *_web_link_paragraphs(details)),
+        file=qr_file,
+        alert=Text("invitation-forward"),
+    )
 
 
-def link_by_page(
-    told: Told, address: str, *, app_context: AppContext, language: Language
+def email_share_screen(
+    details: InvitationDetails, url: str, *, app_context: AppContext, language: Language
 ) -> Screen:
     """Show an invitation's web link and QR code, with a button that composes an email."""
-    page, say = told.page or address, partial(app_context.renderer.texts.plain, language=language)
-    shown = link(replace(told, page=""), page, cluster=app_context.cluster_name)
-    to = told.contact.email if told.contact else ""
-    body = "\n\n".join(map(say, shown.paragraphs))
-    letter = letter_button(
+    web_url, translate = (
+        details.web_url or url,
+        partial(app_context.renderer.translator.to_plain_text, language=language),
+    )
+    base = telegram_share_screen(
+        replace(details, web_url=""), web_url, cluster_name=app_context.cluster_name
+    )
+    to = details.contact.email if details.contact else ""
+    body = "\n\n".join(map(translate, base.paragraphs))
+    compose_button = mailto_button(
         Text("invitation-by-letter"), subject=app_context.cluster_name, body=body, to=to
     )
-    return replace(shown, alert=Text("invitation-send"), buttons=((letter,), (menu_button(),)))
+    return replace(
+        base, alert=Text("invitation-send"), buttons=((compose_button,), (menu_button(),))
+    )
 
 
-def _other_way(told: Told) -> list[Text]:
-    return [Text.of("invitation-other-way", page=Tappable(told.page))] if told.page else []
+def _web_link_paragraphs(details: InvitationDetails) -> list[Text]:
+    return (
+        [Text.of("invitation-other-way", page=Linkified(details.web_url))]
+        if details.web_url
+        else []
+    )
 
 
-def all_links(
-    made: Sequence[tuple[Told, str]], *, app_context: AppContext, language: Language, now: datetime
+def bulk_invitations_screen(
+    links: Sequence[tuple[InvitationDetails, str]],
+    *,
+    app_context: AppContext,
+    language: Language,
+    now: datetime,
 ) -> Screen:
     """Attach (details, URL) pairs as a spreadsheet with email texts and as printable QR codes.
 
     `links` must not be empty.
     """
-    say, cluster = (
-        partial(app_context.renderer.texts.plain, language=language),
+    translate, cluster = (
+        partial(app_context.renderer.translator.to_plain_text, language=language),
         app_context.cluster_name,
     )
-    words = {
+    common_params = {
         "cluster": cluster,
         "bot": app_context.identity.username and f"@{app_context.identity.username}",
     }
-    title, until = say(Text("invitation-all-title")), made[0][0].invitation.expires_at
-    head = tuple(say(Text(f"invitation-column-{name}")) for name in COLUMNS)
-    rows = tuple(_row(told, address, words, say=say) for told, address in made)
-    table = LazyFile("invitations.xlsx", partial(workbook, Table(title, head, rows, now)))
-    tickets = [Ticket(a, told.name, told.contact.name if told.contact else "") for told, a in made]
-    codes = partial(sheet, f"{cluster}: {title}", tickets, language=language)
-    text = Text.of("invitation-all-made", count=len(made), until=until)
+    title, expires_at = translate(Text("invitation-all-title")), links[0][0].invitation.expires_at
+    headings = tuple(translate(Text(f"invitation-column-{name}")) for name in INVITATION_COLUMNS)
+    rows = tuple(
+        _spreadsheet_row(details, url, common_params, translate=translate) for details, url in links
+    )
+    table = LazyFile("invitations.xlsx", partial(render_xlsx, Table(title, headings, rows, now)))
+    tickets = [
+        QrCard(url, details.organisation_name, details.contact.name if details.contact else "")
+        for details, url in links
+    ]
+    render_qr_sheets = partial(render_qr_sheet, f"{cluster}: {title}", tickets, language=language)
+    text = Text.of("invitation-all-made", count=len(links), until=expires_at)
     return Screen(
-        (text,), ((menu_button(),),), file=LazyFile("invitations.html", codes, first=table)
+        (text,),
+        ((menu_button(),),),
+        file=LazyFile("invitations.html", render_qr_sheets, preceded_by=table),
     )
 
 
-def _row(
-    told: Told, address: str, words: Mapping[str, str], *, say: Callable[[Text], str]
+def _spreadsheet_row(
+    details: InvitationDetails,
+    url: str,
+    common_params: Mapping[str, str],
+    *,
+    translate: Callable[[Text], str],
 ) -> tuple[Cell, ...]:
-    contact, until = told.contact, told.invitation.expires_at
-    about = {"name": told.name, "maker": told.maker, "link": Tappable(address), "until": until}
-    key = "invitation-letter" if words["bot"] else "invitation-letter-page"
-    letter = " ".join(map(say, (Text(key, {**words, **about}), *_other_way(told))))
+    contact, expires_at = details.contact, details.invitation.expires_at
+    params = {
+        "name": details.organisation_name,
+        "maker": details.inviter_name,
+        "link": Linkified(url),
+        "until": expires_at,
+    }
+    key = "invitation-letter" if common_params["bot"] else "invitation-letter-page"
+    email_body = " ".join(
+        map(translate, (Text(key, {**common_params, **params}), *_web_link_paragraphs(details)))
+    )
     if contact is None:
-        return (told.name, "", "", "", address, letter)
-    source = say(Text.of("invitation-letter-source", source=source_of(contact)))
-    phone = say(shown_phone(contact.phone)) if contact.phone else ""
-    return (told.name, contact.name, phone, contact.email, address, f"{letter} {source}")
+        return (details.organisation_name, "", "", "", url, email_body)
+    source = translate(Text.of("invitation-letter-source", source=contact_source_text(contact)))
+    phone = translate(phone_text(contact.phone)) if contact.phone else ""
+    return (
+        details.organisation_name,
+        contact.name,
+        phone,
+        contact.email,
+        url,
+        f"{email_body} {source}",
+    )
 
 
-def source_of(contact: Representative) -> Text | str:
+def contact_source_text(contact: Representative) -> Text | str:
     """Say where a contact's personal data came from; by default, from an organiser."""
     return contact.source or Text("invitation-source-organiser")
 
 
-def came(told: Told, account: Markup) -> Screen:
+def confirm_organiser_screen(details: InvitationDetails, account: Markup) -> Screen:
     """Ask whether the account that accepted an organiser invitation is the intended person."""
-    text = Text.of("invitation-organiser-came", name=told.taker, account=account)
-    number = told.invitation.id
-    yes = Button(Text("invitation-organiser-confirm"), callbacks.ConfirmOrganiser(number))
-    no = Button(Text("invitation-organiser-decline"), callbacks.DeclineOrganiser(number))
+    text = Text.of("invitation-organiser-came", name=details.invitee_name, account=account)
+    invitation_id = details.invitation.id
+    yes = Button(Text("invitation-organiser-confirm"), callbacks.ConfirmOrganiser(invitation_id))
+    no = Button(Text("invitation-organiser-decline"), callbacks.DeclineOrganiser(invitation_id))
     return screen(text, buttons=[[yes], [no]])
 
 
-def confirmed(told: Told) -> Screen:
+def organiser_confirmed_notice(details: InvitationDetails) -> Screen:
     """Tell the organisers who has joined them and who invited that person."""
-    text = Text.of("invitation-organiser-confirmed", name=told.taker, maker=told.maker)
+    text = Text.of(
+        "invitation-organiser-confirmed", name=details.invitee_name, maker=details.inviter_name
+    )
     return screen(text, buttons=[[menu_button()]])
 
 
-def declined_invitations(told: Told) -> Screen:
+def organiser_declined_screen(details: InvitationDetails) -> Screen:
     """Confirm to the deciding organiser that the invitee was declined."""
-    text = Text.of("invitation-organiser-declined", name=told.taker)
+    text = Text.of("invitation-organiser-declined", name=details.invitee_name)
     return screen(text, buttons=[[menu_button()]])
 
 
-def you_are_declined() -> Screen:
+def invitee_declined_notice() -> Screen:
     """Tell an invitee that they were not confirmed as an organiser."""
-    return screen(Text("invitation-you-are-declined"), buttons=[[ask_button()], [menu_button()]])
+    return screen(
+        Text("invitation-you-are-declined"), buttons=[[ask_organisers_button()], [menu_button()]]
+    )
 
 
-def own(told: Told) -> Text:
-    return Text.of("kept-invitation", name=told.name or told.maker, what=line(told))
+def invitation_personal_data_text(details: InvitationDetails) -> Text:
+    return Text.of(
+        "kept-invitation",
+        name=details.organisation_name or details.inviter_name,
+        what=invitation_line(details),
+    )
 
 
-def desk_row(told: Told) -> Task:
+def organiser_confirmation_task(details: InvitationDetails) -> Task:
     """Return the task to confirm or decline the person who accepted an organiser invitation."""
-    text = Text.of("desk-organiser-came", name=told.taker)
-    callback = callbacks.OpenInvitation(told.invitation.id)
+    text = Text.of("desk-organiser-came", name=details.invitee_name)
+    callback = callbacks.ShowInvitation(details.invitation.id)
     return Task(None, text, Button(Text("desk-open-organiser"), callback))
 
 
-def greeting_arrivals(told: Told, shown: Screen, code: str) -> Screen:
+def with_invitation_intro(details: InvitationDetails, greeting: Screen, code: str) -> Screen:
     """Prepend who is inviting the visitor, and to what.
 
     A named contact also sees the source of their data and a button to erase it.
     """
-    erase = (_erase(code),) if told.contact else ()
-    rows = (*shown.buttons, erase) if erase else shown.buttons
-    said = (*_invited(told), *_source(told.contact), *shown.paragraphs)
-    return replace(shown, paragraphs=said, buttons=rows)
+    erase = (_erase_contact_button(code),) if details.contact else ()
+    rows = (*greeting.buttons, erase) if erase else greeting.buttons
+    paragraphs = (
+        *_intro_paragraphs(details),
+        *_data_source_paragraphs(details.contact),
+        *greeting.paragraphs,
+    )
+    return replace(greeting, paragraphs=paragraphs, buttons=rows)
 
 
-def _invited(told: Told) -> list[Text]:
-    if told.organisation is None:
-        return [Text.of("arrival-invited-organiser", maker=told.maker)]
-    return [Text.of("arrival-invited", maker=told.maker, name=told.name)]
+def _intro_paragraphs(details: InvitationDetails) -> list[Text]:
+    if details.organisation is None:
+        return [Text.of("arrival-invited-organiser", maker=details.inviter_name)]
+    return [Text.of("arrival-invited", maker=details.inviter_name, name=details.organisation_name)]
 
 
-def _source(contact: Representative | None) -> list[Text]:
+def _data_source_paragraphs(contact: Representative | None) -> list[Text]:
     """Disclose the source of data not obtained from the person themselves (152-FZ, art. 18)."""
     if contact is None:
         return []
-    return [Text.of("arrival-source", name=contact.name, source=source_of(contact))]
+    return [Text.of("arrival-source", name=contact.name, source=contact_source_text(contact))]
 
 
-def invitation_arrivals(told: Told, code: str) -> Screen:
+def accept_invitation_screen(details: InvitationDetails, code: str) -> Screen:
     """Offer to accept an invitation; if it names a contact, ask whether that is the user."""
-    if told.contact:
-        return _is_it_you(told, told.contact, code)
-    key = "arrival-accept" if told.organisation else "arrival-accept-organiser"
-    accept = Button(Text(key), callbacks.Accept(code))
-    return screen(*_invited(told), buttons=[[accept], [menu_button()]])
+    if details.contact:
+        return _confirm_contact_screen(details, details.contact, code)
+    key = "arrival-accept" if details.organisation else "arrival-accept-organiser"
+    accept = Button(Text(key), callbacks.AcceptInvitation(code))
+    return screen(*_intro_paragraphs(details), buttons=[[accept], [menu_button()]])
 
 
-def _is_it_you(told: Told, contact: Representative, code: str) -> Screen:
-    who = ", ".join(filter(None, (contact.name, contact.position)))
-    phone = [_line("phone", shown_phone(contact.phone))] if contact.phone else []
-    email = [_line("email", contact.email)] if contact.email else []
-    source = Text.of("organisation-contact-source", source=source_of(contact))
+def _confirm_contact_screen(
+    details: InvitationDetails, contact: Representative, code: str
+) -> Screen:
+    name_and_position = ", ".join(filter(None, (contact.name, contact.position)))
+    phone = [_labelled_line("phone", phone_text(contact.phone))] if contact.phone else []
+    email = [_labelled_line("email", contact.email)] if contact.email else []
+    source = Text.of("organisation-contact-source", source=contact_source_text(contact))
     return screen(
-        *_invited(told),
-        Text.of("arrival-is-it-you", who=who),
+        *_intro_paragraphs(details),
+        Text.of("arrival-is-it-you", who=name_and_position),
         Text.of("lines", lines=(*phone, *email, source)),
         buttons=[
-            [Button(Text("arrival-it-is-me"), callbacks.Accept(code))],
-            [Button(Text("arrival-another"), callbacks.AcceptAsAnother(code))],
-            [_erase(code)],
+            [Button(Text("arrival-it-is-me"), callbacks.AcceptInvitation(code))],
+            [Button(Text("arrival-another"), callbacks.AcceptColleagueInvitation(code))],
+            [_erase_contact_button(code)],
         ],
     )
 
 
-def _line(label: str, value: object) -> Text:
+def _labelled_line(label: str, value: object) -> Text:
     return Text.of("form-line", label=Text(f"label-{label}"), value=value)
 
 
-def _erase(code: str) -> Button:
-    return Button(Text("arrival-erase"), callbacks.AskToErase(code))
+def _erase_contact_button(code: str) -> Button:
+    return Button(Text("arrival-erase"), callbacks.AskToEraseContact(code))
 
 
-def sure_to_erase(contact: Representative, code: str) -> Screen:
-    yes = Button(Text("arrival-erase-yes"), callbacks.Erase(code))
+def confirm_contact_erasure_screen(contact: Representative, code: str) -> Screen:
+    yes = Button(Text("arrival-erase-yes"), callbacks.EraseContact(code))
     return screen(Text.of("arrival-erase-sure", name=contact.name), buttons=[[yes]])
 
 
-def erased() -> Screen:
+def contact_erased_screen() -> Screen:
     return screen(Text("arrival-erased"))
 
 
-def contact_erased(name: str) -> Screen:
+def contact_erased_notice(organisation_name: str) -> Screen:
     """Tell the inviter that the organisation's contact has erased their data."""
-    return screen(Text.of("arrival-contact-erased", name=name), buttons=[[menu_button()]])
+    return screen(
+        Text.of("arrival-contact-erased", name=organisation_name), buttons=[[menu_button()]]
+    )
 
 
-def welcome(organisation: Organisation, *, votes_from: datetime | None) -> Screen:
+def invitee_welcome_screen(organisation: Organisation, *, votes_from: datetime | None) -> Screen:
     """Welcome an organisation's first representative.
 
     `votes_from` is when its proposed voting right starts automatically; None for an observer.
     """
-    said = Text.of("arrival-welcome", name=organisation.particulars.short_name)
-    waits = Text.of("admission-welcome-vote-waits", at=votes_from) if votes_from else None
-    card = Button(Text("menu-organisation"), callbacks.OpenCard(organisation.id))
+    greeting = Text.of("arrival-welcome", name=organisation.details.short_name)
+    pending_vote = Text.of("admission-welcome-vote-waits", at=votes_from) if votes_from else None
+    card = Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))
     return screen(
-        said,
-        waits or Text("admission-welcome-observes"),
-        buttons=[[card, menu_button()], [ask_button()]],
+        greeting,
+        pending_vote or Text("admission-welcome-observes"),
+        buttons=[[card, menu_button()], [ask_organisers_button()]],
     )
 
 
-def vote_waits(organisation: Organisation, *, at: datetime) -> Screen:
+def mandate_pending_receipt(organisation: Organisation, *, effective_at: datetime) -> Screen:
     """Tell an invitee that a second organiser must approve them as the voting representative."""
-    said = Text.of("arrival-vote-waits", name=organisation.particulars.short_name)
-    return screen(said, waits(at), buttons=[[ask_button()], [menu_button()]])
+    text = Text.of("arrival-vote-waits", name=organisation.details.short_name)
+    return screen(
+        text,
+        awaiting_approval_text(effective_at),
+        buttons=[[ask_organisers_button()], [menu_button()]],
+    )
 
 
-def came_arrivals(organisation: Organisation, answers: dict[str, str]) -> Screen:
+def invitation_accepted_notice(organisation: Organisation, answers: dict[str, str]) -> Screen:
     """Tell the inviter who has joined the organisation."""
     text = Text.of(
         "arrival-came",
         basis=answers["basis"],
         name=answers["name"],
         position=answers["position"],
-        organisation=organisation.particulars.short_name,
-        phone=shown_phone(answers["phone"]),
+        organisation=organisation.details.short_name,
+        phone=phone_text(answers["phone"]),
     )
     return screen(text, buttons=[[menu_button()]])
 
 
-def organiser_waits(told: Told) -> Screen:
+def awaiting_confirmation_screen(details: InvitationDetails) -> Screen:
     """Tell an invited organiser that the inviter has yet to confirm them."""
-    text = Text.of("arrival-organiser-waits", maker=told.maker)
+    text = Text.of("arrival-organiser-waits", maker=details.inviter_name)
     return screen(text, buttons=[[menu_button()]])

@@ -6,59 +6,74 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
-from bot.people.organisations.rules import LEGAL_FORMS, MAY_BE_EMPTY, NOTHING, Field
+from bot.people.organisations.rules import (
+    EMPTY_ANSWERS,
+    LEGAL_FORMS,
+    OPTIONAL_FIELDS,
+    OrganisationField,
+)
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form
-from bot.ui.forms.questions import one_question, typed
-from bot.ui.parsing.identifiers import inn, kpp, ogrn
-from bot.ui.parsing.text import line, name, paragraph, tidy
+from bot.ui.forms.questions import single_question_form, text_question
+from bot.ui.parsing.identifiers import parse_inn, parse_kpp, parse_ogrn
+from bot.ui.parsing.text import line_parser, name_parser, normalise_text, paragraph_parser
 
-NEEDS = one_question("needs", paragraph(500))
+NEEDS_FORM = single_question_form("needs", paragraph_parser(500))
 
-CHOICES = {Field.LEGAL_FORM: LEGAL_FORMS, Field.CLUSTER_ROLE: CLUSTER_ROLES}
+FIELD_CHOICES = {
+    OrganisationField.LEGAL_FORM: LEGAL_FORMS,
+    OrganisationField.CLUSTER_ROLE: CLUSTER_ROLES,
+}
 """Allowed values of the fields that are chosen with buttons."""
 
-_PARSERS: Mapping[Field, Callable[[str], str]] = {
-    Field.OFFERS: paragraph(500),
-    Field.NEEDS: paragraph(500),
-    Field.SPECIALISATION: line(200),
-    Field.ADDRESS: line(300),
-    Field.SHORT_NAME: name(100),
-    Field.FULL_NAME: name(300),
-    Field.INN: inn,
-    Field.OGRN: ogrn,
-    Field.KPP: kpp,
+_PARSERS: Mapping[OrganisationField, Callable[[str], str]] = {
+    OrganisationField.OFFERS: paragraph_parser(500),
+    OrganisationField.NEEDS: paragraph_parser(500),
+    OrganisationField.SPECIALISATION: line_parser(200),
+    OrganisationField.ADDRESS: line_parser(300),
+    OrganisationField.SHORT_NAME: name_parser(100),
+    OrganisationField.FULL_NAME: name_parser(300),
+    OrganisationField.INN: parse_inn,
+    OrganisationField.OGRN: parse_ogrn,
+    OrganisationField.KPP: parse_kpp,
 }
 
 
-CORRECTION = one_question("card_line", paragraph(500))
-CORRECTION_OR_NONE = Form(
+REQUIRED_FIELD_FORM = single_question_form("card_line", paragraph_parser(500))
+CLEARABLE_FIELD_FORM = Form(
     "card_line_or_none",
-    (replace(typed("text", paragraph(500), optional=True), asks=lambda _answers: "card_line"),),
+    (
+        replace(
+            text_question("text", paragraph_parser(500), optional=True),
+            prompt_key=lambda _answers: "card_line",
+        ),
+    ),
 )
 
 
-REFUSAL = one_question("amendment_refusal", paragraph(500))
+AMENDMENT_REFUSAL_FORM = single_question_form("amendment_refusal", paragraph_parser(500))
 
 
-def read(of: Field, text: str) -> str:
+def parse_field_value(field: OrganisationField, text: str) -> str:
     """Validate and normalise a field's new value; "" clears an optional field.
 
     Raises:
         Refusal: If the text is not valid for the field.
     """
-    if of in CHOICES:
-        if text not in CHOICES[of]:
+    if field in FIELD_CHOICES:
+        if text not in FIELD_CHOICES[field]:
             raise Refusal("form-choose-button")
         return text
-    if of in MAY_BE_EMPTY and tidy(text).casefold() in {"", *NOTHING}:
+    if field in OPTIONAL_FIELDS and normalise_text(text).casefold() in {"", *EMPTY_ANSWERS}:
         return ""
-    return _PARSERS[of](text)
+    return _PARSERS[field](text)
 
 
-FORMS = (CORRECTION, CORRECTION_OR_NONE)
+FIELD_FORMS = (REQUIRED_FIELD_FORM, CLEARABLE_FIELD_FORM)
 
 
-def form_for(of: Field, now: str) -> Form:
+def form_for_field(field: OrganisationField, current_value: str) -> Form:
     """Return the edit form, which offers clearing only for an optional field with a value."""
-    return CORRECTION_OR_NONE if now and of in MAY_BE_EMPTY else CORRECTION
+    return (
+        CLEARABLE_FIELD_FORM if current_value and field in OPTIONAL_FIELDS else REQUIRED_FIELD_FORM
+    )

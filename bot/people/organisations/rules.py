@@ -12,7 +12,7 @@ from bot.refusal import Refusal
 ENTREPRENEUR = "ip"
 """The legal form of an individual entrepreneur."""
 
-OBSERVING_ROLES = frozenset({"authority"})
+OBSERVER_ROLES = frozenset({"authority"})
 """Cluster roles that get no voting right by default."""
 
 LEGAL_FORMS = (
@@ -34,11 +34,11 @@ LEGAL_FORMS = (
 )
 
 
-ORGANISATION_IS_OUT = "organisation: out"
+ORGANISATION_DEACTIVATED_JOB = "organisation: out"
 
 
-_SHORTEST_STEM = 4
-_ABBREVIATIONS = frozenset(
+_MIN_STEM_CHARS = 4
+_LEGAL_FORM_ABBREVIATIONS = frozenset(
     {
         "ооо",
         "ао",
@@ -59,10 +59,10 @@ _ABBREVIATIONS = frozenset(
     }
 )
 
-NOTHING = frozenset({"-", "–", "—", "нет", "no", "none"})
+EMPTY_ANSWERS = frozenset({"-", "–", "—", "нет", "no", "none"})
 """Answers that clear an optional field."""
 
-_LINES = 32
+_FIELD_SLOTS = 32
 
 
 class OrganisationStatus(StrEnum):
@@ -104,7 +104,7 @@ class Authority:
 
 
 @dataclass(frozen=True)
-class Particulars:
+class OrganisationDetails:
     """An organisation's requisites and business profile.
 
     Numbers are strings because they can start with zeros. The field names are stored as keys.
@@ -131,7 +131,7 @@ class Organisation:
     """A current or former participant of the cluster."""
 
     id: int
-    particulars: Particulars
+    details: OrganisationDetails
     votes: bool
     """Whether it has a voting right; False for an observer."""
     status: OrganisationStatus
@@ -166,11 +166,11 @@ class Representative:
     verified_at: datetime | None = None
     is_unchecked: bool = False
     """Whether an authority that they submitted still awaits verification."""
-    door: str = ""
+    channel: str = ""
     """Where they receive messages: "none" if unreachable, "" if the query did not load it."""
 
 
-class Event(StrEnum):
+class MembershipEvent(StrEnum):
     """A new membership status, or VOTES for the grant of a voting right."""
 
     CONFIRMED = "confirmed"
@@ -181,59 +181,72 @@ class Event(StrEnum):
 
 
 @dataclass(frozen=True)
-class Change:
+class MembershipChange:
     """An entry in an organisation's membership history."""
 
     at: datetime
-    status: Event
+    status: MembershipEvent
     reason: str
-    doer: str = ""
+    actor_name: str = ""
     """Empty for a scheduled job or an erased person."""
 
 
-def turns_of(changes: Sequence[Change], *, votes: bool) -> list[tuple[Change, str]]:
+def classify_changes(
+    changes: Sequence[MembershipChange], *, has_vote: bool
+) -> list[tuple[MembershipChange, str]]:
     """Pair each change, oldest first, with the suffix of its `organisation-turn-*` message.
 
     A confirmation becomes "came" (admitted with a vote), "observes" (admitted without one),
     "resumed" or "readmitted". Other changes use their status.
     """
-    has_always_voted = votes and all(change.status is not Event.VOTES for change in changes)
-    came = "came" if has_always_voted else "observes"
-    comings = {"": came, Event.SUSPENDED: "resumed"}
-    before, found = "", []
+    has_always_voted = has_vote and all(
+        change.status is not MembershipEvent.VOTES for change in changes
+    )
+    admission_label = "came" if has_always_voted else "observes"
+    activation_labels = {"": admission_label, MembershipEvent.SUSPENDED: "resumed"}
+    previous_status, classified = "", []
     for change in changes:
-        is_coming = change.status is Event.CONFIRMED
-        found.append((change, comings.get(before, "readmitted") if is_coming else change.status))
-        before = before if change.status is Event.VOTES else change.status
-    return found
+        is_activation = change.status is MembershipEvent.CONFIRMED
+        classified.append(
+            (
+                change,
+                activation_labels.get(previous_status, "readmitted")
+                if is_activation
+                else change.status,
+            )
+        )
+        previous_status = (
+            previous_status if change.status is MembershipEvent.VOTES else change.status
+        )
+    return classified
 
 
-def votes_by_default(cluster_role: str) -> bool:
+def has_vote_by_default(cluster_role: str) -> bool:
     """Return whether a voting right is proposed on admitting an organisation of this role."""
-    return cluster_role not in OBSERVING_ROLES
+    return cluster_role not in OBSERVER_ROLES
 
 
-def check_may_get_vote(organisation: Organisation) -> None:
+def check_can_get_voting_right(organisation: Organisation) -> None:
     """Raise Refusal if the organisation already has a voting right or is inactive."""
     if organisation.votes or not organisation.is_confirmed:
         raise Refusal("organisation-needs-no-vote")
 
 
-def is_in_force(authority: Authority, today: date) -> bool:
+def is_authority_valid(authority: Authority, today: date) -> bool:
     """Return whether the authority holds today, its last day included; never for a contact."""
     if authority.basis is Basis.CONTACT:
         return False
     return authority.valid_until is None or today <= authority.valid_until
 
 
-def check_acts(authority: Authority) -> None:
+def check_not_contact(authority: Authority) -> None:
     """Raise Refusal if the person is only a contact. Expiry is not checked."""
     if authority.basis is Basis.CONTACT:
         raise Refusal("organisation-contact-only")
 
 
-def check_may_hand_over(
-    representatives: Sequence[Representative], *, from_person: int, to: int
+def check_can_hand_over(
+    representatives: Sequence[Representative], *, from_person_id: int, to_representative_id: int
 ) -> Representative:
     """Return the colleague who would become the voting representative.
 
@@ -241,31 +254,35 @@ def check_may_hand_over(
         Refusal: If the giver does not hold the vote, or the colleague is unknown or a contact.
     """
     holder = next((r for r in representatives if r.is_voting), None)
-    if holder is None or holder.person_id != from_person:
+    if holder is None or holder.person_id != from_person_id:
         raise Refusal("organisation-vote-not-yours")
-    colleague = next((r for r in representatives if r.id == to and not r.is_voting), None)
+    colleague = next(
+        (r for r in representatives if r.id == to_representative_id and not r.is_voting), None
+    )
     if colleague is None or colleague.authority.basis is Basis.CONTACT:
         raise Refusal("organisation-no-such-colleague")
     return colleague
 
 
-def folded(name: str) -> str:
+def normalise_name(name: str) -> str:
     """Lower-case a name and drop punctuation and legal form abbreviations; ё becomes е."""
     words = "".join(c if c.isalnum() else " " for c in name.casefold().replace("ё", "е")).split()
-    return " ".join(w for w in words if w not in _ABBREVIATIONS) or " ".join(words)
+    return " ".join(w for w in words if w not in _LEGAL_FORM_ABBREVIATIONS) or " ".join(words)
 
 
-def is_able(particulars: Particulars, wanted: str) -> bool:
+def matches_capability(details: OrganisationDetails, query: str) -> bool:
     """Return whether the specialisation and offers contain every word of a non-empty query.
 
     Word endings are ignored: «имплантаты» matches «имплантатов».
     """
-    told = folded(f"{particulars.specialisation} {particulars.offers}").split()
-    stems = [word[: max(_SHORTEST_STEM, len(word) - 2)] for word in folded(wanted).split()]
-    return bool(stems) and all(any(word.startswith(s) for word in told) for s in stems)
+    profile_words = normalise_name(f"{details.specialisation} {details.offers}").split()
+    stems = [word[: max(_MIN_STEM_CHARS, len(word) - 2)] for word in normalise_name(query).split()]
+    return bool(stems) and all(
+        any(word.startswith(stem) for word in profile_words) for stem in stems
+    )
 
 
-class Field(StrEnum):
+class OrganisationField(StrEnum):
     """An editable field of an organisation's card, in display order."""
 
     OFFERS = "offers"
@@ -281,13 +298,22 @@ class Field(StrEnum):
     CLUSTER_ROLE = "cluster_role"
 
 
-OWN = frozenset({Field.OFFERS, Field.NEEDS, Field.SPECIALISATION, Field.ADDRESS})
+UNREVIEWED_FIELDS = frozenset(
+    {
+        OrganisationField.OFFERS,
+        OrganisationField.NEEDS,
+        OrganisationField.SPECIALISATION,
+        OrganisationField.ADDRESS,
+    }
+)
 """Fields that representatives can change without an organiser's review."""
 
-MAY_BE_EMPTY = frozenset({Field.OFFERS, Field.NEEDS, Field.KPP})
+OPTIONAL_FIELDS = frozenset(
+    {OrganisationField.OFFERS, OrganisationField.NEEDS, OrganisationField.KPP}
+)
 
 
-class Detail(StrEnum):
+class RepresentativeField(StrEnum):
     """An editable detail of a representative. Only organisers can change the name."""
 
     POSITION = "position"
@@ -297,26 +323,29 @@ class Detail(StrEnum):
 
 
 @dataclass(frozen=True)
-class Line:
+class FieldRef:
     """One field of a particular organisation or representative."""
 
-    id: int
+    owner_id: int
     """Organisation id or representative id, according to the type of `field`."""
-    of: Field | Detail
+    field: OrganisationField | RepresentativeField
 
     @property
-    def number(self) -> int:
+    def subject(self) -> int:
         """The reference packed into one integer, for use as a draft's subject."""
-        return self.id * _LINES + _ALL.index(self.of)
+        return self.owner_id * _FIELD_SLOTS + _ALL_FIELDS.index(self.field)
 
     @classmethod
-    def of_number(cls, number: int) -> Line:
+    def from_subject(cls, subject: int) -> FieldRef:
         """Unpack the integer produced by the `subject` property."""
-        id_, place = divmod(number, _LINES)
-        return cls(id_, _ALL[place])
+        owner_id, index = divmod(subject, _FIELD_SLOTS)
+        return cls(owner_id, _ALL_FIELDS[index])
 
 
-_ALL: tuple[Field | Detail, ...] = (*Field, *Detail)
+_ALL_FIELDS: tuple[OrganisationField | RepresentativeField, ...] = (
+    *OrganisationField,
+    *RepresentativeField,
+)
 """Do not reorder: saved drafts refer to fields by index."""
 
 
@@ -326,15 +355,15 @@ class Amendment:
 
     id: int
     organisation_id: int
-    field: Field
+    field: OrganisationField
     was: str
     """The old value."""
     becomes: str
     """The new value."""
     proposed_by: int
-    author: str
+    author_name: str
     proposed_at: datetime
-    settler: str
+    reviewer_name: str
     settled_at: datetime | None
     """None while it awaits review."""
     is_accepted: bool | None
@@ -342,38 +371,40 @@ class Amendment:
     """Why it was refused."""
 
 
-def check_may_correct(
-    team: Sequence[Representative], person_id: int, *, is_organiser: bool
+def authorise_editor(
+    representatives: Sequence[Representative], person_id: int, *, is_organiser: bool
 ) -> bool:
     """Return True if the person edits a card as an outside organiser, False as representative.
 
     Raises:
         Refusal: If they are neither, or are only a contact of the organisation.
     """
-    own = next((one for one in team if one.person_id == person_id), None)
-    if own is None and not is_organiser:
+    editor = next((person for person in representatives if person.person_id == person_id), None)
+    if editor is None and not is_organiser:
         raise Refusal("organisation-none")
-    if own is not None and own.authority.basis is Basis.CONTACT:
+    if editor is not None and editor.authority.basis is Basis.CONTACT:
         raise Refusal("organisation-contact-only")
-    return own is None
+    return editor is None
 
 
-def check_is_open(amendment: Amendment) -> None:
+def check_amendment_pending(amendment: Amendment) -> None:
     """Raise Refusal if the amendment was already accepted or refused."""
     if amendment.settled_at is not None:
-        raise Refusal("amendment-settled", name=amendment.settler)
+        raise Refusal("amendment-settled", name=amendment.reviewer_name)
 
 
-def check_still_fits(amendment: Amendment, particulars: Particulars) -> None:
+def check_amendment_current(amendment: Amendment, details: OrganisationDetails) -> None:
     """Raise Refusal if the field has changed since the amendment was requested."""
-    if value_of(particulars, amendment.field) != amendment.was:
+    if get_field_value(details, amendment.field) != amendment.was:
         raise Refusal("amendment-overtaken")
 
 
-def value_of(particulars: Particulars, field: Field) -> str:
-    return str(getattr(particulars, field))
+def get_field_value(details: OrganisationDetails, field: OrganisationField) -> str:
+    return str(getattr(details, field))
 
 
-def corrected(particulars: Particulars, field: Field, value: str) -> Particulars:
+def with_field_value(
+    details: OrganisationDetails, field: OrganisationField, value: str
+) -> OrganisationDetails:
     """Return a copy of the details with one field replaced."""
-    return replace(particulars, **{str(field): value})
+    return replace(details, **{str(field): value})

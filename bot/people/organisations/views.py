@@ -8,23 +8,23 @@ from datetime import date, datetime
 
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.applications.views import another_button
+from bot.people.applications.views import another_application_button
 from bot.people.organisations.rules import (
     Amendment,
     Authority,
     Basis,
-    Change,
-    Detail,
-    Field,
+    MembershipChange,
     Organisation,
+    OrganisationField,
     Representative,
-    value_of,
+    RepresentativeField,
+    get_field_value,
 )
 from bot.ui.feature import Task
-from bot.ui.parsing.contacts import shown_phone
-from bot.ui.screen import Button, Screen, Tappable, Text, in_rows, screen
+from bot.ui.parsing.contacts import phone_text
+from bot.ui.screen import Button, Linkified, Screen, Text, button_rows, screen
 
-_ON_CARD = (
+_CARD_FIELDS = (
     "full_name",
     "inn",
     "ogrn",
@@ -38,368 +38,436 @@ _ON_CARD = (
 )
 """In display order; empty fields are left out."""
 
-LONGEST, REMEMBERED_LENGTH = 500, 60
+MAX_VALUE_CHARS = 500
+MAX_HISTORY_VALUE_CHARS = 60
 
 
-def needs_button(organisation: Organisation) -> Button:
-    return Button(Text("organisation-needs"), callbacks.TellNeeds(organisation.id))
+def edit_needs_button(organisation: Organisation) -> Button:
+    return Button(Text("organisation-needs"), callbacks.EditNeeds(organisation.id))
 
 
-def several(organisations: Sequence[Organisation]) -> Screen:
+def choose_organisation_screen(organisations: Sequence[Organisation]) -> Screen:
     """Ask a person who represents several organisations which one to open."""
     buttons = [
-        [Button(Text.of("as-is", text=o.particulars.short_name), callbacks.OpenCard(o.id))]
-        for o in organisations
+        [
+            Button(
+                Text.of("as-is", text=organisation.details.short_name),
+                callbacks.ShowOrganisation(organisation.id),
+            )
+        ]
+        for organisation in organisations
     ]
     return screen(
-        Text("organisation-which"), buttons=[*buttons, [another_button()], [menu_button()]]
+        Text("organisation-which"),
+        buttons=[*buttons, [another_application_button()], [menu_button()]],
     )
 
 
-def card(
+def organisation_card(
     organisation: Organisation,
-    representatives: int,
+    representative_count: int,
     *,
-    awaits_vote: bool,
-    waiting: Sequence[Text] = (),
-    acts: Sequence[Sequence[Button]] = (),
+    is_voting_right_pending: bool,
+    pending_amendments: Sequence[Text] = (),
+    action_rows: Sequence[Sequence[Button]] = (),
 ) -> Screen:
     """Show an organisation's details and status to its own people."""
-    vote = [Text("proposal-open-vote")] if awaits_vote else []
+    vote = [Text("proposal-open-vote")] if is_voting_right_pending else []
     people = Button(
-        Text.of("organisation-representatives", count=representatives),
-        callbacks.OpenRepresentatives(organisation.id),
+        Text.of("organisation-representatives", count=representative_count),
+        callbacks.ShowRepresentatives(organisation.id),
     )
-    history = Button(Text("organisation-history"), callbacks.OpenHistory(organisation.id))
-    rows = [[people, history], [needs_button(organisation)], *acts, [menu_button()]]
-    return screen(*card_of(organisation), *vote, *waiting, buttons=rows)
+    history = Button(
+        Text("organisation-history"), callbacks.ShowOrganisationHistory(organisation.id)
+    )
+    rows = [[people, history], [edit_needs_button(organisation)], *action_rows, [menu_button()]]
+    return screen(*organisation_paragraphs(organisation), *vote, *pending_amendments, buttons=rows)
 
 
-def card_of(organisation: Organisation) -> tuple[Text, ...]:
+def organisation_paragraphs(organisation: Organisation) -> tuple[Text, ...]:
     """Return a heading with name, status and voting right, and a list of the non-empty fields."""
-    p = organisation.particulars
-    said = {**asdict(p), "legal_form": Text(f"legal-form-{p.legal_form}")}
-    if p.cluster_role:
-        said["cluster_role"] = Text(f"cluster-role-{p.cluster_role}")
-    lines = tuple(_line(key, said[key]) for key in _ON_CARD if said[key])
+    details = organisation.details
+    values = {**asdict(details), "legal_form": Text(f"legal-form-{details.legal_form}")}
+    if details.cluster_role:
+        values["cluster_role"] = Text(f"cluster-role-{details.cluster_role}")
+    lines = tuple(_labelled_line(key, values[key]) for key in _CARD_FIELDS if values[key])
     vote = Text("organisation-votes" if organisation.votes else "organisation-observes")
-    head = Text.of(
+    heading = Text.of(
         "organisation-card",
-        name=p.short_name,
+        name=details.short_name,
         status=Text(f"organisation-status-{organisation.status}"),
         vote=vote,
     )
-    return head, Text.of("lines", lines=lines)
+    return heading, Text.of("lines", lines=lines)
 
 
-def business_of(organisation: Organisation) -> list[Text]:
+def business_profile_paragraphs(organisation: Organisation) -> list[Text]:
     """Return one paragraph with specialisation, offers, needs and address; [] if all empty."""
-    p = organisation.particulars
-    told = (("specialisation", p.specialisation), ("offers", p.offers), ("needs", p.needs))
-    lines = tuple(_line(label, said) for label, said in (*told, ("address", p.address)) if said)
+    details = organisation.details
+    profile = (
+        ("specialisation", details.specialisation),
+        ("offers", details.offers),
+        ("needs", details.needs),
+    )
+    lines = tuple(
+        _labelled_line(label, value)
+        for label, value in (*profile, ("address", details.address))
+        if value
+    )
     return [Text.of("lines", lines=lines)] if lines else []
 
 
-def representatives(
-    organisation: Organisation, found: Sequence[Representative], *, today: date
+def representatives_screen(
+    organisation: Organisation, representatives: Sequence[Representative], *, today: date
 ) -> Screen:
-    people = people_of(found, today=today)
-    head = Text.of("organisation-people", name=organisation.particulars.short_name)
-    return screen(head, *people, buttons=[*mandate_buttons(found), [_back(organisation.id)]])
+    people = representative_paragraphs(representatives, today=today)
+    heading = Text.of("organisation-people", name=organisation.details.short_name)
+    return screen(
+        heading,
+        *people,
+        buttons=[*mandate_buttons(representatives), [_back_button(organisation.id)]],
+    )
 
 
-def mandate_buttons(found: Sequence[Representative]) -> list[list[Button]]:
+def mandate_buttons(representatives: Sequence[Representative]) -> list[list[Button]]:
     """Return a row per representative, with a button that opens their mandate."""
     return [
-        [Button(Text.of("as-is", text=r.name), callbacks.OpenMandate(r.organisation_id, r.id))]
-        for r in found
+        [
+            Button(
+                Text.of("as-is", text=person.name),
+                callbacks.ShowMandate(person.organisation_id, person.id),
+            )
+        ]
+        for person in representatives
     ]
 
 
-def people_of(found: Sequence[Representative], *, today: date) -> tuple[Text, ...]:
+def representative_paragraphs(
+    representatives: Sequence[Representative], *, today: date
+) -> tuple[Text, ...]:
     """Return a paragraph per person with position, contact details and authority."""
-    return tuple(_person(r, today) for r in found)
+    return tuple(_representative_text(person, today) for person in representatives)
 
 
-def change(one: Change, turn: str) -> tuple[datetime, Text]:
+def membership_history_entry(change: MembershipChange, label: str) -> tuple[datetime, Text]:
     """Return (time, line) for a membership change; `label` comes from `classify_changes`."""
-    by = Text.of("organisation-turn-by", name=one.doer) if one.doer else ""
-    why = Text.of("organisation-turn-why", reason=one.reason) if one.reason else ""
-    what = Text(f"organisation-turn-{turn}")
-    return one.at, Text.of("organisation-turn", at=one.at, what=what, by=by, why=why)
+    actor = Text.of("organisation-turn-by", name=change.actor_name) if change.actor_name else ""
+    reason = Text.of("organisation-turn-why", reason=change.reason) if change.reason else ""
+    event = Text(f"organisation-turn-{label}")
+    return change.at, Text.of("organisation-turn", at=change.at, what=event, by=actor, why=reason)
 
 
-def history(organisation: Organisation, events: Sequence[tuple[datetime, Text]]) -> Screen:
+def history_screen(organisation: Organisation, events: Sequence[tuple[datetime, Text]]) -> Screen:
     lines = tuple(line for _, line in events)
-    head = Text.of("organisation-history-of", name=organisation.particulars.short_name)
-    return screen(head, Text.of("lines", lines=lines), buttons=[[_back(organisation.id)]])
+    heading = Text.of("organisation-history-of", name=organisation.details.short_name)
+    return screen(heading, Text.of("lines", lines=lines), buttons=[[_back_button(organisation.id)]])
 
 
-def sure_to_hand_over(organisation: Organisation, to: Representative) -> Screen:
+def confirm_handover_screen(organisation: Organisation, successor: Representative) -> Screen:
     """Ask the voting representative to confirm handing the vote to a colleague."""
-    yes = Button(Text("organisation-hand-over-yes"), callbacks.HandOver(organisation.id, to.id))
+    yes = Button(
+        Text("organisation-hand-over-yes"), callbacks.HandOverVote(organisation.id, successor.id)
+    )
     text = Text.of(
         "organisation-hand-over-sure",
-        name=to.name,
-        organisation=organisation.particulars.short_name,
+        name=successor.name,
+        organisation=organisation.details.short_name,
     )
-    return screen(text, buttons=[[yes], [_back(organisation.id)]])
+    return screen(text, buttons=[[yes], [_back_button(organisation.id)]])
 
 
-def vote_handed_over(organisation: Organisation, to: Representative) -> Screen:
+def vote_handed_over_notice(organisation: Organisation, successor: Representative) -> Screen:
     """Announce the organisation's new voting representative."""
     text = Text.of(
-        "organisation-handed-over", name=to.name, organisation=organisation.particulars.short_name
+        "organisation-handed-over",
+        name=successor.name,
+        organisation=organisation.details.short_name,
     )
     return screen(
-        text, buttons=[[Button(Text("menu-organisation"), callbacks.OpenCard(organisation.id))]]
+        text,
+        buttons=[[Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))]],
     )
 
 
-def vote_given(organisation: Organisation) -> Screen:
-    text = Text.of("organisation-vote-given", name=organisation.particulars.short_name)
+def voting_right_granted_notice(organisation: Organisation) -> Screen:
+    text = Text.of("organisation-vote-given", name=organisation.details.short_name)
     return screen(
-        text, buttons=[[Button(Text("menu-organisation"), callbacks.OpenCard(organisation.id))]]
+        text,
+        buttons=[[Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))]],
     )
 
 
-def nobody_left(organisation: Organisation) -> Screen:
+def no_representatives_notice(organisation: Organisation) -> Screen:
     """Tell the organisers that an organisation has lost its last representative."""
-    text = Text.of("organisation-nobody-left", name=organisation.particulars.short_name)
+    text = Text.of("organisation-nobody-left", name=organisation.details.short_name)
     return screen(text, buttons=[[menu_button()]])
 
 
-def authority(held: Authority) -> Text:
+def authority_text(authority: Authority) -> Text:
     """Name the basis of an authority, with number and dates for a power of attorney."""
-    if held.basis is not Basis.PROXY:
-        return Text(f"basis-{held.basis}")
-    if held.number:
+    if authority.basis is not Basis.PROXY:
+        return Text(f"basis-{authority.basis}")
+    if authority.number:
         return Text.of(
-            "authority-proxy", number=held.number, issued=held.issued, until=held.valid_until
+            "authority-proxy",
+            number=authority.number,
+            issued=authority.issued,
+            until=authority.valid_until,
         )
-    return Text.of("authority-proxy-unnumbered", issued=held.issued, until=held.valid_until)
+    return Text.of(
+        "authority-proxy-unnumbered", issued=authority.issued, until=authority.valid_until
+    )
 
 
-def ground_of(held: Authority) -> Text:
+def minutes_authority_text(authority: Authority) -> Text:
     """Word the basis on which a person acted for the minutes, without the expiry date."""
-    if held.basis is Basis.PROXY and held.number:
-        return Text.of("minutes-acts-by-number", number=held.number, issued=held.issued)
-    return Text.of(f"minutes-acts-as-{held.basis}", issued=held.issued)
+    if authority.basis is Basis.PROXY and authority.number:
+        return Text.of("minutes-acts-by-number", number=authority.number, issued=authority.issued)
+    return Text.of(f"minutes-acts-as-{authority.basis}", issued=authority.issued)
 
 
-def _person(representative: Representative, today: date) -> Text:
+def _representative_text(representative: Representative, today: date) -> Text:
     if representative.authority.basis is Basis.CONTACT:
-        return _contact(representative)
+        return _contact_text(representative)
     until = representative.authority.valid_until
     return Text.of(
         "organisation-person",
         name=representative.name,
         position=representative.position,
         role=Text("representative-main" if representative.is_voting else "representative-deputy"),
-        phone=shown_phone(representative.phone),
-        email=Tappable(representative.email),
-        authority=authority(representative.authority),
-        door=representative.door,
-        state=_state(representative, is_over=until is not None and until < today),
+        phone=phone_text(representative.phone),
+        email=Linkified(representative.email),
+        authority=authority_text(representative.authority),
+        door=representative.channel,
+        state=_authority_status_text(
+            representative, is_expired=until is not None and until < today
+        ),
     )
 
 
-def _state(held: Representative, *, is_over: bool) -> Text | str:
-    if is_over:
+def _authority_status_text(representative: Representative, *, is_expired: bool) -> Text | str:
+    if is_expired:
         return Text("authority-expired")
-    return Text("authority-unchecked") if held.is_unchecked else ""
+    return Text("authority-unchecked") if representative.is_unchecked else ""
 
 
-def _contact(named: Representative) -> Text:
-    reached = [shown_phone(named.phone)] if named.phone else []
-    if named.email:
-        reached.append(Text.of("as-is", text=Tappable(named.email)))
-    source = [Text.of("organisation-contact-source", source=named.source)] if named.source else []
-    head = Text.of("organisation-contact", name=named.name, position=named.position)
-    return Text.of("lines", lines=(head, *reached, *source))
+def _contact_text(contact: Representative) -> Text:
+    contact_lines = [phone_text(contact.phone)] if contact.phone else []
+    if contact.email:
+        contact_lines.append(Text.of("as-is", text=Linkified(contact.email)))
+    source = (
+        [Text.of("organisation-contact-source", source=contact.source)] if contact.source else []
+    )
+    heading = Text.of("organisation-contact", name=contact.name, position=contact.position)
+    return Text.of("lines", lines=(heading, *contact_lines, *source))
 
 
-def own(organisation: Organisation, representative: Representative, *, today: date) -> Text:
+def mandate_personal_data_text(
+    organisation: Organisation, representative: Representative, *, today: date
+) -> Text:
     """Return the organisation's name and the person's details there, for /mydata."""
-    name = Text.of("as-is", text=organisation.particulars.full_name)
-    return Text.of("lines", lines=(name, _person(representative, today)))
+    name = Text.of("as-is", text=organisation.details.full_name)
+    return Text.of("lines", lines=(name, _representative_text(representative, today)))
 
 
-def _line(label: str, value: object) -> Text:
+def _labelled_line(label: str, value: object) -> Text:
     return Text.of("form-line", label=Text(f"label-{label}"), value=value)
 
 
-def _back(organisation_id: int) -> Button:
-    return Button(Text("form-back"), callbacks.OpenCard(organisation_id))
+def _back_button(organisation_id: int) -> Button:
+    return Button(Text("form-back"), callbacks.ShowOrganisation(organisation_id))
 
 
-def correct_button(organisation_id: int) -> Button:
-    return Button(Text("amendment-correct"), callbacks.CorrectCard(organisation_id))
+def edit_organisation_button(organisation_id: int) -> Button:
+    return Button(Text("amendment-correct"), callbacks.ChooseOrganisationField(organisation_id))
 
 
-def shown(field: Field | Detail, value: str) -> object:
+def display_value(field: OrganisationField | RepresentativeField, value: str) -> object:
     """Return a localised Text for an empty value or a fixed choice, else the value itself."""
     if not value:
         return Text("amendment-nothing")
-    if field in {Field.LEGAL_FORM, Field.CLUSTER_ROLE}:
+    if field in {OrganisationField.LEGAL_FORM, OrganisationField.CLUSTER_ROLE}:
         return Text(f"{field.replace('_', '-')}-{value}")
     return value
 
 
-def lines_of(organisation: Organisation, *, is_over: bool) -> Screen:
+def choose_field_screen(organisation: Organisation, *, as_organiser: bool) -> Screen:
     """Ask which field of the organisation's card to edit."""
-    where = organisation.id
-    buttons = [Button(label_of(field), callbacks.CorrectLine(where, field)) for field in Field]
-    key = "amendment-which-over" if is_over else "amendment-which"
-    text = Text.of(key, name=organisation.particulars.short_name)
-    back = (
-        Button(Text("form-back"), callbacks.OpenParticipant(where))
-        if is_over
-        else _to_card(organisation)
-    )
-    return screen(text, buttons=[*in_rows(buttons), [back]])
-
-
-def choices_of(organisation: Organisation, field: Field, choices: Sequence[str]) -> Screen:
-    """Show a field's current value and a button for each other choice."""
-    where, now = organisation.id, value_of(organisation.particulars, field)
+    organisation_id = organisation.id
     buttons = [
-        Button(Text(f"{field.replace('_', '-')}-{each}"), callbacks.SetLine(where, field, each))
-        for each in choices
-        if each != now
+        Button(field_label(field), callbacks.EditOrganisationField(organisation_id, field))
+        for field in OrganisationField
     ]
-    back = Button(Text("form-back"), callbacks.CorrectCard(where))
-    return screen(stands_now(field, now), buttons=[*in_rows(buttons), [back]])
+    key = "amendment-which-over" if as_organiser else "amendment-which"
+    text = Text.of(key, name=organisation.details.short_name)
+    back = (
+        Button(Text("form-back"), callbacks.ShowParticipant(organisation_id))
+        if as_organiser
+        else _organisation_button(organisation)
+    )
+    return screen(text, buttons=[*button_rows(buttons), [back]])
 
 
-def stands_now(of: Field | Detail, value: str) -> Text:
+def field_choices_screen(
+    organisation: Organisation, field: OrganisationField, choices: Sequence[str]
+) -> Screen:
+    """Show a field's current value and a button for each other choice."""
+    organisation_id, current_value = organisation.id, get_field_value(organisation.details, field)
+    buttons = [
+        Button(
+            Text(f"{field.replace('_', '-')}-{choice}"),
+            callbacks.SetOrganisationField(organisation_id, field, choice),
+        )
+        for choice in choices
+        if choice != current_value
+    ]
+    back = Button(Text("form-back"), callbacks.ChooseOrganisationField(organisation_id))
+    return screen(current_value_text(field, current_value), buttons=[*button_rows(buttons), [back]])
+
+
+def current_value_text(field: OrganisationField | RepresentativeField, value: str) -> Text:
     """Show a field's label and current value before a new one is asked for."""
-    said = shown_phone(value) if of is Detail.PHONE and value else shown(of, value)
-    if said == value and value:
-        return Text.of("amendment-now-copied", label=label_of(of), value=Tappable(value))
-    return Text.of("amendment-now", label=label_of(of), value=said)
+    displayed = (
+        phone_text(value)
+        if field is RepresentativeField.PHONE and value
+        else display_value(field, value)
+    )
+    if displayed == value and value:
+        return Text.of("amendment-now-copied", label=field_label(field), value=Linkified(value))
+    return Text.of("amendment-now", label=field_label(field), value=displayed)
 
 
-def heading(of: Field | Detail) -> Text:
+def field_heading(field: OrganisationField | RepresentativeField) -> Text:
     """Return the heading that names the field being edited."""
-    return Text.of("amendment-line", label=label_of(of))
+    return Text.of("amendment-line", label=field_label(field))
 
 
-def label_of(key: Field | Detail) -> Text:
-    return Text(f"label-{key}")
+def field_label(field: OrganisationField | RepresentativeField) -> Text:
+    return Text(f"label-{field}")
 
 
-def difference(amendment: Amendment) -> Text:
+def proposed_change_text(amendment: Amendment) -> Text:
     """Show the field with its old and requested values."""
-    return _compared("amendment-difference", amendment)
+    return _change_text("amendment-difference", amendment)
 
 
-def change_amendments(amendment: Amendment) -> Text:
+def applied_change_text(amendment: Amendment) -> Text:
     """Show the field with its old and new values, in the past tense."""
-    return _compared("amendment-change", amendment)
+    return _change_text("amendment-change", amendment)
 
 
-def _compared(key: str, amendment: Amendment, *, longest: int = LONGEST) -> Text:
+def _change_text(key: str, amendment: Amendment, *, max_chars: int = MAX_VALUE_CHARS) -> Text:
     return Text.of(
         key,
-        label=label_of(amendment.field),
-        was=_cut(shown(amendment.field, amendment.was), longest),
-        becomes=_cut(shown(amendment.field, amendment.becomes), longest),
+        label=field_label(amendment.field),
+        was=_truncate(display_value(amendment.field, amendment.was), max_chars),
+        becomes=_truncate(display_value(amendment.field, amendment.becomes), max_chars),
     )
 
 
-def _cut(value: object, longest: int) -> object:
-    is_long = isinstance(value, str) and len(value) > longest
-    return f"{str(value)[:longest].rstrip()}…" if is_long else value
+def _truncate(value: object, max_chars: int) -> object:
+    is_long = isinstance(value, str) and len(value) > max_chars
+    return f"{str(value)[:max_chars].rstrip()}…" if is_long else value
 
 
-def waiting(found: Sequence[Amendment]) -> list[Text]:
+def pending_amendment_paragraphs(amendments: Sequence[Amendment]) -> list[Text]:
     """Return one paragraph listing the amendments that await review, or []."""
-    lines = tuple(difference(each) for each in found if each.settled_at is None)
+    lines = tuple(
+        proposed_change_text(amendment) for amendment in amendments if amendment.settled_at is None
+    )
     return [Text.of("amendment-waiting", lines=lines)] if lines else []
 
 
-def done(organisation: Organisation, amendment: Amendment) -> Text:
-    name = organisation.particulars.short_name
-    return Text.of("amendment-done", name=name, difference=change_amendments(amendment))
+def amendment_applied_text(organisation: Organisation, amendment: Amendment) -> Text:
+    name = organisation.details.short_name
+    return Text.of("amendment-done", name=name, difference=applied_change_text(amendment))
 
 
-def with_way_back(card: Screen, amendment: Amendment) -> Screen:
-    back = Button(Text("amendment-put-back"), callbacks.PutBack(amendment.id))
-    return replace(card, buttons=((back,), *card.buttons))
+def with_undo_button(card: Screen, amendment: Amendment) -> Screen:
+    undo = Button(Text("amendment-put-back"), callbacks.UndoAmendment(amendment.id))
+    return replace(card, buttons=((undo,), *card.buttons))
 
 
-def done_by_organiser(organisation: Organisation, amendment: Amendment) -> Screen:
+def amended_by_organiser_notice(organisation: Organisation, amendment: Amendment) -> Screen:
     """Tell the representatives what an organiser changed on their card."""
-    told = Text.of(
+    text = Text.of(
         "amendment-by-organiser",
-        name=organisation.particulars.short_name,
-        difference=change_amendments(amendment),
+        name=organisation.details.short_name,
+        difference=applied_change_text(amendment),
     )
-    return screen(told, buttons=[[_to_card(organisation)]])
+    return screen(text, buttons=[[_organisation_button(organisation)]])
 
 
-def sent(organisation: Organisation, amendment: Amendment) -> Screen:
+def amendment_submitted_receipt(organisation: Organisation, amendment: Amendment) -> Screen:
     """Say that an organiser will review the change and that the old value stands until then."""
-    text = Text.of("amendment-sent", difference=difference(amendment))
-    return screen(text, buttons=[[_to_card(organisation)], [menu_button()]])
+    text = Text.of("amendment-sent", difference=proposed_change_text(amendment))
+    return screen(text, buttons=[[_organisation_button(organisation)], [menu_button()]])
 
 
-def card_amendments(organisation: Organisation, amendment: Amendment) -> Screen:
+def amendment_review_card(organisation: Organisation, amendment: Amendment) -> Screen:
     """Show organisers an amendment, with its decision or the accept and refuse buttons."""
-    name = organisation.particulars.short_name
-    said = [
-        Text.of("amendment-asks", name=name, author=amendment.author),
-        difference(amendment),
-        *_verdict(amendment),
+    name = organisation.details.short_name
+    paragraphs = [
+        Text.of("amendment-asks", name=name, author=amendment.author_name),
+        proposed_change_text(amendment),
+        *_decision_paragraphs(amendment),
     ]
-    accept = Button(Text("amendment-accept"), callbacks.AcceptAmendments(amendment.id))
-    refuse = Button(Text("amendment-refuse"), callbacks.Refuse(amendment.id))
-    acts = [] if amendment.settled_at else [[accept, refuse]]
-    onward = Button(Text("amendment-open-card"), callbacks.OpenParticipant(organisation.id))
-    return screen(*said, buttons=[*acts, [onward], [menu_button()]])
+    accept = Button(Text("amendment-accept"), callbacks.AcceptAmendment(amendment.id))
+    refuse = Button(Text("amendment-refuse"), callbacks.RefuseAmendment(amendment.id))
+    decision_rows = [] if amendment.settled_at else [[accept, refuse]]
+    open_participant = Button(
+        Text("amendment-open-card"), callbacks.ShowParticipant(organisation.id)
+    )
+    return screen(*paragraphs, buttons=[*decision_rows, [open_participant], [menu_button()]])
 
 
-def _verdict(amendment: Amendment) -> list[Text]:
+def _decision_paragraphs(amendment: Amendment) -> list[Text]:
     if amendment.settled_at is None:
         return []
     verdict = "accepted" if amendment.is_accepted else "refused"
-    how = {"name": amendment.settler, "at": amendment.settled_at, "reason": amendment.reason}
-    return [Text(f"amendment-was-{verdict}", how)]
+    params = {
+        "name": amendment.reviewer_name,
+        "at": amendment.settled_at,
+        "reason": amendment.reason,
+    }
+    return [Text(f"amendment-was-{verdict}", params)]
 
 
-def accepted(organisation: Organisation, amendment: Amendment) -> Screen:
-    return screen(done(organisation, amendment), buttons=[[_to_card(organisation)]])
-
-
-def refused(organisation: Organisation, amendment: Amendment) -> Screen:
-    text = Text.of(
-        "amendment-turned-down", difference=difference(amendment), reason=amendment.reason
+def amendment_accepted_notice(organisation: Organisation, amendment: Amendment) -> Screen:
+    return screen(
+        amendment_applied_text(organisation, amendment),
+        buttons=[[_organisation_button(organisation)]],
     )
-    again = Button(Text("amendment-correct"), callbacks.CorrectCard(organisation.id))
+
+
+def amendment_refused_notice(organisation: Organisation, amendment: Amendment) -> Screen:
+    text = Text.of(
+        "amendment-turned-down", difference=proposed_change_text(amendment), reason=amendment.reason
+    )
+    again = Button(Text("amendment-correct"), callbacks.ChooseOrganisationField(organisation.id))
     return screen(text, buttons=[[again], [menu_button()]])
 
 
-def remembered(amendment: Amendment) -> tuple[datetime, Text]:
+def amendment_history_entry(amendment: Amendment) -> tuple[datetime, Text]:
     """Return (time, line) for an accepted amendment, with long values shortened."""
     at = amendment.settled_at or amendment.proposed_at
-    said = _compared("amendment-change", amendment, longest=REMEMBERED_LENGTH)
-    by = amendment.author or Text("organisation-somebody")
-    return at, Text.of("amendment-remembered", at=at, difference=said, name=by)
+    change = _change_text("amendment-change", amendment, max_chars=MAX_HISTORY_VALUE_CHARS)
+    author = amendment.author_name or Text("organisation-somebody")
+    return at, Text.of("amendment-remembered", at=at, difference=change, name=author)
 
 
-def to_check(organisation: Organisation, amendment: Amendment) -> Task:
-    name, label = organisation.particulars.short_name, label_of(amendment.field)
+def amendment_review_task(organisation: Organisation, amendment: Amendment) -> Task:
+    name, label = organisation.details.short_name, field_label(amendment.field)
     text = Text.of("desk-amendment", name=name, label=label)
     return Task(
-        None, text, Button(Text("desk-amendment-open"), callbacks.OpenAmendment(amendment.id))
+        None, text, Button(Text("desk-amendment-open"), callbacks.ShowAmendment(amendment.id))
     )
 
 
-def own_amendments(amendment: Amendment) -> Text:
+def amendment_personal_data_text(amendment: Amendment) -> Text:
     at = amendment.proposed_at
-    return Text.of("kept-amendment", at=at, difference=difference(amendment))
+    return Text.of("kept-amendment", at=at, difference=proposed_change_text(amendment))
 
 
-def _to_card(organisation: Organisation) -> Button:
-    return Button(Text("menu-organisation"), callbacks.OpenCard(organisation.id))
+def _organisation_button(organisation: Organisation) -> Button:
+    return Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))

@@ -5,27 +5,27 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.people.applications.forms import REPRESENTATIVE
+from bot.people.applications.forms import REPRESENTATIVE_QUESTIONS
 from bot.people.organisations.rules import Basis
 from bot.ui.forms.engine import Form
-from bot.ui.forms.questions import choice, one_question
-from bot.ui.parsing.text import paragraph
+from bot.ui.forms.questions import choice_question, single_question_form
+from bot.ui.parsing.text import paragraph_parser
 
-_ASKED = {question.key: question for question in REPRESENTATIVE}
+_APPLICATION_QUESTIONS = {question.key: question for question in REPRESENTATIVE_QUESTIONS}
 
 
 def _is_proxy(answers: Mapping[str, str]) -> bool:
     return answers.get("basis") == Basis.PROXY
 
 
-POWER = Form(
+AUTHORITY_CLAIM_FORM = Form(
     "power",
     (
-        choice("basis", (Basis.HEAD, Basis.PROXY)),
+        choice_question("basis", (Basis.HEAD, Basis.PROXY)),
         *(
-            replace(_ASKED[key], when=_is_proxy)
+            replace(_APPLICATION_QUESTIONS[key], when=_is_proxy)
             for key in ("proxy_number", "proxy_date", "proxy_until", "scan")
         ),
     ),
 )
-REFUSAL = one_question("power_refusal", paragraph(500))
+CLAIM_REJECTION_FORM = single_question_form("power_refusal", paragraph_parser(500))

@@ -7,31 +7,31 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta, tzinfo
 
 from bot.people.organisations.rules import Authority, Basis, Representative
-from bot.quiet_hours import is_working
+from bot.quiet_hours import is_weekday
 from bot.refusal import Refusal
 
-WARNED_BEFORE = timedelta(days=14)
-WARNED_AT = time(10)
+EXPIRY_WARNING_PERIOD = timedelta(days=14)
+EXPIRY_WARNING_TIME = time(10)
 
-WAITS_FOR_A_CHECK = timedelta(hours=24)
+UNREVIEWED_CLAIM_DELAY = timedelta(hours=24)
 """How long a contact's claim awaits review if nobody else acts for the organisation."""
 
 
 @dataclass(frozen=True)
-class Power:
+class AuthorityClaim:
     """A person's statement that they act as head or under a power of attorney."""
 
     id: int
     representative_id: int
-    stated: Authority
-    before: Authority
+    claimed: Authority
+    previous: Authority
     """The authority to restore if the claim is rejected."""
     stated_at: datetime
     holds_from: datetime | None
     """When the claim takes effect without review; None if only on acceptance."""
     began_at: datetime | None
     """When it actually took effect, if it has."""
-    settler: str
+    reviewer_name: str
     settled_at: datetime | None
     """When it was reviewed or superseded; None while it is pending."""
     is_accepted: bool | None
@@ -39,8 +39,8 @@ class Power:
     """Why it was rejected, or ""."""
 
 
-def holds_from(
-    holder: Representative, team: Sequence[Representative], now: datetime
+def unreviewed_effective_at(
+    holder: Representative, representatives: Sequence[Representative], now: datetime
 ) -> datetime | None:
     """Return when a new claim takes effect without review; None if it needs acceptance.
 
@@ -50,53 +50,64 @@ def holds_from(
     """
     if holder.authority.basis is not Basis.CONTACT:
         return now
-    has_colleagues = any(each.authority.basis is not Basis.CONTACT for each in team)
-    return None if has_colleagues else now + WAITS_FOR_A_CHECK
+    is_represented = any(person.authority.basis is not Basis.CONTACT for person in representatives)
+    return None if is_represented else now + UNREVIEWED_CLAIM_DELAY
 
 
-def may_check(
-    team: Sequence[Representative], holder: int, person_id: int, *, is_organiser: bool
+def can_review_claim(
+    representatives: Sequence[Representative],
+    claimant_id: int,
+    reviewer_id: int,
+    *,
+    is_organiser: bool,
 ) -> bool:
     """Return whether one person may review another's authority claim.
 
     The voting representative may, and so may organisers who do not represent the organisation.
     Nobody reviews their own claim or that of a contact they added. Both ids are person ids.
     """
-    own = next((one for one in team if one.person_id == person_id), None)
-    has_power = is_organiser if own is None else own.is_voting
-    contacts = [each for each in team if each.authority.basis is Basis.CONTACT]
-    has_named = any(each.person_id == holder and each.named_by == person_id for each in contacts)
-    return has_power and holder != person_id and not has_named
+    reviewer_mandate = next(
+        (person for person in representatives if person.person_id == reviewer_id), None
+    )
+    is_entitled = is_organiser if reviewer_mandate is None else reviewer_mandate.is_voting
+    contacts = [person for person in representatives if person.authority.basis is Basis.CONTACT]
+    added_claimant = any(
+        person.person_id == claimant_id and person.named_by == reviewer_id for person in contacts
+    )
+    return is_entitled and claimant_id != reviewer_id and not added_claimant
 
 
-def check_is_open(power: Power) -> None:
-    if power.settled_at is not None:
-        raise Refusal("power-settled", name=power.settler)
+def check_claim_pending(claim: AuthorityClaim) -> None:
+    if claim.settled_at is not None:
+        raise Refusal("power-settled", name=claim.reviewer_name)
 
 
-def next_warning(until: date, now: datetime, zone: tzinfo) -> datetime | None:
+def next_expiry_warning_at(valid_until: date, now: datetime, zone: tzinfo) -> datetime | None:
     """Return the time of the next expiry warning after `now`, or None if none is left.
 
     Warnings are due at 10:00 local time 14 days before expiry and on the last valid day, each moved
     back to a working day.
     """
-    days = (_working(until - WARNED_BEFORE), _working(until))
-    moments = (datetime.combine(day, WARNED_AT, tzinfo=zone) for day in days)
-    return next((moment for moment in moments if moment > now), None)
+    days = (
+        _working_day_on_or_before(valid_until - EXPIRY_WARNING_PERIOD),
+        _working_day_on_or_before(valid_until),
+    )
+    warning_times = (datetime.combine(day, EXPIRY_WARNING_TIME, tzinfo=zone) for day in days)
+    return next((warn_at for warn_at in warning_times if warn_at > now), None)
 
 
-def _working(day: date) -> date:
-    while not is_working(day):
+def _working_day_on_or_before(day: date) -> date:
+    while not is_weekday(day):
         day -= timedelta(days=1)
     return day
 
 
-def is_last_warning(until: date, today: date) -> bool:
+def is_last_warning(valid_until: date, today: date) -> bool:
     """Return whether the last working day of a power of attorney has been reached."""
-    return _working(until) <= today
+    return _working_day_on_or_before(valid_until) <= today
 
 
-def is_ending(authority: Authority, today: date) -> bool:
+def is_expiring(authority: Authority, today: date) -> bool:
     """Return whether an authority has expired or will within EXPIRY_WARNING_PERIOD."""
-    until = authority.valid_until
-    return until is not None and until <= today + WARNED_BEFORE
+    valid_until = authority.valid_until
+    return valid_until is not None and valid_until <= today + EXPIRY_WARNING_PERIOD

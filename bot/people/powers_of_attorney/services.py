@@ -3,95 +3,112 @@
 from __future__ import annotations
 
 from bot.people.organisations.rules import Basis, Organisation, Representative
-from bot.people.organisations.services import pass_vote_on
+from bot.people.organisations.services import reassign_vacant_vote
 from bot.people.powers_of_attorney import rules, views
-from bot.people.powers_of_attorney.rules import Power
-from bot.quiet_hours import is_open, next_at
+from bot.people.powers_of_attorney.rules import AuthorityClaim
+from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, JobContext
 
-ENDS = "power ends"
+EXPIRY_WARNING_JOB = "power ends"
 """Stored kind of both the job and its message."""
-HOLDS = "power holds"
+ACTIVATE_CLAIM_JOB = "power holds"
 """Stored kind of both the job and its message."""
 
 
-def watch(context: Context, holder: Representative) -> None:
+def schedule_expiry_warning(context: Context, holder: Representative) -> None:
     """Schedule the next warning about the holder's power of attorney, if one is left."""
-    until = holder.authority.valid_until
-    at = rules.next_warning(until, context.now, context.app.zone) if until else None
-    if at is not None:
-        context.store.jobs.schedule(ENDS, str(holder.id), at)
+    valid_until = holder.authority.valid_until
+    due_at = (
+        rules.next_expiry_warning_at(valid_until, context.now, context.app.zone)
+        if valid_until
+        else None
+    )
+    if due_at is not None:
+        context.store.jobs.schedule(EXPIRY_WARNING_JOB, str(holder.id), due_at)
 
 
-def begin(context: Context, organisation: Organisation, power: Power, link: str) -> None:
+def activate_claim(
+    context: Context, organisation: Organisation, claim: AuthorityClaim, entry_hash: str
+) -> None:
     """Give the claimant the claimed authority, then run `handle_authority_change`."""
-    context.store.powers.begin(power, context.now)
-    follow(context, organisation, power, link)
+    context.store.authority_claims.activate(claim, context.now)
+    handle_authority_change(context, organisation, claim, entry_hash)
 
 
-def follow(context: Context, organisation: Organisation, power: Power, link: str) -> None:
+def handle_authority_change(
+    context: Context, organisation: Organisation, claim: AuthorityClaim, entry_hash: str
+) -> None:
     """Schedule the claimant's expiry warning and assign the vote if nobody has it.
 
     `entry_hash`, the journal entry of the change, is the key of any notices sent.
     """
-    holder = context.store.mandates.get_holder(power.representative_id)
-    watch(context, holder)
-    team = context.store.organisations.list_representatives(organisation.id)
-    acting = [one for one in team if one.authority.basis is not Basis.CONTACT]
-    if acting and not any(one.is_voting for one in acting):
-        pass_vote_on(context, organisation, link)
+    holder = context.store.mandates.get_holder(claim.representative_id)
+    schedule_expiry_warning(context, holder)
+    representatives = context.store.organisations.list_representatives(organisation.id)
+    acting = [person for person in representatives if person.authority.basis is not Basis.CONTACT]
+    if acting and not any(person.is_voting for person in acting):
+        reassign_vacant_vote(context, organisation, entry_hash)
 
 
-def let_hold(job: JobContext) -> None:
+def activate_unreviewed_claim(job: JobContext) -> None:
     """Put a contact's claim into effect after a day without review, and notify them.
 
     Does nothing if the claim is no longer pending or already applies, or the mandate has ended.
     """
-    power = job.store.powers.get(int(job.key))
-    holder = job.store.mandates.find_holder(power.representative_id)
-    if holder is None or power.settled_at is not None or power.began_at is not None:
+    claim = job.store.authority_claims.get(int(job.key))
+    holder = job.store.mandates.find_holder(claim.representative_id)
+    if holder is None or claim.settled_at is not None or claim.began_at is not None:
         return
     organisation = job.store.organisations.get(holder.organisation_id)
-    link = job.audit("power holds", organisation=organisation.id, power=power.id)
-    begin(job, organisation, power, link)
-    job.notify(holder, views.holds_now(organisation), kind=HOLDS, key=link)
+    entry_hash = job.audit("power holds", organisation=organisation.id, power=claim.id)
+    activate_claim(job, organisation, claim, entry_hash)
+    job.notify(
+        holder, views.claim_activated_notice(organisation), kind=ACTIVATE_CLAIM_JOB, key=entry_hash
+    )
 
 
-def warn_of_end(job: JobContext) -> None:
+def send_expiry_warning(job: JobContext) -> None:
     """Warn that a power of attorney is about to expire, and schedule the next warning.
 
     The holder (`job.key` is their representative id), the head and the voting representative are
     notified. In quiet hours the job is postponed.
     """
     holder = job.store.mandates.find_holder(int(job.key))
-    until = holder.authority.valid_until if holder else None
-    if holder is None or until is None or until < job.today:
+    valid_until = holder.authority.valid_until if holder else None
+    if holder is None or valid_until is None or valid_until < job.today:
         return
-    if not is_open(job.now, job.app.zone):
-        at = next_at(rules.WARNED_AT, job.now, job.app.zone)
-        job.store.jobs.schedule(ENDS, job.key, at)
+    if not is_sending_time(job.now, job.app.zone):
+        due_at = next_weekday_at(rules.EXPIRY_WARNING_TIME, job.now, job.app.zone)
+        job.store.jobs.schedule(EXPIRY_WARNING_JOB, job.key, due_at)
         return
     organisation = job.store.organisations.get(holder.organisation_id)
-    if organisation.is_confirmed and rules.is_ending(holder.authority, job.today):
-        _warn(job, organisation, holder)
-    watch(job, holder)
+    if organisation.is_confirmed and rules.is_expiring(holder.authority, job.today):
+        _notify_of_expiry(job, organisation, holder)
+    schedule_expiry_warning(job, holder)
 
 
-def _warn(job: JobContext, organisation: Organisation, holder: Representative) -> None:
-    until = holder.authority.valid_until or job.today
-    which = "last" if rules.is_last_warning(until, job.today) else "first"
-    about = f"{holder.id}:{until}:{which}"
-    job.notify(holder, views.ends(organisation, holder), kind=ENDS, key=about)
-    team = job.store.organisations.list_representatives(organisation.id)
-    signs = [one for one in team if one.is_voting or one.authority.is_head]
-    said = views.colleague_ends(organisation, holder)
+def _notify_of_expiry(job: JobContext, organisation: Organisation, holder: Representative) -> None:
+    valid_until = holder.authority.valid_until or job.today
+    stage = "last" if rules.is_last_warning(valid_until, job.today) else "first"
+    key = f"{holder.id}:{valid_until}:{stage}"
+    job.notify(holder, views.expiry_notice(organisation, holder), kind=EXPIRY_WARNING_JOB, key=key)
+    representatives = job.store.organisations.list_representatives(organisation.id)
+    signatories = [
+        person for person in representatives if person.is_voting or person.authority.is_head
+    ]
+    notice = views.colleague_expiry_notice(organisation, holder)
     job.notify_all(
-        signs, said, kind=ENDS, key=about, mentions_id=holder.person_id, exclude_id=holder.person_id
+        signatories,
+        notice,
+        kind=EXPIRY_WARNING_JOB,
+        key=key,
+        mentions_id=holder.person_id,
+        exclude_id=holder.person_id,
     )
 
 
-def ends_still(context: Context, _person_id: int, key: str) -> bool:
+def is_expiry_warning_current(context: Context, _person_id: int, key: str) -> bool:
     """Return whether the mandate is current and still has the expiry date warned about.
 
     `key` is `<representative id>:<date>:<first or last>`.

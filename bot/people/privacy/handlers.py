@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from bot.people import callbacks
 from bot.people.privacy import views
 from bot.people.privacy.rules import Consent
-from bot.people.privacy.services import erase
-from bot.people.staff.rules import check_may_leave
-from bot.reports.html_page import Chapter, page
+from bot.people.privacy.services import erase_person
+from bot.people.staff.rules import check_not_last_organiser
+from bot.reports.html_page import PageSection, render_html_page
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Command, Feature, PersonalData, Route, always_send
 from bot.ui.permissions import Permission, Role
@@ -17,17 +17,19 @@ from bot.ui.request import Request
 from bot.ui.screen import Markup, Screen, Text, TextFile
 
 
-def show_what_is_kept(request: Request, _trigger: Callback | Command) -> Screen:
+def export_my_data(request: Request, _trigger: Callback | Command) -> Screen:
     """Show the user's consents and attach an HTML file with all data stored about them."""
     consents = request.store.people.list_consents(request.actor.id)
-    return views.what_is_kept(consents, TextFile("my-data.html", _everything(request, consents)))
+    return views.data_export_screen(
+        consents, TextFile("my-data.html", _render_personal_data_html(request, consents))
+    )
 
 
-def ask_to_forget(_request: Request, _trigger: Callback | Command) -> Screen:
-    return views.sure_to_forget()
+def ask_to_erase_my_data(_request: Request, _trigger: Callback | Command) -> Screen:
+    return views.confirm_erasure_screen()
 
 
-def forget(request: Request, _callback: callbacks.Forget) -> Screen:
+def erase_my_data(request: Request, _callback: callbacks.EraseMyData) -> Screen:
     """Withdraw the user's consent and erase their personal data.
 
     Recent applications and inquiries still count against the daily limits, by address hash.
@@ -37,48 +39,56 @@ def forget(request: Request, _callback: callbacks.Forget) -> Screen:
     """
     store, actor = request.store, request.actor
     if Role.ORGANISER in actor.roles:
-        check_may_leave(store.organisers.list_all(), actor.id)
-    for application in store.applications.list_of(actor.id):
+        check_not_last_organiser(store.organisers.list_all(), actor.id)
+    for application in store.applications.list_for_person(actor.id):
         request.refresh_live_cards(
-            callbacks.Open(application.id)
+            callbacks.ReviewApplication(application.id)
         )  # removes the name from the organisers' cards
-    sender = request.app.hash_address(actor.address.value)
-    store.applications.keep_count(actor.id, sender, request.now)
-    store.questions.keep_count(actor.id, sender, request.now)
-    erase(request, actor.id, actor.ref)
-    request.receipts.clear()
-    return views.forgotten(request.language)
+    sender_hash = request.app.hash_address(actor.address.value)
+    store.applications.preserve_rate_limit(actor.id, sender_hash, request.now)
+    store.inquiries.save_erased_counts(actor.id, sender_hash, request.now)
+    erase_person(request, actor.id, actor.ref)
+    request.receipt_ids.clear()
+    return views.data_erased_screen(request.language)
 
 
-def _everything(request: Request, consents: Sequence[Consent]) -> str:
+def _render_personal_data_html(request: Request, consents: Sequence[Consent]) -> str:
     person = request.store.people.get(request.actor.id)
     identities = request.store.people.list_identities(person.id)
-    sent = request.store.deliveries.list_texts_to(person.id)
-    kept = [
-        views.person(person, identities, request.actor.roles, consents),
-        *(keeps(request) for keeps in request.app.features.personal_data),
+    sent = request.store.deliveries.list_sent_texts(person.id)
+    sections = [
+        views.profile_personal_data(person, identities, request.actor.roles, consents),
+        *(provider(request) for provider in request.app.features.personal_data),
         PersonalData(
-            "kept-messages", [Text.of("kept-message", at=at, text=Markup(t)) for at, t in sent]
+            "kept-messages",
+            [Text.of("kept-message", at=at, text=Markup(body)) for at, body in sent],
         ),
-        views.to_check(consents),
+        views.consent_hashes_personal_data(consents),
     ]
-    texts, language = request.app.renderer.texts, request.language
+    texts, language = request.app.renderer.translator, request.language
     chapters = [
-        Chapter(
-            texts.plain(Text(each.key), language),
-            tuple(texts.say(paragraph, language) for paragraph in each.paragraphs),
+        PageSection(
+            texts.to_plain_text(Text(section.heading_key), language),
+            tuple(texts.to_html(paragraph, language) for paragraph in section.paragraphs),
         )
-        for each in kept
+        for section in sections
     ]
-    return page(texts.plain(Text("kept"), language), chapters, language=language)
+    return render_html_page(
+        texts.to_plain_text(Text("kept"), language), chapters, language=language
+    )
 
 
 FEATURE = Feature(
     routes=(
-        Route("mydata", show_what_is_kept, Permission.USE_OWN_DATA),
-        Route("forget", ask_to_forget, Permission.USE_OWN_DATA),
-        Route(callbacks.AskToForget, ask_to_forget, Permission.USE_OWN_DATA),
-        Route(callbacks.Forget, forget, Permission.USE_OWN_DATA, refresh=ask_to_forget),
+        Route("mydata", export_my_data, Permission.USE_OWN_DATA),
+        Route("forget", ask_to_erase_my_data, Permission.USE_OWN_DATA),
+        Route(callbacks.AskToEraseMyData, ask_to_erase_my_data, Permission.USE_OWN_DATA),
+        Route(
+            callbacks.EraseMyData,
+            erase_my_data,
+            Permission.USE_OWN_DATA,
+            refresh=ask_to_erase_my_data,
+        ),
     ),
     before_send={"nobody left": always_send},
 )

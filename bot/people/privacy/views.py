@@ -6,54 +6,57 @@ from collections.abc import Collection, Sequence
 
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.privacy.rules import Consent, Identity, Person
+from bot.people.accounts.rules import Identity, Person
+from bot.people.privacy.rules import Consent
 from bot.ui.feature import PersonalData
 from bot.ui.permissions import Role
 from bot.ui.screen import Button, Screen, Text, TextFile, screen
 
 
-def what_is_kept(consents: Sequence[Consent], paper: TextFile) -> Screen:
-    text = Text.of("mydata", consents=tuple(map(_agreed, consents)))
-    erase = Button(Text("mydata-forget"), callbacks.AskToForget())
-    return Screen((text,), ((erase,), (menu_button(),)), file=paper)
+def data_export_screen(consents: Sequence[Consent], export_file: TextFile) -> Screen:
+    text = Text.of("mydata", consents=tuple(map(_consent_line, consents)))
+    erase = Button(Text("mydata-forget"), callbacks.AskToEraseMyData())
+    return Screen((text,), ((erase,), (menu_button(),)), file=export_file)
 
 
-def person(
-    known: Person,
+def profile_personal_data(
+    person: Person,
     identities: Sequence[Identity],
     roles: Collection[Role],
     consents: Sequence[Consent],
 ) -> PersonalData:
     """Build the /mydata section with name, addresses, language, roles and consents."""
-    acting = sorted(set(roles) - {Role.PERSON, Role.APPLICANT})
-    held = tuple(Text.of("kept-role", role=Text(f"role-{role}")) for role in acting)
+    cluster_roles = sorted(set(roles) - {Role.PERSON, Role.APPLICANT})
+    role_lines = tuple(Text.of("kept-role", role=Text(f"role-{role}")) for role in cluster_roles)
     lines = (
-        Text.of("kept-name", name=known.name),
-        *(Text.of(f"kept-{each.channel}", address=each.address) for each in identities),
-        Text.of("kept-language", language=Text(f"language-{known.language}")),
-        *held,
+        Text.of("kept-name", name=person.name),
+        *(Text.of(f"kept-{identity.channel}", address=identity.address) for identity in identities),
+        Text.of("kept-language", language=Text(f"language-{person.language}")),
+        *role_lines,
     )
-    return PersonalData("kept-person", [Text.of("lines", lines=lines), *map(_agreed, consents)])
+    return PersonalData(
+        "kept-person", [Text.of("lines", lines=lines), *map(_consent_line, consents)]
+    )
 
 
-def _agreed(consent: Consent) -> Text:
-    by = Text(f"kept-by-{consent.channel}")
-    return Text.of("kept-consent", version=consent.version, at=consent.agreed_at, by=by)
+def _consent_line(consent: Consent) -> Text:
+    channel = Text(f"kept-by-{consent.channel}")
+    return Text.of("kept-consent", version=consent.version, at=consent.agreed_at, by=channel)
 
 
-def to_check(consents: Sequence[Consent]) -> PersonalData:
+def consent_hashes_personal_data(consents: Sequence[Consent]) -> PersonalData:
     """Build the /mydata section with the SHA-256 of each accepted consent text."""
     return PersonalData(
-        "kept-check", [Text.of("kept-checksum", sha256=one.sha256) for one in consents]
+        "kept-check", [Text.of("kept-checksum", sha256=consent.sha256) for consent in consents]
     )
 
 
-def sure_to_forget() -> Screen:
+def confirm_erasure_screen() -> Screen:
     return screen(
         Text("forget-sure"),
-        buttons=[[Button(Text("forget-yes"), callbacks.Forget())], [menu_button()]],
+        buttons=[[Button(Text("forget-yes"), callbacks.EraseMyData())], [menu_button()]],
     )
 
 
-def forgotten(language: str) -> Screen:
+def data_erased_screen(language: str) -> Screen:
     return Screen((Text("forget-done"),), language=language)

@@ -4,24 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from bot.people.organisations.rules import Detail
-from bot.ui.forms.questions import one_question
-from bot.ui.parsing.contacts import email, phone
-from bot.ui.parsing.text import line, name, paragraph
+from bot.people.organisations.rules import RepresentativeField
+from bot.ui.forms.questions import single_question_form
+from bot.ui.parsing.contacts import parse_email, parse_phone
+from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser
 
-_PARSERS: Mapping[Detail, Callable[[str], str]] = {
-    Detail.POSITION: name(100),
-    Detail.PHONE: phone,
-    Detail.EMAIL: email,
-    Detail.NAME: name(100),
+_PARSERS: Mapping[RepresentativeField, Callable[[str], str]] = {
+    RepresentativeField.POSITION: name_parser(100),
+    RepresentativeField.PHONE: parse_phone,
+    RepresentativeField.EMAIL: parse_email,
+    RepresentativeField.NAME: name_parser(100),
 }
 
 
-DETAIL = one_question("own_detail", line(300))
+PERSONAL_DETAIL_FORM = single_question_form("own_detail", line_parser(300))
 
-REASON = one_question("mandate_end", paragraph(500), is_final=True)
+END_MANDATE_FORM = single_question_form("mandate_end", paragraph_parser(500), is_irreversible=True)
 
 
-def read(detail: Detail, text: str) -> str:
+def parse_personal_detail(detail: RepresentativeField, text: str) -> str:
     """Return a normalised name, position, phone or email; raise Refusal if invalid."""
     return _PARSERS[detail](text)

@@ -5,20 +5,28 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.people import callbacks
-from bot.people.organisations.handlers import colleague_of, open_mine, open_representatives
+from bot.people.organisations.handlers import show_my_organisation, show_representatives
 from bot.people.organisations.rules import (
-    Detail,
-    Line,
+    FieldRef,
     Organisation,
     Representative,
-    check_may_hand_over,
+    RepresentativeField,
+    check_can_hand_over,
 )
-from bot.people.organisations.services import pass_vote_on
-from bot.people.organisations.views import heading, sure_to_hand_over, vote_handed_over
-from bot.people.powers_of_attorney.views import state_button
+from bot.people.organisations.services import get_handover_target, reassign_vacant_vote
+from bot.people.organisations.views import (
+    confirm_handover_screen,
+    field_heading,
+    vote_handed_over_notice,
+)
+from bot.people.powers_of_attorney.views import claim_authority_button
 from bot.people.representatives import rules, views
-from bot.people.representatives.forms import DETAIL, REASON, read
-from bot.people.representatives.rules import EndedMandate, Handover, may_change
+from bot.people.representatives.forms import (
+    END_MANDATE_FORM,
+    PERSONAL_DETAIL_FORM,
+    parse_personal_detail,
+)
+from bot.people.representatives.rules import EndedMandate, Handover, can_change_mandate
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
@@ -27,89 +35,110 @@ from bot.ui.permissions import Permission, Role
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Screen, Text
 
-OnOffer = callbacks.OpenOffer | callbacks.TakeVote | callbacks.DeclineVote | callbacks.TakeOfferBack
+HandoverCallback = (
+    callbacks.ShowHandover
+    | callbacks.AcceptHandover
+    | callbacks.DeclineHandover
+    | callbacks.WithdrawHandover
+)
 
 
-def correct_details(request: Request, callback: callbacks.CorrectDetails) -> Screen:
+def choose_personal_detail(request: Request, callback: callbacks.ChoosePersonalDetail) -> Screen:
     """Ask which of a representative's details to edit, among those the user may edit."""
-    return views.details_of(*_to_correct(request, callback.representative_id))
+    return views.choose_detail_screen(
+        *_get_holder_and_editable_details(request, callback.representative_id)
+    )
 
 
-def correct_detail(request: Request, callback: callbacks.CorrectDetail) -> Screen:
+def start_editing_detail(request: Request, callback: callbacks.EditPersonalDetail) -> Screen:
     """Open the form for one of a representative's details, showing its current value."""
-    holder = _to_say(request, callback.representative_id, callback.detail)
-    written = views.written(callback.detail, holder)
-    now = request.app.renderer.texts.plain(written, request.language)
-    given = {"text": now} if now else None
-    asked = open_form(request, DETAIL, subject=Line(holder.id, callback.detail).number, given=given)
-    return replace(asked, paragraphs=(heading(callback.detail), *asked.paragraphs))
+    holder = _get_holder_for_edit(request, callback.representative_id, callback.detail)
+    current_text = views.detail_value_text(callback.detail, holder)
+    current_value = request.app.renderer.translator.to_plain_text(current_text, request.language)
+    draft_values = {"text": current_value} if current_value else None
+    question = open_form(
+        request,
+        PERSONAL_DETAIL_FORM,
+        subject_id=FieldRef(holder.id, callback.detail).subject,
+        initial=draft_values,
+    )
+    return replace(question, paragraphs=(field_heading(callback.detail), *question.paragraphs))
 
 
-def check_detail(_request: Request, draft: Draft, text: str) -> None:
+def check_personal_detail(_request: Request, draft: Draft, text: str) -> None:
     """Raise Refusal if the text is not valid for the detail that the draft edits."""
-    read(Detail(Line.of_number(draft.subject).of), text)
+    parse_personal_detail(RepresentativeField(FieldRef.from_subject(draft.subject).field), text)
 
 
-def submit_detail(request: Request, draft: Draft) -> Screen:
+def submit_personal_detail(request: Request, draft: Draft) -> Screen:
     """Save a representative's name, position, phone or email, without any approval.
 
     An edit by someone else is journalled, and the representative is notified.
     """
-    line = Line.of_number(draft.subject)
-    detail = Detail(line.of)
-    holder, value = _to_say(request, line.id, detail), read(detail, draft.answers["text"])
-    if detail is Detail.NAME:
+    target = FieldRef.from_subject(draft.subject)
+    detail = RepresentativeField(target.field)
+    holder, value = (
+        _get_holder_for_edit(request, target.owner_id, detail),
+        parse_personal_detail(detail, draft.answers["text"]),
+    )
+    if detail is RepresentativeField.NAME:
         request.store.people.rename(holder.person_id, value)
     else:
-        request.store.amendments.correct_details(holder, {str(detail): value})
+        request.store.amendments.update_representative_details(holder, {str(detail): value})
     is_own = holder.person_id == request.actor.id
     if not is_own:
-        _tell(request, holder, detail, value)
-    shown = show_mandate(request, holder.id)
-    return replace(shown, paragraphs=(views.done(is_own=is_own), *shown.paragraphs))
+        _report_detail_edit(request, holder, detail, value)
+    card = show_representative_by_id(request, holder.id)
+    return replace(card, paragraphs=(views.detail_saved_text(is_own=is_own), *card.paragraphs))
 
 
-def _tell(request: Request, holder: Representative, detail: Detail, value: str) -> None:
+def _report_detail_edit(
+    request: Request, holder: Representative, detail: RepresentativeField, value: str
+) -> None:
     """Journal an organiser's edit and notify the person, if they have an account."""
-    where = holder.organisation_id
-    link = request.audit("details corrected", organisation=where, person=holder.ref)
+    organisation_id = holder.organisation_id
+    entry_hash = request.audit("details corrected", organisation=organisation_id, person=holder.ref)
     if request.store.people.list_identities(holder.person_id):
-        said = views.corrected_by_organiser(holder, detail, value)
-        request.notify(holder, said, kind="details corrected", key=link)
+        notice = views.detail_edited_notice(holder, detail, value)
+        request.notify(holder, notice, kind="details corrected", key=entry_hash)
 
 
-def show_person(request: Request, number: int) -> Screen:
+def show_representative_after_edit(request: Request, draft_subject: int) -> Screen:
     """Show the representative whose id is packed in the detail form's `draft_subject`."""
-    return show_mandate(request, Line.of_number(number).id)
+    return show_representative_by_id(request, FieldRef.from_subject(draft_subject).owner_id)
 
 
-def _allows(request: Request, number: int) -> None:
-    line = Line.of_number(number)
-    _to_say(request, line.id, Detail(line.of))
+def _check_detail_form_allowed(request: Request, draft_subject: int) -> None:
+    target = FieldRef.from_subject(draft_subject)
+    _get_holder_for_edit(request, target.owner_id, RepresentativeField(target.field))
 
 
-def _to_say(request: Request, representative_id: int, detail: Detail) -> Representative:
-    holder, details = _to_correct(request, representative_id)
-    rules.check_may_say(detail, details)
+def _get_holder_for_edit(
+    request: Request, representative_id: int, detail: RepresentativeField
+) -> Representative:
+    holder, details = _get_holder_and_editable_details(request, representative_id)
+    rules.check_detail_editable(detail, details)
     return holder
 
 
-def _to_correct(
+def _get_holder_and_editable_details(
     request: Request, representative_id: int
-) -> tuple[Representative, tuple[Detail, ...]]:
+) -> tuple[Representative, tuple[RepresentativeField, ...]]:
     holder = request.store.mandates.get_holder(representative_id)
-    team = request.store.organisations.list_representatives(holder.organisation_id)
+    representatives = request.store.organisations.list_representatives(holder.organisation_id)
     is_organiser = Role.ORGANISER in request.actor.roles
-    return holder, rules.details_for(team, holder, request.actor.id, is_organiser=is_organiser)
+    return holder, rules.get_editable_details(
+        representatives, holder, request.actor.id, is_organiser=is_organiser
+    )
 
 
-def open_mandate(
-    request: Request, callback: callbacks.OpenMandate | callbacks.EndMandate
+def show_representative(
+    request: Request, callback: callbacks.ShowMandate | callbacks.StartEndingMandate
 ) -> Screen:
-    return show_mandate(request, callback.representative_id)
+    return show_representative_by_id(request, callback.representative_id)
 
 
-def show_mandate(request: Request, representative_id: int) -> Screen:
+def show_representative_by_id(request: Request, representative_id: int) -> Screen:
     """Show a representative's card with the actions available to the user.
 
     Raises:
@@ -119,56 +148,75 @@ def show_mandate(request: Request, representative_id: int) -> Screen:
     organisations = request.store.organisations
     holder = request.store.mandates.get_holder(representative_id)
     organisation = organisations.get(holder.organisation_id)
-    own = next((r for r in _team(request, holder) if r.person_id == request.actor.id), None)
-    if own is None and not _is_organiser(request):
+    viewer = next(
+        (
+            colleague
+            for colleague in _list_representatives(request, holder)
+            if colleague.person_id == request.actor.id
+        ),
+        None,
+    )
+    if viewer is None and not _is_organiser(request):
         raise Refusal("mandate-not-yours")
-    return views.mandate(
+    return views.representative_screen(
         organisation,
         holder,
-        [o for o in organisations.list_of(holder.person_id) if o != organisation],
+        [
+            other
+            for other in organisations.list_for_person(holder.person_id)
+            if other != organisation
+        ],
         today=request.today,
-        is_colleague=own is not None,
-        verifier=request.store.powers.find_verifier(holder.id),
-        acts=_own_acts(holder) if own == holder else _acts(request, organisation, holder, own),
+        is_colleague=viewer is not None,
+        verifier_name=request.store.authority_claims.find_verifier_name(holder.id),
+        action_rows=_own_mandate_buttons(holder)
+        if viewer == holder
+        else _other_mandate_buttons(request, organisation, holder, viewer),
     )
 
 
-def _own_acts(own: Representative) -> list[list[Button]]:
+def _own_mandate_buttons(viewer: Representative) -> list[list[Button]]:
     return [
-        [views.details_button(own.id)],
-        [state_button(own.organisation_id, own.authority.basis)],
+        [views.edit_own_details_button(viewer.id)],
+        [claim_authority_button(viewer.organisation_id, viewer.authority.basis)],
     ]
 
 
-def _acts(
+def _other_mandate_buttons(
     request: Request,
     organisation: Organisation,
     holder: Representative,
-    own: Representative | None,
+    viewer: Representative | None,
 ) -> list[list[Button]]:
-    may_change = _may_change(request, holder)
-    power = request.store.powers.find_open(holder.id) if may_change else None
-    check = [Button(Text("desk-power-open"), callbacks.OpenPower(power.id))] if power else []
-    has_vote = organisation.votes and own is not None and own.is_voting
+    can_change = _can_actor_change_mandate(request, holder)
+    claim = request.store.authority_claims.find_pending(holder.id) if can_change else None
+    review = (
+        [Button(Text("desk-power-open"), callbacks.ShowAuthorityClaim(claim.id))] if claim else []
+    )
+    has_vote = organisation.votes and viewer is not None and viewer.is_voting
     hand_over = [views.hand_over_button(holder)] if has_vote else []
-    correct = [views.their_details_button(holder.id)] if own is None else []
-    return [check, hand_over, correct, [views.end_button(holder)] if may_change else []]
+    edit = [views.edit_details_button(holder.id)] if viewer is None else []
+    return [review, hand_over, edit, [views.end_mandate_button(holder)] if can_change else []]
 
 
-def ask_why(request: Request, callback: callbacks.EndMandate) -> Screen:
+def start_ending_mandate(request: Request, callback: callbacks.StartEndingMandate) -> Screen:
     """Open the form that asks for the reason for ending a mandate."""
-    holder = _to_end(request, callback.representative_id)
+    holder = _get_endable_mandate(request, callback.representative_id)
     organisation = request.store.organisations.get(holder.organisation_id)
-    asked = open_form(request, REASON, subject=holder.id)
-    return replace(asked, paragraphs=(views.whose(organisation, holder), *asked.paragraphs))
+    question = open_form(request, END_MANDATE_FORM, subject_id=holder.id)
+    return replace(
+        question, paragraphs=(views.end_mandate_heading(organisation, holder), *question.paragraphs)
+    )
 
 
-def warn_of_end(request: Request, draft: Draft) -> Text:
+def describe_mandate_end(request: Request, draft: Draft) -> Text:
     """Return the form's warning: whose mandate ends, why, and who acts or votes after."""
     holder = request.store.mandates.get_holder(draft.subject)
     organisation = request.store.organisations.get(holder.organisation_id)
-    left = [one for one in _team(request, holder) if one != holder]
-    return views.sure_to_end(organisation, holder, left, reason=draft.answers["text"])
+    remaining = [
+        colleague for colleague in _list_representatives(request, holder) if colleague != holder
+    ]
+    return views.end_mandate_warning(organisation, holder, remaining, reason=draft.answers["text"])
 
 
 def end_mandate(request: Request, draft: Draft) -> Screen:
@@ -177,81 +225,96 @@ def end_mandate(request: Request, draft: Draft) -> Screen:
     The holder, their colleagues and the organisers are notified of the reason.
     """
     mandates, reason = request.store.mandates, draft.answers["text"]
-    holder = _to_end(request, draft.subject)
-    number = mandates.end(holder, by=request.actor.id, reason=reason, now=request.now)
-    link = request.audit("mandate ended", organisation=holder.organisation_id, person=holder.ref)
+    holder = _get_endable_mandate(request, draft.subject)
+    ended_mandate_id = mandates.end(
+        holder, ended_by=request.actor.id, reason=reason, now=request.now
+    )
+    entry_hash = request.audit(
+        "mandate ended", organisation=holder.organisation_id, person=holder.ref
+    )
     organisation = request.store.organisations.get(holder.organisation_id)
-    pass_vote_on(request, organisation, link)
-    _tell_of_end(request, organisation, mandates.get(number), link)
-    return views.ended(organisation, mandates.get(number), may_give_back=True)
+    reassign_vacant_vote(request, organisation, entry_hash)
+    _notify_mandate_ended(request, organisation, mandates.get_ended(ended_mandate_id), entry_hash)
+    return views.mandate_ended_notice(
+        organisation, mandates.get_ended(ended_mandate_id), can_restore=True
+    )
 
 
-def _tell_of_end(
-    request: Request, organisation: Organisation, ended: EndedMandate, link: str
+def _notify_mandate_ended(
+    request: Request, organisation: Organisation, ended: EndedMandate, entry_hash: str
 ) -> None:
     """Notify all concerned. Organisers and the voting representative get an undo button."""
-    team, person = _team(request, ended), ended.person_id
-    undoers: list[Recipient] = [
-        *(r for r in team if r.is_voting),
+    representatives, person_id = _list_representatives(request, ended), ended.person_id
+    restorers: list[Recipient] = [
+        *(colleague for colleague in representatives if colleague.is_voting),
         *request.store.organisers.list_all(),
     ]
-    for people, may_give_back in ((undoers, True), (team, False)):
+    for people, can_restore in ((restorers, True), (representatives, False)):
         request.notify_all(
-            [one for one in people if one.person_id != person],
-            views.ended(organisation, ended, may_give_back=may_give_back),
+            [recipient for recipient in people if recipient.person_id != person_id],
+            views.mandate_ended_notice(organisation, ended, can_restore=can_restore),
             kind="mandate ended",
-            key=link,
-            mentions_id=person,
+            key=entry_hash,
+            mentions_id=person_id,
             exclude_id=request.actor.id,
         )
-    said = views.your_mandate_ended(organisation, ended)
-    request.notify(ended, said, kind="mandate ended", key=link)
+    notice = views.own_mandate_ended_notice(organisation, ended)
+    request.notify(ended, notice, kind="mandate ended", key=entry_hash)
 
 
-def open_ended(request: Request, callback: callbacks.GiveBack) -> Screen:
+def show_ended_mandate(request: Request, callback: callbacks.RestoreMandate) -> Screen:
     """Show why a mandate ended, or that it was restored, to organisers and colleagues."""
-    ended = request.store.mandates.get(callback.ended_id)
-    is_colleague = any(r.person_id == request.actor.id for r in _team(request, ended))
+    ended = request.store.mandates.get_ended(callback.ended_mandate_id)
+    is_colleague = any(
+        colleague.person_id == request.actor.id
+        for colleague in _list_representatives(request, ended)
+    )
     if not is_colleague and not _is_organiser(request):
         raise Refusal("mandate-not-yours")
     organisation = request.store.organisations.get(ended.organisation_id)
     if ended.given_back_at is not None:
-        return views.given_back(organisation, ended)
-    return views.ended(organisation, ended, may_give_back=_may_change(request, ended))
+        return views.mandate_restored_notice(organisation, ended)
+    return views.mandate_ended_notice(
+        organisation, ended, can_restore=_can_actor_change_mandate(request, ended)
+    )
 
 
-def give_back(request: Request, callback: callbacks.GiveBack) -> Screen:
+def restore_mandate(request: Request, callback: callbacks.RestoreMandate) -> Screen:
     """Restore an ended mandate and any vote it had; notify colleagues and organisers."""
-    ended = request.store.mandates.get(callback.ended_id)
-    _check_may_change(request, ended)
-    if not request.store.mandates.give_back(ended, by=request.actor.id, now=request.now):
+    ended = request.store.mandates.get_ended(callback.ended_mandate_id)
+    _check_can_change_mandate(request, ended)
+    if not request.store.mandates.restore(ended, restored_by=request.actor.id, now=request.now):
         raise Refusal("mandate-not-ended")
     organisation = request.store.organisations.get(ended.organisation_id)
-    link = request.audit("mandate given back", organisation=organisation.id, mandate=ended.id)
-    said, person = views.given_back(organisation, ended), ended.person_id
+    entry_hash = request.audit("mandate given back", organisation=organisation.id, mandate=ended.id)
+    notice, person_id = views.mandate_restored_notice(organisation, ended), ended.person_id
     request.notify_representatives_and_organisers(
-        organisation.id, said, kind="mandate back", key=link, mentions_id=person
+        organisation.id, notice, kind="mandate back", key=entry_hash, mentions_id=person_id
     )
-    return said
+    return notice
 
 
-def _to_end(request: Request, representative_id: int) -> Representative:
+def _get_endable_mandate(request: Request, representative_id: int) -> Representative:
     holder = request.store.mandates.get_holder(representative_id)
-    _check_may_change(request, holder)
+    _check_can_change_mandate(request, holder)
     return holder
 
 
-def _check_may_change(request: Request, mandate: Representative | EndedMandate) -> None:
-    if not _may_change(request, mandate):
+def _check_can_change_mandate(request: Request, mandate: Representative | EndedMandate) -> None:
+    if not _can_actor_change_mandate(request, mandate):
         raise Refusal("mandate-not-yours")
 
 
-def _may_change(request: Request, mandate: Representative | EndedMandate) -> bool:
-    team, actor = _team(request, mandate), request.actor.id
-    return may_change(team, mandate.person_id, actor, is_organiser=_is_organiser(request))
+def _can_actor_change_mandate(request: Request, mandate: Representative | EndedMandate) -> bool:
+    representatives, actor_id = _list_representatives(request, mandate), request.actor.id
+    return can_change_mandate(
+        representatives, mandate.person_id, actor_id, is_organiser=_is_organiser(request)
+    )
 
 
-def _team(request: Request, mandate: Representative | EndedMandate) -> list[Representative]:
+def _list_representatives(
+    request: Request, mandate: Representative | EndedMandate
+) -> list[Representative]:
     return request.store.organisations.list_representatives(mandate.organisation_id)
 
 
@@ -259,20 +322,20 @@ def _is_organiser(request: Request) -> bool:
     return Role.ORGANISER in request.actor.roles
 
 
-def list_own(request: Request) -> PersonalData:
-    ended = request.store.mandates.list_ended_of(request.actor.id)
-    return PersonalData("kept-mandates", [Text("kept-mandate", each) for each in ended])
+def ended_mandates_personal_data(request: Request) -> PersonalData:
+    ended = request.store.mandates.list_personal_data(request.actor.id)
+    return PersonalData("kept-mandates", [Text("kept-mandate", mandate) for mandate in ended])
 
 
-def ask_to_hand_over(request: Request, callback: callbacks.AskToHandOver) -> Screen:
+def ask_to_hand_over(request: Request, callback: callbacks.AskToHandOverVote) -> Screen:
     """Ask to confirm offering the vote to a colleague, or show the pending offer if any."""
-    organisation, colleague = colleague_of(request, callback)
-    if handover := request.store.handovers.find_open(organisation.id):
-        return views.offered(organisation, handover)
-    return sure_to_hand_over(organisation, colleague)
+    organisation, colleague = get_handover_target(request, callback)
+    if handover := request.store.handovers.find_pending(organisation.id):
+        return views.outgoing_handover_screen(organisation, handover)
+    return confirm_handover_screen(organisation, colleague)
 
 
-def offer(request: Request, callback: callbacks.HandOver) -> Screen:
+def offer_handover(request: Request, callback: callbacks.HandOverVote) -> Screen:
     """Offer the organisation's vote to a colleague and notify them.
 
     The vote does not move until they accept.
@@ -280,129 +343,173 @@ def offer(request: Request, callback: callbacks.HandOver) -> Screen:
     Raises:
         Refusal: If another offer is pending.
     """
-    organisation, colleague = colleague_of(request, callback)
-    number = request.store.handovers.offer(organisation.id, colleague.id, request.now)
-    if number is None:
+    organisation, colleague = get_handover_target(request, callback)
+    handover_id = request.store.handovers.add(organisation.id, colleague.id, request.now)
+    if handover_id is None:
         raise Refusal("handover-one-waits")
-    handover = request.store.handovers.get(number)
+    handover = request.store.handovers.get(handover_id)
     request.audit("vote offered", organisation=organisation.id, to=colleague.ref)
-    asked, about = views.asks(organisation, handover), str(number)
-    request.notify(colleague, asked, kind="vote offered", key=about, mentions_id=request.actor.id)
-    return request.give_receipt(views.offered(organisation, handover), key=f"handover:{number}")
+    notice, key = views.incoming_handover_screen(organisation, handover), str(handover_id)
+    request.notify(colleague, notice, kind="vote offered", key=key, mentions_id=request.actor.id)
+    return request.queue_receipt(
+        views.outgoing_handover_screen(organisation, handover), key=f"handover:{handover_id}"
+    )
 
 
-def open_offer(request: Request, callback: OnOffer) -> Screen:
+def show_handover(request: Request, callback: HandoverCallback) -> Screen:
     """Show a pending handover to either party; otherwise show the user's organisation."""
     handover = request.store.handovers.get(callback.handover_id)
     organisation = request.store.organisations.get(handover.organisation_id)
-    if handover.settled_at is None and handover.from_person == request.actor.id:
-        return views.offered(organisation, handover)
-    if handover.settled_at is None and handover.to_person == request.actor.id:
-        return views.asks(organisation, handover)
-    return open_mine(request, callbacks.OpenMine())
+    if handover.settled_at is None and handover.from_person_id == request.actor.id:
+        return views.outgoing_handover_screen(organisation, handover)
+    if handover.settled_at is None and handover.to_person_id == request.actor.id:
+        return views.incoming_handover_screen(organisation, handover)
+    return show_my_organisation(request, callbacks.ShowMyOrganisation())
 
 
-def take(request: Request, callback: callbacks.TakeVote) -> Screen:
+def accept_handover(request: Request, callback: callbacks.AcceptHandover) -> Screen:
     """Make the user the voting representative, journal it and notify their colleagues."""
     handover, organisations = (
         request.store.handovers.get(callback.handover_id),
         request.store.organisations,
     )
-    rules.check_may_take(handover, request.actor.id)
-    where, giver = handover.organisation_id, handover.from_person
-    team = organisations.list_representatives(where)
-    taker = check_may_hand_over(team, from_person=giver, to=handover.to_id)
-    request.store.handovers.settle(handover.id, is_accepted=True, now=request.now)
-    organisations.hand_over_vote(where, from_person=giver, to=taker.id)
-    moved = {"from": request.store.people.get(giver).ref, "to": request.actor.ref}
-    link = request.audit("vote handed over", organisation=where, **moved)
-    said = vote_handed_over(organisations.get(where), taker)
-    but = request.actor.id
+    rules.check_can_answer_handover(handover, request.actor.id)
+    organisation_id, from_person_id = handover.organisation_id, handover.from_person_id
+    representatives = organisations.list_representatives(organisation_id)
+    new_voter = check_can_hand_over(
+        representatives, from_person_id=from_person_id, to_representative_id=handover.to_id
+    )
+    request.store.handovers.close(handover.id, is_accepted=True, now=request.now)
+    organisations.hand_over_vote(
+        organisation_id, from_person_id=from_person_id, to_representative_id=new_voter.id
+    )
+    parties = {"from": request.store.people.get(from_person_id).ref, "to": request.actor.ref}
+    entry_hash = request.audit("vote handed over", organisation=organisation_id, **parties)
+    notice = vote_handed_over_notice(organisations.get(organisation_id), new_voter)
+    actor_id = request.actor.id
     request.notify_all(
-        team, said, kind="vote handed over", key=link, mentions_id=but, exclude_id=but
+        representatives,
+        notice,
+        kind="vote handed over",
+        key=entry_hash,
+        mentions_id=actor_id,
+        exclude_id=actor_id,
     )
-    return request.give_receipt(said, key=link)
+    return request.queue_receipt(notice, key=entry_hash)
 
 
-def decline(request: Request, callback: callbacks.DeclineVote) -> Screen:
+def decline_handover(request: Request, callback: callbacks.DeclineHandover) -> Screen:
     handover = request.store.handovers.get(callback.handover_id)
-    rules.check_may_take(handover, request.actor.id)
-    return _end(request, handover)
+    rules.check_can_answer_handover(handover, request.actor.id)
+    return _close_unaccepted_handover(request, handover)
 
 
-def take_back(request: Request, callback: callbacks.TakeOfferBack) -> Screen:
+def withdraw_handover(request: Request, callback: callbacks.WithdrawHandover) -> Screen:
     handover = request.store.handovers.get(callback.handover_id)
-    rules.check_may_take_back(handover, request.actor.id)
-    return _end(request, handover)
+    rules.check_can_withdraw_handover(handover, request.actor.id)
+    return _close_unaccepted_handover(request, handover)
 
 
-def _end(request: Request, handover: Handover) -> Screen:
+def _close_unaccepted_handover(request: Request, handover: Handover) -> Screen:
     """Close the offer without moving the vote, and notify the other party."""
-    request.store.handovers.settle(handover.id, is_accepted=False, now=request.now)
+    request.store.handovers.close(handover.id, is_accepted=False, now=request.now)
     organisation = request.store.organisations.get(handover.organisation_id)
-    is_giver = handover.from_person == request.actor.id
-    said = (views.taken_back if is_giver else views.declined)(organisation, handover)
-    other = request.store.people.get(handover.to_person if is_giver else handover.from_person)
-    request.notify(
-        other, said, kind="vote stays", key=str(handover.id), mentions_id=request.actor.id
+    is_withdrawal = handover.from_person_id == request.actor.id
+    notice = (views.handover_withdrawn_notice if is_withdrawal else views.handover_declined_notice)(
+        organisation, handover
     )
-    return said
+    other_party = request.store.people.get(
+        handover.to_person_id if is_withdrawal else handover.from_person_id
+    )
+    request.notify(
+        other_party, notice, kind="vote stays", key=str(handover.id), mentions_id=request.actor.id
+    )
+    return notice
 
 
-def list_offered(request: Request) -> list[Task]:
+def list_handover_tasks(request: Request) -> list[Task]:
     """Return a task for each pending offer of an organisation's vote to the user."""
-    mine = request.store.organisations.list_of(request.actor.id)
-    found = [(each, request.store.handovers.find_open(each.id)) for each in mine]
-    return [views.waits(o, h) for o, h in found if h and h.to_person == request.actor.id]
+    own_organisations = request.store.organisations.list_for_person(request.actor.id)
+    offers = [
+        (organisation, request.store.handovers.find_pending(organisation.id))
+        for organisation in own_organisations
+    ]
+    return [
+        views.handover_task(organisation, handover)
+        for organisation, handover in offers
+        if handover and handover.to_person_id == request.actor.id
+    ]
 
 
-def is_offered(context: Context, _person_id: int, key: str) -> bool:
+def is_handover_pending(context: Context, _person_id: int, key: str) -> bool:
     handover = context.store.handovers.get(id_from_key(key))
-    return context.store.handovers.find_open(handover.organisation_id) == handover
+    return context.store.handovers.find_pending(handover.organisation_id) == handover
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.CorrectDetails, correct_details, Permission.CORRECT_CARDS),
+        Route(callbacks.ChoosePersonalDetail, choose_personal_detail, Permission.EDIT_PROFILES),
         Route(
-            callbacks.CorrectDetail,
-            correct_detail,
-            Permission.CORRECT_CARDS,
-            refresh=correct_details,
+            callbacks.EditPersonalDetail,
+            start_editing_detail,
+            Permission.EDIT_PROFILES,
+            refresh=choose_personal_detail,
         ),
-        Route(callbacks.OpenMandate, open_mandate, Permission.ADMIT_REPRESENTATIVES),
+        Route(callbacks.ShowMandate, show_representative, Permission.ADMIT_REPRESENTATIVES),
         Route(
-            callbacks.EndMandate, ask_why, Permission.ADMIT_REPRESENTATIVES, refresh=open_mandate
+            callbacks.StartEndingMandate,
+            start_ending_mandate,
+            Permission.ADMIT_REPRESENTATIVES,
+            refresh=show_representative,
         ),
-        Route(callbacks.GiveBack, give_back, Permission.ADMIT_REPRESENTATIVES, refresh=open_ended),
         Route(
-            callbacks.AskToHandOver,
+            callbacks.RestoreMandate,
+            restore_mandate,
+            Permission.ADMIT_REPRESENTATIVES,
+            refresh=show_ended_mandate,
+        ),
+        Route(
+            callbacks.AskToHandOverVote,
             ask_to_hand_over,
             Permission.HAND_OVER,
-            refresh=open_representatives,
+            refresh=show_representatives,
         ),
-        Route(callbacks.HandOver, offer, Permission.HAND_OVER, refresh=open_representatives),
-        Route(callbacks.OpenOffer, open_offer, Permission.HAND_OVER),
-        Route(callbacks.TakeVote, take, Permission.HAND_OVER, refresh=open_offer),
-        Route(callbacks.DeclineVote, decline, Permission.HAND_OVER, refresh=open_offer),
-        Route(callbacks.TakeOfferBack, take_back, Permission.HAND_OVER, refresh=open_offer),
+        Route(
+            callbacks.HandOverVote,
+            offer_handover,
+            Permission.HAND_OVER,
+            refresh=show_representatives,
+        ),
+        Route(callbacks.ShowHandover, show_handover, Permission.HAND_OVER),
+        Route(
+            callbacks.AcceptHandover, accept_handover, Permission.HAND_OVER, refresh=show_handover
+        ),
+        Route(
+            callbacks.DeclineHandover, decline_handover, Permission.HAND_OVER, refresh=show_handover
+        ),
+        Route(
+            callbacks.WithdrawHandover,
+            withdraw_handover,
+            Permission.HAND_OVER,
+            refresh=show_handover,
+        ),
     ),
     forms=(
         FormRoute(
-            DETAIL,
-            Permission.CORRECT_CARDS,
-            submit_detail,
-            show_person,
-            checks={"text": check_detail},
-            precondition=_allows,
+            PERSONAL_DETAIL_FORM,
+            Permission.EDIT_PROFILES,
+            submit_personal_detail,
+            show_representative_after_edit,
+            checks={"text": check_personal_detail},
+            precondition=_check_detail_form_allowed,
         ),
         FormRoute(
-            REASON,
+            END_MANDATE_FORM,
             Permission.ADMIT_REPRESENTATIVES,
             end_mandate,
-            show_mandate,
-            warning=warn_of_end,
-            precondition=_to_end,
+            show_representative_by_id,
+            warning=describe_mandate_end,
+            precondition=_get_endable_mandate,
         ),
     ),
     before_send={
@@ -410,9 +517,9 @@ FEATURE = Feature(
         "mandate ended": always_send,
         "mandate back": always_send,
         "organisation entrusted": always_send,
-        "vote offered": is_offered,
+        "vote offered": is_handover_pending,
         "vote stays": always_send,
     },
-    personal_data=(list_own,),
-    tasks=(list_offered,),
+    personal_data=(ended_mandates_personal_data,),
+    tasks=(list_handover_tasks,),
 )

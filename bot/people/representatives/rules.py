@@ -6,16 +6,24 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.people.organisations.rules import Detail, Representative
+from bot.people.organisations.rules import Representative, RepresentativeField
 from bot.refusal import Refusal
 
-OWN = (Detail.POSITION, Detail.PHONE, Detail.EMAIL)
+SELF_EDITABLE_DETAILS = (
+    RepresentativeField.POSITION,
+    RepresentativeField.PHONE,
+    RepresentativeField.EMAIL,
+)
 """People cannot edit their own name, because they were admitted under it."""
 
 
-def details_for(
-    team: Sequence[Representative], holder: Representative, person_id: int, *, is_organiser: bool
-) -> tuple[Detail, ...]:
+def get_editable_details(
+    representatives: Sequence[Representative],
+    holder: Representative,
+    actor_id: int,
+    *,
+    is_organiser: bool,
+) -> tuple[RepresentativeField, ...]:
     """Return which details of `holder` the actor may edit.
 
     People may edit their own, except the name. Organisers may edit all, unless they are among the
@@ -24,14 +32,16 @@ def details_for(
     Raises:
         Refusal: If the actor may edit none.
     """
-    if holder.person_id == person_id:
-        return OWN
-    if is_organiser and all(one.person_id != person_id for one in team):
-        return (Detail.NAME, *OWN)
+    if holder.person_id == actor_id:
+        return SELF_EDITABLE_DETAILS
+    if is_organiser and all(colleague.person_id != actor_id for colleague in representatives):
+        return (RepresentativeField.NAME, *SELF_EDITABLE_DETAILS)
     raise Refusal("amendment-not-you")
 
 
-def check_may_say(detail: Detail, allowed: Collection[Detail]) -> None:
+def check_detail_editable(
+    detail: RepresentativeField, allowed: Collection[RepresentativeField]
+) -> None:
     if detail not in allowed:
         raise Refusal("amendment-not-you")
 
@@ -53,16 +63,22 @@ class EndedMandate:
     """When the mandate was restored, if it was."""
 
 
-def may_change(
-    team: Sequence[Representative], holder: int, person_id: int, *, is_organiser: bool
+def can_change_mandate(
+    representatives: Sequence[Representative],
+    holder_person_id: int,
+    actor_id: int,
+    *,
+    is_organiser: bool,
 ) -> bool:
     """Return whether the actor may end or restore a mandate, which is never their own.
 
     The voting representative may, and so may organisers who do not represent the organisation.
     """
-    own = next((r for r in team if r.person_id == person_id), None)
-    has_power = is_organiser if own is None else own.is_voting
-    return has_power and holder != person_id
+    actor_mandate = next(
+        (colleague for colleague in representatives if colleague.person_id == actor_id), None
+    )
+    is_entitled = is_organiser if actor_mandate is None else actor_mandate.is_voting
+    return is_entitled and holder_person_id != actor_id
 
 
 @dataclass(frozen=True)
@@ -73,29 +89,29 @@ class Handover:
     organisation_id: int
     to_id: int
     """The recipient's representative id."""
-    from_person: int
-    giver: str
-    to_person: int
-    taker: str
+    from_person_id: int
+    from_name: str
+    to_person_id: int
+    to_name: str
     settled_at: datetime | None
     """When the offer was closed; None while it is pending."""
     is_accepted: bool | None
 
 
-def check_is_open(handover: Handover) -> None:
+def check_handover_pending(handover: Handover) -> None:
     if handover.settled_at is not None:
         raise Refusal("handover-over")
 
 
-def check_may_take(handover: Handover, person_id: int) -> None:
+def check_can_answer_handover(handover: Handover, actor_id: int) -> None:
     """Raise Refusal unless the handover is pending and is offered to the actor."""
-    check_is_open(handover)
-    if handover.to_person != person_id:
+    check_handover_pending(handover)
+    if handover.to_person_id != actor_id:
         raise Refusal("handover-not-yours")
 
 
-def check_may_take_back(handover: Handover, person_id: int) -> None:
+def check_can_withdraw_handover(handover: Handover, actor_id: int) -> None:
     """Raise Refusal unless the handover is pending and was offered by the actor."""
-    check_is_open(handover)
-    if handover.from_person != person_id:
+    check_handover_pending(handover)
+    if handover.from_person_id != actor_id:
         raise Refusal("handover-not-yours")

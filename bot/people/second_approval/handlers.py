@@ -6,21 +6,21 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.people import callbacks
-from bot.people.directory.handlers import open_participant
-from bot.people.organisations.rules import check_may_get_vote
+from bot.people.directory.handlers import show_participant
+from bot.people.organisations.rules import check_can_get_voting_right
 from bot.people.second_approval import rules, views
-from bot.people.second_approval.rules import Act, Proposal
+from bot.people.second_approval.rules import Proposal, ProposalKind
 from bot.people.second_approval.services import (
-    KIND,
-    carry_out,
-    effective_at,
-    is_proposed,
-    is_vote_awaited,
-    list_votes_for,
-    look_at_proposals,
-    propose_vote,
-    seconds_for,
-    subjects,
+    PROPOSALS_JOB,
+    apply_proposal,
+    get_auto_approval_time,
+    has_voting_rights_to_approve,
+    is_proposal_open,
+    list_approver_ids,
+    list_voting_right_proposals,
+    load_proposal_details,
+    process_due_proposals,
+    propose_voting_right,
 )
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
@@ -30,97 +30,139 @@ from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def confirm(request: Request, callback: callbacks.Confirm) -> Screen:
+def confirm_proposal(request: Request, callback: callbacks.ConfirmProposal) -> Screen:
     """Give the second approval and apply the proposal at once.
 
     Raises:
         Refusal: If it is already decided or the user is not an eligible approver.
     """
-    proposal = _proposal(request, callback)
-    seconds = seconds_for(request, proposal)
-    rules.check_may_confirm(proposal, request.actor.id, seconds=seconds)
-    about = subjects(request, [proposal])
-    said = carry_out(request, proposal)
-    if proposal.act is Act.VOTE:
-        _tell_proposers(request, about)
-    return said
+    proposal = _get_proposal(request, callback)
+    approver_ids = list_approver_ids(request, proposal)
+    rules.check_can_confirm_proposal(proposal, request.actor.id, approver_ids=approver_ids)
+    details = load_proposal_details(request, [proposal])
+    notice = apply_proposal(request, proposal)
+    if proposal.act is ProposalKind.VOTE:
+        _notify_proposers(request, details)
+    return notice
 
 
-def drop(request: Request, callback: callbacks.Drop) -> Screen:
+def drop_proposal(request: Request, callback: callbacks.DropProposal) -> Screen:
     """Reject or retract a proposal; notify the organisation's people and the organisers."""
-    proposal, store = _proposal(request, callback), request.store
-    seconds = seconds_for(request, proposal)
-    rules.check_may_drop(proposal, request.actor.id, seconds=seconds)
-    store.proposals.settle(proposal.id, is_confirmed=False, by=request.actor.id, now=request.now)
-    request.refresh_live_cards(callbacks.OpenVotes())
-    where = proposal.organisation_id
-    about = request.audit(f"{proposal.act} dropped", proposal=proposal.id, organisation=where)
-    said = views.dropped(store.organisations.get(where), proposal)
-    request.notify_representatives_and_organisers(where, said, kind="proposal dropped", key=about)
-    return said
+    proposal, store = _get_proposal(request, callback), request.store
+    approver_ids = list_approver_ids(request, proposal)
+    rules.check_can_drop_proposal(proposal, request.actor.id, approver_ids=approver_ids)
+    store.proposals.decide(
+        proposal.id, is_confirmed=False, decided_by=request.actor.id, now=request.now
+    )
+    request.refresh_live_cards(callbacks.ShowVotingRightProposals())
+    organisation_id = proposal.organisation_id
+    entry_hash = request.audit(
+        f"{proposal.act} dropped", proposal=proposal.id, organisation=organisation_id
+    )
+    notice = views.proposal_dropped_notice(store.organisations.get(organisation_id), proposal)
+    request.notify_representatives_and_organisers(
+        organisation_id, notice, kind="proposal dropped", key=entry_hash
+    )
+    return notice
 
 
-def open_votes(request: Request, _callback: Callback) -> Screen:
+def show_voting_right_proposals(request: Request, _callback: Callback) -> Screen:
     """List the voting rights that await the user's second approval."""
-    return views.votes_to_confirm(list_votes_for(request, request.actor.id))
+    return views.voting_right_proposals_screen(
+        list_voting_right_proposals(request, request.actor.id)
+    )
 
 
-def confirm_votes(request: Request, callback: callbacks.ConfirmVotes) -> Screen:
+def confirm_voting_right_proposals(
+    request: Request, callback: callbacks.ConfirmVotingRightProposals
+) -> Screen:
     """Apply all proposals that were listed, notify their proposers and show any that remain."""
-    waiting = list_votes_for(request, request.actor.id)
-    given = [one for one in waiting if one.proposal.id <= callback.last]
-    for one in given:
-        carry_out(request, one.proposal)
-    _tell_proposers(request, given)
-    left = open_votes(request, callback)
-    said = (views.given_votes(given),) if given else ()
-    return replace(left, paragraphs=(*said, *left.paragraphs))
+    pending = list_voting_right_proposals(request, request.actor.id)
+    confirmed = [item for item in pending if item.proposal.id <= callback.last_proposal_id]
+    for item in confirmed:
+        apply_proposal(request, item.proposal)
+    _notify_proposers(request, confirmed)
+    remaining = show_voting_right_proposals(request, callback)
+    summary = (views.voting_rights_granted_text(confirmed),) if confirmed else ()
+    return replace(remaining, paragraphs=(*summary, *remaining.paragraphs))
 
 
-def _tell_proposers(request: Request, given: Sequence[views.Subject]) -> None:
-    for person_id in {one.proposal.proposed_by for one in given}:
-        own = [one for one in given if one.proposal.proposed_by == person_id]
-        proposer, about = request.store.people.get(person_id), str(own[-1].proposal.id)
-        request.notify(proposer, views.votes_confirmed(own), kind="votes confirmed", key=about)
+def _notify_proposers(request: Request, confirmed: Sequence[views.ProposalDetails]) -> None:
+    for person_id in {item.proposal.proposed_by for item in confirmed}:
+        by_proposer = [item for item in confirmed if item.proposal.proposed_by == person_id]
+        proposer, key = request.store.people.get(person_id), str(by_proposer[-1].proposal.id)
+        request.notify(
+            proposer,
+            views.voting_rights_confirmed_notice(by_proposer),
+            kind="votes confirmed",
+            key=key,
+        )
 
 
-def give_observer_vote(request: Request, callback: callbacks.ProposeVote) -> Screen:
+def propose_observer_voting_right(
+    request: Request, callback: callbacks.ProposeVotingRight
+) -> Screen:
     """Propose a voting right for an observer organisation, subject to a second approval."""
     organisation = request.store.organisations.get(callback.organisation_id)
-    check_may_get_vote(organisation)
-    proposal = propose_vote(request, organisation)
-    return views.proposed(organisation, proposal, at=effective_at(request, proposal))
+    check_can_get_voting_right(organisation)
+    proposal = propose_voting_right(request, organisation)
+    return views.proposal_created_screen(
+        organisation, proposal, effective_at=get_auto_approval_time(request, proposal)
+    )
 
 
-def _proposal(request: Request, callback: callbacks.Confirm | callbacks.Drop) -> Proposal:
+def _get_proposal(
+    request: Request, callback: callbacks.ConfirmProposal | callbacks.DropProposal
+) -> Proposal:
     proposal = request.store.proposals.get(callback.proposal_id)
     if proposal.organisation_id != callback.organisation_id:
         raise Refusal("proposal-settled")
     return proposal
 
 
-def list_to_confirm(request: Request) -> list[Task]:
+def list_voting_right_tasks(request: Request) -> list[Task]:
     """Return one task covering all voting rights that await the user's approval, or []."""
-    found = list_votes_for(request, request.actor.id) if request.may(Permission.EXCLUDE) else []
-    return [views.votes_waiting(found, effective_at(request, found[0].proposal))] if found else []
+    pending = (
+        list_voting_right_proposals(request, request.actor.id)
+        if request.has_permission(Permission.EXCLUDE)
+        else []
+    )
+    return (
+        [views.voting_rights_task(pending, get_auto_approval_time(request, pending[0].proposal))]
+        if pending
+        else []
+    )
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.Confirm, confirm, Permission.EXCLUDE, refresh=open_participant),
-        Route(callbacks.Drop, drop, Permission.EXCLUDE, refresh=open_participant),
-        Route(callbacks.OpenVotes, open_votes, Permission.EXCLUDE),
-        Route(callbacks.ConfirmVotes, confirm_votes, Permission.EXCLUDE, refresh=open_votes),
         Route(
-            callbacks.ProposeVote, give_observer_vote, Permission.EXCLUDE, refresh=open_participant
+            callbacks.ConfirmProposal,
+            confirm_proposal,
+            Permission.EXCLUDE,
+            refresh=show_participant,
+        ),
+        Route(callbacks.DropProposal, drop_proposal, Permission.EXCLUDE, refresh=show_participant),
+        Route(callbacks.ShowVotingRightProposals, show_voting_right_proposals, Permission.EXCLUDE),
+        Route(
+            callbacks.ConfirmVotingRightProposals,
+            confirm_voting_right_proposals,
+            Permission.EXCLUDE,
+            refresh=show_voting_right_proposals,
+        ),
+        Route(
+            callbacks.ProposeVotingRight,
+            propose_observer_voting_right,
+            Permission.EXCLUDE,
+            refresh=show_participant,
         ),
     ),
-    jobs={KIND: look_at_proposals},
-    tasks=(list_to_confirm,),
+    jobs={PROPOSALS_JOB: process_due_proposals},
+    tasks=(list_voting_right_tasks,),
     before_send={
-        "votes proposed": is_vote_awaited,
+        "votes proposed": has_voting_rights_to_approve,
         "votes confirmed": always_send,
-        KIND: is_proposed,
+        PROPOSALS_JOB: is_proposal_open,
         "proposal dropped": always_send,
         "vote given": always_send,
     },

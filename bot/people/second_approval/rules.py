@@ -11,26 +11,26 @@ from dataclasses import dataclass
 from datetime import datetime, time, timedelta, tzinfo
 from enum import StrEnum
 
-from bot.quiet_hours import next_at
+from bot.quiet_hours import next_weekday_at
 from bot.refusal import Refusal
 
-WAITS_FOR_A_SECOND = timedelta(days=3)
+APPROVAL_PERIOD = timedelta(days=3)
 """How long other organisers have to respond before a proposal is announced."""
 
-OBJECTIONS = timedelta(hours=24)
+OBJECTION_PERIOD = timedelta(hours=24)
 """How long after its announcement a proposal takes effect automatically."""
 
-TRIED_FOR = timedelta(days=7)
+NEW_ORGANISER_PROBATION = timedelta(days=7)
 """How long a new organiser may approve nothing but voting rights for their inviter.
 
 The two accounts might belong to the same person.
 """
 
-NOTICES_GO = time(17)
+ANNOUNCEMENT_TIME = time(17)
 """Local time at which the day's proposals are announced in a single notice."""
 
 
-class Act(StrEnum):
+class ProposalKind(StrEnum):
     VOTE = "vote"
     """Grant an observer organisation a voting right."""
     EXCLUSION = "exclusion"
@@ -44,7 +44,7 @@ class Proposal:
     """An organiser's decision that needs a second approval."""
 
     id: int
-    act: Act
+    act: ProposalKind
     organisation_id: int
     application_id: int | None
     """Set only for a mandate."""
@@ -57,56 +57,70 @@ class Proposal:
     """When it was applied or dropped; None while it is open."""
 
 
-def notice_at(proposal: Proposal, *, has_second: bool, zone: tzinfo) -> datetime:
+def announcement_time(proposal: Proposal, *, has_approver: bool, zone: tzinfo) -> datetime:
     """Return when a proposal is announced to the cluster if nobody has decided it.
 
     This is the first `ANNOUNCEMENT_TIME` on a working day after `APPROVAL_PERIOD`, which is skipped
     if nobody could approve.
     """
-    waits = WAITS_FOR_A_SECOND if has_second else timedelta()
-    return next_at(NOTICES_GO, proposal.proposed_at + waits, zone)
+    delay = APPROVAL_PERIOD if has_approver else timedelta()
+    return next_weekday_at(ANNOUNCEMENT_TIME, proposal.proposed_at + delay, zone)
 
 
-def effective_at(proposal: Proposal, *, has_second: bool, zone: tzinfo) -> datetime:
+def auto_approval_time(proposal: Proposal, *, has_approver: bool, zone: tzinfo) -> datetime:
     """Return when a proposal takes effect if nobody confirms or drops it."""
-    notice = notice_at(proposal, has_second=has_second, zone=zone)
-    return proposal.takes_effect_at or notice + OBJECTIONS
+    announced_at = announcement_time(proposal, has_approver=has_approver, zone=zone)
+    return proposal.takes_effect_at or announced_at + OBJECTION_PERIOD
 
 
-def list_seconds(
-    proposal: Proposal, organisers: Collection[int], *, concerned: Collection[int]
+def eligible_approver_ids(
+    proposal: Proposal, organiser_ids: Collection[int], *, conflicted_ids: Collection[int]
 ) -> list[int]:
     """Return the organisers other than the proposer and those with a conflict of interest."""
-    return [one for one in organisers if one not in {proposal.proposed_by, *concerned}]
+    return [
+        person_id
+        for person_id in organiser_ids
+        if person_id not in {proposal.proposed_by, *conflicted_ids}
+    ]
 
 
-def list_protected(proposal: Proposal, invited: Iterable[tuple[int, datetime]]) -> list[int]:
+def probationary_organiser_ids(
+    proposal: Proposal, invitees: Iterable[tuple[int, datetime]]
+) -> list[int]:
     """Return the organisers whom the proposer invited too recently to approve this proposal.
 
     `invitees` holds (person id, time of joining). Voting right proposals exclude nobody.
     """
-    if proposal.act is Act.VOTE:
+    if proposal.act is ProposalKind.VOTE:
         return []
-    return [one for one, came_at in invited if came_at > proposal.proposed_at - TRIED_FOR]
+    return [
+        person_id
+        for person_id, joined_at in invitees
+        if joined_at > proposal.proposed_at - NEW_ORGANISER_PROBATION
+    ]
 
 
-def check_may_confirm(proposal: Proposal, person_id: int, *, seconds: Collection[int]) -> None:
+def check_can_confirm_proposal(
+    proposal: Proposal, person_id: int, *, approver_ids: Collection[int]
+) -> None:
     """Raise Refusal if the proposal is already decided or the person is not an approver."""
-    check_is_open(proposal)
-    if person_id in seconds:
+    check_proposal_open(proposal)
+    if person_id in approver_ids:
         return
     is_own = proposal.proposed_by == person_id
     raise Refusal("proposal-needs-another" if is_own else "proposal-concerns-you")
 
 
-def check_may_drop(proposal: Proposal, person_id: int, *, seconds: Collection[int]) -> None:
+def check_can_drop_proposal(
+    proposal: Proposal, person_id: int, *, approver_ids: Collection[int]
+) -> None:
     """Raise Refusal unless the proposal is open and the person is its proposer or an approver."""
-    check_is_open(proposal)
-    if person_id not in {*seconds, proposal.proposed_by}:
+    check_proposal_open(proposal)
+    if person_id not in {*approver_ids, proposal.proposed_by}:
         raise Refusal("proposal-concerns-you")
 
 
-def check_is_open(proposal: Proposal) -> None:
+def check_proposal_open(proposal: Proposal) -> None:
     """Raise Refusal if the proposal was already applied or dropped."""
     if proposal.settled_at is not None:
         raise Refusal("proposal-settled")

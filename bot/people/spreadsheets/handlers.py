@@ -6,13 +6,17 @@ from collections.abc import Sequence
 from datetime import datetime
 from functools import partial
 
-from bot.home.menu.views import in_order
+from bot.home.menu.views import sort_tasks
 from bot.people import callbacks
-from bot.people.second_approval.rules import Act
-from bot.people.second_approval.services import ask_seconds, effective_at, propose
+from bot.people.second_approval.rules import ProposalKind
+from bot.people.second_approval.services import (
+    create_proposal,
+    get_auto_approval_time,
+    request_voting_right_approvals,
+)
 from bot.people.spreadsheets import services, views
-from bot.people.spreadsheets.parser import LIST, SPREADSHEETS
-from bot.people.spreadsheets.rules import Listing, Upload, UploadState
+from bot.people.spreadsheets.parser import SPREADSHEET_EXTENSIONS, UPLOAD_FORM
+from bot.people.spreadsheets.rules import ParsedSheet, Upload, UploadState
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.callbacks import Callback
@@ -34,55 +38,61 @@ from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 
-def ask_for_list(request: Request, _callback: Callback) -> Screen:
+def start_upload(request: Request, _callback: Callback) -> Screen:
     """Ask for a spreadsheet of participants, offering the template for download."""
-    return views.with_template(open_form(request, LIST))
+    return views.with_template_button(open_form(request, UPLOAD_FORM))
 
 
-def take_template(request: Request, _callback: Callback) -> Screen:
-    return views.template(_say(request), request.local_now)
+def download_template(request: Request, _callback: Callback) -> Screen:
+    return views.template_screen(_request_translator(request), request.local_now)
 
 
-def take_file(request: Request, draft: Draft) -> Screen:
+def submit_upload(request: Request, draft: Draft) -> Screen:
     """Queue the uploaded spreadsheet for parsing; the preview is sent separately."""
-    return _begun(request, draft.answers["sheet"])
+    return _queue_upload(request, draft.answers["sheet"])
 
 
-def take_sheet(request: Request, said: FreeMessage) -> Screen | None:
+def upload_from_free_message(request: Request, message: FreeMessage) -> Screen | None:
     """Queue a spreadsheet that was sent outside the form for parsing.
 
     Returns None for other messages and for users who may not import participants.
     """
-    is_sheet = said.file_name.lower().endswith(SPREADSHEETS) and not said.is_edited
-    if not is_sheet or not request.may(Permission.KEEP_REGISTER):
+    is_spreadsheet = (
+        message.file_name.lower().endswith(SPREADSHEET_EXTENSIONS) and not message.is_edited
+    )
+    if not is_spreadsheet or not request.has_permission(Permission.MANAGE_PARTICIPANTS):
         return None
-    return _begun(request, said.written.file)
+    return _queue_upload(request, message.content.file)
 
 
-def _begun(request: Request, file: str) -> Screen:
+def _queue_upload(request: Request, file: str) -> Screen:
     """Save the upload. Parsing is slow, so a worker does it after the commit."""
-    request.store.uploads.add(file, by=request.actor.id, now=request.now)
-    return views.reading()
+    request.store.uploads.add(file, sent_by=request.actor.id, now=request.now)
+    return views.parsing_screen()
 
 
-def open_upload(request: Request, callback: callbacks.OfUpload) -> Screen:
-    return services.show(request, _upload(request, callback))
+def show_upload(request: Request, callback: callbacks.UploadCallback) -> Screen:
+    return services.upload_status_screen(request, _get_own_upload(request, callback))
 
 
-def open_rest(request: Request, callback: callbacks.OpenRest) -> Screen:
+def preview_valid_rows(request: Request, callback: callbacks.PreviewValidRows) -> Screen:
     """Show what importing an upload would change if rows with errors are skipped."""
-    upload = _undecided(request, callback)
-    return views.checked(upload, upload.listing, services.plan(request, upload.listing))
+    upload = _get_undecided_upload(request, callback)
+    return views.import_preview_screen(
+        upload, upload.sheet, services.plan_import(request, upload.sheet)
+    )
 
 
-def take_check(request: Request, callback: callbacks.TakeCheck) -> Screen:
+def download_import_report(request: Request, callback: callbacks.DownloadImportReport) -> Screen:
     """Send a spreadsheet of all errors and planned changes of an upload."""
-    upload = _undecided(request, callback)
-    found = services.plan(request, upload.listing)
-    return views.check_file(upload.listing, found, _say(request), request.local_now)
+    upload = _get_undecided_upload(request, callback)
+    import_plan = services.plan_import(request, upload.sheet)
+    return views.import_report_screen(
+        upload.sheet, import_plan, _request_translator(request), request.local_now
+    )
 
 
-def keep_list(request: Request, callback: callbacks.KeepList) -> Screen:
+def confirm_import(request: Request, callback: callbacks.ConfirmImport) -> Screen:
     """Apply a previewed import and propose voting rights for the new non-observers.
 
     Skipped rows are attached to the receipt as a spreadsheet.
@@ -90,66 +100,95 @@ def keep_list(request: Request, callback: callbacks.KeepList) -> Screen:
     Raises:
         Refusal: If the upload is already decided or the plan has changed since the preview.
     """
-    upload, store = _undecided(request, callback), request.store
-    found = services.plan(request, upload.listing)
-    if found.mark != callback.mark:
+    upload, store = _get_undecided_upload(request, callback), request.store
+    import_plan = services.plan_import(request, upload.sheet)
+    if import_plan.fingerprint != callback.fingerprint:
         raise Refusal("list-changed-meanwhile")
     source = Text.of("list-source", day=request.today)
-    renews = bool(callback.renews)
-    new = services.load(request, found, renews=renews, source=request.app.plain(source))
-    store.uploads.settle(upload.id, UploadState.KEPT, tuple(new))
-    at = _propose_votes(request, services.voting(new))
-    listing = upload.listing
-    faulty = (
-        views.faulty_rows(listing, _say(request), request.local_now) if listing.faulty else None
+    update_existing = bool(callback.update_existing)
+    added = services.apply_import(
+        request,
+        import_plan,
+        update_existing=update_existing,
+        source=request.app.in_default_language(source),
     )
-    many = len(found.renewed) if renews else 0
-    said = views.loaded(tuple(new), many, votes_at=at, faulty=faulty)
-    return request.give_receipt(said, key=f"upload:{upload.id}")
+    store.uploads.finish(upload.id, UploadState.IMPORTED, tuple(added))
+    votes_effective_at = _propose_votes(request, services.list_voting_ids(added))
+    sheet = upload.sheet
+    rejected_file = (
+        views.rejected_rows_file(sheet, _request_translator(request), request.local_now)
+        if sheet.faulty
+        else None
+    )
+    updated_count = len(import_plan.updates) if update_existing else 0
+    receipt = views.import_receipt(
+        tuple(added),
+        updated_count,
+        votes_effective_at=votes_effective_at,
+        rejected_file=rejected_file,
+    )
+    return request.queue_receipt(receipt, key=f"upload:{upload.id}")
 
 
-def drop_list(request: Request, callback: callbacks.DropList) -> Screen:
-    upload = _undecided(request, callback)
-    request.store.uploads.settle(upload.id, UploadState.DROPPED)
-    return open_upload(request, callback)
+def discard_upload(request: Request, callback: callbacks.DiscardUpload) -> Screen:
+    upload = _get_undecided_upload(request, callback)
+    request.store.uploads.finish(upload.id, UploadState.DISCARDED)
+    return show_upload(request, callback)
 
 
-def propose_votes_of(request: Request, callback: callbacks.ProposeVotes) -> Screen:
+def propose_votes_for_imported(
+    request: Request, callback: callbacks.ProposeVotesForImported
+) -> Screen:
     """Propose voting rights for organisations imported from the command line.
 
     Such an import has no organiser to propose them. Organisations that already vote or have an open
     proposal are skipped.
     """
-    upload = _awaiting(request, callback)
-    get = request.store.organisations.get
-    silent = [one for one in map(get, upload.organisations) if one.is_confirmed and not one.votes]
-    proposed = {p.organisation_id for p in request.store.proposals.list_open()}
-    wanted = [one.id for one in silent if one.id not in proposed]
-    return views.votes_proposed(len(wanted), _propose_votes(request, wanted))
+    upload = _claim_vote_decision(request, callback)
+    get_organisation = request.store.organisations.get
+    observers = [
+        organisation
+        for organisation in map(get_organisation, upload.organisations)
+        if organisation.is_confirmed and not organisation.votes
+    ]
+    proposed_ids = {proposal.organisation_id for proposal in request.store.proposals.list_open()}
+    organisation_ids = [
+        organisation.id for organisation in observers if organisation.id not in proposed_ids
+    ]
+    return views.votes_proposed_receipt(
+        len(organisation_ids), _propose_votes(request, organisation_ids)
+    )
 
 
-def _propose_votes(request: Request, organisations: Sequence[int]) -> datetime | None:
+def _propose_votes(request: Request, organisation_ids: Sequence[int]) -> datetime | None:
     """Propose voting rights; return when they take effect if no organiser responds."""
-    proposals = [propose(request, Act.VOTE, each) for each in organisations]
+    proposals = [
+        create_proposal(request, ProposalKind.VOTE, organisation_id)
+        for organisation_id in organisation_ids
+    ]
     if not proposals:
         return None
-    ask_seconds(request)
-    return effective_at(request, proposals[0])
+    request_voting_right_approvals(request)
+    return get_auto_approval_time(request, proposals[0])
 
 
-def leave_observers(request: Request, callback: callbacks.LeaveObservers) -> Screen:
+def leave_imported_as_observers(
+    request: Request, callback: callbacks.LeaveImportedAsObservers
+) -> Screen:
     """Record that organisations imported from the command line get no voting rights."""
-    return views.left_observers(len(_awaiting(request, callback).organisations))
+    return views.left_as_observers_receipt(
+        len(_claim_vote_decision(request, callback).organisations)
+    )
 
 
-def _awaiting(request: Request, callback: callbacks.OfUpload) -> Upload:
+def _claim_vote_decision(request: Request, callback: callbacks.UploadCallback) -> Upload:
     """Mark the upload's voting rights as decided; refuse if another organiser was first."""
-    if not request.store.uploads.note_votes_proposed(callback.upload_id):
+    if not request.store.uploads.mark_votes_decided(callback.upload_id):
         raise Refusal("list-decided")
     return request.store.uploads.get(callback.upload_id)
 
 
-def _upload(request: Request, callback: callbacks.OfUpload) -> Upload:
+def _get_own_upload(request: Request, callback: callbacks.UploadCallback) -> Upload:
     """Return the user's or a command-line upload; refuse another person's."""
     upload = request.store.uploads.get(callback.upload_id)
     if upload.sent_by not in {None, request.actor.id}:
@@ -157,117 +196,181 @@ def _upload(request: Request, callback: callbacks.OfUpload) -> Upload:
     return upload
 
 
-def _undecided(request: Request, callback: callbacks.OfUpload) -> Upload:
-    upload = _upload(request, callback)
-    if upload.state is not UploadState.READ:
+def _get_undecided_upload(request: Request, callback: callbacks.UploadCallback) -> Upload:
+    upload = _get_own_upload(request, callback)
+    if upload.state is not UploadState.PARSED:
         raise Refusal("list-decided")
     return upload
 
 
-def _say(request: Request) -> views.Say:
-    return partial(request.app.renderer.texts.plain, language=request.language)
+def _request_translator(request: Request) -> views.Translator:
+    return partial(request.app.renderer.translator.to_plain_text, language=request.language)
 
 
-def list_waiting(request: Request) -> list[Task]:
+def list_import_tasks(request: Request) -> list[Task]:
     """Return tasks for undecided uploads and command-line imports awaiting voting rights.
 
     Only the user's own uploads without errors count as undecided.
     """
-    if not request.may(Permission.KEEP_REGISTER):
+    if not request.has_permission(Permission.MANAGE_PARTICIPANTS):
         return []
-    mine = request.store.uploads.list_of(request.actor.id)
-    read = [one for one in mine if one.state is UploadState.READ and _is_ready(one.listing)]
-    votes = request.store.uploads.list_awaiting_votes()
-    return [*map(views.to_decide, read), *map(views.votes_to_propose, votes)]
+    own_uploads = request.store.uploads.list_by_person(request.actor.id)
+    ready = [
+        upload
+        for upload in own_uploads
+        if upload.state is UploadState.PARSED and _is_ready_to_import(upload.sheet)
+    ]
+    awaiting_votes = request.store.uploads.list_awaiting_vote_decision()
+    return [*map(views.confirm_import_task, ready), *map(views.propose_votes_task, awaiting_votes)]
 
 
-def _is_ready(listing: Listing) -> bool:
-    return bool(listing.entries) and not listing.flaws
+def _is_ready_to_import(sheet: ParsedSheet) -> bool:
+    return bool(sheet.entries) and not sheet.flaws
 
 
-def list_own(request: Request) -> PersonalData:
+def uploads_personal_data(request: Request) -> PersonalData:
     return PersonalData(
-        "kept-lists", [*map(views.own, request.store.uploads.list_of(request.actor.id))]
+        "kept-lists",
+        [
+            *map(
+                views.upload_personal_data_text,
+                request.store.uploads.list_by_person(request.actor.id),
+            )
+        ],
     )
 
 
-def list_tables(request: Request, _callback: Callback) -> Screen:
-    return views.tables([*request.app.features.exports])
+def show_exports(request: Request, _callback: Callback) -> Screen:
+    return views.exports_screen([*request.app.features.exports])
 
 
-def take_table(request: Request, callback: callbacks.TakeTable) -> Screen:
-    make = request.app.features.exports.get(callback.name)
-    if make is None:
+def download_export(request: Request, callback: callbacks.DownloadExport) -> Screen:
+    build_table = request.app.features.exports.get(callback.name)
+    if build_table is None:
         raise Refusal("table-none-such")
-    return views.drawn(make(request, request.language))
+    return views.export_file_screen(build_table(request, request.language))
 
 
-def participants(context: Context, language: Language) -> Table:
+def export_participants(context: Context, language: Language) -> Table:
     """Return a table of the confirmed organisations that can be imported again."""
-    return _of_present(context, language, views.participants)
+    return _export_confirmed(context, language, views.participants_table)
 
 
-def representatives(context: Context, language: Language) -> Table:
+def export_representatives(context: Context, language: Language) -> Table:
     """Return a table of all representatives and contacts of confirmed organisations."""
-    return _of_present(context, language, views.representatives)
+    return _export_confirmed(context, language, views.representatives_table)
 
 
-def tasks(context: Context, language: Language) -> Table:
+def export_organisation_tasks(context: Context, language: Language) -> Table:
     """Return a table of every confirmed organisation's open tasks, with a contact person."""
-    organisations, sources = (
+    organisations, providers = (
         context.store.organisations,
         context.app.features.organisation_tasks,
     )
-    found = [
-        (each, row)
-        for each in organisations.list_all()
-        if each.is_confirmed
-        for row in in_order([row for source in sources for row in source(context, each.id)])
+    open_tasks = [
+        (organisation, task)
+        for organisation in organisations.list_all()
+        if organisation.is_confirmed
+        for task in sort_tasks(
+            [task for provider in providers for task in provider(context, organisation.id)]
+        )
     ]
-    return views.tasks(
-        found, organisations.list_people(), _say_exporting(context, language), context.local_now
+    return views.organisation_tasks_table(
+        open_tasks,
+        organisations.list_representatives_by_organisation(),
+        _translator(context, language),
+        context.local_now,
     )
 
 
-def _of_present(context: Context, language: Language, make: views.Make) -> Table:
+def _export_confirmed(
+    context: Context, language: Language, build_table: views.TableBuilder
+) -> Table:
     organisations = context.store.organisations
-    present = [each for each in organisations.list_all() if each.is_confirmed]
-    return make(
-        present, organisations.list_people(), _say_exporting(context, language), context.local_now
+    confirmed = [
+        organisation for organisation in organisations.list_all() if organisation.is_confirmed
+    ]
+    return build_table(
+        confirmed,
+        organisations.list_representatives_by_organisation(),
+        _translator(context, language),
+        context.local_now,
     )
 
 
-def _say_exporting(context: Context, language: Language) -> views.Say:
-    return partial(context.app.renderer.texts.plain, language=language)
+def _translator(context: Context, language: Language) -> views.Translator:
+    return partial(context.app.renderer.translator.to_plain_text, language=language)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.SendList, ask_for_list, Permission.KEEP_REGISTER, has_side_effects=True),
-        Route(callbacks.TakeTemplate, take_template, Permission.KEEP_REGISTER),
-        Route(callbacks.OpenUpload, open_upload, Permission.KEEP_REGISTER),
-        Route(callbacks.OpenRest, open_rest, Permission.KEEP_REGISTER, refresh=open_upload),
-        Route(callbacks.TakeCheck, take_check, Permission.KEEP_REGISTER, refresh=open_upload),
-        Route(callbacks.KeepList, keep_list, Permission.KEEP_REGISTER, refresh=open_upload),
-        Route(callbacks.DropList, drop_list, Permission.KEEP_REGISTER, refresh=open_upload),
         Route(
-            callbacks.ProposeVotes, propose_votes_of, Permission.KEEP_REGISTER, refresh=open_upload
+            callbacks.StartSpreadsheetUpload,
+            start_upload,
+            Permission.MANAGE_PARTICIPANTS,
+            has_side_effects=True,
+        ),
+        Route(callbacks.DownloadImportTemplate, download_template, Permission.MANAGE_PARTICIPANTS),
+        Route(callbacks.ShowUpload, show_upload, Permission.MANAGE_PARTICIPANTS),
+        Route(
+            callbacks.PreviewValidRows,
+            preview_valid_rows,
+            Permission.MANAGE_PARTICIPANTS,
+            refresh=show_upload,
         ),
         Route(
-            callbacks.LeaveObservers, leave_observers, Permission.KEEP_REGISTER, refresh=open_upload
+            callbacks.DownloadImportReport,
+            download_import_report,
+            Permission.MANAGE_PARTICIPANTS,
+            refresh=show_upload,
         ),
-        Route(callbacks.OpenTables, list_tables, Permission.KEEP_REGISTER),
-        Route(callbacks.TakeTable, take_table, Permission.KEEP_REGISTER),
+        Route(
+            callbacks.ConfirmImport,
+            confirm_import,
+            Permission.MANAGE_PARTICIPANTS,
+            refresh=show_upload,
+        ),
+        Route(
+            callbacks.DiscardUpload,
+            discard_upload,
+            Permission.MANAGE_PARTICIPANTS,
+            refresh=show_upload,
+        ),
+        Route(
+            callbacks.ProposeVotesForImported,
+            propose_votes_for_imported,
+            Permission.MANAGE_PARTICIPANTS,
+            refresh=show_upload,
+        ),
+        Route(
+            callbacks.LeaveImportedAsObservers,
+            leave_imported_as_observers,
+            Permission.MANAGE_PARTICIPANTS,
+            refresh=show_upload,
+        ),
+        Route(callbacks.ShowExports, show_exports, Permission.MANAGE_PARTICIPANTS),
+        Route(callbacks.DownloadExport, download_export, Permission.MANAGE_PARTICIPANTS),
     ),
-    forms=(FormRoute(LIST, Permission.KEEP_REGISTER, take_file, lambda r, _: r.app.home(r, None)),),
-    tasks=(list_waiting,),
-    message_handlers=(take_sheet,),
-    personal_data=(list_own,),
+    forms=(
+        FormRoute(
+            UPLOAD_FORM,
+            Permission.MANAGE_PARTICIPANTS,
+            submit_upload,
+            lambda r, _: r.app.show_home(r, None),
+        ),
+    ),
+    tasks=(list_import_tasks,),
+    message_handlers=(upload_from_free_message,),
+    personal_data=(uploads_personal_data,),
     before_send={
-        "list read": services.is_undecided,
+        "list read": services.is_upload_undecided,
         "card renewed": always_send,
         "list of console": always_send,
     },
-    menu=(MenuEntry("menu-tables", callbacks.OpenTables(), Permission.KEEP_REGISTER, 7),),
-    exports={"participants": participants, "representatives": representatives, "tasks": tasks},
+    menu=(MenuEntry("menu-tables", callbacks.ShowExports(), Permission.MANAGE_PARTICIPANTS, 7),),
+    exports={
+        "participants": export_participants,
+        "representatives": export_representatives,
+        "tasks": export_organisation_tasks,
+    },
 )

@@ -10,39 +10,42 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.people.applications.forms import APPLICATION
+from bot.people.applications.forms import APPLICATION_FORM
 from bot.people.spreadsheets.rules import (
-    CHOICES,
+    CHOICE_LABEL_PREFIXES,
+    COLUMN_CHOICES,
     COLUMNS,
     EXAMPLE_INN,
-    LABELS,
     OBSERVES,
     VOTES,
     Entry,
-    Faulty,
-    Flaw,
-    Listing,
-    joined,
-    legal_form_in,
+    InvalidCell,
+    ParsedSheet,
+    RawRow,
+    find_legal_form,
+    merge_entries,
 )
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Asked, Form
-from bot.ui.forms.questions import attachment
-from bot.ui.i18n import Language, Texts, matches
+from bot.ui.forms.engine import Form, ParseContext
+from bot.ui.forms.questions import file_question
+from bot.ui.i18n import Language, Translator, match_label
 from bot.ui.parsing.spreadsheet_cells import (
-    first_of_several,
-    heading_words,
-    is_rounded,
-    padded,
-    split_inn,
+    is_scientific_notation,
+    normalise_heading,
+    parse_first_valid,
+    restore_leading_zero,
+    split_inn_and_kpp,
 )
-from bot.ui.parsing.text import LONGEST_MESSAGE, characters, tidy
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text, visible_length
 from bot.ui.screen import Text
 
-SPREADSHEETS = (".xlsx", ".xls", ".xlsm", ".ods", ".csv")
-LIST = Form("participants_list", (attachment("sheet", kinds=SPREADSHEETS, optional=False),))
+SPREADSHEET_EXTENSIONS = (".xlsx", ".xls", ".xlsm", ".ods", ".csv")
+UPLOAD_FORM = Form(
+    "participants_list",
+    (file_question("sheet", extensions=SPREADSHEET_EXTENSIONS, optional=False),),
+)
 
-_WORDS = {
+_HEADING_PHRASES = {
     "short_name": (
         "краткое название, краткое наименование, сокращенное наименование, наименование, "
         "название, организация, участник, компания, предприятие, short name, name, "
@@ -73,20 +76,35 @@ _WORDS = {
     "phone": "телефон, тел, контактный телефон, мобильный телефон, моб, phone",
     "email": "почта, электронная почта, адрес электронной почты, эл почта, e mail, email, mail",
 }
-HEADINGS = {key: tuple(words.split(", ")) for key, words in _WORDS.items()}
+HEADING_SYNONYMS = {key: tuple(words.split(", ")) for key, words in _HEADING_PHRASES.items()}
 """Recognised Russian and English headings, by column key."""
 
-_HEADING_WITHIN = 30
+_HEADER_SEARCH_ROWS = 30
 """How many rows to scan for the header, which may be below titles and dates."""
 
-_QUESTIONS = {question.key: question for question in APPLICATION.questions}
-_LONGEST_SHORT_NAME = 100
-_EXPLAINED = ("short_name", "inn", "ogrn", "kpp", "cluster_role", "votes", "phone", "email")
-_PADDED = {"inn": (10, 12), "kpp": (9,)}
-_TOTALS = ("итого", "всего", "total")
-_NOTHING = frozenset({"", "-", "–", "—", "нет", "н/д", "n/a"})
-_VOTES = {"да": VOTES, "yes": VOTES, "нет": OBSERVES, "no": OBSERVES, "наблюдатель": OBSERVES}
-_LONG_FORMS = {
+_QUESTIONS = {question.key: question for question in APPLICATION_FORM.questions}
+_MAX_SHORT_NAME_CHARS = 100
+_COLUMNS_WITH_HINTS = (
+    "short_name",
+    "inn",
+    "ogrn",
+    "kpp",
+    "cluster_role",
+    "votes",
+    "phone",
+    "email",
+)
+_IDENTIFIER_LENGTHS = {"inn": (10, 12), "kpp": (9,)}
+_TOTAL_ROW_PREFIXES = ("итого", "всего", "total")
+_EMPTY_MARKERS = frozenset({"", "-", "–", "—", "нет", "н/д", "n/a"})
+_VOTE_SYNONYMS = {
+    "да": VOTES,
+    "yes": VOTES,
+    "нет": OBSERVES,
+    "no": OBSERVES,
+    "наблюдатель": OBSERVES,
+}
+_LEGAL_FORM_ABBREVIATIONS = {
     "общество с ограниченной ответственностью": "ООО",
     "публичное акционерное общество": "ПАО",
     "непубличное акционерное общество": "АО",
@@ -97,22 +115,22 @@ _LONG_FORMS = {
 
 Row = tuple[int, tuple[str, ...]]
 """A row's number in the sheet and its cells."""
-Told = Callable[[int, int], None]
+ProgressCallback = Callable[[int, int], None]
 
 
 @dataclass(frozen=True)
-class _Heading:
+class _Header:
     """A sheet's recognised header and the rows below it."""
 
     columns: Mapping[int, str]
     """Column keys by cell index."""
-    unknown: tuple[str, ...]
-    below: Sequence[Row]
+    unknown_headings: tuple[str, ...]
+    data_rows: Sequence[Row]
 
 
-def read_listing(
-    sheets: Iterable[Sequence[Row]], texts: Texts, now: datetime, told: Told
-) -> Listing:
+def parse_participants(
+    sheets: Iterable[Sequence[Row]], texts: Translator, now: datetime, on_progress: ProgressCallback
+) -> ParsedSheet:
     """Parse the first sheet that has columns for an organisation's name and INN.
 
     Calls `on_progress(done, total)` after each row. Invalid cells are reported in `flaws`; if there
@@ -121,170 +139,221 @@ def read_listing(
     is_empty = True
     for rows in sheets:
         is_empty = is_empty and not rows
-        if heading := _heading(rows):
-            return _Reader(texts, now).read(heading, told)
-    return Listing(fault="empty" if is_empty else "no_columns")
+        if header := _find_header(rows):
+            return _RowParser(texts, now).parse(header, on_progress)
+    return ParsedSheet(fault="empty" if is_empty else "no_columns")
 
 
-def _heading(rows: Sequence[Row]) -> _Heading | None:
+def _find_header(rows: Sequence[Row]) -> _Header | None:
     """Find the first row with headings for both the organisation's name and its INN."""
-    for place, (_, cells) in enumerate(rows[:_HEADING_WITHIN]):
-        columns = _columns(cells)
-        named = set(columns.values())
-        if "inn" in named and named & {"short_name", "full_name"}:
-            unknown = tuple(tidy(c) for i, c in enumerate(cells) if tidy(c) and i not in columns)
-            return _Heading(columns, unknown, rows[place + 1 :])
+    for index, (_, cells) in enumerate(rows[:_HEADER_SEARCH_ROWS]):
+        columns = _match_columns(cells)
+        keys = set(columns.values())
+        if "inn" in keys and keys & {"short_name", "full_name"}:
+            unknown = tuple(
+                normalise_text(cell)
+                for i, cell in enumerate(cells)
+                if normalise_text(cell) and i not in columns
+            )
+            return _Header(columns, unknown, rows[index + 1 :])
     return None
 
 
-def _columns(cells: Sequence[str]) -> dict[int, str]:
+def _match_columns(cells: Sequence[str]) -> dict[int, str]:
     """Map cell indexes to column keys, giving each key to its best-matching cell."""
-    known = [
-        (*found, place) for place, cell in enumerate(cells) if (found := _column(cell)) is not None
+    candidates = [
+        (*match, index)
+        for index, cell in enumerate(cells)
+        if (match := _match_heading(cell)) is not None
     ]
     columns: dict[int, str] = {}
-    for _, key, place in sorted(known, key=lambda found: (found[0], found[2])):
+    for _, key, index in sorted(candidates, key=lambda match: (match[0], match[2])):
         if key not in columns.values():
-            columns[place] = key
+            columns[index] = key
     return columns
 
 
-def _column(cell: str) -> tuple[tuple[int, int], str] | None:
+def _match_heading(cell: str) -> tuple[tuple[int, int], str] | None:
     """Return (rank, column key). Exact, then earlier, then longer matches sort first."""
-    heading = f" {heading_words(cell)} "
-    found = [
-        ((heading.find(f" {word} ") + (heading != f" {word} "), -len(word)), key)
-        for key, known in HEADINGS.items()
-        for word in known
-        if f" {word} " in heading
+    heading = f" {normalise_heading(cell)} "
+    candidates = [
+        ((heading.find(f" {synonym} ") + (heading != f" {synonym} "), -len(synonym)), key)
+        for key, synonyms in HEADING_SYNONYMS.items()
+        for synonym in synonyms
+        if f" {synonym} " in heading
     ]
-    return min(found, default=None)
+    return min(candidates, default=None)
 
 
-class _Reader:
+class _RowParser:
     """Parses rows as answers to the application form."""
 
-    def __init__(self, texts: Texts, now: datetime) -> None:
+    def __init__(self, texts: Translator, now: datetime) -> None:
         self._now = now
-        self._choices = {
+        self._choice_labels = {
             key: [
-                {one: texts.plain(Text(f"{LABELS[key]}-{one}"), language) for one in ids}
+                {
+                    value: texts.to_plain_text(
+                        Text(f"{CHOICE_LABEL_PREFIXES[key]}-{value}"), language
+                    )
+                    for value in values
+                }
                 for language in Language
             ]
-            for key, ids in CHOICES.items()
+            for key, values in COLUMN_CHOICES.items()
         }
 
-    def read(self, heading: _Heading, told: Told) -> Listing:
+    def parse(self, header: _Header, on_progress: ProgressCallback) -> ParsedSheet:
         entries: dict[str, Entry] = {}
-        rows: dict[str, list[Faulty]] = {}
-        flaws: list[Flaw] = []
-        for done, (number, cells) in enumerate(heading.below, start=1):
-            if typed := _typed(heading, cells):
-                entry, wrong = self._row(number, typed)
-                which = entry.answers.get("inn", f"row {number}")
-                known = entries.get(which)
-                whole = joined(known, entry) if known else entry
-                entries[which] = whole or entry
-                rows.setdefault(which, []).append(Faulty(number, typed))
-                flaws += wrong or ([] if whole or not known else [_repeated(entry, known)])
-            told(done, len(heading.below))
-        wrong_rows = {flaw.row for flaw in flaws}
-        spoilt = {which for which, all_ in rows.items() if wrong_rows & {one.row for one in all_}}
-        found = tuple(entry for which, entry in entries.items() if which not in spoilt)
-        faulty = tuple(one for which in rows if which in spoilt for one in rows[which])
-        fault = "" if entries else "empty"
-        return Listing(found, tuple(flaws), heading.unknown, fault, faulty)
+        raw_rows: dict[str, list[RawRow]] = {}
+        errors: list[InvalidCell] = []
+        for done, (number, cells) in enumerate(header.data_rows, start=1):
+            if raw_values := _extract_values(header, cells):
+                entry, row_errors = self._parse_row(number, raw_values)
+                identity = entry.answers.get("inn", f"row {number}")
+                previous = entries.get(identity)
+                merged = merge_entries(previous, entry) if previous else entry
+                entries[identity] = merged or entry
+                raw_rows.setdefault(identity, []).append(RawRow(number, raw_values))
+                errors += row_errors or (
+                    [] if merged or not previous else [_conflicting_row_error(entry, previous)]
+                )
+            on_progress(done, len(header.data_rows))
+        error_rows = {error.row for error in errors}
+        invalid = {
+            identity
+            for identity, group in raw_rows.items()
+            if error_rows & {raw_row.row for raw_row in group}
+        }
+        valid_entries = tuple(
+            entry for identity, entry in entries.items() if identity not in invalid
+        )
+        rejected_rows = tuple(
+            raw_row
+            for identity in raw_rows
+            if identity in invalid
+            for raw_row in raw_rows[identity]
+        )
+        failure = "" if entries else "empty"
+        return ParsedSheet(
+            valid_entries, tuple(errors), header.unknown_headings, failure, rejected_rows
+        )
 
-    def _row(self, number: int, typed: Mapping[str, str]) -> tuple[Entry, list[Flaw]]:
-        given = typed.get("short_name")
-        typed = _named(typed)
-        name = tidy(typed.get("short_name", ""))
+    def _parse_row(
+        self, number: int, raw_values: Mapping[str, str]
+    ) -> tuple[Entry, list[InvalidCell]]:
+        original_name = raw_values.get("short_name")
+        raw_values = _with_derived_names(raw_values)
+        name = normalise_text(raw_values.get("short_name", ""))
         answers: dict[str, str] = {}
-        flaws = [_missing(number, name, key) for key in ("short_name", "inn") if key not in typed]
+        errors = [
+            _missing_value_error(number, name, key)
+            for key in ("short_name", "inn")
+            if key not in raw_values
+        ]
         for key in COLUMNS:
-            if key in typed:
+            if key in raw_values:
                 try:
-                    answers[key] = self._cell(key, typed[key], answers)
+                    answers[key] = self._parse_cell(key, raw_values[key], answers)
                 except Refusal as refusal:
-                    why, details = _reason(key, typed[key], refusal)
-                    flaws.append(Flaw(number, name, key, tidy(typed[key]), why, details))
-        return Entry(number, answers, is_guessed=typed.get("short_name") != given), flaws
+                    message_key, details = _error_message(key, raw_values[key], refusal)
+                    errors.append(
+                        InvalidCell(
+                            number, name, key, normalise_text(raw_values[key]), message_key, details
+                        )
+                    )
+        return Entry(
+            number, answers, is_guessed=raw_values.get("short_name") != original_name
+        ), errors
 
-    def _cell(self, key: str, typed: str, answers: Mapping[str, str]) -> str:
-        if len(typed) > LONGEST_MESSAGE:
-            excess = len(typed) - LONGEST_MESSAGE
-            raise Refusal("answers-too-long", limit=LONGEST_MESSAGE, excess=excess)
+    def _parse_cell(self, key: str, text: str, answers: Mapping[str, str]) -> str:
+        if len(text) > MAX_MESSAGE_UTF16_UNITS:
+            excess = len(text) - MAX_MESSAGE_UTF16_UNITS
+            raise Refusal("answers-too-long", limit=MAX_MESSAGE_UTF16_UNITS, excess=excess)
         if key == "legal_form":
-            return self._chosen(key, typed) or legal_form_in(_abbreviated(typed)) or "other"
-        if key in CHOICES:
-            return self._chosen(key, typed) or _VOTES.get(tidy(typed).casefold()) or _refuse(key)
-        if key in _PADDED:
-            typed = padded(typed, _PADDED[key])
-        question, asked = _QUESTIONS[key], Asked(answers, self._now)
+            return (
+                self._match_choice(key, text)
+                or find_legal_form(_abbreviate_legal_form(text))
+                or "other"
+            )
+        if key in COLUMN_CHOICES:
+            return (
+                self._match_choice(key, text)
+                or _VOTE_SYNONYMS.get(normalise_text(text).casefold())
+                or _reject_choice(key)
+            )
+        if key in _IDENTIFIER_LENGTHS:
+            text = restore_leading_zero(text, _IDENTIFIER_LENGTHS[key])
+        question, context = _QUESTIONS[key], ParseContext(answers, self._now)
         try:
-            return question.parse(typed, asked)
+            return question.parse(text, context)
         except Refusal:
             if key not in {"phone", "email"}:
                 raise
-            return first_of_several(typed, lambda part: question.parse(part, asked))
+            return parse_first_valid(text, lambda part: question.parse(part, context))
 
-    def _chosen(self, key: str, typed: str) -> str | None:
-        return next((one for labels in self._choices[key] if (one := matches(typed, labels))), None)
+    def _match_choice(self, key: str, text: str) -> str | None:
+        return next(
+            (value for labels in self._choice_labels[key] if (value := match_label(text, labels))),
+            None,
+        )
 
 
-def _typed(heading: _Heading, cells: Sequence[str]) -> dict[str, str]:
+def _extract_values(header: _Header, cells: Sequence[str]) -> dict[str, str]:
     """Return a row's non-empty cells by column key; {} for the example or a totals row."""
-    whole = {key: cells[place] for place, key in heading.columns.items() if place < len(cells)}
-    inn, kpp = split_inn(whole.get("inn", ""))
-    said = {"kpp": kpp, **whole, "inn": inn}
-    typed = {key: cell for key, cell in said.items() if _is_said(key, cell)}
-    is_example = padded(inn, _PADDED["inn"]) == EXAMPLE_INN
-    is_total = "inn" not in typed and heading_words(" ".join(typed.values())).startswith(_TOTALS)
-    return {} if is_example or is_total else typed
+    by_column = {key: cells[index] for index, key in header.columns.items() if index < len(cells)}
+    inn, kpp = split_inn_and_kpp(by_column.get("inn", ""))
+    with_kpp = {"kpp": kpp, **by_column, "inn": inn}
+    values = {key: cell for key, cell in with_kpp.items() if _has_value(key, cell)}
+    is_example = restore_leading_zero(inn, _IDENTIFIER_LENGTHS["inn"]) == EXAMPLE_INN
+    is_total = "inn" not in values and normalise_heading(" ".join(values.values())).startswith(
+        _TOTAL_ROW_PREFIXES
+    )
+    return {} if is_example or is_total else values
 
 
-def _is_said(key: str, cell: str) -> bool:
+def _has_value(key: str, cell: str) -> bool:
     """Return whether a cell is filled in. «нет» counts only in the votes column."""
-    said = tidy(cell).casefold()
-    return bool(said) if key == "votes" else said not in _NOTHING
+    text = normalise_text(cell).casefold()
+    return bool(text) if key == "votes" else text not in _EMPTY_MARKERS
 
 
-def _named(typed: Mapping[str, str]) -> dict[str, str]:
+def _with_derived_names(raw_values: Mapping[str, str]) -> dict[str, str]:
     """Derive a short name that fits a button, keeping the original as the full name."""
-    given = typed.get("short_name") or typed.get("full_name", "")
-    short = _abbreviated(given)
-    full = {"full_name": given} if short != given else {}
-    if characters(tidy(short)) > _LONGEST_SHORT_NAME:
-        cut = tidy(short)[: _LONGEST_SHORT_NAME - 1].rpartition(" ")[0]
-        return {"full_name": given, **typed, "short_name": f"{cut}…"}
-    return {**full, **typed, "short_name": short} if short else dict(typed)
+    name = raw_values.get("short_name") or raw_values.get("full_name", "")
+    short = _abbreviate_legal_form(name)
+    full = {"full_name": name} if short != name else {}
+    if visible_length(normalise_text(short)) > _MAX_SHORT_NAME_CHARS:
+        truncated = normalise_text(short)[: _MAX_SHORT_NAME_CHARS - 1].rpartition(" ")[0]
+        return {"full_name": name, **raw_values, "short_name": f"{truncated}…"}
+    return {**full, **raw_values, "short_name": short} if short else dict(raw_values)
 
 
-def _abbreviated(name: str) -> str:
+def _abbreviate_legal_form(name: str) -> str:
     """Shorten «Общество с ограниченной ответственностью …» to «ООО …», and so on."""
-    plain = tidy(name)
-    for long, short in _LONG_FORMS.items():
+    plain = normalise_text(name)
+    for long, short in _LEGAL_FORM_ABBREVIATIONS.items():
         if plain.casefold().startswith(long):
             return f"{short}{plain[len(long) :]}"
     return name
 
 
-def _refuse(key: str) -> str:
+def _reject_choice(key: str) -> str:
     raise Refusal(f"list-needs-{key}")
 
 
-def _missing(row: int, name: str, key: str) -> Flaw:
-    return Flaw(row, name, key, "", f"list-needs-{key}")
+def _missing_value_error(row: int, name: str, key: str) -> InvalidCell:
+    return InvalidCell(row, name, key, "", f"list-needs-{key}")
 
 
-def _repeated(entry: Entry, first: Entry) -> Flaw:
+def _conflicting_row_error(entry: Entry, first: Entry) -> InvalidCell:
     details = {"row": first.row}
-    return Flaw(entry.row, entry.name, "inn", entry.inn, "list-wrong-repeated", details)
+    return InvalidCell(entry.row, entry.name, "inn", entry.inn, "list-wrong-repeated", details)
 
 
-def _reason(key: str, typed: str, refusal: Refusal) -> tuple[str, dict[str, str | int]]:
+def _error_message(key: str, text: str, refusal: Refusal) -> tuple[str, dict[str, str | int]]:
     """Turn a form's refusal into the locale key and variables of a cell error."""
-    if is_rounded(typed):
+    if is_scientific_notation(text):
         return "list-wrong-rounded", {}
     if refusal.suggestion:
         return "list-wrong-meant", {"meant": refusal.suggestion}
@@ -292,4 +361,4 @@ def _reason(key: str, typed: str, refusal: Refusal) -> tuple[str, dict[str, str 
         return "list-wrong-checksum", {}
     if refusal.key == "answers-too-long":
         return "list-wrong-long", {"limit": int(str(refusal.details["limit"]))}
-    return f"list-needs-{key if key in _EXPLAINED else 'text'}", {}
+    return f"list-needs-{key if key in _COLUMNS_WITH_HINTS else 'text'}", {}

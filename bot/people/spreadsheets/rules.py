@@ -14,25 +14,29 @@ from bot.people.organisations.rules import (
     LEGAL_FORMS,
     Basis,
     Organisation,
-    Particulars,
+    OrganisationDetails,
     Representative,
 )
 
-CONTACT = ("name", "position", "phone", "email")
+CONTACT_COLUMNS = ("name", "position", "phone", "email")
 
-Contact = Mapping[str, str]
+ContactFields = Mapping[str, str]
 """A contact person's non-empty values, keyed by CONTACT_COLUMNS."""
 
-PARTICULARS = tuple(Particulars.__dataclass_fields__)
+ORGANISATION_COLUMNS = tuple(OrganisationDetails.__dataclass_fields__)
 
 OBSERVES, VOTES = "observes", "votes"
-LABELS = {"legal_form": "legal-form", "cluster_role": "cluster-role", "votes": "list-is"}
+CHOICE_LABEL_PREFIXES = {
+    "legal_form": "legal-form",
+    "cluster_role": "cluster-role",
+    "votes": "list-is",
+}
 """For each choice column, the prefix of the locale keys `<prefix>-<value>`."""
 
 EXAMPLE_INN = "0012345673"
 """Identifies the template's example row. No real INN has the region code 00."""
 
-_FORMS = {
+_LEGAL_FORM_BY_WORD = {
     "ооо": "ooo",
     "ао": "nao",
     "пао": "pao",
@@ -53,10 +57,10 @@ _FORMS = {
     "правительство": "authority",
     "мэрия": "authority",
 }
-_ENTREPRENEUR_INN = 12
+_ENTREPRENEUR_INN_DIGITS = 12
 
 
-Known = Mapping[str, tuple[Organisation, Sequence[Representative]]]
+OrganisationsByInn = Mapping[str, tuple[Organisation, Sequence[Representative]]]
 
 COLUMNS = (
     "short_name",
@@ -71,11 +75,15 @@ COLUMNS = (
     "needs",
     "address",
     "votes",
-    *CONTACT,
+    *CONTACT_COLUMNS,
 )
 """Keys of all supported columns, in the order of the template and the export."""
 
-CHOICES = {"legal_form": LEGAL_FORMS, "cluster_role": CLUSTER_ROLES, "votes": (VOTES, OBSERVES)}
+COLUMN_CHOICES = {
+    "legal_form": LEGAL_FORMS,
+    "cluster_role": CLUSTER_ROLES,
+    "votes": (VOTES, OBSERVES),
+}
 
 
 @dataclass(frozen=True)
@@ -91,7 +99,7 @@ class Entry:
     """Parsed values by column key; empty cells are omitted."""
     is_guessed: bool = False
     """Whether the short name was derived from a longer name."""
-    more: tuple[Contact, ...] = ()
+    more: tuple[ContactFields, ...] = ()
     """Contacts from further rows with the same INN."""
 
     @property
@@ -103,20 +111,22 @@ class Entry:
         return self.answers["short_name"]
 
     @property
-    def contacts(self) -> tuple[Contact, ...]:
+    def contacts(self) -> tuple[ContactFields, ...]:
         """The contact people from all of the organisation's rows."""
-        own = {key: self.answers[key] for key in CONTACT if self.answers.get(key)}
-        return (*([own] if own else []), *self.more)
+        first = {key: self.answers[key] for key in CONTACT_COLUMNS if self.answers.get(key)}
+        return (*([first] if first else []), *self.more)
 
     @property
-    def observes(self) -> bool:
+    def is_observer(self) -> bool:
         """Whether it joins without a vote, which is the default for public authorities."""
-        says = self.answers.get("votes", "")
-        return says == OBSERVES or (not says and particulars_of(self).cluster_role == "authority")
+        participation = self.answers.get("votes", "")
+        return participation == OBSERVES or (
+            not participation and details_from_entry(self).cluster_role == "authority"
+        )
 
 
 @dataclass(frozen=True)
-class Flaw:
+class InvalidCell:
     """A validation error in one cell. Field names are stored as JSON."""
 
     row: int
@@ -132,7 +142,7 @@ class Flaw:
 
 
 @dataclass(frozen=True)
-class Faulty:
+class RawRow:
     """An unparsed row, returned to the user if rejected. Field names are stored as JSON."""
 
     row: int
@@ -141,71 +151,79 @@ class Faulty:
 
 
 @dataclass(frozen=True)
-class Listing:
+class ParsedSheet:
     """The result of parsing a participants spreadsheet. Field names are stored as JSON."""
 
     entries: tuple[Entry, ...] = ()
     """Organisations whose rows are all valid."""
-    flaws: tuple[Flaw, ...] = ()
+    flaws: tuple[InvalidCell, ...] = ()
     unknown: tuple[str, ...] = ()
     """Headings of the columns that were not recognised."""
     fault: str = ""
     """Why the whole file is unusable, as in the locale key `list-fault-<fault>`, or ""."""
-    faulty: tuple[Faulty, ...] = ()
+    faulty: tuple[RawRow, ...] = ()
     """All rows of the organisations that have an error in any row."""
 
-    def kept(self) -> str:
+    def to_json(self) -> str:
         return json.dumps(asdict(self), ensure_ascii=False)
 
     @classmethod
-    def from_kept(cls, text: str) -> Listing:
+    def from_json(cls, text: str) -> ParsedSheet:
         fields = json.loads(text)
-        entries = tuple(Entry(**one | {"more": tuple(one["more"])}) for one in fields["entries"])
-        flaws = tuple(Flaw(**one) for one in fields["flaws"])
-        faulty = tuple(Faulty(**one) for one in fields.get("faulty", ()))
+        entries = tuple(Entry(**item | {"more": tuple(item["more"])}) for item in fields["entries"])
+        flaws = tuple(InvalidCell(**item) for item in fields["flaws"])
+        faulty = tuple(RawRow(**item) for item in fields.get("faulty", ()))
         return cls(entries, flaws, tuple(fields["unknown"]), fields["fault"], faulty)
 
 
-def joined(first: Entry, second: Entry) -> Entry | None:
+def merge_entries(first: Entry, second: Entry) -> Entry | None:
     """Return `first` with the contacts of `second`, a later row of the same organisation.
 
     Returns None if `second` has an organisation value that `first` lacks or contradicts.
     """
-    is_same = all(first.answers.get(k) == v for k, v in second.answers.items() if k not in CONTACT)
-    return replace(first, more=(*first.more, *second.contacts)) if is_same else None
+    is_consistent = all(
+        first.answers.get(key) == value
+        for key, value in second.answers.items()
+        if key not in CONTACT_COLUMNS
+    )
+    return replace(first, more=(*first.more, *second.contacts)) if is_consistent else None
 
 
-def particulars_of(entry: Entry) -> Particulars:
+def details_from_entry(entry: Entry) -> OrganisationDetails:
     """Build a new organisation's details from an entry.
 
     A missing full name, legal form or public authority's role is inferred; the rest stay empty.
     """
-    said = {key: entry.answers.get(key, "") for key in PARTICULARS}
-    said["full_name"] = said["full_name"] or said["short_name"]
-    said["legal_form"] = said["legal_form"] or form_of(entry)
-    if said["legal_form"] == "authority":
-        said["cluster_role"] = said["cluster_role"] or "authority"
-    return Particulars(**said)
+    values = {key: entry.answers.get(key, "") for key in ORGANISATION_COLUMNS}
+    values["full_name"] = values["full_name"] or values["short_name"]
+    values["legal_form"] = values["legal_form"] or guess_legal_form(entry)
+    if values["legal_form"] == "authority":
+        values["cluster_role"] = values["cluster_role"] or "authority"
+    return OrganisationDetails(**values)
 
 
-def form_of(entry: Entry) -> str:
+def guess_legal_form(entry: Entry) -> str:
     """Return "ip" for a 12-digit INN, else the legal form in the name, else "other"."""
-    return "ip" if len(entry.inn) == _ENTREPRENEUR_INN else legal_form_in(entry.name) or "other"
+    return (
+        "ip"
+        if len(entry.inn) == _ENTREPRENEUR_INN_DIGITS
+        else find_legal_form(entry.name) or "other"
+    )
 
 
-def legal_form_in(text: str) -> str:
+def find_legal_form(text: str) -> str:
     """Return the code of the first legal form in a text ("ooo" for «ООО»), or ""."""
-    words = "".join(c if c.isalpha() else " " for c in text.casefold()).split()
-    return next((_FORMS[word] for word in words if word in _FORMS), "")
+    words = "".join(char if char.isalpha() else " " for char in text.casefold()).split()
+    return next((_LEGAL_FORM_BY_WORD[word] for word in words if word in _LEGAL_FORM_BY_WORD), "")
 
 
 class UploadState(StrEnum):
     """The processing stage of an uploaded spreadsheet. The values are stored."""
 
-    SENT = "sent"
-    READ = "read"
-    KEPT = "kept"
-    DROPPED = "dropped"
+    QUEUED = "sent"
+    PARSED = "read"
+    IMPORTED = "kept"
+    DISCARDED = "dropped"
 
 
 @dataclass(frozen=True)
@@ -225,94 +243,107 @@ class Upload:
     """Ids of organisations that the import added."""
 
     @property
-    def listing(self) -> Listing:
-        return Listing.from_kept(self.content)
+    def sheet(self) -> ParsedSheet:
+        return ParsedSheet.from_json(self.content)
 
 
 @dataclass(frozen=True)
-class Difference:
+class FieldChange:
     """A value in the spreadsheet that differs from the stored one."""
 
     column: str
     before: str
     after: str
-    whose: str = ""
+    representative_name: str = ""
     """Set if the change overwrites details that this representative entered."""
 
 
 @dataclass(frozen=True)
-class Renewal:
+class OrganisationUpdate:
     """The changes that an import would make to an existing participant."""
 
     entry: Entry
     organisation: Organisation
-    differences: tuple[Difference, ...]
+    changes: tuple[FieldChange, ...]
 
 
 @dataclass(frozen=True)
-class Plan:
+class ImportPlan:
     """What importing a spreadsheet would change."""
 
     new: tuple[Entry, ...] = ()
-    renewed: tuple[Renewal, ...] = ()
-    same: int = 0
-    out: tuple[str, ...] = ()
+    updates: tuple[OrganisationUpdate, ...] = ()
+    unchanged_count: int = 0
+    inactive_names: tuple[str, ...] = ()
     """Names of known organisations that are skipped as no longer participating."""
 
     @property
-    def mark(self) -> str:
+    def fingerprint(self) -> str:
         """A 12-character hash by which the confirm button detects an outdated preview."""
-        return blake2b(repr((self.new, self.renewed)).encode(), digest_size=6).hexdigest()
+        return blake2b(repr((self.new, self.updates)).encode(), digest_size=6).hexdigest()
 
 
-def planned(entries: Sequence[Entry], known: Known) -> Plan:
+def build_import_plan(entries: Sequence[Entry], existing: OrganisationsByInn) -> ImportPlan:
     """Sort entries by INN into new, changed, unchanged and inactive organisations.
 
     An empty cell never clears a stored value.
     """
-    new = tuple(entry for entry in entries if entry.inn not in known)
-    met = [(entry, *known[entry.inn]) for entry in entries if entry.inn in known]
-    present = [each for each in met if each[1].is_confirmed]
-    compared = [Renewal(e, o, _differences(e, o.particulars, people)) for e, o, people in present]
-    renewed = tuple(one for one in compared if one.differences)
-    out = tuple(o.particulars.short_name for _, o, _ in met if not o.is_confirmed)
-    return Plan(new, renewed, len(compared) - len(renewed), out)
-
-
-def _differences(
-    entry: Entry, has: Particulars, people: Sequence[Representative]
-) -> tuple[Difference, ...]:
-    said = {key: value for key, value in entry.answers.items() if key in PARTICULARS and value}
-    if entry.is_guessed or _same(said["short_name"], has.full_name):
-        del said["short_name"]  # the sheet has one column for both names
-    card = [
-        Difference(key, getattr(has, key), value)
-        for key, value in said.items()
-        if not _same(value, getattr(has, key))
+    new = tuple(entry for entry in entries if entry.inn not in existing)
+    matched = [(entry, *existing[entry.inn]) for entry in entries if entry.inn in existing]
+    confirmed = [match for match in matched if match[1].is_confirmed]
+    compared = [
+        OrganisationUpdate(entry, organisation, _list_changes(entry, organisation.details, people))
+        for entry, organisation, people in confirmed
     ]
-    is_only = len(entry.contacts) == 1
-    contacts = [d for each in entry.contacts for d in _of_contact(each, people, is_only=is_only)]
-    return (*card, *contacts)
+    updates = tuple(update for update in compared if update.changes)
+    inactive_names = tuple(
+        organisation.details.short_name
+        for _, organisation, _ in matched
+        if not organisation.is_confirmed
+    )
+    return ImportPlan(new, updates, len(compared) - len(updates), inactive_names)
 
 
-def _of_contact(
-    said: Contact, people: Sequence[Representative], *, is_only: bool
-) -> list[Difference]:
-    known = person_meant(said, people, is_only=is_only)
-    if known is None:
-        news = {"name": said["name"]} if "name" in said else said
-        return [Difference(key, "", value) for key, value in news.items()]
-    whose = "" if known.authority.basis is Basis.CONTACT else known.name
-    told = {key: str(getattr(known, key)) for key in said}
+def _list_changes(
+    entry: Entry, current: OrganisationDetails, people: Sequence[Representative]
+) -> tuple[FieldChange, ...]:
+    values = {
+        key: value for key, value in entry.answers.items() if key in ORGANISATION_COLUMNS and value
+    }
+    if entry.is_guessed or _is_same_text(values["short_name"], current.full_name):
+        del values["short_name"]  # the sheet has one column for both names
+    card_changes = [
+        FieldChange(key, getattr(current, key), value)
+        for key, value in values.items()
+        if not _is_same_text(value, getattr(current, key))
+    ]
+    is_only_contact = len(entry.contacts) == 1
+    contact_changes = [
+        change
+        for contact in entry.contacts
+        for change in _list_contact_changes(contact, people, is_only_contact=is_only_contact)
+    ]
+    return (*card_changes, *contact_changes)
+
+
+def _list_contact_changes(
+    contact: ContactFields, people: Sequence[Representative], *, is_only_contact: bool
+) -> list[FieldChange]:
+    person = match_contact(contact, people, is_only_contact=is_only_contact)
+    if person is None:
+        additions = {"name": contact["name"]} if "name" in contact else contact
+        return [FieldChange(key, "", value) for key, value in additions.items()]
+    representative_name = "" if person.authority.basis is Basis.CONTACT else person.name
+    current = {key: str(getattr(person, key)) for key in contact}
     return [
-        Difference(key, told[key], value, whose)
-        for key, value in said.items()
-        if not _same(told[key], value)
+        FieldChange(key, current[key], value, representative_name)
+        for key, value in contact.items()
+        if not _is_same_text(current[key], value)
     ]
 
 
-def person_meant(
-    said: Contact, people: Sequence[Representative], *, is_only: bool
+def match_contact(
+    contact: ContactFields, people: Sequence[Representative], *, is_only_contact: bool
 ) -> Representative | None:
     """Return the existing person that a spreadsheet contact refers to, or None if new.
 
@@ -321,26 +352,32 @@ def person_meant(
     correcting a name keeps the invitation valid. That does not apply to contacts who signed up
     themselves (they have no `source`).
     """
-    contacts = [one for one in people if one.authority.basis is Basis.CONTACT]
-    if "name" not in said:
+    contacts = [person for person in people if person.authority.basis is Basis.CONTACT]
+    if "name" not in contact:
         return next(iter([*contacts, *people]), None)
-    named = next((one for one in people if _same(one.name, said["name"])), None)
-    is_same = is_only and len(contacts) == 1 and contacts[0].source
-    return named or (contacts[0] if is_same else None)
+    by_name = next(
+        (person for person in people if _is_same_text(person.name, contact["name"])), None
+    )
+    is_renamed = is_only_contact and len(contacts) == 1 and contacts[0].source
+    return by_name or (contacts[0] if is_renamed else None)
 
 
-def _same(one: str, other: str) -> bool:
-    return _plain(one) == _plain(other)
+def _is_same_text(first: str, second: str) -> bool:
+    return _normalise(first) == _normalise(second)
 
 
-def _plain(text: str) -> str:
+def _normalise(text: str) -> str:
     """Remove differences in case, quotes, ё/е and spacing."""
-    letters = text.casefold().replace("ё", "е")
-    return " ".join("".join(c for c in letters if c not in "«»„“”\"'").split())
+    lowered = text.casefold().replace("ё", "е")
+    return " ".join("".join(char for char in lowered if char not in "«»„“”\"'").split())
 
 
-def renewed_by(renewal: Renewal) -> Particulars:
+def updated_details(update: OrganisationUpdate) -> OrganisationDetails:
     """Return the organisation's details with the update applied, ignoring contacts."""
-    has = renewal.organisation.particulars
-    changes = {d.column: d.after for d in renewal.differences if d.column in PARTICULARS}
-    return Particulars(**{**asdict(has), **changes})
+    current = update.organisation.details
+    changes = {
+        change.column: change.after
+        for change in update.changes
+        if change.column in ORGANISATION_COLUMNS
+    }
+    return OrganisationDetails(**{**asdict(current), **changes})

@@ -8,59 +8,67 @@ from dataclasses import replace
 from bot.people.organisations.rules import Authority, Basis, OrganisationStatus, Representative
 from bot.people.spreadsheets import rules, views
 from bot.people.spreadsheets.rules import (
-    Contact,
+    ContactFields,
     Entry,
-    Listing,
-    Plan,
-    Renewal,
+    ImportPlan,
+    OrganisationUpdate,
+    ParsedSheet,
     Upload,
     UploadState,
-    particulars_of,
+    details_from_entry,
 )
 from bot.refusal import Refusal
 from bot.ui.request import Context
 from bot.ui.screen import Screen, Text
 
 
-def take_in(context: Context, upload: Upload, listing: Listing) -> None:
+def save_parse_result(context: Context, upload: Upload, sheet: ParsedSheet) -> None:
     """Save a parsed upload and send the uploader its preview or errors.
 
     Does nothing if the upload is no longer queued.
     """
-    if upload.sent_by is None or not context.store.uploads.note_read(upload.id, listing):
+    if upload.sent_by is None or not context.store.uploads.mark_parsed(upload.id, sheet):
         return
     sender = context.store.people.get(upload.sent_by)
-    said = show(context, context.store.uploads.get(upload.id))
-    context.notify(sender, said, kind="list read", key=str(upload.id))
+    notice = upload_status_screen(context, context.store.uploads.get(upload.id))
+    context.notify(sender, notice, kind="list read", key=str(upload.id))
 
 
-def show(context: Context, upload: Upload) -> Screen:
+def upload_status_screen(context: Context, upload: Upload) -> Screen:
     """Return the screen for an upload's state: being parsed, errors, preview or outcome."""
-    if upload.state is UploadState.SENT:
-        return views.reading()
-    if upload.state is not UploadState.READ:
-        return views.settled(upload)
-    listing = upload.listing
-    if listing.fault:
-        return views.faulty(listing)
-    if listing.flaws:
-        return views.flawed(upload, listing)
-    return views.checked(upload, listing, plan(context, listing))
+    if upload.state is UploadState.QUEUED:
+        return views.parsing_screen()
+    if upload.state is not UploadState.PARSED:
+        return views.upload_outcome_screen(upload)
+    sheet = upload.sheet
+    if sheet.fault:
+        return views.unreadable_file_screen(sheet)
+    if sheet.flaws:
+        return views.validation_errors_screen(upload, sheet)
+    return views.import_preview_screen(upload, sheet, plan_import(context, sheet))
 
 
-def plan(context: Context, listing: Listing) -> Plan:
+def plan_import(context: Context, sheet: ParsedSheet) -> ImportPlan:
     """Compare a parsed sheet with the stored organisations, without changing anything."""
     organisations = context.store.organisations
-    unnamed = context.app.plain(Text("list-heading-name"))
+    placeholder_name = context.app.in_default_language(Text("list-heading-name"))
     people = {
-        where: [replace(one, name="") if one.name == unnamed else one for one in team]
-        for where, team in organisations.list_people().items()
+        organisation_id: [
+            replace(person, name="") if person.name == placeholder_name else person
+            for person in representatives
+        ]
+        for organisation_id, representatives in organisations.list_representatives_by_organisation().items()
     }
-    known = {o.particulars.inn: (o, people.get(o.id, [])) for o in organisations.list_all()}
-    return rules.planned(listing.entries, known)
+    existing = {
+        organisation.details.inn: (organisation, people.get(organisation.id, []))
+        for organisation in organisations.list_all()
+    }
+    return rules.build_import_plan(sheet.entries, existing)
 
 
-def load(context: Context, found: Plan, *, renews: bool, source: str) -> dict[int, Entry]:
+def apply_import(
+    context: Context, import_plan: ImportPlan, *, update_existing: bool, source: str
+) -> dict[int, Entry]:
     """Add the plan's new organisations without voting rights, and journal the import.
 
     With `update_existing`, also update existing ones and notify their representatives. `source` is
@@ -72,95 +80,112 @@ def load(context: Context, found: Plan, *, renews: bool, source: str) -> dict[in
     Raises:
         Refusal: If one of the new organisations has been registered in the meantime.
     """
-    new = {_enter(context, entry, source): entry for entry in found.new}
-    renewed = found.renewed if renews else ()
-    link = context.audit("participants loaded", new=len(new), renewed=len(renewed))
-    for renewal in renewed:
-        _renew(context, renewal, source, link)
-    return new
+    added = {_add_organisation(context, entry, source): entry for entry in import_plan.new}
+    updates = import_plan.updates if update_existing else ()
+    entry_hash = context.audit("participants loaded", new=len(added), renewed=len(updates))
+    for update in updates:
+        _update_organisation(context, update, source, entry_hash)
+    return added
 
 
-def _enter(context: Context, entry: Entry, source: str) -> int:
+def _add_organisation(context: Context, entry: Entry, source: str) -> int:
     organisations = context.store.organisations
-    organisation_id = organisations.enter(particulars_of(entry), votes=False)
+    organisation_id = organisations.add(details_from_entry(entry), votes=False)
     if organisation_id is None:
         raise Refusal("list-changed-meanwhile")
-    organisations.record_change(
+    organisations.update_status(
         organisation_id,
         OrganisationStatus.CONFIRMED,
-        by_ref=context.actor_ref,
+        actor_ref=context.actor_ref,
         now=context.now,
         reason=source,
     )
-    for said in entry.contacts:
-        _name_contact(context, organisation_id, said, source)
+    for contact in entry.contacts:
+        _add_contact(context, organisation_id, contact, source)
     return organisation_id
 
 
-def _renew(context: Context, renewal: Renewal, source: str, link: str) -> None:
-    where, contacts = renewal.organisation.id, renewal.entry.contacts
-    context.store.organisations.correct(where, rules.renewed_by(renewal))
-    for said in contacts:
-        _renew_contact(context, where, said, source, is_only=len(contacts) == 1)
-    about = f"{where}:{link}"
+def _update_organisation(
+    context: Context, update: OrganisationUpdate, source: str, entry_hash: str
+) -> None:
+    organisation_id, contacts = update.organisation.id, update.entry.contacts
+    context.store.organisations.update_details(organisation_id, rules.updated_details(update))
+    for contact in contacts:
+        _upsert_contact(
+            context, organisation_id, contact, source, is_only_contact=len(contacts) == 1
+        )
+    key = f"{organisation_id}:{entry_hash}"
     context.notify_representatives(
-        where, views.card_renewed(renewal), kind="card renewed", key=about
+        organisation_id, views.card_updated_notice(update), kind="card renewed", key=key
     )
 
 
-def _renew_contact(
-    context: Context, where: int, said: Contact, source: str, *, is_only: bool
+def _upsert_contact(
+    context: Context,
+    organisation_id: int,
+    contact: ContactFields,
+    source: str,
+    *,
+    is_only_contact: bool,
 ) -> None:
-    people = context.store.organisations.list_representatives(where)
-    known = rules.person_meant(said, people, is_only=is_only)
-    if known is None:
-        _name_contact(context, where, said, source)
-    elif known.authority.basis is Basis.CONTACT:
-        _correct_contact(context, known, said, source)
+    people = context.store.organisations.list_representatives(organisation_id)
+    existing = rules.match_contact(contact, people, is_only_contact=is_only_contact)
+    if existing is None:
+        _add_contact(context, organisation_id, contact, source)
+    elif existing.authority.basis is Basis.CONTACT:
+        _update_contact(context, existing, contact, source)
     else:
-        context.store.amendments.correct_details(known, said)
+        context.store.amendments.update_representative_details(existing, contact)
 
 
-def _correct_contact(context: Context, known: Representative, said: Contact, source: str) -> None:
+def _update_contact(
+    context: Context, existing: Representative, contact: ContactFields, source: str
+) -> None:
     """Update a contact in place, so that their invitations stay valid."""
     organisations = context.store.organisations
-    told = {key: said.get(key, getattr(known, key)) for key in ("position", "phone", "email")}
-    organisations.correct_contact(known.id, **told, source=source)
-    if "name" in said:
-        context.store.people.rename(known.person_id, said["name"])
+    values = {
+        key: contact.get(key, getattr(existing, key)) for key in ("position", "phone", "email")
+    }
+    organisations.update_contact(existing.id, **values, source=source)
+    if "name" in contact:
+        context.store.people.rename(existing.person_id, contact["name"])
     if context.actor_id:
-        organisations.note_who_named(known.id, context.actor_id)
+        organisations.set_contact_added_by(existing.id, context.actor_id)
 
 
-def _name_contact(context: Context, where: int, said: Contact, source: str) -> None:
+def _add_contact(
+    context: Context, organisation_id: int, contact: ContactFields, source: str
+) -> None:
     """Add a contact person who has no account."""
-    unnamed = said.get("position") or context.app.plain(Text("list-heading-name"))
+    placeholder_name = contact.get("position") or context.app.in_default_language(
+        Text("list-heading-name")
+    )
     store, language = context.store, context.app.default_language
-    person = store.people.name_contact(
+    person = store.people.add(
         ref=context.app.new_ref(),
-        name=said.get("name", unnamed),
+        name=contact.get("name", placeholder_name),
         language=language,
         now=context.now,
     )
-    number = store.organisations.add_representative(
-        where,
+    representative_id = store.organisations.add_representative(
+        organisation_id,
         person.id,
-        position=said.get("position", ""),
-        phone=said.get("phone", ""),
-        email=said.get("email", ""),
+        position=contact.get("position", ""),
+        phone=contact.get("phone", ""),
+        email=contact.get("email", ""),
         authority=Authority(Basis.CONTACT),
         now=context.now,
         source=source,
     )
-    if number and context.actor_id:
-        store.organisations.note_who_named(number, context.actor_id)
+    if representative_id and context.actor_id:
+        store.organisations.set_contact_added_by(representative_id, context.actor_id)
 
 
-def voting(new: Mapping[int, Entry]) -> Sequence[int]:
+def list_voting_ids(added: Mapping[int, Entry]) -> Sequence[int]:
     """Return the ids of the added organisations that are not meant to be observers."""
-    return [id_ for id_, entry in new.items() if not entry.observes]
+    return [organisation_id for organisation_id, entry in added.items() if not entry.is_observer]
 
 
-def is_undecided(context: Context, _person_id: int, key: str) -> bool:
+def is_upload_undecided(context: Context, _person_id: int, key: str) -> bool:
     """Return whether the upload with id `key` is parsed but not imported or discarded."""
-    return context.store.uploads.get(int(key)).state is UploadState.READ
+    return context.store.uploads.get(int(key)).state is UploadState.PARSED

@@ -9,404 +9,541 @@ from functools import partial
 
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.onboarding.views import invite_all_button
+from bot.people.onboarding.views import invite_unrepresented_button
 from bot.people.organisations.rules import Basis, Organisation, Representative
-from bot.people.second_approval.views import waits
+from bot.people.second_approval.views import awaiting_approval_text
 from bot.people.spreadsheets.rules import (
-    CHOICES,
+    CHOICE_LABEL_PREFIXES,
+    COLUMN_CHOICES,
     COLUMNS,
-    CONTACT,
+    CONTACT_COLUMNS,
     EXAMPLE_INN,
-    LABELS,
     OBSERVES,
     VOTES,
-    Difference,
     Entry,
-    Flaw,
-    Listing,
-    Plan,
-    Renewal,
+    FieldChange,
+    ImportPlan,
+    InvalidCell,
+    OrganisationUpdate,
+    ParsedSheet,
     Upload,
 )
-from bot.reports.spreadsheet_writer import Cell, Table, workbook
+from bot.reports.spreadsheet_writer import Cell, Table, render_xlsx
 from bot.ui.feature import Task
-from bot.ui.parsing.contacts import shown_phone
+from bot.ui.parsing.contacts import phone_text
 from bot.ui.screen import Button, LazyFile, Screen, Text, screen
 
-_LONGEST_CELL = 40
+_MAX_CELL_CHARS = 40
 
-Say = Callable[[Text], str]
+Translator = Callable[[Text], str]
 
-SHOWN, CARDS, CHANGES = 12, 6, 4
+MAX_PREVIEW_ROWS, MAX_PREVIEW_UPDATES, MAX_CHANGES_PER_UPDATE = 12, 6, 4
 """Limits of a preview message; the downloadable report has everything."""
-People = Mapping[int, Sequence[Representative]]
+PeopleByOrganisation = Mapping[int, Sequence[Representative]]
 
-PEOPLE = ("short_name", "inn", *CONTACT)
+REPRESENTATIVE_COLUMNS = ("short_name", "inn", *CONTACT_COLUMNS)
 """Import columns in the export of representatives, so that it can be imported again."""
 
 
-def send_button() -> Button:
-    return Button(Text("list-send"), callbacks.SendList())
+def upload_spreadsheet_button() -> Button:
+    return Button(Text("list-send"), callbacks.StartSpreadsheetUpload())
 
 
 def template_button() -> Button:
-    return Button(Text("list-take-template"), callbacks.TakeTemplate())
+    return Button(Text("list-take-template"), callbacks.DownloadImportTemplate())
 
 
-def with_template(question: Screen) -> Screen:
+def with_template_button(question: Screen) -> Screen:
     return replace(question, buttons=((template_button(),), *question.buttons))
 
 
-def template(say: Say, now: datetime) -> Screen:
+def template_screen(translate: Translator, now: datetime) -> Screen:
     """Return a screen with the XLSX import template: an example row and drop-down lists."""
-    head = tuple(say(Text(f"list-heading-{key}")) for key in COLUMNS)
-    example = tuple(_example(key, say) for key in COLUMNS)
-    title, values = say(Text("list-title")), say(Text("list-values"))
-    table = Table(title, head, (example,), now, choices(say), values)
-    drawing = LazyFile(f"{title}.xlsx", partial(workbook, table))
-    return Screen((Text("list-template"),), ((menu_button(),),), file=drawing)
+    header = tuple(translate(Text(f"list-heading-{key}")) for key in COLUMNS)
+    example = tuple(_example_cell(key, translate) for key in COLUMNS)
+    title, choices_title = translate(Text("list-title")), translate(Text("list-values"))
+    table = Table(title, header, (example,), now, dropdown_options(translate), choices_title)
+    file = LazyFile(f"{title}.xlsx", partial(render_xlsx, table))
+    return Screen((Text("list-template"),), ((menu_button(),),), file=file)
 
 
-def choices(say: Say) -> dict[int, tuple[str, ...]]:
+def dropdown_options(translate: Translator) -> dict[int, tuple[str, ...]]:
     """Return the drop-down labels of each choice column, by zero-based column index."""
-    return {COLUMNS.index(key): tuple(known.values()) for key, known in labels(say).items()}
-
-
-def labels(say: Say) -> dict[str, dict[str, str]]:
-    """Return `{column key: {stored value: translated label}}` for the choice columns."""
     return {
-        key: {one: say(Text(f"{LABELS[key]}-{one}")) for one in ids} for key, ids in CHOICES.items()
+        COLUMNS.index(key): tuple(column_labels.values())
+        for key, column_labels in choice_labels(translate).items()
     }
 
 
-def _example(key: str, say: Say) -> str:
+def choice_labels(translate: Translator) -> dict[str, dict[str, str]]:
+    """Return `{column key: {stored value: translated label}}` for the choice columns."""
+    return {
+        key: {value: translate(Text(f"{CHOICE_LABEL_PREFIXES[key]}-{value}")) for value in values}
+        for key, values in COLUMN_CHOICES.items()
+    }
+
+
+def _example_cell(key: str, translate: Translator) -> str:
     if key == "inn":
         return EXAMPLE_INN
-    if key in CHOICES:
-        return say(Text(f"{LABELS[key]}-{CHOICES[key][0]}"))
-    return say(Text(f"list-example-{key}"))
+    if key in COLUMN_CHOICES:
+        return translate(Text(f"{CHOICE_LABEL_PREFIXES[key]}-{COLUMN_CHOICES[key][0]}"))
+    return translate(Text(f"list-example-{key}"))
 
 
-def faulty(listing: Listing) -> Screen:
-    send = [send_button()], [template_button()]
-    return screen(Text(f"list-fault-{listing.fault}"), buttons=[*send, [menu_button()]])
+def unreadable_file_screen(sheet: ParsedSheet) -> Screen:
+    retry_rows = [upload_spreadsheet_button()], [template_button()]
+    return screen(Text(f"list-fault-{sheet.fault}"), buttons=[*retry_rows, [menu_button()]])
 
 
-def faulty_rows(listing: Listing, say: Say, now: datetime) -> LazyFile:
+def rejected_rows_file(sheet: ParsedSheet, translate: Translator, now: datetime) -> LazyFile:
     """Return an XLSX of the rejected rows and their errors, to fix and upload again."""
-    title = say(Text("list-faulty"))
-    head = (*(say(Text(f"list-heading-{key}")) for key in COLUMNS), say(Text("list-to-correct")))
-    rows = tuple(
-        (*(one.typed.get(key, "") for key in COLUMNS), _reasons(listing, one.row, say))
-        for one in listing.faulty
+    title = translate(Text("list-faulty"))
+    header = (
+        *(translate(Text(f"list-heading-{key}")) for key in COLUMNS),
+        translate(Text("list-to-correct")),
     )
-    table = Table(title, head, rows, now, choices(say), say(Text("list-values")))
-    return LazyFile(f"{title}.xlsx", partial(workbook, table))
+    rows = tuple(
+        (
+            *(raw_row.typed.get(key, "") for key in COLUMNS),
+            _row_error_summary(sheet, raw_row.row, translate),
+        )
+        for raw_row in sheet.faulty
+    )
+    table = Table(
+        title, header, rows, now, dropdown_options(translate), translate(Text("list-values"))
+    )
+    return LazyFile(f"{title}.xlsx", partial(render_xlsx, table))
 
 
-def _reasons(listing: Listing, row: int, say: Say) -> str:
-    found = [why_of(flaw) for flaw in listing.flaws if flaw.row == row]
-    return "; ".join(f"{say(each['column'])}: {say(each['why'])}" for each in found)
+def _row_error_summary(sheet: ParsedSheet, row: int, translate: Translator) -> str:
+    messages = [cell_error_variables(error) for error in sheet.flaws if error.row == row]
+    return "; ".join(
+        f"{translate(message['column'])}: {translate(message['why'])}" for message in messages
+    )
 
 
-def flaw_line(flaw: Flaw) -> Text:
+def cell_error_line(error: InvalidCell) -> Text:
     """Describe an invalid cell: its row, organisation, column, text and what is wrong."""
-    key = "list-flaw" if flaw.typed else "list-flaw-missing"
-    name = short(flaw.name) if flaw.name else Text("list-nameless")
-    return Text.of(key, row=flaw.row, name=name, typed=short(flaw.typed), **why_of(flaw))
+    key = "list-flaw" if error.typed else "list-flaw-missing"
+    name = truncate_cell(error.name) if error.name else Text("list-nameless")
+    return Text.of(
+        key,
+        row=error.row,
+        name=name,
+        typed=truncate_cell(error.typed),
+        **cell_error_variables(error),
+    )
 
 
-def why_of(flaw: Flaw) -> dict[str, Text]:
+def cell_error_variables(error: InvalidCell) -> dict[str, Text]:
     """Return the locale variables `column` (its heading) and `why` (the error message)."""
-    column = Text(f"list-heading-{flaw.column}")
-    return {"column": column, "why": Text(flaw.why, flaw.details)}
+    column = Text(f"list-heading-{error.column}")
+    return {"column": column, "why": Text(error.why, error.details)}
 
 
-def shown(column: str, value: str) -> Text:
+def cell_value_text(column: str, value: str) -> Text:
     """Format a stored value as a choice label, a phone number or truncated text."""
-    if column in LABELS and value:
-        return Text(f"{LABELS[column]}-{value}")
+    if column in CHOICE_LABEL_PREFIXES and value:
+        return Text(f"{CHOICE_LABEL_PREFIXES[column]}-{value}")
     if column == "phone" and value:
-        return shown_phone(value)
-    return Text.of("as-is", text=short(value))
+        return phone_text(value)
+    return Text.of("as-is", text=truncate_cell(value))
 
 
-def short(text: str) -> str:
+def truncate_cell(text: str) -> str:
     """Cut text longer than 40 characters and append an ellipsis."""
-    return text if len(text) <= _LONGEST_CELL else f"{text[:_LONGEST_CELL].rstrip()}…"
+    return text if len(text) <= _MAX_CELL_CHARS else f"{text[:_MAX_CELL_CHARS].rstrip()}…"
 
 
-def reading() -> Screen:
+def parsing_screen() -> Screen:
     """Say that the uploaded file is being parsed; the result is sent separately."""
     return screen(Text("list-reading"), buttons=[[menu_button()]])
 
 
-def flawed(upload: Upload, listing: Listing) -> Screen:
+def validation_errors_screen(upload: Upload, sheet: ParsedSheet) -> Screen:
     """List the first cell errors; offer to upload again or import only the valid rows."""
-    flaws, others = listing.flaws, len(listing.entries)
-    rows = len({flaw.row for flaw in flaws})
-    lines = _some([flaw_line(flaw) for flaw in flaws])
-    file = [Button(Text("list-take-flaws"), callbacks.TakeCheck(upload.id))]
-    head = Text.of("list-flawed", rows=rows)
-    rest = [Button(Text.of("list-load-rest", count=others), callbacks.OpenRest(upload.id))]
-    below = [
-        [send_button()],
-        *([rest] if others else []),
-        *([file] if len(flaws) > SHOWN else []),
+    errors, valid_count = sheet.flaws, len(sheet.entries)
+    invalid_count = len({error.row for error in errors})
+    lines = _truncate_lines([cell_error_line(error) for error in errors])
+    report_row = [Button(Text("list-take-flaws"), callbacks.DownloadImportReport(upload.id))]
+    header = Text.of("list-flawed", rows=invalid_count)
+    skip_errors_row = [
+        Button(Text.of("list-load-rest", count=valid_count), callbacks.PreviewValidRows(upload.id))
+    ]
+    buttons = [
+        [upload_spreadsheet_button()],
+        *([skip_errors_row] if valid_count else []),
+        *([report_row] if len(errors) > MAX_PREVIEW_ROWS else []),
         [menu_button()],
     ]
-    mend = Text.of("list-mend", rows=rows)
-    return screen(head, Text.of("lines", lines=lines), mend, buttons=below)
+    instructions = Text.of("list-mend", rows=invalid_count)
+    return screen(header, Text.of("lines", lines=lines), instructions, buttons=buttons)
 
 
-def checked(upload: Upload, listing: Listing, plan: Plan) -> Screen:
+def import_preview_screen(upload: Upload, sheet: ParsedSheet, plan: ImportPlan) -> Screen:
     """Summarise what an import would change, with buttons to confirm or discard it."""
-    unknown, left_out = listing.unknown, len(listing.faulty)
-    counts = {"new": len(plan.new), "renewed": len(plan.renewed), "same": plan.same}
-    head = Text.of("list-checked-rest" if left_out else "list-checked", **counts, rows=left_out)
-    new = [Text.of("list-new-line", name=entry.name, inn=entry.inn) for entry in plan.new]
-    renewed = [_renewal(renewal) for renewal in plan.renewed]
+    unknown, skipped_count = sheet.unknown, len(sheet.faulty)
+    counts = {"new": len(plan.new), "renewed": len(plan.updates), "same": plan.unchanged_count}
+    header = Text.of(
+        "list-checked-rest" if skipped_count else "list-checked", **counts, rows=skipped_count
+    )
+    new_lines = [Text.of("list-new-line", name=entry.name, inn=entry.inn) for entry in plan.new]
+    update_lines = [_update_text(update) for update in plan.updates]
     parts = [
-        *([Text.of("list-new", lines=_some(new))] if new else []),
-        *([Text.of("list-renewed", lines=_some(renewed, CARDS))] if renewed else []),
-        *([Text.of("list-out", names=", ".join(plan.out[:SHOWN]))] if plan.out else []),
-        *([Text.of("list-unknown", names=", ".join(unknown[:SHOWN]))] if unknown else []),
-        *([Text("list-what-follows")] if new else []),
-        *([Text("list-who-is-told")] if renewed else []),
+        *([Text.of("list-new", lines=_truncate_lines(new_lines))] if new_lines else []),
+        *(
+            [Text.of("list-renewed", lines=_truncate_lines(update_lines, MAX_PREVIEW_UPDATES))]
+            if update_lines
+            else []
+        ),
+        *(
+            [Text.of("list-out", names=", ".join(plan.inactive_names[:MAX_PREVIEW_ROWS]))]
+            if plan.inactive_names
+            else []
+        ),
+        *(
+            [Text.of("list-unknown", names=", ".join(unknown[:MAX_PREVIEW_ROWS]))]
+            if unknown
+            else []
+        ),
+        *([Text("list-what-follows")] if new_lines else []),
+        *([Text("list-who-is-told")] if update_lines else []),
     ]
-    is_cut = len(new) > SHOWN or len(renewed) > CARDS
-    is_cut |= any(len(renewal.differences) > CHANGES for renewal in plan.renewed)
-    file = [[Button(Text("list-take-check"), callbacks.TakeCheck(upload.id))]] if is_cut else []
-    return screen(head, *parts, buttons=[*_decisions(upload, plan), *file, [menu_button()]])
+    is_truncated = len(new_lines) > MAX_PREVIEW_ROWS or len(update_lines) > MAX_PREVIEW_UPDATES
+    is_truncated |= any(len(update.changes) > MAX_CHANGES_PER_UPDATE for update in plan.updates)
+    report_rows = (
+        [[Button(Text("list-take-check"), callbacks.DownloadImportReport(upload.id))]]
+        if is_truncated
+        else []
+    )
+    return screen(
+        header, *parts, buttons=[*_decision_buttons(upload, plan), *report_rows, [menu_button()]]
+    )
 
 
-def _decisions(upload: Upload, plan: Plan) -> list[list[Button]]:
-    new, renewed = len(plan.new), len(plan.renewed)
-    both = Text.of("list-keep-all", count=new + renewed)
-    only = Text.of("list-renew", count=renewed)
-    rows = [
-        (new, Text.of("list-keep-new", count=new), 0),
-        (renewed, both if new else only, 1),
+def _decision_buttons(upload: Upload, plan: ImportPlan) -> list[list[Button]]:
+    new_count, update_count = len(plan.new), len(plan.updates)
+    import_all_label = Text.of("list-keep-all", count=new_count + update_count)
+    update_only_label = Text.of("list-renew", count=update_count)
+    options = [
+        (new_count, Text.of("list-keep-new", count=new_count), 0),
+        (update_count, import_all_label if new_count else update_only_label, 1),
     ]
-    keep = [
-        [Button(label, callbacks.KeepList(upload.id, renews, plan.mark))]
-        for many, label, renews in rows
-        if many
+    confirm_rows = [
+        [Button(label, callbacks.ConfirmImport(upload.id, update_existing, plan.fingerprint))]
+        for count, label, update_existing in options
+        if count
     ]
-    return [*keep, [Button(Text("list-drop"), callbacks.DropList(upload.id))]] if keep else []
+    return (
+        [*confirm_rows, [Button(Text("list-drop"), callbacks.DiscardUpload(upload.id))]]
+        if confirm_rows
+        else []
+    )
 
 
-def _renewal(renewal: Renewal) -> Text:
-    changes = _some([_difference(each) for each in renewal.differences], CHANGES)
-    name = renewal.organisation.particulars.short_name
+def _update_text(update: OrganisationUpdate) -> Text:
+    changes = _truncate_lines(
+        [_change_line(change) for change in update.changes], MAX_CHANGES_PER_UPDATE
+    )
+    name = update.organisation.details.short_name
     return Text.of("list-renewal", name=name, changes=changes)
 
 
-def _difference(difference: Difference) -> Text:
-    column = _column(difference)
-    key = "list-difference" if difference.before else "list-addition"
-    before, after = (shown(difference.column, v) for v in (difference.before, difference.after))
+def _change_line(change: FieldChange) -> Text:
+    column = _changed_field_label(change)
+    key = "list-difference" if change.before else "list-addition"
+    before, after = (
+        cell_value_text(change.column, value) for value in (change.before, change.after)
+    )
     return Text.of(key, column=column, before=before, after=after)
 
 
-def _column(difference: Difference) -> Text:
-    heading = Text(f"list-heading-{difference.column}")
-    if not difference.whose:
+def _changed_field_label(change: FieldChange) -> Text:
+    heading = Text(f"list-heading-{change.column}")
+    if not change.representative_name:
         return heading
-    return Text.of("list-heading-of", column=heading, name=difference.whose)
+    return Text.of("list-heading-of", column=heading, name=change.representative_name)
 
 
-def _some(lines: Sequence[Text], many: int = SHOWN) -> tuple[Text, ...]:
+def _truncate_lines(lines: Sequence[Text], limit: int = MAX_PREVIEW_ROWS) -> tuple[Text, ...]:
     """Return the first `limit` lines, then a count of any that were left out."""
-    more = [Text.of("list-more", count=len(lines) - many)] if len(lines) > many else []
-    return (*lines[:many], *more)
+    more = [Text.of("list-more", count=len(lines) - limit)] if len(lines) > limit else []
+    return (*lines[:limit], *more)
 
 
-def check_file(listing: Listing, plan: Plan, say: Say, now: datetime) -> Screen:
+def import_report_screen(
+    sheet: ParsedSheet, plan: ImportPlan, translate: Translator, now: datetime
+) -> Screen:
     """Return a screen with an XLSX of every error, new organisation and changed value."""
     columns = ("row", "name", "column", "before", "after")
-    head = tuple(say(Text(f"list-finding-{key}")) for key in columns)
-    wrong = [
-        (str(f.row), f.name, say(why_of(f)["column"]), f.typed, say(why_of(f)["why"]))
-        for f in listing.flaws
+    header = tuple(translate(Text(f"list-finding-{key}")) for key in columns)
+    error_rows = [
+        (
+            str(error.row),
+            error.name,
+            translate(cell_error_variables(error)["column"]),
+            error.typed,
+            translate(cell_error_variables(error)["why"]),
+        )
+        for error in sheet.flaws
     ]
-    new = [(str(e.row), e.name, say(Text("list-is-new")), "", e.inn) for e in plan.new]
-    renewed = [
-        _found(renewal.entry, each, say) for renewal in plan.renewed for each in renewal.differences
+    new_rows = [
+        (str(entry.row), entry.name, translate(Text("list-is-new")), "", entry.inn)
+        for entry in plan.new
     ]
-    title = say(Text("list-check"))
-    table = Table(title, head, (*wrong, *new, *renewed), now)
-    drawing = LazyFile(f"{title}.xlsx", partial(workbook, table))
-    return Screen((Text("list-check-file"),), ((menu_button(),),), file=drawing)
+    change_rows = [
+        _change_row(update.entry, change, translate)
+        for update in plan.updates
+        for change in update.changes
+    ]
+    title = translate(Text("list-check"))
+    table = Table(title, header, (*error_rows, *new_rows, *change_rows), now)
+    file = LazyFile(f"{title}.xlsx", partial(render_xlsx, table))
+    return Screen((Text("list-check-file"),), ((menu_button(),),), file=file)
 
 
-def _found(entry: Entry, each: Difference, say: Say) -> tuple[str, ...]:
-    column = say(_column(each))
-    before, after = (say(shown(each.column, value)) for value in (each.before, each.after))
+def _change_row(entry: Entry, change: FieldChange, translate: Translator) -> tuple[str, ...]:
+    column = translate(_changed_field_label(change))
+    before, after = (
+        translate(cell_value_text(change.column, value)) for value in (change.before, change.after)
+    )
     return str(entry.row), entry.name, column, before, after
 
 
-def loaded(
-    new: Sequence[int], renewed: int, *, votes_at: datetime | None, faulty: LazyFile | None = None
+def import_receipt(
+    added_ids: Sequence[int],
+    updated_count: int,
+    *,
+    votes_effective_at: datetime | None,
+    rejected_file: LazyFile | None = None,
 ) -> Screen:
     """Report how many organisations were added and updated, attaching any rejected rows.
 
     `votes_effective_at` is when the proposed voting rights begin if no organiser responds.
     """
-    head = Text.of("list-loaded", new=len(new), renewed=renewed)
-    votes = [Text("list-votes-wait"), waits(votes_at)] if votes_at else []
-    left = [Text("list-left-out")] if faulty else []
-    said = screen(head, *votes, *left, buttons=[*next_steps(new), [menu_button()]])
-    return replace(said, file=faulty)
+    header = Text.of("list-loaded", new=len(added_ids), renewed=updated_count)
+    votes_note = (
+        [Text("list-votes-wait"), awaiting_approval_text(votes_effective_at)]
+        if votes_effective_at
+        else []
+    )
+    skipped_note = [Text("list-left-out")] if rejected_file else []
+    receipt = screen(
+        header,
+        *votes_note,
+        *skipped_note,
+        buttons=[*after_import_buttons(added_ids), [menu_button()]],
+    )
+    return replace(receipt, file=rejected_file)
 
 
-def next_steps(new: Sequence[int]) -> list[list[Button]]:
+def after_import_buttons(added_ids: Sequence[int]) -> list[list[Button]]:
     """Return button rows: "invite all" if organisations were added, and the directory."""
-    invite = [[invite_all_button()]] if new else []
-    return [*invite, [Button(Text("menu-participants"), callbacks.OpenList(0))]]
+    invite = [[invite_unrepresented_button()]] if added_ids else []
+    return [*invite, [Button(Text("menu-participants"), callbacks.ShowDirectory(0))]]
 
 
-def settled(upload: Upload) -> Screen:
+def upload_outcome_screen(upload: Upload) -> Screen:
     """Say whether an upload was imported or discarded."""
     text = Text.of(f"list-is-{upload.state}", at=upload.sent_at, new=len(upload.organisations))
     return screen(
-        text, buttons=[[Button(Text("menu-participants"), callbacks.OpenList(0))], [menu_button()]]
+        text,
+        buttons=[[Button(Text("menu-participants"), callbacks.ShowDirectory(0))], [menu_button()]],
     )
 
 
-def card_renewed(renewal: Renewal) -> Screen:
+def card_updated_notice(update: OrganisationUpdate) -> Screen:
     """Return the notice to representatives of what an import changed on their card."""
-    return screen(Text.of("list-card-renewed", change=_renewal(renewal)), buttons=[[menu_button()]])
+    return screen(
+        Text.of("list-card-renewed", change=_update_text(update)), buttons=[[menu_button()]]
+    )
 
 
-def of_console(upload_id: int, new: int, renewed: int, *, votes: bool) -> Screen:
+def console_import_notice(
+    upload_id: int, added_count: int, updated_count: int, *, ask_about_votes: bool
+) -> Screen:
     """Return the notice to organisers about a command-line import.
 
     With `ask_about_votes` it offers to propose voting rights for the new organisations.
     """
-    head = Text.of("list-of-console", new=new, renewed=renewed)
-    if not votes:
-        return screen(head, buttons=[[menu_button()]])
-    propose = Button(Text("list-propose-votes"), callbacks.ProposeVotes(upload_id))
-    leave = Button(Text("list-leave-observers"), callbacks.LeaveObservers(upload_id))
+    header = Text.of("list-of-console", new=added_count, renewed=updated_count)
+    if not ask_about_votes:
+        return screen(header, buttons=[[menu_button()]])
+    propose = Button(Text("list-propose-votes"), callbacks.ProposeVotesForImported(upload_id))
+    leave = Button(Text("list-leave-observers"), callbacks.LeaveImportedAsObservers(upload_id))
     return screen(
-        head, Text("list-of-console-votes"), buttons=[[propose], [leave], [menu_button()]]
+        header, Text("list-of-console-votes"), buttons=[[propose], [leave], [menu_button()]]
     )
 
 
-def votes_proposed(many: int, at: datetime | None) -> Screen:
-    follows = [waits(at)] if at else []
-    return screen(Text.of("list-votes-proposed", count=many), *follows, buttons=[[menu_button()]])
+def votes_proposed_receipt(count: int, effective_at: datetime | None) -> Screen:
+    approval_note = [awaiting_approval_text(effective_at)] if effective_at else []
+    return screen(
+        Text.of("list-votes-proposed", count=count), *approval_note, buttons=[[menu_button()]]
+    )
 
 
-def left_observers(many: int) -> Screen:
-    return screen(Text.of("list-left-observers", count=many), buttons=[[menu_button()]])
+def left_as_observers_receipt(count: int) -> Screen:
+    return screen(Text.of("list-left-observers", count=count), buttons=[[menu_button()]])
 
 
-def to_decide(upload: Upload) -> Task:
-    text = Text.of("desk-list", count=len(upload.listing.entries))
-    return Task(None, text, Button(Text("desk-open-list"), callbacks.OpenUpload(upload.id)))
+def confirm_import_task(upload: Upload) -> Task:
+    text = Text.of("desk-list", count=len(upload.sheet.entries))
+    return Task(None, text, Button(Text("desk-open-list"), callbacks.ShowUpload(upload.id)))
 
 
-def votes_to_propose(upload: Upload) -> Task:
+def propose_votes_task(upload: Upload) -> Task:
     """Return the task of deciding on voting rights after a command-line import."""
     text = Text.of("desk-list-votes", count=len(upload.organisations))
-    return Task(None, text, Button(Text("desk-open-votes"), callbacks.OpenUpload(upload.id)))
+    return Task(None, text, Button(Text("desk-open-votes"), callbacks.ShowUpload(upload.id)))
 
 
-def own(upload: Upload) -> Text:
+def upload_personal_data_text(upload: Upload) -> Text:
     return Text.of("kept-list", at=upload.sent_at, state=Text(f"kept-list-{upload.state}"))
 
 
-Make = Callable[[Sequence[Organisation], People, Say, datetime], Table]
+TableBuilder = Callable[[Sequence[Organisation], PeopleByOrganisation, Translator, datetime], Table]
 
 
-def tables(names: Sequence[str]) -> Screen:
-    take = [[Button(Text(f"table-{name}"), callbacks.TakeTable(name))] for name in names]
-    return screen(Text("tables"), buttons=[*take, [send_button()], [menu_button()]])
+def exports_screen(names: Sequence[str]) -> Screen:
+    download_rows = [
+        [Button(Text(f"table-{name}"), callbacks.DownloadExport(name))] for name in names
+    ]
+    return screen(
+        Text("tables"), buttons=[*download_rows, [upload_spreadsheet_button()], [menu_button()]]
+    )
 
 
-def tables_button() -> Button:
-    return Button(Text("tables-take"), callbacks.OpenTables())
+def exports_button() -> Button:
+    return Button(Text("tables-take"), callbacks.ShowExports())
 
 
-def drawn(table: Table) -> Screen:
+def export_file_screen(table: Table) -> Screen:
     """Return a screen with the table attached as `<title> <DD.MM.YYYY>.xlsx`."""
-    drawing = LazyFile(f"{table.title} {table.made_at:%d.%m.%Y}.xlsx", partial(workbook, table))
+    file = LazyFile(f"{table.title} {table.created_at:%d.%m.%Y}.xlsx", partial(render_xlsx, table))
     text = Text.of("table-drawn", title=table.title, rows=len(table.rows))
-    return Screen((text,), ((menu_button(),),), file=drawing)
+    return Screen((text,), ((menu_button(),),), file=file)
 
 
-def participants(found: Sequence[Organisation], people: People, say: Say, now: datetime) -> Table:
+def participants_table(
+    organisations: Sequence[Organisation],
+    people: PeopleByOrganisation,
+    translate: Translator,
+    now: datetime,
+) -> Table:
     """Return a row per organisation with its first person, in the import's columns."""
-    known = labels(say)
-    rows = tuple(_participant(each, people.get(each.id, ()), known, say) for each in found)
-    title, values = say(Text("table-participants")), say(Text("list-values"))
-    opens = tuple(callbacks.OpenParticipant(each.id) for each in found)
-    return Table(title, _head(COLUMNS, say), rows, now, choices(say), values, opens)
+    labels = choice_labels(translate)
+    rows = tuple(
+        _participant_row(organisation, people.get(organisation.id, ()), labels, translate)
+        for organisation in organisations
+    )
+    title, choices_title = translate(Text("table-participants")), translate(Text("list-values"))
+    row_callbacks = tuple(
+        callbacks.ShowParticipant(organisation.id) for organisation in organisations
+    )
+    return Table(
+        title,
+        _column_headings(COLUMNS, translate),
+        rows,
+        now,
+        dropdown_options(translate),
+        choices_title,
+        row_callbacks,
+    )
 
 
-def _participant(
+def _participant_row(
     organisation: Organisation,
     people: Sequence[Representative],
-    known: Mapping[str, Mapping[str, str]],
-    say: Say,
+    labels: Mapping[str, Mapping[str, str]],
+    translate: Translator,
 ) -> tuple[Cell, ...]:
     votes = {"votes": VOTES if organisation.votes else OBSERVES}
-    contact = _person(people[0], say) if people else {}
-    told = {**vars(organisation.particulars), **votes, **contact}
-    return tuple(known.get(key, {}).get(told.get(key, ""), told.get(key, "")) for key in COLUMNS)
+    contact = _contact_cells(people[0], translate) if people else {}
+    values = {**vars(organisation.details), **votes, **contact}
+    return tuple(
+        labels.get(key, {}).get(values.get(key, ""), values.get(key, "")) for key in COLUMNS
+    )
 
 
-def _person(one: Representative, say: Say) -> dict[str, str]:
-    phone = say(shown_phone(one.phone)) if one.phone else ""
-    return {"name": one.name, "position": one.position, "phone": phone, "email": one.email}
+def _contact_cells(person: Representative, translate: Translator) -> dict[str, str]:
+    phone = translate(phone_text(person.phone)) if person.phone else ""
+    return {"name": person.name, "position": person.position, "phone": phone, "email": person.email}
 
 
-def representatives(
-    found: Sequence[Organisation], people: People, say: Say, now: datetime
+def representatives_table(
+    organisations: Sequence[Organisation],
+    people: PeopleByOrganisation,
+    translate: Translator,
+    now: datetime,
 ) -> Table:
     """Return a row per representative or contact, with their status and expiry date."""
-    head = (*_head(PEOPLE, say), say(Text("table-standing")), say(Text("table-valid-until")))
-    rows = tuple(
-        _representative(each, one, say) for each in found for one in people.get(each.id, ())
+    header = (
+        *_column_headings(REPRESENTATIVE_COLUMNS, translate),
+        translate(Text("table-standing")),
+        translate(Text("table-valid-until")),
     )
-    return Table(say(Text("table-representatives")), head, rows, now)
+    rows = tuple(
+        _representative_row(organisation, person, translate)
+        for organisation in organisations
+        for person in people.get(organisation.id, ())
+    )
+    return Table(translate(Text("table-representatives")), header, rows, now)
 
 
-def _representative(organisation: Organisation, one: Representative, say: Say) -> tuple[Cell, ...]:
-    card = organisation.particulars
-    is_contact = one.authority.basis is Basis.CONTACT
-    standing = "contact" if is_contact else "main" if one.is_voting else "deputy"
-    told = _person(one, say)
-    own = (card.short_name, card.inn, *(told[key] for key in CONTACT))
-    return (*own, say(Text(f"table-standing-{standing}")), one.authority.valid_until)
+def _representative_row(
+    organisation: Organisation, person: Representative, translate: Translator
+) -> tuple[Cell, ...]:
+    details = organisation.details
+    is_contact = person.authority.basis is Basis.CONTACT
+    status = "contact" if is_contact else "main" if person.is_voting else "deputy"
+    values = _contact_cells(person, translate)
+    cells = (details.short_name, details.inn, *(values[key] for key in CONTACT_COLUMNS))
+    return (*cells, translate(Text(f"table-standing-{status}")), person.authority.valid_until)
 
 
-def tasks(
-    found: Sequence[tuple[Organisation, Task]], people: People, say: Say, now: datetime
+def organisation_tasks_table(
+    open_tasks: Sequence[tuple[Organisation, Task]],
+    people: PeopleByOrganisation,
+    translate: Translator,
+    now: datetime,
 ) -> Table:
     """Return a row per task, with its deadline and the organisation's first person."""
-    task = say(Text("table-task")), say(Text("table-until"))
-    head = (*_head(("short_name",), say), *task, *_head(CONTACT, say))
-    rows = tuple(_task(each, row, people.get(each.id, ()), say, now) for each, row in found)
-    opens = tuple(callbacks.OpenParticipant(each.id) for each, _ in found)
-    return Table(say(Text("table-tasks")), head, rows, now, opens=opens)
+    task_headings = translate(Text("table-task")), translate(Text("table-until"))
+    header = (
+        *_column_headings(("short_name",), translate),
+        *task_headings,
+        *_column_headings(CONTACT_COLUMNS, translate),
+    )
+    rows = tuple(
+        _task_row(organisation, task, people.get(organisation.id, ()), translate, now)
+        for organisation, task in open_tasks
+    )
+    row_callbacks = tuple(
+        callbacks.ShowParticipant(organisation.id) for organisation, _ in open_tasks
+    )
+    return Table(translate(Text("table-tasks")), header, rows, now, row_callbacks=row_callbacks)
 
 
-def _task(
+def _task_row(
     organisation: Organisation,
-    row: Task,
+    task: Task,
     people: Sequence[Representative],
-    say: Say,
+    translate: Translator,
     now: datetime,
 ) -> tuple[Cell, ...]:
-    told = _person(people[0], say) if people else {}
-    until = row.until and row.until.astimezone(now.tzinfo)
-    what = say(row.text)
-    name = organisation.particulars.short_name
-    return (name, f"{what[:1].upper()}{what[1:]}", until, *(told.get(key, "") for key in CONTACT))
+    values = _contact_cells(people[0], translate) if people else {}
+    deadline = task.deadline and task.deadline.astimezone(now.tzinfo)
+    description = translate(task.text)
+    name = organisation.details.short_name
+    return (
+        name,
+        f"{description[:1].upper()}{description[1:]}",
+        deadline,
+        *(values.get(key, "") for key in CONTACT_COLUMNS),
+    )
 
 
-def _head(keys: Sequence[str], say: Say) -> tuple[str, ...]:
-    return tuple(say(Text(f"list-heading-{key}")) for key in keys)
+def _column_headings(keys: Sequence[str], translate: Translator) -> tuple[str, ...]:
+    return tuple(translate(Text(f"list-heading-{key}")) for key in keys)

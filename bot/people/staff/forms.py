@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.ui.forms.questions import one_question
-from bot.ui.parsing.text import line
+from bot.ui.forms.questions import single_question_form
+from bot.ui.parsing.text import line_parser
 
-WHO = one_question("role_person", line(60))
+GRANT_ROLE_FORM = single_question_form("role_person", line_parser(60))

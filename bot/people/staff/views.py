@@ -8,120 +8,141 @@ from dataclasses import replace
 
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.staff.rules import GIVEN, Organiser, RoleHolder, Somebody
+from bot.people.staff.rules import GRANTABLE_ROLES, Organiser, RoleCandidate, RoleHolder
+from bot.ui.forms.callbacks import ChooseAnswer
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.views import Answer
-from bot.ui.pagination import numbered
+from bot.ui.pagination import numbered_list
 from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, screen
 
-MARK = "#"
+PERSON_ID_PREFIX = "#"
 
 
-def organisers(found: Sequence[Organiser], appointed: int) -> Screen:
+def organisers_screen(organisers: Sequence[Organiser], pending_count: int) -> Screen:
     """List the organisers; `pending_count` more are appointed but have not signed in."""
-    lines = tuple(Text.of("organisers-line", name=o.name, since=o.since.date()) for o in found)
-    waiting = [Text.of("organisers-appointed", count=appointed)] if appointed else []
+    lines = tuple(
+        Text.of("organisers-line", name=organiser.name, since=organiser.since.date())
+        for organiser in organisers
+    )
+    pending_note = [Text.of("organisers-appointed", count=pending_count)] if pending_count else []
     invite = Button(Text("organisers-invite"), callbacks.InviteOrganiser())
-    down = Button(Text("organisers-step-down"), callbacks.AskToStepDown())
+    step_down = Button(Text("organisers-step-down"), callbacks.AskToStepDown())
     return screen(
         Text.of("organisers-list", lines=lines),
-        *waiting,
+        *pending_note,
         Text("organisers-how"),
-        buttons=[[invite], [roles_button()], [down], [menu_button()]],
+        buttons=[[invite], [role_holders_button()], [step_down], [menu_button()]],
     )
 
 
-def sure_to_step_down() -> Screen:
+def confirm_step_down_screen() -> Screen:
     yes = Button(Text("organisers-step-down-yes"), callbacks.StepDown())
     return screen(Text("organisers-step-down-sure"), buttons=[[yes], [menu_button()]])
 
 
-def stepped_down() -> Screen:
+def stepped_down_receipt() -> Screen:
     return screen(Text("organisers-stepped-down"), buttons=[[menu_button()]])
 
 
-def colleague_left(name: str) -> Screen:
+def organiser_left_notice(name: str) -> Screen:
     return screen(Text.of("organisers-colleague-left", name=name))
 
 
-PICKED = re.compile(rf"{MARK}\d+")
+PICKED_PERSON_PATTERN = re.compile(rf"{PERSON_ID_PREFIX}\d+")
 """The answer sent by a person picker's button: `#<person id>`."""
 
 
-def roles_button() -> Button:
-    return Button(Text("roles-button"), callbacks.ListRoles())
+def role_holders_button() -> Button:
+    return Button(Text("roles-button"), callbacks.ShowRoleHolders())
 
 
-def roles(holders: Sequence[RoleHolder]) -> Screen:
+def role_holders_screen(holders: Sequence[RoleHolder]) -> Screen:
     """Describe the secretary and guest roles, list their holders and offer to grant them."""
-    about = tuple(Text(f"roles-about-{role}") for role in GIVEN)
-    callbacks_ = [
-        callbacks.OpenHolder(each.person_id, callbacks.Given(each.role)) for each in holders
+    descriptions = tuple(Text(f"roles-about-{role}") for role in GRANTABLE_ROLES)
+    item_callbacks = [
+        callbacks.ShowRoleHolder(holder.person_id, callbacks.GrantableRole(holder.role))
+        for holder in holders
     ]
-    said, rows = numbered([_holder(each) for each in holders], callbacks_, first=1)
-    give = [
-        [Button(Text(f"roles-give-{role}"), callbacks.GiveRole(role))] for role in callbacks.Given
+    list_text, rows = numbered_list(
+        [_role_holder_line(holder) for holder in holders], item_callbacks, start=1
+    )
+    grant_rows = [
+        [Button(Text(f"roles-give-{role}"), callbacks.StartGrantingRole(role))]
+        for role in callbacks.GrantableRole
     ]
     return screen(
-        Text.of("roles-list", lines=about),
-        said if holders else Text("roles-none"),
-        buttons=[*rows, *give, [menu_button()]],
+        Text.of("roles-list", lines=descriptions),
+        list_text if holders else Text("roles-none"),
+        buttons=[*rows, *grant_rows, [menu_button()]],
     )
 
 
-def _holder(one: RoleHolder) -> Text:
-    day = one.since.date()
-    return Text.of("roles-line", name=one.name, role=Text(f"role-{one.role}"), since=day)
+def _role_holder_line(holder: RoleHolder) -> Text:
+    day = holder.since.date()
+    return Text.of("roles-line", name=holder.name, role=Text(f"role-{holder.role}"), since=day)
 
 
-def holder(person: Somebody, role: callbacks.Given) -> Screen:
-    take = Button(Text("roles-take"), callbacks.TakeRole(person.person_id, role))
-    said = Text.of("roles-holder", name=named(person), role=Text(f"role-{role}"))
-    return screen(said, buttons=[[take], [Button(Text("form-back"), callbacks.ListRoles())]])
+def role_holder_screen(person: RoleCandidate, role: callbacks.GrantableRole) -> Screen:
+    revoke = Button(Text("roles-take"), callbacks.RevokeRole(person.person_id, role))
+    text = Text.of("roles-holder", name=candidate_label(person), role=Text(f"role-{role}"))
+    return screen(
+        text, buttons=[[revoke], [Button(Text("form-back"), callbacks.ShowRoleHolders())]]
+    )
 
 
-def named(person: Somebody) -> Text:
+def candidate_label(person: RoleCandidate) -> Text:
     """Return a person's name, with their organisation if they have one."""
     if not person.organisation:
         return Text.of("as-is", text=person.name)
     return Text.of("roles-person", name=person.name, organisation=person.organisation)
 
 
-def choose(draft: Draft, found: Sequence[Somebody], asked: Screen) -> Screen:
+def person_picker_screen(
+    draft: Draft, candidates: Sequence[RoleCandidate], question: Screen
+) -> Screen:
     """Put the first PAGE_SIZE candidates, with numbered buttons, above a form's question."""
-    callbacks = [_pick(draft, person) for person in found[:PAGE_SIZE]]
-    lines, rows = numbered([named(person) for person in found[:PAGE_SIZE]], callbacks, first=1)
-    many = [Text.of("roles-choose-among", count=len(found))] if len(found) > PAGE_SIZE else []
-    said = (*many, lines) if found else (Text("roles-nobody-found"),)
+    item_callbacks = [_pick_callback(draft, person) for person in candidates[:PAGE_SIZE]]
+    lines, rows = numbered_list(
+        [candidate_label(person) for person in candidates[:PAGE_SIZE]], item_callbacks, start=1
+    )
+    overflow_note = (
+        [Text.of("roles-choose-among", count=len(candidates))]
+        if len(candidates) > PAGE_SIZE
+        else []
+    )
+    paragraphs = (*overflow_note, lines) if candidates else (Text("roles-nobody-found"),)
     return replace(
-        asked,
-        paragraphs=(*said, *asked.paragraphs),
-        buttons=(*map(tuple, rows), *asked.buttons),
+        question,
+        paragraphs=(*paragraphs, *question.paragraphs),
+        buttons=(*map(tuple, rows), *question.buttons),
     )
 
 
-def sure(draft: Draft, person: Somebody, role: str, asked: Screen) -> Screen:
+def confirm_candidate_screen(
+    draft: Draft, person: RoleCandidate, role: str, question: Screen
+) -> Screen:
     """Replace a form's question with one that confirms giving `role` to the only match."""
-    said = Text.of("roles-sure", name=named(person), role=Text(f"role-{role}"))
-    yes = Button(Text("roles-yes"), _pick(draft, person))
-    return replace(asked, paragraphs=(said,), buttons=((yes,), *asked.buttons))
+    text = Text.of("roles-sure", name=candidate_label(person), role=Text(f"role-{role}"))
+    yes = Button(Text("roles-yes"), _pick_callback(draft, person))
+    return replace(question, paragraphs=(text,), buttons=((yes,), *question.buttons))
 
 
-def _pick(draft: Draft, person: Somebody) -> Answer:
-    return Answer(draft.version, f"{MARK}{person.person_id}")
+def _pick_callback(draft: Draft, person: RoleCandidate) -> ChooseAnswer:
+    return ChooseAnswer(draft.version, f"{PERSON_ID_PREFIX}{person.person_id}")
 
 
-def given(role: callbacks.Given) -> Screen:
+def role_granted_notice(role: callbacks.GrantableRole) -> Screen:
     """Return the notice that tells a person their new role and what it allows."""
-    said = Text.of("roles-given", role=Text(f"role-{role}"), about=Text(f"roles-about-{role}"))
-    return screen(said, buttons=[[menu_button()]])
+    text = Text.of("roles-given", role=Text(f"role-{role}"), about=Text(f"roles-about-{role}"))
+    return screen(text, buttons=[[menu_button()]])
 
 
-def taken(role: callbacks.Given) -> Screen:
+def role_revoked_notice(role: callbacks.GrantableRole) -> Screen:
     return screen(Text.of("roles-taken", role=Text(f"role-{role}")), buttons=[[menu_button()]])
 
 
-def colleague(key: str, name: str, role: callbacks.Given, *, by: str) -> Screen:
+def role_change_notice(
+    message_key: str, name: str, role: callbacks.GrantableRole, *, organiser_name: str
+) -> Screen:
     """Return the notice to other organisers that `name` was granted a role or lost it."""
-    said = Text.of(key, name=name, role=Text(f"role-{role}"), by=by)
-    return screen(said, buttons=[[roles_button()]])
+    text = Text.of(message_key, name=name, role=Text(f"role-{role}"), by=organiser_name)
+    return screen(text, buttons=[[role_holders_button()]])

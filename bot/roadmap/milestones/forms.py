@@ -3,21 +3,35 @@
 from __future__ import annotations
 
 from bot.ui.forms.engine import Form
-from bot.ui.forms.questions import PAPERS, attachment, day_ahead, one_question, typed
-from bot.ui.parsing.text import paragraph
-
-LONGEST = 500
-
-DONE = Form(
-    "milestone_done",
-    (typed("done_note", paragraph(LONGEST)), attachment("done_file", kinds=PAPERS)),
+from bot.ui.forms.questions import (
+    DOCUMENT_EXTENSIONS,
+    file_question,
+    future_date_question,
+    single_question_form,
+    text_question,
 )
-PROBLEM = one_question("milestone_problem", paragraph(LONGEST))
-_OTHER_DAY = (day_ahead("new_due"), typed("why_moved", paragraph(LONGEST)))
-POSTPONEMENT = Form("postponement", _OTHER_DAY)
-MOVE = Form("milestone_move", _OTHER_DAY)
+from bot.ui.parsing.text import paragraph_parser
+
+MAX_NOTE_CHARS = 500
+
+COMPLETION_FORM = Form(
+    "milestone_done",
+    (
+        text_question("done_note", paragraph_parser(MAX_NOTE_CHARS)),
+        file_question("done_file", extensions=DOCUMENT_EXTENSIONS),
+    ),
+)
+PROBLEM_FORM = single_question_form("milestone_problem", paragraph_parser(MAX_NOTE_CHARS))
+_DUE_DATE_QUESTIONS = (
+    future_date_question("new_due"),
+    text_question("why_moved", paragraph_parser(MAX_NOTE_CHARS)),
+)
+POSTPONEMENT_FORM = Form("postponement", _DUE_DATE_QUESTIONS)
+RESCHEDULE_FORM = Form("milestone_move", _DUE_DATE_QUESTIONS)
 """The organisers' version of POSTPONEMENT_FORM, which needs no approval."""
 
-DONE_RETURNED = one_question("done_returned", paragraph(LONGEST))
-DUE_KEPT = one_question("due_kept", paragraph(LONGEST))
-CANCELLATION = one_question("milestone_cancel", paragraph(LONGEST), is_final=True)
+COMPLETION_REJECTION_FORM = single_question_form("done_returned", paragraph_parser(MAX_NOTE_CHARS))
+POSTPONEMENT_REJECTION_FORM = single_question_form("due_kept", paragraph_parser(MAX_NOTE_CHARS))
+CANCELLATION_FORM = single_question_form(
+    "milestone_cancel", paragraph_parser(MAX_NOTE_CHARS), is_irreversible=True
+)

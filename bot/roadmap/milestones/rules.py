@@ -34,13 +34,13 @@ class MilestoneStatus(StrEnum):
     CANCELLED = "cancelled"
 
 
-OPEN = (MilestoneStatus.PLANNED, MilestoneStatus.IN_PROGRESS, MilestoneStatus.POSTPONED)
+OPEN_STATUSES = (MilestoneStatus.PLANNED, MilestoneStatus.IN_PROGRESS, MilestoneStatus.POSTPONED)
 """Statuses in which the milestone's owner has to act next."""
 
-UNFINISHED = (*OPEN, MilestoneStatus.REPORTED)
+UNFINISHED_STATUSES = (*OPEN_STATUSES, MilestoneStatus.REPORTED)
 
 
-class Kind(StrEnum):
+class ReportKind(StrEnum):
     """The type of a history entry. DONE, PROBLEM and POSTPONEMENT need an answer."""
 
     ADDED = "added"
@@ -74,17 +74,17 @@ class Milestone:
     """Ids of the prerequisite milestones."""
 
     @property
-    def named(self) -> dict[str, int]:
+    def audit_details(self) -> dict[str, int]:
         """The ids of the milestone and its owner, as keyword arguments for `audit`."""
         return {"milestone": self.id, "organisation": self.organisation_id}
 
 
 @dataclass(frozen=True)
-class Report:
+class MilestoneReport:
     """An entry in a milestone's history: a report to be answered, or a plain event."""
 
     milestone_id: int
-    kind: Kind
+    kind: ReportKind
     by: int
     """The author's person id."""
     at: datetime
@@ -108,52 +108,62 @@ class Report:
 
 
 @dataclass(frozen=True)
-class Dossier:
+class MilestoneDetails:
     """A milestone with its owner's name, its prerequisites and its reports, oldest first."""
 
     milestone: Milestone
-    responsible: str
-    needs: tuple[Milestone, ...] = ()
-    reports: tuple[Report, ...] = field(default_factory=tuple)
+    owner_name: str
+    prerequisites: tuple[Milestone, ...] = ()
+    reports: tuple[MilestoneReport, ...] = field(default_factory=tuple)
 
-    def waiting(self, kind: Kind) -> Report | None:
+    def pending_report(self, kind: ReportKind) -> MilestoneReport | None:
         """Return the unanswered report of this kind, if any."""
-        found = (r for r in self.reports if r.kind is kind and r.settled_at is None)
-        return next(found, None)
+        pending = (
+            report for report in self.reports if report.kind is kind and report.settled_at is None
+        )
+        return next(pending, None)
 
     @property
-    def achievement(self) -> Report | None:
+    def completion_report(self) -> MilestoneReport | None:
         """The latest unrejected completion report; None unless reported or done."""
-        found = [r for r in self.reports if r.kind is Kind.DONE and r.is_accepted is not False]
-        is_shown = self.milestone.status in {MilestoneStatus.REPORTED, MilestoneStatus.DONE}
-        return found[-1] if found and is_shown else None
+        completions = [
+            report
+            for report in self.reports
+            if report.kind is ReportKind.DONE and report.is_accepted is not False
+        ]
+        is_completed = self.milestone.status in {MilestoneStatus.REPORTED, MilestoneStatus.DONE}
+        return completions[-1] if completions and is_completed else None
 
 
-def entered_as_done(dossier: Dossier) -> Report | None:
+def find_manual_completion_report(details: MilestoneDetails) -> MilestoneReport | None:
     """Return the pending completion report if staff entered it; the owner may retract it."""
-    done = dossier.waiting(Kind.DONE)
-    return done if done and done.source else None
+    report = details.pending_report(ReportKind.DONE)
+    return report if report and report.source else None
 
 
-def standing(milestone: Milestone, today: date) -> str:
+def display_status(milestone: Milestone, today: date) -> str:
     """Return the status value, or "overdue" for an open milestone past its due date."""
-    is_late = milestone.status in OPEN and milestone.due < today
+    is_late = milestone.status in OPEN_STATUSES and milestone.due < today
     return OVERDUE if is_late else milestone.status.value
 
 
-def opened_by(done: int, milestones: Sequence[Milestone]) -> list[Milestone]:
+def milestones_unblocked_by(completed_id: int, milestones: Sequence[Milestone]) -> list[Milestone]:
     """Return the unfinished dependants of a milestone that have no prerequisite left."""
-    unfinished = {m.id for m in milestones if m.status in UNFINISHED}
+    unfinished_ids = {
+        milestone.id for milestone in milestones if milestone.status in UNFINISHED_STATUSES
+    }
     return [
-        m
-        for m in milestones
-        if m.id in unfinished and done in m.needs and not unfinished & {*m.needs}
+        milestone
+        for milestone in milestones
+        if milestone.id in unfinished_ids
+        and completed_id in milestone.needs
+        and not unfinished_ids & {*milestone.needs}
     ]
 
 
-def check_is_theirs(milestone: Milestone, organisations: Collection[int]) -> None:
+def check_is_owner(milestone: Milestone, organisation_ids: Collection[int]) -> None:
     """Raise Refusal unless one of the organisations is responsible for the milestone."""
-    if milestone.organisation_id not in organisations:
+    if milestone.organisation_id not in organisation_ids:
         raise Refusal("milestone-not-yours")
 
 
@@ -185,19 +195,19 @@ def check_may_reopen(milestone: Milestone) -> None:
         raise Refusal("milestone-not-done")
 
 
-def check_new_due(milestone: Milestone, due: date, *, today: date) -> None:
+def check_new_due_date(milestone: Milestone, due: date, *, today: date) -> None:
     """Raise Refusal if the date is in the past or equals the current due date."""
-    check_due(due, today=today)
+    check_due_not_past(due, today=today)
     if due == milestone.due:
         raise Refusal("milestone-due-same")
 
 
-def check_due(due: date, *, today: date) -> None:
+def check_due_not_past(due: date, *, today: date) -> None:
     if due < today:
         raise Refusal("milestone-due-past", day=due)
 
 
-def check_is_waiting(report: Report | None) -> Report:
+def check_is_pending(report: MilestoneReport | None) -> MilestoneReport:
     """Return the report; raise Refusal if it is None or already answered."""
     if report is None or report.settled_at is not None:
         raise Refusal("milestone-report-settled")

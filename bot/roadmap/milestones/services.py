@@ -2,34 +2,144 @@
 
 from __future__ import annotations
 
-from bot.roadmap.milestones.rules import UNFINISHED
-from bot.roadmap.milestones.views import left_alone
-from bot.roadmap.overview.rules import MOST
+from datetime import date
+
+from bot.refusal import Refusal
+from bot.roadmap.milestones import rules, views
+from bot.roadmap.milestones.rules import (
+    UNFINISHED_STATUSES,
+    Milestone,
+    MilestoneReport,
+    MilestoneStatus,
+    ReportKind,
+)
+from bot.roadmap.milestones.views import reassignment_needed_notice
+from bot.roadmap.overview.rules import MAX_MILESTONES
+from bot.roadmap.reminders.rules import next_reminder_time
 from bot.ui.feature import id_from_key
-from bot.ui.request import Context, JobContext
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Screen
 
 
-def find_responsible(job: JobContext) -> None:
+def show_milestone_card(request: Request, milestone_id: int) -> Screen:
+    """Show a milestone with the buttons that the current user may use."""
+    details = request.store.roadmap.get_details(milestone_id)
+    is_organiser = request.has_permission(Permission.MANAGE_ROADMAP)
+    may_report = is_organiser or details.milestone.organisation_id in represented_organisation_ids(
+        request
+    )
+    view = views.milestone_card_screen(
+        details, today=request.today, may_report=may_report, may_decide=is_organiser
+    )
+    if not is_organiser or details.milestone.status not in rules.UNFINISHED_STATUSES:
+        return view
+    unreachable = request.store.non_responders.list_unreachable({details.milestone.organisation_id})
+    return views.organiser_card_screen(view, details.milestone, unreachable)
+
+
+def save_report_for_review(
+    request: Request, report: MilestoneReport, heading_key: str
+) -> Milestone:
+    """Save a pending report, notify the other organisers and return its milestone.
+
+    Args:
+        heading_key: Locale key of the notice's first paragraph.
+
+    Raises:
+        Refusal: If the milestone already has a pending report of this kind.
+    """
+    report_id = request.store.roadmap.add_report(report)
+    if report_id is None:
+        raise Refusal("milestone-report-waits")
+    details = request.store.roadmap.get_details(report.milestone_id)
+    saved_report, actor_id, key = (
+        details.reports[-1],
+        request.actor.id,
+        f"{report.milestone_id}:{report_id}",
+    )
+    notice = views.report_review_notice(heading_key, details, saved_report, today=request.today)
+    request.notify_organisers(
+        notice, kind="milestone report", key=key, mentions_id=actor_id, exclude_id=actor_id
+    )
+    return details.milestone
+
+
+def change_milestone_status(
+    request: Request,
+    milestone_id: int,
+    status: MilestoneStatus,
+    *,
+    from_statuses: tuple[MilestoneStatus, ...],
+    done_on: date | None = None,
+) -> None:
+    """Set the status and reschedule the milestone's next reminder.
+
+    Raises:
+        Refusal: If the current status is not in `from_statuses`.
+    """
+    if not request.store.roadmap.update_status(
+        milestone_id, status, from_statuses=from_statuses, done_on=done_on
+    ):
+        raise Refusal("milestone-changed-meanwhile")
+    schedule_milestone_reminder(request, milestone_id)
+
+
+def schedule_milestone_reminder(request: Request, milestone_id: int) -> None:
+    """Recalculate and save when the milestone's next reminder is due."""
+    roadmap = request.store.roadmap
+    remind_at = next_reminder_time(roadmap.get(milestone_id), after=request.local_now)
+    roadmap.schedule_reminder(milestone_id, remind_at)
+
+
+def record_milestone_event(
+    request: Request, milestone_id: int, kind: ReportKind, *, note: str = "", source: str = ""
+) -> None:
+    """Add an event that needs no review to the milestone's history; nobody is notified."""
+    actor_id, now = request.actor.id, request.now
+    event = MilestoneReport(
+        milestone_id,
+        kind,
+        actor_id,
+        now,
+        note=note,
+        source=source,
+        settled_at=now,
+        is_accepted=True,
+    )
+    request.store.roadmap.add_report(event)
+
+
+def represented_organisation_ids(request: Request) -> set[int]:
+    """Return the ids of the confirmed organisations that the user represents."""
+    organisations = request.store.organisations.list_for_person(request.actor.id)
+    return {organisation.id for organisation in organisations if organisation.is_confirmed}
+
+
+def request_reassignment(job: JobContext) -> None:
     """Ask the organisers to reassign the unfinished milestones of a departed organisation.
 
     `job.key` is the organisation's id. Does nothing if it has been readmitted.
     """
-    if asked := _ask(job, int(job.key)):
-        about = f"{job.key}:{job.due_at.isoformat()}"
-        job.notify_organisers(asked, kind="milestones left", key=about)
+    if notice := _build_reassignment_notice(job, int(job.key)):
+        key = f"{job.key}:{job.due_at.isoformat()}"
+        job.notify_organisers(notice, kind="milestones left", key=key)
 
 
-def ask_still(context: Context, _person_id: int, key: str) -> Screen | bool:
+def refresh_reassignment_notice(context: Context, _person_id: int, key: str) -> Screen | bool:
     """Rebuild a queued notice with the milestones still to reassign; False if none remain."""
-    return _ask(context, id_from_key(key)) or False
+    return _build_reassignment_notice(context, id_from_key(key)) or False
 
 
-def _ask(context: Context, organisation_id: int) -> Screen | None:
+def _build_reassignment_notice(context: Context, organisation_id: int) -> Screen | None:
     organisation = context.store.organisations.get(organisation_id)
-    theirs = [
+    unfinished = [
         milestone
-        for milestone in context.store.roadmap.list_all(many=MOST)
-        if milestone.organisation_id == organisation.id and milestone.status in UNFINISHED
+        for milestone in context.store.roadmap.list_all(limit=MAX_MILESTONES)
+        if milestone.organisation_id == organisation.id and milestone.status in UNFINISHED_STATUSES
     ]
-    return left_alone(organisation, theirs) if theirs and not organisation.is_confirmed else None
+    return (
+        reassignment_needed_notice(organisation, unfinished)
+        if unfinished and not organisation.is_confirmed
+        else None
+    )

@@ -6,295 +6,379 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, tzinfo
 
-from bot.people.directory.views import participant_rows
-from bot.people.non_responders.rules import Contact
-from bot.people.non_responders.views import silent_button, source_text, whom_to_phone
+from bot.people.directory.views import participant_picker_buttons
+from bot.people.non_responders.rules import PhoneContact
+from bot.people.non_responders.views import (
+    non_responders_button,
+    response_source_text,
+    unreachable_contacts_paragraphs,
+)
 from bot.people.organisations.rules import Organisation
 from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import (
-    OPEN,
-    UNFINISHED,
-    Dossier,
-    Kind,
+    OPEN_STATUSES,
+    UNFINISHED_STATUSES,
     Milestone,
+    MilestoneDetails,
+    MilestoneReport,
     MilestoneStatus,
-    Report,
-    entered_as_done,
-    standing,
+    ReportKind,
+    display_status,
+    find_manual_completion_report,
 )
-from bot.ui.pending_responses import Matter
-from bot.ui.screen import Button, Screen, Text, dated, in_rows, screen
+from bot.ui.pending_responses import ResponseKind
+from bot.ui.screen import Button, Screen, Text, button_rows, date_with_weekday, screen
 
-PAGE_OF_HISTORY = 12
-LONGEST_QUOTE = 300
+MAX_HISTORY_ENTRIES = 12
+MAX_EXCERPT_CHARS = 300
 
 
-def titled(milestone: Milestone) -> Text:
+def milestone_title(milestone: Milestone) -> Text:
     """Return the title; those of template milestones are localised."""
     if milestone.code:
         return Text(f"template-{milestone.code}")
     return Text.of("as-is", text=milestone.title)
 
 
-def yields_of(milestone: Milestone) -> Text:
+def deliverable_text(milestone: Milestone) -> Text:
     if milestone.code:
         return Text(f"template-yields-{milestone.code}")
     return Text.of("as-is", text=milestone.yields)
 
 
-def line_of(milestone: Milestone, *, today: date) -> Text:
+def milestone_line(milestone: Milestone, *, today: date) -> Text:
     """Return a list line with the number, title, due date and status."""
     return Text.of(
         "milestone-line",
         number=milestone.id,
-        title=titled(milestone),
+        title=milestone_title(milestone),
         due=milestone.due,
-        standing=standing_of(milestone, today),
+        standing=status_text(milestone, today),
     )
 
 
-def card(dossier: Dossier, *, today: date, may_report: bool, may_decide: bool) -> Screen:
+def milestone_card_screen(
+    details: MilestoneDetails, *, today: date, may_report: bool, may_decide: bool
+) -> Screen:
     """Show a milestone with the owner's (`may_report`) and organiser's (`may_decide`) buttons."""
-    milestone = dossier.milestone
+    milestone = details.milestone
     buttons = [
-        *(decision_buttons(dossier) if may_decide else []),
+        *(review_buttons(details) if may_decide else []),
         *(report_buttons(milestone) if may_report else []),
-        *(_aside(dossier) if may_report else []),
-        *(upkeep_buttons(milestone) if may_decide else []),
-        [Button(Text("milestone-history"), callbacks.OpenHistory(milestone.id)), roadmap_button()],
+        *(_report_follow_up_rows(details) if may_report else []),
+        *(management_buttons(milestone) if may_decide else []),
+        [
+            Button(Text("milestone-history"), callbacks.ShowMilestoneHistory(milestone.id)),
+            roadmap_button(),
+        ],
     ]
-    return screen(*card_of(dossier, today=today), buttons=buttons)
+    return screen(*_card_paragraphs(details, today=today), buttons=buttons)
 
 
-def card_of(dossier: Dossier, *, today: date) -> tuple[Text, ...]:
-    milestone = dossier.milestone
-    head = Text.of(
+def _card_paragraphs(details: MilestoneDetails, *, today: date) -> tuple[Text, ...]:
+    milestone = details.milestone
+    heading = Text.of(
         "milestone-card",
         number=milestone.id,
-        title=titled(milestone),
-        due=dated(milestone.due),
-        left=_left(milestone, today),
-        standing=standing_of(milestone, today),
-        responsible=dossier.responsible,
+        title=milestone_title(milestone),
+        due=date_with_weekday(milestone.due),
+        left=_days_left_text(milestone, today),
+        standing=status_text(milestone, today),
+        responsible=details.owner_name,
     )
-    about = [Text.of("milestone-about", phase=phase_of(milestone), yields=yields_of(milestone))]
-    before = tuple(line_of(needed, today=today) for needed in dossier.needs)
-    needs = [Text.of("milestone-needs", lines=before)] if before else []
-    return (head, *about, *needs, *_said(dossier))
+    description = [
+        Text.of("milestone-about", phase=phase_text(milestone), yields=deliverable_text(milestone))
+    ]
+    prerequisite_lines = tuple(
+        milestone_line(prerequisite, today=today) for prerequisite in details.prerequisites
+    )
+    prerequisites = (
+        [Text.of("milestone-needs", lines=prerequisite_lines)] if prerequisite_lines else []
+    )
+    return (heading, *description, *prerequisites, *_report_paragraphs(details))
 
 
-def phase_of(milestone: Milestone) -> Text:
+def phase_text(milestone: Milestone) -> Text:
     return Text(f"phase-{milestone.phase}")
 
 
-def standing_of(milestone: Milestone, today: date) -> Text:
+def status_text(milestone: Milestone, today: date) -> Text:
     """Return the completion date if the milestone is done, else its status or "overdue"."""
     if milestone.done_on:
         return Text.of("milestone-done-on", day=milestone.done_on)
-    return Text(f"milestone-status-{standing(milestone, today)}")
+    return Text(f"milestone-status-{display_status(milestone, today)}")
 
 
-def _left(milestone: Milestone, today: date) -> Text | str:
-    if milestone.status not in UNFINISHED:
+def _days_left_text(milestone: Milestone, today: date) -> Text | str:
+    if milestone.status not in UNFINISHED_STATUSES:
         return ""
     days = (milestone.due - today).days
     return Text.of("milestone-left-late" if days < 0 else "milestone-left", days=abs(days))
 
 
-def _said(dossier: Dossier) -> list[Text]:
-    problem, move = dossier.waiting(Kind.PROBLEM), dossier.waiting(Kind.POSTPONEMENT)
-    done = dossier.achievement
+def _report_paragraphs(details: MilestoneDetails) -> list[Text]:
+    problem, postponement = (
+        details.pending_report(ReportKind.PROBLEM),
+        details.pending_report(ReportKind.POSTPONEMENT),
+    )
+    completion = details.completion_report
     return [
         *(
-            [Text.of("milestone-problem-is", at=problem.at, note=quoted(problem))]
+            [Text.of("milestone-problem-is", at=problem.at, note=_note_excerpt(problem))]
             if problem
             else []
         ),
-        *([_move_asked(move)] if move else []),
-        *([Text.of("milestone-done-note", note=quoted(done))] if done and done.note else []),
+        *([_postponement_text(postponement)] if postponement else []),
+        *(
+            [Text.of("milestone-done-note", note=_note_excerpt(completion))]
+            if completion and completion.note
+            else []
+        ),
     ]
 
 
-def quoted(report: Report) -> str:
+def _note_excerpt(report: MilestoneReport) -> str:
     note = report.note
-    return note if len(note) <= LONGEST_QUOTE else f"{note[:LONGEST_QUOTE]}…"
+    return note if len(note) <= MAX_EXCERPT_CHARS else f"{note[:MAX_EXCERPT_CHARS]}…"
 
 
-def author(report: Report) -> Text:
+def _author_text(report: MilestoneReport) -> Text:
     role = report.organisation or Text("milestone-organiser")
     if report.source:
-        return Text.of("milestone-by-word", who=report.who, source=source_text(report.source))
+        return Text.of(
+            "milestone-by-word", who=report.who, source=response_source_text(report.source)
+        )
     if not report.who:
         return Text.of("milestone-by-forgotten", role=role)
     kind = "representative" if report.organisation else "organiser"
     return Text.of(f"milestone-by-{kind}", who=report.who, role=role)
 
 
-def _move_asked(report: Report) -> Text:
-    day = dated(report.new_due or report.at.date())
-    return Text.of("milestone-move-asked", day=day, by=author(report), note=quoted(report))
+def _postponement_text(report: MilestoneReport) -> Text:
+    day = date_with_weekday(report.new_due or report.at.date())
+    return Text.of(
+        "milestone-move-asked", day=day, by=_author_text(report), note=_note_excerpt(report)
+    )
 
 
 def report_buttons(milestone: Milestone) -> list[list[Button]]:
     """Return the owner's buttons (start, done, problem, postpone); empty unless it is open."""
-    if milestone.status not in OPEN:
+    if milestone.status not in OPEN_STATUSES:
         return []
-    start = [Button(Text("milestone-start"), callbacks.Start(milestone.id))]
+    start = [Button(Text("milestone-start"), callbacks.MarkInProgress(milestone.id))]
     rest = [
-        Button(Text("milestone-done"), callbacks.ReportDone(milestone.id)),
+        Button(Text("milestone-done"), callbacks.ReportCompletion(milestone.id)),
         Button(Text("milestone-problem"), callbacks.ReportProblem(milestone.id)),
-        Button(Text("milestone-move"), callbacks.AskToMove(milestone.id)),
+        Button(Text("milestone-move"), callbacks.ChangeDueDate(milestone.id)),
     ]
-    begun = milestone.status is MilestoneStatus.IN_PROGRESS
-    return [list(row) for row in in_rows(rest if begun else [*start, *rest])]
+    is_in_progress = milestone.status is MilestoneStatus.IN_PROGRESS
+    return [list(row) for row in button_rows(rest if is_in_progress else [*start, *rest])]
 
 
-def _aside(dossier: Dossier) -> list[list[Button]]:
-    number, done = dossier.milestone.id, dossier.achievement
-    solved = Button(Text("milestone-problem-solved"), callbacks.SolveProblem(number))
-    file = Button(Text("milestone-file"), callbacks.OpenFile(number))
-    not_yet = Button(Text("milestone-not-yet"), callbacks.Start(number))
+def _report_follow_up_rows(details: MilestoneDetails) -> list[list[Button]]:
+    milestone_id, completion = details.milestone.id, details.completion_report
+    solved = Button(Text("milestone-problem-solved"), callbacks.ResolveProblem(milestone_id))
+    file = Button(Text("milestone-file"), callbacks.DownloadCompletionFile(milestone_id))
+    not_yet = Button(Text("milestone-not-yet"), callbacks.MarkInProgress(milestone_id))
     return [
-        *([[not_yet]] if entered_as_done(dossier) else []),
-        *([[solved]] if dossier.waiting(Kind.PROBLEM) else []),
-        *([[file]] if done and done.file else []),
+        *([[not_yet]] if find_manual_completion_report(details) else []),
+        *([[solved]] if details.pending_report(ReportKind.PROBLEM) else []),
+        *([[file]] if completion and completion.file else []),
     ]
 
 
 def roadmap_button() -> Button:
-    return Button(Text("menu-roadmap"), callbacks.OpenRoadmap(callbacks.View.NEXT, 0))
+    return Button(Text("menu-roadmap"), callbacks.ShowRoadmap(callbacks.RoadmapView.NEXT, 0))
 
 
-def open_button(milestone: Milestone) -> Button:
+def milestone_button(milestone: Milestone) -> Button:
     return Button(
-        Text.of("milestone-open", number=milestone.id), callbacks.OpenMilestone(milestone.id)
+        Text.of("milestone-open", number=milestone.id), callbacks.ShowMilestone(milestone.id)
     )
 
 
-def history(dossier: Dossier, *, zone: tzinfo | None) -> Screen:
+def history_screen(details: MilestoneDetails, *, zone: tzinfo | None) -> Screen:
     """List the milestone's latest reports and events in chronological order."""
-    latest = dossier.reports[-PAGE_OF_HISTORY:]
-    lines = tuple(_event(report, zone=zone) for report in latest)
-    number = dossier.milestone.id
-    back = Button(Text("milestone-card-back"), callbacks.OpenMilestone(number))
-    head = Text.of("milestone-history-of", number=number, title=titled(dossier.milestone))
-    return screen(head, Text.of("lines", lines=lines), buttons=[[back]])
+    latest = details.reports[-MAX_HISTORY_ENTRIES:]
+    lines = tuple(_history_line(report, zone=zone) for report in latest)
+    milestone_id = details.milestone.id
+    back = Button(Text("milestone-card-back"), callbacks.ShowMilestone(milestone_id))
+    heading = Text.of(
+        "milestone-history-of", number=milestone_id, title=milestone_title(details.milestone)
+    )
+    return screen(heading, Text.of("lines", lines=lines), buttons=[[back]])
 
 
-def own(milestone: Milestone, report: Report, *, zone: tzinfo | None) -> Text:
+def personal_data_line(
+    milestone: Milestone, report: MilestoneReport, *, zone: tzinfo | None
+) -> Text:
     """Describe a report for its author's `/mydata` file."""
-    return Text.of("kept-report", title=titled(milestone), event=_event(report, zone=zone))
+    return Text.of(
+        "kept-report", title=milestone_title(milestone), event=_history_line(report, zone=zone)
+    )
 
 
-def _event(report: Report, *, zone: tzinfo | None) -> Text:
+def _history_line(report: MilestoneReport, *, zone: tzinfo | None) -> Text:
     outcome = "waiting" if report.is_accepted is None else "yes" if report.is_accepted else "no"
-    note = Text.of("milestone-event-note", note=quoted(report)) if report.note else ""
+    note = Text.of("milestone-event-note", note=_note_excerpt(report)) if report.note else ""
     answer = Text.of("milestone-event-answer", answer=report.answer) if report.answer else ""
     return Text.of(
         f"milestone-event-{report.kind}",
         at=report.at.astimezone(zone).date(),
         was=report.was_due or "",
         new=report.new_due or "",
-        by=author(report),
+        by=_author_text(report),
         outcome=Text(f"milestone-outcome-{outcome}"),
         note=note,
         answer=answer,
     )
 
 
-def notice(key: str, milestone: Milestone, **values: object) -> Screen:
+def milestone_notice(key: str, milestone: Milestone, **values: object) -> Screen:
     """Build a notice from the locale message `key`, with buttons to the card and roadmap.
 
     The message receives the milestone's `number` and `title` in addition to `values`.
     """
-    text = Text.of(key, number=milestone.id, title=titled(milestone), **values)
-    return screen(text, buttons=[[open_button(milestone), roadmap_button()]])
+    text = Text.of(key, number=milestone.id, title=milestone_title(milestone), **values)
+    return screen(text, buttons=[[milestone_button(milestone), roadmap_button()]])
 
 
-def asked(key: str, dossier: Dossier, report: Report, *, today: date) -> Screen:
+def report_review_notice(
+    heading_key: str, details: MilestoneDetails, report: MilestoneReport, *, today: date
+) -> Screen:
     """Build the organisers' notice of a report: a heading, the card and their buttons."""
-    number, note = dossier.milestone.id, quoted(report)
-    head = Text.of(key, by=author(report), number=number, note=note)
-    shown = card(dossier, today=today, may_report=False, may_decide=True)
-    return screen(head, *shown.paragraphs[:1], *shown.paragraphs[2:], buttons=shown.buttons)
+    milestone_id, note = details.milestone.id, _note_excerpt(report)
+    heading = Text.of(heading_key, by=_author_text(report), number=milestone_id, note=note)
+    view = milestone_card_screen(details, today=today, may_report=False, may_decide=True)
+    return screen(heading, *view.paragraphs[:1], *view.paragraphs[2:], buttons=view.buttons)
 
 
-def file(milestone: Milestone, report: Report) -> Screen:
+def attachment_screen(milestone: Milestone, report: MilestoneReport) -> Screen:
     """Return a screen that sends the file attached to the report."""
     text = Text.of("milestone-file-of", number=milestone.id)
-    return Screen((text,), ((open_button(milestone),),), document=report.file)
+    return Screen((text,), ((milestone_button(milestone),),), attachments=report.file)
 
 
-def reached(dossier: Dossier, opened: Sequence[Milestone], *, on: date) -> Screen:
+def milestone_reached_notice(
+    details: MilestoneDetails, unblocked: Sequence[Milestone], *, done_on: date
+) -> Screen:
     """Announce a completed milestone and the milestones that can now begin."""
-    milestone = dossier.milestone
-    head = Text.of(
+    milestone = details.milestone
+    heading = Text.of(
         "milestone-reached",
         number=milestone.id,
-        title=titled(milestone),
-        day=on,
-        name=dossier.responsible,
+        title=milestone_title(milestone),
+        day=done_on,
+        name=details.owner_name,
     )
-    lines = tuple(line_of(each, today=on) for each in opened)
-    more = [Text.of("milestone-opens", lines=lines)] if lines else []
-    return screen(head, *more, buttons=[[open_button(milestone), roadmap_button()]])
+    lines = tuple(milestone_line(dependant, today=done_on) for dependant in unblocked)
+    next_steps = [Text.of("milestone-opens", lines=lines)] if lines else []
+    return screen(heading, *next_steps, buttons=[[milestone_button(milestone), roadmap_button()]])
 
 
-def left_alone(organisation: Organisation, milestones: Sequence[Milestone]) -> Screen:
+def reassignment_needed_notice(
+    organisation: Organisation, milestones: Sequence[Milestone]
+) -> Screen:
     """List a departed organisation's milestones, each with a button to reassign it."""
     lines = tuple(
-        Text.of("milestone-left-line", number=m.id, title=titled(m), due=m.due) for m in milestones
+        Text.of(
+            "milestone-left-line",
+            number=milestone.id,
+            title=milestone_title(milestone),
+            due=milestone.due,
+        )
+        for milestone in milestones
     )
     buttons = [
-        Button(Text.of("milestone-left-button", number=m.id), callbacks.ChooseResponsible(m.id, 0))
-        for m in milestones
+        Button(
+            Text.of("milestone-left-button", number=milestone.id),
+            callbacks.ChooseMilestoneOwner(milestone.id, 0),
+        )
+        for milestone in milestones
     ]
-    name = organisation.particulars.short_name
-    said = Text.of("milestones-left-alone", name=name, lines=lines)
-    return screen(said, buttons=in_rows(buttons, width=3))
+    name = organisation.details.short_name
+    text = Text.of("milestones-left-alone", name=name, lines=lines)
+    return screen(text, buttons=button_rows(buttons, per_row=3))
 
 
-def decision_buttons(dossier: Dossier) -> list[list[Button]]:
+def review_buttons(details: MilestoneDetails) -> list[list[Button]]:
     """Return accept and reject buttons for a pending completion, or else a postponement."""
-    number = dossier.milestone.id
-    done, move = dossier.waiting(Kind.DONE), dossier.waiting(Kind.POSTPONEMENT)
-    if done:
-        yes = Button(Text("milestone-confirm"), callbacks.ConfirmDone(number, done.id))
-        return [[yes, Button(Text("milestone-return"), callbacks.ReturnDone(number, done.id))]]
-    if move:
-        yes = Button(Text("milestone-approve"), callbacks.ApproveMove(number, move.id))
-        return [[yes, Button(Text("milestone-keep-due"), callbacks.RefuseMove(number, move.id))]]
+    milestone_id = details.milestone.id
+    completion, postponement = (
+        details.pending_report(ReportKind.DONE),
+        details.pending_report(ReportKind.POSTPONEMENT),
+    )
+    if completion:
+        accept = Button(
+            Text("milestone-confirm"), callbacks.ConfirmCompletion(milestone_id, completion.id)
+        )
+        return [
+            [
+                accept,
+                Button(
+                    Text("milestone-return"),
+                    callbacks.RejectCompletion(milestone_id, completion.id),
+                ),
+            ]
+        ]
+    if postponement:
+        accept = Button(
+            Text("milestone-approve"), callbacks.ApprovePostponement(milestone_id, postponement.id)
+        )
+        return [
+            [
+                accept,
+                Button(
+                    Text("milestone-keep-due"),
+                    callbacks.RejectPostponement(milestone_id, postponement.id),
+                ),
+            ]
+        ]
     return []
 
 
-def upkeep_buttons(milestone: Milestone) -> list[list[Button]]:
+def management_buttons(milestone: Milestone) -> list[list[Button]]:
     """Return the organiser's buttons: reassign and cancel if unfinished, reopen if done."""
     if milestone.status is MilestoneStatus.DONE:
-        return [[Button(Text("milestone-reopen"), callbacks.Reopen(milestone.id))]]
-    if milestone.status not in UNFINISHED:
+        return [[Button(Text("milestone-reopen"), callbacks.ReopenMilestone(milestone.id))]]
+    if milestone.status not in UNFINISHED_STATUSES:
         return []
-    other = Button(Text("milestone-responsible"), callbacks.ChooseResponsible(milestone.id, 0))
-    return [[other, Button(Text("milestone-cancel"), callbacks.Cancel(milestone.id))]]
-
-
-def for_organisers(shown: Screen, milestone: Milestone, lost: Sequence[Contact]) -> Screen:
-    """Extend a card with contacts to phone and, if open, a button to follow up with the owner."""
-    enter = silent_button(Matter.MILESTONE, milestone.id, "milestones-silent-button")
-    head, *others = shown.paragraphs
-    rows = (
-        *shown.buttons[:-1],
-        *([(enter,)] if milestone.status in OPEN else []),
-        *shown.buttons[-1:],
+    reassign = Button(
+        Text("milestone-responsible"), callbacks.ChooseMilestoneOwner(milestone.id, 0)
     )
-    return replace(shown, paragraphs=(head, *whom_to_phone(lost), *others), buttons=rows)
+    return [[reassign, Button(Text("milestone-cancel"), callbacks.CancelMilestone(milestone.id))]]
 
 
-def choose_responsible(found: Sequence[Organisation], milestone_id: int, *, page: int) -> Screen:
+def organiser_card_screen(
+    view: Screen, milestone: Milestone, unreachable: Sequence[PhoneContact]
+) -> Screen:
+    """Extend a card with contacts to phone and, if open, a button to follow up with the owner."""
+    follow_up = non_responders_button(
+        ResponseKind.MILESTONE, milestone.id, "milestones-silent-button"
+    )
+    heading, *others = view.paragraphs
+    rows = (
+        *view.buttons[:-1],
+        *([(follow_up,)] if milestone.status in OPEN_STATUSES else []),
+        *view.buttons[-1:],
+    )
+    return replace(
+        view,
+        paragraphs=(heading, *unreachable_contacts_paragraphs(unreachable), *others),
+        buttons=rows,
+    )
+
+
+def owner_picker_screen(
+    organisations: Sequence[Organisation], milestone_id: int, *, page: int
+) -> Screen:
     """Ask which organisation takes over the milestone."""
-    rows = participant_rows(
-        found,
+    rows = participant_picker_buttons(
+        organisations,
         page=page,
-        chosen=lambda organisation_id: callbacks.Assign(milestone_id, organisation_id),
-        turned=lambda to: callbacks.ChooseResponsible(milestone_id, to),
+        select_callback=lambda organisation_id: callbacks.ReassignMilestone(
+            milestone_id, organisation_id
+        ),
+        page_callback=lambda target_page: callbacks.ChooseMilestoneOwner(milestone_id, target_page),
     )
     return screen(Text.of("milestone-choose", number=milestone_id), buttons=rows)

@@ -7,51 +7,63 @@ from datetime import date, timedelta
 
 from bot.roadmap.milestones.rules import (
     OVERDUE,
-    UNFINISHED,
+    UNFINISHED_STATUSES,
     Milestone,
     MilestoneStatus,
     Phase,
-    standing,
+    display_status,
 )
 
-SOON = 14
+UPCOMING_DAYS = 14
 """How far ahead the default roadmap view looks."""
 
-MOST = 200
+MAX_MILESTONES = 200
 """Keeps the roadmap small enough to read as one table."""
 
 
-def overdue(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
+def overdue_milestones(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
     """Return the milestones past their due date that are not reported, done or cancelled."""
-    return [m for m in milestones if standing(m, today) == OVERDUE]
+    return [milestone for milestone in milestones if display_status(milestone, today) == OVERDUE]
 
 
-def due_on(milestones: Sequence[Milestone], day: date) -> list[Milestone]:
+def milestones_due_on(milestones: Sequence[Milestone], day: date) -> list[Milestone]:
     """Return the unfinished milestones due on this day."""
-    return [m for m in milestones if m.status in UNFINISHED and m.due == day]
+    return [
+        milestone
+        for milestone in milestones
+        if milestone.status in UNFINISHED_STATUSES and milestone.due == day
+    ]
 
 
-def coming(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
+def milestones_due_soon(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
     """Return the unfinished milestones due after today and within UPCOMING_DAYS."""
-    last = today + timedelta(SOON)
-    return [m for m in milestones if m.status in UNFINISHED and today < m.due <= last]
+    last_day = today + timedelta(UPCOMING_DAYS)
+    return [
+        milestone
+        for milestone in milestones
+        if milestone.status in UNFINISHED_STATUSES and today < milestone.due <= last_day
+    ]
 
 
-def farther(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
+def milestones_due_later(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
     """Return the unfinished milestones due more than UPCOMING_DAYS from today."""
-    last = today + timedelta(SOON)
-    return [m for m in milestones if m.status in UNFINISHED and m.due > last]
+    last_day = today + timedelta(UPCOMING_DAYS)
+    return [
+        milestone
+        for milestone in milestones
+        if milestone.status in UNFINISHED_STATUSES and milestone.due > last_day
+    ]
 
 
-def formalisation(milestones: Sequence[Milestone]) -> Milestone | None:
+def find_final_milestone(milestones: Sequence[Milestone]) -> Milestone | None:
     """Return the roadmap's goal: the last milestone due in the formalisation phase."""
-    last = [m for m in milestones if m.phase is Phase.FORMALISATION]
-    return max(last, key=lambda m: (m.due, m.id), default=None)
+    candidates = [milestone for milestone in milestones if milestone.phase is Phase.FORMALISATION]
+    return max(candidates, key=lambda milestone: (milestone.due, milestone.id), default=None)
 
 
-def of_phase(milestones: Sequence[Milestone], phase: Phase) -> list[Milestone]:
-    return [m for m in milestones if m.phase is phase]
+def milestones_in_phase(milestones: Sequence[Milestone], phase: Phase) -> list[Milestone]:
+    return [milestone for milestone in milestones if milestone.phase is phase]
 
 
-def done(milestones: Sequence[Milestone]) -> int:
-    return sum(m.status is MilestoneStatus.DONE for m in milestones)
+def count_done(milestones: Sequence[Milestone]) -> int:
+    return sum(milestone.status is MilestoneStatus.DONE for milestone in milestones)

@@ -7,223 +7,283 @@ from dataclasses import replace
 from datetime import date, datetime
 
 from bot.home.menu.views import menu_button
-from bot.people.non_responders.views import silent_button
+from bot.people.non_responders.views import non_responders_button
 from bot.people.organisations.rules import Organisation
 from bot.reports import models
-from bot.reports.briefing import summary
-from bot.reports.models import Assignment, Decided, Say, Summary
+from bot.reports.briefing import render_briefing
+from bot.reports.models import Briefing, BriefingDecision, ReportTask, Translate
 from bot.reports.spreadsheet_writer import Cell, Table
 from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase
 from bot.roadmap.milestones.views import (
-    line_of,
-    open_button,
-    phase_of,
+    milestone_button,
+    milestone_line,
+    milestone_title,
+    phase_text,
     roadmap_button,
-    standing_of,
-    titled,
+    status_text,
 )
 from bot.roadmap.overview import rules
 from bot.ui.callbacks import Callback
-from bot.ui.pending_responses import Matter
-from bot.ui.screen import PAGE_SIZE, Button, LazyFile, Screen, Text, in_rows, pages, screen
+from bot.ui.pagination import pagination_buttons
+from bot.ui.pending_responses import ResponseKind
+from bot.ui.screen import PAGE_SIZE, Button, LazyFile, Screen, Text, button_rows, screen
 
-MOST_IN_NEXT = 8
+MAX_UPCOMING_MILESTONES = 8
 
-MOST = 4
+MAX_BRIEFING_SECTION_ITEMS = 4
 
 
-def coming(milestones: Sequence[Milestone], *, today: date, may_plan: bool) -> Screen:
+def roadmap_screen(milestones: Sequence[Milestone], *, today: date, may_plan: bool) -> Screen:
     """Show the goal, the overdue count, and what is due today, soon or else next.
 
     `may_plan` adds the buttons for creating milestones.
     """
     if not milestones:
         return screen(
-            Text("roadmap-empty"), buttons=[*_plan([], may_plan=may_plan), [menu_button()]]
+            Text("roadmap-empty"), buttons=[*_planning_rows([], may_plan=may_plan), [menu_button()]]
         )
-    late = rules.overdue(milestones, today)
-    now, soon = rules.due_on(milestones, today), rules.coming(milestones, today)[:MOST_IN_NEXT]
-    later = rules.farther(milestones, today)[:1] if not now and not soon else []
+    overdue = rules.overdue_milestones(milestones, today)
+    due_today, soon = (
+        rules.milestones_due_on(milestones, today),
+        rules.milestones_due_soon(milestones, today)[:MAX_UPCOMING_MILESTONES],
+    )
+    later = rules.milestones_due_later(milestones, today)[:1] if not due_today and not soon else []
     sections = [
-        *([Text.of("roadmap-overdue-count", count=len(late))] if late else []),
-        *_section("roadmap-today", now, today=today),
-        *_section("roadmap-soon", soon, today=today),
-        *_section("roadmap-later", later, today=today),
+        *([Text.of("roadmap-overdue-count", count=len(overdue))] if overdue else []),
+        *_milestone_section("roadmap-today", due_today, today=today),
+        *_milestone_section("roadmap-soon", soon, today=today),
+        *_milestone_section("roadmap-later", later, today=today),
     ]
-    buttons = [*_openers([*now, *soon, *later]), *_tabs(len(late))]
+    buttons = [*_milestone_button_rows([*due_today, *soon, *later]), *_tab_rows(len(overdue))]
     return screen(
         Text("roadmap"),
-        *_goal(milestones, today),
+        *_goal_paragraphs(milestones, today),
         *(sections or [Text("roadmap-all-done")]),
-        buttons=[*buttons, *_plan(milestones, may_plan=may_plan), [menu_button()]],
+        buttons=[*buttons, *_planning_rows(milestones, may_plan=may_plan), [menu_button()]],
     )
 
 
-def _section(key: str, milestones: Sequence[Milestone], *, today: date) -> list[Text]:
-    lines = tuple(line_of(m, today=today) for m in milestones)
-    return [Text.of(key, days=rules.SOON, lines=lines)] if lines else []
+def _milestone_section(key: str, milestones: Sequence[Milestone], *, today: date) -> list[Text]:
+    lines = tuple(milestone_line(milestone, today=today) for milestone in milestones)
+    return [Text.of(key, days=rules.UPCOMING_DAYS, lines=lines)] if lines else []
 
 
-def _goal(milestones: Sequence[Milestone], today: date) -> list[Text]:
-    last = rules.formalisation(milestones)
-    if last is None:
+def _goal_paragraphs(milestones: Sequence[Milestone], today: date) -> list[Text]:
+    goal = rules.find_final_milestone(milestones)
+    if goal is None:
         return []
-    if last.status is MilestoneStatus.DONE:
-        return [Text.of("roadmap-goal-reached", day=last.done_on)]
-    days = (last.due - today).days
+    if goal.status is MilestoneStatus.DONE:
+        return [Text.of("roadmap-goal-reached", day=goal.done_on)]
+    days = (goal.due - today).days
     key = "roadmap-goal" if days >= 0 else "roadmap-goal-late"
-    return [Text.of(key, days=abs(days), day=last.due)]
+    return [Text.of(key, days=abs(days), day=goal.due)]
 
 
-def _openers(milestones: Sequence[Milestone]) -> list[Sequence[Button]]:
-    return in_rows([open_button(m) for m in milestones], width=3)
+def _milestone_button_rows(milestones: Sequence[Milestone]) -> list[Sequence[Button]]:
+    return button_rows([milestone_button(milestone) for milestone in milestones], per_row=3)
 
 
-def _tabs(late: int) -> list[list[Button]]:
+def _tab_rows(overdue_count: int) -> list[list[Button]]:
     return [
         [
             Button(
-                Text.of("roadmap-tab-overdue", count=late),
-                callbacks.OpenRoadmap(callbacks.View.OVERDUE, 0),
+                Text.of("roadmap-tab-overdue", count=overdue_count),
+                callbacks.ShowRoadmap(callbacks.RoadmapView.OVERDUE, 0),
             ),
-            Button(Text("roadmap-tab-phases"), callbacks.OpenPhases()),
+            Button(Text("roadmap-tab-phases"), callbacks.ShowPhases()),
         ],
-        [Button(Text("roadmap-tab-mine"), callbacks.OpenRoadmap(callbacks.View.MINE, 0))],
+        [Button(Text("roadmap-tab-mine"), callbacks.ShowRoadmap(callbacks.RoadmapView.MINE, 0))],
     ]
 
 
-def _plan(milestones: Sequence[Milestone], *, may_plan: bool) -> list[list[Button]]:
+def _planning_rows(milestones: Sequence[Milestone], *, may_plan: bool) -> list[list[Button]]:
     if not may_plan:
         return []
-    has_template = any(m.code for m in milestones)
-    template = [] if has_template else [Button(Text("roadmap-template"), callbacks.TakeTemplate())]
-    return [[Button(Text("roadmap-new"), callbacks.NewMilestone(0)), *template]]
+    has_template = any(milestone.code for milestone in milestones)
+    template = [] if has_template else [Button(Text("roadmap-template"), callbacks.StartTemplate())]
+    return [[Button(Text("roadmap-new"), callbacks.ChooseNewMilestoneOwner(0)), *template]]
 
 
-def part_of(view: callbacks.View, found: Sequence[Milestone], *, today: date, page: int) -> Screen:
+def filtered_roadmap_screen(
+    view: callbacks.RoadmapView, milestones: Sequence[Milestone], *, today: date, page: int
+) -> Screen:
     """Show one page of the milestones that the caller has selected for `view`."""
-    return _listed(
-        found,
+    return _paginated_screen(
+        milestones,
         page=page,
         today=today,
-        head=Text.of(f"roadmap-view-{view}", count=len(found)),
-        turn=lambda to: callbacks.OpenRoadmap(view, to),
+        heading=Text.of(f"roadmap-view-{view}", count=len(milestones)),
+        page_callback=lambda target_page: callbacks.ShowRoadmap(view, target_page),
     )
 
 
-def with_silent(shown: Screen) -> Screen:
+def with_follow_up_button(view: Screen) -> Screen:
     """Add the button with which staff remind overdue owners or enter their answers."""
-    ask = silent_button(Matter.MILESTONE, 0, "milestones-silent-button")
-    return replace(shown, buttons=(*shown.buttons[:-1], (ask,), *shown.buttons[-1:]))
+    button = non_responders_button(ResponseKind.MILESTONE, 0, "milestones-silent-button")
+    return replace(view, buttons=(*view.buttons[:-1], (button,), *view.buttons[-1:]))
 
 
-def phase(one: Phase, found: Sequence[Milestone], *, today: date, page: int) -> Screen:
+def phase_screen(
+    phase: Phase, milestones: Sequence[Milestone], *, today: date, page: int
+) -> Screen:
     """Show how many of a phase's milestones are done, and one page of them."""
-    head = Text.of(
-        "roadmap-phase", phase=Text(f"phase-{one}"), done=rules.done(found), total=len(found)
+    heading = Text.of(
+        "roadmap-phase",
+        phase=Text(f"phase-{phase}"),
+        done=rules.count_done(milestones),
+        total=len(milestones),
     )
-    return _listed(
-        found, page=page, today=today, head=head, turn=lambda to: callbacks.OpenPhase(to, one)
+    return _paginated_screen(
+        milestones,
+        page=page,
+        today=today,
+        heading=heading,
+        page_callback=lambda target_page: callbacks.ShowPhase(target_page, phase),
     )
 
 
-def phases(milestones: Sequence[Milestone]) -> Screen:
+def phases_screen(milestones: Sequence[Milestone]) -> Screen:
     """List the phases that have milestones, each with how many are done."""
-    groups = [(each, rules.of_phase(milestones, each)) for each in Phase]
-    used = [(each, found) for each, found in groups if found]
+    groups = [(phase, rules.milestones_in_phase(milestones, phase)) for phase in Phase]
+    non_empty = [(phase, group) for phase, group in groups if group]
     lines = tuple(
         Text.of(
             "roadmap-phase-line",
-            phase=Text(f"phase-{each}"),
-            done=rules.done(found),
-            total=len(found),
+            phase=Text(f"phase-{phase}"),
+            done=rules.count_done(group),
+            total=len(group),
         )
-        for each, found in used
+        for phase, group in non_empty
     )
-    buttons = [[Button(Text(f"phase-{each}"), callbacks.OpenPhase(0, each))] for each, _ in used]
+    buttons = [
+        [Button(Text(f"phase-{phase}"), callbacks.ShowPhase(0, phase))] for phase, _ in non_empty
+    ]
     return screen(Text.of("roadmap-phases", lines=lines), buttons=[*buttons, [roadmap_button()]])
 
 
-def _listed(
-    found: Sequence[Milestone],
+def _paginated_screen(
+    milestones: Sequence[Milestone],
     *,
     page: int,
     today: date,
-    head: Text,
-    turn: Callable[[int], Callback],
+    heading: Text,
+    page_callback: Callable[[int], Callback],
 ) -> Screen:
-    shown = found[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
-    lines = tuple(line_of(m, today=today) for m in shown)
-    listed = [Text.of("lines", lines=lines)] if lines else []
-    around = pages(page, is_more=len(found) > (page + 1) * PAGE_SIZE, to=turn)
-    buttons = [*_openers(shown), around, [roadmap_button()]]
-    return screen(head, *listed, buttons=buttons)
+    page_milestones = milestones[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
+    lines = tuple(milestone_line(milestone, today=today) for milestone in page_milestones)
+    paragraphs = [Text.of("lines", lines=lines)] if lines else []
+    page_buttons = pagination_buttons(
+        page, has_next=len(milestones) > (page + 1) * PAGE_SIZE, page_callback=page_callback
+    )
+    buttons = [*_milestone_button_rows(page_milestones), page_buttons, [roadmap_button()]]
+    return screen(heading, *paragraphs, buttons=buttons)
 
 
-def table(
-    found: Sequence[Milestone],
+def roadmap_table(
+    milestones: Sequence[Milestone],
     owners: Mapping[int, Organisation],
-    say: Callable[[Text], str],
+    translate: Callable[[Text], str],
     now: datetime,
 ) -> Table:
     """Build the roadmap export with statuses as of `now`; `owners` is keyed by id."""
     columns = ("number", "milestone", "due", "status", "owner", "phase", "done")
-    head = tuple(say(Text(f"table-{column}")) for column in columns)
-    rows = tuple(_row(each, owners[each.organisation_id], say, now.date()) for each in found)
-    opens = tuple(callbacks.OpenMilestone(each.id) for each in found)
-    late = frozenset(str(each.id) for each in rules.overdue(found, now.date()))
-    return Table(say(Text("table-roadmap")), head, rows, now, opens=opens, late=late)
+    headers = tuple(translate(Text(f"table-{column}")) for column in columns)
+    rows = tuple(
+        _milestone_row(milestone, owners[milestone.organisation_id], translate, now.date())
+        for milestone in milestones
+    )
+    row_callbacks = tuple(callbacks.ShowMilestone(milestone.id) for milestone in milestones)
+    overdue_ids = frozenset(
+        str(milestone.id) for milestone in rules.overdue_milestones(milestones, now.date())
+    )
+    return Table(
+        translate(Text("table-roadmap")),
+        headers,
+        rows,
+        now,
+        row_callbacks=row_callbacks,
+        highlighted=overdue_ids,
+    )
 
 
-def _row(
-    milestone: Milestone, owner: Organisation, say: Callable[[Text], str], today: date
+def _milestone_row(
+    milestone: Milestone, owner: Organisation, translate: Callable[[Text], str], today: date
 ) -> tuple[Cell, ...]:
     return (
         str(milestone.id),
-        say(titled(milestone)),
+        translate(milestone_title(milestone)),
         milestone.due,
-        say(standing_of(milestone, today)),
-        owner.particulars.short_name,
-        say(phase_of(milestone)),
+        translate(status_text(milestone, today)),
+        owner.details.short_name,
+        translate(phase_text(milestone)),
         milestone.done_on,
     )
 
 
-def briefing(told: Summary, say: Say) -> Screen:
+def briefing_screen(briefing_data: Briefing, translate: Translate) -> Screen:
     """Show the briefing as text with a DOCX attached, which is rendered on sending."""
-    name = f"{say('briefing-file')} {told.made_on:%d.%m.%Y}.docx"
+    file_name = f"{translate('briefing-file')} {briefing_data.created_on:%d.%m.%Y}.docx"
     return Screen(
         (
-            Text.of("briefing", day=told.made_on, lines=tuple(_facts(told))),
-            *_part("briefing-decisions", [_decided(one) for one in told.decisions[:MOST]]),
-            *_part("briefing-phases", [_phase(one) for one in told.phases]),
-            *_part("briefing-overdue", [_task(one) for one in told.overdue[:MOST]]),
-            *_part("briefing-assignments", [_task(one) for one in told.assignments[:MOST]]),
+            Text.of(
+                "briefing", day=briefing_data.created_on, lines=tuple(_fact_lines(briefing_data))
+            ),
+            *_briefing_section(
+                "briefing-decisions",
+                [
+                    _decision_line(item)
+                    for item in briefing_data.decisions[:MAX_BRIEFING_SECTION_ITEMS]
+                ],
+            ),
+            *_briefing_section(
+                "briefing-phases", [_phase_line(item) for item in briefing_data.phases]
+            ),
+            *_briefing_section(
+                "briefing-overdue",
+                [
+                    _task_line(item)
+                    for item in briefing_data.overdue_milestones[:MAX_BRIEFING_SECTION_ITEMS]
+                ],
+            ),
+            *_briefing_section(
+                "briefing-assignments",
+                [
+                    _task_line(item)
+                    for item in briefing_data.open_action_items[:MAX_BRIEFING_SECTION_ITEMS]
+                ],
+            ),
         ),
-        ((Button(Text("briefing-again"), callbacks.TakeBriefing()), menu_button()),),
-        file=LazyFile(name, lambda: summary(told, say)),
+        ((Button(Text("briefing-again"), callbacks.DownloadBriefing()), menu_button()),),
+        file=LazyFile(file_name, lambda: render_briefing(briefing_data, translate)),
         permanent=True,
     )
 
 
-def _facts(told: Summary) -> list[Text]:
-    counted = [Text.of("briefing-count", what=what, count=n) for what, n in told.participants]
-    ahead = [Text.of("briefing-meeting", meeting=told.meeting)] if told.meeting else []
-    return [*counted, *ahead]
+def _fact_lines(briefing_data: Briefing) -> list[Text]:
+    count_lines = [
+        Text.of("briefing-count", what=label, count=count)
+        for label, count in briefing_data.participant_counts
+    ]
+    meeting_lines = (
+        [Text.of("briefing-meeting", meeting=briefing_data.next_meeting)]
+        if briefing_data.next_meeting
+        else []
+    )
+    return [*count_lines, *meeting_lines]
 
 
-def _part(key: str, lines: list[Text]) -> tuple[Text, ...]:
+def _briefing_section(key: str, lines: list[Text]) -> tuple[Text, ...]:
     return (Text.of(key, lines=tuple(lines)),) if lines else ()
 
 
-def _decided(one: Decided) -> Text:
-    return Text.of("briefing-decision", source=one.source, text=one.text)
+def _decision_line(decision: BriefingDecision) -> Text:
+    return Text.of("briefing-decision", source=decision.source, text=decision.text)
 
 
-def _phase(one: models.Phase) -> Text:
-    return Text.of("briefing-phase", name=one.name, done=one.done, planned=one.planned)
+def _phase_line(phase: models.PhaseProgress) -> Text:
+    return Text.of("briefing-phase", name=phase.name, done=phase.done, planned=phase.planned)
 
 
-def _task(one: Assignment) -> Text:
-    return Text.of("minutes-duty", who=one.who, text=one.text, due=one.due or "")
+def _task_line(task: ReportTask) -> Text:
+    return Text.of("minutes-duty", who=task.assignee, text=task.text, due=task.due or "")

@@ -7,57 +7,66 @@ from datetime import date
 
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Phase
-from bot.roadmap.planning.rules import anchor_of, numbers, offsets
-from bot.ui.forms.engine import Asked, Form, Question
-from bot.ui.forms.questions import choice, day_ahead, read_day_ahead, typed
-from bot.ui.parsing.dates import calendar_date
-from bot.ui.parsing.text import line, name, paragraph
+from bot.roadmap.planning.rules import (
+    assembly_date_from_ordinal,
+    parse_milestone_ids,
+    parse_reminder_offsets,
+)
+from bot.ui.forms.engine import Form, ParseContext, Question
+from bot.ui.forms.questions import (
+    choice_question,
+    future_date_question,
+    parse_future_date_answer,
+    text_question,
+)
+from bot.ui.parsing.document_dates import parse_document_date
+from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser
 
 _INN_AT_END = re.compile(r"(?<![0-9])([0-9]{12}|[0-9]{10})$")
 
 
-def inn_in(text: str) -> str:
+def parse_trailing_inn(text: str) -> str:
     """Return the 10- or 12-digit taxpayer number (ИНН) that ends the text, or raise Refusal."""
-    found = _INN_AT_END.search(text)
-    if found is None:
+    match = _INN_AT_END.search(text)
+    if match is None:
         raise Refusal("roadmap-responsible-shape")
-    return found.group(1)
+    return match.group(1)
 
 
-def _responsible(text: str) -> str:
-    written = line(150)(text)
-    inn_in(written)
-    return written
+def _parse_owner(text: str) -> str:
+    cleaned = line_parser(150)(text)
+    parse_trailing_inn(cleaned)
+    return cleaned
 
 
-def _needs(text: str) -> str:
-    return ", ".join(map(str, numbers(text)))
+def _normalise_prerequisites(text: str) -> str:
+    return ", ".join(map(str, parse_milestone_ids(text)))
 
 
-def _offsets(text: str) -> str:
-    return ", ".join(map(str, offsets(text)))
+def _normalise_offsets(text: str) -> str:
+    return ", ".join(map(str, parse_reminder_offsets(text)))
 
 
-def _anchor(text: str, asked: Asked) -> str:
+def _parse_assembly_date(text: str, context: ParseContext) -> str:
     """Accept a past or future date; one without a year means its next occurrence."""
     try:
-        anchor = calendar_date(text, asked.today)
+        assembly_date = parse_document_date(text, context.today)
     except Refusal:
-        anchor = date.fromisoformat(read_day_ahead(text, asked))
-    return anchor_of(anchor.toordinal()).isoformat()
+        assembly_date = date.fromisoformat(parse_future_date_answer(text, context))
+    return assembly_date_from_ordinal(assembly_date.toordinal()).isoformat()
 
 
-LONGEST_TITLE = 120
-MILESTONE = Form(
+MAX_TITLE_CHARS = 120
+MILESTONE_FORM = Form(
     "milestone",
     (
-        typed("responsible", _responsible),
-        typed("milestone_title", name(LONGEST_TITLE)),
-        choice("phase", tuple(Phase)),
-        day_ahead("milestone_due"),
-        typed("yields", paragraph(300)),
-        typed("needs_done", _needs, optional=True),
-        typed("offsets", _offsets, optional=True),
+        text_question("responsible", _parse_owner),
+        text_question("milestone_title", name_parser(MAX_TITLE_CHARS)),
+        choice_question("phase", tuple(Phase)),
+        future_date_question("milestone_due"),
+        text_question("yields", paragraph_parser(300)),
+        text_question("needs_done", _normalise_prerequisites, optional=True),
+        text_question("offsets", _normalise_offsets, optional=True),
     ),
 )
-ANCHOR = Form("anchor", (Question("text", _anchor),))
+ASSEMBLY_DATE_FORM = Form("anchor", (Question("text", _parse_assembly_date),))

@@ -5,232 +5,308 @@ from __future__ import annotations
 from collections import Counter
 from datetime import date
 
-from bot.meetings.callbacks import MakeMilestone
-from bot.people.directory.handlers import page_of_participants
+from bot.meetings.callbacks import ConvertActionItemToMilestone
+from bot.people.directory.services import list_participants_page
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
 from bot.roadmap import callbacks
-from bot.roadmap.milestones.handlers import record_event, set_reminder, show_card
-from bot.roadmap.milestones.rules import Kind, Phase
-from bot.roadmap.milestones.views import notice
-from bot.roadmap.overview.rules import MOST
-from bot.roadmap.overview.views import coming
+from bot.roadmap.milestones.rules import Phase, ReportKind
+from bot.roadmap.milestones.services import (
+    record_milestone_event,
+    schedule_milestone_reminder,
+    show_milestone_card,
+)
+from bot.roadmap.milestones.views import milestone_notice
+from bot.roadmap.overview.rules import MAX_MILESTONES
+from bot.roadmap.overview.views import roadmap_screen
 from bot.roadmap.planning import rules, views
-from bot.roadmap.planning.forms import ANCHOR, LONGEST_TITLE, MILESTONE, inn_in
-from bot.roadmap.planning.rules import Part, Typical
+from bot.roadmap.planning.forms import (
+    ASSEMBLY_DATE_FORM,
+    MAX_TITLE_CHARS,
+    MILESTONE_FORM,
+    parse_trailing_inn,
+)
+from bot.roadmap.planning.rules import TemplateMilestone, TemplateRole
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen, dated
+from bot.ui.screen import Screen, date_with_weekday
 
 
-def show_roadmap(request: Request, _asked: Callback | int) -> Screen:
+def return_to_roadmap(request: Request, _trigger: Callback | int) -> Screen:
     """Show the main roadmap screen with the planning buttons."""
-    milestones = request.store.roadmap.list_all(many=MOST)
-    return coming(milestones, today=request.today, may_plan=True)
+    milestones = request.store.roadmap.list_all(limit=MAX_MILESTONES)
+    return roadmap_screen(milestones, today=request.today, may_plan=True)
 
 
-def choose_owner(request: Request, callback: callbacks.NewMilestone) -> Screen:
-    return views.choose_owner(page_of_participants(request, callback.page), page=callback.page)
+def choose_new_milestone_owner(
+    request: Request, callback: callbacks.ChooseNewMilestoneOwner
+) -> Screen:
+    return views.new_milestone_owner_screen(
+        list_participants_page(request, callback.page), page=callback.page
+    )
 
 
-def new_milestone(request: Request, callback: callbacks.NewFor) -> Screen:
+def start_new_milestone(request: Request, callback: callbacks.CreateMilestone) -> Screen:
     """Open the milestone form for the chosen organisation, offering a saved draft if any."""
-    organisation = _owner(request, callback.organisation_id)
-    known = request.store.drafts.find(request.actor.id, MILESTONE.name, organisation.id)
-    p = organisation.particulars
-    given = None if known else {"responsible": f"{p.short_name}, {p.inn}"}
-    return open_form(request, MILESTONE, subject=organisation.id, given=given)
+    organisation = _get_owner(request, callback.organisation_id)
+    saved_draft = request.store.drafts.find(request.actor.id, MILESTONE_FORM.name, organisation.id)
+    requisites = organisation.details
+    prefilled = (
+        None if saved_draft else {"responsible": f"{requisites.short_name}, {requisites.inn}"}
+    )
+    return open_form(request, MILESTONE_FORM, subject_id=organisation.id, initial=prefilled)
 
 
-def from_assignment(request: Request, callback: MakeMilestone) -> Screen:
+def start_milestone_from_action_item(
+    request: Request, callback: ConvertActionItemToMilestone
+) -> Screen:
     """Open the milestone form prefilled with an action item's organisation, text and date."""
-    duty = request.store.duties.get(callback.duty_id)
-    if duty.organisation_id is None:
+    action_item = request.store.action_items.get(callback.action_item_id)
+    if action_item.organisation_id is None:
         raise Refusal("duties-of-everybody")
-    p = _owner(request, duty.organisation_id).particulars
-    known = {
-        "responsible": f"{p.short_name}, {p.inn}",
-        "milestone_title": duty.text[:LONGEST_TITLE],
-        "milestone_due": max(duty.due, request.today).isoformat(),
+    requisites = _get_owner(request, action_item.organisation_id).details
+    prefilled = {
+        "responsible": f"{requisites.short_name}, {requisites.inn}",
+        "milestone_title": action_item.text[:MAX_TITLE_CHARS],
+        "milestone_due": max(action_item.due, request.today).isoformat(),
     }
-    return open_form(request, MILESTONE, subject=duty.organisation_id, answers=known)
+    return open_form(
+        request, MILESTONE_FORM, subject_id=action_item.organisation_id, answers=prefilled
+    )
 
 
-def check_responsible(request: Request, _draft: Draft, typed: str) -> Screen | None:
+def check_owner_answer(request: Request, _draft: Draft, answer: str) -> Screen | None:
     """Raise Refusal unless the answer ends in the ИНН of a confirmed organisation."""
-    _by_inn(request, typed)
+    _get_owner_by_inn(request, answer)
     return None
 
 
-def check_needs(request: Request, _draft: Draft, typed: str) -> Screen | None:
+def check_prerequisites_answer(request: Request, _draft: Draft, answer: str) -> Screen | None:
     """Raise Refusal if the answer names a milestone that does not exist."""
-    if typed:
-        _needed(request, typed)
+    if answer:
+        _get_prerequisite_ids(request, answer)
     return None
 
 
 def submit_milestone(request: Request, draft: Draft) -> Screen:
     """Add a milestone, schedule its first reminder and notify the responsible organisation."""
     answers, roadmap = draft.answers, request.store.roadmap
-    organisation = _by_inn(request, answers["responsible"])
-    if roadmap.count(many=MOST) >= MOST:
-        raise Refusal("roadmap-full", most=MOST)
-    number = roadmap.add(
+    organisation = _get_owner_by_inn(request, answers["responsible"])
+    if roadmap.count(limit=MAX_MILESTONES) >= MAX_MILESTONES:
+        raise Refusal("roadmap-full", most=MAX_MILESTONES)
+    milestone_id = roadmap.add(
         Phase(answers["phase"]),
         date.fromisoformat(answers["milestone_due"]),
         organisation.id,
         title=answers["milestone_title"],
         yields=answers["yields"],
-        offsets=rules.offsets(answers["offsets"]) if answers.get("offsets") else (),
-        needs=_needed(request, answers.get("needs_done", "")),
+        offsets=rules.parse_reminder_offsets(answers["offsets"]) if answers.get("offsets") else (),
+        needs=_get_prerequisite_ids(request, answers.get("needs_done", "")),
     )
-    milestone = roadmap.get(_added(request, number))
-    about = request.audit("milestone added", milestone=milestone.id)
-    name = organisation.particulars.short_name
-    said = notice("milestone-assigned", milestone, name=name, due=dated(milestone.due))
-    _tell(request, organisation.id, said, about)
-    return show_card(request, milestone.id)
+    milestone = roadmap.get(_initialise_milestone(request, milestone_id))
+    entry_hash = request.audit("milestone added", milestone=milestone.id)
+    name = organisation.details.short_name
+    assigned_notice = milestone_notice(
+        "milestone-assigned", milestone, name=name, due=date_with_weekday(milestone.due)
+    )
+    _notify_owner(request, organisation.id, assigned_notice, entry_hash)
+    return show_milestone_card(request, milestone.id)
 
 
-def take_template(request: Request, _callback: callbacks.TakeTemplate) -> Screen:
+def start_template(request: Request, _callback: callbacks.StartTemplate) -> Screen:
     """Ask for the assembly date; refuse if the roadmap template was already applied."""
     _check_no_template(request)
-    return open_form(request, ANCHOR)
+    return open_form(request, ASSEMBLY_DATE_FORM)
 
 
-def submit_anchor(request: Request, draft: Draft) -> Screen:
+def submit_assembly_date(request: Request, draft: Draft) -> Screen:
     """Continue the template setup by asking for the first responsible organisation."""
-    anchor = date.fromisoformat(draft.answers["text"]).toordinal()
-    return pick(request, callbacks.Pick(anchor, 0, 0, 0))
+    assembly_ordinal = date.fromisoformat(draft.answers["text"]).toordinal()
+    return choose_template_owner(request, callbacks.ChooseTemplateOwner(assembly_ordinal, 0, 0, 0))
 
 
-def pick(request: Request, callback: callbacks.Pick) -> Screen:
+def choose_template_owner(request: Request, callback: callbacks.ChooseTemplateOwner) -> Screen:
     """Ask which organisation takes the next template role: host, centre, then authority."""
     _check_no_template(request)
-    part = Part.CENTRE if callback.host else Part.HOST
-    part = Part.AUTHORITY if callback.centre else part
-    return views.pick(callback, part, page_of_participants(request, callback.page))
+    role = TemplateRole.CENTRE if callback.host_id else TemplateRole.HOST
+    role = TemplateRole.AUTHORITY if callback.centre_id else role
+    return views.template_owner_screen(
+        callback, role, list_participants_page(request, callback.page)
+    )
 
 
-def propose(request: Request, callback: callbacks.Propose) -> Screen:
+def preview_template(request: Request, callback: callbacks.PreviewTemplate) -> Screen:
     """Show the dates and owners that the template would produce, without saving anything."""
     _check_no_template(request)
-    return views.proposal(callback, _parts(request, callback), today=request.today)
+    return views.template_preview_screen(
+        callback, _get_template_owners(request, callback), today=request.today
+    )
 
 
-def make(request: Request, callback: callbacks.Make) -> Screen:
+def apply_template(request: Request, callback: callbacks.ApplyTemplate) -> Screen:
     """Create the template's milestones and notify each responsible organisation once.
 
     Milestones whose due date has passed are created as done.
     """
     _check_no_template(request)
-    anchor, owners = rules.anchor_of(callback.anchor), _parts(request, callback)
-    ids: dict[str, int] = {}
-    for typical in rules.TEMPLATE:
-        needs = [ids[code] for code in typical.needs]
-        number = _add(request, typical, owners[typical.part], anchor=anchor, needs=needs)
-        ids[typical.code] = _added(request, number)
-    about = request.audit("road map made", anchor=anchor.isoformat())
-    shares = Counter(owners[typical.part].id for typical in rules.TEMPLATE)
-    for owner in {each.id: each for each in owners.values()}.values():
-        _tell(request, owner.id, views.entrusted(owner, shares[owner.id]), about)
-    said = show_roadmap(request, 0)
-    return request.give_receipt(said, key=about)
+    assembly_date, owners = (
+        rules.assembly_date_from_ordinal(callback.assembly_ordinal),
+        _get_template_owners(request, callback),
+    )
+    ids_by_code: dict[str, int] = {}
+    for entry in rules.TEMPLATE:
+        needs = [ids_by_code[code] for code in entry.needs]
+        milestone_id = _add_template_milestone(
+            request, entry, owners[entry.role], assembly_date=assembly_date, needs=needs
+        )
+        ids_by_code[entry.code] = _initialise_milestone(request, milestone_id)
+    entry_hash = request.audit("road map made", anchor=assembly_date.isoformat())
+    counts_by_owner = Counter(owners[entry.role].id for entry in rules.TEMPLATE)
+    for owner in {organisation.id: organisation for organisation in owners.values()}.values():
+        _notify_owner(
+            request,
+            owner.id,
+            views.milestones_assigned_notice(owner, counts_by_owner[owner.id]),
+            entry_hash,
+        )
+    receipt = return_to_roadmap(request, 0)
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
-def _add(
-    request: Request, typical: Typical, owner: Organisation, *, anchor: date, needs: list[int]
+def _add_template_milestone(
+    request: Request,
+    entry: TemplateMilestone,
+    owner: Organisation,
+    *,
+    assembly_date: date,
+    needs: list[int],
 ) -> int | None:
-    due = rules.due_date(typical, anchor)
-    is_behind = rules.is_behind(typical, anchor, request.today)
+    due = rules.template_due_date(entry, assembly_date)
+    is_past = rules.is_past_due(entry, assembly_date, request.today)
     return request.store.roadmap.add(
-        typical.phase,
+        entry.phase,
         due,
         owner.id,
-        code=typical.code,
+        code=entry.code,
         needs=needs,
-        done_on=due if is_behind else None,
+        done_on=due if is_past else None,
     )
 
 
-def _added(request: Request, number: int | None) -> int:
+def _initialise_milestone(request: Request, milestone_id: int | None) -> int:
     """Record the creation and schedule the first reminder; refuse if nothing was inserted."""
-    if number is None:
+    if milestone_id is None:
         raise Refusal("roadmap-has-template")
-    record_event(request, number, Kind.ADDED)
-    set_reminder(request, number)
-    return number
+    record_milestone_event(request, milestone_id, ReportKind.ADDED)
+    schedule_milestone_reminder(request, milestone_id)
+    return milestone_id
 
 
-def _parts(
-    request: Request, callback: callbacks.Propose | callbacks.Make
-) -> dict[Part, Organisation]:
+def _get_template_owners(
+    request: Request, callback: callbacks.PreviewTemplate | callbacks.ApplyTemplate
+) -> dict[TemplateRole, Organisation]:
     return {
-        Part.HOST: _owner(request, callback.host),
-        Part.CENTRE: _owner(request, callback.centre),
-        Part.AUTHORITY: _owner(request, callback.authority),
+        TemplateRole.HOST: _get_owner(request, callback.host_id),
+        TemplateRole.CENTRE: _get_owner(request, callback.centre_id),
+        TemplateRole.AUTHORITY: _get_owner(request, callback.authority_id),
     }
 
 
 def _check_no_template(request: Request) -> None:
-    if any(m.code for m in request.store.roadmap.list_all(many=MOST)):
+    if any(milestone.code for milestone in request.store.roadmap.list_all(limit=MAX_MILESTONES)):
         raise Refusal("roadmap-has-template")
 
 
-def _needed(request: Request, typed: str) -> list[int]:
-    wanted = rules.numbers(typed) if typed else []
-    found = {m.id for m in request.store.roadmap.list_of(wanted)}
-    missing = next((number for number in wanted if number not in found), None)
-    if missing is not None:
-        raise Refusal("roadmap-number-unknown", number=missing)
-    return wanted
+def _get_prerequisite_ids(request: Request, answer: str) -> list[int]:
+    requested_ids = rules.parse_milestone_ids(answer) if answer else []
+    existing_ids = {milestone.id for milestone in request.store.roadmap.list_by_ids(requested_ids)}
+    missing_id = next(
+        (milestone_id for milestone_id in requested_ids if milestone_id not in existing_ids), None
+    )
+    if missing_id is not None:
+        raise Refusal("roadmap-number-unknown", number=missing_id)
+    return requested_ids
 
 
-def _by_inn(request: Request, typed: str) -> Organisation:
-    return _confirmed(request.store.organisations.find_by_inn(inn_in(typed)))
+def _get_owner_by_inn(request: Request, answer: str) -> Organisation:
+    return _check_is_confirmed(request.store.organisations.find_by_inn(parse_trailing_inn(answer)))
 
 
-def _owner(request: Request, organisation_id: int) -> Organisation:
-    return _confirmed(request.store.organisations.find(organisation_id))
+def _get_owner(request: Request, organisation_id: int) -> Organisation:
+    return _check_is_confirmed(request.store.organisations.find(organisation_id))
 
 
-def _confirmed(organisation: Organisation | None) -> Organisation:
+def _check_is_confirmed(organisation: Organisation | None) -> Organisation:
     if organisation is None or not organisation.is_confirmed:
         raise Refusal("roadmap-not-a-participant")
     return organisation
 
 
-def _tell(request: Request, organisation_id: int, said: Screen, about: str) -> None:
+def _notify_owner(request: Request, organisation_id: int, notice: Screen, key: str) -> None:
     """Notify the representatives; someone who represents two owners gets both notices."""
-    about = f"{organisation_id}:{about}"
+    key = f"{organisation_id}:{key}"
     request.notify_representatives(
-        organisation_id, said, kind="milestone entrusted", key=about, exclude_id=request.actor.id
+        organisation_id, notice, kind="milestone entrusted", key=key, exclude_id=request.actor.id
     )
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.NewMilestone, choose_owner, Permission.KEEP_ROADMAP),
-        Route(callbacks.NewFor, new_milestone, Permission.KEEP_ROADMAP, refresh=show_roadmap),
-        Route(MakeMilestone, from_assignment, Permission.KEEP_ROADMAP, refresh=show_roadmap),
-        Route(callbacks.TakeTemplate, take_template, Permission.KEEP_ROADMAP, refresh=show_roadmap),
-        Route(callbacks.Pick, pick, Permission.KEEP_ROADMAP, refresh=show_roadmap),
-        Route(callbacks.Propose, propose, Permission.KEEP_ROADMAP, refresh=show_roadmap),
-        Route(callbacks.Make, make, Permission.KEEP_ROADMAP, refresh=show_roadmap),
+        Route(
+            callbacks.ChooseNewMilestoneOwner, choose_new_milestone_owner, Permission.MANAGE_ROADMAP
+        ),
+        Route(
+            callbacks.CreateMilestone,
+            start_new_milestone,
+            Permission.MANAGE_ROADMAP,
+            refresh=return_to_roadmap,
+        ),
+        Route(
+            ConvertActionItemToMilestone,
+            start_milestone_from_action_item,
+            Permission.MANAGE_ROADMAP,
+            refresh=return_to_roadmap,
+        ),
+        Route(
+            callbacks.StartTemplate,
+            start_template,
+            Permission.MANAGE_ROADMAP,
+            refresh=return_to_roadmap,
+        ),
+        Route(
+            callbacks.ChooseTemplateOwner,
+            choose_template_owner,
+            Permission.MANAGE_ROADMAP,
+            refresh=return_to_roadmap,
+        ),
+        Route(
+            callbacks.PreviewTemplate,
+            preview_template,
+            Permission.MANAGE_ROADMAP,
+            refresh=return_to_roadmap,
+        ),
+        Route(
+            callbacks.ApplyTemplate,
+            apply_template,
+            Permission.MANAGE_ROADMAP,
+            refresh=return_to_roadmap,
+        ),
     ),
     forms=(
         FormRoute(
-            MILESTONE,
-            Permission.KEEP_ROADMAP,
+            MILESTONE_FORM,
+            Permission.MANAGE_ROADMAP,
             submit_milestone,
-            show_roadmap,
-            checks={"responsible": check_responsible, "needs_done": check_needs},
+            return_to_roadmap,
+            checks={"responsible": check_owner_answer, "needs_done": check_prerequisites_answer},
         ),
-        FormRoute(ANCHOR, Permission.KEEP_ROADMAP, submit_anchor, show_roadmap),
+        FormRoute(
+            ASSEMBLY_DATE_FORM, Permission.MANAGE_ROADMAP, submit_assembly_date, return_to_roadmap
+        ),
     ),
     before_send={"milestone entrusted": always_send},
 )

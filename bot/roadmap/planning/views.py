@@ -5,80 +5,106 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date
 
-from bot.people.directory.views import participant_rows
+from bot.people.directory.views import participant_picker_buttons
 from bot.people.organisations.rules import Organisation
 from bot.roadmap import callbacks
 from bot.roadmap.milestones.views import roadmap_button
 from bot.roadmap.planning import rules
-from bot.roadmap.planning.rules import Part
+from bot.roadmap.planning.rules import TemplateRole
 from bot.ui.callbacks import Callback
-from bot.ui.screen import Button, Screen, Text, dated, screen
+from bot.ui.screen import Button, Screen, Text, date_with_weekday, screen
 
 
-def choose_owner(found: Sequence[Organisation], *, page: int) -> Screen:
+def new_milestone_owner_screen(organisations: Sequence[Organisation], *, page: int) -> Screen:
     """Ask which organisation is responsible for a new milestone."""
-    rows = participant_rows(
-        found, page=page, chosen=callbacks.NewFor, turned=callbacks.NewMilestone
+    rows = participant_picker_buttons(
+        organisations,
+        page=page,
+        select_callback=callbacks.CreateMilestone,
+        page_callback=callbacks.ChooseNewMilestoneOwner,
     )
-    return _chooser(Text("roadmap-choose-owner"), rows, found)
+    return _picker_screen(Text("roadmap-choose-owner"), rows, organisations)
 
 
-def pick(callback: callbacks.Pick, part: Part, found: Sequence[Organisation]) -> Screen:
+def template_owner_screen(
+    callback: callbacks.ChooseTemplateOwner,
+    role: TemplateRole,
+    organisations: Sequence[Organisation],
+) -> Screen:
     """Ask which organisation takes this role in the template."""
-    rows = participant_rows(
-        found,
+    rows = participant_picker_buttons(
+        organisations,
         page=callback.page,
-        chosen=lambda organisation_id: _picked(callback, part, organisation_id),
-        turned=lambda to: callbacks.Pick(callback.anchor, callback.host, callback.centre, to),
+        select_callback=lambda organisation_id: _next_step_callback(
+            callback, role, organisation_id
+        ),
+        page_callback=lambda target_page: callbacks.ChooseTemplateOwner(
+            callback.assembly_ordinal, callback.host_id, callback.centre_id, target_page
+        ),
     )
-    head = Text.of(f"roadmap-pick-{part}", anchor=dated(rules.anchor_of(callback.anchor)))
-    return _chooser(head, rows, found)
+    heading = Text.of(
+        f"roadmap-pick-{role}",
+        anchor=date_with_weekday(rules.assembly_date_from_ordinal(callback.assembly_ordinal)),
+    )
+    return _picker_screen(heading, rows, organisations)
 
 
-def _chooser(head: Text, rows: Sequence[Sequence[Button]], found: Sequence[Organisation]) -> Screen:
-    if not found:
+def _picker_screen(
+    heading: Text, rows: Sequence[Sequence[Button]], organisations: Sequence[Organisation]
+) -> Screen:
+    if not organisations:
         return screen(Text("roadmap-no-owner"), buttons=[[roadmap_button()]])
-    return screen(head, buttons=[*rows, [roadmap_button()]])
+    return screen(heading, buttons=[*rows, [roadmap_button()]])
 
 
-def _picked(callback: callbacks.Pick, part: Part, organisation_id: int) -> Callback:
-    if part is rules.Part.HOST:
-        return callbacks.Pick(callback.anchor, organisation_id, 0, 0)
-    if part is rules.Part.CENTRE:
-        return callbacks.Pick(callback.anchor, callback.host, organisation_id, 0)
-    return callbacks.Propose(callback.anchor, callback.host, callback.centre, organisation_id)
+def _next_step_callback(
+    callback: callbacks.ChooseTemplateOwner, role: TemplateRole, organisation_id: int
+) -> Callback:
+    if role is rules.TemplateRole.HOST:
+        return callbacks.ChooseTemplateOwner(callback.assembly_ordinal, organisation_id, 0, 0)
+    if role is rules.TemplateRole.CENTRE:
+        return callbacks.ChooseTemplateOwner(
+            callback.assembly_ordinal, callback.host_id, organisation_id, 0
+        )
+    return callbacks.PreviewTemplate(
+        callback.assembly_ordinal, callback.host_id, callback.centre_id, organisation_id
+    )
 
 
-def proposal(
-    callback: callbacks.Propose, owners: Mapping[Part, Organisation], *, today: date
+def template_preview_screen(
+    callback: callbacks.PreviewTemplate, owners: Mapping[TemplateRole, Organisation], *, today: date
 ) -> Screen:
     """Show the template's date range and milestones per owner, with a button to apply it."""
-    anchor = rules.anchor_of(callback.anchor)
-    days = [rules.due_date(each, anchor) for each in rules.TEMPLATE]
-    behind = sum(rules.is_behind(each, anchor, today) for each in rules.TEMPLATE)
+    assembly_date = rules.assembly_date_from_ordinal(callback.assembly_ordinal)
+    due_dates = [rules.template_due_date(entry, assembly_date) for entry in rules.TEMPLATE]
+    past_count = sum(rules.is_past_due(entry, assembly_date, today) for entry in rules.TEMPLATE)
     text = Text.of(
         "roadmap-proposal",
-        anchor=dated(anchor),
-        count=len(days),
-        first=dated(days[0]),
-        last=dated(days[-1]),
-        lines=tuple(_share(part, owner) for part, owner in owners.items()),
+        anchor=date_with_weekday(assembly_date),
+        count=len(due_dates),
+        first=date_with_weekday(due_dates[0]),
+        last=date_with_weekday(due_dates[-1]),
+        lines=tuple(_owner_line(role, owner) for role, owner in owners.items()),
     )
-    past = [Text.of("roadmap-proposal-behind", count=behind)] if behind else []
-    make = callbacks.Make(callback.anchor, callback.host, callback.centre, callback.authority)
-    again = Button(Text("roadmap-template-again"), callbacks.TakeTemplate())
+    past_note = [Text.of("roadmap-proposal-behind", count=past_count)] if past_count else []
+    apply = callbacks.ApplyTemplate(
+        callback.assembly_ordinal, callback.host_id, callback.centre_id, callback.authority_id
+    )
+    restart = Button(Text("roadmap-template-again"), callbacks.StartTemplate())
     return screen(
-        text, *past, buttons=[[Button(Text("roadmap-make"), make), again], [roadmap_button()]]
+        text,
+        *past_note,
+        buttons=[[Button(Text("roadmap-make"), apply), restart], [roadmap_button()]],
     )
 
 
-def _share(part: Part, owner: Organisation) -> Text:
-    count = sum(each.part is part for each in rules.TEMPLATE)
-    return Text.of("roadmap-share", name=owner.particulars.short_name, count=count)
+def _owner_line(role: TemplateRole, owner: Organisation) -> Text:
+    count = sum(entry.role is role for entry in rules.TEMPLATE)
+    return Text.of("roadmap-share", name=owner.details.short_name, count=count)
 
 
-def entrusted(organisation: Organisation, count: int) -> Screen:
+def milestones_assigned_notice(organisation: Organisation, count: int) -> Screen:
     """Build the notice that an organisation has been assigned `count` milestones."""
-    text = Text.of("roadmap-entrusted", name=organisation.particulars.short_name, count=count)
-    mine = Button(Text("roadmap-tab-mine"), callbacks.OpenRoadmap(callbacks.View.MINE, 0))
+    text = Text.of("roadmap-entrusted", name=organisation.details.short_name, count=count)
+    mine = Button(Text("roadmap-tab-mine"), callbacks.ShowRoadmap(callbacks.RoadmapView.MINE, 0))
     return screen(text, buttons=[[mine, roadmap_button()]])

@@ -5,120 +5,164 @@ from __future__ import annotations
 from collections import defaultdict
 from datetime import datetime, time, timedelta
 
-from bot.people.non_responders.views import said_by
-from bot.roadmap.milestones.handlers import change_status, keep_report, record_event
+from bot.people.non_responders.views import response_with_source_text
 from bot.roadmap.milestones.rules import (
-    OPEN,
-    Kind,
+    OPEN_STATUSES,
     Milestone,
+    MilestoneReport,
     MilestoneStatus,
-    Report,
+    ReportKind,
     check_is_open,
     check_may_start,
 )
-from bot.roadmap.milestones.views import notice, open_button, roadmap_button, titled
-from bot.roadmap.overview.rules import MOST, overdue
+from bot.roadmap.milestones.services import (
+    change_milestone_status,
+    record_milestone_event,
+    save_report_for_review,
+)
+from bot.roadmap.milestones.views import (
+    milestone_button,
+    milestone_notice,
+    milestone_title,
+    roadmap_button,
+)
+from bot.roadmap.overview.rules import MAX_MILESTONES, overdue_milestones
 from bot.roadmap.reminders import views
-from bot.roadmap.reminders.rules import REMINDER, REMINDERS
+from bot.roadmap.reminders.rules import MILESTONE_REMINDER_MESSAGE, MILESTONE_REMINDERS_JOB
 from bot.roadmap.reminders.services import (
-    list_ahead,
-    list_waiting,
-    remind,
-    remind_still,
-    remind_together,
+    combine_milestone_reminders,
+    list_milestone_tasks,
+    list_organisation_milestone_tasks,
+    refresh_milestone_reminder,
+    send_milestone_reminders,
 )
 from bot.ui.feature import Feature
-from bot.ui.pending_responses import Awaited, Awaits, Entered, Matter, Owed, Reminders
+from bot.ui.pending_responses import (
+    PendingResponse,
+    PendingResponseHooks,
+    PendingResponseList,
+    RecordedResponse,
+    Reminders,
+    ResponseKind,
+)
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Text
 
 
-def _waiting(context: Context, milestone_id: int) -> list[Milestone]:
+def _list_awaited_milestones(context: Context, milestone_id: int) -> list[Milestone]:
     """Return this milestone if it is open, or all overdue ones if `milestone_id` is 0."""
     if milestone_id:
         milestone = context.store.roadmap.get(milestone_id)
-        return [milestone] if milestone.status in OPEN else []
-    late = overdue(context.store.roadmap.list_all(many=MOST), context.today)
-    return [milestone for milestone in late if milestone.status in OPEN]
+        return [milestone] if milestone.status in OPEN_STATUSES else []
+    past_due = overdue_milestones(
+        context.store.roadmap.list_all(limit=MAX_MILESTONES), context.today
+    )
+    return [milestone for milestone in past_due if milestone.status in OPEN_STATUSES]
 
 
-def _look(context: Context, milestone_id: int) -> Awaited:
-    found = _waiting(context, milestone_id)
-    return Awaited(
+def _get_pending_updates(context: Context, milestone_id: int) -> PendingResponseList:
+    milestones = _list_awaited_milestones(context, milestone_id)
+    return PendingResponseList(
         Text("milestones-silent"),
-        open_button(found[0]) if milestone_id and found else roadmap_button(),
+        milestone_button(milestones[0]) if milestone_id and milestones else roadmap_button(),
         [
-            Owed(
+            PendingResponse(
                 milestone.id,
                 milestone.organisation_id,
-                _since(context, milestone),
-                about=Text.of("milestone-named", number=milestone.id, title=titled(milestone)),
+                _overdue_since(context, milestone),
+                description=Text.of(
+                    "milestone-named", number=milestone.id, title=milestone_title(milestone)
+                ),
             )
-            for milestone in found
+            for milestone in milestones
         ],
         {
-            Kind.STARTED.value: Text("milestone-entered-started"),
-            Kind.DONE.value: Text("milestone-entered-done"),
+            ReportKind.STARTED.value: Text("milestone-entered-started"),
+            ReportKind.DONE.value: Text("milestone-entered-done"),
         },
     )
 
 
-def _since(context: Context, milestone: Milestone) -> datetime | None:
-    after = milestone.due + timedelta(days=1)
-    is_late = context.today >= after
-    return datetime.combine(after, time(), context.app.zone) if is_late else None
+def _overdue_since(context: Context, milestone: Milestone) -> datetime | None:
+    first_overdue_day = milestone.due + timedelta(days=1)
+    is_late = context.today >= first_overdue_day
+    return datetime.combine(first_overdue_day, time(), context.app.zone) if is_late else None
 
 
-def _remind(context: Context, milestone_id: int) -> Reminders:
+def _build_manual_reminders(context: Context, milestone_id: int) -> Reminders:
     """Build one reminder per reachable representative, covering all their milestones."""
-    people, theirs = {}, defaultdict(list)
-    for milestone in _waiting(context, milestone_id):
-        acting = context.store.organisations.list_representatives(milestone.organisation_id)
-        for person in acting:
+    people, milestones_by_person = {}, defaultdict(list)
+    for milestone in _list_awaited_milestones(context, milestone_id):
+        representatives = context.store.organisations.list_representatives(
+            milestone.organisation_id
+        )
+        for person in representatives:
             people[person.person_id] = person
-            theirs[person.person_id].append(milestone)
-    reached = context.store.silent.reached(people.values())
-    return [(p, views.summary(theirs[p.person_id], today=context.today)) for p in reached]
+            milestones_by_person[person.person_id].append(milestone)
+    reachable = context.store.non_responders.filter_reachable(people.values())
+    return [
+        (
+            person,
+            views.milestone_reminder_digest(
+                milestones_by_person[person.person_id], today=context.today
+            ),
+        )
+        for person in reachable
+    ]
 
 
-def _is_silent(context: Context, milestone_id: int, person_id: int) -> bool:
-    mine = {organisation.id for organisation in context.store.organisations.list_of(person_id)}
-    return any(m.organisation_id in mine for m in _waiting(context, milestone_id))
+def _has_pending_update(context: Context, milestone_id: int, person_id: int) -> bool:
+    own_organisation_ids = {
+        organisation.id for organisation in context.store.organisations.list_for_person(person_id)
+    }
+    return any(
+        milestone.organisation_id in own_organisation_ids
+        for milestone in _list_awaited_milestones(context, milestone_id)
+    )
 
 
-def _enter(request: Request, _subject: int, milestone_id: int, answer: str, source: str) -> Entered:
+def _enter_progress(
+    request: Request, _subject: int, milestone_id: int, answer: str, source: str
+) -> RecordedResponse:
     """Record a start or a completion for the owner; a completion still needs confirmation."""
-    milestone, kind = request.store.roadmap.get(milestone_id), Kind(answer)
-    if kind is Kind.STARTED:
+    milestone, kind = request.store.roadmap.get(milestone_id), ReportKind(answer)
+    if kind is ReportKind.STARTED:
         check_may_start(milestone)
-        was = (MilestoneStatus.PLANNED, MilestoneStatus.POSTPONED)
-        change_status(request, milestone.id, MilestoneStatus.IN_PROGRESS, was=was)
-        record_event(request, milestone.id, Kind.STARTED, source=source)
+        from_statuses = (MilestoneStatus.PLANNED, MilestoneStatus.POSTPONED)
+        change_milestone_status(
+            request, milestone.id, MilestoneStatus.IN_PROGRESS, from_statuses=from_statuses
+        )
+        record_milestone_event(request, milestone.id, ReportKind.STARTED, source=source)
     else:
         check_is_open(milestone)
-        change_status(request, milestone.id, MilestoneStatus.REPORTED, was=OPEN)
-        by, now = request.actor.id, request.now
-        report = Report(milestone.id, Kind.DONE, by, now, source=source)
-        keep_report(request, report, "milestone-done-reported")
-    said = said_by(Text(f"milestone-entered-{kind}"), source)
-    return Entered(milestone.organisation_id, notice("milestone-entered", milestone, answer=said))
+        change_milestone_status(
+            request, milestone.id, MilestoneStatus.REPORTED, from_statuses=OPEN_STATUSES
+        )
+        actor_id, now = request.actor.id, request.now
+        report = MilestoneReport(milestone.id, ReportKind.DONE, actor_id, now, source=source)
+        save_report_for_review(request, report, "milestone-done-reported")
+    answer_text = response_with_source_text(Text(f"milestone-entered-{kind}"), source)
+    return RecordedResponse(
+        milestone.organisation_id,
+        milestone_notice("milestone-entered", milestone, answer=answer_text),
+    )
 
 
-AWAITS = Awaits(
-    may_see=lambda request, _milestone_id: request.may(Permission.ENTER_ANSWERS),
-    look=_look,
-    remind=_remind,
-    holds=_is_silent,
-    enter=_enter,
+_PENDING_UPDATES = PendingResponseHooks(
+    can_view=lambda request, _milestone_id: request.has_permission(Permission.RECORD_RESPONSES),
+    list_pending=_get_pending_updates,
+    build_reminders=_build_manual_reminders,
+    is_pending_for=_has_pending_update,
+    record_response=_enter_progress,
 )
 
 
 FEATURE = Feature(
-    jobs={REMINDERS: remind},
-    organisation_tasks=(list_ahead,),
-    tasks=(list_waiting,),
-    pending_responses={Matter.MILESTONE: AWAITS},
-    before_send={REMINDER: remind_still},
-    digests={REMINDER: remind_together},
+    jobs={MILESTONE_REMINDERS_JOB: send_milestone_reminders},
+    organisation_tasks=(list_organisation_milestone_tasks,),
+    tasks=(list_milestone_tasks,),
+    pending_responses={ResponseKind.MILESTONE: _PENDING_UPDATES},
+    before_send={MILESTONE_REMINDER_MESSAGE: refresh_milestone_reminder},
+    digests={MILESTONE_REMINDER_MESSAGE: combine_milestone_reminders},
 )

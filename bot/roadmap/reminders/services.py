@@ -5,97 +5,112 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import timedelta
 
-from bot.roadmap.milestones.rules import OPEN, Milestone
-from bot.roadmap.overview.rules import MOST, overdue
+from bot.roadmap.milestones.rules import OPEN_STATUSES, Milestone
+from bot.roadmap.overview.rules import MAX_MILESTONES, overdue_milestones
 from bot.roadmap.reminders import views
 from bot.roadmap.reminders.rules import (
-    DESK_DAYS,
-    REMINDER,
-    is_last_reminder,
-    is_said_on_monday,
-    next_reminder,
+    MILESTONE_REMINDER_MESSAGE,
+    TASK_LEAD_DAYS,
+    is_in_weekly_digest,
+    is_latest_reminder,
+    next_reminder_time,
 )
 from bot.ui.feature import Task, id_from_key
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, JobContext, Recipient, Request
 from bot.ui.screen import Screen
 
-MOST_ON_DESK = 20
+MAX_REVIEW_TASKS = 20
 
 
-def remind(job: JobContext) -> None:
+def send_milestone_reminders(job: JobContext) -> None:
     """Send every milestone reminder that is due and schedule the next ones."""
-    for milestone in job.store.roadmap.list_to_remind(job.now):
-        about = f"{milestone.id}:{milestone.due}:{job.today}"
-        for person, said in _reminders(job, milestone):
-            job.notify(person, said, kind=REMINDER, key=about)
-        following = next_reminder(milestone, after=job.local_now)
-        job.store.roadmap.remind(milestone.id, following)
+    for milestone in job.store.roadmap.list_with_reminder_due(job.now):
+        key = f"{milestone.id}:{milestone.due}:{job.today}"
+        for person, notice in _build_reminders(job, milestone):
+            job.notify(person, notice, kind=MILESTONE_REMINDER_MESSAGE, key=key)
+        remind_at = next_reminder_time(milestone, after=job.local_now)
+        job.store.roadmap.schedule_reminder(milestone.id, remind_at)
 
 
-def _reminders(context: Context, milestone: Milestone) -> list[tuple[Recipient, Screen]]:
+def _build_reminders(context: Context, milestone: Milestone) -> list[tuple[Recipient, Screen]]:
     """Return today's (recipient, reminder) pairs for a milestone.
 
     Organisers are included if it is past due or its owner has no representatives.
     """
     store, today = context.store, context.today
     organisation = store.organisations.get(milestone.organisation_id)
-    name = organisation.particulars.short_name
-    acting = store.organisations.list_representatives(organisation.id)
-    acting = acting if organisation.is_confirmed else []
-    is_told = is_said_on_monday(milestone, context.today)
-    responsible = acting if milestone.status in OPEN and not is_told else []
-    mine = views.reminder(milestone, name, today=today, may_report=True)
-    theirs = views.reminder(milestone, name, today=today, may_report=False)
-    known = {person.person_id for person in responsible}
-    organisers = store.organisers.list_all() if milestone.due < today or not acting else []
-    others = [(o, theirs) for o in organisers if o.person_id not in known]
-    return [*((person, mine) for person in responsible), *others]
+    name = organisation.details.short_name
+    representatives = store.organisations.list_representatives(organisation.id)
+    representatives = representatives if organisation.is_confirmed else []
+    is_in_digest = is_in_weekly_digest(milestone, context.today)
+    owner_recipients = (
+        representatives if milestone.status in OPEN_STATUSES and not is_in_digest else []
+    )
+    owner_notice = views.milestone_reminder_notice(milestone, name, today=today, may_report=True)
+    organiser_notice = views.milestone_reminder_notice(
+        milestone, name, today=today, may_report=False
+    )
+    notified_ids = {person.person_id for person in owner_recipients}
+    organisers = store.organisers.list_all() if milestone.due < today or not representatives else []
+    organiser_reminders = [
+        (organiser, organiser_notice)
+        for organiser in organisers
+        if organiser.person_id not in notified_ids
+    ]
+    return [*((person, owner_notice) for person in owner_recipients), *organiser_reminders]
 
 
-def remind_still(context: Context, person_id: int, key: str) -> Screen | bool:
+def refresh_milestone_reminder(context: Context, person_id: int, key: str) -> Screen | bool:
     """Check a queued reminder with the key "<milestone id>:<due date>:<date queued>".
 
     Returns:
         False if it is outdated or no longer concerns the person, True if it was queued today, and
         otherwise the reminder rebuilt for today.
     """
-    number, due, day = key.split(":")
-    milestone = context.store.roadmap.get(int(number))
-    if str(milestone.due) != due or not is_last_reminder(milestone, day, today=context.today):
+    milestone_id, due, day = key.split(":")
+    milestone = context.store.roadmap.get(int(milestone_id))
+    if str(milestone.due) != due or not is_latest_reminder(milestone, day, today=context.today):
         return False
-    said = {person.person_id: said for person, said in _reminders(context, milestone)}
-    return person_id in said and (day == str(context.today) or said[person_id])
+    notices = {person.person_id: notice for person, notice in _build_reminders(context, milestone)}
+    return person_id in notices and (day == str(context.today) or notices[person_id])
 
 
-def remind_together(context: Context, _person_id: int, abouts: Sequence[str]) -> Screen:
+def combine_milestone_reminders(context: Context, _person_id: int, keys: Sequence[str]) -> Screen:
     """Merge a person's queued reminders, given by their message keys, into one message."""
-    numbers = [id_from_key(about) for about in abouts]
-    return views.summary(context.store.roadmap.list_of(numbers), today=context.today)
+    milestone_ids = [id_from_key(key) for key in keys]
+    return views.milestone_reminder_digest(
+        context.store.roadmap.list_by_ids(milestone_ids), today=context.today
+    )
 
 
-def list_waiting(request: Request) -> list[Task]:
+def list_milestone_tasks(request: Request) -> list[Task]:
     """Return tasks for the user's open milestones that are overdue or due soon.
 
     Organisers also get the reports to review and one task for others' overdue milestones.
     """
     zone = request.app.zone
-    until = request.today + timedelta(DESK_DAYS)
-    mine = request.store.roadmap.list_due_for(request.actor.id, until=until)
-    rows = [views.due_row(milestone, zone=zone) for milestone in mine]
-    if not request.may(Permission.KEEP_ROADMAP):
-        return rows
-    waiting = request.store.roadmap.list_waiting(many=MOST_ON_DESK)
-    about = request.store.roadmap.list_of(report.milestone_id for report in waiting)
-    milestones = {milestone.id: milestone for milestone in about}
-    reports = [views.report_row(milestones[r.milestone_id], r.kind, zone=zone) for r in waiting]
-    late = overdue(request.store.roadmap.list_all(many=MOST), request.today)
-    known = {milestone.id for milestone in mine}
-    others = [milestone for milestone in late if milestone.id not in known]
-    return [*rows, *reports, *views.overdue_row(others, zone=zone)]
+    until = request.today + timedelta(TASK_LEAD_DAYS)
+    own_milestones = request.store.roadmap.list_due_for_person(request.actor.id, until=until)
+    tasks = [views.milestone_task(milestone, zone=zone) for milestone in own_milestones]
+    if not request.has_permission(Permission.MANAGE_ROADMAP):
+        return tasks
+    pending_reports = request.store.roadmap.list_pending_reports(limit=MAX_REVIEW_TASKS)
+    reported = request.store.roadmap.list_by_ids(report.milestone_id for report in pending_reports)
+    milestones = {milestone.id: milestone for milestone in reported}
+    review_tasks = [
+        views.review_task(milestones[report.milestone_id], report.kind, zone=zone)
+        for report in pending_reports
+    ]
+    past_due = overdue_milestones(
+        request.store.roadmap.list_all(limit=MAX_MILESTONES), request.today
+    )
+    own_ids = {milestone.id for milestone in own_milestones}
+    others = [milestone for milestone in past_due if milestone.id not in own_ids]
+    return [*tasks, *review_tasks, *views.overdue_summary_tasks(others, zone=zone)]
 
 
-def list_ahead(context: Context, organisation_id: int) -> list[Task]:
+def list_organisation_milestone_tasks(context: Context, organisation_id: int) -> list[Task]:
     """Return a task for each open milestone of the organisation, whenever it is due."""
-    found = context.store.roadmap.list_open_of(organisation_id)
-    return [views.due_row(milestone, zone=context.app.zone) for milestone in found]
+    milestones = context.store.roadmap.list_open_for_organisation(organisation_id)
+    return [views.milestone_task(milestone, zone=context.app.zone) for milestone in milestones]

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from bot.reports.spreadsheet_writer import Table, workbook
+from bot.reports.spreadsheet_writer import Table, render_xlsx
 from bot.sandbox.demo.buttons import word
 from bot.sandbox.demo.driver import Stage
 
@@ -63,7 +63,7 @@ def _programme(today: datetime) -> bytes:
     """Draw the agenda as the table that people print."""
     rows = tuple(tuple(line.split(" — ")) for line in AGENDA.splitlines())
     head = ("Вопрос", "Докладчик", "Минут")
-    return workbook(Table("Программа", head, rows, made_at=today))
+    return render_xlsx(Table("Программа", head, rows, created_at=today))
 
 
 async def prepare_ballot(stage: Stage, organiser: int) -> None:

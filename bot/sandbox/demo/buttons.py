@@ -8,4 +8,4 @@ from bot.ui.screen import Text
 
 
 def word(stage: Stage, key: str, language: Language = Language.RU) -> str:
-    return stage.app.context.renderer.texts.plain(Text(key), language)
+    return stage.app.context.renderer.translator.to_plain_text(Text(key), language)

@@ -9,8 +9,8 @@ import asyncio
 import re
 from typing import TYPE_CHECKING
 
-from bot.core.delivery.outbox import EVER
-from bot.ui.i18n import with_links
+from bot.core.delivery.outbox import MAX_DATETIME
+from bot.ui.i18n import restore_links
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -104,7 +104,7 @@ class Stage:
         """Serve until nothing waits: no update, no answer under way, nothing due in the outbox."""
         is_idle = False
         while batch := await self._fetch_updates():
-            await asyncio.gather(*map(self.app.intake.accept, batch))
+            await asyncio.gather(*map(self.app.update_receiver.accept, batch))
             is_idle = not await self._run_workers()
             self._offset = batch[-1].update_id + 1
         if not is_idle:
@@ -112,32 +112,32 @@ class Stage:
 
     async def _fetch_updates(self) -> tuple[Update, ...]:
         """Acknowledge the handled updates and return the new ones."""
-        return await self.app.speaker.ask(
+        return await self.app.telegram_sender.call_api(
             lambda client: client.get_updates(offset=self._offset, timeout=0)
         )
 
     async def _run_workers(self) -> bool:
         """Run each background worker once; return whether a job or a message was due."""
-        await self.app.intake.drain()
-        await self.app.housekeeping.cancel_needless()
-        await self.app.lists.read_waiting()
-        await self.app.printing.print_waiting()
+        await self.app.update_receiver.drain()
+        await self.app.cleanup.cancel_redundant_receipts()
+        await self.app.spreadsheet_importer.parse_pending()
+        await self.app.minutes_publisher.publish_pending()
         is_due = await self.app.database.read(self._is_anything_due)
         if is_due:
-            await self.app.clockwork.serve_due()
-            await self.app.postman.deliver_due()
-            if self.app.letters:
-                await self.app.letters.deliver_due()
-        await self.app.renewal.renew_due()
+            await self.app.scheduler.run_due_jobs()
+            await self.app.telegram_outbox.deliver_due()
+            if self.app.email_outbox:
+                await self.app.email_outbox.deliver_due()
+        await self.app.live_card_updater.refresh_due_cards()
         return is_due
 
     def _is_anything_due(self, store: Store) -> bool:
         """Tell whether there is work for the clockwork or the postman: most acts leave none."""
         now = self.telegram.now()
         return bool(
-            store.jobs.list_due(now, many=1)
+            store.jobs.list_due(now, limit=1)
             or store.deliveries.is_any_due(now)
-            or store.attempts.list_stranded(EVER)
+            or store.attempts.list_interrupted(MAX_DATETIME)
         )
 
     async def _after(self, person: int, _act: Message | str | None) -> str:
@@ -148,7 +148,7 @@ class Stage:
         """Return messages with their texts as people read them: without signs that nobody sees."""
         shown = self.telegram.newest_first(person)
         ours = (m for m in shown if m["from"]["is_bot"] and not m["deleted"])
-        return (m | {"text": with_links(m["text"])} for m in ours)
+        return (m | {"text": restore_links(m["text"])} for m in ours)
 
     def _with_button(self, person: int, label: str) -> int:
         for shown in self._newest_first(person):

@@ -8,43 +8,47 @@ from datetime import date
 from zoneinfo import ZoneInfo
 
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Asked, Form, Question, Takes, always
-from bot.ui.parsing.datetimes import day
-from bot.ui.screen import Text, dated
+from bot.ui.forms.engine import Form, InputKind, ParseContext, Question, always_ask
+from bot.ui.parsing.datetimes import parse_future_date
+from bot.ui.screen import Text, date_with_weekday
 
-Applies = Callable[[Mapping[str, str]], bool]
+Condition = Callable[[Mapping[str, str]], bool]
 
-FILE = re.compile(r"(?:document|photo):[A-Za-z0-9_-]{1,250}")
+FILE_REFERENCE = re.compile(r"(?:document|photo):[A-Za-z0-9_-]{1,250}")
 """Matches the reference to an uploaded file."""
 
 
-def typed(
+def text_question(
     key: str,
     parse: Callable[[str], str],
     *,
-    when: Applies = always,
+    when: Condition = always_ask,
     optional: bool = False,
-    said_by: tuple[str, ...] = (),
+    filled_by: tuple[str, ...] = (),
 ) -> Question:
     """Build a free-text question whose parser does not need the other answers."""
     return Question(
-        key, lambda text, _asked: parse(text), when=when, optional=optional, said_by=said_by
+        key, lambda text, _context: parse(text), when=when, optional=optional, filled_by=filled_by
     )
 
 
-def one_question(name: str, parse: Callable[[str], str], *, is_final: bool = False) -> Form:
+def single_question_form(
+    name: str, parse: Callable[[str], str], *, is_irreversible: bool = False
+) -> Form:
     """Build a form with one free-text question, whose answer has the key "text"."""
-    return Form(name, (typed("text", parse),), is_final=is_final)
+    return Form(name, (text_question("text", parse),), is_irreversible=is_irreversible)
 
 
-def choice(key: str, choices: tuple[str, ...], *, when: Applies = always) -> Question:
+def choice_question(
+    key: str, choices: tuple[str, ...], *, when: Condition = always_ask
+) -> Question:
     """Build a question answered with one of several buttons.
 
     The choice "ooo" of the key "legal_form" is labelled by the locale message `legal-form-ooo`.
     """
-    labels = key.replace("_", "-")
+    label_prefix = key.replace("_", "-")
 
-    def parse(chosen: str, _asked: Asked) -> str:
+    def parse(chosen: str, _context: ParseContext) -> str:
         if chosen not in choices:
             raise Refusal("form-choose-button")
         return chosen
@@ -53,45 +57,64 @@ def choice(key: str, choices: tuple[str, ...], *, when: Applies = always) -> Que
         key,
         parse,
         choices=choices,
-        labels=labels,
+        label_prefix=label_prefix,
         when=when,
-        shown=lambda value: Text(f"{labels}-{value}"),
+        display=lambda value: Text(f"{label_prefix}-{value}"),
     )
 
 
-def day_ahead(key: str) -> Question:
+def future_date_question(key: str) -> Question:
     """Build a question that accepts today or a later date and stores it in ISO format."""
-    return Question(key, read_day_ahead, shown=lambda value: dated(date.fromisoformat(value)))
+    return Question(
+        key,
+        parse_future_date_answer,
+        display=lambda value: date_with_weekday(date.fromisoformat(value)),
+    )
 
 
-def read_day_ahead(text: str, asked: Asked) -> str:
+def parse_future_date_answer(text: str, context: ParseContext) -> str:
     """Parse text such as "tomorrow" to an ISO date; raise Refusal unless it is today or later."""
-    zone = asked.now.tzinfo
+    zone = context.now.tzinfo
     if not isinstance(zone, ZoneInfo):
         raise TypeError(zone)
-    return day(text, asked.now, zone).isoformat()
+    return parse_future_date(text, context.now, zone).isoformat()
 
 
-SCANS = (".pdf", ".jpg", ".jpeg", ".png")
-PAPERS = (*SCANS, ".docx", ".doc", ".xlsx", ".xls", ".pptx", ".ppt", ".odt", ".ods", ".rtf")
+SCAN_EXTENSIONS = (".pdf", ".jpg", ".jpeg", ".png")
+DOCUMENT_EXTENSIONS = (
+    *SCAN_EXTENSIONS,
+    ".docx",
+    ".doc",
+    ".xlsx",
+    ".xls",
+    ".pptx",
+    ".ppt",
+    ".odt",
+    ".ods",
+    ".rtf",
+)
 
 
-def attachment(
-    key: str, *, kinds: tuple[str, ...] = SCANS, when: Applies = always, optional: bool = True
+def file_question(
+    key: str,
+    *,
+    extensions: tuple[str, ...] = SCAN_EXTENSIONS,
+    when: Condition = always_ask,
+    optional: bool = True,
 ) -> Question:
     """Build a question that asks for a file and stores "document:<id>" or "photo:<id>"."""
     return Question(
         key,
-        _file,
+        _parse_file_reference,
         when=when,
-        shown=lambda _reference: Text("form-file-attached"),
+        display=lambda _reference: Text("form-file-attached"),
         optional=optional,
-        takes=Takes.FILE,
-        kinds=kinds,
+        input_kind=InputKind.FILE,
+        file_extensions=extensions,
     )
 
 
-def _file(reference: str, _asked: Asked) -> str:
-    if not FILE.fullmatch(reference):
+def _parse_file_reference(reference: str, _context: ParseContext) -> str:
+    if not FILE_REFERENCE.fullmatch(reference):
         raise Refusal("form-expects-file")
     return reference

@@ -9,11 +9,23 @@ from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import FormRoute
 from bot.ui.forms import engine
-from bot.ui.forms.engine import Draft, Form, place_in
-from bot.ui.forms.multi_message import holding, joined, parts_kept, takes_messages, with_part
-from bot.ui.forms.typed_choices import answer_meant, button_meant
-from bot.ui.forms.views import Resume, confirmation, question_screen, review_screen, waiting_screen
-from bot.ui.i18n import refused
+from bot.ui.forms.callbacks import ResumeForm
+from bot.ui.forms.engine import Draft, Form, step_progress
+from bot.ui.forms.multi_message import (
+    accepts_whole_messages,
+    add_part,
+    join_collected_parts,
+    parts_entry,
+    replace_parts,
+)
+from bot.ui.forms.typed_choices import match_navigation_button, resolve_answer
+from bot.ui.forms.views import (
+    extracted_answers_screen,
+    question_screen,
+    review_screen,
+    saved_draft_screen,
+)
+from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.request import Request
 from bot.ui.screen import Button, Screen, Text
@@ -23,9 +35,9 @@ def open_form(
     request: Request,
     form: Form,
     *,
-    subject: int = 0,
+    subject_id: int = 0,
     answers: Mapping[str, str] | None = None,
-    given: Mapping[str, str] | None = None,
+    initial: Mapping[str, str] | None = None,
 ) -> Screen:
     """Start a form, or continue the user's draft of it, and return the screen to show.
 
@@ -41,42 +53,42 @@ def open_form(
         initial: Current values to edit; they do not count as unsaved changes. A single-question
             form still opens at its question.
     """
-    begun = engine.started(form, subject=subject, answers=answers, given=given)
-    if given and form.is_single and begun.step == engine.REVIEW:
-        begun = engine.jumped(form, begun, form.questions[0].key)
-    opened = _opened(request, form, begun)
-    return replace(opened, send_as_new=True) if subject else opened
+    draft = engine.new_draft(form, subject_id=subject_id, answers=answers, initial=initial)
+    if initial and form.has_single_question and draft.step == engine.REVIEW_STEP:
+        draft = engine.jump_to_question(form, draft, form.questions[0].key)
+    response = _start_or_resume(request, form, draft)
+    return replace(response, send_as_new=True) if subject_id else response
 
 
-def _opened(request: Request, form: Form, begun: Draft) -> Screen:
-    found = request.store.drafts.find(request.actor.id, form.name, begun.subject)
-    if found is None or begun.answers:
-        draft = replace(begun, version=_first_version(request))
-    elif found.is_begun and not _is_open(request, found):
-        return waiting_screen(form, found)
+def _start_or_resume(request: Request, form: Form, new_draft: Draft) -> Screen:
+    saved_draft = request.store.drafts.find(request.actor.id, form.name, new_draft.subject)
+    if saved_draft is None or new_draft.answers:
+        draft = replace(new_draft, version=_initial_version(request))
+    elif saved_draft.has_changes and not _is_open(request, saved_draft):
+        return saved_draft_screen(form, saved_draft)
     else:
-        draft = found
-    return ask(request, draft)
+        draft = saved_draft
+    return save_and_show_step(request, draft)
 
 
-def ask(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Screen:
+def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Screen:
     """Save the draft as the user's open one and show its step, with `refusal` above it.
 
     If this interrupts another form, the step is sent as a new message, because people answer the
     latest question in the chat.
     """
-    interrupts = request.store.drafts.keep(request.actor.id, draft, request.now)
-    shown = show_step(request, draft, refusal=refusal)
-    return replace(shown, send_as_new=True) if interrupts else shown
+    interrupted_another = request.store.drafts.save_as_open(request.actor.id, draft, request.now)
+    response = show_step(request, draft, refusal=refusal)
+    return replace(response, send_as_new=True) if interrupted_another else response
 
 
 def show_step(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Screen:
     """Return the screen of the draft's current question or review, without saving anything."""
     route = request.app.forms[draft.form]
-    question = engine.question_at(route.form, draft)
+    question = engine.current_question(route.form, draft)
     if question is not None:
-        ask_ = confirmation if question.confirms else question_screen
-        return ask_(route.form, draft, question, refusal=refusal)
+        view = extracted_answers_screen if question.confirms else question_screen
+        return view(route.form, draft, question, refusal=refusal)
     warning = route.warning(request, draft) if route.warning else None
     return review_screen(route.form, draft, warning, refusal=refusal)
 
@@ -85,240 +97,262 @@ def _is_open(request: Request, draft: Draft) -> bool:
     return request.store.drafts.find_open(request.actor.id) == draft
 
 
-def _first_version(request: Request) -> int:
+def _initial_version(request: Request) -> int:
     """Return a version above those of all earlier drafts, whose buttons may still be in the chat.
 
     It starts as a timestamp in microseconds and grows by one per change, so it never reaches the
     versions of a later draft.
     """
-    versions = [draft.version for draft in request.store.drafts.list_of(request.actor.id)]
-    return max([int(request.now.timestamp() * 1_000_000), *(v + 1 for v in versions)])
+    versions = [draft.version for draft in request.store.drafts.list_for_person(request.actor.id)]
+    return max([int(request.now.timestamp() * 1_000_000), *(version + 1 for version in versions)])
 
 
-def take_answer(request: Request, draft: Draft, text: str) -> Screen:
+def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     """Validate and save an answer, then show the next step or submit a form that has no review.
 
     An invalid answer repeats the question with the reason. If the form's precondition fails, the
     draft is deleted.
     """
     route = request.app.forms[draft.form]
-    if refusal := _gone(request, draft):
-        return _given_up(request, draft, refusal)
-    question = engine.question_at(route.form, draft)
+    if refusal := _precondition_refusal(request, draft):
+        return _discard_with_reason(request, draft, refusal)
+    question = engine.current_question(route.form, draft)
     try:
-        typed = answer_meant(request, question, draft, text) if question else text
-        after = engine.answered(route.form, draft, typed, now=request.local_now)
+        answer = resolve_answer(request, question, draft, text) if question else text
+        updated = engine.apply_answer(route.form, draft, answer, now=request.local_now)
     except Refusal as refusal:
         return show_step(request, draft, refusal=refusal)
-    instead = (_checked(request, route, after, key) for key in _changed(route, draft, after))
-    return next(filter(None, instead), None) or go_to(request, after)
+    check_results = (
+        _run_check(request, route, updated, key) for key in _keys_to_check(route, draft, updated)
+    )
+    return next(filter(None, check_results), None) or continue_form(request, updated)
 
 
-def _changed(route: FormRoute, before: Draft, after: Draft) -> list[str]:
+def _keys_to_check(route: FormRoute, before: Draft, after: Draft) -> list[str]:
     """Return the keys with a check that were just answered; one text may answer several."""
-    new = {key for key, value in after.answers.items() if value != before.answers.get(key)}
-    return [key for key in route.checks if key in new | {before.step}]
+    changed_keys = {key for key, value in after.answers.items() if value != before.answers.get(key)}
+    return [key for key in route.checks if key in changed_keys | {before.step}]
 
 
-def take_part(request: Request, draft: Draft, part: RichText, *, message_id: int) -> Screen:
+def handle_answer_part(
+    request: Request, draft: Draft, part: RichText, *, message_id: int
+) -> Screen:
     """Save one message of a multi-message answer and show what has been collected so far.
 
     Raises:
         Refusal: If the current step cannot take the message.
     """
-    if refusal := _gone(request, draft):
-        return _given_up(request, draft, refusal)
+    if refusal := _precondition_refusal(request, draft):
+        return _discard_with_reason(request, draft, refusal)
     form = request.app.forms[draft.form].form
-    question = engine.question_at(form, draft)
+    question = engine.current_question(form, draft)
     if question is None:
         raise Refusal("form-review-takes-buttons")
-    after = with_part(question, draft, part, message_id=message_id)
-    return ask(request, after)
+    updated = add_part(question, draft, part, message_id=message_id)
+    return save_and_show_step(request, updated)
 
 
-def gather_more(
-    request: Request, form: Form, messages: Mapping[str, str], *, subject: int
+def open_form_with_parts(
+    request: Request, form: Form, messages: Mapping[str, str], *, subject_id: int
 ) -> Draft:
     """Save and return a new open draft that already holds some messages and accepts more.
 
     `messages` is {message id: `RichText` JSON}. The form must have one multi-message question.
     """
-    begun = replace(engine.started(form, subject=subject), version=_first_version(request))
-    draft = holding(begun, messages)
-    request.store.drafts.keep(request.actor.id, draft, request.now)
+    empty_draft = replace(
+        engine.new_draft(form, subject_id=subject_id), version=_initial_version(request)
+    )
+    draft = replace_parts(empty_draft, messages)
+    request.store.drafts.save_as_open(request.actor.id, draft, request.now)
     return draft
 
 
-def take_gathered(request: Request, draft: Draft) -> Screen:
+def handle_collected_parts(request: Request, draft: Draft) -> Screen:
     """Answer the current question with the collected messages; raise Refusal if there are none."""
-    question = engine.question_at(request.app.forms[draft.form].form, draft)
+    question = engine.current_question(request.app.forms[draft.form].form, draft)
     if question is None:
         raise Refusal("form-out-of-date")
-    return take_answer(request, draft, joined(question, draft).kept())
+    return handle_answer(request, draft, join_collected_parts(question, draft).to_json())
 
 
-def take_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
+def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
     """Act on a typed button label such as "Back", "Skip" or "Cancel"; None for any other text."""
     form = request.app.forms[draft.form].form
-    word = button_meant(request, form, text)
-    if word is None:
+    button_key = match_navigation_button(request, form, text)
+    if button_key is None:
         return None
-    if word in {"form-back", "form-keep"} and form.is_single:
-        return left(request, draft)
-    steps = {
-        "form-back": engine.stepped_back,
-        "form-keep": engine.kept,
-        "form-skip": engine.skipped,
+    if button_key in {"form-back", "form-keep"} and form.has_single_question:
+        return leave_draft(request, draft)
+    transitions = {
+        "form-back": engine.step_back,
+        "form-keep": engine.keep_answer,
+        "form-skip": engine.skip_question,
     }
-    steps["form-remove"] = engine.skipped
-    return move(request, draft, steps[word]) if word in steps else left(request, draft)
+    transitions["form-remove"] = engine.skip_question
+    return (
+        apply_transition(request, draft, transitions[button_key])
+        if button_key in transitions
+        else leave_draft(request, draft)
+    )
 
 
-def _checked(request: Request, route: FormRoute, after: Draft, key: str) -> Screen | None:
+def _run_check(request: Request, route: FormRoute, draft: Draft, key: str) -> Screen | None:
     check = route.checks.get(key)
-    return check(request, after, after.answers.get(key, "")) if check else None
+    return check(request, draft, draft.answers.get(key, "")) if check else None
 
 
-def move(request: Request, draft: Draft, step: Callable[[Form, Draft], Draft]) -> Screen:
+def apply_transition(
+    request: Request, draft: Draft, transition: Callable[[Form, Draft], Draft]
+) -> Screen:
     """Apply an engine function such as `step_back` to the draft, then `continue_form`."""
     form = request.app.forms[draft.form].form
-    return go_to(request, step(form, draft))
+    return continue_form(request, transition(form, draft))
 
 
-def go_to(request: Request, draft: Draft) -> Screen:
+def continue_form(request: Request, draft: Draft) -> Screen:
     """Save the draft and show its step, or submit it if it is complete and needs no review."""
     route = request.app.forms[draft.form]
-    if draft.step == engine.REVIEW and not route.form.reviewed:
-        return _said_at_once(request, route, draft)
-    return ask(request, draft)
+    if draft.step == engine.REVIEW_STEP and not route.form.needs_review:
+        return _submit_without_review(request, route, draft)
+    return save_and_show_step(request, draft)
 
 
-def submitted(request: Request, route: FormRoute, draft: Draft) -> Screen:
+def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
     """Run the form's submit handler, delete the draft and return the handler's screen.
 
     If the form interrupted another one, a button to resume that one is added. Nothing is submitted
     if the precondition fails (the draft is deleted) or a check returns a screen (it is shown).
     """
-    if refusal := _gone(request, draft):
-        return _given_up(request, draft, refusal)
-    answers = engine.relevant(route.form, draft.answers) | parts_kept(draft)
-    sent = replace(draft, answers=answers)
-    instead = (_checked(request, route, sent, key) for key in route.checks)
-    if shown := next(filter(None, instead), None):
-        return shown
-    before = open_draft(request)
-    result = route.submit(request, sent)
-    asks_on = open_draft(request) not in (None, before)
-    request.store.drafts.drop(request.actor.id, draft)
-    if not takes_messages(route.form):
-        request.store.drafts.note_sent(request.actor.id, draft, request.now)
-    if asks_on:
+    if refusal := _precondition_refusal(request, draft):
+        return _discard_with_reason(request, draft, refusal)
+    answers = engine.answers_to_submit(route.form, draft.answers) | parts_entry(draft)
+    submission = replace(draft, answers=answers)
+    check_results = (_run_check(request, route, submission, key) for key in route.checks)
+    if check_screen := next(filter(None, check_results), None):
+        return check_screen
+    open_before = find_open_draft(request)
+    result = route.submit(request, submission)
+    opened_another_form = find_open_draft(request) not in (None, open_before)
+    request.store.drafts.delete(request.actor.id, draft)
+    if not accepts_whole_messages(route.form):
+        request.store.drafts.record_submission(request.actor.id, draft, request.now)
+    if opened_another_form:
         return result
-    return with_begun(request, result) if route.is_aside else _with_interrupted(request, result)
+    return (
+        offer_unfinished_draft(request, result)
+        if route.offers_unfinished_draft
+        else _offer_interrupted_draft(request, result)
+    )
 
 
-def _with_interrupted(request: Request, shown: Screen) -> Screen:
+def _offer_interrupted_draft(request: Request, response: Screen) -> Screen:
     """Add a button to the draft that was reopened when the form interrupting it ended."""
-    return _leading_back(shown, open_draft(request))
+    return _add_resume_button(response, find_open_draft(request))
 
 
-def with_begun(request: Request, shown: Screen) -> Screen:
+def offer_unfinished_draft(request: Request, response: Screen) -> Screen:
     """Add a button that resumes the user's open or latest unfinished draft, if there is one."""
-    return _leading_back(shown, open_draft(request) or find_unfinished(request))
+    return _add_resume_button(response, find_open_draft(request) or find_unfinished_draft(request))
 
 
-def _leading_back(shown: Screen, begun: Draft | None) -> Screen:
-    if begun is None or shown.keys:
-        return shown
-    resume = Button(Text("form-back-to-begun"), Resume(begun.subject, begun.form))
-    return replace(shown, buttons=((resume,), *shown.buttons))
+def _add_resume_button(response: Screen, draft: Draft | None) -> Screen:
+    if draft is None or response.reply_keyboard:
+        return response
+    resume = Button(Text("form-back-to-begun"), ResumeForm(draft.subject, draft.form))
+    return replace(response, buttons=((resume,), *response.buttons))
 
 
-def _said_at_once(request: Request, route: FormRoute, draft: Draft) -> Screen:
+def _submit_without_review(request: Request, route: FormRoute, draft: Draft) -> Screen:
     """Submit; on a refusal, roll back and show the reason. A one-step draft is then deleted."""
     try:
-        with request.store.undoable():
-            return submitted(request, route, draft)
+        with request.store.savepoint():
+            return submit_draft(request, route, draft)
     except Refusal as refusal:
-        request.receipts.clear()
-        if not route.form.asks_one:
-            return ask(request, draft, refusal=refusal)
-        return _given_up(request, draft, refusal)
+        request.receipt_ids.clear()
+        if not route.form.has_single_step:
+            return save_and_show_step(request, draft, refusal=refusal)
+        return _discard_with_reason(request, draft, refusal)
 
 
-def _given_up(request: Request, draft: Draft, why: Refusal) -> Screen:
+def _discard_with_reason(request: Request, draft: Draft, refusal: Refusal) -> Screen:
     """Delete a draft that cannot be submitted, and show the reason above the form's subject."""
-    request.store.drafts.drop(request.actor.id, draft)
-    shown = request.app.forms[draft.form].refresh(request, draft.subject)
-    fresh = _with_interrupted(request, shown)
-    return replace(fresh, paragraphs=(refused(why), *fresh.paragraphs), refused=True)
+    request.store.drafts.delete(request.actor.id, draft)
+    subject_screen = request.app.forms[draft.form].refresh(request, draft.subject)
+    response = _offer_interrupted_draft(request, subject_screen)
+    return replace(
+        response, paragraphs=(refusal_text(refusal), *response.paragraphs), is_refusal=True
+    )
 
 
-def resumed(request: Request, draft: Draft) -> Screen:
+def resume_draft(request: Request, draft: Draft) -> Screen:
     """Reopen a draft at its step; if its precondition now fails, delete it and say why."""
-    if refusal := _gone(request, draft):
-        return _given_up(request, draft, refusal)
-    return ask(request, draft)
+    if refusal := _precondition_refusal(request, draft):
+        return _discard_with_reason(request, draft, refusal)
+    return save_and_show_step(request, draft)
 
 
-def _gone(request: Request, draft: Draft) -> Refusal | None:
-    allows = request.app.forms[draft.form].precondition
+def _precondition_refusal(request: Request, draft: Draft) -> Refusal | None:
+    precondition = request.app.forms[draft.form].precondition
     try:
-        if allows and draft.subject:
-            allows(request, draft.subject)
+        if precondition and draft.subject:
+            precondition(request, draft.subject)
     except Refusal as refusal:
         return refusal
     return None
 
 
-def list_begun(request: Request) -> list[Draft]:
+def list_resumable_drafts(request: Request) -> list[Draft]:
     """Return the user's drafts that may still be submitted: the open one, then latest first."""
-    drafts = request.store.drafts.list_of(request.actor.id)
-    return [d for d in drafts if if_allowed(request, d) and not _gone(request, d)]
+    drafts = request.store.drafts.list_for_person(request.actor.id)
+    return [
+        draft
+        for draft in drafts
+        if draft_if_permitted(request, draft) and not _precondition_refusal(request, draft)
+    ]
 
 
-def open_draft(request: Request) -> Draft | None:
+def find_open_draft(request: Request) -> Draft | None:
     """Return the draft that the user is filling in; None if none, or if no longer permitted."""
     if request.actor.person_id is None:
         return None
-    return if_allowed(request, request.store.drafts.find_open(request.actor.id))
+    return draft_if_permitted(request, request.store.drafts.find_open(request.actor.id))
 
 
-def if_allowed(request: Request, draft: Draft | None) -> Draft | None:
+def draft_if_permitted(request: Request, draft: Draft | None) -> Draft | None:
     """Return the draft if its form exists and the user has its permission, otherwise None."""
     route = request.app.forms.get(draft.form) if draft else None
-    return draft if route and request.may(route.permission) else None
+    return draft if route and request.has_permission(route.permission) else None
 
 
-def find_unfinished(request: Request) -> Draft | None:
+def find_unfinished_draft(request: Request) -> Draft | None:
     """Return the open or else latest resumable draft in which the user entered something."""
-    return next((draft for draft in list_begun(request) if draft.is_begun), None)
+    return next((draft for draft in list_resumable_drafts(request) if draft.has_changes), None)
 
 
 def show_open_form(request: Request, _callback: Callback) -> Screen:
     """Show the open form's current step, or the home screen. Answers outdated form buttons."""
-    draft = open_draft(request)
+    draft = find_open_draft(request)
     if draft is None:
-        return request.app.home(request, None)
+        return request.app.show_home(request, None)
     return show_step(request, draft)
 
 
-def left(request: Request, draft: Draft) -> Screen:
+def leave_draft(request: Request, draft: Draft) -> Screen:
     """Close a form without submitting it.
 
     A single-question draft is deleted and its subject is shown. For other forms the home screen is
     shown, and the draft is saved for later if it has changes.
     """
     route = request.app.forms[draft.form]
-    if route.form.is_single:
-        request.store.drafts.drop(request.actor.id, draft)
-        return _with_interrupted(request, route.refresh(request, draft.subject))
-    if draft.is_begun:
+    if route.form.has_single_question:
+        request.store.drafts.delete(request.actor.id, draft)
+        return _offer_interrupted_draft(request, route.refresh(request, draft.subject))
+    if draft.has_changes:
         request.store.drafts.leave(request.actor.id, draft)
-        step, total = place_in(route.form, draft)
-        said = Text.of("form-left", step=step, total=total)
+        step, total = step_progress(route.form, draft)
+        status = Text.of("form-left", step=step, total=total)
     else:
-        request.store.drafts.drop(request.actor.id, draft)
-        said = Text("form-left-empty")
-    home = request.app.home(request, None)
-    return replace(home, paragraphs=(said, *home.paragraphs))
+        request.store.drafts.delete(request.actor.id, draft)
+        status = Text("form-left-empty")
+    home = request.app.show_home(request, None)
+    return replace(home, paragraphs=(status, *home.paragraphs))

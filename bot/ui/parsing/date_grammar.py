@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 from bot.refusal import Refusal
 
-_SHORT_YEARS_AHEAD = 30
+_TWO_DIGIT_MAX_YEARS_AHEAD = 30
 _Meaning = TypeVar("_Meaning")
 
 
@@ -25,16 +25,16 @@ _HOUR = r"(?P<hour>[0-9]{1,2})"
 _MINUTE = r"(?:[:.]|-(?=00|2[5-9]|[3-5]))(?P<minute>[0-9]{2})(?::00)?(?: ?ч(?:ас(?:а|ов)?)?)?"
 _YEAR = r"(?P<year>[0-9]{4}|[0-9]{2})(?: ?(?:года|год|г))?"
 # Two digits after a month name could be the hour, so they are a year only before «г.».
-_YEAR_AFTER_WORD = (
+_YEAR_AFTER_MONTH_NAME = (
     r"(?:,? ?(?P<year>[0-9]{4}|[0-9]{2}(?= ?г))(?![:0-9])(?: ?(?:года|год|г)(?![а-я]))?)?"
 )
-_NUMBERS = r"(?P<day>[0-9]{1,2})\.(?P<month>0?[1-9]|1[0-2])"
-_HOURS = r"(?:часов|часа|час|ч|o.?clock)"
-_MINUTES = r"мин(?:уты|ут)?"
+_DAY_DOT_MONTH = r"(?P<day>[0-9]{1,2})\.(?P<month>0?[1-9]|1[0-2])"
+_HOUR_WORD = r"(?:часов|часа|час|ч|o.?clock)"
+_MINUTE_WORD = r"мин(?:уты|ут)?"
 
-_REWRITTEN = tuple(
-    (re.compile(shape), plain)
-    for shape, plain in (
+_SUBSTITUTIONS = tuple(
+    (re.compile(pattern), replacement)
+    for pattern, replacement in (
         ("ё", "е"),
         (r"[«»\"“”„()\[\]!?]| [–—-] ", " "),
         (r"[‐-―−]", "-"),
@@ -46,22 +46,22 @@ _REWRITTEN = tuple(
     )
 )
 
-_FIRST_YEAR = 1900
-_YEARS_AHEAD = 10
-_FAR = timedelta(days=183)
-_DAY_DAYS = timedelta(days=1)
-_WEEK = timedelta(days=7)
+_MIN_YEAR = 1900
+_MAX_YEARS_AHEAD = 10
+_MAX_AHEAD_WITHOUT_YEAR = timedelta(days=183)
+_ONE_DAY = timedelta(days=1)
+_ONE_WEEK = timedelta(days=7)
 
-_NOON = 12
-_MIDNIGHT = 24
-_LAST_DOUBTFUL = 7  # «в 3» or «в 7» may mean p.m.; «в 8» is taken as a.m.
+_NOON_HOUR = 12
+_MIDNIGHT_HOUR = 24
+_LAST_AMBIGUOUS_HOUR = 7  # «в 3» or «в 7» may mean p.m.; «в 8» is taken as a.m.
 
 
-def _by_word(meanings: Mapping[str, _Meaning]) -> dict[str, _Meaning]:
+def _expand_synonyms(meanings: Mapping[str, _Meaning]) -> dict[str, _Meaning]:
     return {word: meaning for words, meaning in meanings.items() for word in words.split("|")}
 
 
-MONTHS = _by_word(
+MONTHS = _expand_synonyms(
     {
         "января|январь|янв|january|jan": 1,
         "февраля|февраль|фев|февр|february|feb": 2,
@@ -77,7 +77,7 @@ MONTHS = _by_word(
         "декабря|декабрь|дек|december|dec": 12,
     }
 )
-WEEKDAYS = _by_word(
+WEEKDAYS = _expand_synonyms(
     {
         "понедельник|понедельника|понедельнику|пн|monday|mon": 0,
         "вторник|вторника|вторнику|вт|tuesday|tues|tue": 1,
@@ -90,14 +90,14 @@ WEEKDAYS = _by_word(
 )
 """Monday is 0, as in `date.weekday`. All word tables spell ё as е."""
 
-WHICH = _by_word(
+WEEK_QUALIFIERS = _expand_synonyms(
     {
         "эту|этот|это|этой|this": "this",
         "следующую|следующий|следующее|следующей|следующего|следующему|след|будущей|next": "next",
         "ближайшую|ближайший|ближайшее|ближайшей|ближайшего|ближайшему|coming": "nearest",
     }
 )
-SHIFTS = _by_word(
+DAY_OFFSETS = _expand_synonyms(
     {
         "позавчера": -2,
         "вчера|yesterday": -1,
@@ -106,7 +106,7 @@ SHIFTS = _by_word(
         "послезавтра|day after tomorrow": 2,
     }
 )
-UNITS = _by_word(
+DURATION_UNITS = _expand_synonyms(
     {
         "минуту|минуты|минут|мин|minute|minutes|min": ("minute", 1),
         "полчаса|half an hour": ("minute", 30),
@@ -118,7 +118,7 @@ UNITS = _by_word(
         "год|года|лет|year|years": ("month", 12),
     }
 )
-COUNTS = _by_word(
+NUMBER_WORDS = _expand_synonyms(
     {
         "один|одну|одна|a|an|one": 1,
         "два|две|two": 2,
@@ -132,7 +132,7 @@ COUNTS = _by_word(
         "десять|ten": 10,
     }
 )
-PARTS_OF_DAY = _by_word(
+PARTS_OF_DAY = _expand_synonyms(
     {
         "утра|утром": frozenset(range(3, 12)),
         "дня|днем|afternoon": frozenset(range(12, 18)),
@@ -145,18 +145,18 @@ PARTS_OF_DAY = _by_word(
 )
 """The hours (0 to 23) that each word can refer to."""
 
-ZONES = _by_word({"нск|nsk": "Asia/Novosibirsk", "мск|msk": "Europe/Moscow"})
+ZONES = _expand_synonyms({"нск|nsk": "Asia/Novosibirsk", "мск|msk": "Europe/Moscow"})
 
 
-def full_year(year: str, *, today: date) -> int:
+def expand_year(year: str, *, today: date) -> int:
     """Convert a year to an int; two digits mean the latest such year at most 30 years ahead."""
     if len(year) > 2:  # noqa: PLR2004 - more than two digits is a full year
         return int(year)
-    latest = today.year + _SHORT_YEARS_AHEAD
+    latest = today.year + _TWO_DIGIT_MAX_YEARS_AHEAD
     return latest - (latest - int(year)) % 100
 
 
-def existing_date(year: int, month: int, day: int) -> date:
+def build_date(year: int, month: int, day: int) -> date:
     """Return the date; raise Refusal with an explanation if the month or day does not exist."""
     if not 1 <= month <= 12:  # noqa: PLR2004 - months of the year
         raise Refusal("answers-date-month", month=month)
@@ -166,17 +166,20 @@ def existing_date(year: int, month: int, day: int) -> date:
     return date(year, month, day)
 
 
-def _any(words: Iterable[str]) -> str:
+def _alternation(words: Iterable[str]) -> str:
     return "|".join(sorted(words, key=len, reverse=True))
 
 
-_SHAPES = tuple(
-    (kind, re.compile(rf"{shape}\.?(?=[ ,;]|$)"))
-    for kind, shape in (
-        ("zone", rf"(?:по )?(?P<place>{_any(ZONES)})"),
+_TOKEN_PATTERNS = tuple(
+    (kind, re.compile(rf"{pattern}\.?(?=[ ,;]|$)"))
+    for kind, pattern in (
+        ("zone", rf"(?:по )?(?P<place>{_alternation(ZONES)})"),
         ("zone", r"(?:utc|gmt)(?: ?(?P<offset>[+-][0-9]{1,2}(?::?[0-9]{2})?|z))?"),
-        ("part", rf"(?:in the |at )?(?P<part>{_any(PARTS_OF_DAY)}|[ap]\.m)"),
-        ("weekday", rf"{_ON}(?:(?P<which>{_any(WHICH)})\.? )?(?P<weekday>{_any(WEEKDAYS)})"),
+        ("part", rf"(?:in the |at )?(?P<part>{_alternation(PARTS_OF_DAY)}|[ap]\.m)"),
+        (
+            "weekday",
+            rf"{_ON}(?:(?P<which>{_alternation(WEEK_QUALIFIERS)})\.? )?(?P<weekday>{_alternation(WEEKDAYS)})",
+        ),
         ("week", r"(?:на |of )?(?P<week>этой|следующей|будущей|this|next) (?:неделе|week)"),
         (
             "date",
@@ -184,23 +187,29 @@ _SHAPES = tuple(
         ),
         ("date", rf"{_ON}{_DAY}(?P<mark>[.-])(?P<month>[0-9]{{1,2}})(?P=mark){_YEAR}"),
         ("date", rf"{_ON}(?P<first>[0-9]{{1,2}})/(?P<second>[0-9]{{1,2}})(?:/{_YEAR})?"),
-        ("date", rf"{_ON}{_DAY} ?(?:of )?(?P<word>{_any(MONTHS)})\.?{_YEAR_AFTER_WORD}"),
-        ("date", rf"{_ON}(?P<word>{_any(MONTHS)})\.? (?:the )?{_DAY}{_YEAR_AFTER_WORD}"),
+        (
+            "date",
+            rf"{_ON}{_DAY} ?(?:of )?(?P<word>{_alternation(MONTHS)})\.?{_YEAR_AFTER_MONTH_NAME}",
+        ),
+        (
+            "date",
+            rf"{_ON}(?P<word>{_alternation(MONTHS)})\.? (?:the )?{_DAY}{_YEAR_AFTER_MONTH_NAME}",
+        ),
         ("date", rf"{_ON}(?P<number>[0-9]{{1,2}})(?:-?(?:го|е|ое|му))? числ(?:а|о|у)"),
         ("date", rf"{_ON}(?P<number>[0-9]{{1,2}})(?:-?(?:го|е|ое|му)|st|nd|rd|th)"),
         (
             "date",
-            rf"(?:через|in) (?:(?P<count>[0-9]{{1,3}}|{_any(COUNTS)}) )?(?P<unit>{_any(UNITS)})",
+            rf"(?:через|in) (?:(?P<count>[0-9]{{1,3}}|{_alternation(NUMBER_WORDS)}) )?(?P<unit>{_alternation(DURATION_UNITS)})",
         ),
-        ("date", rf"{_ON}(?P<shift>{_any(SHIFTS)})"),
+        ("date", rf"{_ON}(?P<shift>{_alternation(DAY_OFFSETS)})"),
         ("time", rf"{_IN}{_HOUR}{_MINUTE}"),
-        ("date", rf"(?!(?:во?|at) ){_ON}{_NUMBERS}"),
+        ("date", rf"(?!(?:во?|at) ){_ON}{_DAY_DOT_MONTH}"),
         ("time", rf"{_AT}{_HOUR}{_MINUTE}"),
         (
             "time",
-            rf"{_AT}{_HOUR} ?{_HOURS}\.? ?(?P<minute>[0-9]{{2}})(?: ?{_MINUTES}|(?<=ч[0-9]{{2}}))",
+            rf"{_AT}{_HOUR} ?{_HOUR_WORD}\.? ?(?P<minute>[0-9]{{2}})(?: ?{_MINUTE_WORD}|(?<=ч[0-9]{{2}}))",
         ),
-        ("time", rf"{_AT}{_HOUR} ?{_HOURS}"),
+        ("time", rf"{_AT}{_HOUR} ?{_HOUR_WORD}"),
         ("time", rf"{_IN}(?P<hour>[0-9]{{1,2}}|час)"),
         ("time", rf"{_AT}(?:12 )?(?P<noon>полдень|noon|midday)"),
         ("time", rf"{_AT}(?:12 )?(?P<midnight>полночь|midnight)"),
@@ -210,282 +219,303 @@ _SHAPES = tuple(
 """(token kind, pattern), in order of preference: "5.07" is a date, but «в 5.07» is a time."""
 
 
-def read(text: str) -> dict[str, str]:
+def tokenise(text: str) -> dict[str, str]:
     """Split a date or time phrase into named tokens; return {} if any part is not recognised.
 
     The keys are the token kinds (date, weekday, week, time, part, zone) and the named groups of
     their patterns, such as "day" and "hour".
     """
-    plain = text.casefold()
-    for shape, instead in _REWRITTEN:
-        plain = shape.sub(instead, plain)
-    return _cut(plain.strip(" .,;"), {}) or {}
+    normalised = text.casefold()
+    for pattern, replacement in _SUBSTITUTIONS:
+        normalised = pattern.sub(replacement, normalised)
+    return _match_tokens(normalised.strip(" .,;"), {}) or {}
 
 
-def _cut(rest: str, said: Mapping[str, str]) -> dict[str, str] | None:
+def _match_tokens(rest: str, tokens: Mapping[str, str]) -> dict[str, str] | None:
     """Match at most one token of each kind, backtracking until all text is consumed."""
     if not rest:
-        return dict(said)
-    for kind, shape in _SHAPES:
-        found = None if kind in said else shape.match(rest)
-        if found is None:
+        return dict(tokens)
+    for kind, pattern in _TOKEN_PATTERNS:
+        match = None if kind in tokens else pattern.match(rest)
+        if match is None:
             continue
-        groups = {name: words for name, words in found.groupdict().items() if words is not None}
-        whole = _cut(rest[found.end() :].lstrip(" ,;"), {**said, kind: found[0], **groups})
-        if whole is not None:
-            return whole
+        groups = {name: value for name, value in match.groupdict().items() if value is not None}
+        result = _match_tokens(
+            rest[match.end() :].lstrip(" ,;"), {**tokens, kind: match[0], **groups}
+        )
+        if result is not None:
+            return result
     return None
 
 
 @dataclass(frozen=True)
-class Clock:
+class TimeOfDay:
     """A parsed time of day, which is only the likelier reading if `ambiguity_key` is set."""
 
     at: time
-    doubt: str = ""
+    ambiguity_key: str = ""
     """The locale key of the refusal that asks to clarify the time; "" if it is unambiguous."""
 
     @property
     def is_midnight(self) -> bool:
         """Whether the user probably meant the end of the day, that is 00:00 of the next one."""
-        return self.doubt == "moments-midnight"
+        return self.ambiguity_key == "moments-midnight"
 
 
 @dataclass(frozen=True)
-class Phrase:
+class DatePhrase:
     """A tokenised phrase with everything needed to interpret it."""
 
-    said: Mapping[str, str]
-    here: datetime
+    tokens: Mapping[str, str]
+    local_now: datetime
     zone: ZoneInfo
-    clock: Clock | None = None
-    whole_day: bool = False
+    time_of_day: TimeOfDay | None = None
+    date_only: bool = False
     """Whether a date without a time is expected."""
 
     @property
     def today(self) -> date:
-        return self.here.date()
+        return self.local_now.date()
 
 
-def named_day(phrase: Phrase) -> date | None:
+def resolve_date(phrase: DatePhrase) -> date | None:
     """Return the date that the phrase refers to, possibly a past one; None if it names no date.
 
     Raises:
         Refusal: If the date is impossible, ambiguous, too far ahead or contradicts the weekday.
     """
-    said = phrase.said
-    if "date" not in said:
-        return _on_weekday(phrase) if "weekday" in said else None
-    if "week" in said and "weekday" not in said:
+    tokens = phrase.tokens
+    if "date" not in tokens:
+        return _resolve_weekday(phrase) if "weekday" in tokens else None
+    if "week" in tokens and "weekday" not in tokens:
         return None
-    kinds = {"first": _slashed, "number": _numbered, "unit": _after_days, "shift": _shifted}
-    named = next((find(phrase) for key, find in kinds.items() if key in said), None)
-    named = named or _dated(phrase, int(said["day"]), _month(said))
-    _check_weekday(phrase, named)
-    return named
+    resolvers = {
+        "first": _resolve_slash_date,
+        "number": _resolve_day_of_month,
+        "unit": _resolve_duration,
+        "shift": _resolve_day_offset,
+    }
+    resolved = next((resolve(phrase) for key, resolve in resolvers.items() if key in tokens), None)
+    resolved = resolved or _resolve_day_and_month(phrase, int(tokens["day"]), _parse_month(tokens))
+    _check_weekday(phrase, resolved)
+    return resolved
 
 
-def _month(said: Mapping[str, str]) -> int:
-    month = MONTHS[said["word"]] if "word" in said else int(said["month"])
+def _parse_month(tokens: Mapping[str, str]) -> int:
+    month = MONTHS[tokens["word"]] if "word" in tokens else int(tokens["month"])
     if not 1 <= month <= 12:  # noqa: PLR2004 - months of the year
         raise Refusal("moments-month", month=month)
     return month
 
 
-def _dated(phrase: Phrase, day: int, month: int) -> date:
-    if "year" in phrase.said:
-        year = full_year(phrase.said["year"], today=phrase.today)
-        return existing_date(_near(phrase, year), month, day)
-    named = _next_such(phrase, day, month)
-    if named - phrase.today > _FAR and (phrase.whole_day or phrase.clock):
-        raise _far(phrase, named)
-    return named
+def _resolve_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
+    if "year" in phrase.tokens:
+        year = expand_year(phrase.tokens["year"], today=phrase.today)
+        return build_date(_validate_year(phrase, year), month, day)
+    resolved = _next_day_and_month(phrase, day, month)
+    if resolved - phrase.today > _MAX_AHEAD_WITHOUT_YEAR and (
+        phrase.date_only or phrase.time_of_day
+    ):
+        raise _too_far_refusal(phrase, resolved)
+    return resolved
 
 
-def _near(phrase: Phrase, year: int) -> int:
-    if not _FIRST_YEAR <= year <= phrase.today.year + _YEARS_AHEAD:
+def _validate_year(phrase: DatePhrase, year: int) -> int:
+    if not _MIN_YEAR <= year <= phrase.today.year + _MAX_YEARS_AHEAD:
         raise Refusal("moments-year", year=str(year))
     return year
 
 
-def _next_such(phrase: Phrase, day: int, month: int) -> date:
+def _next_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
     today = phrase.today
     passed = (month, day) < (today.month, today.day)
-    return existing_date(today.year + passed, month, day)
+    return build_date(today.year + passed, month, day)
 
 
-def _far(phrase: Phrase, named: date) -> Refusal:
-    key = "moments-far" if named.year == phrase.today.year else "moments-date-passed"
-    return refusal(key, offered(phrase, named), date=named)
+def _too_far_refusal(phrase: DatePhrase, resolved: date) -> Refusal:
+    key = "moments-far" if resolved.year == phrase.today.year else "moments-date-passed"
+    return refusal_with_suggestion(key, format_suggestion(phrase, resolved), date=resolved)
 
 
-def _slashed(phrase: Phrase) -> date:
+def _resolve_slash_date(phrase: DatePhrase) -> date:
     """Accept 25/07, which has only one reading; refuse 05/07 as ambiguous."""
-    first, second = int(phrase.said["first"]), int(phrase.said["second"])
+    first, second = int(phrase.tokens["first"]), int(phrase.tokens["second"])
     readings = {(d, m) for d, m in ((first, second), (second, first)) if 1 <= m <= 12}  # noqa: PLR2004
     if len(readings) == 1:
-        return _dated(phrase, *readings.pop())
+        return _resolve_day_and_month(phrase, *readings.pop())
     if not readings:
         raise Refusal("moments-month", month=second)
-    raise _two(phrase, *(_one_of_two(phrase, d, m) for d, m in ((first, second), (second, first))))
+    raise _ambiguous_date_refusal(
+        phrase, *(_candidate_date(phrase, d, m) for d, m in ((first, second), (second, first)))
+    )
 
 
-def _one_of_two(phrase: Phrase, day: int, month: int) -> date:
-    if "year" not in phrase.said:
-        return _next_such(phrase, day, month)
-    return _dated(phrase, day, month)
+def _candidate_date(phrase: DatePhrase, day: int, month: int) -> date:
+    if "year" not in phrase.tokens:
+        return _next_day_and_month(phrase, day, month)
+    return _resolve_day_and_month(phrase, day, month)
 
 
-def _two(phrase: Phrase, likely: date, other: date) -> Refusal:
-    typed = phrase.said["date"] if "date" in phrase.said else _weekday_as_typed(phrase.said)
-    return refusal("moments-two", offered(phrase, likely), typed=typed, date=likely, other=other)
+def _ambiguous_date_refusal(phrase: DatePhrase, likely: date, other: date) -> Refusal:
+    raw = phrase.tokens["date"] if "date" in phrase.tokens else _weekday_as_typed(phrase.tokens)
+    return refusal_with_suggestion(
+        "moments-two", format_suggestion(phrase, likely), typed=raw, date=likely, other=other
+    )
 
 
-def _numbered(phrase: Phrase) -> date:
-    number = int(phrase.said["number"])
+def _resolve_day_of_month(phrase: DatePhrase) -> date:
+    number = int(phrase.tokens["number"])
     return _months_after(phrase.today, int(number < phrase.today.day), day=number)
 
 
 def _months_after(today: date, months: int, *, day: int) -> date:
     years, month = divmod(today.month - 1 + months, 12)
-    return existing_date(today.year + years, month + 1, day)
+    return build_date(today.year + years, month + 1, day)
 
 
-def _after_days(phrase: Phrase) -> date:
-    said, today = phrase.said, phrase.today
-    if said["date"] == "через день":
-        raise _two(phrase, today + 2 * _DAY_DAYS, today + _DAY_DAYS)
-    unit, number = distance(said)
-    named = (
-        today + number * _DAY_DAYS if unit == "day" else _months_after(today, number, day=today.day)
+def _resolve_duration(phrase: DatePhrase) -> date:
+    tokens, today = phrase.tokens, phrase.today
+    if tokens["date"] == "через день":
+        raise _ambiguous_date_refusal(phrase, today + 2 * _ONE_DAY, today + _ONE_DAY)
+    unit, number = parse_duration(tokens)
+    resolved = (
+        today + number * _ONE_DAY if unit == "day" else _months_after(today, number, day=today.day)
     )
-    _near(phrase, named.year)
-    return named
+    _validate_year(phrase, resolved.year)
+    return resolved
 
 
-def distance(said: Mapping[str, str]) -> tuple[str, int]:
+def parse_duration(tokens: Mapping[str, str]) -> tuple[str, int]:
     """Return (unit, amount) of a phrase like "in 2 weeks": ("day", 14).
 
     The unit is "minute", "day" or "month". Returns ("", 0) if the phrase has no duration.
     """
-    unit, size = UNITS.get(said.get("unit", ""), ("", 0))
-    typed = said.get("count", "1")
-    return unit, size * (COUNTS[typed] if typed in COUNTS else int(typed))
+    unit, size = DURATION_UNITS.get(tokens.get("unit", ""), ("", 0))
+    raw = tokens.get("count", "1")
+    return unit, size * (NUMBER_WORDS[raw] if raw in NUMBER_WORDS else int(raw))
 
 
-def _shifted(phrase: Phrase) -> date:
-    return phrase.today + SHIFTS[phrase.said["shift"]] * _DAY_DAYS
+def _resolve_day_offset(phrase: DatePhrase) -> date:
+    return phrase.today + DAY_OFFSETS[phrase.tokens["shift"]] * _ONE_DAY
 
 
-def _on_weekday(phrase: Phrase) -> date:
-    days = _weekdays(phrase)
+def _resolve_weekday(phrase: DatePhrase) -> date:
+    days = _weekday_candidates(phrase)
     if len(days) > 1:
-        raise _two(phrase, *days)
+        raise _ambiguous_date_refusal(phrase, *days)
     return days[0]
 
 
-def _weekdays(phrase: Phrase) -> tuple[date, ...]:
+def _weekday_candidates(phrase: DatePhrase) -> tuple[date, ...]:
     """Return the dates that "on Friday" or "next Friday" can mean, the likelier one first.
 
     There are two for "next Friday" while this week's is still ahead, and for "Friday" typed on a
     Friday without a time.
     """
-    today, said = phrase.today, phrase.said
-    this = today + (WEEKDAYS[said["weekday"]] - today.weekday()) * _DAY_DAYS
-    which = WHICH.get(said.get("which", ""))
-    if "week" in said:
-        return (this,) if WHICH[said["week"]] == "this" else (this + _WEEK,)
-    if which == "this":
-        return (this,)
-    if which == "next":
-        return (this + _WEEK, this) if this > today else (this + _WEEK,)
-    if this == today and phrase.clock is None:
-        return (this + _WEEK, this)
-    return (this,) if this >= today else (this + _WEEK,)
+    today, tokens = phrase.today, phrase.tokens
+    this_week = today + (WEEKDAYS[tokens["weekday"]] - today.weekday()) * _ONE_DAY
+    qualifier = WEEK_QUALIFIERS.get(tokens.get("which", ""))
+    if "week" in tokens:
+        return (
+            (this_week,) if WEEK_QUALIFIERS[tokens["week"]] == "this" else (this_week + _ONE_WEEK,)
+        )
+    if qualifier == "this":
+        return (this_week,)
+    if qualifier == "next":
+        return (this_week + _ONE_WEEK, this_week) if this_week > today else (this_week + _ONE_WEEK,)
+    if this_week == today and phrase.time_of_day is None:
+        return (this_week + _ONE_WEEK, this_week)
+    return (this_week,) if this_week >= today else (this_week + _ONE_WEEK,)
 
 
-def _check_weekday(phrase: Phrase, named: date) -> None:
+def _check_weekday(phrase: DatePhrase, resolved: date) -> None:
     """Raise Refusal if the phrase also names a weekday and the date does not fall on it."""
-    said = phrase.said
-    if "weekday" not in said:
+    tokens = phrase.tokens
+    if "weekday" not in tokens:
         return
-    fits = named.weekday() == WEEKDAYS[said["weekday"]]
-    if not fits or (said.keys() & {"which", "week"} and named not in _weekdays(phrase)):
-        typed = _weekday_as_typed(said)
-        offer = offered(phrase, named)
-        raise refusal("moments-weekday", offer, typed=typed, date=named, weekday=named.isoweekday())
+    fits = resolved.weekday() == WEEKDAYS[tokens["weekday"]]
+    if not fits or (
+        tokens.keys() & {"which", "week"} and resolved not in _weekday_candidates(phrase)
+    ):
+        raw = _weekday_as_typed(tokens)
+        suggestion = format_suggestion(phrase, resolved)
+        raise refusal_with_suggestion(
+            "moments-weekday", suggestion, typed=raw, date=resolved, weekday=resolved.isoweekday()
+        )
 
 
-def _weekday_as_typed(said: Mapping[str, str]) -> str:
-    return " ".join(said[key] for key in ("which", "weekday", "week") if key in said)
+def _weekday_as_typed(tokens: Mapping[str, str]) -> str:
+    return " ".join(tokens[key] for key in ("which", "weekday", "week") if key in tokens)
 
 
-def next_such_day(phrase: Phrase, passed: date) -> date | None:
+def next_occurrence(phrase: DatePhrase, past_date: date) -> date | None:
     """Return a later date that the phrase could mean instead of a past one, or None."""
-    said = phrase.said
-    if "date" not in said and "weekday" in said:
-        return passed + _WEEK
-    if passed != phrase.today or "unit" in said or "year" in said or "first" in said:
+    tokens = phrase.tokens
+    if "date" not in tokens and "weekday" in tokens:
+        return past_date + _ONE_WEEK
+    if past_date != phrase.today or "unit" in tokens or "year" in tokens or "first" in tokens:
         return None
     try:
-        if "number" in said:
-            return _months_after(passed, 1, day=passed.day)
-        return passed.replace(year=passed.year + 1) if "day" in said else passed + _DAY_DAYS
+        if "number" in tokens:
+            return _months_after(past_date, 1, day=past_date.day)
+        return (
+            past_date.replace(year=past_date.year + 1) if "day" in tokens else past_date + _ONE_DAY
+        )
     except (Refusal, ValueError):
         return None
 
 
-def clock(said: Mapping[str, str]) -> Clock | None:
+def parse_time_of_day(tokens: Mapping[str, str]) -> TimeOfDay | None:
     """Return the time in the tokens, or None if there is none; raise Refusal if impossible."""
-    if "time" not in said:
+    if "time" not in tokens:
         return None
-    if "noon" in said:
-        return Clock(time(_NOON))
-    if "midnight" in said:
-        return Clock(time(), "moments-midnight")
-    typed = said.get("bare", said.get("hour", ""))
-    hour = 1 if typed == "час" else int(typed)
-    return _clock(said, hour=hour, minute=int(said.get("minute", "0")))
+    if "noon" in tokens:
+        return TimeOfDay(time(_NOON_HOUR))
+    if "midnight" in tokens:
+        return TimeOfDay(time(), "moments-midnight")
+    raw = tokens.get("bare", tokens.get("hour", ""))
+    hour = 1 if raw == "час" else int(raw)
+    return _build_time_of_day(tokens, hour=hour, minute=int(tokens.get("minute", "0")))
 
 
-def _clock(said: Mapping[str, str], *, hour: int, minute: int) -> Clock:
-    if (hour, minute) == (_MIDNIGHT, 0):
-        return Clock(time(), "moments-midnight")
-    meant = _hour(hour, said.get("part", ""))
-    if (meant, hour, minute) == (0, _NOON, 0):
-        return Clock(time(), "moments-midnight")
+def _build_time_of_day(tokens: Mapping[str, str], *, hour: int, minute: int) -> TimeOfDay:
+    if (hour, minute) == (_MIDNIGHT_HOUR, 0):
+        return TimeOfDay(time(), "moments-midnight")
+    hour_24 = _to_24_hour(hour, tokens.get("part", ""))
+    if (hour_24, hour, minute) == (0, _NOON_HOUR, 0):
+        return TimeOfDay(time(), "moments-midnight")
     try:
-        return _doubted(said, time(meant, minute))
+        return _flag_ambiguous_hour(tokens, time(hour_24, minute))
     except ValueError:
-        named = " ".join(filter(None, (said["time"], said.get("part"))))
-        raise Refusal("moments-clock", time=named) from None
+        raw = " ".join(filter(None, (tokens["time"], tokens.get("part"))))
+        raise Refusal("moments-clock", time=raw) from None
 
 
-def _hour(hour: int, part: str) -> int:
+def _to_24_hour(hour: int, part: str) -> int:
     """Return the hour (0 to 23) that fits the part of the day; -1 if none does."""
-    possible = {hour, (hour + _NOON) % _MIDNIGHT} if hour <= _NOON else {hour}
-    allowed = hours_of(part)
+    possible = {hour, (hour + _NOON_HOUR) % _MIDNIGHT_HOUR} if hour <= _NOON_HOUR else {hour}
+    allowed = hours_in_part_of_day(part)
     return hour if allowed is None else next(iter(possible & allowed), -1)
 
 
-def hours_of(part: str) -> frozenset[int] | None:
+def hours_in_part_of_day(part: str) -> frozenset[int] | None:
     """Return the hours (0 to 23) that a word such as «утра» or "pm" covers; None for ""."""
     return PARTS_OF_DAY[part.replace(".", "")] if part else None
 
 
-def _doubted(said: Mapping[str, str], at: time) -> Clock:
+def _flag_ambiguous_hour(tokens: Mapping[str, str], at: time) -> TimeOfDay:
     """Flag a lone hour: in «5 июля 16» it may be a year, and «в 3» may be 15:00."""
-    typed = said.get("bare", said.get("hour", ""))
-    if "part" in said or "minute" in said:
-        return Clock(at)
-    doubtful = 1 <= at.hour <= _LAST_DOUBTFUL and not typed.startswith("0")
-    likely = at.replace(hour=at.hour + _NOON) if doubtful else at
-    if "bare" in said and "shift" not in said:
-        return Clock(likely, "moments-bare")
-    return Clock(likely, "moments-hour" if doubtful else "")
+    raw = tokens.get("bare", tokens.get("hour", ""))
+    if "part" in tokens or "minute" in tokens:
+        return TimeOfDay(at)
+    is_ambiguous = 1 <= at.hour <= _LAST_AMBIGUOUS_HOUR and not raw.startswith("0")
+    likely = at.replace(hour=at.hour + _NOON_HOUR) if is_ambiguous else at
+    if "bare" in tokens and "shift" not in tokens:
+        return TimeOfDay(likely, "moments-bare")
+    return TimeOfDay(likely, "moments-hour" if is_ambiguous else "")
 
 
-def instant(phrase: Phrase, day: date, at: time) -> datetime:
+def resolve_datetime(phrase: DatePhrase, day: date, at: time) -> datetime:
     """Combine a date and a time into an aware datetime in `phrase.zone`.
 
     The time is read in the zone that the user typed, if any.
@@ -493,34 +523,38 @@ def instant(phrase: Phrase, day: date, at: time) -> datetime:
     Raises:
         Refusal: If a clock change skips or repeats that time.
     """
-    zone = _stated_zone(phrase.said) or phrase.zone
+    zone = _explicit_zone(phrase.tokens) or phrase.zone
     first, second = (datetime.combine(day, at.replace(fold=fold), zone) for fold in (0, 1))
     if first.utcoffset() == second.utcoffset():
         return first.astimezone(phrase.zone)
-    shown = {"date": day, "time": f"{at:%H:%M}"}
-    struck = first.astimezone(UTC).astimezone(zone)
-    if struck.replace(tzinfo=None) != first.replace(tzinfo=None):
-        raise refusal("moments-time-skipped", _written(phrase, struck), **shown)
-    raise refusal("moments-time-twice", _written(phrase, first), **shown)
+    details = {"date": day, "time": f"{at:%H:%M}"}
+    round_trip = first.astimezone(UTC).astimezone(zone)
+    if round_trip.replace(tzinfo=None) != first.replace(tzinfo=None):
+        raise refusal_with_suggestion(
+            "moments-time-skipped", _format_future_datetime(phrase, round_trip), **details
+        )
+    raise refusal_with_suggestion(
+        "moments-time-twice", _format_future_datetime(phrase, first), **details
+    )
 
 
-def _stated_zone(said: Mapping[str, str]) -> tzinfo | None:
-    if "place" in said:
-        return ZoneInfo(ZONES[said["place"]])
-    return _offset(said.get("offset", "z")) if "zone" in said else None
+def _explicit_zone(tokens: Mapping[str, str]) -> tzinfo | None:
+    if "place" in tokens:
+        return ZoneInfo(ZONES[tokens["place"]])
+    return _parse_utc_offset(tokens.get("offset", "z")) if "zone" in tokens else None
 
 
-def _offset(typed: str) -> timezone:
-    digits = typed.strip("+-z").replace(":", "")
+def _parse_utc_offset(raw: str) -> timezone:
+    digits = raw.strip("+-z").replace(":", "")
     hours, minutes = (digits[:-2], digits[-2:]) if len(digits) > 2 else (digits, "0")  # noqa: PLR2004
-    ahead = timedelta(hours=int(hours or "0"), minutes=int(minutes))
+    offset = timedelta(hours=int(hours or "0"), minutes=int(minutes))
     try:
-        return timezone(-ahead if typed.startswith("-") else ahead)
+        return timezone(-offset if raw.startswith("-") else offset)
     except ValueError:
-        raise Refusal("moments-clock", time=f"UTC{typed}") from None
+        raise Refusal("moments-clock", time=f"UTC{raw}") from None
 
 
-def offered(phrase: Phrase, day: date | None) -> str | None:
+def format_suggestion(phrase: DatePhrase, day: date | None) -> str | None:
     """Format `day` with the phrase's time as a suggested answer: "05.07.2016 14:00".
 
     A date-only phrase gives "05.07.2016". Returns None if the day or a required time is missing, or
@@ -528,26 +562,28 @@ def offered(phrase: Phrase, day: date | None) -> str | None:
     """
     if day is None or day < phrase.today:
         return None
-    if phrase.whole_day:
+    if phrase.date_only:
         return f"{day:%d.%m.%Y}"
-    if phrase.clock is None:
+    if phrase.time_of_day is None:
         return None
     try:
-        after_midnight = timedelta(days=phrase.clock.is_midnight)
-        return _written(phrase, instant(phrase, day + after_midnight, phrase.clock.at))
+        after_midnight = timedelta(days=phrase.time_of_day.is_midnight)
+        return _format_future_datetime(
+            phrase, resolve_datetime(phrase, day + after_midnight, phrase.time_of_day.at)
+        )
     except Refusal:
         return None
 
 
-def _written(phrase: Phrase, when: datetime) -> str | None:
+def _format_future_datetime(phrase: DatePhrase, when: datetime) -> str | None:
     """Format a datetime so that it parses back to itself; None if it is not in the future."""
     local = when.astimezone(phrase.zone)
-    if local.astimezone(UTC) <= phrase.here.astimezone(UTC):
+    if local.astimezone(UTC) <= phrase.local_now.astimezone(UTC):
         return None
-    twice = local.replace(fold=1).utcoffset() != local.replace(fold=0).utcoffset()
-    return f"{local:%d.%m.%Y %H:%M}" + (f" UTC{local:%z}" if twice else "")
+    is_repeated_hour = local.replace(fold=1).utcoffset() != local.replace(fold=0).utcoffset()
+    return f"{local:%d.%m.%Y %H:%M}" + (f" UTC{local:%z}" if is_repeated_hour else "")
 
 
-def refusal(key: str, offer: str | None, **details: object) -> Refusal:
+def refusal_with_suggestion(key: str, suggestion: str | None, **details: object) -> Refusal:
     """Build a Refusal whose message gets the suggestion, or "none", as the variable `$offer`."""
-    return Refusal(key, suggestion=offer, offer=offer or "none", **details)
+    return Refusal(key, suggestion=suggestion, offer=suggestion or "none", **details)

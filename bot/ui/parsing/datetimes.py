@@ -11,25 +11,25 @@ from zoneinfo import ZoneInfo
 
 from bot.refusal import Refusal
 from bot.ui.parsing.date_grammar import (
-    Clock,
-    Phrase,
-    clock,
-    distance,
-    hours_of,
-    instant,
-    named_day,
-    next_such_day,
-    offered,
-    read,
-    refusal,
+    DatePhrase,
+    TimeOfDay,
+    format_suggestion,
+    hours_in_part_of_day,
+    next_occurrence,
+    parse_duration,
+    parse_time_of_day,
+    refusal_with_suggestion,
+    resolve_date,
+    resolve_datetime,
+    tokenise,
 )
-from bot.ui.parsing.text import clean
+from bot.ui.parsing.text import parse_line
 
-_LONGEST = 100
-_USUAL_HOURS = (10, 14, 18, 22)
+_MAX_INPUT_CHARS = 100
+_SUGGESTED_HOURS = (10, 14, 18, 22)
 
 
-def moment(text: str, now: datetime, zone: ZoneInfo) -> datetime:
+def parse_future_datetime(text: str, now: datetime, zone: ZoneInfo) -> datetime:
     """Parse «5 июля 14:00» or "tomorrow 10am" to an aware datetime in `zone`, after `now`.
 
     A time alone means today; a weekday or a date without a year means the nearest one ahead. `now`
@@ -39,76 +39,86 @@ def moment(text: str, now: datetime, zone: ZoneInfo) -> datetime:
         Refusal: If the text is unrecognised, ambiguous, in the past or has no time. Any suggestion
             is valid input, such as "05.07.2016 14:00".
     """
-    typed = clean(text, limit=_LONGEST)
-    said = read(typed)
-    phrase = Phrase(said, now.astimezone(zone), zone, clock(said))
-    if distance(said)[0] == "minute":
-        return _after_minutes(phrase, typed=typed)
-    named = named_day(phrase) or _today_by_its_hour(phrase)
-    if named is None:
-        raise Refusal("moments-shape", typed=typed)
-    if phrase.clock is None:
-        raise _time_missing(phrase, named)
-    if phrase.clock.doubt:
-        raise _doubtful(phrase, named, phrase.clock)
-    return _to_come(phrase, named, instant(phrase, named, phrase.clock.at))
+    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    tokens = tokenise(cleaned)
+    phrase = DatePhrase(tokens, now.astimezone(zone), zone, parse_time_of_day(tokens))
+    if parse_duration(tokens)[0] == "minute":
+        return _resolve_minutes_from_now(phrase, cleaned=cleaned)
+    day = resolve_date(phrase) or _today_if_time_only(phrase)
+    if day is None:
+        raise Refusal("moments-shape", typed=cleaned)
+    if phrase.time_of_day is None:
+        raise _missing_time_refusal(phrase, day)
+    if phrase.time_of_day.ambiguity_key:
+        raise _ambiguous_time_refusal(phrase, day, phrase.time_of_day)
+    return _require_future(phrase, day, resolve_datetime(phrase, day, phrase.time_of_day.at))
 
 
-def day(text: str, now: datetime, zone: ZoneInfo) -> date:
+def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
     """Parse «5 июля» or "in two weeks" to a date that is today or later in `zone`.
 
     Raises:
         Refusal: If the text is unrecognised, ambiguous, in the past or includes a time. Any
             suggestion is valid input, such as "05.07.2016".
     """
-    typed = clean(text, limit=_LONGEST)
-    said = read(typed)
-    phrase = Phrase(said, now.astimezone(zone), zone, whole_day=True)
-    named = None if distance(said)[0] == "minute" else named_day(phrase)
-    if named is None:
-        raise Refusal("moments-day-shape", typed=typed)
-    if {"time", "part", "zone"} & said.keys():
-        raise refusal("moments-time-unneeded", offered(phrase, named), date=named)
-    if named < phrase.today:
-        raise refusal(
-            "moments-day-passed", offered(phrase, next_such_day(phrase, named)), date=named
+    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    tokens = tokenise(cleaned)
+    phrase = DatePhrase(tokens, now.astimezone(zone), zone, date_only=True)
+    day = None if parse_duration(tokens)[0] == "minute" else resolve_date(phrase)
+    if day is None:
+        raise Refusal("moments-day-shape", typed=cleaned)
+    if {"time", "part", "zone"} & tokens.keys():
+        raise refusal_with_suggestion(
+            "moments-time-unneeded", format_suggestion(phrase, day), date=day
         )
-    return named
+    if day < phrase.today:
+        raise refusal_with_suggestion(
+            "moments-day-passed", format_suggestion(phrase, next_occurrence(phrase, day)), date=day
+        )
+    return day
 
 
-def _today_by_its_hour(phrase: Phrase) -> date | None:
-    return phrase.today if "time" in phrase.said and "week" not in phrase.said else None
+def _today_if_time_only(phrase: DatePhrase) -> date | None:
+    return phrase.today if "time" in phrase.tokens and "week" not in phrase.tokens else None
 
 
-def _after_minutes(phrase: Phrase, *, typed: str) -> datetime:
-    if phrase.said.keys() & {"time", "part", "weekday", "week", "zone"}:
-        raise Refusal("moments-shape", typed=typed)
-    when = phrase.here.astimezone(UTC) + timedelta(minutes=distance(phrase.said)[1])
+def _resolve_minutes_from_now(phrase: DatePhrase, *, cleaned: str) -> datetime:
+    if phrase.tokens.keys() & {"time", "part", "weekday", "week", "zone"}:
+        raise Refusal("moments-shape", typed=cleaned)
+    when = phrase.local_now.astimezone(UTC) + timedelta(minutes=parse_duration(phrase.tokens)[1])
     local = when.replace(second=0, microsecond=0).astimezone(phrase.zone)
-    return _to_come(phrase, local.date(), local)
+    return _require_future(phrase, local.date(), local)
 
 
-def _time_missing(phrase: Phrase, named: date) -> Refusal:
+def _missing_time_refusal(phrase: DatePhrase, day: date) -> Refusal:
     """Ask for the time, suggesting the first typical hour that fits and is still ahead."""
-    allowed = hours_of(phrase.said.get("part", "")) or range(24)
-    timed = (replace(phrase, clock=Clock(time(hour))) for hour in _USUAL_HOURS if hour in allowed)
-    offers = (offered(each, named) for each in timed)
-    return refusal("moments-time-missing", next(filter(None, offers), None), date=named)
+    allowed = hours_in_part_of_day(phrase.tokens.get("part", "")) or range(24)
+    candidates = (
+        replace(phrase, time_of_day=TimeOfDay(time(hour)))
+        for hour in _SUGGESTED_HOURS
+        if hour in allowed
+    )
+    suggestions = (format_suggestion(candidate, day) for candidate in candidates)
+    return refusal_with_suggestion(
+        "moments-time-missing", next(filter(None, suggestions), None), date=day
+    )
 
 
-def _doubtful(phrase: Phrase, named: date, clock: Clock) -> Refusal:
-    hour = clock.at.hour % 12
-    return refusal(
-        clock.doubt,
-        offered(phrase, named),
-        typed=phrase.said["time"],
+def _ambiguous_time_refusal(phrase: DatePhrase, day: date, time_of_day: TimeOfDay) -> Refusal:
+    hour = time_of_day.at.hour % 12
+    return refusal_with_suggestion(
+        time_of_day.ambiguity_key,
+        format_suggestion(phrase, day),
+        typed=phrase.tokens["time"],
         early=f"{hour:02}:00",
         late=f"{hour + 12}:00",
     )
 
 
-def _to_come(phrase: Phrase, named: date, when: datetime) -> datetime:
+def _require_future(phrase: DatePhrase, day: date, when: datetime) -> datetime:
     """Refuse a past datetime. Compares in UTC, since those of one zone compare by wall time."""
-    if when.astimezone(UTC) > phrase.here.astimezone(UTC):
+    if when.astimezone(UTC) > phrase.local_now.astimezone(UTC):
         return when
-    raise refusal("moments-passed", offered(phrase, next_such_day(phrase, named)), moment=when)
+    raise refusal_with_suggestion(
+        "moments-passed", format_suggestion(phrase, next_occurrence(phrase, day)), moment=when
+    )

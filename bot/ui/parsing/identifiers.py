@@ -9,7 +9,7 @@ from collections.abc import Callable
 from stdnum.ru import inn as checksum
 
 from bot.refusal import Refusal
-from bot.ui.parsing.text import tidy
+from bot.ui.parsing.text import normalise_text
 
 _INN_LENGTHS = (10, 12)  # organisation, entrepreneur
 _OGRN_LENGTHS = (13, 15)
@@ -18,7 +18,7 @@ _OGRN_FIRST_DIGITS = {13: "15", 15: "3"}
 _KPP_LENGTH = 9
 _KPP = re.compile("[0-9]{4}[0-9A-Z]{2}[0-9]{3}")
 
-_LOOKALIKES = str.maketrans(
+_LOOKALIKE_DIGITS = str.maketrans(
     {
         letter: digit
         for digit, letters in {
@@ -36,19 +36,19 @@ _LOOKALIKES = str.maketrans(
     }
 )
 # In positions 5 and 6 of a KPP, О and З usually mean digits (01, 43), not letters.
-_LATIN = str.maketrans("АВЕКМНОРСТУХЗ", "ABEKMH0PCTYX3")
+_CYRILLIC_TO_KPP_CHARS = str.maketrans("АВЕКМНОРСТУХЗ", "ABEKMH0PCTYX3")
 _SPACING = re.compile("[\\s_\\-\u2010-\u2015\u2212]")
 _LABEL = re.compile("^(?:ИНН|INN|ОГРН(?:ИП)?|OGRN(?:IP)?|КПП|KPP)?[:=№#.]*", re.IGNORECASE)
 
 
-def inn(text: str) -> str:
+def parse_inn(text: str) -> str:
     """Return the digits of a taxpayer number (ИНН): 10, or 12 for an entrepreneur.
 
     Raises:
         Refusal: If the length or checksum is wrong, or all digits are zero. If look-alike letters
             were typed for digits, it suggests the corrected number.
     """
-    number = _digits(text, field="inn", fits=is_inn)
+    number = _parse_digits(text, field="inn", is_valid=is_valid_inn)
     if len(number) in _OGRN_LENGTHS:
         raise Refusal("answers-inn-is-ogrn", count=len(number))
     if len(number) not in _INN_LENGTHS:
@@ -60,31 +60,31 @@ def inn(text: str) -> str:
     return number
 
 
-def is_inn(number: str) -> bool:
+def is_valid_inn(number: str) -> bool:
     """Return whether the number has 10 or 12 digits, a valid checksum and is not all zeros."""
     return len(number) in _INN_LENGTHS and checksum.is_valid(number) and bool(number.strip("0"))
 
 
-def ogrn(text: str) -> str:
+def parse_ogrn(text: str) -> str:
     """Return the digits of a state registration number (ОГРН): 13, or 15 for an entrepreneur.
 
     Raises:
         Refusal: If the length, the first digit (1 or 5; 3 for an entrepreneur) or the check digit
             is wrong. If look-alike letters were typed for digits, it suggests the corrected number.
     """
-    number = _digits(text, field="ogrn", fits=is_ogrn)
+    number = _parse_digits(text, field="ogrn", is_valid=is_valid_ogrn)
     if len(number) in _INN_LENGTHS:
         raise Refusal("answers-ogrn-is-inn", count=len(number))
     if len(number) not in _OGRN_LENGTHS:
         raise Refusal("answers-ogrn-length", count=len(number))
     if number[0] not in _OGRN_FIRST_DIGITS[len(number)]:
         raise Refusal("answers-ogrn-first-digit", count=len(number), digit=number[0])
-    if not is_ogrn(number):
+    if not is_valid_ogrn(number):
         raise Refusal("answers-ogrn-checksum", count=len(number))
     return number
 
 
-def is_ogrn(number: str) -> bool:
+def is_valid_ogrn(number: str) -> bool:
     """Return whether an OGRN has a valid length, first digit and check digit.
 
     The check digit is the preceding digits modulo 11 (13 for an entrepreneur), then modulo 10.
@@ -96,74 +96,78 @@ def is_ogrn(number: str) -> bool:
     return int(number[:-1]) % (len(number) - 2) % 10 == int(number[-1])
 
 
-def check_ogrn_fits(ogrn: str, inn: str) -> None:
+def check_ogrn_matches_inn(ogrn: str, inn: str) -> None:
     """Raise Refusal if one parsed number is an entrepreneur's and the other an organisation's."""
-    kinds = (len(ogrn), len(inn))
-    if kinds == (_OGRN_LENGTHS[0], _INN_LENGTHS[1]):
+    lengths = (len(ogrn), len(inn))
+    if lengths == (_OGRN_LENGTHS[0], _INN_LENGTHS[1]):
         raise Refusal("answers-ogrn-needs-entrepreneur")
-    if kinds == (_OGRN_LENGTHS[1], _INN_LENGTHS[0]):
+    if lengths == (_OGRN_LENGTHS[1], _INN_LENGTHS[0]):
         raise Refusal("answers-ogrn-needs-organisation")
 
 
-def kpp(text: str) -> str:
+def parse_kpp(text: str) -> str:
     """Return a tax registration reason code (КПП): 9 digits; the 5th and 6th may be A to Z.
 
     Raises:
         Refusal: If the format is wrong or all digits are zero. If look-alike letters were typed, it
             suggests the corrected code.
     """
-    typed = _compact(text)
-    number = typed.upper()
-    if is_kpp(number):
+    compact = _strip_label_and_spacing(text)
+    number = compact.upper()
+    if is_valid_kpp(number):
         return number
-    if not re.search("[0-9]", typed):
+    if not re.search("[0-9]", compact):
         raise Refusal("answers-number-absent", field="kpp")
-    _suggest([_kpp_meant(typed), *re.findall("[0-9A-Z]+", number)], fits=is_kpp, field="kpp")
-    if len(typed) != _KPP_LENGTH:
-        raise Refusal("answers-kpp-length", count=len(typed))
+    _refuse_if_correctable(
+        [_guess_kpp(compact), *re.findall("[0-9A-Z]+", number)], is_valid=is_valid_kpp, field="kpp"
+    )
+    if len(compact) != _KPP_LENGTH:
+        raise Refusal("answers-kpp-length", count=len(compact))
     raise Refusal("answers-kpp-shape" if number.strip("0") else "answers-kpp-zeros")
 
 
-def is_kpp(number: str) -> bool:
+def is_valid_kpp(number: str) -> bool:
     """Return whether the code has the format of a KPP and is not all zeros; it has no checksum."""
     return bool(_KPP.fullmatch(number) and number.strip("0"))
 
 
-def _kpp_meant(typed: str) -> str:
+def _guess_kpp(compact: str) -> str:
     """Replace look-alike letters with digits, or with Latin letters in positions 5 and 6."""
-    letters = typed[4:6].upper().translate(_LATIN)
-    return meant_digits(typed[:4]) + letters + meant_digits(typed[6:])
+    letters = compact[4:6].upper().translate(_CYRILLIC_TO_KPP_CHARS)
+    return fix_lookalike_digits(compact[:4]) + letters + fix_lookalike_digits(compact[6:])
 
 
-def _digits(text: str, *, field: str, fits: Callable[[str], bool]) -> str:
+def _parse_digits(text: str, *, field: str, is_valid: Callable[[str], bool]) -> str:
     """Return the digits; refuse other characters, suggesting a valid correction if there is one."""
-    typed = _compact(text)
-    groups = re.findall("[0-9]+", typed)
-    if [typed] == groups:
-        return typed
+    compact = _strip_label_and_spacing(text)
+    groups = re.findall("[0-9]+", compact)
+    if [compact] == groups:
+        return compact
     if not groups:
         raise Refusal("answers-number-absent", field=field)
-    _suggest([meant_digits(typed), *groups], fits=fits, field=field)
+    _refuse_if_correctable([fix_lookalike_digits(compact), *groups], is_valid=is_valid, field=field)
     raise Refusal("answers-number-odd", field=field)
 
 
-def _suggest(numbers: list[str], *, fits: Callable[[str], bool], field: str) -> None:
-    number = next(filter(fits, numbers), None)
+def _refuse_if_correctable(
+    candidates: list[str], *, is_valid: Callable[[str], bool], field: str
+) -> None:
+    number = next(filter(is_valid, candidates), None)
     if number is not None:
         raise Refusal("answers-number-fix", suggestion=number, field=field, number=number)
 
 
-def _compact(text: str) -> str:
+def _strip_label_and_spacing(text: str) -> str:
     """Turn «ИНН: 5499 000-018.» into 5499000018."""
-    bare = _SPACING.sub("", plain_digits(tidy(text)))
+    bare = _SPACING.sub("", to_ascii_digits(normalise_text(text)))
     return _LABEL.sub("", bare, count=1).rstrip(".,;:")
 
 
-def plain_digits(text: str) -> str:
+def to_ascii_digits(text: str) -> str:
     """Replace the decimal digits of any script with 0 to 9, leaving other characters unchanged."""
     return "".join(str(unicodedata.decimal(character, character)) for character in text)
 
 
-def meant_digits(text: str) -> str:
+def fix_lookalike_digits(text: str) -> str:
     """Replace letters that look like digits (O with 0, З with 3); drop punctuation and spaces."""
-    return "".join(filter(str.isalnum, text.translate(_LOOKALIKES)))
+    return "".join(filter(str.isalnum, text.translate(_LOOKALIKE_DIGITS)))

@@ -5,110 +5,110 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from bot.ui.parsing.text import tidy
+from bot.ui.parsing.text import normalise_text
 
 
 @dataclass(frozen=True)
-class LegalForm:
+class LegalFormName:
     """The abbreviated and the full spelling of a legal form."""
 
     id: str
     """The stored id of the legal form; "" if the spelling does not determine it."""
-    short: str
-    words: str
+    abbreviation: str
+    full_name: str
 
 
 _STATE = "государственное"
 _EDUCATIONAL = "образовательное учреждение"
-_OF_COMPANIES = (
-    LegalForm("ooo", "ООО", "Общество с ограниченной ответственностью"),
-    LegalForm("pao", "ПАО", "Публичное акционерное общество"),
-    LegalForm("nao", "НАО", "Непубличное акционерное общество"),
-    LegalForm("nao", "ЗАО", "Закрытое акционерное общество"),
-    LegalForm("", "ОАО", "Открытое акционерное общество"),
-    LegalForm("nao", "АО", "Акционерное общество"),
-    LegalForm("ip", "ИП", "Индивидуальный предприниматель"),
-    LegalForm("ooo", "LLC", "Limited Liability Company"),
-    LegalForm("pao", "PJSC", "Public Joint Stock Company"),
-    LegalForm("nao", "JSC", "Joint Stock Company"),
+_COMPANY_FORMS = (
+    LegalFormName("ooo", "ООО", "Общество с ограниченной ответственностью"),
+    LegalFormName("pao", "ПАО", "Публичное акционерное общество"),
+    LegalFormName("nao", "НАО", "Непубличное акционерное общество"),
+    LegalFormName("nao", "ЗАО", "Закрытое акционерное общество"),
+    LegalFormName("", "ОАО", "Открытое акционерное общество"),
+    LegalFormName("nao", "АО", "Акционерное общество"),
+    LegalFormName("ip", "ИП", "Индивидуальный предприниматель"),
+    LegalFormName("ooo", "LLC", "Limited Liability Company"),
+    LegalFormName("pao", "PJSC", "Public Joint Stock Company"),
+    LegalFormName("nao", "JSC", "Joint Stock Company"),
 )
-_OF_INSTITUTIONS = (
-    LegalForm("fgbnu", "ФГБНУ", f"Федеральное {_STATE} бюджетное научное учреждение"),
-    LegalForm(
+_INSTITUTION_FORMS = (
+    LegalFormName("fgbnu", "ФГБНУ", f"Федеральное {_STATE} бюджетное научное учреждение"),
+    LegalFormName(
         "fgbou", "ФГБОУ ВО", f"Федеральное {_STATE} бюджетное {_EDUCATIONAL} высшего образования"
     ),
-    LegalForm("fgbou", "ФГБОУ", f"Федеральное {_STATE} бюджетное {_EDUCATIONAL}"),
-    LegalForm(
+    LegalFormName("fgbou", "ФГБОУ", f"Федеральное {_STATE} бюджетное {_EDUCATIONAL}"),
+    LegalFormName(
         "other", "ФГАОУ ВО", f"Федеральное {_STATE} автономное {_EDUCATIONAL} высшего образования"
     ),
-    LegalForm("other", "ФГАОУ", f"Федеральное {_STATE} автономное {_EDUCATIONAL}"),
-    LegalForm("other", "ФГАУ", f"Федеральное {_STATE} автономное учреждение"),
-    LegalForm("fgbu", "ФГБУ", f"Федеральное {_STATE} бюджетное учреждение"),
-    LegalForm("other", "ФГУП", f"Федеральное {_STATE} унитарное предприятие"),
-    LegalForm("gbuz", "ГБУЗ", f"{_STATE} бюджетное учреждение здравоохранения"),
-    LegalForm("other", "ГАУЗ", f"{_STATE} автономное учреждение здравоохранения"),
-    LegalForm("gapou", "ГАПОУ", f"{_STATE} автономное профессиональное {_EDUCATIONAL}"),
-    LegalForm("other", "ГБПОУ", f"{_STATE} бюджетное профессиональное {_EDUCATIONAL}"),
-    LegalForm("gau", "ГАУ", f"{_STATE} автономное учреждение"),
-    LegalForm("other", "ГБУ", f"{_STATE} бюджетное учреждение"),
-    LegalForm("other", "ГУП", f"{_STATE} унитарное предприятие"),
-    LegalForm("other", "МУП", "Муниципальное унитарное предприятие"),
-    LegalForm("other", "МБУ", "Муниципальное бюджетное учреждение"),
-    LegalForm("other", "МАУ", "Муниципальное автономное учреждение"),
+    LegalFormName("other", "ФГАОУ", f"Федеральное {_STATE} автономное {_EDUCATIONAL}"),
+    LegalFormName("other", "ФГАУ", f"Федеральное {_STATE} автономное учреждение"),
+    LegalFormName("fgbu", "ФГБУ", f"Федеральное {_STATE} бюджетное учреждение"),
+    LegalFormName("other", "ФГУП", f"Федеральное {_STATE} унитарное предприятие"),
+    LegalFormName("gbuz", "ГБУЗ", f"{_STATE} бюджетное учреждение здравоохранения"),
+    LegalFormName("other", "ГАУЗ", f"{_STATE} автономное учреждение здравоохранения"),
+    LegalFormName("gapou", "ГАПОУ", f"{_STATE} автономное профессиональное {_EDUCATIONAL}"),
+    LegalFormName("other", "ГБПОУ", f"{_STATE} бюджетное профессиональное {_EDUCATIONAL}"),
+    LegalFormName("gau", "ГАУ", f"{_STATE} автономное учреждение"),
+    LegalFormName("other", "ГБУ", f"{_STATE} бюджетное учреждение"),
+    LegalFormName("other", "ГУП", f"{_STATE} унитарное предприятие"),
+    LegalFormName("other", "МУП", "Муниципальное унитарное предприятие"),
+    LegalFormName("other", "МБУ", "Муниципальное бюджетное учреждение"),
+    LegalFormName("other", "МАУ", "Муниципальное автономное учреждение"),
 )
-_OF_OTHERS = (
-    LegalForm("ano", "АНО", "Автономная некоммерческая организация"),
-    LegalForm("other", "НП", "Некоммерческое партнёрство"),
-    LegalForm("association", "Ассоциация", "Ассоциация"),
-    LegalForm("association", "Союз", "Союз"),
-    LegalForm("fund", "Фонд", "Фонд"),
+_OTHER_FORMS = (
+    LegalFormName("ano", "АНО", "Автономная некоммерческая организация"),
+    LegalFormName("other", "НП", "Некоммерческое партнёрство"),
+    LegalFormName("association", "Ассоциация", "Ассоциация"),
+    LegalFormName("association", "Союз", "Союз"),
+    LegalFormName("fund", "Фонд", "Фонд"),
     *(
-        LegalForm("authority", word, word)
+        LegalFormName("authority", word, word)
         for word in ("Министерство", "Департамент", "Правительство", "Администрация", "Мэрия")
     ),
 )
-LEGAL_FORMS = (*_OF_COMPANIES, *_OF_INSTITUTIONS, *_OF_OTHERS)
+LEGAL_FORMS = (*_COMPANY_FORMS, *_INSTITUTION_FORMS, *_OTHER_FORMS)
 
-ABBREVIATIONS = "|".join(
-    sorted({re.escape(form.short) for form in LEGAL_FORMS}, key=len, reverse=True)
+ABBREVIATIONS_PATTERN = "|".join(
+    sorted({re.escape(form.abbreviation) for form in LEGAL_FORMS}, key=len, reverse=True)
 )
 
 
-def _even(name: str) -> str:
+def _normalise_spelling(name: str) -> str:
     return name.replace("ё", "е").replace("Ё", "Е").replace("\u2011", "-")
 
 
 _PREFIXES = tuple(
-    (form, re.compile(rf"{re.escape(_even(spelling))}(?![\w-])[\s,]*", re.IGNORECASE))
+    (form, re.compile(rf"{re.escape(_normalise_spelling(spelling))}(?![\w-])[\s,]*", re.IGNORECASE))
     for form in LEGAL_FORMS
-    for spelling in (form.words, form.short)
+    for spelling in (form.full_name, form.abbreviation)
 )
 
 
-def legal_form(name: str) -> str:
+def detect_legal_form(name: str) -> str:
     """Return the id, such as "ooo", of the legal form that starts the name; "" if unclear."""
-    found = _found(tidy(name))
-    return found[0].id if found else ""
+    match = _split_legal_form(normalise_text(name))
+    return match[0].id if match else ""
 
 
-def short_name(name: str) -> str:
+def abbreviate_legal_form(name: str) -> str:
     """Turn Акционерное общество «Х» into АО «Х»; a name without a known form is unchanged."""
-    found = _found(name)
-    return f"{found[0].short} {found[1]}".strip() if found else name
+    match = _split_legal_form(name)
+    return f"{match[0].abbreviation} {match[1]}".strip() if match else name
 
 
-def full_name(name: str) -> str:
+def expand_legal_form(name: str) -> str:
     """Turn АО «Х» into Акционерное общество «Х»; a name without a known form is unchanged."""
-    found = _found(name)
-    if found is None:
+    match = _split_legal_form(name)
+    if match is None:
         return name
-    words = found[0].words
-    return f"{words[:1].upper()}{words[1:]} {found[1]}".strip()
+    spelling = match[0].full_name
+    return f"{spelling[:1].upper()}{spelling[1:]} {match[1]}".strip()
 
 
-def _found(name: str) -> tuple[LegalForm, str] | None:
+def _split_legal_form(name: str) -> tuple[LegalFormName, str] | None:
     """Return (the legal form that starts the name, the rest of the name), or None."""
-    normalised = _even(name)
+    normalised = _normalise_spelling(name)
     for form, prefix in _PREFIXES:
         if match := prefix.match(normalised):
             return form, name[match.end() :]

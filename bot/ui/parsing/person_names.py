@@ -5,28 +5,30 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from bot.ui.parsing.text import tidy
+from bot.ui.parsing.text import normalise_text
 
-LONGEST = 100
-HEAD = "Руководитель"
+MAX_POSITION_CHARS = 100
+DEFAULT_HEAD_POSITION = "Руководитель"
 """Used when the text does not give the position of the organisation's head."""
 
 _WORD = r"[А-ЯЁ][а-яё]+(?:-[А-ЯЁ][а-яё]+)?"
-_LETTER = r"[А-ЯЁ]\.\s?"
-_NAME = re.compile(
+_INITIAL = r"[А-ЯЁ]\.\s?"
+_NAME_WITH_PATRONYMIC = re.compile(
     rf"(?<!\w)(?:{_WORD}\s+{_WORD}\s+{_WORD}(?:вич|вна|чна|ьич|оглы|кызы)"
-    rf"|{_WORD}\s+{_LETTER}[А-ЯЁ]\.|{_LETTER}{_LETTER}{_WORD}"
+    rf"|{_WORD}\s+{_INITIAL}[А-ЯЁ]\.|{_INITIAL}{_INITIAL}{_WORD}"
     r"|[А-ЯЁ-]{2,100}\s+[А-ЯЁ]{2,}\s+[А-ЯЁ]+(?:ВИЧ|ВНА|ЧНА))(?!\w)"
 )
-_PLAIN_NAME = re.compile(rf"{_WORD}(?:\s+{_WORD}){{1,2}}|[A-Z][a-z]+(?:\s+[A-Z][a-z.]*){{1,2}}")
-_BETWEEN = re.compile(r"[,;]\s*|(?<!\s)(?:\s*[,;\n]\s*|\s+[-–—]\s+)")
-_EDGES = " .,;:/|–—-()"
-GENERAL = re.compile("руководител|ф.?и.?о|должность|head", re.IGNORECASE)
+_CAPITALISED_WORDS = re.compile(
+    rf"{_WORD}(?:\s+{_WORD}){{1,2}}|[A-Z][a-z]+(?:\s+[A-Z][a-z.]*){{1,2}}"
+)
+_NAME_POSITION_SEPARATOR = re.compile(r"[,;]\s*|(?<!\s)(?:\s*[,;\n]\s*|\s+[-–—]\s+)")
+_PUNCTUATION = " .,;:/|–—-()"
+GENERIC_HEAD_LABEL = re.compile("руководител|ф.?и.?о|должность|head", re.IGNORECASE)
 """Labels that introduce the head of an organisation without naming a position."""
 
 
 @dataclass(frozen=True)
-class Person:
+class NameAndPosition:
     """A person's name and job title; "" if unknown."""
 
     name: str = ""
@@ -37,44 +39,62 @@ class Person:
         return bool(self.name)
 
 
-NOBODY = Person()
+NO_PERSON = NameAndPosition()
 
 
-def person_in(text: str, *, called: str) -> Person:
+def extract_person(text: str, *, label: str) -> NameAndPosition:
     """Find a name and position in the first paragraph of a text; NO_PERSON if there is no name.
 
     `label` is what preceded the text, such as «Директор». It supplies the position if none is
     written next to the name.
     """
-    first = text.partition("\n\n")[0]
-    found = _NAME.search(first) or _PLAIN_NAME.match(first)
-    if found is None:
-        return NOBODY
-    before, after = first[: found.start()], first[found.end() :].partition("\n")[0]
-    said = next((tidy(p).strip(_EDGES) for p in (before, after) if _is_position(p)), "")
-    heading = HEAD if GENERAL.match(called) else tidy(called)
-    name = tidy(found[0])
-    return Person(name.title() if name.isupper() else name, (said or heading)[:LONGEST])
+    paragraph = text.partition("\n\n")[0]
+    match = _NAME_WITH_PATRONYMIC.search(paragraph) or _CAPITALISED_WORDS.match(paragraph)
+    if match is None:
+        return NO_PERSON
+    before, after = paragraph[: match.start()], paragraph[match.end() :].partition("\n")[0]
+    position = next(
+        (
+            normalise_text(fragment).strip(_PUNCTUATION)
+            for fragment in (before, after)
+            if _looks_like_position(fragment)
+        ),
+        "",
+    )
+    default_position = (
+        DEFAULT_HEAD_POSITION if GENERIC_HEAD_LABEL.match(label) else normalise_text(label)
+    )
+    name = normalise_text(match[0])
+    return NameAndPosition(
+        name.title() if name.isupper() else name,
+        (position or default_position)[:MAX_POSITION_CHARS],
+    )
 
 
-def _is_position(text: str) -> bool:
+def _looks_like_position(text: str) -> bool:
     return bool(re.match(r"\W*[^\W\d_]{4}", text)) and not re.search(r"\d", text)
 
 
-def person(text: str) -> Person:
+def split_name_and_position(text: str) -> NameAndPosition:
     """Split «Иванова Анна Петровна, главный инженер»; the position is "" for a name alone."""
-    typed = text.strip(" ,;\n")
-    found = _NAME.search(typed)
-    if found and (rest := tidy(typed[: found.start()] + " " + typed[found.end() :]).strip(_EDGES)):
-        return Person(tidy(found[0]), rest)
-    first, *more = _BETWEEN.split(typed, maxsplit=1)
-    if not more or (" " not in first.strip() and _PLAIN_NAME.fullmatch(f"{first} {more[0]}")):
-        return Person(tidy(typed))
-    return Person(tidy(first), tidy(more[0]))
+    stripped = text.strip(" ,;\n")
+    match = _NAME_WITH_PATRONYMIC.search(stripped)
+    if match and (
+        rest := normalise_text(stripped[: match.start()] + " " + stripped[match.end() :]).strip(
+            _PUNCTUATION
+        )
+    ):
+        return NameAndPosition(normalise_text(match[0]), rest)
+    first, *more = _NAME_POSITION_SEPARATOR.split(stripped, maxsplit=1)
+    if not more or (
+        " " not in first.strip() and _CAPITALISED_WORDS.fullmatch(f"{first} {more[0]}")
+    ):
+        return NameAndPosition(normalise_text(stripped))
+    return NameAndPosition(normalise_text(first), normalise_text(more[0]))
 
 
 _PATRONYMIC = re.compile(r"\w+(?:вич|вна|чна|ьич|оглы|кызы)", re.IGNORECASE)
-_DATIVE = (
+_DATIVE_ENDINGS = (
     *(("ый", "ому"), ("ий", "ому"), ("ий", "ему"), ("ий", "ию"), ("ой", "ому"), ("й", "ю")),
     *(("ая", "ой"), ("яя", "ей"), ("а", "ой"), ("а", "е"), ("ия", "ии"), ("я", "е"), ("я", "ей")),
     *(("ь", "ю"), ("ь", "и"), ("ел", "лу"), ("ец", "цу"), ("ок", "ку"), ("ек", "ку")),
@@ -82,7 +102,7 @@ _DATIVE = (
 """(nominative, dative) endings of Russian names, as in Иванова, Ивановой."""
 
 
-def initials(name: str) -> str:
+def surname_with_initials(name: str) -> str:
     """Abbreviate a full name to «Иванов И. И.».
 
     A name without a patronymic is returned unchanged, because the surname cannot be identified.
@@ -95,28 +115,32 @@ def initials(name: str) -> str:
     return name
 
 
-def is_meant(written: str, name: str) -> bool:
+def matches_name(mention: str, full_name: str) -> bool:
     """Return whether a mention such as «Иванову И. И.» or «Анне Ивановой» fits a full name.
 
     Each word must match a different word of the name exactly, in the dative case or as an initial.
     Initials alone are not enough.
     """
-    words = _words(written)
-    left = _words(name)
+    words = _name_words(mention)
+    unmatched = _name_words(full_name)
     for word in sorted(words, key=len, reverse=True):
-        found = next((one for one in left if _is_same(word, one)), None)
-        if found is None:
+        match = next((candidate for candidate in unmatched if _matches_word(word, candidate)), None)
+        if match is None:
             return False
-        left.remove(found)
+        unmatched.remove(match)
     return any(len(word) > 1 for word in words)
 
 
-def _words(name: str) -> list[str]:
+def _name_words(name: str) -> list[str]:
     return re.findall(r"[\w-]+", name.casefold().replace("ё", "е"))
 
 
-def _is_same(written: str, word: str) -> bool:
-    if len(written) == 1:
-        return word.startswith(written)
-    datives = {word.removesuffix(end) + given for end, given in _DATIVE if word.endswith(end)}
-    return written in {word, f"{word}у", *datives}
+def _matches_word(mention: str, word: str) -> bool:
+    if len(mention) == 1:
+        return word.startswith(mention)
+    datives = {
+        word.removesuffix(ending) + dative_ending
+        for ending, dative_ending in _DATIVE_ENDINGS
+        if word.endswith(ending)
+    }
+    return mention in {word, f"{word}у", *datives}

@@ -10,7 +10,7 @@ _DATE = re.compile(
     r"|[«\"]?[0-9]{1,2}[»\"]?\s+[а-яa-z]{3,}\.?\s+[0-9]{4}",
     re.IGNORECASE,
 )
-_AROUND = re.compile(
+_TEXT_AROUND_NUMBER = re.compile(
     r"^\W*(?:доверенность|power of attorney)?\W*(?:№|no\.?|n)?\s*"
     r"|(?:(?<![\s,;:(])[\s,;:(]++)?(?:от|of|dated)[\s,;:(]*+$"
     r"|(?<![\s,;:(])[\s,;:(]++$",
@@ -19,17 +19,19 @@ _AROUND = re.compile(
 
 
 @dataclass(frozen=True)
-class Power:
+class PowerOfAttorneyParts:
     """The number and dates as typed, not validated; "" for a missing part."""
 
     number: str
-    issued: str
-    until: str
+    issued_on: str
+    valid_until: str
 
 
-def power_of_attorney(text: str) -> Power:
+def split_power_of_attorney(text: str) -> PowerOfAttorneyParts:
     """Split a line into number, issue date and expiry date; without dates it is all the number."""
-    found = list(_DATE.finditer(text))
-    before = text[: found[0].start()] if found else text
-    issued, until = [*(match[0] for match in found), "", ""][:2]
-    return Power(_AROUND.sub("", before).strip(), issued, until)
+    dates = list(_DATE.finditer(text))
+    number_text = text[: dates[0].start()] if dates else text
+    issued_on, valid_until = [*(match[0] for match in dates), "", ""][:2]
+    return PowerOfAttorneyParts(
+        _TEXT_AROUND_NUMBER.sub("", number_text).strip(), issued_on, valid_until
+    )

@@ -12,26 +12,41 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from bot.refusal import Refusal
-from bot.ui.parsing.contacts import email, phone
-from bot.ui.parsing.identifiers import is_inn, is_kpp, is_ogrn, plain_digits
-from bot.ui.parsing.legal_forms import ABBREVIATIONS, full_name, legal_form, short_name
-from bot.ui.parsing.person_names import GENERAL, HEAD, NOBODY, Person, person_in
-from bot.ui.parsing.requisite_labels import Heading, Part, parts_of
-from bot.ui.parsing.text import LONGEST_MESSAGE, tidy
-from bot.ui.parsing.vcard import headed, is_card, owner
+from bot.ui.parsing.contacts import parse_email, parse_phone
+from bot.ui.parsing.identifiers import is_valid_inn, is_valid_kpp, is_valid_ogrn, to_ascii_digits
+from bot.ui.parsing.legal_forms import (
+    ABBREVIATIONS_PATTERN,
+    abbreviate_legal_form,
+    detect_legal_form,
+    expand_legal_form,
+)
+from bot.ui.parsing.person_names import (
+    DEFAULT_HEAD_POSITION,
+    GENERIC_HEAD_LABEL,
+    NO_PERSON,
+    NameAndPosition,
+    extract_person,
+)
+from bot.ui.parsing.requisite_labels import LabelledSection, RequisiteLabel, split_into_sections
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text
+from bot.ui.parsing.vcard import is_vcard, vcard_name_and_position, vcard_to_labelled_text
 
-LONGEST_NAME, LONGEST_SHORT_NAME, LONGEST_ADDRESS = 300, 100, 300
+MAX_FULL_NAME_CHARS, MAX_SHORT_NAME_CHARS, MAX_ADDRESS_CHARS = 300, 100, 300
 
 _NUMBER = re.compile(r"(?<![\w.+])[0-9]+(?:[  \u2009][0-9]+)*(?!\w)")
 _KPP = re.compile(r"(?<!\w)[0-9]{4}[0-9A-Z]{2}[0-9]{3}(?!\w)")
-_ADDRESS_OF_MAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
+_EMAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
 _PHONE = re.compile(
     r"(?:\+?[78][\s(-]{0,3})?\(?[0-9]{3,5}\)?[\s-]{0,2}[0-9][0-9\s-]{4,9}[0-9](?:\s*,?\s*доб\.?\s*[0-9]{1,5})?"
 )
 _QUOTED = r"[«\"“„'][^\n\t;]{2,120}?[»\"”“'](?:[»\"”“'])?"
-_NAMED = re.compile(rf"(?<!\w)(?:{ABBREVIATIONS})(?!\w)[^\n\t;,«\"“„']{{0,60}}{_QUOTED}")
-_POSTCODE = re.compile(r"(?<![0-9])[1-6][0-9]{5},? [^\n\t;]{0,300}[^\W\d_]{3}[^\n\t;]*")
-_OPENING, _CLOSING = re.compile(r"(?:(?<=[ («])|^)\"(?=\w)"), re.compile(r"(?<=\S)\"")
+_ORGANISATION_NAME = re.compile(
+    rf"(?<!\w)(?:{ABBREVIATIONS_PATTERN})(?!\w)[^\n\t;,«\"“„']{{0,60}}{_QUOTED}"
+)
+_ADDRESS_WITH_POSTCODE = re.compile(
+    r"(?<![0-9])[1-6][0-9]{5},? [^\n\t;]{0,300}[^\W\d_]{3}[^\n\t;]*"
+)
+_OPENING_QUOTE, _CLOSING_QUOTE = re.compile(r"(?:(?<=[ («])|^)\"(?=\w)"), re.compile(r"(?<=\S)\"")
 
 
 @dataclass(frozen=True)
@@ -49,164 +64,250 @@ class Requisites:
     short_name: str = ""
     legal_form: str = ""
     address: str = ""
-    person: Person = NOBODY
+    person: NameAndPosition = NO_PERSON
     """The head of the organisation, or the owner of the vCard."""
     phone: str = ""
     email: str = ""
 
     @property
-    def has_words(self) -> bool:
+    def has_name_or_address(self) -> bool:
         """Whether a name, an address or a person was found, which the user should confirm."""
         return bool(self.full_name or self.address or self.person.name)
 
     @property
-    def has_numbers(self) -> bool:
+    def has_ogrn_or_kpp(self) -> bool:
         return bool(self.ogrn or self.kpp)
 
 
-def read(text: str, *, inn: str = "") -> Requisites:
+def extract_requisites(text: str, *, inn: str = "") -> Requisites:
     """Extract organisation details from pasted text or a vCard, leaving missing ones empty.
 
     Pass `inn` if the organisation's taxpayer number is already known.
     """
-    if is_card(text):
-        name, position = owner(text)
-        fields = headed(text)[:LONGEST_MESSAGE]
-        return replace(read(fields, inn=inn), person=Person(tidy(name), tidy(position)))
-    parts = parts_of(plain_digits(text))
-    inns = (inn,) if inn else _own_inns(parts)
-    known = inns[0] if len(inns) == 1 else ""
-    full, short = _names(parts)
-    own = [part for part in parts if not part.is_of_bank]
+    if is_vcard(text):
+        name, position = vcard_name_and_position(text)
+        fields = vcard_to_labelled_text(text)[:MAX_MESSAGE_UTF16_UNITS]
+        return replace(
+            extract_requisites(fields, inn=inn),
+            person=NameAndPosition(normalise_text(name), normalise_text(position)),
+        )
+    sections = split_into_sections(to_ascii_digits(text))
+    inns = (inn,) if inn else _find_inns(sections)
+    own_inn = inns[0] if len(inns) == 1 else ""
+    full, short = _find_names(sections)
+    non_bank = [section for section in sections if not section.is_bank_detail]
     return Requisites(
         inns=inns,
-        ogrn=next((n for part in own for n in _numbers(part.text) if is_ogrn(n)), ""),
-        kpp=_kpp(parts, known),
+        ogrn=next(
+            (
+                number
+                for section in non_bank
+                for number in _find_numbers(section.text)
+                if is_valid_ogrn(number)
+            ),
+            "",
+        ),
+        kpp=_find_kpp(sections, own_inn),
         full_name=full,
         short_name=short,
-        legal_form=legal_form(full) or legal_form(short),
-        address=_address(own),
-        person=_head(own, full),
-        phone=_phone(parts),
-        email=_email(own),
+        legal_form=detect_legal_form(full) or detect_legal_form(short),
+        address=_find_address(non_bank),
+        person=_find_head(non_bank, full),
+        phone=_find_phone(sections),
+        email=_find_email(non_bank),
     )
 
 
-def _numbers(text: str) -> list[str]:
+def _find_numbers(text: str) -> list[str]:
     """Return the digit groups of a text; space-separated groups are also returned joined."""
-    found = []
+    numbers = []
     for run in _NUMBER.findall(text):
         joined = re.sub(r"\s", "", run)
-        found += [joined] if " " not in run else [*run.split(), joined]
-    return found
+        numbers += [joined] if " " not in run else [*run.split(), joined]
+    return numbers
 
 
-def _own_inns(parts: Sequence[Part]) -> tuple[str, ...]:
+def _find_inns(sections: Sequence[LabelledSection]) -> tuple[str, ...]:
     """Return the candidate INNs; those among the bank details only if there is no other."""
-    labelled = [part for part in parts if part.heading in {Heading.INN, Heading.INN_KPP}]
-    places = labelled or [part for part in parts if part.heading in _WITHOUT_HEADING]
-    found = [(n, part.is_of_bank) for part in places for n in _numbers(part.text) if is_inn(n)]
-    own = dict.fromkeys(n for n, is_of_bank in found if not is_of_bank)
-    return tuple(own or dict.fromkeys(n for n, _ in found))
+    labelled = [
+        section
+        for section in sections
+        if section.label in {RequisiteLabel.INN, RequisiteLabel.INN_KPP}
+    ]
+    searched = labelled or [
+        section for section in sections if section.label in _INN_FALLBACK_LABELS
+    ]
+    candidates = [
+        (number, section.is_bank_detail)
+        for section in searched
+        for number in _find_numbers(section.text)
+        if is_valid_inn(number)
+    ]
+    non_bank = dict.fromkeys(number for number, is_bank_detail in candidates if not is_bank_detail)
+    return tuple(non_bank or dict.fromkeys(number for number, _ in candidates))
 
 
-_WITHOUT_HEADING = frozenset(
-    {Heading.NONE, Heading.FULL_NAME, Heading.SHORT_NAME, Heading.ADDRESS, Heading.OGRN}
+_INN_FALLBACK_LABELS = frozenset(
+    {
+        RequisiteLabel.NONE,
+        RequisiteLabel.FULL_NAME,
+        RequisiteLabel.SHORT_NAME,
+        RequisiteLabel.ADDRESS,
+        RequisiteLabel.OGRN,
+    }
 )
 
 
-def _kpp(parts: Sequence[Part], inn: str) -> str:
+def _find_kpp(sections: Sequence[LabelledSection], inn: str) -> str:
     """Return the first valid KPP, searching from the INN's section; entrepreneurs have none."""
     if len(inn) not in {0, 10}:
         return ""
-    after = next((n for n, part in enumerate(parts) if inn and inn in _numbers(part.text)), 0)
-    named = [
-        part
-        for part in (*parts[after:], *parts[:after])
-        if part.heading in {Heading.KPP, Heading.INN_KPP} or part is parts[after]
+    inn_index = next(
+        (
+            number
+            for number, section in enumerate(sections)
+            if inn and inn in _find_numbers(section.text)
+        ),
+        0,
+    )
+    searched = [
+        section
+        for section in (*sections[inn_index:], *sections[:inn_index])
+        if section.label in {RequisiteLabel.KPP, RequisiteLabel.INN_KPP}
+        or section is sections[inn_index]
     ]
-    own = [part for part in named if not part.is_of_bank] or named
-    found = (n for part in own for n in _KPP.findall(part.text) if is_kpp(n) and n not in inn)
-    return next(found, "")
+    non_bank = [section for section in searched if not section.is_bank_detail] or searched
+    candidates = (
+        number
+        for section in non_bank
+        for number in _KPP.findall(section.text)
+        if is_valid_kpp(number) and number not in inn
+    )
+    return next(candidates, "")
 
 
-def _names(parts: Sequence[Part]) -> tuple[str, str]:
+def _find_names(sections: Sequence[LabelledSection]) -> tuple[str, str]:
     """Return (full name, short name), deriving a missing one from the other."""
-    full = _first(parts, Heading.FULL_NAME, limit=LONGEST_NAME)
-    short = _first(parts, Heading.SHORT_NAME, limit=LONGEST_NAME)
-    first, *others = [name for name in (full, short) if name] or _mentioned(parts) or [""]
-    full = full or full_name(first)
-    short = short or short_name(others[0] if others else first)
+    full = _first_value(sections, RequisiteLabel.FULL_NAME, limit=MAX_FULL_NAME_CHARS)
+    short = _first_value(sections, RequisiteLabel.SHORT_NAME, limit=MAX_FULL_NAME_CHARS)
+    first, *others = (
+        [name for name in (full, short) if name] or _find_unlabelled_names(sections) or [""]
+    )
+    full = full or expand_legal_form(first)
+    short = short or abbreviate_legal_form(others[0] if others else first)
     if full and full == short:
-        full, short = full_name(first), short_name(first)
-    return full, short if len(short) <= LONGEST_SHORT_NAME else ""
+        full, short = expand_legal_form(first), abbreviate_legal_form(first)
+    return full, short if len(short) <= MAX_SHORT_NAME_CHARS else ""
 
 
-def _first(parts: Sequence[Part], heading: Heading, *, limit: int) -> str:
-    own = (part.text for part in parts if part.heading is heading and not part.is_of_bank)
-    named = (_neat(text) for text in own)
-    return next((n for n in named if sum(map(str.isalpha, n)) > 1 and len(n) <= limit), "")
+def _first_value(sections: Sequence[LabelledSection], label: RequisiteLabel, *, limit: int) -> str:
+    texts = (
+        section.text
+        for section in sections
+        if section.label is label and not section.is_bank_detail
+    )
+    values = (_clean_value(text) for text in texts)
+    return next(
+        (value for value in values if sum(map(str.isalpha, value)) > 1 and len(value) <= limit), ""
+    )
 
 
-def _mentioned(parts: Sequence[Part]) -> list[str]:
+def _find_unlabelled_names(sections: Sequence[LabelledSection]) -> list[str]:
     """Return the first name before any label, and a second one of the same legal form."""
-    texts = (part.text for part in parts if part.heading is Heading.NONE and not part.is_of_bank)
-    named = [name for text in texts for line in text.splitlines() if (name := _named(_neat(line)))]
-    return [name for name in named if legal_form(name) == legal_form(named[0])][:2]
+    texts = (
+        section.text
+        for section in sections
+        if section.label is RequisiteLabel.NONE and not section.is_bank_detail
+    )
+    names = [
+        name
+        for text in texts
+        for line in text.splitlines()
+        if (name := _find_name_in_line(_clean_value(line)))
+    ]
+    return [name for name in names if detect_legal_form(name) == detect_legal_form(names[0])][:2]
 
 
-def _named(line: str) -> str:
-    if found := _NAMED.search(line):
-        return found[0]
-    return line.partition(", ")[0] if legal_form(line) and len(line) <= LONGEST_NAME else ""
+def _find_name_in_line(line: str) -> str:
+    if match := _ORGANISATION_NAME.search(line):
+        return match[0]
+    return (
+        line.partition(", ")[0]
+        if detect_legal_form(line) and len(line) <= MAX_FULL_NAME_CHARS
+        else ""
+    )
 
 
-def _neat(text: str) -> str:
+def _clean_value(text: str) -> str:
     """Join lines and normalise quotes: ООО "Ромашка" becomes ООО «Ромашка»."""
-    joined = tidy(text).partition(", в лице ")[0].strip(" ,;:|/–—-")
-    quoted = _CLOSING.sub("»", _OPENING.sub("«", joined))
+    joined = normalise_text(text).partition(", в лице ")[0].strip(" ,;:|/–—-")
+    quoted = _CLOSING_QUOTE.sub("»", _OPENING_QUOTE.sub("«", joined))
     return re.sub(r"(?<=[\w»)]{2})\.$", "", quoted)
 
 
-def _address(parts: Sequence[Part]) -> str:
+def _find_address(sections: Sequence[LabelledSection]) -> str:
     """Return the registered address, falling back to any other."""
-    for heading in (Heading.LEGAL_ADDRESS, Heading.ADDRESS, Heading.OTHER_ADDRESS):
-        if found := _first(parts, heading, limit=LONGEST_ADDRESS):
-            return found
-    places = (_POSTCODE.search(part.text) for part in parts)
-    return next((_neat(place[0])[:LONGEST_ADDRESS] for place in places if place), "")
+    for label in (
+        RequisiteLabel.LEGAL_ADDRESS,
+        RequisiteLabel.ADDRESS,
+        RequisiteLabel.OTHER_ADDRESS,
+    ):
+        if address := _first_value(sections, label, limit=MAX_ADDRESS_CHARS):
+            return address
+    matches = (_ADDRESS_WITH_POSTCODE.search(section.text) for section in sections)
+    return next((_clean_value(match[0])[:MAX_ADDRESS_CHARS] for match in matches if match), "")
 
 
-def _head(parts: Sequence[Part], name: str) -> Person:
-    if legal_form(name) == "ip":
-        return person_in(name.split(" ", 2)[-1], called="")
-    for part in parts:
-        if part.heading is Heading.HEAD and (found := person_in(part.text, called=part.called)):
-            return found if found.position != HEAD else replace(found, position=_post(parts))
-    return NOBODY
+def _find_head(sections: Sequence[LabelledSection], organisation_name: str) -> NameAndPosition:
+    if detect_legal_form(organisation_name) == "ip":
+        return extract_person(organisation_name.split(" ", 2)[-1], label="")
+    for section in sections:
+        if section.label is RequisiteLabel.HEAD and (
+            head := extract_person(section.text, label=section.label_text)
+        ):
+            return (
+                head
+                if head.position != DEFAULT_HEAD_POSITION
+                else replace(head, position=_find_head_position(sections))
+            )
+    return NO_PERSON
 
 
-def _post(parts: Sequence[Part]) -> str:
+def _find_head_position(sections: Sequence[LabelledSection]) -> str:
     """Return the position given in a separate section, or the default one."""
-    alone = (p for p in parts if p.heading is Heading.HEAD and not person_in(p.text, called=""))
-    posts = (p.text.partition("\n")[0] if GENERAL.match(p.called) else p.called for p in alone)
-    return next(filter(None, map(tidy, posts)), HEAD)
+    without_name = (
+        section
+        for section in sections
+        if section.label is RequisiteLabel.HEAD and not extract_person(section.text, label="")
+    )
+    positions = (
+        section.text.partition("\n")[0]
+        if GENERIC_HEAD_LABEL.match(section.label_text)
+        else section.label_text
+        for section in without_name
+    )
+    return next(filter(None, map(normalise_text, positions)), DEFAULT_HEAD_POSITION)
 
 
-def _phone(parts: Sequence[Part]) -> str:
-    texts = (part.text for part in parts if part.heading is Heading.PHONE)
-    found = [n for text in texts for n in _PHONE.findall(text)]
-    plain = [n for part in parts for n in _PHONE.findall(part.text) if n.startswith("+7")]
-    return next(_readable(phone, [*found, *plain]), "")
+def _find_phone(sections: Sequence[LabelledSection]) -> str:
+    texts = (section.text for section in sections if section.label is RequisiteLabel.PHONE)
+    labelled = [number for text in texts for number in _PHONE.findall(text)]
+    international = [
+        number
+        for section in sections
+        for number in _PHONE.findall(section.text)
+        if number.startswith("+7")
+    ]
+    return next(_parse_valid(parse_phone, [*labelled, *international]), "")
 
 
-def _readable(parse: Callable[[str], str], texts: Iterable[str]) -> Iterator[str]:
+def _parse_valid(parse: Callable[[str], str], texts: Iterable[str]) -> Iterator[str]:
     """Yield the parsed texts, skipping those that the parser refuses."""
     for text in texts:
         with suppress(Refusal):
             yield parse(text)
 
 
-def _email(parts: Sequence[Part]) -> str:
-    found = (address for part in parts for address in _ADDRESS_OF_MAIL.findall(part.text))
-    return next(_readable(email, found), "")
+def _find_email(sections: Sequence[LabelledSection]) -> str:
+    candidates = (address for section in sections for address in _EMAIL.findall(section.text))
+    return next(_parse_valid(parse_email, candidates), "")

@@ -7,17 +7,17 @@ import json
 import re
 from dataclasses import asdict, dataclass
 
-from bot.ui.parsing.text import tidy
+from bot.ui.parsing.text import normalise_text
 
 _TAG = re.compile(r"<(/?)([a-zA-Z][a-zA-Z0-9-]*)((?:\s+[a-zA-Z-]+(?:=\"[^\"]*\")?)*)\s*/?>")
 _LINK = re.compile(r'<a href="([^"]*)">(.*?)</a>', re.DOTALL)
-_TURNS = re.compile("[\u202a-\u202e\u2066-\u2069]")
+_BIDI_CONTROLS = re.compile("[\u202a-\u202e\u2066-\u2069]")
 """Characters that change the direction of text and can disguise it."""
 
 _ATTRIBUTE = re.compile(r"([a-zA-Z-]+)(?:=\"([^\"]*)\")?")
-_PLAIN_TAGS = frozenset({"b", "i", "u", "s", "code", "pre", "blockquote"})
-_SAME = {"strong": "b", "em": "i", "ins": "u", "del": "s", "strike": "s"}
-_SCHEMES = ("http://", "https://", "tg://user?id=", "mailto:", "tel:")
+_ALLOWED_TAGS = frozenset({"b", "i", "u", "s", "code", "pre", "blockquote"})
+_TAG_ALIASES = {"strong": "b", "em": "i", "ins": "u", "del": "s", "strike": "s"}
+_ALLOWED_URL_PREFIXES = ("http://", "https://", "tg://user?id=", "mailto:", "tel:")
 
 
 @dataclass(frozen=True)
@@ -33,11 +33,11 @@ class RichText:
         """The individual attachment references."""
         return tuple(self.file.split())
 
-    def kept(self) -> str:
+    def to_json(self) -> str:
         return json.dumps(asdict(self), ensure_ascii=False)
 
     @classmethod
-    def from_kept(cls, text: str) -> RichText:
+    def from_json(cls, text: str) -> RichText:
         """Parse the output of `to_json`; raise ValueError unless it is an object of strings."""
         fields = json.loads(text)
         if not isinstance(fields, dict) or not all(isinstance(v, str) for v in fields.values()):
@@ -45,74 +45,74 @@ class RichText:
         return cls(fields.get("html", ""), fields.get("file", ""))
 
 
-def safe(markup: str) -> str:
+def sanitise_html(markup: str) -> str:
     """Return well-nested HTML with only the tags and link schemes allowed in Telegram messages.
 
     Other tags are removed but their text stays. Bidirectional control characters are dropped.
     Sanitising twice changes nothing.
     """
-    found: list[str] = []
-    opened: list[tuple[str, str]] = []
+    output: list[str] = []
+    open_tags: list[tuple[str, str]] = []
     end = 0
     for tag in _TAG.finditer(markup):
-        found.append(_escaped(markup[end : tag.start()]))
+        output.append(_escape_text(markup[end : tag.start()]))
         end = tag.end()
         if not tag[1]:
-            opened.append((tag[2].lower(), _opening(tag[2].lower(), tag[3])))
-            found.append(opened[-1][1])
-        elif tag[2].lower() in {name for name, _ in opened}:
-            found += _closed(opened, tag[2].lower())
-    found.append(_escaped(markup[end:]))
-    return "".join([*found, *_closed(opened, "")])
+            open_tags.append((tag[2].lower(), _sanitise_opening_tag(tag[2].lower(), tag[3])))
+            output.append(open_tags[-1][1])
+        elif tag[2].lower() in {name for name, _ in open_tags}:
+            output += _close_tags(open_tags, tag[2].lower())
+    output.append(_escape_text(markup[end:]))
+    return "".join([*output, *_close_tags(open_tags, "")])
 
 
-def words(markup: str) -> str:
+def strip_html(markup: str) -> str:
     """Remove all tags and unescape entities."""
     return html.unescape(_TAG.sub("", markup))
 
 
-def for_a_letter(markup: str) -> str:
+def html_to_text_with_urls(markup: str) -> str:
     """Convert HTML to plain text, writing each link as "label (URL)"."""
-    return words(_LINK.sub(_with_address, markup))
+    return strip_html(_LINK.sub(_link_as_text, markup))
 
 
-def _with_address(link: re.Match[str]) -> str:
-    address, said = link[1], link[2]
-    return said if words(said) == html.unescape(address) else f"{said} ({address})"
+def _link_as_text(link: re.Match[str]) -> str:
+    url, label = link[1], link[2]
+    return label if strip_html(label) == html.unescape(url) else f"{label} ({url})"
 
 
-def length(markup: str) -> int:
+def html_text_length(markup: str) -> int:
     """Return the length without tags in UTF-16 units, as Telegram counts; 0 if all is invisible."""
-    said = words(markup).strip() if tidy(words(markup)) else ""
-    return len(said.encode("utf-16-le")) // 2
+    text = strip_html(markup).strip() if normalise_text(strip_html(markup)) else ""
+    return len(text.encode("utf-16-le")) // 2
 
 
-def _escaped(text: str) -> str:
-    return html.escape(_TURNS.sub("", html.unescape(text)), quote=False)
+def _escape_text(text: str) -> str:
+    return html.escape(_BIDI_CONTROLS.sub("", html.unescape(text)), quote=False)
 
 
-def _closed(opened: list[tuple[str, str]], until: str) -> list[str]:
+def _close_tags(open_tags: list[tuple[str, str]], until: str) -> list[str]:
     """Pop open tags up to and including `until` (all for "") and return their closing tags."""
-    found = []
-    while opened:
-        name, opening = opened.pop()
-        found.append(f"</{opening.strip('<>').partition(' ')[0]}>" if opening else "")
+    output = []
+    while open_tags:
+        name, opening = open_tags.pop()
+        output.append(f"</{opening.strip('<>').partition(' ')[0]}>" if opening else "")
         if name == until:
             break
-    return found
+    return output
 
 
-def _opening(tag: str, attributes: str) -> str:
+def _sanitise_opening_tag(tag: str, attributes: str) -> str:
     """Return the tag in Telegram's form, or "" if it is not allowed."""
-    given = {name.lower(): html.unescape(value) for name, value in _ATTRIBUTE.findall(attributes)}
-    tag = _SAME.get(tag, tag)
-    if tag == "a" and given.get("href", "").lower().startswith(_SCHEMES):
-        return f'<a href="{html.escape(given["href"])}">'
-    if tag == "tg-spoiler" or (tag == "span" and given.get("class") == "tg-spoiler"):
+    values = {name.lower(): html.unescape(value) for name, value in _ATTRIBUTE.findall(attributes)}
+    tag = _TAG_ALIASES.get(tag, tag)
+    if tag == "a" and values.get("href", "").lower().startswith(_ALLOWED_URL_PREFIXES):
+        return f'<a href="{html.escape(values["href"])}">'
+    if tag == "tg-spoiler" or (tag == "span" and values.get("class") == "tg-spoiler"):
         return "<tg-spoiler>"
-    if tag == "blockquote" and "expandable" in given:
+    if tag == "blockquote" and "expandable" in values:
         return "<blockquote expandable>"
-    if tag == "code" and given.get("class"):
-        language = given["class"].removeprefix("language-")
+    if tag == "code" and values.get("class"):
+        language = values["class"].removeprefix("language-")
         return f'<code class="language-{html.escape(language)}">'
-    return f"<{tag}>" if tag in _PLAIN_TAGS else ""
+    return f"<{tag}>" if tag in _ALLOWED_TAGS else ""

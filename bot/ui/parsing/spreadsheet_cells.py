@@ -8,26 +8,26 @@ from collections.abc import Callable, Sequence
 from stdnum.ru import inn as checksum
 
 from bot.refusal import Refusal
-from bot.ui.parsing.text import tidy
+from bot.ui.parsing.text import normalise_text
 
-_ROUNDED = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
-_SEVERAL = re.compile(r"[,;/\n]|\s{2,}")
+_SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
+_VALUE_SEPARATOR = re.compile(r"[,;/\n]|\s{2,}")
 _INN_LENGTHS = (10, 12)
 _INN_AND_KPP = re.compile(r"\s*([0-9]{9,10})\s*[/\\,;]\s*([0-9A-Z]{8,9})\s*")
 
 
-def heading_words(cell: str) -> str:
+def normalise_heading(cell: str) -> str:
     """Reduce a column heading to lower-case words: «E-mail (рабочий)*» gives "e mail рабочий"."""
-    text = tidy(cell).casefold().replace("ё", "е")
+    text = normalise_text(cell).casefold().replace("ё", "е")
     return " ".join("".join(c if c.isalnum() else " " for c in text).split())
 
 
-def is_rounded(cell: str) -> bool:
+def is_scientific_notation(cell: str) -> bool:
     """Return whether Excel has turned a long number into "1,1655E+12", losing digits."""
-    return _ROUNDED.fullmatch(tidy(cell)) is not None
+    return _SCIENTIFIC_NOTATION.fullmatch(normalise_text(cell)) is not None
 
 
-def padded(cell: str, lengths: Sequence[int]) -> str:
+def restore_leading_zero(cell: str, lengths: Sequence[int]) -> str:
     """Prepend the zero that Excel dropped if the number is one digit short of any of `lengths`.
 
     A result with the length of an INN must pass its checksum. Other cells are returned unchanged.
@@ -35,24 +35,24 @@ def padded(cell: str, lengths: Sequence[int]) -> str:
     number = "".join(cell.split())
     if not number.isdecimal() or len(number) + 1 not in lengths:
         return cell
-    whole = f"0{number}"
-    return whole if len(whole) not in _INN_LENGTHS or checksum.is_valid(whole) else cell
+    restored = f"0{number}"
+    return restored if len(restored) not in _INN_LENGTHS or checksum.is_valid(restored) else cell
 
 
-def split_inn(cell: str) -> tuple[str, str]:
+def split_inn_and_kpp(cell: str) -> tuple[str, str]:
     """Split a cell such as "5499000018/549901001" into (INN, KPP); otherwise return (cell, "")."""
-    both = _INN_AND_KPP.fullmatch(cell)
-    return (both[1], both[2]) if both else (cell, "")
+    match = _INN_AND_KPP.fullmatch(cell)
+    return (match[1], match[2]) if match else (cell, "")
 
 
-def first_of_several(cell: str, parse: Callable[[str], str]) -> str:
+def parse_first_valid(cell: str, parse: Callable[[str], str]) -> str:
     """Return the first value that `parse` accepts from a cell that may list several.
 
     Raises:
         Refusal: That of the first value, if none is valid.
     """
     refusals = []
-    for part in filter(str.strip, _SEVERAL.split(cell)):
+    for part in filter(str.strip, _VALUE_SEPARATOR.split(cell)):
         try:
             return parse(part)
         except Refusal as refusal:

@@ -13,7 +13,7 @@ from vobject.base import ContentLine
 logging.getLogger("vobject.base").disabled = True
 
 _BEGIN = re.compile("BEGIN:VCARD", re.IGNORECASE)
-_HEADINGS = {
+_LABELS = {
     "ORG": "Организация",
     "TEL": "Телефон",
     "EMAIL": "E-mail",
@@ -22,37 +22,37 @@ _HEADINGS = {
 }
 
 
-def is_card(text: str) -> bool:
+def is_vcard(text: str) -> bool:
     """Return whether "BEGIN:VCARD" occurs in the first 200 characters."""
     return _BEGIN.search(text[:200]) is not None
 
 
-def headed(card: str) -> str:
+def vcard_to_labelled_text(vcard: str) -> str:
     """Return a vCard's notes, then organisation and contacts as «Телефон: …» lines.
 
     The result is input for `extract_requisites`; it is "" for a malformed vCard.
     """
-    fields = list(_fields(card))
-    said = [f"{_HEADINGS[name]}: {value}" for name, value in fields if _HEADINGS.get(name)]
+    fields = list(_read_properties(vcard))
+    lines = [f"{_LABELS[name]}: {value}" for name, value in fields if _LABELS.get(name)]
     notes = [value for name, value in fields if name == "NOTE" or name.startswith("X-")]
-    return "\n".join([*notes, *said])
+    return "\n".join([*notes, *lines])
 
 
-def owner(card: str) -> tuple[str, str]:
+def vcard_name_and_position(vcard: str) -> tuple[str, str]:
     """Return the (full name, job title) on a vCard; "" for a missing one."""
-    fields = dict(reversed(list(_fields(card))))
+    fields = dict(reversed(list(_read_properties(vcard))))
     return fields.get("FN") or fields.get("N", ""), fields.get("TITLE", "")
 
 
-def _fields(card: str) -> Iterator[tuple[str, str]]:
+def _read_properties(vcard: str) -> Iterator[tuple[str, str]]:
     """Yield the name and text of each non-empty property of the first card."""
     # A pasted card may follow other text or lack its last line.
-    body = _BEGIN.split(card)[1].strip()
+    body = _BEGIN.split(vcard)[1].strip()
     try:
         parsed = vobject.readOne(
             f"BEGIN:VCARD\n{body}\nEND:VCARD", allowQP=True, ignoreUnreadable=True
         )
-        fields = [(line.name, _value(line)) for line in parsed.lines()]
+        fields = [(line.name, _property_text(line)) for line in parsed.lines()]
     except Exception:  # noqa: BLE001 - on malformed input vobject raises built-in errors of any type
         return
     for name, text in fields:
@@ -61,7 +61,7 @@ def _fields(card: str) -> Iterator[tuple[str, str]]:
             yield name, text.encode(errors="replace").decode()
 
 
-def _value(line: ContentLine) -> str:
+def _property_text(line: ContentLine) -> str:
     value = line.value
     if line.name == "ADR":
         return _join(", ", [value.code, value.country, value.region, value.city, value.street])

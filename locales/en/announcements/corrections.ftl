@@ -25,7 +25,7 @@ corrections-new-message = <b>Correction to announcement No. { $number }</b>
 corrections-at = The text was corrected on { $at }.
 corrections-count-edited = Corrected in place: { $copies }.
 corrections-count-separate = Received the correction as a new message: { $copies }.
-corrections-count-kept = Could not be corrected, still have the earlier text: { $copies }.
+corrections-count-unchanged = Could not be corrected, still have the earlier text: { $copies }.
 corrections-count-waiting = Still being corrected: { $copies }.
 
 corrections-withdrawn = The announcement has been withdrawn: there is nothing to correct. Write a new one.
@@ -52,7 +52,7 @@ withdrawals-at = Withdrawn on { $at }. Nobody else will receive it; those who al
 withdrawals-count-deleted = Deleted from chats: { $copies }.
 withdrawals-count-replaced = Replaced by a note: { $copies }.
 withdrawals-count-waiting = Still being deleted: { $copies }.
-withdrawals-count-kept = Could be neither deleted nor replaced: { $copies }.
+withdrawals-count-unchanged = Could be neither deleted nor replaced: { $copies }.
 
 withdrawals-withdraw = Withdraw
 withdrawals-already-withdrawn = The announcement has already been withdrawn. This is how things stand now.

@@ -4,9 +4,9 @@ reports-finished = <b>Sending of announcement No. { $number } has ended.</b>
 reports-by-organisation = By organisation
 reports-heading = <b>Announcement No. { $number }: who has received it</b>
     The figures are people in each organisation. Anyone who acts for two organisations is counted in both.
-reports-counts = { $name }: delivered to { $sent } of { $people }{ $letters ->
+reports-counts = { $name }: delivered to { $sent } of { $people }{ $emails ->
         [0] {""}
-       *[other] , of these by e-mail: { $letters }
+       *[other] , of these by e-mail: { $emails }
     }{ $waiting ->
         [0] {""}
        *[other] , being sent: { $waiting }
@@ -28,7 +28,7 @@ reports-counts = { $name }: delivered to { $sent } of { $people }{ $letters ->
     }{ $acknowledged ->
         [0] {""}
        *[other] , acknowledged: { $acknowledged }
-    }{ $told }
+    }{ $notified }
 reports-noted = {""}, noted by an organiser: { $source }
 
 reports-whom = Whom to phone

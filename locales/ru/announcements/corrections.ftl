@@ -25,7 +25,7 @@ corrections-new-message = <b>Исправление к объявлению № 
 corrections-at = Текст исправлен: { $at }.
 corrections-count-edited = Исправлено на месте: { $copies }.
 corrections-count-separate = Исправление пришло новым сообщением: { $copies }.
-corrections-count-kept = Не удалось исправить, остался прежний текст: { $copies }.
+corrections-count-unchanged = Не удалось исправить, остался прежний текст: { $copies }.
 corrections-count-waiting = Ещё исправляется: { $copies }.
 
 corrections-withdrawn = Объявление отозвано, исправлять нечего. Напишите новое.
@@ -52,7 +52,7 @@ withdrawals-at = Отозвано: { $at }. Кто не успел его пол
 withdrawals-count-deleted = Удалено из чатов: { $copies }.
 withdrawals-count-replaced = Заменено пометкой об отзыве: { $copies }.
 withdrawals-count-waiting = Ещё удаляется: { $copies }.
-withdrawals-count-kept = Не удалось ни удалить, ни заменить: { $copies }.
+withdrawals-count-unchanged = Не удалось ни удалить, ни заменить: { $copies }.
 
 withdrawals-withdraw = Отозвать
 withdrawals-already-withdrawn = Объявление уже отозвано. Показываем, как обстоят дела сейчас.

@@ -4,9 +4,9 @@ reports-finished = <b>Рассылка объявления № { $number } за
 reports-by-organisation = По организациям
 reports-heading = <b>Объявление № { $number }: кто получил</b>
     Число людей по организациям. Кто действует за две организации, посчитан в каждой.
-reports-counts = { $name }: доставлено { $sent } из { $people }{ $letters ->
+reports-counts = { $name }: доставлено { $sent } из { $people }{ $emails ->
         [0] {""}
-       *[other] , из них письмом { $letters }
+       *[other] , из них письмом { $emails }
     }{ $waiting ->
         [0] {""}
        *[other] , отправляется { $waiting }
@@ -28,7 +28,7 @@ reports-counts = { $name }: доставлено { $sent } из { $people }{ $le
     }{ $acknowledged ->
         [0] {""}
        *[other] , ознакомились { $acknowledged }
-    }{ $told }
+    }{ $notified }
 reports-noted = {""}, отмечено организатором: { $source }
 
 reports-whom = Кому позвонить

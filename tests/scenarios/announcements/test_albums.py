@@ -9,7 +9,7 @@ import pytest
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.files import file_content
 from bot.sandbox.telegram.models import Json, Upload
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from tests.support.steps.announcements import ANNA, BORIS, BOSS, NEWS, gather
 from tests.support.world import World
 
@@ -26,7 +26,7 @@ async def cluster(world: World) -> World:
 async def pass_time(world: World, **delta: float) -> None:
     """Let time pass; a chat rests a second for each message that it got."""
     for _ in range(12):
-        await world.app.postman._pacing.pass_time(1)
+        await world.app.telegram_outbox._rate_limiter.sleep(1)
         await world.settle()
     world.clock.tick(**delta)
     await world.settle()
@@ -64,19 +64,19 @@ async def test_an_album_gathers_on_one_screen_and_goes_before_the_text(cluster: 
 
 async def test_while_the_network_is_slow_only_the_newest_count_is_said(cluster: World) -> None:
     await cluster.says(BOSS, "/announce")
-    speaker, let_go = cluster.app.speaker, asyncio.Event()
+    speaker, let_go = cluster.app.telegram_sender, asyncio.Event()
     send = speaker.send
 
-    async def slow(chat_id: int, rendered: Rendered, *, repeat_mark: str = "") -> int:
+    async def slow(chat_id: int, rendered: RenderedScreen, *, repeat_mark: str = "") -> int:
         await let_go.wait()
-        return await send(chat_id, rendered, repeat_mark=repeat_mark)
+        return await send(chat_id, rendered, preface=repeat_mark)
 
     speaker.send = slow
     before = cluster.calls().count("editMessageText")
     cluster.telegram.send_album(BOSS, PHOTOS * 3)
-    batch = await speaker.ask(lambda client: client.get_updates(cluster._offset, timeout=0))
+    batch = await speaker.call_api(lambda client: client.get_updates(cluster._offset, timeout=0))
     cluster._offset = batch[-1].update_id + 1
-    await asyncio.gather(*map(cluster.app.intake.accept, batch))
+    await asyncio.gather(*map(cluster.app.update_receiver.accept, batch))
     let_go.set()
     await cluster.settle()
     assert "Принято 9 файлов" in cluster.screen(BOSS)

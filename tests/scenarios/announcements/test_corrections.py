@@ -6,9 +6,9 @@ import asyncio
 
 import pytest
 
-from bot.core.delivery.channel import Failure, NotDelivered, Outcome
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.sandbox.telegram.faults import Fault
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from tests.scenarios.announcements.test_group_chats import TITLE, linked, posted
 from tests.scenarios.announcements.test_withdrawals import hear
 from tests.support import users
@@ -150,26 +150,26 @@ async def test_what_was_on_its_way_with_the_old_text_is_corrected_after_it(
     cluster: World, is_lost: bool
 ) -> None:
     """The call to Анна is slow: the correction is committed while it waits on the network."""
-    speaker, reached, let_go = cluster.app.speaker, asyncio.Event(), asyncio.Event()
+    speaker, reached, let_go = cluster.app.telegram_sender, asyncio.Event(), asyncio.Event()
     say = speaker.send_all
 
     async def held_up(
-        chat_id: int, rendered: Rendered, *, repeat_mark: str = ""
+        chat_id: int, rendered: RenderedScreen, *, repeat_mark: str = ""
     ) -> tuple[int, ...]:
         is_first = chat_id == ANNA and NEWS in rendered.html and not reached.is_set()
         if is_first:
             reached.set()
             await let_go.wait()
-        message_id = await say(chat_id, rendered, repeat_mark=repeat_mark)
+        message_id = await say(chat_id, rendered, preface=repeat_mark)
         if is_first and is_lost:
-            raise NotDelivered(Failure(Outcome.MAYBE_SENT))
+            raise DeliveryError(SendFailure(SendOutcome.MAYBE_SENT))
         return message_id
 
     speaker.send_all = held_up
     offer = cluster._with_button(BOSS, "Отправить сейчас")
     cluster.telegram.press_label(BOSS, offer, "Отправить сейчас")
     await hear(cluster)
-    sending = asyncio.create_task(cluster.app.postman.deliver_due())
+    sending = asyncio.create_task(cluster.app.telegram_outbox.deliver_due())
     await reached.wait()
     newest = cluster.messages(SECOND)[-1]["message_id"]
     cluster.telegram.press(SECOND, newest, "ct:1")

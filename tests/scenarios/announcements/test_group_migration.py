@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.address import telegram_account
-from bot.core.delivery.channel import Failure, Outcome
-from bot.core.delivery.retry import verdict_on
-from storage.outbox import Delivery, State
+from bot.address import telegram_address
+from bot.core.delivery.channel import SendFailure, SendOutcome
+from bot.core.delivery.retry import decide_retry
+from storage.outbox import Delivery, DeliveryState
 from tests.scenarios.announcements.test_corrections import correct
 from tests.scenarios.announcements.test_group_chats import TITLE, linked, posted
 from tests.support import users
@@ -95,8 +95,12 @@ def test_only_a_group_moves_only_into_a_group_and_once(
     telegram_id: int, moved_to: int, has_moved: bool
 ) -> None:
     delivery = Delivery(
-        1, 1, telegram_account(telegram_id), "ru", "must", "", 0, 0, 1, has_moved=has_moved
+        1, 1, telegram_address(telegram_id), "ru", "must", "", 0, 0, 1, has_moved=has_moved
     )
-    failure = Failure(Outcome.SURELY_NOT_SENT, moved_to=moved_to)
-    verdict = verdict_on(delivery, failure, now=BEGINNING, chance=0.5)
-    assert (verdict.state, verdict.why, verdict.moved_to) == (State.FAILED, "migrated", None)
+    failure = SendFailure(SendOutcome.SURELY_NOT_SENT, new_chat_id=moved_to)
+    verdict = decide_retry(delivery, failure, now=BEGINNING, jitter=0.5)
+    assert (verdict.state, verdict.reason, verdict.new_chat_id) == (
+        DeliveryState.FAILED,
+        "migrated",
+        None,
+    )

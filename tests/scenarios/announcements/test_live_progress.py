@@ -141,7 +141,7 @@ async def test_after_two_hours_nobody_is_thought_to_look_any_more(cluster: World
     await send_with_trouble(cluster, seconds=900)
     cluster.telegram.block(BORIS)
     cluster.clock.tick(hours=2)
-    await cluster.app.renewal.renew_due()
+    await cluster.app.live_card_updater.refresh_due_cards()
     assert "0 %" in cluster.screen(BOSS)
     assert await cluster.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
 
@@ -158,13 +158,13 @@ async def test_a_card_that_cannot_be_shown_is_said_once_and_given_up(
         raise ZeroDivisionError
 
     with monkeypatch.context() as patched:
-        patched.setattr("bot.announcements.sending.views.bar", broken)
+        patched.setattr("bot.announcements.sending.views.progress_bar_lines", broken)
         for _ in range(4):
             await pass_time(cluster, seconds=3)
     assert cluster.screen(BOSS) == begun
     assert await cluster.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
     logged = capsys.readouterr().out + caplog.text
-    assert logged.count("a live card is given up") == 1
+    assert logged.count("live card closed after an error") == 1
 
     await cluster.presses(BOSS, "Обновить")
     await pass_time(cluster, minutes=2)

@@ -6,9 +6,9 @@ import asyncio
 
 import pytest
 
-from bot.core.delivery.channel import Failure, NotDelivered, Outcome
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.sandbox.telegram.faults import Fault
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from tests.support import users
 from tests.support.steps.announcements import (
     ANNA,
@@ -34,10 +34,12 @@ async def cluster(world: World) -> World:
 
 async def hear(world: World) -> None:
     """Serve what people have pressed, while the outbox is busy."""
-    batch = await world.app.speaker.ask(lambda c: c.get_updates(world._offset, timeout=0))
+    batch = await world.app.telegram_sender.call_api(
+        lambda c: c.get_updates(world._offset, timeout=0)
+    )
     world._offset = batch[-1].update_id + 1
-    await asyncio.gather(*map(world.app.intake.accept, batch))
-    await world.app.intake.finish()
+    await asyncio.gather(*map(world.app.update_receiver.accept, batch))
+    await world.app.update_receiver.shut_down()
 
 
 async def test_a_withdrawn_one_is_deleted_and_what_waits_is_not_sent(cluster: World) -> None:
@@ -156,19 +158,19 @@ async def test_nothing_is_sent_after_the_withdrawal_but_what_was_on_its_way(
     cluster: World, is_lost: bool
 ) -> None:
     """The call to Анна is slow: the withdrawal is committed while it waits on the network."""
-    speaker, reached, let_go = cluster.app.speaker, asyncio.Event(), asyncio.Event()
+    speaker, reached, let_go = cluster.app.telegram_sender, asyncio.Event(), asyncio.Event()
     send_all = speaker.send_all
 
     async def held_up(
-        chat_id: int, rendered: Rendered, *, repeat_mark: str = ""
+        chat_id: int, rendered: RenderedScreen, *, repeat_mark: str = ""
     ) -> tuple[int, ...]:
         is_first = chat_id == ANNA and NEWS in rendered.html and not reached.is_set()
         if is_first:
             reached.set()
             await let_go.wait()
-        ids = await send_all(chat_id, rendered, repeat_mark=repeat_mark)
+        ids = await send_all(chat_id, rendered, preface=repeat_mark)
         if is_first and is_lost:
-            raise NotDelivered(Failure(Outcome.MAYBE_SENT))
+            raise DeliveryError(SendFailure(SendOutcome.MAYBE_SENT))
         return ids
 
     speaker.send_all = held_up
@@ -177,7 +179,7 @@ async def test_nothing_is_sent_after_the_withdrawal_but_what_was_on_its_way(
     offer = cluster._with_button(BOSS, "Отправить сейчас")
     cluster.telegram.press_label(BOSS, offer, "Отправить сейчас")
     await hear(cluster)
-    sending = asyncio.create_task(cluster.app.postman.deliver_due())
+    sending = asyncio.create_task(cluster.app.telegram_outbox.deliver_due())
     await reached.wait()
     cluster.telegram.press(SECOND, cluster.messages(SECOND)[-1]["message_id"], "nx:1")
     await hear(cluster)

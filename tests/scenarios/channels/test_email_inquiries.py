@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from bot.app import correspondence
+from bot.app import build_mailbox_poller
 from tests.support.imap_server import TestMailbox, mailbox
 from tests.support.steps import ballots
 from tests.support.steps.announcements import ANNA, BOSS, NEWS, address, gather
@@ -71,9 +71,9 @@ async def cluster(tmp_path: Path, box: TestMailbox) -> AsyncIterator[Posted]:
 
 async def read(world: Posted) -> None:
     """Let the mailbox be read, and everything happen that follows."""
-    reader = correspondence(world.app, world.clock.now)
+    reader = build_mailbox_poller(world.app, world.clock.now)
     assert reader
-    await reader.look()
+    await reader.poll_once()
     await world.settle()
 
 

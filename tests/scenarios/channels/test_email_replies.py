@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from bot.app import correspondence
+from bot.app import build_mailbox_poller
 from tests.support.imap_server import TestMailbox, mailbox
 from tests.support.steps import ballots, meetings
 from tests.support.steps.emails import (
@@ -38,9 +38,9 @@ async def cluster(tmp_path: Path, box: TestMailbox) -> AsyncIterator[Posted]:
 async def answered(cluster: Posted, box: TestMailbox, text: str) -> str:
     """Reply to the latest letter, and return what comes back."""
     await box.put(reply_to(cluster.mail.letters_to(ANNA_AT)[-1], text))
-    reader = correspondence(cluster.app, cluster.clock.now)
+    reader = build_mailbox_poller(cluster.app, cluster.clock.now)
     assert reader
-    await reader.look()
+    await reader.poll_once()
     await cluster.settle()
     return text_of(cluster.mail.letters_to(ANNA_AT)[-1])
 

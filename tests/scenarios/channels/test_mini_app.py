@@ -13,7 +13,7 @@ from aiogram.utils.web_app import safe_parse_webapp_init_data
 from starlette.applications import Starlette
 
 from bot.sandbox.telegram.mini_app import signed_opening
-from bot.web_app import page_routes
+from bot.web_app import build_web_routes
 from tests.support import users
 from tests.support.steps.people import accepted, seat_organisers
 from tests.support.web_client import ADDRESS, Browser, Mail, Office
@@ -36,7 +36,7 @@ def phone(world: World) -> Browser:
     """The browser inside Telegram, with nothing kept."""
     office = Office(world)
     given = {"secret": "s" * 32, "address": ADDRESS, "send": None, "token": TOKEN}
-    routes = page_routes(world.app, **given, now=world.clock.now, clock=world.clock.seconds)
+    routes = build_web_routes(world.app, **given, now=world.clock.now, clock=world.clock.seconds)
     browser = office.browser()
     browser.client = httpx.AsyncClient(
         transport=httpx.ASGITransport(Starlette(routes=routes)),

@@ -174,7 +174,7 @@ async def test_a_paper_that_cannot_be_written_leaves_its_words_on_the_page(
     await vera.presses("Сводка для руководства")
     [paper] = re.findall(r'href="(/paper/[^"]+)"', vera.page)
     assert (await vera.client.get(paper)).content.startswith(b"PK")
-    monkeypatch.setattr(docx_process, "TRIES", 0)
+    monkeypatch.setattr(docx_process, "MAX_ATTEMPTS", 0)
     said = await vera.opens(paper)
     assert "Файл сделать не получилось." in said
     assert "Участники (с правом голоса): 0" in said

@@ -47,8 +47,8 @@ async def test_a_scan_goes_with_its_sender(world: World, anna: Browser) -> None:
     await world.says(ANNA, "/forget")
     await world.presses(ANNA, "Да, стереть")
     assert await world.rows(FILES) == []
-    await world.app.fetching.sweep()
-    assert world.app.shelf.list_kept() == []
+    await world.app.file_fetcher.delete_unreferenced()
+    assert world.app.file_store.list_paths() == []
 
 
 async def test_upload_may_exceed_the_form_limit(world: World, anna: Browser) -> None:

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from tests.support import users
 from tests.support.snapshots import played_once
 from tests.support.steps import ballots
@@ -128,26 +128,26 @@ async def test_who_is_no_organiser_any_more_sees_no_roll(assembly: World) -> Non
 
 async def test_an_edit_on_its_way_does_not_land_on_the_answer(assembly: World) -> None:
     """The edit of the card is held up on the network while the organiser presses on."""
-    speaker, reached, let_go = assembly.app.speaker, asyncio.Event(), asyncio.Event()
-    edit, assembly.app.renewal.turns._patience = speaker.edit, 0.0
+    speaker, reached, let_go = assembly.app.telegram_sender, asyncio.Event(), asyncio.Event()
+    edit, assembly.app.live_card_updater.edit_locks._wait_seconds = speaker.edit_text, 0.0
 
-    async def held_up(chat_id: int, message_id: int, rendered: Rendered) -> None:
+    async def held_up(chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
         if chat_id == BOSS and "Зарегистрировано 1" in rendered.html and not reached.is_set():
             reached.set()
             await let_go.wait()
         await edit(chat_id, message_id, rendered)
 
-    speaker.edit = held_up
+    speaker.edit_text = held_up
     await assembly.presses(users.APPLICANT, "Я на месте")
     assembly.clock.tick(seconds=3)
-    renewing = asyncio.create_task(assembly.app.renewal.renew_due())
+    renewing = asyncio.create_task(assembly.app.live_card_updater.refresh_due_cards())
     await reached.wait()
     card = newest(assembly)["message_id"]
     assembly.telegram.press_label(BOSS, card, "Вести собрание")
-    batch = await speaker.ask(lambda client: client.get_updates(assembly._offset, timeout=0))
+    batch = await speaker.call_api(lambda client: client.get_updates(assembly._offset, timeout=0))
     assembly._offset = batch[-1].update_id + 1
-    await asyncio.gather(*map(assembly.app.intake.accept, batch))
-    await assembly.app.intake.finish()
+    await asyncio.gather(*map(assembly.app.update_receiver.accept, batch))
+    await assembly.app.update_receiver.shut_down()
     answer = assembly.screen(BOSS)
     let_go.set()
     await renewing

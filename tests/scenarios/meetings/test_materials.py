@@ -170,7 +170,7 @@ async def test_files_outlive_the_organiser_who_sent_them(cluster: World) -> None
     await describe(cluster)
     await send(cluster, "Записка.pdf")
     await cluster.presses(BOSS, "Ко всему собранию", "Созвать собрание")
-    await cluster.app.fetching.fetch_due()
+    await cluster.app.file_fetcher.download_pending()
     await cluster.says(BOSS, "/forget")
     await cluster.presses(BOSS, "Да, стереть")
     assert "Записка.pdf" in await cluster.presses(READER, "Материалы")

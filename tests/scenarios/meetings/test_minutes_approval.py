@@ -99,7 +99,7 @@ async def test_a_file_corrected_in_word_becomes_that_of_the_minutes(cluster: Wor
     assert "Что это за файл?" in asked
     kept = await cluster.presses(BOSS, "Исправленный протокол")
     assert "Файл принят: он станет файлом протокола" in kept
-    await cluster.app.fetching.fetch_due()
+    await cluster.app.file_fetcher.download_pending()
     cluster.clock.tick(seconds=11)
     await cluster.settle()
     assert sha256(content).hexdigest() in str(await cluster.rows(JOURNAL))
@@ -121,7 +121,7 @@ async def test_the_signed_copy_is_kept_with_its_hash(cluster: World) -> None:
     scan = b"%PDF-1.7 signed"
     await cluster.presses(BOSS, "Прислать подписанный скан")
     await cluster.sends_file(BOSS, "Скан.pdf", scan, mime="application/pdf")
-    await cluster.app.fetching.fetch_due()
+    await cluster.app.file_fetcher.download_pending()
     cluster.clock.tick(seconds=11)
     await cluster.settle()
     assert sha256(scan).hexdigest() in cluster.screen(SECOND)
@@ -168,7 +168,7 @@ async def test_the_same_file_counts_once_and_the_latest_of_two_organisers(cluste
     for person, content in ((BOSS, b"one"), (BOSS, b"one"), (SECOND, b"two")):
         await cluster.sends_file(person, "Протокол 16.03.2026.docx", content, mime=WORD)
         await cluster.presses(person, "Исправленный протокол")
-        await cluster.app.fetching.fetch_due()
+        await cluster.app.file_fetcher.download_pending()
         cluster.clock.tick(seconds=11)
         await cluster.settle()
     files = await cluster.presses(BOSS, "Протокол", "Файлы")
@@ -189,7 +189,7 @@ async def test_the_file_that_came_last_is_published_though_it_came_before(
     for content in (b"one", b"two", b"one"):
         await cluster.sends_file(BOSS, "Протокол 16.03.2026.docx", content, mime=WORD)
         await cluster.presses(BOSS, "Исправленный протокол")
-        await cluster.app.fetching.fetch_due()
+        await cluster.app.file_fetcher.download_pending()
         cluster.clock.tick(seconds=11)
         await cluster.settle()
     await open_minutes(cluster)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.core.workers import minutes_publisher
-from bot.core.workers.minutes_publisher import Printing
+from bot.core.workers.minutes_publisher import MinutesPublisher
 from tests.support import users
 from tests.support.snapshots import played_once
 from tests.support.steps.meeting_ballots import hold
@@ -25,7 +25,7 @@ async def cluster(world: World) -> World:
     return world
 
 
-async def nothing(_self: Printing) -> None:
+async def nothing(_self: MinutesPublisher) -> None:
     """Stand for a process that was killed before it could draw."""
 
 
@@ -41,7 +41,7 @@ async def test_what_a_kill_has_interrupted_is_drawn_after_the_restart(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with monkeypatch.context() as killed:
-        killed.setattr(Printing, "print_waiting", nothing)
+        killed.setattr(MinutesPublisher, "publish_pending", nothing)
         await approve(cluster)
         assert told(cluster, HEAD) == 0
     again = await cluster.restart()
@@ -56,7 +56,7 @@ async def test_what_a_kill_has_interrupted_is_drawn_after_the_restart(
 async def test_minutes_that_cannot_be_drawn_go_out_as_text(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(minutes_publisher, "draw", broken)
+    monkeypatch.setattr(minutes_publisher, "build_approved_minutes_file", broken)
     await approve(cluster)
     assert told(cluster, HEAD) == 1
     assert not cluster.messages(HEAD)[-1].get("document")

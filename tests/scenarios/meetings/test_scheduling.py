@@ -65,7 +65,7 @@ async def test_a_meeting_is_called_and_everybody_replies_from_their_card(cluster
 async def test_the_silent_are_named_with_their_telephones_in_pages(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.people.non_responders.views.ON_PAGE", 2)
+    monkeypatch.setattr("bot.people.non_responders.views.NON_RESPONDERS_PER_PAGE", 2)
     await call(cluster)
     await run(cluster)
     first = await cluster.presses(users.ORGANISER, "Кто не ответил")

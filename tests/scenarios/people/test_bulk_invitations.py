@@ -81,7 +81,9 @@ async def test_whoever_a_list_names_comes_and_votes_after_one_press_of_a_second_
 async def test_whoever_waits_for_many_codes_sees_that_a_file_is_coming(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.channels.telegram.replies.SOON", 0.0)  # every file seems late
+    monkeypatch.setattr(
+        "bot.channels.telegram.replies.UPLOAD_STATUS_DELAY_SECONDS", 0.0
+    )  # every file seems late
     await seat_organisers(world)
     await list_organisation(world)
     await world.says(users.ORGANISER, "/participants")

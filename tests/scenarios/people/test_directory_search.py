@@ -163,8 +163,8 @@ async def test_a_changed_card_is_found_by_its_new_words(cluster: World) -> None:
 
     def correct(store: Store) -> None:
         known = store.organisations.find_by_inn(users.participant(7).inn)
-        told = replace(known.particulars, specialisation="Лазерная гравировка", offers="")
-        store.organisations.correct(known.id, told)
+        told = replace(known.details, specialisation="Лазерная гравировка", offers="")
+        store.organisations.update_details(known.id, told)
 
     await cluster.app.database.transaction(correct)
     assert "Лазерная гравировка" in await cluster.says(ASKER, "гравировка")

@@ -30,7 +30,7 @@ async def cluster(world: World) -> World:
 async def test_no_screen_fails(cluster: World) -> None:
     await meetings.call(cluster)
     await ballots.call(cluster)
-    routes = [route for feature in FEATURES for route in feature.routes if route.only_shows]
+    routes = [route for feature in FEATURES for route in feature.routes if route.is_read_only]
     presses = [forged(route.trigger, 1) for route in routes if not isinstance(route.trigger, str)]
     for person in (MEMBER, users.ORGANISER):
         assert NAME in str(await answers_to(cluster, person, presses))

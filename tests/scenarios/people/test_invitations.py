@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.people.onboarding.rules import MOST_OPEN
+from bot.people.onboarding.rules import MAX_OPEN_INVITATIONS
 from bot.sandbox.demo.cluster import enter
 from storage.store import Store
 from tests.support import users
@@ -97,7 +97,7 @@ async def test_a_colleague_is_accepted_by_the_voting_representative_who_invited_
 
 
 async def test_a_vote_that_nobody_holds_is_given_by_a_second_organiser(cluster: World) -> None:
-    await cluster.app.database.transaction(lambda store: store.organisations.give_vote(1))
+    await cluster.app.database.transaction(lambda store: store.organisations.grant_voting_right(1))
     code = await invites(cluster, f"Пригласить: {CONTACT}")
     await cluster.starts(users.STRANGER, code)
     waits = await cluster.presses(users.STRANGER, "Согласен(на)", "Да, это я")
@@ -227,8 +227,8 @@ async def test_an_organisation_has_room_for_twenty_links(cluster: World) -> None
     now = cluster.clock.now()
 
     def unit(store: Store) -> None:
-        for number in range(MOST_OPEN):
-            store.invitations.make(f"{number:022}", by=1, now=now, organisation_id=1)
+        for number in range(MAX_OPEN_INVITATIONS):
+            store.invitations.add(f"{number:022}", inviter_id=1, now=now, organisation_id=1)
 
     await cluster.app.database.transaction(unit)
     await cluster.says(users.ORGANISER, "/participants")
@@ -267,7 +267,7 @@ async def test_a_colleague_without_a_power_of_attorney_comes_as_a_contact(world:
 
 
 async def test_an_organisation_with_a_vote_gets_no_voter_by_a_contact(cluster: World) -> None:
-    await cluster.app.database.transaction(lambda store: store.organisations.give_vote(1))
+    await cluster.app.database.transaction(lambda store: store.organisations.grant_voting_right(1))
     await cluster.starts(users.STRANGER, await invites(cluster))
     await cluster.presses(users.STRANGER, "Согласен(на)")
     await cluster.says(users.STRANGER, "Степан Прохожий, главный инженер")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.admin.startup import seat_first_organisers
+from bot.admin.startup import appoint_first_organisers
 from bot.people.staff.rules import CODE_BYTES
 from bot.sandbox.demo.cluster import enter
 from tests.support import users
@@ -17,7 +17,7 @@ async def _with_code(tmp_path: Path) -> tuple[World, str]:
     for account in (users.STRANGER, users.COLLEAGUE):
         world.telegram.add_person(*users.NAMES[account][:1], person_id=account)
     code = await world.app.database.transaction(
-        lambda store: seat_first_organisers(store, (), world.clock.now())
+        lambda store: appoint_first_organisers(store, (), world.clock.now())
     )
     assert len(code) > CODE_BYTES
     return world, code
@@ -46,7 +46,7 @@ async def test_the_code_is_dead_after_use_after_half_an_hour_and_when_wrong(tmp_
     world.clock.tick(minutes=30)
     assert "Код не подошёл" in await world.starts(users.COLLEAGUE, code)
     fresh = await world.app.database.transaction(
-        lambda store: seat_first_organisers(store, (), world.clock.now())
+        lambda store: appoint_first_organisers(store, (), world.clock.now())
     )
     await enter(world, users.STRANGER)
     assert "Вы — организатор" in await world.starts(users.STRANGER, fresh)

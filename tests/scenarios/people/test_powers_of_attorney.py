@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.people.organisations.rules import Authority, Basis
 from bot.sandbox.demo.cluster import enter
 from storage.store import Store
@@ -127,11 +127,11 @@ async def _name_contact(world: World) -> None:
     """Let the deputy be on the card as a contact only."""
 
     def unit(store: Store) -> None:
-        person = store.people.find_by_address(telegram_account(DEPUTY))
+        person = store.people.find_by_address(telegram_address(DEPUTY))
         assert person is not None
-        (known,) = store.organisations.list_of(person.id)
+        (known,) = store.organisations.list_for_person(person.id)
         (own,) = store.organisations.list_representatives(known.id)
-        store.powers._keep(own.id, Authority(Basis.CONTACT))
+        store.authority_claims._set_authority(own.id, Authority(Basis.CONTACT))
 
     await world.app.database.transaction(unit)
 

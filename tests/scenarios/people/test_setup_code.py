@@ -34,7 +34,7 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
     for account, (first, last, language) in users.NAMES.items():
         opened.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
     now = opened.clock.now()
-    await opened.app.database.transaction(lambda store: store.organisers.keep_code(CODE, now))
+    await opened.app.database.transaction(lambda store: store.organisers.save_setup_code(CODE, now))
     yield opened
     await opened.app.close()
 

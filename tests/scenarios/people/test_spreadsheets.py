@@ -136,7 +136,7 @@ async def test_a_restart_loses_neither_a_file_nor_what_was_found_in_it(
     async def killed() -> None:
         """Read nothing: the process has gone before."""
 
-    monkeypatch.setattr(cluster.app.lists, "read_waiting", killed)
+    monkeypatch.setattr(cluster.app.spreadsheet_importer, "parse_pending", killed)
     assert "Проверяю список" in await send(cluster, the_list(2, 3))
     again = await cluster.restart()
     await again.settle()

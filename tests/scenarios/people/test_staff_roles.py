@@ -6,7 +6,7 @@ import pytest
 
 from bot.registry import FEATURES
 from bot.sandbox.demo.cluster import enter
-from bot.ui.permissions import AT_MEETING, RIGHTS, Permission, Role
+from bot.ui.permissions import MEETING_ROLES, ROLES_BY_PERMISSION, Permission, Role
 from tests.scenarios.security.test_forged_callbacks import OLD, forged
 from tests.support import users
 from tests.support.snapshots import played_once
@@ -175,7 +175,9 @@ async def test_whoever_has_a_role_may_press_what_the_table_says_and_nothing_else
     held |= {Role.APPLICANT} if role in {Role.REPRESENTATIVE, Role.OBSERVER} else set()
     routes = [route for feature in FEATURES for route in feature.routes]
     refused = [
-        r for r in routes if not isinstance(r.trigger, str) and not held & RIGHTS[r.permission]
+        r
+        for r in routes
+        if not isinstance(r.trigger, str) and not held & ROLES_BY_PERMISSION[r.permission]
     ]
     assert len(refused) > 50
     presses = [forged(route.trigger, 1) for route in refused]  # type: ignore[arg-type]
@@ -184,17 +186,23 @@ async def test_whoever_has_a_role_may_press_what_the_table_says_and_nothing_else
 
 
 def test_what_changes_who_takes_part_and_who_decides_is_for_organisers_alone():
-    alone = {action for action, roles in RIGHTS.items() if roles == {Role.ORGANISER}}
+    alone = {action for action, roles in ROLES_BY_PERMISSION.items() if roles == {Role.ORGANISER}}
     assert {
         Permission.DECIDE_APPLICATIONS,
         Permission.EXCLUDE,
-        Permission.CALL_BALLOTS,
+        Permission.MANAGE_BALLOTS,
         Permission.MANAGE_ORGANISERS,
-        Permission.GIVE_ROLES,
+        Permission.ASSIGN_ROLES,
     } <= alone
-    assert not {action for action, roles in RIGHTS.items() if Role.SECRETARY in roles} & alone
-    votes = {Permission.REPLY_TO_MEETINGS, Permission.HAND_OVER}
-    assert all(not RIGHTS[action] & (AT_MEETING | {Role.GUEST, Role.SECRETARY}) for action in votes)
+    assert (
+        not {action for action, roles in ROLES_BY_PERMISSION.items() if Role.SECRETARY in roles}
+        & alone
+    )
+    votes = {Permission.RSVP, Permission.HAND_OVER}
+    assert all(
+        not ROLES_BY_PERMISSION[action] & (MEETING_ROLES | {Role.GUEST, Role.SECRETARY})
+        for action in votes
+    )
 
 
 async def test_a_secretary_without_an_organisation_opens_a_participant_card(cluster: World) -> None:

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.admin.backups import make_archive
-from bot.admin.restore import restore
+from bot.admin.backups import write_archive
+from bot.admin.restore import restore_backup
 from bot.sandbox.telegram.faults import Fault
 from tests.support.steps import ballots
 from tests.support.steps.announcements import ANNA, BORIS, BOSS, NEWS, SECOND, address, gather
@@ -26,7 +26,7 @@ async def cluster(world: World) -> World:
 def copied(world: World) -> Path:
     """Copy the database as it is now."""
     target = world.settings.data_dir / f"{world.clock.now():%H%M%S}.zip"
-    return make_archive(
+    return write_archive(
         world.settings.database_path, world.settings.data_dir / "files", target, world.clock.now()
     ).path
 
@@ -37,7 +37,7 @@ async def brought_back(world: World, copy: Path) -> World:
     clock = world.settings.data_dir / "clock.txt"
     clock.write_text(world.clock.now().isoformat())
     settings = world.settings.model_copy(update={"test_clock_file": clock})
-    await asyncio.to_thread(restore, settings, copy)
+    await asyncio.to_thread(restore_backup, settings, copy)
     again = await World.open(world.settings, clock=world.clock, telegram=world.telegram)
     await again.settle()
     again.clock.tick(seconds=10)

@@ -115,7 +115,7 @@ async def test_an_hour_back_does_not_open_the_doors_of_a_form(cluster: World) ->
     """What was begun before the jump goes on after it."""
     await cluster.says(BOSS, "/announce")
     cluster.clock.tick(hours=-1)
-    cluster.app.intake._dispatch._flood._buckets.clear()  # outside it goes by a clock of its own
+    cluster.app.update_receiver._dispatcher._throttle._buckets.clear()  # outside it goes by a clock of its own
     preview = await cluster.says(BOSS, "Часы переведены")
     assert "Часы переведены" in preview
     await accepted(cluster, users.participant(7), person=users.COLLEAGUE)

@@ -39,7 +39,7 @@ async def effects(world: World) -> dict[str, list[tuple[object, ...]]]:
 
 async def arrived(world: World) -> Sequence[Update]:
     """Take what waits for the bot from Telegram without confirming it."""
-    return await world.app.speaker.ask(lambda client: client.get_updates(timeout=0))
+    return await world.app.telegram_sender.call_api(lambda client: client.get_updates(timeout=0))
 
 
 async def five_times(world: World, *, at_once: bool) -> None:
@@ -47,16 +47,16 @@ async def five_times(world: World, *, at_once: bool) -> None:
     batch = await arrived(world)
     assert batch
     if at_once:
-        await asyncio.gather(*(world.app.intake.accept(u) for u in list(batch) * 5))
+        await asyncio.gather(*(world.app.update_receiver.accept(u) for u in list(batch) * 5))
     else:
         for update in list(batch) * 5:
-            await world.app.intake.accept(update)
-    await world.app.intake.finish()
+            await world.app.update_receiver.accept(update)
+    await world.app.update_receiver.shut_down()
 
 
 def forget(world: World) -> None:
     """Let the process know no more than after a restart of which updates it took."""
-    world.app.intake._known.clear()
+    world.app.update_receiver._seen_updates.clear()
 
 
 def press(world: World, person: int, label: str, *, times: int = 1) -> None:
@@ -79,8 +79,8 @@ async def test_a_sent_application_delivered_five_times_is_sent_and_answered_once
     assert "отправлена на проверку" in world.screen(ME)
     forget(world)
     for update in again:
-        await world.app.intake.accept(update)
-    await world.app.intake.finish()
+        await world.app.update_receiver.accept(update)
+    await world.app.update_receiver.shut_down()
     assert "Заявка № 1: на проверке" in world.screen(ME), "a repeat shows how things are"
     await world.settle()
     cards = [m for m in world.messages(users.ORGANISER) if "Заявка № 1" in m["text"]]
@@ -158,7 +158,7 @@ async def _twice(world: World, step: object) -> None:
     world.clock.tick(seconds=1)
     forget(world)
     for update in batch:
-        await world.app.intake.accept(update)
+        await world.app.update_receiver.accept(update)
     await world.settle()
     assert await effects(world) == before
 
@@ -280,7 +280,7 @@ async def test_updates_that_come_out_of_order_are_each_taken(world: World) -> No
     world.telegram.start(users.STRANGER)
     batch = await arrived(world)
     for update in reversed(batch):
-        await world.app.intake.accept(update)
-    await world.app.intake.finish()
+        await world.app.update_receiver.accept(update)
+    await world.app.update_receiver.shut_down()
     assert "Как здесь всё устроено" in world.screen(ME)
     assert "находит партнёров" in world.screen(users.STRANGER)

@@ -14,16 +14,16 @@ import structlog
 from pydantic import SecretStr
 from telegram import Update
 
-from bot.address import Address, telegram_account
-from bot.config.logs import open_log
+from bot.address import Address, telegram_address
+from bot.config.logs import configure_logging
 from bot.config.settings import Settings
-from bot.people.callbacks import AcceptDeciding, Apply
-from bot.people.privacy.rules import Standing
+from bot.people.accounts.rules import Standing
+from bot.people.callbacks import AcceptApplication, StartApplication
 from bot.sandbox.demo.cluster import enter
 from bot.ui.callbacks import Callback
 from bot.ui.request import Request
 from bot.ui.screen import Screen
-from storage.people.people import People
+from storage.people.people import PersonRepository
 from tests.support import users
 from tests.support.steps.people import apply, seat_organisers
 from tests.support.world import TOKEN, World
@@ -39,7 +39,7 @@ def log(monkeypatch: pytest.MonkeyPatch) -> Iterator[io.StringIO]:
     for place, name in [(sys, "excepthook"), (sys, "unraisablehook"), (threading, "excepthook")]:
         monkeypatch.setattr(place, name, getattr(place, name))
     written = io.StringIO()
-    open_log(Settings(bot_token=SecretStr(TOKEN)), stream=written)
+    configure_logging(Settings(bot_token=SecretStr(TOKEN)), stream=written)
     yield written
     logging.captureWarnings(capture=False)
     structlog.reset_defaults()
@@ -67,7 +67,7 @@ async def test_a_bug_behind_a_button_is_an_apology_and_nothing_is_half_done(
     await seat_organisers(world)
     await apply(world, users.participant(2))
     card = world.screen(users.ORGANISER)
-    spoil(world, AcceptDeciding)
+    spoil(world, AcceptApplication)
     await world.presses(users.ORGANISER, "Принять")
     apology = world.alert(users.ORGANISER)
     assert "Не получилось: у нас ошибка. Ничего не изменилось и не потеряно" in apology
@@ -117,17 +117,19 @@ def notices(world: World) -> list[str]:
 
 async def test_an_update_that_met_a_bug_is_not_tried_for_ever(world: World) -> None:
     await enter(world, ME)
-    spoil(world, Apply)
+    spoil(world, StartApplication)
     message = world._with_button(ME, "Подать заявку")
     world.telegram.press_label(ME, message, "Подать заявку")
-    [update] = await world.app.speaker.ask(lambda client: client.get_updates(timeout=0))
+    [update] = await world.app.telegram_sender.call_api(
+        lambda client: client.get_updates(timeout=0)
+    )
     assert isinstance(update, Update)
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM inbox WHERE fault <> ''") == [(1,)]
     assert await world.rows("SELECT * FROM drafts") == []
-    world.app.intake._known.clear()  # as after a restart
-    await world.app.intake.accept(update)
-    await world.app.intake.finish()
+    world.app.update_receiver._seen_updates.clear()  # as after a restart
+    await world.app.update_receiver.accept(update)
+    await world.app.update_receiver.shut_down()
     assert "пока без организации" in world.screen(ME), "a repeat shows how things are"
     assert await world.rows("SELECT COUNT(*) FROM inbox WHERE fault <> ''") == [(1,)]
 
@@ -149,14 +151,14 @@ async def test_an_update_that_cannot_even_be_excused_keeps_nobody_waiting(
 ) -> None:
     await enter(world, ME)
     await enter(world, users.STRANGER)
-    sound = People.find_standing
+    sound = PersonRepository.find_standing
 
-    def broken(people: People, address: Address) -> Standing | None:
-        if address == telegram_account(ME):
+    def broken(people: PersonRepository, address: Address) -> Standing | None:
+        if address == telegram_address(ME):
             raise KeyError(TOKEN)
         return sound(people, address)
 
-    monkeypatch.setattr(People, "find_standing", broken)
+    monkeypatch.setattr(PersonRepository, "find_standing", broken)
     world.telegram.say(ME, "/menu")
     world.telegram.say(users.STRANGER, "/menu")
     await world.settle()

@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 from telegram.ext import ExtBot
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.sandbox.demo.cluster import enter
 from bot.sandbox.telegram.faults import Fault
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from storage.database import Database
 from storage.outbox import Lane
 from storage.store import Store
@@ -36,13 +36,15 @@ class Hall:
     async def take_in(self) -> None:
         """Decide all that people did; the answers are on their way then."""
         app, offset = self.world.app, 0
-        while batch := await app.speaker.ask(partial(ExtBot.get_updates, offset=offset, timeout=0)):
-            await asyncio.gather(*map(app.intake.accept, batch))
+        while batch := await app.telegram_sender.call_api(
+            partial(ExtBot.get_updates, offset=offset, timeout=0)
+        ):
+            await asyncio.gather(*map(app.update_receiver.accept, batch))
             offset = batch[-1].update_id + 1
 
     async def settle(self) -> None:
         await self.take_in()
-        await self.hours.pass_until(self.world.app.intake.finish())
+        await self.hours.pass_until(self.world.app.update_receiver.shut_down())
 
     def add(self, *people: int) -> None:
         for person in people:
@@ -115,7 +117,7 @@ async def test_a_press_is_answered_at_once_while_a_campaign_goes_out(hall: Hall)
     world.telegram.world.updates.clear()
     await hall.hours.pass_until(enter(world, VERA))
     await world.app.database.transaction(lambda store: campaign(store, world.clock.now()))
-    sending = asyncio.create_task(world.app.postman.deliver_due())
+    sending = asyncio.create_task(world.app.telegram_outbox.deliver_due())
     await hall.hours.pass_until(hall.hours.sleep(2))
     pressed_at = world.clock.now()
     world.telegram.press_label(VERA, world._with_button(VERA, "Помощь"), "Помощь")
@@ -131,15 +133,15 @@ async def test_a_press_is_answered_at_once_while_a_campaign_goes_out(hall: Hall)
 
 def campaign(store: Store, now: datetime) -> None:
     for account in CROWD:
-        person = store.people.enter(
-            telegram_account(account), ref=f"r{account}", name="", language="ru", now=now
+        person = store.people.add_with_identity(
+            telegram_address(account), ref=f"r{account}", name="", language="ru", now=now
         )
         assert person is not None
-        store.deliveries.plan(
+        store.deliveries.enqueue(
             person.id,
             kind="news",
-            about="1",
-            body=Rendered("важно").to_json(),
+            key="1",
+            body=RenderedScreen("важно").to_json(),
             now=now,
-            lane=Lane.CAMPAIGN,
+            lane=Lane.BROADCAST,
         )

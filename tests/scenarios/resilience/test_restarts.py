@@ -142,20 +142,20 @@ async def test_a_restart_at_the_end_and_a_last_step_brought_again_do_nothing_twi
     await meetings.gather(world)
     await story.begin(world)
     brought: list[Update] = []
-    accept = world.app.intake.accept
+    accept = world.app.update_receiver.accept
 
     async def noted(update: Update) -> None:
         brought.append(update)
         await accept(update)
 
-    world.app.intake.accept = noted  # type: ignore[method-assign]
+    world.app.update_receiver.accept = noted  # type: ignore[method-assign]
     await story.end(world)
     told = {person: _said(world, person, words) for person, words in story.told.items()}
     kept = await _kept(world)
     again = await world.restart()
     for update in brought:
-        await again.app.intake.accept(update)
-    await again.app.intake.finish()
+        await again.app.update_receiver.accept(update)
+    await again.app.update_receiver.shut_down()
     await again.settle()
     assert await _kept(again) == kept
     for person in set(told) - {brought[-1].effective_user.id}:

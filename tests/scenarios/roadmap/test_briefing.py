@@ -40,7 +40,7 @@ async def test_a_new_cluster_has_a_page_too_and_it_comes_as_text_when_no_file_ca
     await world.says(BOSS, "/menu")
     said = await world.presses(BOSS, "Сводка для руководства")
     assert said.endswith("Участники (с правом голоса): 2\nУчастники (наблюдатели): 1")
-    monkeypatch.setattr(docx_process, "TRIES", 0)
+    monkeypatch.setattr(docx_process, "MAX_ATTEMPTS", 0)
     again = await world.presses(BOSS, "Обновить")
     instead = "Файл сделать не получилось, поэтому здесь то же самое текстом."
     assert again == f"{instead} {LATER}\n\n{said}"

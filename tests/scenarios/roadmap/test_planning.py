@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.roadmap.callbacks import Make
+from bot.roadmap.callbacks import ApplyTemplate
 from bot.sandbox.demo.cluster import enter
 from tests.support import users
 from tests.support.steps.roadmap import (
@@ -94,7 +94,7 @@ async def test_the_template_stands_on_the_map_once_whoever_presses(july: World) 
 
 
 def _making(world: World, anchor: int = DAY_OF_ASSEMBLY.date().toordinal()) -> str:
-    return world.app.context.renderer.codec.encode(Make(anchor, 1, 2, 3))
+    return world.app.context.renderer.codec.encode(ApplyTemplate(anchor, 1, 2, 3))
 
 
 async def test_a_milestone_of_ones_own_is_asked_for_step_by_step_over_a_restart(

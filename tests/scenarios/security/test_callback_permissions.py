@@ -7,8 +7,8 @@ from datetime import date
 import pytest
 
 from bot.home.callbacks import SwitchLanguage
-from bot.people.applications.services import DRAFT_WAITS
-from bot.people.callbacks import Agree
+from bot.people.applications.services import DRAFT_REMINDER
+from bot.people.callbacks import GiveConsent
 from bot.sandbox.demo.cluster import enter
 from bot.sandbox.telegram.models import Change
 from tests.support import users
@@ -36,7 +36,7 @@ class Cluster:
 
     def foreign_to(self, person: int) -> list[str]:
         """Return the buttons that only others were shown, but for what everybody may do."""
-        everybody = {Agree.TAG, SwitchLanguage.TAG}
+        everybody = {GiveConsent.TAG, SwitchLanguage.TAG}
         others = set().union(*(data for who, data in self.shown.items() if who != person))
         foreign = others - self.shown.get(person, set()) - {""}
         return sorted(data for data in foreign if data.partition(":")[0] not in everybody)
@@ -45,7 +45,7 @@ class Cluster:
         tables = await self.world.rows("SELECT name FROM sqlite_master WHERE type = 'table'")
         names = {str(name) for (name,) in tables} - {*NOT_KEPT}
         kept = {name: await self.world.rows(f"SELECT * FROM {name}") for name in sorted(names)}
-        kept["due_work"] = [row for row in kept["due_work"] if DRAFT_WAITS not in row]
+        kept["due_work"] = [row for row in kept["due_work"] if DRAFT_REMINDER not in row]
         return kept
 
 

@@ -6,7 +6,7 @@ from dataclasses import fields
 from typing import get_type_hints
 
 from bot.home.callbacks import SwitchLanguage
-from bot.people.callbacks import Agree, Forget, LeaveCluster
+from bot.people.callbacks import EraseMyData, GiveConsent, LeaveCluster
 from bot.sandbox.demo.cluster import enter
 from bot.ui.callbacks import Callback
 from tests.support import users
@@ -29,7 +29,7 @@ STATE = (
     "deliveries",
     "journal",
 )
-OWN_ACTS = {Agree, Forget, LeaveCluster, SwitchLanguage}
+OWN_ACTS = {GiveConsent, EraseMyData, LeaveCluster, SwitchLanguage}
 """What people may do about themselves and their own, with a real button or a forged one."""
 
 OLD = "Эта кнопка устарела. Показываем, что можно сделать сейчас."

@@ -6,9 +6,9 @@ from pathlib import Path
 
 from imap_tools import MailMessage
 
-from bot.address import telegram_account
-from bot.channels.email.parser import MAX_SUBJECT_LENGTH, read
-from bot.core.inbound.events import Edited, Incoming, SentFile, Typed
+from bot.address import telegram_address
+from bot.channels.email.parser import MAX_SUBJECT_CHARS, parse_email
+from bot.core.inbound.events import FileMessage, IncomingUpdate, MessageEdit, TextMessage
 from bot.sandbox.demo.cluster import enter
 from bot.ui.feature import Command
 from bot.ui.request import Sender
@@ -45,15 +45,15 @@ async def test_the_page_refuses_long_text_in_any_field_and_the_form_continues(
 
 async def test_the_dispatcher_refuses_long_text_in_any_message(world: World) -> None:
     await enter(world, users.STRANGER)
-    sender = Sender(telegram_account(users.STRANGER), "Степан")
+    sender = Sender(telegram_address(users.STRANGER), "Степан")
     for message in (
-        Typed(LONG_TEXT),
-        Edited(Typed(LONG_TEXT)),
+        TextMessage(LONG_TEXT),
+        MessageEdit(TextMessage(LONG_TEXT)),
         Command("start", LONG_TEXT),
-        SentFile("document:1", "scan.pdf", 1, caption=LONG_TEXT),
+        FileMessage("document:1", "scan.pdf", 1, caption=LONG_TEXT),
     ):
-        update = Incoming(world.telegram.count("update"), users.STRANGER, sender, message)
-        reply = await world.app.intake._dispatch.decide(update)
+        update = IncomingUpdate(world.telegram.count("update"), users.STRANGER, sender, message)
+        reply = await world.app.update_receiver._dispatcher.handle(update)
         assert TOO_LONG in reply.rendered.html
 
 
@@ -65,4 +65,4 @@ async def test_a_long_spreadsheet_cell_is_reported(world: World) -> None:
 
 def test_a_long_email_subject_is_truncated() -> None:
     email = MailMessage.from_bytes(f"Subject: {LONG_TEXT}\r\n\r\nHello".encode())
-    assert read(email).subject == "a" * MAX_SUBJECT_LENGTH
+    assert parse_email(email).subject == "a" * MAX_SUBJECT_CHARS

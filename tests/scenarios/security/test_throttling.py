@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.core.inbound.events import Incoming
+from bot.core.inbound.events import IncomingUpdate
 from bot.sandbox.demo.cluster import enter
 from tests.support import users
 from tests.support.steps.application_form import kept, walk_to_review
@@ -124,7 +124,7 @@ async def test_strangers_leave_nothing_but_a_count(world: World) -> None:
     assert await world.rows("SELECT name, value FROM counters") == [("strangers", 2)]
     inbox = await world.rows("SELECT * FROM inbox")
     assert str(ME) not in str([row[2:] for row in inbox])
-    assert Incoming.__dataclass_fields__.keys() == {
+    assert IncomingUpdate.__dataclass_fields__.keys() == {
         *("update_id", "chat_id", "sender", "said", "by_page")
     }
 

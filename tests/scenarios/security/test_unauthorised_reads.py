@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.ballots.dissents.rules import Objector
+from bot.ballots.dissents.rules import Dissenter
 from bot.sandbox.demo.cluster import enter
 from bot.ui.callbacks import CallbackCodec
-from bot.ui.forms.views import Send
+from bot.ui.forms.callbacks import SubmitForm
 from tests.support import users
 from tests.support.steps.announcements import ANNA, BORIS, BOSS, NEWS, gather
 from tests.support.steps.ballots import (
@@ -22,7 +22,7 @@ from tests.support.steps.live_cards import pass_time, send_with_trouble
 from tests.support.world import World
 
 MEMBER = FIRST + 2
-SEND_DISSENT = CallbackCodec([Send]).encode(Send(0, Objector(1, 1).number, "dissent"))
+SEND_DISSENT = CallbackCodec([SubmitForm]).encode(SubmitForm(0, Dissenter(1, 1).subject, "dissent"))
 
 
 async def response(world: World, person: int, data: str) -> str:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.address import by_mail
+from bot.address import email_address
 from bot.sandbox.demo.cluster import enter
 from tests.support import users
 from tests.support.steps import meetings
@@ -35,7 +35,7 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 
 async def appoint(world: World, email: str) -> None:
     now = world.clock.now()
-    await world.app.database.transaction(lambda s: s.organisers.appoint(by_mail(email), now))
+    await world.app.database.transaction(lambda s: s.organisers.appoint(email_address(email), now))
 
 
 async def test_nobody_claims_the_address_of_an_appointed_organiser(world: World) -> None:

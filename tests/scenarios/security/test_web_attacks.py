@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.ballots.callbacks import Cast
+from bot.ballots.callbacks import CastVote
 from bot.ui.callbacks import CallbackCodec
 from tests.support.steps.ballots import call
 from tests.support.steps.concurrent_votes import ANNA, WHO, come_by_mail, open_both_doors
@@ -18,7 +18,7 @@ from tests.support.world import World
 
 VERA = "vera@ministry.example"
 LINK = re.compile(r"https://\S+")
-FOR = CallbackCodec([Cast]).encode(Cast(1, 1, 0, "for"))
+FOR = CallbackCodec([CastVote]).encode(CastVote(1, 1, 0, "for"))
 
 
 @pytest.fixture

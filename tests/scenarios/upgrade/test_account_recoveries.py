@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.config.settings import Settings
-from storage.journal import canonical
+from storage.journal import canonical_json
 from tests.support.legacy_data import unpack_data_folder, upgraded_world
 from tests.support.world import World
 
@@ -38,7 +38,7 @@ def edit_database(settings: Settings, script: str) -> None:
 def record_act_of_owner(settings: Settings, act: str) -> None:
     with closing(sqlite3.connect(settings.database_path)) as connection, connection:
         [(ref,)] = connection.execute("SELECT ref FROM people WHERE id = ?", (OWNER_ID,))
-        entry = canonical({"act": act, "about": {"person": ref}})
+        entry = canonical_json({"act": act, "about": {"person": ref}})
         connection.execute(
             "INSERT INTO journal SELECT MAX(id) + 1, ?, '', '' FROM journal", [entry]
         )

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from storage.migrations.migrate import files
+from storage.migrations.migrate import list_migrations
 from tests.support.legacy_data import restore_backup, unpack_data_folder, upgraded_world
 from tests.support.steps.live_cards import pass_time
 from tests.support.steps.meetings import open_minutes, texts
@@ -38,19 +38,19 @@ def count_received(world: World, person: int, fragment: str) -> int:
 
 
 async def test_the_database_is_current_and_the_journal_verifies(upgraded: World):
-    assert await upgraded.rows("PRAGMA user_version") == [(files()[-1][0],)]
+    assert await upgraded.rows("PRAGMA user_version") == [(list_migrations()[-1][0],)]
     assert await upgraded.rows("PRAGMA foreign_key_check") == []
     verdict = await upgraded.app.database.read(lambda store: store.journal.verify())
-    assert verdict.entries > 0
-    assert verdict.broken is None
+    assert verdict.valid_entries > 0
+    assert verdict.first_broken is None
 
 
 async def test_queued_messages_go_out_once_with_their_files(upgraded: World):
     assert count_received(upgraded, MEMBER, QUEUED_TEXT) == 1
     assert taken(upgraded, MEMBER) == b"%PDF-1.7 leaflet"
-    emails = upgraded.app.office.letters["member@example.org"]
+    emails = upgraded.app.mailer.letters["member@example.org"]
     [email] = [email for email in emails if QUEUED_TEXT in email.text]
-    assert [file.content for file in email.files] == [b"%PDF-1.7 leaflet"]
+    assert [file.content for file in email.attachments] == [b"%PDF-1.7 leaflet"]
 
 
 async def test_a_live_card_is_still_refreshed(upgraded: World):

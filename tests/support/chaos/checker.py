@@ -223,7 +223,7 @@ class Checker:
         database = await open_database(self.trial.database)
         for number in range(1, CAMPAIGNS + 1):
             report = await database.read(
-                lambda s, n=number: s.announcements.progress(n, self.trial.now())
+                lambda s, n=number: s.announcements.get_progress(n, self.trial.now())
             )
             states = Counter(r["state"] for r in self.rows if r["campaign_id"] == number)
             counted = (report.sent, report.waiting, report.cancelled, report.blocked)

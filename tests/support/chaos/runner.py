@@ -15,8 +15,8 @@ from typing import Any
 
 import httpx
 
-from bot.address import Address, telegram_account
-from bot.ui.rendering import Rendered
+from bot.address import Address, telegram_address
+from bot.ui.rendering import RenderedScreen
 from storage.database import open_database
 from storage.outbox import Lane
 from storage.store import Store
@@ -121,14 +121,14 @@ async def prepare(trial: Trial, *, reminders: int, notices: int) -> None:
         by_letter = trial.people * (1 - smtp_server.SHARE)
         accounts = [FIRST_ACCOUNT + n for n in range(trial.people)]
         addresses = [
-            smtp_server.address_of(account) if n >= by_letter else telegram_account(account)
+            smtp_server.address_of(account) if n >= by_letter else telegram_address(account)
             for n, account in enumerate(accounts)
         ]
         people = [_enter(store, address, now) for address in addresses]
         _announce(store, people[0], now)
         for number in range(1, CAMPAIGNS + 1):
             for person in people:
-                _plan(store, person, f"a{number}", now, lane=Lane.CAMPAIGN)
+                _plan(store, person, f"a{number}", now, lane=Lane.BROADCAST)
         for number in range(reminders):
             _plan(store, random.choice(people), f"r{number}", now)
         for number in range(notices):
@@ -142,7 +142,9 @@ async def prepare(trial: Trial, *, reminders: int, notices: int) -> None:
 
 
 def _enter(store: Store, address: Address, now: datetime) -> int:
-    entered = store.people.enter(address, ref=f"r{address.value}", name="", language="ru", now=now)
+    entered = store.people.add_with_identity(
+        address, ref=f"r{address.value}", name="", language="ru", now=now
+    )
     if entered is None:
         raise LookupError(address)
     return int(entered.id)
@@ -150,13 +152,13 @@ def _enter(store: Store, address: Address, now: datetime) -> int:
 
 def _announce(store: Store, by: int, now: datetime) -> None:
     for _ in range(CAMPAIGNS):
-        store.announcements.compose("важно", file="", by=by, now=now)
+        store.announcements.add("важно", file="", actor_id=by, now=now)
 
 
 def _plan(store: Store, person: int, about: str, now: datetime, **more: Any) -> None:
-    body = Rendered(f"Сообщение {about} для {person};").to_json()
+    body = RenderedScreen(f"Сообщение {about} для {person};").to_json()
     known = {"kind": "announcement" if about[0] == "a" else "notice"}
-    store.deliveries.plan(person, about=about, body=body, now=now, **(known | more))
+    store.deliveries.enqueue(person, key=about, body=body, now=now, **(known | more))
 
 
 def _join_campaigns(path: Path) -> None:

@@ -5,22 +5,22 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from bot.announcements.composing.rules import Scope
-from bot.announcements.overview.rules import Announcement, State
+from bot.announcements.composing.rules import AudienceScope
+from bot.announcements.overview.rules import Announcement, AnnouncementState
 
 NOON = datetime(2026, 11, 25, 5, 0, tzinfo=UTC)
 COMPOSED = Announcement(
     id=1,
     html="Текст",
     file="",
-    audience=Scope.EVERYBODY,
+    audience=AudienceScope.EVERYBODY,
     cluster_role="",
-    chosen=0,
+    selected_count=0,
     version=3,
-    state=State.COMPOSED,
-    by=1,
+    state=AnnouncementState.DRAFT,
+    sender_id=1,
 )
-PLANNED = replace(COMPOSED, state=State.PLANNED, due_at=NOON)
-SENT = replace(COMPOSED, state=State.SENT, sent_at=NOON)
-WITHDRAWN = replace(SENT, state=State.WITHDRAWN, withdrawn_at=NOON)
-DROPPED = replace(COMPOSED, state=State.DROPPED)
+PLANNED = replace(COMPOSED, state=AnnouncementState.SCHEDULED, due_at=NOON)
+SENT = replace(COMPOSED, state=AnnouncementState.SENT, sent_at=NOON)
+WITHDRAWN = replace(SENT, state=AnnouncementState.WITHDRAWN, withdrawn_at=NOON)
+DROPPED = replace(COMPOSED, state=AnnouncementState.DISCARDED)

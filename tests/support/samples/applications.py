@@ -5,15 +5,19 @@ from __future__ import annotations
 from datetime import date, datetime, time
 from zoneinfo import ZoneInfo
 
-from bot.people.application_review.forms import QUESTION, REFUSAL_REASON, RETURN_REASON
-from bot.people.applications.forms import APPLICATION, REPLY
-from bot.ui.forms.engine import Draft, Form, answered, started
-from bot.ui.i18n import Texts
+from bot.people.application_review.forms import (
+    QUESTION_FORM,
+    REFUSAL_REASON_FORM,
+    RETURN_REASON_FORM,
+)
+from bot.people.applications.forms import APPLICATION_FORM, REPLY_FORM
+from bot.ui.forms.engine import Draft, Form, apply_answer, new_draft
+from bot.ui.i18n import Translator
 
 TODAY = date(2026, 11, 25)
-TEXTS = Texts(ZoneInfo("Asia/Novosibirsk"))
-ONE_QUESTION_FORMS = [RETURN_REASON, REFUSAL_REASON, QUESTION, REPLY]
-QUESTIONS = {question.key: question for question in APPLICATION.questions}
+TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
+ONE_QUESTION_FORMS = [RETURN_REASON_FORM, REFUSAL_REASON_FORM, QUESTION_FORM, REPLY_FORM]
+QUESTIONS = {question.key: question for question in APPLICATION_FORM.questions}
 LIMITS = {
     "full_name": 300,
     "short_name": 100,
@@ -69,9 +73,9 @@ def walked(
     form: Form, steps: list[tuple[str, str, str | None]], draft: Draft | None = None
 ) -> Draft:
     """Answer the questions in order, each being the one that is asked."""
-    draft = draft or started(form)
+    draft = draft or new_draft(form)
     for key, typed, kept in steps:
         assert draft.step == key
-        draft = answered(form, draft, typed, now=NOW)
+        draft = apply_answer(form, draft, typed, now=NOW)
         assert draft.answers[key] == (typed if kept is None else kept)
     return draft

@@ -8,21 +8,21 @@ from zoneinfo import ZoneInfo
 
 from bot.ballots.overview.rules import (
     Ballot,
+    BallotKind,
     DecisionClass,
-    Kind,
     Option,
     QuorumRule,
-    Terms,
     Threshold,
-    Whole,
+    ThresholdBase,
+    VotingTerms,
 )
 from bot.ballots.voting.rules import Vote, Voter
 from bot.people.organisations.rules import (
     Authority,
     Basis,
     Organisation,
+    OrganisationDetails,
     OrganisationStatus,
-    Particulars,
 )
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
@@ -37,22 +37,22 @@ PROPOSAL = Ballot(
     number=7,
     title="Соглашение об участии",
     question="Согласовать проект соглашения об участии в кластере?",
-    kind=Kind.FOR_AGAINST,
+    kind=BallotKind.FOR_AGAINST,
     options=(),
-    terms=Terms(
-        QuorumRule.GTE_HALF, Threshold.MAJORITY, Whole.PARTICIPATING, DecisionClass.ADVISORY
+    terms=VotingTerms(
+        QuorumRule.GTE_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
     ),
     opens_at=OPENING,
     closes_at=CLOSING,
     may_change=True,
 )
 FORMS = (Option("association", "Ассоциация"), Option("ano", "АНО"), Option("ooo", "ООО"))
-WHICH_FORM = replace(PROPOSAL, kind=Kind.SINGLE_CHOICE, options=FORMS)
+WHICH_FORM = replace(PROPOSAL, kind=BallotKind.SINGLE_CHOICE, options=FORMS)
 AT_MEETING = replace(PROPOSAL, meeting_id=3, opens_at=None, closes_at=None)
 
 
 def organisation(id_: int = 5, **changes: object) -> Organisation:
-    particulars = Particulars(
+    particulars = OrganisationDetails(
         inn="5499000018",
         ogrn="1165499000017",
         kpp="549901001",
@@ -67,7 +67,7 @@ def organisation(id_: int = 5, **changes: object) -> Organisation:
     )
     known = {
         "id": id_,
-        "particulars": particulars,
+        "details": particulars,
         "votes": True,
         "status": OrganisationStatus.CONFIRMED,
     }

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.sandbox.demo.cluster import Participant, enter
 from storage.store import Store
 from tests.support import users
@@ -46,7 +46,7 @@ async def step_of(world: World, person: int) -> str:
     """Return what a person is asked now."""
 
     def unit(store: Store) -> str:
-        standing = store.people.find_standing(telegram_account(person))
+        standing = store.people.find_standing(telegram_address(person))
         draft = store.drafts.find_open(standing.person.id) if standing else None
         assert draft is not None, "no form is open"
         return draft.step

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import date, datetime
 
-from bot.address import telegram_account
-from bot.people.organisations.rules import Authority, Basis, Particulars
+from bot.address import telegram_address
+from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
 from bot.people.privacy.rules import Consent
 from storage.store import Store
 from tests.support import users
@@ -51,12 +51,14 @@ def _authority(until: date | None) -> Authority:
 def _admit(store: Store, number: int, person: int, *, authority: Authority, now: datetime) -> None:
     who = users.participant(number)
     known = store.organisations.find_by_inn(who.inn)
-    particulars = Particulars(
-        **{name: getattr(who, name) for name in Particulars.__dataclass_fields__}
+    particulars = OrganisationDetails(
+        **{name: getattr(who, name) for name in OrganisationDetails.__dataclass_fields__}
     )
-    organisation = known.id if known else store.organisations.enter(particulars, votes=who.voting)
-    somebody = store.people.find_by_address(telegram_account(person)) or store.people.enter(
-        telegram_account(person),
+    organisation = known.id if known else store.organisations.add(particulars, votes=who.voting)
+    somebody = store.people.find_by_address(
+        telegram_address(person)
+    ) or store.people.add_with_identity(
+        telegram_address(person),
         ref=f"ref-{person}",
         name=f"Человек {person}",
         language="ru",

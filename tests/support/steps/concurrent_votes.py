@@ -6,7 +6,7 @@ import asyncio
 from itertools import count, cycle, islice
 from typing import TYPE_CHECKING
 
-from bot.ballots.callbacks import Cast
+from bot.ballots.callbacks import CastVote
 from bot.ui.callbacks import CallbackCodec
 from tests.support import users
 from tests.support.steps.people import accepted, seat_organisers
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 ANNA, WHO = users.APPLICANT, users.participant(2)
 AT_ONCE = 20
-_CODEC = CallbackCodec([Cast])
+_CODEC = CallbackCodec([CastVote])
 _STANDING = "SELECT id, choice FROM votes WHERE superseded_at IS NULL"
 
 
@@ -51,7 +51,7 @@ async def race(world: World, browser: Browser, *, presses: int) -> None:
     for _ in range(presses // AT_ONCE):
         [(seen, before)] = await world.rows(_STANDING) or [(0, "")]
         wanted = [choice for choice in ("for", "against", "abstain") if choice != before]
-        pressed = [_CODEC.encode(Cast(1, 1, int(str(seen)), choice)) for choice in wanted]
+        pressed = [_CODEC.encode(CastVote(1, 1, int(str(seen)), choice)) for choice in wanted]
         newest = world.messages(ANNA)[-1]["message_id"]
         for data in islice(cycle(pressed), AT_ONCE // 2):
             world.telegram.press(ANNA, newest, data)

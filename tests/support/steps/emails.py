@@ -8,8 +8,8 @@ from email.message import EmailMessage
 from itertools import count
 from pathlib import Path
 
-from bot.address import EMAIL, Address, telegram_account
-from bot.people.privacy.rules import CONSENT_VERSIONS, Consent, fingerprint
+from bot.address import EMAIL, Address, telegram_address
+from bot.people.privacy.rules import CONSENT_VERSIONS, Consent, hash_consent_text
 from storage.store import Store
 from tests.support import users
 from tests.support.smtp_server import MailServer, mail_server, post_office
@@ -48,13 +48,13 @@ async def write_to(
     now = world.clock.now()
 
     def unit(store: Store) -> None:
-        person = store.people.find_by_address(telegram_account(account))
+        person = store.people.find_by_address(telegram_address(account))
         assert person
-        assert store.people.link(person.id, Address(EMAIL, email), now)
-        agreed = Consent(CONSENT_VERSIONS[EMAIL], "ru", fingerprint(""), now, EMAIL)
+        assert store.people.add_verified_identity(person.id, Address(EMAIL, email), now)
+        agreed = Consent(CONSENT_VERSIONS[EMAIL], "ru", hash_consent_text(""), now, EMAIL)
         store.people.record_consent(person.id, agreed)
         if is_preferred:
-            store.people.prefer(person.id, EMAIL)
+            store.people.set_preferred_channel(person.id, EMAIL)
 
     await world.app.database.transaction(unit)
 

@@ -27,8 +27,8 @@ async def list_organisation(world: World, *, position: str = "Директор")
     now = world.clock.now()
 
     def unit(store: Store) -> None:
-        where = store.organisations.enter(TECHNOPARK, votes=False)
-        person = store.people.name_contact(ref="ref-contact", name=CONTACT, language="ru", now=now)
+        where = store.organisations.add(TECHNOPARK, votes=False)
+        person = store.people.add(ref="ref-contact", name=CONTACT, language="ru", now=now)
         store.organisations.add_representative(
             where or 0,
             person.id,

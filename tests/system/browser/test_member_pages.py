@@ -128,10 +128,10 @@ async def test_a_count_changes_by_itself_but_not_while_somebody_writes(
     counted = page.get_by_text("Проголосовало").first
     before = await counted.inner_text()
     await ballots.vote(cluster, REPORTS, "За")
-    await page.locator("#find").fill("Обь")
+    await page.locator("#search").fill("Обь")
     await page.clock.run_for(POLL)
     assert await counted.inner_text() == before
-    await page.locator("#find").fill("")
+    await page.locator("#search").fill("")
     await page.clock.run_for(POLL)
     await expect(counted).not_to_have_text(before)
     await page.goto(f"{page.url.partition('/p/')[0]}/mistyped")
@@ -149,7 +149,7 @@ async def test_a_newcomer_registers_by_mail_and_page_alone(enter: Enter, cluster
     await page.get_by_label("Электронная почта").fill(VERA)
     await button(page, "Получить письмо").click()
     await expect(page.get_by_role("status")).to_contain_text("Письмо отправлено")
-    mail = cluster.app.office
+    mail = cluster.app.mailer
     assert isinstance(mail, Mail)
     [link] = re.findall(r"/login/\S+", mail.letters[VERA][-1].text)
     await page.goto(page.url.partition("/login")[0] + link)

@@ -8,8 +8,15 @@ from itertools import cycle, product
 
 import pytest
 
-from bot.ballots.counting.rules import Verdict, decided, quorum_needed, votes_needed
-from bot.ballots.overview.rules import DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
+from bot.ballots.counting.rules import Verdict, outcome_from_tallies, quorum_needed, votes_needed
+from bot.ballots.overview.rules import (
+    BallotKind,
+    DecisionClass,
+    QuorumRule,
+    Threshold,
+    ThresholdBase,
+    VotingTerms,
+)
 from tests.support import counting_oracle
 
 # Counting each line of a million decisions would take most of the time of the whole suite.
@@ -17,8 +24,8 @@ pytestmark = pytest.mark.no_cover
 
 MOST = 60
 TERMS = [
-    Terms(quorum, threshold, whole, DecisionClass.ADVISORY)
-    for quorum, threshold, whole in product(QuorumRule, Threshold, Whole)
+    VotingTerms(quorum, threshold, whole, DecisionClass.ADVISORY)
+    for quorum, threshold, whole in product(QuorumRule, Threshold, ThresholdBase)
 ]
 OPTIONS = ("a", "b", "c", "d", "e")
 
@@ -71,13 +78,15 @@ def test_a_proposal_is_decided_as_the_oracle_says_for_every_split_of_up_to_60(th
     is_enough = cache(counting_oracle.ENOUGH[threshold])
     own_terms = cycle(terms for terms in TERMS if terms.threshold is threshold)
     for (took_part, roll, tallies), terms in zip(counts(), own_terms, strict=False):
-        whole = took_part if terms.whole is Whole.PARTICIPATING else roll
+        whole = took_part if terms.whole is ThresholdBase.PARTICIPATING else roll
         expected = Verdict.NOT_ADOPTED
         if not counting_oracle.QUORUM[terms.quorum](took_part, roll):
             expected = Verdict.NO_QUORUM
         elif is_enough(tallies["for"], whole, tallies["against"]):
             expected = Verdict.ADOPTED
-        ours = decided(Kind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=took_part)
+        ours = outcome_from_tallies(
+            BallotKind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=took_part
+        )
         assert ours.verdict is expected, (terms, tallies, roll)
 
 
@@ -88,10 +97,10 @@ def test_a_small_meeting_is_decided_as_the_oracle_says_with_every_roll_and_atten
         for took_part in range(roll + 1):
             for for_, against, abstain, _silent in splits(took_part, 4):
                 tallies = {"for": for_, "against": against, "abstain": abstain}
-                outcome = decided(
-                    Kind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=took_part
+                outcome = outcome_from_tallies(
+                    BallotKind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=took_part
                 )
-                whole = took_part if terms.whole is Whole.PARTICIPATING else roll
+                whole = took_part if terms.whole is ThresholdBase.PARTICIPATING else roll
                 has_quorum = counting_oracle.QUORUM[terms.quorum](took_part, roll)
                 is_enough = counting_oracle.ENOUGH[terms.threshold](for_, whole, against)
                 assert outcome.has_quorum == has_quorum
@@ -104,19 +113,19 @@ def test_a_small_meeting_is_decided_as_the_oracle_says_with_every_roll_and_atten
 @pytest.mark.parametrize("threshold", Threshold)
 def test_a_choice_is_decided_as_the_oracle_says_for_every_split(threshold, count, most):
     options = OPTIONS[:count]
-    for whole in Whole:
-        terms = Terms(QuorumRule.NONE, threshold, whole, DecisionClass.ADVISORY)
+    for whole in ThresholdBase:
+        terms = VotingTerms(QuorumRule.NONE, threshold, whole, DecisionClass.ADVISORY)
         for took_part in range(most + 1):
             for *votes, abstain in splits(took_part, count + 1):
                 tallies = dict(zip(options, votes, strict=True))
-                outcome = decided(
-                    Kind.SINGLE_CHOICE,
+                outcome = outcome_from_tallies(
+                    BallotKind.SINGLE_CHOICE,
                     terms,
                     {**tallies, "abstain": abstain},
                     eligible=most,
                     took_part=took_part,
                 )
-                of = took_part if whole is Whole.PARTICIPATING else most
+                of = took_part if whole is ThresholdBase.PARTICIPATING else most
                 told = (
                     outcome.verdict,
                     {outcome.winner} - {""},

@@ -89,9 +89,9 @@ WITH_ARGUMENTS = [
 ]
 SCRAPS = ["&lt;", "&amp", "&#x41;", "&#xd800;", "&", "<", ">", "/", "=", "'", '"', "ya.ru"]
 LETTERS = ["x", "я", "\N{GRINNING FACE}", " ", "\n", "\t", "\r", "\u202e", "\0"]
-anything = st.lists(st.sampled_from(TAGS + WITH_ARGUMENTS + SCRAPS + LETTERS), max_size=12).map(
-    "".join
-)
+anything = st.spreadsheet_importer(
+    st.sampled_from(TAGS + WITH_ARGUMENTS + SCRAPS + LETTERS), max_size=12
+).map("".join)
 OPENING = [
     tag
     for tag in TAGS + WITH_ARGUMENTS
@@ -103,9 +103,9 @@ def wrapped(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     def wrap(tag: str, text: str) -> str:
         return f"{tag}{text}</{tag.strip('<>').split()[0]}>"
 
-    return st.builds(wrap, st.sampled_from(OPENING), inner) | st.lists(inner, max_size=4).map(
-        "".join
-    )
+    return st.builds(wrap, st.sampled_from(OPENING), inner) | st.spreadsheet_importer(
+        inner, max_size=4
+    ).map("".join)
 
 
 well_formed = st.recursive(st.sampled_from(LETTERS), wrapped, max_leaves=12)
@@ -147,7 +147,9 @@ LINK_PARTS = [
     "999999",
     "{",
 ]
-links = st.lists(st.sampled_from([*LINK_PARTS, " ", "\t", "\n"]), min_size=1, max_size=8)
+links = st.spreadsheet_importer(
+    st.sampled_from([*LINK_PARTS, " ", "\t", "\n"]), min_size=1, max_size=8
+)
 
 
 def parsed_here(source: str) -> tuple[str, list[Entity]] | str:

@@ -13,7 +13,7 @@ from bot.sandbox.telegram.methods import METHODS
 from tests.support.fake_telegram import TOKEN
 
 scalars = st.one_of(
-    st.none(),
+    st.not_downloaded(),
     st.booleans(),
     st.integers(-5, 600_000_000),
     st.floats(allow_nan=False),
@@ -42,7 +42,8 @@ NAMES = [
 values = st.recursive(
     scalars,
     lambda inner: (
-        st.lists(inner, max_size=3) | st.dictionaries(st.sampled_from(NAMES), inner, max_size=4)
+        st.spreadsheet_importer(inner, max_size=3)
+        | st.dictionaries(st.sampled_from(NAMES), inner, max_size=4)
     ),
     max_leaves=8,
 )

@@ -112,7 +112,7 @@ async def live(post: Post, random: Random, risk: float) -> None:
             await asyncio.sleep(0)
         work.cancel()
     await asyncio.wait([work])
-    await asyncio.gather(*postman._flying.values(), return_exceptions=True)
+    await asyncio.gather(*postman._in_flight.values(), return_exceptions=True)
     work.cancelled() or work.exception()
     assert wire.broken_pauses == []
     post.clock.seconds += random.uniform(0, 40)

@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.admin.backup_worker import Keeper
-from bot.admin.backups import copies_of, days_that_stay
+from bot.admin.backup_worker import BackupWorker
+from bot.admin.backups import days_to_retain, list_backups
 from tests.support import users
 from tests.support.steps.people import accepted, seat_organisers
 from tests.support.world import World
@@ -19,42 +19,42 @@ TODAY = date(2026, 12, 17)
 
 
 @pytest.fixture
-def keeper(world: World) -> Keeper:
-    return Keeper(world.settings, world.app.database, now=world.clock.now)
+def keeper(world: World) -> BackupWorker:
+    return BackupWorker(world.settings, world.app.database, now=world.clock.now)
 
 
-async def test_each_day_gets_one_copy_and_old_ones_go(world: World, keeper: Keeper) -> None:
+async def test_each_day_gets_one_copy_and_old_ones_go(world: World, keeper: BackupWorker) -> None:
     left = [world.settings.data_dir / f"veche.db.{end}" for end in ("before-0017", "replaced-1")]
     for path in left:
         path.touch()
         os.utime(path, (world.clock.seconds(), world.clock.seconds()))
     for _ in range(3):
-        await keeper._turn()
+        await keeper._run_once()
         world.clock.tick(hours=2)
-        await keeper._turn()
-    assert len(copies_of(world.settings)) == 1
+        await keeper._run_once()
+    assert len(list_backups(world.settings)) == 1
     assert all(path.exists() for path in left)
     for _ in range(40):
         world.clock.tick(days=1)
-        await keeper._turn()
-    assert 7 < len(copies_of(world.settings)) <= 10
+        await keeper._run_once()
+    assert 7 < len(list_backups(world.settings)) <= 10
     assert not any(path.exists() for path in left)
 
 
-async def test_what_was_erased_is_in_no_file_of_the_bot(world: World, keeper: Keeper) -> None:
+async def test_what_was_erased_is_in_no_file_of_the_bot(world: World, keeper: BackupWorker) -> None:
     await seat_organisers(world)
     await accepted(world, users.participant(3))
-    await keeper._follow_erasures()
+    await keeper._log_erasures()
     await world.says(users.APPLICANT, "/forget")
     await world.presses(users.APPLICANT, "Да, стереть")
-    await keeper._follow_erasures()
+    await keeper._log_erasures()
     kept = b"".join(path.read_bytes() for path in world.settings.data_dir.iterdir())
     assert b"org03@example.org" not in kept
 
 
 @given(st.sets(st.integers(0, 400)))
 def test_no_copy_is_older_than_thirty_days_and_ten_are_enough(ages: set[int]) -> None:
-    stay = days_that_stay([TODAY - timedelta(days=age) for age in ages], TODAY)
+    stay = days_to_retain([TODAY - timedelta(days=age) for age in ages], TODAY)
     assert all(TODAY - day <= timedelta(days=30) for day in stay)
     assert len(stay) <= 10
     assert not ages or min(ages) > 30 or TODAY - timedelta(days=min(ages)) in stay
@@ -64,6 +64,6 @@ def test_with_a_copy_a_day_there_are_always_seven_new_ones_and_three_weeks_befor
     kept: set[date] = set()
     for passed in range(60):
         today = TODAY + timedelta(days=passed)
-        kept = days_that_stay({*kept, today}, today)
+        kept = days_to_retain({*kept, today}, today)
     assert len(kept) == 10
     assert today - min(kept) >= timedelta(days=21)

@@ -8,11 +8,12 @@ from zipfile import ZipFile
 
 import pytest
 
-from bot.address import telegram_account
-from bot.admin.backups import make_archive, make_copy
-from bot.admin.checks import examine_database, list_organisers
-from bot.admin.commands import change
-from bot.admin.restore import restore
+from bot.address import telegram_address
+from bot.admin.backups import create_backup, write_archive
+from bot.admin.checks import diagnose_database
+from bot.admin.commands import run_organiser_command
+from bot.admin.organisers import list_organisers
+from bot.admin.restore import restore_backup
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -30,7 +31,7 @@ def settings(tmp_path: Path) -> Settings:
 
 
 def appoint(settings: Settings, account: int) -> None:
-    change(settings, "organisers add", telegram_account(account))
+    run_organiser_command(settings, "organisers add", telegram_address(account))
 
 
 def appointed(settings: Settings) -> list[object]:
@@ -42,17 +43,17 @@ async def test_a_copy_made_beside_the_bot_has_what_was_committed_last(
 ) -> None:
     database = await open_database(settings.database_path)
     await database.transaction(
-        lambda store: store.organisers.appoint(telegram_account(7), BEGINNING)
+        lambda store: store.organisers.appoint(telegram_address(7), BEGINNING)
     )
-    archive = make_copy(settings, tmp_path)
+    archive = create_backup(settings, tmp_path)
     await database.transaction(
-        lambda store: store.organisers.appoint(telegram_account(8), BEGINNING)
+        lambda store: store.organisers.appoint(telegram_address(8), BEGINNING)
     )
     await database.close()
 
     assert archive.path.parent == tmp_path
     with pytest.raises(FatalError, match="already"):
-        make_copy(settings, archive.path)
+        create_backup(settings, archive.path)
     with ZipFile(archive.path) as packed:
         assert set(packed.namelist()) == {"veche.db", "manifest.json"}
         assert len(json.loads(packed.read("manifest.json"))["sha256"]["veche.db"]) == 64
@@ -60,17 +61,17 @@ async def test_a_copy_made_beside_the_bot_has_what_was_committed_last(
 
 def test_there_is_nothing_to_copy_before_the_first_start(settings: Settings) -> None:
     with pytest.raises(FatalError, match="nothing to copy"):
-        make_copy(settings, None)
+        create_backup(settings, None)
 
 
 def test_a_copy_comes_back_and_what_it_replaces_is_kept(settings: Settings) -> None:
     appoint(settings, 7)
-    copy = make_copy(settings, None)
+    copy = create_backup(settings, None)
     appoint(settings, 8)
-    done = restore(settings, copy.path)
+    done = restore_backup(settings, copy.path)
     assert appointed(settings) == [7]
-    assert all(found.is_well for found in examine_database(settings)[:2])
-    restore(settings, done.kept)
+    assert all(found.is_well for found in diagnose_database(settings)[:2])
+    restore_backup(settings, done.kept)
     assert appointed(settings) == [7, 8]
 
 
@@ -78,10 +79,10 @@ def test_a_copy_comes_to_a_new_machine_and_in_place_of_a_broken_database(
     settings: Settings, tmp_path: Path
 ) -> None:
     appoint(settings, 7)
-    copy = make_copy(settings, tmp_path).path
+    copy = create_backup(settings, tmp_path).path
     for wound in (settings.database_path.unlink, lambda: settings.database_path.write_bytes(b"?")):
         wound()
-        restore(settings, copy)
+        restore_backup(settings, copy)
         assert appointed(settings) == [7]
 
 
@@ -114,13 +115,13 @@ def test_a_copy_that_is_not_what_was_made_changes_nothing(
     settings: Settings, tmp_path: Path, happened
 ) -> None:
     appoint(settings, 7)
-    copy = make_archive(
+    copy = write_archive(
         settings.database_path, settings.data_dir / "files", tmp_path / "copy.zip", BEGINNING
     ).path
     appoint(settings, 8)
     happened(copy)
     with pytest.raises(FatalError, match="take another copy"):
-        restore(settings, copy)
+        restore_backup(settings, copy)
     assert appointed(settings) == [7, 8]
     assert {path.name for path in settings.data_dir.iterdir()} <= {"veche.db", "lock", "erased"}
 
@@ -129,10 +130,10 @@ def test_beside_a_working_bot_nothing_is_replaced_and_the_next_command_is_said(
     settings: Settings, tmp_path: Path
 ) -> None:
     appoint(settings, 7)
-    copy = make_copy(settings, tmp_path).path
+    copy = create_backup(settings, tmp_path).path
     with (
-        data_dir.opened(settings.data_dir),
+        data_dir.exclusive_lock(settings.data_dir),
         pytest.raises(FatalError, match="systemctl stop") as told,
     ):
-        restore(settings, copy)
+        restore_backup(settings, copy)
     assert f"python -m bot restore {copy}" in str(told.value)

@@ -9,12 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from bot.address import telegram_account
-from bot.admin.checks import examine_database, list_organisers, verify_journal
+from bot.address import telegram_address
+from bot.admin.checks import diagnose_database, verify_journal
+from bot.admin.organisers import list_organisers
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import open_database
-from storage.migrations.migrate import BASELINE_VERSION, files, migrate
+from storage.migrations.migrate import BASELINE_VERSION, list_migrations, migrate
 from tests.support.world import BEGINNING, settings_for
 
 
@@ -37,7 +38,7 @@ def older_than_the_baseline(path: Path) -> None:
 
 def as_of_a_newer_version(path: Path) -> None:
     with closing(sqlite3.connect(path)) as connection:
-        connection.execute(f"PRAGMA user_version = {files()[-1][0] + 1}")
+        connection.execute(f"PRAGMA user_version = {list_migrations()[-1][0] + 1}")
 
 
 def emptied(path: Path) -> None:
@@ -73,15 +74,17 @@ def test_what_is_wrong_with_the_database_is_said_with_the_way_out_and_left_as_it
 def test_a_pending_migration_is_reported_and_not_applied(
     settings: Settings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with_one_more = [*files(), (files()[-1][0] + 1, Path("pending.sql"))]
-    monkeypatch.setattr(f"{files.__module__}.{files.__name__}", lambda _folder: with_one_more)
+    with_one_more = [*list_migrations(), (list_migrations()[-1][0] + 1, Path("pending.sql"))]
+    monkeypatch.setattr(
+        f"{list_migrations.__module__}.{list_migrations.__name__}", lambda _folder: with_one_more
+    )
     assert_reported_and_unchanged(settings, "start the bot")
 
 
 def assert_reported_and_unchanged(settings: Settings, way_out: str) -> None:
     before = everything_in(settings.data_dir)
 
-    for examined in (examine_database, verify_journal):
+    for examined in (diagnose_database, verify_journal):
         [found] = examined(settings)
         assert not found.is_well
         assert way_out in found.words
@@ -92,7 +95,7 @@ def assert_reported_and_unchanged(settings: Settings, way_out: str) -> None:
 
 def test_a_whole_database_is_looked_at_without_leaving_a_trace(settings: Settings) -> None:
     before = everything_in(settings.data_dir)
-    found = {finding.name: finding for finding in examine_database(settings)}
+    found = {finding.name: finding for finding in diagnose_database(settings)}
     assert found["database"].words == "whole"
     assert found["journal"].is_well
     assert "organisers code" in found["organisers"].words
@@ -102,7 +105,7 @@ def test_a_whole_database_is_looked_at_without_leaving_a_trace(settings: Setting
 
 def test_before_the_first_start_there_is_nothing_and_nothing_is_made(tmp_path: Path) -> None:
     settings = settings_for(tmp_path / "new")
-    assert [finding.is_well for finding in examine_database(settings)] == [True]
+    assert [finding.is_well for finding in diagnose_database(settings)] == [True]
     with pytest.raises(FatalError, match="first start makes it"):
         list_organisers(settings)
     assert not settings.data_dir.exists()
@@ -111,7 +114,7 @@ def test_before_the_first_start_there_is_nothing_and_nothing_is_made(tmp_path: P
 async def test_beside_a_working_bot_what_it_has_just_written_is_seen(settings: Settings) -> None:
     database = await open_database(settings.database_path)
     await database.transaction(
-        lambda store: store.organisers.appoint(telegram_account(42), BEGINNING)
+        lambda store: store.organisers.appoint(telegram_address(42), BEGINNING)
     )
     assert [row["telegram_id"] for row in list_organisers(settings)] == [42]
     await database.close()

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.address import telegram_account
-from bot.admin.backups import make_copy
-from bot.admin.commands import change
-from bot.admin.restore import restore
+from bot.address import telegram_address
+from bot.admin.backups import create_backup
+from bot.admin.commands import run_organiser_command
+from bot.admin.restore import restore_backup
 from bot.config.settings import Settings
 from tests.support.world import settings_for
 
@@ -23,7 +23,7 @@ def settings(tmp_path: Path) -> Settings:
     folder = tmp_path / "data"
     folder.mkdir(mode=0o700)
     settings = settings_for(folder)
-    change(settings, "organisers add", telegram_account(7))
+    run_organiser_command(settings, "organisers add", telegram_address(7))
     return settings
 
 
@@ -31,7 +31,7 @@ def test_a_terminal_shows_a_bar_up_to_its_end(settings: Settings, monkeypatch: p
     ours, of_the_terminal = pty.openpty()
     with os.fdopen(of_the_terminal, "w") as terminal:
         monkeypatch.setattr(sys, "stderr", terminal)
-        restore(settings, make_copy(settings, None).path)
+        restore_backup(settings, create_backup(settings, None).path)
         shown = os.read(ours, 100_000).decode()
     os.close(ours)
     assert "Copying" in shown
@@ -40,5 +40,5 @@ def test_a_terminal_shows_a_bar_up_to_its_end(settings: Settings, monkeypatch: p
 
 
 def test_a_script_gets_no_bar(settings: Settings, capfd: pytest.CaptureFixture[str]):
-    restore(settings, make_copy(settings, None).path)
+    restore_backup(settings, create_backup(settings, None).path)
     assert capfd.readouterr() == ("", "")

@@ -10,7 +10,7 @@ import pytest
 from bot.admin import startup
 from bot.config import data_dir
 from bot.config.errors import FatalError
-from storage.database import Busy, open_database
+from storage.database import DatabaseUnavailableError, open_database
 from tests.support.world import settings_for
 
 
@@ -28,7 +28,7 @@ async def test_on_a_full_disk_nobody_is_told_to_move_the_database_away(
 
     monkeypatch.setattr(startup, "open_database", full)
     with pytest.raises(FatalError, match=r"disk is full.*make room") as told:
-        await startup.opened(settings_for(tmp_path))
+        await startup.open_configured_database(settings_for(tmp_path))
     assert "restore" not in str(told.value)
 
 
@@ -36,7 +36,7 @@ async def test_a_file_that_is_no_database_is_to_be_moved_away(tmp_path: Path) ->
     settings = settings_for(tmp_path)
     settings.database_path.write_bytes(b"nothing that SQLite knows" * 100)
     with pytest.raises(FatalError, match=r"not a database.*restore FILE"):
-        await startup.opened(settings)
+        await startup.open_configured_database(settings)
 
 
 async def test_a_database_that_cannot_be_written_at_the_start_is_said_in_a_sentence(
@@ -46,11 +46,11 @@ async def test_a_database_that_cannot_be_written_at_the_start_is_said_in_a_sente
     database = await open_database(settings.database_path)
 
     async def locked(_unit: object) -> None:
-        raise Busy("database is locked")
+        raise DatabaseUnavailableError("database is locked")
 
     monkeypatch.setattr(database, "transaction", locked)
     with pytest.raises(FatalError, match="cannot be written"):
-        await startup.seated(database, settings, None)
+        await startup.bootstrap_organisers(database, settings, None)
     await database.close()
 
 
@@ -64,6 +64,6 @@ def test_a_disk_that_is_read_only_is_said_in_a_sentence(
     monkeypatch.setattr(data_dir.os, "open", read_only)
     with (
         pytest.raises(FatalError, match=r"cannot be written in \(Read-only.*DATA_DIR="),
-        data_dir.opened(tmp_path),
+        data_dir.exclusive_lock(tmp_path),
     ):
         pytest.fail("it was opened")

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from bot.admin import commands, import_export
-from bot.cli import TABLES, main
+from bot.cli import EXPORT_TABLES, main
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.people.spreadsheets.rules import Listing
+from bot.people.spreadsheets.rules import ParsedSheet
 from bot.registry import ALL_FEATURES
 from tests.support import users
 from tests.support.steps.people import seat_organisers
@@ -21,17 +21,21 @@ from tests.support.world import World, settings_for
 OLGA, PETR = users.ORGANISER, users.SECOND_ORGANISER
 
 
-def listing(settings: Settings, folder: Path, content: bytes, name: str = "list.xlsx") -> Listing:
+def listing(
+    settings: Settings, folder: Path, content: bytes, name: str = "list.xlsx"
+) -> ParsedSheet:
     file = folder / name
     file.write_bytes(content)
-    return import_export.read_list(settings, file)
+    return import_export.read_participants_file(settings, file)
 
 
 async def loaded(world: World, folder: Path, content: bytes) -> dict[str, int]:
     """Load a list as another process would."""
     found = await asyncio.to_thread(listing, world.settings, folder, content)
-    async with commands.served(world.app, world.clock.now):
-        return await asyncio.to_thread(commands.load_list, world.settings, found, renews=False)
+    async with commands.serve_console_commands(world.app, world.clock.now):
+        return await asyncio.to_thread(
+            commands.run_import_command, world.settings, found, update_existing=False
+        )
 
 
 async def test_the_running_bot_loads_a_list_and_organisers_decide_on_the_votes(
@@ -62,15 +66,15 @@ async def test_the_organisations_of_a_list_may_stay_observers(world: World, tmp_
 def test_without_a_running_bot_the_console_loads_and_takes_away(tmp_path: Path) -> None:
     settings = settings_for(tmp_path / "data")
     found = listing(settings, tmp_path, the_list(2, 3))
-    assert import_export.compare(settings, found)["new"] == 2
+    assert import_export.preview_import(settings, found)["new"] == 2
     assert not settings.database_path.exists()
-    assert commands.load_list(settings, found, renews=False)["new"] == 2
-    assert import_export.compare(settings, found)["same"] == 2
+    assert commands.run_import_command(settings, found, update_existing=False)["new"] == 2
+    assert import_export.preview_import(settings, found)["same"] == 2
     for name in ("register.xlsx", "register.csv"):
         file = tmp_path / name
-        assert import_export.write_table(settings, "participants", file) == 2
+        assert import_export.export_table(settings, "participants", file) == 2
         again = listing(settings, tmp_path, file.read_bytes(), f"again-{name}")
-        assert import_export.compare(settings, again) == {
+        assert import_export.preview_import(settings, again) == {
             "new": 0,
             "renewed": 0,
             "same": 2,
@@ -82,12 +86,14 @@ def test_without_a_running_bot_the_console_loads_and_takes_away(tmp_path: Path) 
 
 def test_cards_that_differ_change_only_when_told_so(tmp_path: Path) -> None:
     settings = settings_for(tmp_path / "data")
-    commands.load_list(settings, listing(settings, tmp_path, the_list(2)), renews=False)
+    commands.run_import_command(
+        settings, listing(settings, tmp_path, the_list(2)), update_existing=False
+    )
     moved = book(HEAD, row(users.participant(2), address="Омск", phone="+7 383 000-00-99"))
     found = listing(settings, tmp_path, moved)
-    assert commands.load_list(settings, found, renews=False)["left"] == 1
-    assert commands.load_list(settings, found, renews=True)["renewed"] == 1
-    assert import_export.compare(settings, found)["same"] == 1
+    assert commands.run_import_command(settings, found, update_existing=False)["left"] == 1
+    assert commands.run_import_command(settings, found, update_existing=True)["renewed"] == 1
+    assert import_export.preview_import(settings, found)["same"] == 1
 
 
 def test_a_list_with_mistakes_is_refused_with_every_row(tmp_path: Path) -> None:
@@ -113,4 +119,4 @@ def test_the_command_line_ends_with_0_1_or_2(
 
 
 def test_the_command_line_offers_every_table() -> None:
-    assert set(ALL_FEATURES.exports) == {*TABLES}
+    assert set(ALL_FEATURES.exports) == {*EXPORT_TABLES}

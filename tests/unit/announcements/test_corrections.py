@@ -8,12 +8,12 @@ import pytest
 
 from bot.announcements.corrections.rules import (
     Correction,
-    check_is_another,
+    check_may_be_applied,
     check_may_be_corrected,
-    check_may_be_made,
     check_may_be_withdrawn,
+    check_text_differs,
 )
-from bot.announcements.overview.rules import Announcement, State
+from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.refusal import Refusal
 from tests.support.samples.announcements import COMPOSED, NOON, PLANNED, SENT, WITHDRAWN
 
@@ -27,31 +27,31 @@ def test_what_is_out_is_corrected():
 @pytest.mark.parametrize(
     ("state", "key"),
     [
-        (State.COMPOSED, "not-sent"),
-        (State.PLANNED, "not-sent"),
-        (State.WITHDRAWN, "withdrawn"),
+        (AnnouncementState.DRAFT, "not-sent"),
+        (AnnouncementState.SCHEDULED, "not-sent"),
+        (AnnouncementState.WITHDRAWN, "withdrawn"),
     ],
 )
-def test_what_nobody_has_or_is_to_rely_on_is_not_corrected(state: State, key: str):
+def test_what_nobody_has_or_is_to_rely_on_is_not_corrected(state: AnnouncementState, key: str):
     announcement = replace(SENT, state=state)
     with pytest.raises(Refusal, match=key):
         check_may_be_corrected(announcement)
     with pytest.raises(Refusal, match=key):
-        check_may_be_made(announcement, WRITTEN)
+        check_may_be_applied(announcement, WRITTEN)
 
 
 def test_another_text_says_something_else():
-    check_is_another(SENT, "Другой")
+    check_text_differs(SENT, "Другой")
     with pytest.raises(Refusal, match="same"):
-        check_is_another(SENT, "Текст")
+        check_text_differs(SENT, "Текст")
 
 
 def test_what_was_written_for_the_present_text_is_made_once():
-    check_may_be_made(SENT, WRITTEN)
+    check_may_be_applied(SENT, WRITTEN)
     with pytest.raises(Refusal, match="made-already"):
-        check_may_be_made(replace(SENT, version=4), replace(WRITTEN, made_at=NOON))
+        check_may_be_applied(replace(SENT, version=4), replace(WRITTEN, made_at=NOON))
     with pytest.raises(Refusal, match="overtaken"):
-        check_may_be_made(replace(SENT, version=4), WRITTEN)
+        check_may_be_applied(replace(SENT, version=4), WRITTEN)
 
 
 @pytest.mark.parametrize(

@@ -8,16 +8,16 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.announcements.composing.rules import Importance, Reach
-from bot.announcements.overview.rules import Announcement, State
+from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending.rules import (
-    Progress,
-    Refused,
-    check_may_be_planned,
+    DeliveryProgress,
+    Rejections,
+    check_may_be_scheduled,
     check_may_be_sent,
     check_may_be_stopped,
-    expected_end,
-    is_poison,
-    lateness,
+    delivery_delay,
+    estimate_finish_time,
+    should_stop_after_rejections,
 )
 from bot.refusal import Refusal
 from tests.support.samples import announcements
@@ -25,9 +25,9 @@ from tests.support.samples.announcements import COMPOSED, NOON, PLANNED, SENT
 from tests.support.samples.announcements import SENT as GOING
 
 STOPPED = replace(GOING, stopped_at=NOON)
-WITHDRAWN = replace(GOING, state=State.WITHDRAWN, withdrawn_at=NOON)
-WAITS = Progress(people=3, sent=1, waiting=2)
-DONE = Progress(people=3, sent=3)
+WITHDRAWN = replace(GOING, state=AnnouncementState.WITHDRAWN, withdrawn_at=NOON)
+WAITS = DeliveryProgress(people=3, sent=1, waiting=2)
+DONE = DeliveryProgress(people=3, sent=3)
 
 SOMEBODY = Reach(people=1, organisations=1, unreachable=2)
 
@@ -44,17 +44,19 @@ def test_what_goes_on_may_be_stopped():
         (GOING, DONE, "nothing-waits"),
     ],
 )
-def test_nothing_else_may_be_stopped(announcement: Announcement, progress: Progress, key: str):
+def test_nothing_else_may_be_stopped(
+    announcement: Announcement, progress: DeliveryProgress, key: str
+):
     with pytest.raises(Refusal) as refused:
         check_may_be_stopped(announcement, progress)
     assert refused.value.key.endswith(key)
 
 
 def test_three_refusals_are_a_poison_of_what_goes_on():
-    assert is_poison(GOING, Refused(3))
-    assert not is_poison(GOING, Refused(2))
+    assert should_stop_after_rejections(GOING, Rejections(3))
+    assert not should_stop_after_rejections(GOING, Rejections(2))
     for announcement in (STOPPED, WITHDRAWN):
-        assert not is_poison(announcement, Refused(3))
+        assert not should_stop_after_rejections(announcement, Rejections(3))
 
 
 @pytest.mark.parametrize("announcement", [COMPOSED, PLANNED])
@@ -81,10 +83,10 @@ def test_what_was_sent_changed_or_reaches_nobody_is_not_sent(
 
 
 def test_a_time_is_given_to_what_has_an_audience_and_was_not_sent():
-    check_may_be_planned(COMPOSED)
-    check_may_be_planned(PLANNED)
+    check_may_be_scheduled(COMPOSED)
+    check_may_be_scheduled(PLANNED)
     with pytest.raises(Refusal, match="no-audience"):
-        check_may_be_planned(replace(COMPOSED, audience=None))
+        check_may_be_scheduled(replace(COMPOSED, audience=None))
 
 
 @pytest.mark.parametrize(
@@ -98,18 +100,22 @@ def test_a_time_is_given_to_what_has_an_audience_and_was_not_sent():
 )
 def test_it_is_late_by_what_people_notice(due: tuple[int, int], now: tuple[int, int], hours: int):
     planned = replace(PLANNED, due_at=datetime(2026, 3, *due, tzinfo=UTC))
-    assert lateness(planned, datetime(2026, 3, *now, tzinfo=UTC), UTC) == timedelta(hours=hours)
+    assert delivery_delay(planned, datetime(2026, 3, *now, tzinfo=UTC), UTC) == timedelta(
+        hours=hours
+    )
 
 
 def test_what_is_urgent_waits_for_no_morning():
     planned = replace(
         PLANNED, due_at=datetime(2026, 3, 2, 18, tzinfo=UTC), importance=Importance.URGENT
     )
-    assert lateness(planned, datetime(2026, 3, 2, 21, tzinfo=UTC), UTC) == timedelta(hours=3)
+    assert delivery_delay(planned, datetime(2026, 3, 2, 21, tzinfo=UTC), UTC) == timedelta(hours=3)
 
 
 def test_what_did_not_arrive_for_another_reason_is_the_rest():
-    progress = Progress(10, sent=4, waiting=1, blocked=1, never_started=1, cancelled=1, unsure=3)
+    progress = DeliveryProgress(
+        10, sent=4, waiting=1, blocked=1, never_started=1, cancelled=1, maybe_duplicated=3
+    )
     assert progress.failed == 2
 
 
@@ -117,11 +123,11 @@ def test_what_did_not_arrive_for_another_reason_is_the_rest():
     ("waiting", "percent"), [(300, 0), (298, 0), (297, 1), (150, 50), (1, 99), (0, 100)]
 )
 def test_a_hundred_per_cent_is_reached_at_the_very_end_only(waiting: int, percent: int):
-    assert Progress(300, waiting=waiting).percent == percent
+    assert DeliveryProgress(300, waiting=waiting).percent == percent
 
 
 def test_a_campaign_for_nobody_is_done():
-    assert Progress(0).percent == 100
+    assert DeliveryProgress(0).percent == 100
 
 
 @pytest.mark.parametrize(
@@ -136,11 +142,14 @@ def test_a_campaign_for_nobody_is_done():
 def test_the_end_follows_from_the_pace_of_the_last_minute(
     running: timedelta, lately: int, waiting: int, minutes: int
 ):
-    progress = Progress(5000, waiting=waiting, lately=lately)
-    end = expected_end(progress, began=NOON - running, now=NOON)
+    progress = DeliveryProgress(5000, waiting=waiting, recently_finished=lately)
+    end = estimate_finish_time(progress, started_at=NOON - running, now=NOON)
     assert end == NOON + timedelta(minutes=minutes)
 
 
 def test_without_a_pace_nobody_knows_the_end():
-    assert expected_end(Progress(9, waiting=9), began=NOON, now=NOON) is None
-    assert expected_end(Progress(9, lately=9), began=NOON, now=NOON) is None
+    assert estimate_finish_time(DeliveryProgress(9, waiting=9), started_at=NOON, now=NOON) is None
+    assert (
+        estimate_finish_time(DeliveryProgress(9, recently_finished=9), started_at=NOON, now=NOON)
+        is None
+    )

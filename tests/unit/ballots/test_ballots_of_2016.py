@@ -8,20 +8,26 @@ from functools import cache
 
 import pytest
 
-from bot.ballots.counting.rules import Outcome, Verdict, counted, outcome, what_decides
-from bot.ballots.opening.rules import frozen_roll
+from bot.ballots.counting.rules import (
+    Outcome,
+    Verdict,
+    describe_adoption_rule,
+    effective_votes,
+    outcome_from_votes,
+)
+from bot.ballots.opening.rules import build_roll
 from bot.ballots.overview.rules import (
     Ballot,
+    BallotKind,
     DecisionClass,
-    Kind,
     Option,
     QuorumRule,
-    Terms,
     Threshold,
-    Whole,
+    ThresholdBase,
+    VotingTerms,
 )
 from bot.ballots.results.rules import run_off_options
-from bot.ballots.voting.rules import Change, Vote, Voter, check_may_choose, check_may_vote
+from bot.ballots.voting.rules import Vote, VoteChange, Voter, check_choice, check_may_vote
 from bot.people.organisations.rules import Authority, Basis
 from bot.refusal import Refusal
 from tests.support.paths import FIXTURES
@@ -66,12 +72,12 @@ def ballot_of(record: dict, part: dict | None = None) -> Ballot:
         number=1,
         title=record["title"]["ru"],
         question=record["question"]["ru"],
-        kind=Kind(record["mode"]),
+        kind=BallotKind(record["mode"]),
         options=tuple(Option(one["id"], one["label"]["ru"]) for one in options),
-        terms=Terms(
+        terms=VotingTerms(
             QuorumRule(record["quorum_rule"]),
             Threshold(record["threshold"]["kind"]),
-            Whole(record["threshold"]["base"]),
+            ThresholdBase(record["threshold"]["base"]),
             DecisionClass(record["binding_class"]),
         ),
         opens_at=datetime.fromisoformat(source["opens_at"]),
@@ -88,9 +94,9 @@ def result_of(name: str, round_: int) -> tuple[Outcome, dict]:
         Vote(row, number_of(one["org"]), one["option"], "p-one", ballot.opens_at)
         for row, one in enumerate(part["votes"])
     ]
-    roll = frozen_roll(ballot, numbers_of(record["eligible"]))
+    roll = build_roll(ballot, numbers_of(record["eligible"]))
     present = numbers_of(part.get("present", []))
-    return outcome(ballot, roll, cast, present=present), part["expected"]
+    return outcome_from_votes(ballot, roll, cast, present=present), part["expected"]
 
 
 def test_every_ballot_of_the_two_kinds_is_here():
@@ -127,7 +133,9 @@ def test_the_run_off_on_the_legal_form_is_between_the_two_leaders_and_decides():
 
 def test_the_votes_needed_on_the_road_map_are_known_before_anybody_votes():
     terms = ballot_of(records()["ballot-04"]).terms
-    _, values = what_decides(Kind.FOR_AGAINST, terms, eligible=20, options=0, at_meeting=True)
+    _, values = describe_adoption_rule(
+        BallotKind.FOR_AGAINST, terms, eligible=20, options=0, at_meeting=True
+    )
 
     assert "14 из 20" in records()["ballot-04"]["rule_text"]["ru"]
     assert (values["of"], values["needed"], values["eligible"]) == ("eligible", 14, 20)
@@ -136,11 +144,11 @@ def test_the_votes_needed_on_the_road_map_are_known_before_anybody_votes():
 # The log of ballot-11: a change, a colleague, a repeat, four who may not vote, the last second
 
 ACCEPTED = {
-    None: Change.FIRST,
-    "changed": Change.CHANGED,
-    "changed_by_second_representative": Change.CHANGED_BY_COLLEAGUE,
-    "repeat_same_vote_idempotent": Change.REPEATED,
-    "closing_second_is_inclusive": Change.FIRST,
+    None: VoteChange.FIRST,
+    "changed": VoteChange.CHANGED,
+    "changed_by_second_representative": VoteChange.CHANGED_BY_COLLEAGUE,
+    "repeat_same_vote_idempotent": VoteChange.REPEATED,
+    "closing_second_is_inclusive": VoteChange.FIRST,
 }
 REFUSED = {
     "observer_cannot_vote": "ballot-observer",
@@ -166,7 +174,7 @@ def voter_of(org: str) -> Voter | None:
     )
 
 
-def replayed() -> tuple[list[Vote], list[tuple[bool, Change | str]]]:
+def replayed() -> tuple[list[Vote], list[tuple[bool, VoteChange | str]]]:
     ballot, rows, answers = ballot_of(LOG), [], []
     for event in LOG["events"]:
         at, of, ref = (
@@ -177,13 +185,13 @@ def replayed() -> tuple[list[Vote], list[tuple[bool, Change | str]]]:
         try:
             today = at.astimezone(ZONE).date()
             check_may_vote(ballot, voter_of(event["org"]), now=at, today=today)
-            earlier = counted(ballot, rows).get(of)
-            change = check_may_choose(ballot, event["option"], earlier=earlier, ref=ref)
+            earlier = effective_votes(ballot, rows).get(of)
+            change = check_choice(ballot, event["option"], previous=earlier, ref=ref)
         except Refusal as refusal:
             answers.append((False, refusal.key))
             continue
         answers.append((True, change))
-        if change is not Change.REPEATED:
+        if change is not VoteChange.REPEATED:
             rows.append(Vote(len(rows), of, event["option"], ref, at))
     return rows, answers
 
@@ -201,8 +209,8 @@ def test_the_log_accepts_and_refuses_each_vote_for_its_reason():
 def test_the_log_ends_with_the_votes_and_the_outcome_that_were_counted():
     rows, _ = replayed()
     ballot = ballot_of(LOG)
-    final = {f"org-{of:02}": one.choice for of, one in counted(ballot, rows).items()}
-    found = outcome(ballot, frozen_roll(ballot, numbers_of(LOG["eligible"])), rows)
+    final = {f"org-{of:02}": one.choice for of, one in effective_votes(ballot, rows).items()}
+    found = outcome_from_votes(ballot, build_roll(ballot, numbers_of(LOG["eligible"])), rows)
     expected = LOG["rounds"][0]["expected"]
 
     assert final == LOG["expected_final_votes"]

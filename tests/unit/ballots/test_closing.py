@@ -10,7 +10,7 @@ from bot.ballots.closing.rules import (
     check_may_extend,
     check_may_repeat,
     is_extendable,
-    missing_for_quorum,
+    quorum_shortfall,
 )
 from bot.ballots.opening.rules import definition_hash
 from bot.refusal import Refusal
@@ -20,8 +20,8 @@ LACKING = replace(PROPOSAL, eligible=10, took_part=4, roll_hash="1")
 
 
 def test_half_of_the_roll_is_enough():
-    assert missing_for_quorum(LACKING) == 1
-    assert missing_for_quorum(replace(LACKING, took_part=7)) == 0
+    assert quorum_shortfall(LACKING) == 1
+    assert quorum_shortfall(replace(LACKING, took_part=7)) == 0
 
 
 @pytest.mark.parametrize(

@@ -13,27 +13,27 @@ from hypothesis import strategies as st
 from bot.ballots.counting.rules import (
     Outcome,
     Verdict,
-    counted,
-    decided,
-    outcome,
+    effective_votes,
+    outcome_from_tallies,
+    outcome_from_votes,
     quorum_needed,
-    tally,
+    tally_votes,
     votes_needed,
 )
-from bot.ballots.opening.rules import frozen_roll
+from bot.ballots.opening.rules import build_roll
 from bot.ballots.overview.rules import (
+    BallotKind,
     Choice,
     DecisionClass,
-    Kind,
     QuorumRule,
-    Terms,
     Threshold,
-    Whole,
+    ThresholdBase,
+    VotingTerms,
 )
 from tests.support.samples.ballots import AT_MEETING, CLOSING, MOMENT, NOON, PROPOSAL, vote
 
-ORDINARY = Terms(
-    QuorumRule.GTE_HALF, Threshold.MAJORITY, Whole.PARTICIPATING, DecisionClass.ADVISORY
+ORDINARY = VotingTerms(
+    QuorumRule.GTE_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
 )
 
 
@@ -42,33 +42,39 @@ ORDINARY = Terms(
 
 some_votes = st.integers(0, 200)
 any_terms = st.builds(
-    Terms,
+    VotingTerms,
     st.sampled_from(QuorumRule),
     st.sampled_from(Threshold),
-    st.sampled_from(Whole),
+    st.sampled_from(ThresholdBase),
     st.sampled_from(DecisionClass),
 )
 
 A_SECOND = timedelta(seconds=1)
-OF_ALL = replace(ORDINARY, whole=Whole.ELIGIBLE)
+OF_ALL = replace(ORDINARY, whole=ThresholdBase.ELIGIBLE)
 UNANIMOUS = replace(ORDINARY, threshold=Threshold.UNANIMOUS)
 MORE_THAN_ANY = replace(ORDINARY, threshold=Threshold.PLURALITY)
 WITHOUT_QUORUM = replace(ORDINARY, quorum=QuorumRule.NONE)
 
 
 def proposal(
-    votes: tuple[int, int, int], terms: Terms = ORDINARY, *, roll: int = 20, silent: int = 0
+    votes: tuple[int, int, int], terms: VotingTerms = ORDINARY, *, roll: int = 20, silent: int = 0
 ) -> Outcome:
     """Decide on (for, against, abstain); `silent` were at the meeting and gave no vote."""
     tallies = dict(zip(tuple(Choice), votes, strict=True))
     took_part = sum(votes) + silent
-    return decided(Kind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=took_part)
+    return outcome_from_tallies(
+        BallotKind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=took_part
+    )
 
 
-def choice(terms: Terms = ORDINARY, *, roll: int = 20, abstain: int = 0, **votes: int) -> Outcome:
+def choice(
+    terms: VotingTerms = ORDINARY, *, roll: int = 20, abstain: int = 0, **votes: int
+) -> Outcome:
     tallies = {**votes, "abstain": abstain}
     took_part = sum(tallies.values())
-    return decided(Kind.SINGLE_CHOICE, terms, tallies, eligible=roll, took_part=took_part)
+    return outcome_from_tallies(
+        BallotKind.SINGLE_CHOICE, terms, tallies, eligible=roll, took_part=took_part
+    )
 
 
 # Quorum
@@ -135,11 +141,11 @@ def test_one_abstention_is_enough_against_unanimity():
 
 
 @pytest.mark.parametrize("threshold", Threshold)
-@pytest.mark.parametrize("kind", Kind)
-def test_nothing_is_adopted_by_no_votes(threshold: Threshold, kind: Kind):
+@pytest.mark.parametrize("kind", BallotKind)
+def test_nothing_is_adopted_by_no_votes(threshold: Threshold, kind: BallotKind):
     terms = replace(WITHOUT_QUORUM, threshold=threshold)
     tallies = {"for": 0, "against": 0, "abstain": 0}
-    outcome = decided(kind, terms, tallies, eligible=0, took_part=0)
+    outcome = outcome_from_tallies(kind, terms, tallies, eligible=0, took_part=0)
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
     assert outcome.needed == 1
@@ -152,9 +158,9 @@ def test_a_tie_is_not_adopted_and_the_reason_is_the_tie():
     outcome = proposal((8, 8, 0))
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
-    assert outcome.why == "decision-why-equal"
+    assert outcome.explanation_key == "decision-why-equal"
     assert proposal((8, 8, 0), MORE_THAN_ANY).verdict is Verdict.NOT_ADOPTED
-    assert proposal((0, 0, 16)).why == "decision-why-too-few"
+    assert proposal((0, 0, 16)).explanation_key == "decision-why-too-few"
 
 
 # One option out of several
@@ -183,7 +189,7 @@ def test_a_tie_for_second_place_asks_for_a_repeat_vote_between_the_tied():
     outcome = choice(a=8, b=4, c=4, d=2)
 
     assert outcome.verdict is Verdict.TIE
-    assert outcome.why == "decision-why-second-place-tied"
+    assert outcome.explanation_key == "decision-why-second-place-tied"
     assert (outcome.leaders, outcome.tied) == (("a",), ("b", "c"))
 
 
@@ -191,13 +197,13 @@ def test_three_who_share_the_first_place_are_tied_and_nobody_leads():
     outcome = choice(a=5, b=5, c=5, d=1)
 
     assert outcome.verdict is Verdict.TIE
-    assert outcome.why == "decision-why-first-place-tied"
+    assert outcome.explanation_key == "decision-why-first-place-tied"
     assert (outcome.leaders, outcome.tied) == ((), ("a", "b", "c"))
 
 
 def test_two_options_never_meet_again_in_a_run_off():
-    assert choice(a=9, b=8, abstain=2).why == "decision-why-pair"
-    assert choice(a=9, b=9).why == "decision-why-pair-equal"
+    assert choice(a=9, b=8, abstain=2).explanation_key == "decision-why-pair"
+    assert choice(a=9, b=9).explanation_key == "decision-why-pair-equal"
     assert choice(a=9, b=9).verdict is choice(a=9, b=8, abstain=2).verdict is Verdict.NOT_ADOPTED
 
 
@@ -205,14 +211,14 @@ def test_an_option_without_a_vote_is_nobodys_rival():
     outcome = choice(a=8, b=0, c=0, abstain=10)
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
-    assert outcome.why == "decision-why-lone-option"
+    assert outcome.explanation_key == "decision-why-lone-option"
 
 
 def test_where_all_abstain_nothing_is_chosen():
     outcome = choice(a=0, b=0, c=0, abstain=16)
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
-    assert outcome.why == "decision-why-nothing-chosen"
+    assert outcome.explanation_key == "decision-why-nothing-chosen"
 
 
 def test_plurality_takes_the_strongest_and_leaves_a_tie_to_a_repeat_vote():
@@ -266,12 +272,16 @@ def test_exactly_the_votes_needed_adopt_and_one_fewer_does_not(votes, terms, abs
     assert 1 <= outcome.needed <= max(roll, votes[1]) + 1
 
 
-@given(st.lists(st.integers(0, 12), min_size=2, max_size=4), st.integers(0, 12), any_terms)
+@given(
+    st.spreadsheet_importer(st.integers(0, 12), min_size=2, max_size=4),
+    st.integers(0, 12),
+    any_terms,
+)
 def test_the_order_of_the_options_does_not_matter(votes, abstain, terms):
     options = list(zip("abcd", votes, strict=False))
     roll = sum(votes) + abstain
     seen = {
-        (one.verdict, one.why, one.winner, frozenset(one.leaders), frozenset(one.tied))
+        (one.verdict, one.explanation_key, one.winner, frozenset(one.leaders), frozenset(one.tied))
         for one in (
             choice(terms, roll=roll, abstain=abstain, **dict(order))
             for order in permutations(options)
@@ -281,7 +291,9 @@ def test_the_order_of_the_options_does_not_matter(votes, abstain, terms):
     assert len(seen) == 1
 
 
-@given(st.lists(some_votes, min_size=2, max_size=6), some_votes, any_terms, some_votes)
+@given(
+    st.spreadsheet_importer(some_votes, min_size=2, max_size=6), some_votes, any_terms, some_votes
+)
 def test_what_follows_is_always_said_in_full(votes, abstain, terms, absent):
     """A winner, two leaders, or at least two who are tied: whatever the verdict needs."""
     tallies = dict(zip("abcdef", votes, strict=False))
@@ -308,14 +320,17 @@ def test_a_thousand_times_the_same_split_has_the_same_verdict(votes, terms):
 def test_the_last_vote_of_an_organisation_counts_whoever_gave_it():
     rows = [vote(1, "against"), vote(2, "for", of=6), vote(3, "for", ref="p-colleague")]
 
-    assert {of: one.choice for of, one in counted(PROPOSAL, rows).items()} == {5: "for", 6: "for"}
-    assert tally(PROPOSAL, rows) == {"for": 2, "against": 0, "abstain": 0}
+    assert {of: one.choice for of, one in effective_votes(PROPOSAL, rows).items()} == {
+        5: "for",
+        6: "for",
+    }
+    assert tally_votes(PROPOSAL, rows) == {"for": 2, "against": 0, "abstain": 0}
 
 
 def test_rows_are_counted_in_the_order_of_their_numbers_even_if_the_clock_went_back():
     rows = [vote(1, "against"), vote(2, "for", at=NOON - timedelta(hours=1))]
 
-    assert all(tally(PROPOSAL, order)["for"] == 1 for order in permutations(rows))
+    assert all(tally_votes(PROPOSAL, order)["for"] == 1 for order in permutations(rows))
 
 
 def test_a_vote_of_the_closing_second_counts_and_a_later_one_leaves_the_earlier_standing():
@@ -325,24 +340,28 @@ def test_a_vote_of_the_closing_second_counts_and_a_later_one_leaves_the_earlier_
         vote(3, "abstain", at=CLOSING + A_SECOND),
     ]
 
-    assert counted(PROPOSAL, rows)[5].choice == "against"
+    assert effective_votes(PROPOSAL, rows)[5].choice == "against"
 
 
-@given(st.lists(st.tuples(st.integers(1, 6), st.sampled_from(PROPOSAL.choices)), max_size=30))
+@given(
+    st.spreadsheet_importer(
+        st.tuples(st.integers(1, 6), st.sampled_from(PROPOSAL.choices)), max_size=30
+    )
+)
 def test_every_organisation_counts_once_however_often_it_votes(cast):
     rows = [vote(number, choice, of=of) for number, (of, choice) in enumerate(cast)]
     expected = dict(cast)
 
-    assert sum(tally(PROPOSAL, rows).values()) == len(expected)
-    assert {of: one.choice for of, one in counted(PROPOSAL, rows[::-1]).items()} == expected
+    assert sum(tally_votes(PROPOSAL, rows).values()) == len(expected)
+    assert {of: one.choice for of, one in effective_votes(PROPOSAL, rows[::-1]).items()} == expected
 
 
 def test_at_a_meeting_those_of_the_roll_take_part_who_are_present_or_voted():
     """Observers in the room and a check-in that was taken back after the vote change nothing."""
     opened = replace(AT_MEETING, opens_at=NOON)
-    roll = frozen_roll(opened, range(1, 21))
+    roll = build_roll(opened, range(1, 21))
     rows = [vote(number, "for", of=number) for number in range(1, 7)]
-    found = outcome(opened, roll, rows, present={*range(2, 13), 50, 51})
+    found = outcome_from_votes(opened, roll, rows, present={*range(2, 13), 50, 51})
 
     assert (found.eligible, found.took_part, found.needed) == (20, 12, 7)
     assert found.verdict is Verdict.NOT_ADOPTED

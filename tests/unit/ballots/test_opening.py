@@ -8,27 +8,34 @@ from hashlib import sha256
 
 import pytest
 
-from bot.ballots.opening.forms import answers_of, ballot_of
+from bot.ballots.opening.forms import answers_from_ballot, ballot_from_answers
 from bot.ballots.opening.rules import (
-    LONGEST_TITLE,
-    Place,
-    Slot,
-    check_is_prepared,
+    MAX_TITLE_CHARS,
+    AgendaItemRef,
+    AgendaSlot,
+    build_options,
+    build_roll,
+    check_agenda_slot,
+    check_belongs_to_meeting,
+    check_is_unpublished,
     check_may_open,
-    check_may_put,
-    check_opens_at,
-    check_slot,
-    closing_of,
+    check_may_put_to_vote,
+    closing_time,
     definition_hash,
-    frozen_roll,
-    item_without_reason,
-    meeting_of,
-    options,
-    slot_of,
-    title_of,
+    find_late_item_without_reason,
+    parse_agenda_slot,
+    parse_meeting_id,
+    unique_motion_title,
 )
-from bot.ballots.overview.rules import DecisionClass, Kind, Option, QuorumRule, Threshold, Whole
-from bot.meetings.overview.rules import Item, Meeting, MeetingStatus, Plan
+from bot.ballots.overview.rules import (
+    BallotKind,
+    DecisionClass,
+    Option,
+    QuorumRule,
+    Threshold,
+    ThresholdBase,
+)
+from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingPlan, MeetingStatus
 from bot.refusal import Refusal
 from tests.support.samples.ballots import (
     AT_MEETING,
@@ -41,27 +48,30 @@ from tests.support.samples.ballots import (
     ZONE,
 )
 
-LATE = Item(AT_MEETING.item, "О бюджете", is_added=True)
+LATE = AgendaItem(AT_MEETING.item, "О бюджете", is_added=True)
 
 HOUR = timedelta(hours=1)
 MEETING = Meeting(
     id=3,
     ref="ref",
     title="Собрание",
-    plan=Plan(OPENING, "Технопарк", "", OPENING - timedelta(days=5)),
+    plan=MeetingPlan(OPENING, "Технопарк", "", OPENING - timedelta(days=5)),
     status=MeetingStatus.ANNOUNCED,
     edition=0,
     called_at=OPENING - timedelta(days=14),
 )
-ITEMS = (Item(1, "Открытие"), Item(2, "О дорожной карте"))
-SLOT = Slot(3, 2, OPENING)
+ITEMS = (AgendaItem(1, "Открытие"), AgendaItem(2, "О дорожной карте"))
+SLOT = AgendaSlot(3, 2, OPENING)
 
 
 def test_an_item_that_came_after_the_notice_wants_a_reason():
-    assert item_without_reason(AT_MEETING.item, [LATE]) == LATE
-    assert item_without_reason(AT_MEETING.item, [replace(LATE, reason="Все согласны")]) is None
-    assert item_without_reason(AT_MEETING.item, [replace(LATE, is_added=False)]) is None
-    assert item_without_reason(7, [LATE]) is None
+    assert find_late_item_without_reason(AT_MEETING.item, [LATE]) == LATE
+    assert (
+        find_late_item_without_reason(AT_MEETING.item, [replace(LATE, reason="Все согласны")])
+        is None
+    )
+    assert find_late_item_without_reason(AT_MEETING.item, [replace(LATE, is_added=False)]) is None
+    assert find_late_item_without_reason(7, [LATE]) is None
 
 
 def opening_refused(ballot, *, eligible: int = 20, now=OPENING) -> str:
@@ -101,7 +111,7 @@ def test_anybody_can_take_the_hash_again_of_the_definition_and_the_roll():
     in_utc = replace(WHICH_FORM, closes_at=CLOSING.astimezone(UTC))
     expected = sha256(canonical.encode()).hexdigest()
 
-    assert frozen_roll(WHICH_FORM, [3, 1, 2]).hash == expected
+    assert build_roll(WHICH_FORM, [3, 1, 2]).hash == expected
     assert definition_hash(in_utc, [2, 3, 1]) == expected
 
 
@@ -117,11 +127,11 @@ def test_closing_does_not_change_the_hash():
         {"number": 8},
         {"title": "Соглашение"},
         {"question": "Согласовать?"},
-        {"kind": Kind.SINGLE_CHOICE},
+        {"kind": BallotKind.SINGLE_CHOICE},
         {"options": FORMS},
         {"terms": replace(PROPOSAL.terms, quorum=QuorumRule.NONE)},
         {"terms": replace(PROPOSAL.terms, threshold=Threshold.UNANIMOUS)},
-        {"terms": replace(PROPOSAL.terms, whole=Whole.ELIGIBLE)},
+        {"terms": replace(PROPOSAL.terms, whole=ThresholdBase.ELIGIBLE)},
         {"terms": replace(PROPOSAL.terms, decision_class=DecisionClass.STATUTORY)},
         {"opens_at": OPENING - MOMENT},
         {"opens_at": None},
@@ -141,18 +151,18 @@ def test_another_roll_is_another_hash():
 
 
 def test_options_get_keys_of_their_own_in_their_order():
-    assert [(o.key, o.title) for o in options(["Бердск", "Кольцово"])] == [
+    assert [(o.key, o.title) for o in build_options(["Бердск", "Кольцово"])] == [
         ("1", "Бердск"),
         ("2", "Кольцово"),
     ]
 
 
 def test_what_is_called_or_gone_cannot_be_changed():
-    assert check_is_prepared(PROPOSAL) is PROPOSAL
+    assert check_is_unpublished(PROPOSAL) is PROPOSAL
     with pytest.raises(Refusal, match="ballot-discarded"):
-        check_is_prepared(None)
+        check_is_unpublished(None)
     with pytest.raises(Refusal, match="ballot-called-already"):
-        check_is_prepared(replace(PROPOSAL, called_at=OPENING))
+        check_is_unpublished(replace(PROPOSAL, called_at=OPENING))
 
 
 @pytest.mark.parametrize(
@@ -162,29 +172,31 @@ def test_what_is_called_or_gone_cannot_be_changed():
         replace(PROPOSAL, opens_at=None, closes_at=None),
         replace(AT_MEETING, item=2),
         replace(AT_MEETING, item=2, minutes=15),
-        replace(WHICH_FORM, options=options(o.title for o in FORMS)),
+        replace(WHICH_FORM, options=build_options(o.title for o in FORMS)),
     ],
 )
 def test_the_answers_of_a_ballot_make_the_same_ballot_again(ballot):
-    again = ballot_of(answers_of(ballot, MEETING if ballot.meeting_id else None, ZONE), str)
+    again = ballot_from_answers(
+        answers_from_ballot(ballot, MEETING if ballot.meeting_id else None, ZONE), str
+    )
 
     assert again == replace(ballot, id=0, number=0)
 
 
 def test_a_place_at_a_meeting_is_one_short_word_that_is_read_back():
-    slot = slot_of(SLOT.answer)
+    slot = parse_agenda_slot(SLOT.answer)
 
     assert (slot.meeting_id, slot.item, slot.starts) == (3, 2, OPENING)
-    assert len(Slot(999_999, 30, OPENING).answer) < 46
-    assert slot_of("at_meeting:3") is None
-    assert meeting_of("at_meeting:3") == 3
-    assert meeting_of(SLOT.answer) is None
-    assert slot_of("at_meeting:9999999999:1:1") is None
+    assert len(AgendaSlot(999_999, 30, OPENING).answer) < 46
+    assert parse_agenda_slot("at_meeting:3") is None
+    assert parse_meeting_id("at_meeting:3") == 3
+    assert parse_meeting_id(SLOT.answer) is None
+    assert parse_agenda_slot("at_meeting:9999999999:1:1") is None
 
 
 def test_the_item_that_was_chosen_must_be_there_as_it_was():
     for status in (MeetingStatus.ANNOUNCED, MeetingStatus.REGISTRATION):
-        check_slot(SLOT, replace(MEETING, status=status), ITEMS)
+        check_agenda_slot(SLOT, replace(MEETING, status=status), ITEMS)
     moved = replace(MEETING, plan=replace(MEETING.plan, starts=OPENING + HOUR))
     refused = {
         "ballot-meeting-over": [
@@ -197,11 +209,11 @@ def test_the_item_that_was_chosen_must_be_there_as_it_was():
     for key, cases in refused.items():
         for slot, meeting in cases:
             with pytest.raises(Refusal, match=key):
-                check_slot(slot, meeting, ITEMS)
+                check_agenda_slot(slot, meeting, ITEMS)
 
 
 def test_a_ballot_of_a_meeting_opens_while_the_meeting_goes_on():
-    check_may_put(replace(MEETING, status=MeetingStatus.REGISTRATION))
+    check_may_put_to_vote(replace(MEETING, status=MeetingStatus.REGISTRATION))
     refused = {
         MeetingStatus.ANNOUNCED: "ballot-meeting-not-begun",
         MeetingStatus.CLOSED: "ballot-meeting-over",
@@ -209,41 +221,41 @@ def test_a_ballot_of_a_meeting_opens_while_the_meeting_goes_on():
     }
     for status, key in refused.items():
         with pytest.raises(Refusal, match=key):
-            check_may_put(replace(MEETING, status=status))
+            check_may_put_to_vote(replace(MEETING, status=status))
     with pytest.raises(Refusal, match="ballot-meeting-over"):
-        check_may_put(None)
+        check_may_put_to_vote(None)
 
 
 def test_a_button_opens_a_ballot_only_where_it_waits():
-    check_opens_at(PROPOSAL, meeting_id=None)
-    check_opens_at(AT_MEETING, meeting_id=AT_MEETING.meeting_id)
+    check_belongs_to_meeting(PROPOSAL, meeting_id=None)
+    check_belongs_to_meeting(AT_MEETING, meeting_id=AT_MEETING.meeting_id)
     for ballot, meeting in ((PROPOSAL, 3), (AT_MEETING, None), (AT_MEETING, 4)):
         with pytest.raises(Refusal, match="ballot-waits-elsewhere"):
-            check_opens_at(ballot, meeting_id=meeting)
+            check_belongs_to_meeting(ballot, meeting_id=meeting)
 
 
 def test_minutes_count_from_the_opening():
     timed = replace(AT_MEETING, minutes=10)
 
-    assert closing_of(timed, OPENING) == OPENING + timedelta(minutes=10)
-    assert closing_of(AT_MEETING, OPENING) is None
-    assert closing_of(PROPOSAL, OPENING) == CLOSING
+    assert closing_time(timed, OPENING) == OPENING + timedelta(minutes=10)
+    assert closing_time(AT_MEETING, OPENING) is None
+    assert closing_time(PROPOSAL, OPENING) == CLOSING
 
 
 def test_a_place_is_kept_as_one_number():
-    place = Place(meeting_id=17, item=30)
-    assert Place.of_number(place.number) == place
+    place = AgendaItemRef(meeting_id=17, item=30)
+    assert AgendaItemRef.from_subject(place.subject) == place
 
 
 def test_a_ballot_is_named_after_its_item():
-    assert title_of("Разное", ()) == "Разное"
-    assert title_of("Разное", {"Разное", "Разное (2)"}) == "Разное (3)"
+    assert unique_motion_title("Разное", ()) == "Разное"
+    assert unique_motion_title("Разное", {"Разное", "Разное (2)"}) == "Разное (3)"
 
 
 def test_a_long_name_is_cut_between_words_and_keeps_its_number():
     item = "О создании " + "специализированной организации " * 5
-    first = title_of(item, ())
-    second = title_of(item, {first})
-    assert max(len(first), len(second)) <= LONGEST_TITLE
+    first = unique_motion_title(item, ())
+    second = unique_motion_title(item, {first})
+    assert max(len(first), len(second)) <= MAX_TITLE_CHARS
     assert first.removesuffix("…").split()[-1] in {"специализированной", "организации"}
     assert second.endswith("… (2)")

@@ -7,43 +7,56 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.ballots.counting.rules import decided, what_decides
-from bot.ballots.overview.rules import DecisionClass, Kind, QuorumRule, Terms, Threshold, Whole
-from bot.ui.i18n import Language, Texts
+from bot.ballots.counting.rules import describe_adoption_rule, outcome_from_tallies
+from bot.ballots.overview.rules import (
+    BallotKind,
+    DecisionClass,
+    QuorumRule,
+    Threshold,
+    ThresholdBase,
+    VotingTerms,
+)
+from bot.ui.i18n import Language, Translator
 from bot.ui.screen import Text
 
-TEXTS = Texts(ZoneInfo("Asia/Novosibirsk"))
-ORDINARY = Terms(
-    QuorumRule.GTE_HALF, Threshold.MAJORITY, Whole.PARTICIPATING, DecisionClass.ADVISORY
+TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
+ORDINARY = VotingTerms(
+    QuorumRule.GTE_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
 )
-BY_LAW_OF_NON_PROFITS = Terms(
-    QuorumRule.GT_HALF, Threshold.TWO_THIRDS, Whole.ELIGIBLE, DecisionClass.STATUTORY
+BY_LAW_OF_NON_PROFITS = VotingTerms(
+    QuorumRule.GT_HALF, Threshold.TWO_THIRDS, ThresholdBase.ELIGIBLE, DecisionClass.STATUTORY
 )
-RATING = Terms(QuorumRule.NONE, Threshold.PLURALITY, Whole.PARTICIPATING, DecisionClass.ADVISORY)
+RATING = VotingTerms(
+    QuorumRule.NONE, Threshold.PLURALITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
+)
 REMOTE = {"eligible": 20, "options": 0, "at_meeting": False}
 
 
 def said(key: str, values: dict[str, object], language: Language = Language.RU) -> str:
-    return TEXTS.plain(Text(key, values), language)
+    return TEXTS.to_plain_text(Text(key, values), language)
 
 
 def test_a_proposal_says_before_the_vote_what_will_count_as_adopted():
-    assert said(*what_decides(Kind.FOR_AGAINST, ORDINARY, **REMOTE)) == (
+    assert said(*describe_adoption_rule(BallotKind.FOR_AGAINST, ORDINARY, **REMOTE)) == (
         "Решение будет принято, если «за» проголосует больше половины проголосовавших организаций "
         "(воздержавшиеся — в их числе). Кворум — не менее половины организаций "
         "с правом голоса: 10 из 20."
     )
-    assert said(*what_decides(Kind.FOR_AGAINST, BY_LAW_OF_NON_PROFITS, **REMOTE)) == (
+    assert said(
+        *describe_adoption_rule(BallotKind.FOR_AGAINST, BY_LAW_OF_NON_PROFITS, **REMOTE)
+    ) == (
         "Решение будет принято, если «за» проголосует не менее двух третей организаций с правом "
         "голоса: 14 из 20. Кворум — больше половины организаций с правом голоса: 11 из 20."
     )
-    assert said(*what_decides(Kind.FOR_AGAINST, RATING, **REMOTE)) == (
+    assert said(*describe_adoption_rule(BallotKind.FOR_AGAINST, RATING, **REMOTE)) == (
         "Решение будет принято, если «за» будет больше голосов, чем «против». Кворум не нужен."
     )
 
 
 def test_at_a_meeting_who_is_checked_in_counts():
-    key, values = what_decides(Kind.FOR_AGAINST, ORDINARY, eligible=20, options=0, at_meeting=True)
+    key, values = describe_adoption_rule(
+        BallotKind.FOR_AGAINST, ORDINARY, eligible=20, options=0, at_meeting=True
+    )
 
     assert said(key, values, Language.EN) == (
         "The proposal will be adopted if more than half of the organisations present at the "
@@ -55,8 +68,8 @@ def test_at_a_meeting_who_is_checked_in_counts():
 def test_a_choice_promises_a_run_off_where_there_can_be_one():
     words = {
         options: said(
-            *what_decides(
-                Kind.SINGLE_CHOICE, ORDINARY, eligible=20, options=options, at_meeting=False
+            *describe_adoption_rule(
+                BallotKind.SINGLE_CHOICE, ORDINARY, eligible=20, options=options, at_meeting=False
             )
         )
         for options in (2, 3)
@@ -70,9 +83,11 @@ def test_a_choice_promises_a_run_off_where_there_can_be_one():
 @pytest.mark.parametrize("language", Language)
 def test_every_rule_can_be_said(language: Language):
     for kind, *terms, at_meeting in product(
-        Kind, QuorumRule, Threshold, Whole, DecisionClass, (True, False)
+        BallotKind, QuorumRule, Threshold, ThresholdBase, DecisionClass, (True, False)
     ):
-        rules = what_decides(kind, Terms(*terms), eligible=21, options=3, at_meeting=at_meeting)
+        rules = describe_adoption_rule(
+            kind, VotingTerms(*terms), eligible=21, options=3, at_meeting=at_meeting
+        )
         words = said(*rules, language)
         assert words.endswith(".")
         assert "  " not in words
@@ -95,24 +110,26 @@ PAIRS = [(9, 9, 0), (9, 8, 2)]
 @pytest.mark.parametrize("language", Language)
 def test_every_reason_can_be_said_from_its_numbers(language: Language):
     rows = [
-        *((Kind.FOR_AGAINST, ("for", "against", "abstain"), votes) for votes in PROPOSALS),
-        *((Kind.SINGLE_CHOICE, ("a", "b", "abstain"), votes) for votes in PAIRS),
-        *((Kind.SINGLE_CHOICE, ("a", "b", "c", "abstain"), votes) for votes in CHOICES),
+        *((BallotKind.FOR_AGAINST, ("for", "against", "abstain"), votes) for votes in PROPOSALS),
+        *((BallotKind.SINGLE_CHOICE, ("a", "b", "abstain"), votes) for votes in PAIRS),
+        *((BallotKind.SINGLE_CHOICE, ("a", "b", "c", "abstain"), votes) for votes in CHOICES),
     ]
     keys = set()
     for kind, choices, votes in rows:
         tallies = dict(zip(choices, votes, strict=True))
-        outcome = decided(kind, ORDINARY, tallies, eligible=20, took_part=sum(votes))
-        keys.add(outcome.why)
-        assert said(outcome.why, outcome.numbers, language).endswith(".")
+        outcome = outcome_from_tallies(kind, ORDINARY, tallies, eligible=20, took_part=sum(votes))
+        keys.add(outcome.explanation_key)
+        assert said(outcome.explanation_key, outcome.explanation_values, language).endswith(".")
     assert len(keys) == 12
 
 
 def test_a_tie_for_second_place_is_explained():
     tallies = {"a": 8, "b": 4, "c": 4, "abstain": 0}
-    outcome = decided(Kind.SINGLE_CHOICE, ORDINARY, tallies, eligible=20, took_part=16)
+    outcome = outcome_from_tallies(
+        BallotKind.SINGLE_CHOICE, ORDINARY, tallies, eligible=20, took_part=16
+    )
 
-    assert said(outcome.why, outcome.numbers) == (
+    assert said(outcome.explanation_key, outcome.explanation_values) == (
         "Лидер набрал 8, а нужно было 9. Второе место делят варианты с равным числом голосов, "
         "и кто из них выйдет во второй тур с лидером, решит повторное голосование между ними."
     )

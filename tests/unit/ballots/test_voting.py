@@ -8,10 +8,10 @@ from datetime import date, timedelta
 import pytest
 
 from bot.ballots.overview.rules import is_open_at
-from bot.ballots.voting.rules import Change, check_may_choose, check_may_vote, says_a_vote
+from bot.ballots.voting.rules import VoteChange, check_choice, check_may_vote, is_typed_vote
 from bot.people.organisations.rules import OrganisationStatus
 from bot.refusal import Refusal
-from bot.ui.i18n import Language, Texts, refused
+from bot.ui.i18n import Language, Translator, refusal_text
 from tests.support.samples.ballots import (
     AT_MEETING,
     CLOSING,
@@ -29,7 +29,7 @@ from tests.support.samples.ballots import (
 )
 
 A_SECOND = timedelta(seconds=1)
-TEXTS = Texts(ZONE)
+TEXTS = Translator(ZONE)
 
 
 def vote_refused(ballot, voter, now=NOON, today=TODAY) -> Refusal:
@@ -137,7 +137,9 @@ def test_every_refusal_to_vote_is_a_sentence_that_fits_an_alert(language: Langua
             for status in set(OrganisationStatus) - {OrganisationStatus.CONFIRMED}
         ),
     ]
-    words = {refusal.key: TEXTS.plain(refused(refusal), language) for refusal in refusals}
+    words = {
+        refusal.key: TEXTS.to_plain_text(refusal_text(refusal), language) for refusal in refusals
+    }
 
     assert len(words) == 11
     assert max(len(said) for said in words.values()) <= 200
@@ -149,32 +151,32 @@ def test_every_refusal_to_vote_is_a_sentence_that_fits_an_alert(language: Langua
 @pytest.mark.parametrize(("ballot", "choice"), [(PROPOSAL, "ooo"), (WHICH_FORM, "for")])
 def test_what_a_ballot_does_not_offer_cannot_be_chosen(ballot, choice: str):
     with pytest.raises(Refusal, match="ballot-no-such-choice"):
-        check_may_choose(ballot, choice, earlier=None, ref="p-chair")
+        check_choice(ballot, choice, previous=None, ref="p-chair")
 
 
 @pytest.mark.parametrize(
     ("choice", "ref", "change"),
     [
-        ("for", "p-chair", Change.REPEATED),
-        ("for", "p-colleague", Change.REPEATED),
-        ("against", "p-chair", Change.CHANGED),
-        ("against", "p-colleague", Change.CHANGED_BY_COLLEAGUE),
+        ("for", "p-chair", VoteChange.REPEATED),
+        ("for", "p-colleague", VoteChange.REPEATED),
+        ("against", "p-chair", VoteChange.CHANGED),
+        ("against", "p-colleague", VoteChange.CHANGED_BY_COLLEAGUE),
     ],
 )
-def test_a_second_vote_repeats_or_changes_the_first(choice: str, ref: str, change: Change):
-    assert check_may_choose(PROPOSAL, choice, earlier=vote(1, "for"), ref=ref) is change
-    assert check_may_choose(PROPOSAL, choice, earlier=None, ref=ref) is Change.FIRST
+def test_a_second_vote_repeats_or_changes_the_first(choice: str, ref: str, change: VoteChange):
+    assert check_choice(PROPOSAL, choice, previous=vote(1, "for"), ref=ref) is change
+    assert check_choice(PROPOSAL, choice, previous=None, ref=ref) is VoteChange.FIRST
 
 
 def test_where_votes_are_final_they_may_be_repeated_and_not_changed():
     final = replace(PROPOSAL, may_change=False)
-    repeated = check_may_choose(final, "for", earlier=vote(1, "for"), ref="p-chair")
+    repeated = check_choice(final, "for", previous=vote(1, "for"), ref="p-chair")
 
-    assert repeated is Change.REPEATED
+    assert repeated is VoteChange.REPEATED
     with pytest.raises(Refusal, match="ballot-vote-is-final"):
-        check_may_choose(final, "against", earlier=vote(1, "for"), ref="p-chair")
+        check_choice(final, "against", previous=vote(1, "for"), ref="p-chair")
 
 
 def test_only_a_bare_vote_is_taken_for_one():
-    assert all(map(says_a_vote, ("за", "Мы — за!", "Голосую против.", "воздерживаюсь", "for")))
-    assert not any(map(says_a_vote, ("за что?", "спасибо за ответ", "против ветра", "")))
+    assert all(map(is_typed_vote, ("за", "Мы — за!", "Голосую против.", "воздерживаюсь", "for")))
+    assert not any(map(is_typed_vote, ("за что?", "спасибо за ответ", "против ветра", "")))

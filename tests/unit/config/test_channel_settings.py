@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from bot.config.errors import SettingsError
-from bot.config.settings import known_names, read_settings
+from bot.config.settings import allowed_env_names, read_settings
 
 
 @pytest.fixture(autouse=True)
 def no_settings_from_outside(monkeypatch, tmp_path):
-    for name in known_names():
+    for name in allowed_env_names():
         monkeypatch.delenv(name, raising=False)
     monkeypatch.chdir(tmp_path)
 
@@ -45,4 +45,4 @@ def test_letters_need_all_three_settings(monkeypatch, missing):
     assert said.startswith(f"{missing}: it is empty, and e-mail needs it")
     assert "hunter2" not in said
     monkeypatch.setenv(missing, LETTERS[missing])
-    assert read_settings().doors == ("email",)
+    assert read_settings().channels == ("email",)

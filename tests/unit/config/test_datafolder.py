@@ -12,54 +12,57 @@ from bot.config.errors import FatalError
 
 def test_the_folder_is_made_for_us_alone(tmp_path):
     folder = tmp_path / "some" / "data"
-    with data_dir.opened(folder):
+    with data_dir.exclusive_lock(folder):
         assert folder.stat().st_mode & 0o777 == 0o700
 
 
 def test_a_folder_that_lay_open_is_closed(tmp_path):
     tmp_path.chmod(0o755)
-    with data_dir.opened(tmp_path):
+    with data_dir.exclusive_lock(tmp_path):
         assert tmp_path.stat().st_mode & 0o777 == 0o700
 
 
 def test_the_folder_is_free_again_afterwards(tmp_path):
-    with data_dir.opened(tmp_path):
+    with data_dir.exclusive_lock(tmp_path):
         pass
-    with data_dir.opened(tmp_path):
+    with data_dir.exclusive_lock(tmp_path):
         pass
 
 
 def test_a_file_in_the_place_of_the_folder_is_refused_in_words(tmp_path):
     (tmp_path / "data").touch()
-    with pytest.raises(FatalError, match="DATA_DIR="), data_dir.opened(tmp_path / "data"):
+    with pytest.raises(FatalError, match="DATA_DIR="), data_dir.exclusive_lock(tmp_path / "data"):
         pytest.fail("a file served as a folder")
 
 
 def test_a_network_disk_is_refused(tmp_path, monkeypatch):
     mounts = tmp_path / "mounts"
     mounts.write_text(f"/dev/sda1 / ext4 rw 0 0\nserver:/x {tmp_path} nfs4 rw 0 0\nbroken\n"[:-7])
-    assert data_dir.disk_kind(tmp_path / "data", mounts=mounts) == "nfs4"
-    assert data_dir.disk_kind(Path("/"), mounts=mounts) == "ext4"
-    monkeypatch.setattr(data_dir, "disk_kind", lambda _: "nfs4")
-    with pytest.raises(FatalError, match="network disk"), data_dir.opened(tmp_path / "data"):
+    assert data_dir.filesystem_type(tmp_path / "data", mounts=mounts) == "nfs4"
+    assert data_dir.filesystem_type(Path("/"), mounts=mounts) == "ext4"
+    monkeypatch.setattr(data_dir, "filesystem_type", lambda _: "nfs4")
+    with (
+        pytest.raises(FatalError, match="network disk"),
+        data_dir.exclusive_lock(tmp_path / "data"),
+    ):
         pytest.fail("the database would lie on a network disk")
 
 
 def test_where_disks_are_not_listed_any_is_taken(tmp_path):
-    assert data_dir.disk_kind(tmp_path, mounts=tmp_path / "nothing") == ""
+    assert data_dir.filesystem_type(tmp_path, mounts=tmp_path / "nothing") == ""
 
 
 def test_little_room_is_noticed(tmp_path, monkeypatch):
-    assert data_dir.has_room(tmp_path) in {True, False}
-    monkeypatch.setattr(data_dir, "ROOM_NEEDED", 2**80)
-    assert not data_dir.has_room(tmp_path)
+    assert data_dir.has_free_space(tmp_path) in {True, False}
+    monkeypatch.setattr(data_dir, "MIN_FREE_BYTES", 2**80)
+    assert not data_dir.has_free_space(tmp_path)
 
 
 def test_a_secret_is_made_once_and_kept_for_us_alone(tmp_path):
     made = iter(["first-secret", "second-secret"])
     path = tmp_path / "webhook_secret"
-    assert data_dir.kept_secret(path, make=lambda: next(made)) == "first-secret"
-    assert data_dir.kept_secret(path, make=lambda: next(made)) == "first-secret"
+    assert data_dir.read_or_create_secret(path, generate=lambda: next(made)) == "first-secret"
+    assert data_dir.read_or_create_secret(path, generate=lambda: next(made)) == "first-secret"
     assert path.stat().st_mode & 0o777 == 0o600
 
 
@@ -68,7 +71,7 @@ def test_a_fresh_start_leaves_nothing_but_the_lock(tmp_path):
     outside.mkdir()
     (outside / "kept").touch()
     folder = tmp_path / "data" / "sandbox"
-    with data_dir.opened(folder):
+    with data_dir.exclusive_lock(folder):
         (folder / "veche.db").touch()
         (folder / "files").mkdir()
         (folder / "files" / "scan.pdf").touch()

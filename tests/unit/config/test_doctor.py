@@ -7,7 +7,7 @@ import sqlite3
 import pytest
 
 from bot.config import data_dir
-from bot.config.doctor import examine_place
+from bot.config.doctor import diagnose_environment
 from bot.config.settings import Settings
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
@@ -21,7 +21,9 @@ def folder(tmp_path):
 
 
 def wrong(settings: Settings) -> dict[str, str]:
-    return {found.name: found.words for found in examine_place(settings) if not found.is_well}
+    return {
+        found.name: found.words for found in diagnose_environment(settings) if not found.is_well
+    }
 
 
 def test_a_place_in_order_is_well(folder):
@@ -39,8 +41,8 @@ def test_a_folder_that_others_can_look_into_is_said_with_the_cure(folder):
 
 
 def test_a_network_disk_and_little_room_are_said(folder, monkeypatch):
-    monkeypatch.setattr(data_dir, "disk_kind", lambda _: "nfs4")
-    monkeypatch.setattr(data_dir, "has_room", lambda _: False)
+    monkeypatch.setattr(data_dir, "filesystem_type", lambda _: "nfs4")
+    monkeypatch.setattr(data_dir, "has_free_space", lambda _: False)
     assert wrong(Settings(data_dir=folder, bot_token="")).keys() == {"disk", "room"}
 
 
@@ -59,7 +61,9 @@ VERSIONS = {
 @pytest.mark.parametrize(("version", "is_safe"), VERSIONS.items())
 def test_the_version_of_sqlite_is_named_with_its_fault(folder, monkeypatch, version, is_safe):
     monkeypatch.setattr(sqlite3, "sqlite_version_info", version)
-    found = {found.name: found for found in examine_place(Settings(data_dir=folder, bot_token=""))}
+    found = {
+        found.name: found for found in diagnose_environment(Settings(data_dir=folder, bot_token=""))
+    }
     assert found["sqlite"].is_well
     assert sqlite3.sqlite_version in found["sqlite"].words
     assert ("two programs" in found["sqlite"].words) is not is_safe

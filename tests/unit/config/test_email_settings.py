@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bot.config.errors import SettingsError
-from bot.config.settings import known_names, read_settings
+from bot.config.settings import allowed_env_names, read_settings
 
 LETTERS = {
     "PUBLIC_URL": "https://cluster.example",
@@ -33,7 +33,7 @@ def test_what_is_wrong_is_said_without_the_value(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, given: dict[str, str], said: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    for name in known_names():
+    for name in allowed_env_names():
         monkeypatch.delenv(name, raising=False)
     for name, value in (LETTERS | given).items():
         monkeypatch.setenv(name, value)

@@ -13,7 +13,7 @@ import threading
 import pytest
 import structlog
 
-from bot.config.logs import log_uncaught, open_log
+from bot.config.logs import configure_logging, log_uncaught
 from bot.config.settings import Settings
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
@@ -41,7 +41,7 @@ def written(request, monkeypatch):
         log_format=request.param,
     )
     stream = io.StringIO()
-    open_log(settings, stream=stream).hide("made later")
+    configure_logging(settings, stream=stream).add_secret("made later")
     yield stream.getvalue
     logging.captureWarnings(capture=False)
     structlog.reset_defaults()

@@ -9,7 +9,7 @@ import pytest
 from dotenv import dotenv_values
 
 from bot.config.errors import SettingsError
-from bot.config.settings import Settings, known_names, read_settings, sandboxed
+from bot.config.settings import Settings, allowed_env_names, read_settings, sandbox_settings
 from tests.support.paths import ROOT
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
@@ -18,7 +18,7 @@ EXAMPLE = ROOT / ".env.example"
 
 @pytest.fixture(autouse=True)
 def no_settings_from_outside(monkeypatch, tmp_path):
-    for name in known_names():
+    for name in allowed_env_names():
         monkeypatch.delenv(name, raising=False)
     monkeypatch.chdir(tmp_path)
     before = os.umask(0o077)
@@ -57,12 +57,12 @@ def test_a_file_with_a_secret_that_everybody_can_read_is_refused(monkeypatch):
     said = complaint()
     assert said.startswith("BOT_TOKEN_FILE: everybody can read the file; type chmod 600")
     path.chmod(0o440)
-    assert read_settings().is_real
+    assert read_settings().has_bot_token
 
 
 def test_with_nothing_set_the_sandbox_is_meant():
     settings = read_settings()
-    assert not settings.is_real
+    assert not settings.has_bot_token
     assert settings.database_path == Path("data/veche.db")
     assert (settings.http_host, settings.http_port) == ("127.0.0.1", 8080)
     assert settings.time_zone.key == "Asia/Novosibirsk"
@@ -72,7 +72,7 @@ def test_the_env_file_is_read_and_the_environment_goes_before_it(monkeypatch):
     write_env(f"BOT_TOKEN={TOKEN}\nHTTP_PORT=9000\nCLUSTER_NAME=Кластер Сибири\n")
     monkeypatch.setenv("HTTP_PORT", "9001")
     settings = read_settings()
-    assert settings.is_real
+    assert settings.has_bot_token
     assert settings.http_port == 9001
     assert settings.cluster_name == "Кластер Сибири"
 
@@ -81,7 +81,7 @@ def test_an_empty_value_means_the_default_and_hides_what_env_file_says(monkeypat
     write_env(f"BOT_TOKEN={TOKEN}\nHTTP_PORT=\nORGANISERS=\nTIME_ZONE=\n")
     monkeypatch.setenv("BOT_TOKEN", "")
     settings = read_settings()
-    assert not settings.is_real
+    assert not settings.has_bot_token
     assert settings.http_port == 8080
     assert settings.organisers == ()
 
@@ -267,9 +267,9 @@ def test_the_sandbox_keeps_away_from_real_data(monkeypatch):
     monkeypatch.setenv("BOT_TOKEN", TOKEN)
     monkeypatch.setenv("DATABASE_URL", "sqlite:////srv/real.db")
     monkeypatch.setenv("WEBHOOK_URL", "https://bot.example/hook")
-    settings = sandboxed(read_settings(), port=8081)
+    settings = sandbox_settings(read_settings(), port=8081)
     assert settings.database_path == Path("data/sandbox/veche.db")
-    assert not settings.is_real
+    assert not settings.has_bot_token
     assert not settings.webhook_url
     assert settings.http_port == 8081
 
@@ -277,7 +277,7 @@ def test_the_sandbox_keeps_away_from_real_data(monkeypatch):
 def test_the_sandbox_page_is_not_shown_to_other_computers(monkeypatch):
     monkeypatch.setenv("HTTP_HOST", "0.0.0.0")
     with pytest.raises(SettingsError, match=r"HTTP_HOST.*127\.0\.0\.1"):
-        sandboxed(read_settings())
+        sandbox_settings(read_settings())
 
 
 def test_the_example_holds_every_setting_with_its_default(monkeypatch):

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bot.config.errors import SettingsError
-from bot.core.clock import clock
+from bot.core.clock import make_clock
 
 NOON = datetime(2026, 3, 2, 12, 0, tzinfo=UTC)
 
@@ -21,7 +21,7 @@ def file(tmp_path: Path) -> Path:
 
 
 def test_the_file_is_read_at_every_look(file: Path) -> None:
-    now = clock(file)
+    now = make_clock(file)
     assert now() == NOON
     file.write_text("2025-01-01T00:00:00")
     assert now() == datetime(2025, 1, 1, tzinfo=UTC)
@@ -29,7 +29,7 @@ def test_the_file_is_read_at_every_look(file: Path) -> None:
 
 @pytest.mark.parametrize("half", ["", "2026-0", "\udcff"])
 def test_a_file_that_is_being_written_tells_what_it_told_before(file: Path, half: str) -> None:
-    now = clock(file)
+    now = make_clock(file)
     now()
     file.write_text(half, errors="surrogateescape")
     assert now() == NOON
@@ -39,4 +39,4 @@ def test_a_file_that_is_being_written_tells_what_it_told_before(file: Path, half
 
 def test_a_file_that_never_told_a_time_is_said_to_be_wrong(tmp_path: Path) -> None:
     with pytest.raises(SettingsError, match=r"TEST_CLOCK_FILE.*allowed"):
-        clock(tmp_path / "nowhere")()
+        make_clock(tmp_path / "nowhere")()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.core.file_store import is_as_named
+from bot.core.file_store import content_matches_extension
 
 
 @pytest.mark.parametrize(
@@ -27,4 +27,4 @@ from bot.core.file_store import is_as_named
     ],
 )
 def test_a_file_is_what_its_name_says(name: str, begins: bytes, fits: bool) -> None:
-    assert is_as_named(name, begins) is fits
+    assert content_matches_extension(name, begins) is fits

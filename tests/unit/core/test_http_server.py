@@ -17,8 +17,8 @@ from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 @pytest.fixture
 async def server():
-    routes = http_server.health_routes(reasons=list, metrics=CollectorRegistry())
-    server = await http_server.serve(Starlette(routes=routes), "127.0.0.1", 0)
+    routes = http_server.health_routes(readiness_check=list, metrics=CollectorRegistry())
+    server = await http_server.start_http_server(Starlette(routes=routes), "127.0.0.1", 0)
     yield server
     await server.stop()
 
@@ -37,19 +37,19 @@ async def closed(reader: asyncio.StreamReader) -> None:
 
 async def test_the_readiness_is_told_beside_hundreds_of_silent_connections(server) -> None:
     opened = []
-    for number in range(3 * http_server.MOST_SILENT):
+    for number in range(3 * http_server.MAX_IDLE_CONNECTIONS):
         reader, writer = await asyncio.open_connection("127.0.0.1", server.port)
         writer.write(b"GET /readyz HTTP/1.1\r\n" if number % 2 else b"")
         opened.append((reader, writer))
     assert await is_ready(server)
     await closed(opened[0][0])
-    assert len(server.server_state.connections) <= http_server.MOST_SILENT + 1
+    assert len(server.server_state.connections) <= http_server.MAX_IDLE_CONNECTIONS + 1
     for _, writer in opened:
         writer.transport.abort()
 
 
 async def test_headers_that_do_not_come_are_not_awaited_for_ever(server, monkeypatch) -> None:
-    monkeypatch.setattr(http_server, "SECONDS_FOR_HEADERS", 0.05)
+    monkeypatch.setattr(http_server, "HEADERS_TIMEOUT_SECONDS", 0.05)
     # Sent without yielding to the server, so that the first request cannot miss the short limit.
     connection = socket.create_connection(("127.0.0.1", server.port))
     connection.sendall(b"GET /readyz HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.home.menu.rules import is_monday, next_monday
+from bot.home.menu.rules import is_weekly_digest_time, next_weekly_digest_at
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 
@@ -23,5 +23,5 @@ ZONE = ZoneInfo("Asia/Novosibirsk")
 )
 def test_the_next_monday_at_ten(now: str, monday: str, is_now: bool):
     at = datetime.fromisoformat(now).replace(tzinfo=ZONE)
-    assert next_monday(at) == datetime.fromisoformat(monday).replace(tzinfo=ZONE)
-    assert is_monday(at) is is_now
+    assert next_weekly_digest_at(at) == datetime.fromisoformat(monday).replace(tzinfo=ZONE)
+    assert is_weekly_digest_time(at) is is_now

@@ -6,62 +6,65 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.meetings.overview.rules import Item
-from bot.meetings.scheduling.rules import agenda_of, written
+from bot.meetings.agenda.parser import format_agenda, parse_agenda
+from bot.meetings.overview.rules import AgendaItem
 from bot.refusal import Refusal
 
 
 @pytest.mark.parametrize(
     ("typed", "item"),
     [
-        ("Разное", Item(1, "Разное")),
-        ("Разное — 15", Item(1, "Разное", "", 15)),
-        ("О дорожной карте — ЦКР", Item(1, "О дорожной карте", "ЦКР")),
-        ("О карте — ЦКР — 15", Item(1, "О карте", "ЦКР", 15)),
-        ("1. О карте - ЦКР - 15 минут", Item(1, "О карте", "ЦКР", 15)),
-        ("2) О карте – ЦКР -- 15 мин.", Item(1, "О карте", "ЦКР", 15)),
-        ("On the map — Centre — 15 min", Item(1, "On the map", "Centre", 15)),
-        ("Медико-технологический кластер", Item(1, "Медико-технологический кластер")),
-        ("О форме — какой — директор — 5", Item(1, "О форме — какой", "директор", 5)),
-        ("— Разное — 15", Item(1, "Разное", "", 15)),
-        ("• 3. Разное", Item(1, "Разное")),
-        ("2016 год: итоги", Item(1, "2016 год: итоги")),
-        ("1. О карте (Кластеров П.), 20 минут", Item(1, "О карте", "Кластеров П.", 20)),
-        ("О карте (Секретарёва О. И., 10 мин)", Item(1, "О карте", "Секретарёва О. И.", 10)),
-        ("О карте (проект, 2016)", Item(1, "О карте (проект, 2016)")),
-        ("Повестка дня:\nРазное", Item(1, "Разное")),
-        ("ПОВЕСТКА\n1. Разное", Item(1, "Разное")),
-        ("Agenda\nРазное", Item(1, "Разное")),
-        ("Повестка дня и регламент", Item(1, "Повестка дня и регламент")),
-        ("Проект повестки дня общего собрания участников:\nРазное", Item(1, "Разное")),
-        ("1.О карте (докладчик – Иванов И. И., 10 мин.);", Item(1, "О карте", "Иванов И. И.", 10)),
-        ("О карте (Иванов И. И.)", Item(1, "О карте", "Иванов И. И.")),
-        ("О карте (15 мин)", Item(1, "О карте", "", 15)),
-        ("О карте\nДокладчик: Иванов И. И., 10 мин.", Item(1, "О карте", "Иванов И. И.", 10)),
-        ("О карте\n(Иванов И. И., 10 минут)", Item(1, "О карте", "Иванов И. И.", 10)),
-        ("О карте\n(Иванов И. И.)", Item(1, "О карте", "Иванов И. И.")),
-        ("IV. О карте", Item(1, "О карте")),
-        ("1. О дорожной\nкарте — ЦКР", Item(1, "О дорожной карте", "ЦКР")),
-        ("10:00–10:15 О карте — ЦКР", Item(1, "О карте", "ЦКР", 15)),
-        ("10:00–10:15 О карте — ЦКР — 10", Item(1, "О карте", "ЦКР", 10)),
-        ("11:30 Разное", Item(1, "Разное")),
-        ("6. Разное.", Item(1, "Разное")),
-        ("О плане на 2027 г.", Item(1, "О плане на 2027 г.")),
-        ("О взносе 5 тыс. руб.", Item(1, "О взносе 5 тыс. руб.")),
+        ("Разное", AgendaItem(1, "Разное")),
+        ("Разное — 15", AgendaItem(1, "Разное", "", 15)),
+        ("О дорожной карте — ЦКР", AgendaItem(1, "О дорожной карте", "ЦКР")),
+        ("О карте — ЦКР — 15", AgendaItem(1, "О карте", "ЦКР", 15)),
+        ("1. О карте - ЦКР - 15 минут", AgendaItem(1, "О карте", "ЦКР", 15)),
+        ("2) О карте – ЦКР -- 15 мин.", AgendaItem(1, "О карте", "ЦКР", 15)),
+        ("On the map — Centre — 15 min", AgendaItem(1, "On the map", "Centre", 15)),
+        ("Медико-технологический кластер", AgendaItem(1, "Медико-технологический кластер")),
+        ("О форме — какой — директор — 5", AgendaItem(1, "О форме — какой", "директор", 5)),
+        ("— Разное — 15", AgendaItem(1, "Разное", "", 15)),
+        ("• 3. Разное", AgendaItem(1, "Разное")),
+        ("2016 год: итоги", AgendaItem(1, "2016 год: итоги")),
+        ("1. О карте (Кластеров П.), 20 минут", AgendaItem(1, "О карте", "Кластеров П.", 20)),
+        ("О карте (Секретарёва О. И., 10 мин)", AgendaItem(1, "О карте", "Секретарёва О. И.", 10)),
+        ("О карте (проект, 2016)", AgendaItem(1, "О карте (проект, 2016)")),
+        ("Повестка дня:\nРазное", AgendaItem(1, "Разное")),
+        ("ПОВЕСТКА\n1. Разное", AgendaItem(1, "Разное")),
+        ("Agenda\nРазное", AgendaItem(1, "Разное")),
+        ("Повестка дня и регламент", AgendaItem(1, "Повестка дня и регламент")),
+        ("Проект повестки дня общего собрания участников:\nРазное", AgendaItem(1, "Разное")),
+        (
+            "1.О карте (докладчик – Иванов И. И., 10 мин.);",
+            AgendaItem(1, "О карте", "Иванов И. И.", 10),
+        ),
+        ("О карте (Иванов И. И.)", AgendaItem(1, "О карте", "Иванов И. И.")),
+        ("О карте (15 мин)", AgendaItem(1, "О карте", "", 15)),
+        ("О карте\nДокладчик: Иванов И. И., 10 мин.", AgendaItem(1, "О карте", "Иванов И. И.", 10)),
+        ("О карте\n(Иванов И. И., 10 минут)", AgendaItem(1, "О карте", "Иванов И. И.", 10)),
+        ("О карте\n(Иванов И. И.)", AgendaItem(1, "О карте", "Иванов И. И.")),
+        ("IV. О карте", AgendaItem(1, "О карте")),
+        ("1. О дорожной\nкарте — ЦКР", AgendaItem(1, "О дорожной карте", "ЦКР")),
+        ("10:00–10:15 О карте — ЦКР", AgendaItem(1, "О карте", "ЦКР", 15)),
+        ("10:00–10:15 О карте — ЦКР — 10", AgendaItem(1, "О карте", "ЦКР", 10)),
+        ("11:30 Разное", AgendaItem(1, "Разное")),
+        ("6. Разное.", AgendaItem(1, "Разное")),
+        ("О плане на 2027 г.", AgendaItem(1, "О плане на 2027 г.")),
+        ("О взносе 5 тыс. руб.", AgendaItem(1, "О взносе 5 тыс. руб.")),
         (
             "2. О плане на 2027 год. Докладчик: Демидова А. А., 20 минут",
-            Item(1, "О плане на 2027 год", "Демидова А. А.", 20),
+            AgendaItem(1, "О плане на 2027 год", "Демидова А. А.", 20),
         ),
-        ("О карте, докладчик — Демидова А. А.", Item(1, "О карте", "Демидова А. А.")),
-        ("О карте. Докладывает Демидова А. А.", Item(1, "О карте", "Демидова А. А.")),
+        ("О карте, докладчик — Демидова А. А.", AgendaItem(1, "О карте", "Демидова А. А.")),
+        ("О карте. Докладывает Демидова А. А.", AgendaItem(1, "О карте", "Демидова А. А.")),
     ],
 )
-def test_a_line_of_the_agenda_is_read_as_it_is_meant(typed: str, item: Item):
-    assert agenda_of(typed) == (item,)
+def test_a_line_of_the_agenda_is_read_as_it_is_meant(typed: str, item: AgendaItem):
+    assert parse_agenda(typed) == (item,)
 
 
 def test_an_agenda_has_an_item_a_line_numbered_in_order():
-    read = agenda_of("Открытие\n\n 5. Доклад — ЦКР \nРазное")
+    read = parse_agenda("Открытие\n\n 5. Доклад — ЦКР \nРазное")
     assert [(item.number, item.title) for item in read] == [
         (1, "Открытие"),
         (2, "Доклад"),
@@ -81,9 +84,9 @@ def test_the_agenda_of_a_letter_stands_between_its_heading_and_its_signature():
 С уважением,
 Секретарёва Ольга
 +7 383 200-00-00"""
-    assert agenda_of(letter) == (
-        Item(1, "Открытие собрания", "Генеральный директор", 15),
-        Item(2, "О дорожной карте", "Секретарёва О. И."),
+    assert parse_agenda(letter) == (
+        AgendaItem(1, "Открытие собрания", "Генеральный директор", 15),
+        AgendaItem(2, "О дорожной карте", "Секретарёва О. И."),
     )
 
 
@@ -102,14 +105,16 @@ def test_the_agenda_of_a_letter_stands_between_its_heading_and_its_signature():
 )
 def test_an_agenda_that_cannot_be_is_refused(typed: str, key: str):
     with pytest.raises(Refusal, match=key):
-        agenda_of(typed)
+        parse_agenda(typed)
 
 
 _words = st.from_regex(r"[А-Яа-я][А-Яа-я ]{0,20}[а-я]", fullmatch=True)
 
 
-@given(st.lists(st.tuples(_words, _words, st.integers(1, 600)), min_size=1, max_size=30))
+@given(
+    st.spreadsheet_importer(st.tuples(_words, _words, st.integers(1, 600)), min_size=1, max_size=30)
+)
 def test_an_agenda_that_was_read_is_read_again_the_same(rows):
-    read = agenda_of("\n".join(f"{title} — {who} — {minutes}" for title, who, minutes in rows))
-    assert agenda_of(written(read)) == read
+    read = parse_agenda("\n".join(f"{title} — {who} — {minutes}" for title, who, minutes in rows))
+    assert parse_agenda(format_agenda(read)) == read
     assert [item.minutes for item in read] == [minutes for *_, minutes in rows]

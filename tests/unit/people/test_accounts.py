@@ -8,13 +8,13 @@ import pytest
 
 from bot.address import EMAIL, TELEGRAM, Address
 from bot.people.accounts.rules import (
-    check_may_join,
-    check_may_prefer,
-    is_nameless,
-    missing,
-    preferred,
+    Identity,
+    check_can_merge,
+    check_channel_verified,
+    is_placeholder_name,
+    notification_channel,
+    unlinked_channels,
 )
-from bot.people.privacy.rules import Identity
 from bot.refusal import Refusal
 
 NOW = datetime(2026, 12, 24, tzinfo=UTC)
@@ -37,28 +37,28 @@ DEAF = Identity(TELEGRAM, "201", NOW, NOW, is_preferred=True)
     ],
 )
 def test_messages_go_to_the_chosen_door_as_long_as_it_takes_them(doors, where):
-    assert preferred(doors) == where
+    assert notification_channel(doors) == where
 
 
 def test_only_a_door_by_which_somebody_has_come_is_chosen():
-    check_may_prefer([CHAT, MAIL], EMAIL)
+    check_channel_verified([CHAT, MAIL], EMAIL)
     with pytest.raises(Refusal, match="door-not-open"):
-        check_may_prefer([CHAT, CLOSED], EMAIL)
+        check_channel_verified([CHAT, CLOSED], EMAIL)
 
 
 def test_two_become_one_where_one_of_them_has_less_and_another_door():
-    check_may_join([CHAT], [MAIL], parts=[2, 0])
-    check_may_join([CHAT], [MAIL], parts=[0, 0])
+    check_can_merge([CHAT], [MAIL], priorities=[2, 0])
+    check_can_merge([CHAT], [MAIL], priorities=[0, 0])
     for other, parts in (([MAIL], [1, 1]), ([CHAT], [1, 0])):
         with pytest.raises(Refusal, match="door-two-people"):
-            check_may_join([CHAT], other, parts=parts)
+            check_can_merge([CHAT], other, priorities=parts)
 
 
 def test_a_door_that_the_cluster_has_is_missing_until_it_is_known():
-    assert missing([CHAT], [TELEGRAM, EMAIL]) == [EMAIL]
-    assert missing([CHAT], [TELEGRAM]) == []
+    assert unlinked_channels([CHAT], [TELEGRAM, EMAIL]) == [EMAIL]
+    assert unlinked_channels([CHAT], [TELEGRAM]) == []
 
 
 def test_somebody_of_whom_an_address_alone_is_known_has_no_name():
-    assert is_nameless("anna", Address(EMAIL, "anna@example.org"))
-    assert not is_nameless("Анна Демидова", Address(EMAIL, "anna@example.org"))
+    assert is_placeholder_name("anna", Address(EMAIL, "anna@example.org"))
+    assert not is_placeholder_name("Анна Демидова", Address(EMAIL, "anna@example.org"))

@@ -8,10 +8,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.people.applications.forms import APPLICATION
+from bot.people.applications.forms import APPLICATION_FORM
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Asked, Question, Takes
-from bot.ui.i18n import Language, refused
+from bot.ui.forms.engine import InputKind, ParseContext, Question
+from bot.ui.i18n import Language, refusal_text
 from bot.ui.screen import Text
 from tests.support.samples.applications import LIMITS, NOW, QUESTIONS, TEXTS, TODAY, noon
 
@@ -19,13 +19,13 @@ from tests.support.samples.applications import LIMITS, NOW, QUESTIONS, TEXTS, TO
 def refusal_of(typed: str, *, key: str, today: date = TODAY, **answers: str) -> Refusal:
     """Expect a refusal that can be said in both languages."""
     with pytest.raises(Refusal) as caught:
-        QUESTIONS[key].parse(typed, Asked(answers, noon(today)))
-    assert said(caught.value) != TEXTS.say(refused(caught.value), Language.EN)
+        QUESTIONS[key].parse(typed, ParseContext(answers, noon(today)))
+    assert said(caught.value) != TEXTS.to_html(refusal_text(caught.value), Language.EN)
     return caught.value
 
 
 def said(refusal: Refusal) -> str:
-    return TEXTS.say(refused(refusal), Language.RU)
+    return TEXTS.to_html(refusal_text(refusal), Language.RU)
 
 
 @pytest.mark.parametrize(
@@ -51,7 +51,7 @@ def test_a_wrong_number_is_named_and_a_slip_comes_back_as_a_suggestion(
 
 
 def test_an_inn_that_is_known_already_is_a_good_answer_that_somebody_else_checks():
-    assert QUESTIONS["inn"].parse("5499000025", Asked({}, NOW)) == "5499000025"
+    assert QUESTIONS["inn"].parse("5499000025", ParseContext({}, NOW)) == "5499000025"
 
 
 def test_the_ogrn_fits_the_kind_of_inn():
@@ -112,7 +112,7 @@ def test_a_power_of_attorney_is_in_force_today(typed: str, part: str):
 
 @pytest.mark.parametrize("day", ["2026-11-25", "2026-11-26", "2030-02-28"])
 def test_the_last_day_of_a_power_of_attorney_is_included(day: str):
-    on_the_same_day = Asked({"proxy_date": "2026-11-25"}, NOW)
+    on_the_same_day = ParseContext({"proxy_date": "2026-11-25"}, NOW)
     assert QUESTIONS["proxy_until"].parse(day, on_the_same_day) == day
 
 
@@ -124,9 +124,9 @@ def test_a_scan_is_a_file_and_not_words(typed: str):
 
 
 def test_a_photo_is_as_good_as_a_document():
-    assert QUESTIONS["scan"].parse("photo:AgACAgI-_1", Asked({}, NOW)) == "photo:AgACAgI-_1"
-    assert QUESTIONS["scan"].takes is Takes.FILE
-    assert QUESTIONS["phone"].takes is Takes.CONTACT
+    assert QUESTIONS["scan"].parse("photo:AgACAgI-_1", ParseContext({}, NOW)) == "photo:AgACAgI-_1"
+    assert QUESTIONS["scan"].input_kind is InputKind.FILE
+    assert QUESTIONS["phone"].input_kind is InputKind.CONTACT
 
 
 @pytest.mark.parametrize(
@@ -147,13 +147,13 @@ def test_a_photo_is_as_good_as_a_document():
     ],
 )
 def test_the_review_shows_answers_as_people_read_them(key: str, kept: str, shown: object):
-    assert QUESTIONS[key].shown(kept) == shown
+    assert QUESTIONS[key].display(kept) == shown
 
 
 @pytest.mark.parametrize("key", ["full_name", "short_name", "name", "position"])
 def test_markup_and_hidden_signs_stay_plain_letters(key: str):
     typed = '<b>ООО</b> & \u202e"Рога"\u200b'
-    assert QUESTIONS[key].parse(typed, Asked({}, NOW)) == '<b>ООО</b> & "Рога"'
+    assert QUESTIONS[key].parse(typed, ParseContext({}, NOW)) == '<b>ООО</b> & "Рога"'
 
 
 @pytest.mark.parametrize(("key", "limit"), LIMITS.items())
@@ -162,21 +162,21 @@ def test_a_long_answer_is_told_by_how_much(key: str, limit: int):
     long = "1 яблоко " * 456
 
     whole = long[: limit - 1] + "я"
-    assert parse(whole, Asked({}, NOW)) == whole
+    assert parse(whole, ParseContext({}, NOW)) == whole
     assert "Сократите его на 1 знак " in said(refusal_of(whole + "я", key=key))
     assert f"Сократите его на {4095 - limit} " in said(
         refusal_of(long[:4094] + "я", key=key)
     ).replace("\u00a0", "")
 
 
-@given(st.sampled_from(APPLICATION.questions), st.text() | st.text("0123456789.- +"))
+@given(st.sampled_from(APPLICATION_FORM.questions), st.text() | st.text("0123456789.- +"))
 def test_a_clean_answer_is_taken_as_it_is_and_a_refusal_can_be_said(question: Question, text: str):
-    asked_ = Asked({"inn": "5499000018", "proxy_date": "2026-07-01"}, NOW)
+    asked_ = ParseContext({"inn": "5499000018", "proxy_date": "2026-07-01"}, NOW)
     try:
         kept = question.parse(text, asked_)
     except Refusal as refusal:
-        outcome = refused(refusal)
+        outcome = refusal_text(refusal)
     else:
         assert question.parse(kept, asked_) == kept
-        outcome = Text.of("form-line", label=question.key, value=question.shown(kept))
-    assert all(TEXTS.say(outcome, language) for language in Language)
+        outcome = Text.of("form-line", label=question.key, value=question.display(kept))
+    assert all(TEXTS.to_html(outcome, language) for language in Language)

@@ -6,9 +6,9 @@ from bisect import bisect
 
 import pytest
 
-from bot.people.applications.forms import APPLICATION, JOINING
+from bot.people.applications.forms import APPLICATION_FORM, JOINING_FORM
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Asked, Form, Question, told
+from bot.ui.forms.engine import Form, ParseContext, Question, review_questions
 from bot.ui.i18n import Language
 from bot.ui.screen import Text
 from tests.support.samples.applications import (
@@ -30,24 +30,31 @@ def _words(form: Form) -> list[str]:
     questions = [f"question-{key}" for key in keys]
     return (
         questions
-        + [f"label-{key}" for key in keys if not form.asks_one]
+        + [f"label-{key}" for key in keys if not form.has_single_step]
         + [f"form-name-{form.name}"]
     )
 
 
 @pytest.mark.parametrize("language", list(Language))
-@pytest.mark.parametrize("form", [APPLICATION, JOINING, *ONE_QUESTION_FORMS], ids=lambda f: f.name)
+@pytest.mark.parametrize(
+    "form", [APPLICATION_FORM, JOINING_FORM, *ONE_QUESTION_FORMS], ids=lambda f: f.name
+)
 def test_every_question_is_short_and_opens_with_what_is_asked(form: Form, language: Language):
     for key in _words(form):
-        words = TEXTS.plain(Text(key), language)
+        words = TEXTS.to_plain_text(Text(key), language)
         assert 0 < len(words) <= (22 if key.startswith("label-") else 300), key
-        assert key.startswith("question-") == TEXTS.say(Text(key), language).startswith("<b>"), key
+        assert key.startswith("question-") == TEXTS.to_html(Text(key), language).startswith(
+            "<b>"
+        ), key
 
 
 @pytest.mark.parametrize("language", list(Language))
 def test_buttons_of_a_choice_are_short_and_differ(language: Language):
-    for question in (q for q in APPLICATION.questions if q.choices):
-        labels = [TEXTS.plain(Text(f"{question.labels}-{c}"), language) for c in question.choices]
+    for question in (q for q in APPLICATION_FORM.questions if q.choices):
+        labels = [
+            TEXTS.to_plain_text(Text(f"{question.label_prefix}-{c}"), language)
+            for c in question.choices
+        ]
         assert len({label.casefold() for label in labels}) == len(question.choices)
         assert max(map(len, labels)) <= 30
 
@@ -61,11 +68,11 @@ def test_the_longest_review_fits_a_message_of_telegram(sign: str, language: Lang
         "basis": "proxy",
     }
     longest |= {key: _longest(QUESTIONS[key], sign, limit=limit) for key, limit in LIMITS.items()}
-    card = [TEXTS.plain(Text("form-review"), language)]
-    for question in told(APPLICATION, longest):
+    card = [TEXTS.to_plain_text(Text("form-review"), language)]
+    for question in review_questions(APPLICATION_FORM, longest):
         label = Text(f"label-{question.key}")
-        line = Text.of("form-line", label=label, value=question.shown(longest[question.key]))
-        card.append(TEXTS.plain(line, language))
+        line = Text.of("form-line", label=label, value=question.display(longest[question.key]))
+        card.append(TEXTS.to_plain_text(line, language))
 
     units = len("\n".join(card).encode("utf-16-le")) // 2
     assert 2000 < units < MESSAGE_OF_TELEGRAM - 500
@@ -76,10 +83,10 @@ def _longest(question: Question, sign: str, *, limit: int) -> str:
 
     def is_refused(count: int) -> bool:
         try:
-            question.parse("1 Аб" + sign * count, Asked({}, NOW))
+            question.parse("1 Аб" + sign * count, ParseContext({}, NOW))
         except Refusal:
             return True
         return False
 
     most = bisect(range(1, limit), 0, key=is_refused)
-    return question.parse("1 Аб" + sign * most, Asked({}, NOW))
+    return question.parse("1 Аб" + sign * most, ParseContext({}, NOW))

@@ -9,28 +9,28 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.people.applications.forms import FORMS
+from bot.people.applications.forms import FORMS_BY_KIND
 from bot.people.applications.rules import (
-    PER_DAY,
-    WAITING,
+    MAX_APPLICATIONS_PER_DAY,
+    PENDING_STATUSES,
     Application,
+    ApplicationKind,
+    ApplicationReview,
     ApplicationStatus,
-    Background,
-    Case,
     Finding,
-    Kind,
-    authority_of,
-    check_is_waiting,
-    check_may_correct,
-    check_may_send,
-    findings,
+    RelatedRecords,
+    authority_from_answers,
+    check_application_pending,
+    check_can_correct,
+    check_daily_limit,
+    decision_deadline,
+    details_from_answers,
     is_entrepreneur,
-    particulars_of,
-    promised_by,
+    list_findings,
 )
-from bot.people.organisations.rules import Authority, Basis, Particulars, Representative
+from bot.people.organisations.rules import Authority, Basis, OrganisationDetails, Representative
 from bot.refusal import Refusal
-from bot.working_days import working_days_after
+from bot.working_days import add_working_days
 
 MORNING = datetime(2026, 11, 25, 3, 0, tzinfo=UTC)
 ANSWERS = {
@@ -43,7 +43,7 @@ ANSWERS = {
 }
 SENT = Application(
     id=1,
-    kind=Kind.ORGANISATION,
+    kind=ApplicationKind.ORGANISATION,
     person_id=10,
     organisation_id=None,
     inn="5499000018",
@@ -57,7 +57,10 @@ SENT = Application(
     reply="",
 )
 JOINING = replace(
-    SENT, kind=Kind.JOINING, organisation_id=5, answers=MappingProxyType({"basis": "head"})
+    SENT,
+    kind=ApplicationKind.JOINING,
+    organisation_id=5,
+    answers=MappingProxyType({"basis": "head"}),
 )
 VOTING = Representative(
     id=1,
@@ -75,33 +78,33 @@ VOTING = Representative(
 COLLEAGUE = replace(VOTING, id=2, person_id=21, ref="p-colleague", is_voting=False)
 TEAM = (VOTING, COLLEAGUE)
 APPLICANT, STRANGER = 10, 99
-NOTHING_KNOWN = Background(earlier=(), doubles=())
+NOTHING_KNOWN = RelatedRecords(earlier=(), duplicate_names=())
 
 
 def answering(**answers: str) -> Application:
     return replace(SENT, answers={**ANSWERS, **answers})
 
 
-@pytest.mark.parametrize("status", sorted(WAITING))
+@pytest.mark.parametrize("status", sorted(PENDING_STATUSES))
 def test_an_application_that_waits_may_be_decided(status: ApplicationStatus):
-    check_is_waiting(replace(SENT, status=status))
+    check_application_pending(replace(SENT, status=status))
 
 
-@pytest.mark.parametrize("status", sorted(set(ApplicationStatus) - WAITING))
+@pytest.mark.parametrize("status", sorted(set(ApplicationStatus) - PENDING_STATUSES))
 def test_a_second_decision_is_refused_by_what_the_first_one_was(status: ApplicationStatus):
     with pytest.raises(Refusal, match=f"^application-is-{status}$"):
-        check_is_waiting(replace(SENT, status=status))
+        check_application_pending(replace(SENT, status=status))
 
 
 def test_the_fourth_application_of_a_day_is_refused():
-    check_may_send(PER_DAY - 1)
+    check_daily_limit(MAX_APPLICATIONS_PER_DAY - 1)
     with pytest.raises(Refusal, match="application-too-many") as refusal:
-        check_may_send(PER_DAY)
+        check_daily_limit(MAX_APPLICATIONS_PER_DAY)
     assert refusal.value.details == {"limit": 3}
 
 
 def test_the_applicant_may_correct_what_has_come_back():
-    check_may_correct(replace(SENT, status=ApplicationStatus.RETURNED), 10)
+    check_can_correct(replace(SENT, status=ApplicationStatus.RETURNED), 10)
 
 
 @pytest.mark.parametrize(
@@ -113,32 +116,32 @@ def test_nobody_else_may_correct_and_nothing_that_has_not_come_back(
     status: ApplicationStatus, person_id: int
 ):
     with pytest.raises(Refusal, match="application-not-returned"):
-        check_may_correct(replace(SENT, status=status), person_id)
+        check_can_correct(replace(SENT, status=status), person_id)
 
 
-def case(application: Application, *team: Representative) -> Case:
-    return Case(application, NOTHING_KNOWN, team=team)
+def case(application: Application, *team: Representative) -> ApplicationReview:
+    return ApplicationReview(application, NOTHING_KNOWN, representatives=team)
 
 
 @pytest.mark.parametrize("application", [SENT, JOINING])
 def test_an_application_is_shown_to_its_sender_and_to_organisers(application: Application):
-    assert case(application).is_shown_to(APPLICANT, is_organiser=False)
-    assert case(application, *TEAM).is_shown_to(STRANGER, is_organiser=True)
+    assert case(application).is_visible_to(APPLICANT, is_organiser=False)
+    assert case(application, *TEAM).is_visible_to(STRANGER, is_organiser=True)
 
 
 @pytest.mark.parametrize("application", [SENT, JOINING])
 def test_a_stranger_learns_nothing_of_an_application(application: Application):
-    assert not case(application).is_shown_to(STRANGER, is_organiser=False)
-    assert not case(application, *TEAM).is_shown_to(STRANGER, is_organiser=False)
+    assert not case(application).is_visible_to(STRANGER, is_organiser=False)
+    assert not case(application, *TEAM).is_visible_to(STRANGER, is_organiser=False)
 
 
 def test_who_joins_is_shown_to_the_voting_colleague_alone():
-    assert case(JOINING, *TEAM).is_shown_to(VOTING.person_id, is_organiser=False)
-    assert not case(JOINING, *TEAM).is_shown_to(COLLEAGUE.person_id, is_organiser=False)
+    assert case(JOINING, *TEAM).is_visible_to(VOTING.person_id, is_organiser=False)
+    assert not case(JOINING, *TEAM).is_visible_to(COLLEAGUE.person_id, is_organiser=False)
 
 
 def test_whoever_represents_a_claimed_organisation_is_not_shown_who_claims_it():
-    assert not case(SENT, *TEAM).is_shown_to(VOTING.person_id, is_organiser=False)
+    assert not case(SENT, *TEAM).is_visible_to(VOTING.person_id, is_organiser=False)
 
 
 @pytest.mark.parametrize(
@@ -152,16 +155,16 @@ def test_whoever_represents_a_claimed_organisation_is_not_shown_who_claims_it():
     ],
 )
 def test_organisers_decide_and_the_voting_representative_on_who_joins(
-    considered: Case, person_id: int, *, is_organiser: bool
+    considered: ApplicationReview, person_id: int, *, is_organiser: bool
 ):
-    considered.check_may_be_decided_by(person_id, is_organiser=is_organiser)
+    considered.check_can_be_decided_by(person_id, is_organiser=is_organiser)
 
 
 @pytest.mark.parametrize("considered", [case(SENT), case(JOINING), case(JOINING, *TEAM)])
-def test_nobody_decides_on_their_own_application(considered: Case):
+def test_nobody_decides_on_their_own_application(considered: ApplicationReview):
     for is_organiser in (True, False):
         with pytest.raises(Refusal, match=r"^application-is-yours$"):
-            considered.check_may_be_decided_by(APPLICANT, is_organiser=is_organiser)
+            considered.check_can_be_decided_by(APPLICANT, is_organiser=is_organiser)
 
 
 @pytest.mark.parametrize(
@@ -173,10 +176,10 @@ def test_nobody_decides_on_their_own_application(considered: Case):
     ],
 )
 def test_an_organiser_does_not_decide_for_others_nor_about_their_own_place(
-    considered: Case, person_id: int
+    considered: ApplicationReview, person_id: int
 ):
     with pytest.raises(Refusal, match=r"^application-for-others$"):
-        considered.check_may_be_decided_by(person_id, is_organiser=True)
+        considered.check_can_be_decided_by(person_id, is_organiser=True)
 
 
 @pytest.mark.parametrize(
@@ -189,37 +192,37 @@ def test_an_organiser_does_not_decide_for_others_nor_about_their_own_place(
     ],
 )
 def test_nobody_else_decides_and_nobody_learns_that_there_is_something_to_decide(
-    considered: Case, person_id: int
+    considered: ApplicationReview, person_id: int
 ):
     with pytest.raises(Refusal, match=r"^application-none$"):
-        considered.check_may_be_decided_by(person_id, is_organiser=False)
+        considered.check_can_be_decided_by(person_id, is_organiser=False)
 
 
-@pytest.mark.parametrize("status", sorted(set(ApplicationStatus) - WAITING))
+@pytest.mark.parametrize("status", sorted(set(ApplicationStatus) - PENDING_STATUSES))
 def test_what_is_settled_is_not_decided_again(status: ApplicationStatus):
     settled = case(replace(SENT, status=status))
     with pytest.raises(Refusal, match=f"^application-is-{status}$"):
-        settled.check_may_be_decided_by(STRANGER, is_organiser=True)
+        settled.check_can_be_decided_by(STRANGER, is_organiser=True)
     with pytest.raises(Refusal, match=r"^application-none$"):
-        settled.check_may_be_decided_by(STRANGER, is_organiser=False)
+        settled.check_can_be_decided_by(STRANGER, is_organiser=False)
 
 
 def test_an_answer_is_promised_until_the_evening_of_the_second_working_day():
     zone = ZoneInfo("Asia/Novosibirsk")
     thursday = replace(SENT, sent_at=datetime(2026, 11, 26, 18, 0, tzinfo=UTC))  # Friday there
-    promised = promised_by(thursday, zone, working_days_after)
+    promised = decision_deadline(thursday, zone, add_working_days)
     assert promised == datetime(2026, 12, 1, 18, 0, tzinfo=zone)
 
 
 def test_nobody_is_promised_an_answer_in_the_holidays():
     zone = ZoneInfo("Asia/Novosibirsk")
     sent = replace(SENT, sent_at=datetime(2026, 4, 30, 5, 0, tzinfo=UTC))  # Thursday; 1 May is off
-    promised = promised_by(sent, zone, working_days_after)
+    promised = decision_deadline(sent, zone, add_working_days)
     assert promised == datetime(2026, 5, 5, 18, 0, tzinfo=zone)
 
 
 def test_each_kind_has_a_questionnaire_of_its_own():
-    assert [FORMS[kind].name for kind in Kind] == ["application", "joining"]
+    assert [FORMS_BY_KIND[kind].name for kind in ApplicationKind] == ["application", "joining"]
 
 
 def test_an_entrepreneur_is_known_by_twelve_digits():
@@ -229,7 +232,7 @@ def test_an_entrepreneur_is_known_by_twelve_digits():
 
 
 def test_an_application_in_order_gives_nothing_to_look_at():
-    assert findings(SENT, NOTHING_KNOWN) == ()
+    assert list_findings(SENT, NOTHING_KNOWN) == ()
 
 
 @pytest.mark.parametrize(
@@ -246,54 +249,56 @@ def test_an_application_in_order_gives_nothing_to_look_at():
 def test_an_organiser_is_shown_what_looks_wrong(
     answers: dict[str, str], found: tuple[Finding, ...]
 ):
-    assert findings(answering(**answers), NOTHING_KNOWN) == found
+    assert list_findings(answering(**answers), NOTHING_KNOWN) == found
 
 
 def test_a_colleague_who_joins_is_not_asked_for_the_kpp():
     joining = replace(JOINING, answers={"basis": "proxy"})
-    assert findings(joining, NOTHING_KNOWN) == (Finding.SCAN_MISSING,)
+    assert list_findings(joining, NOTHING_KNOWN) == (Finding.SCAN_MISSING,)
 
 
 def test_an_earlier_refusal_stands_first_and_an_earlier_return_is_nothing():
     refused = replace(SENT, id=2, status=ApplicationStatus.REFUSED)
     returned = replace(SENT, id=3, status=ApplicationStatus.RETURNED)
 
-    assert findings(SENT, Background((returned,), ())) == ()
-    found = findings(answering(kpp="", basis="proxy"), Background((returned, refused), ()))
+    assert list_findings(SENT, RelatedRecords((returned,), ())) == ()
+    found = list_findings(answering(kpp="", basis="proxy"), RelatedRecords((returned, refused), ()))
     assert found == (Finding.REFUSED_BEFORE, Finding.SCAN_MISSING, Finding.KPP_MISSING)
 
 
 def test_its_own_refusal_is_no_earlier_one():
-    assert findings(replace(SENT, status=ApplicationStatus.REFUSED), NOTHING_KNOWN) == ()
+    assert list_findings(replace(SENT, status=ApplicationStatus.REFUSED), NOTHING_KNOWN) == ()
 
 
 def test_a_possible_double_is_named_on_the_card_and_is_no_finding():
-    assert findings(SENT, Background((), ("ООО «Обь-Имплант»",))) == ()
+    assert list_findings(SENT, RelatedRecords((), ("ООО «Обь-Имплант»",))) == ()
 
 
 def test_what_was_skipped_is_empty_and_what_is_said_of_a_person_stays_out():
     answers = {"inn": "5499000018", "short_name": "АО «Ёж»", "phone": "+73830000001"}
-    nothing = dict.fromkeys(Particulars.__dataclass_fields__, "")
+    nothing = dict.fromkeys(OrganisationDetails.__dataclass_fields__, "")
 
-    said = Particulars(**(nothing | {"inn": "5499000018", "short_name": "АО «Ёж»"}))
-    assert particulars_of(answers) == said
+    said = OrganisationDetails(**(nothing | {"inn": "5499000018", "short_name": "АО «Ёж»"}))
+    assert details_from_answers(answers) == said
 
 
 def test_a_head_acts_by_the_charter_whatever_was_answered_of_a_proxy_before():
     answers = {"basis": "head", "proxy_number": "14", "proxy_date": "2026-06-20", "scan": "photo:A"}
-    assert authority_of(answers) == Authority(Basis.HEAD)
+    assert authority_from_answers(answers) == Authority(Basis.HEAD)
 
 
 def test_a_proxy_acts_between_two_days_with_or_without_a_number_and_a_scan():
     dates = {"basis": "proxy", "proxy_date": "2026-06-20", "proxy_until": "2026-12-31"}
     issued, until = date(2026, 6, 20), date(2026, 12, 31)
 
-    assert authority_of(dates) == Authority(Basis.PROXY, "", issued, until, "")
+    assert authority_from_answers(dates) == Authority(Basis.PROXY, "", issued, until, "")
     more = {"proxy_number": "14/ё", "scan": "photo:A"}
-    assert authority_of(dates | more) == Authority(Basis.PROXY, "14/ё", issued, until, "photo:A")
+    assert authority_from_answers(dates | more) == Authority(
+        Basis.PROXY, "14/ё", issued, until, "photo:A"
+    )
 
 
 @pytest.mark.parametrize("said", ["б/н", "Б/Н.", "без номера", "none"])
 def test_a_power_of_attorney_said_to_have_no_number_has_none(said):
     answers = {"basis": "proxy", "proxy_date": "2026-01-01", "proxy_until": "2026-12-31"}
-    assert authority_of(answers | {"proxy_number": said}).number == ""
+    assert authority_from_answers(answers | {"proxy_number": said}).number == ""

@@ -13,26 +13,26 @@ from bot.people.organisations.rules import (
     Amendment,
     Authority,
     Basis,
-    Change,
-    Event,
-    Field,
-    Particulars,
+    MembershipChange,
+    MembershipEvent,
+    OrganisationDetails,
+    OrganisationField,
     Representative,
-    check_is_open,
-    check_may_correct,
-    check_may_hand_over,
-    check_still_fits,
-    corrected,
-    folded,
-    is_in_force,
-    turns_of,
-    value_of,
-    votes_by_default,
+    authorise_editor,
+    check_amendment_current,
+    check_amendment_pending,
+    check_can_hand_over,
+    classify_changes,
+    get_field_value,
+    has_vote_by_default,
+    is_authority_valid,
+    normalise_name,
+    with_field_value,
 )
 from bot.refusal import Refusal
 
 NOW = datetime(2026, 3, 2, 3, tzinfo=UTC)
-CARD = Particulars(**{name: name for name in Particulars.__dataclass_fields__})
+CARD = OrganisationDetails(**{name: name for name in OrganisationDetails.__dataclass_fields__})
 
 CHAIR = Representative(
     id=1,
@@ -47,7 +47,7 @@ CHAIR = Representative(
     authority=Authority(Basis.HEAD),
     is_voting=True,
 )
-ASKED = Amendment(1, 1, Field.INN, "inn", "new", 7, "Анна", NOW, "", None, None, "")
+ASKED = Amendment(1, 1, OrganisationField.INN, "inn", "new", 7, "Анна", NOW, "", None, None, "")
 
 
 def person(number: int, basis: Basis = Basis.HEAD) -> Representative:
@@ -56,32 +56,32 @@ def person(number: int, basis: Basis = Basis.HEAD) -> Representative:
 
 
 def test_the_own_people_and_organisers_correct_a_card():
-    assert check_may_correct([person(1)], 1, is_organiser=False) is False
-    assert check_may_correct([person(1)], 1, is_organiser=True) is False
-    assert check_may_correct([person(1)], 2, is_organiser=True) is True
+    assert authorise_editor([person(1)], 1, is_organiser=False) is False
+    assert authorise_editor([person(1)], 1, is_organiser=True) is False
+    assert authorise_editor([person(1)], 2, is_organiser=True) is True
 
 
 def test_strangers_and_contacts_do_not():
     with pytest.raises(Refusal, match="organisation-none"):
-        check_may_correct([person(1)], 2, is_organiser=False)
+        authorise_editor([person(1)], 2, is_organiser=False)
     with pytest.raises(Refusal, match="organisation-contact-only"):
-        check_may_correct([person(1, Basis.CONTACT)], 1, is_organiser=False)
+        authorise_editor([person(1, Basis.CONTACT)], 1, is_organiser=False)
 
 
-@pytest.mark.parametrize("field", Field)
-def test_one_line_changes_and_every_other_stays(field: Field):
-    after = corrected(CARD, field, "new")
-    assert value_of(after, field) == "new"
+@pytest.mark.parametrize("field", OrganisationField)
+def test_one_line_changes_and_every_other_stays(field: OrganisationField):
+    after = with_field_value(CARD, field, "new")
+    assert get_field_value(after, field) == "new"
     assert asdict(after) == {**asdict(CARD), str(field): "new"}
 
 
 def test_what_is_settled_or_was_overtaken_is_not_accepted():
-    check_is_open(ASKED)
-    check_still_fits(ASKED, CARD)
+    check_amendment_pending(ASKED)
+    check_amendment_current(ASKED, CARD)
     with pytest.raises(Refusal, match="amendment-settled"):
-        check_is_open(replace(ASKED, settled_at=NOW))
+        check_amendment_pending(replace(ASKED, settled_at=NOW))
     with pytest.raises(Refusal, match="amendment-overtaken"):
-        check_still_fits(ASKED, corrected(CARD, Field.INN, "other"))
+        check_amendment_current(ASKED, with_field_value(CARD, OrganisationField.INN, "other"))
 
 
 COLLEAGUE = replace(CHAIR, id=2, person_id=11, ref="p-colleague", is_voting=False)
@@ -89,7 +89,7 @@ TEAM = [CHAIR, COLLEAGUE]
 
 
 def test_authorities_observe_and_all_others_vote():
-    assert [role for role in CLUSTER_ROLES if not votes_by_default(role)] == ["authority"]
+    assert [role for role in CLUSTER_ROLES if not has_vote_by_default(role)] == ["authority"]
 
 
 def test_each_role_and_legal_form_is_named_once():
@@ -100,28 +100,28 @@ def test_each_role_and_legal_form_is_named_once():
 def test_a_power_of_attorney_holds_to_the_end_of_its_last_day():
     proxy = Authority(Basis.PROXY, "14", date(2016, 6, 20), date(2016, 12, 31))
 
-    assert is_in_force(proxy, date(2016, 12, 31))
-    assert not is_in_force(proxy, date(2017, 1, 1))
+    assert is_authority_valid(proxy, date(2016, 12, 31))
+    assert not is_authority_valid(proxy, date(2017, 1, 1))
 
 
 def test_a_head_acts_without_term():
-    assert is_in_force(Authority(Basis.HEAD), date(2099, 1, 1))
+    assert is_authority_valid(Authority(Basis.HEAD), date(2099, 1, 1))
 
 
 def test_the_vote_is_handed_to_a_colleague():
-    assert check_may_hand_over(TEAM, from_person=10, to=2) == COLLEAGUE
+    assert check_can_hand_over(TEAM, from_person_id=10, to_representative_id=2) == COLLEAGUE
 
 
 @pytest.mark.parametrize("person_id", [11, 99])
 def test_only_who_holds_the_vote_may_hand_it_over(person_id: int):
     with pytest.raises(Refusal, match="organisation-vote-not-yours"):
-        check_may_hand_over(TEAM, from_person=person_id, to=2)
+        check_can_hand_over(TEAM, from_person_id=person_id, to_representative_id=2)
 
 
 @pytest.mark.parametrize("to", [1, 99])
 def test_the_vote_goes_neither_to_oneself_nor_to_a_stranger(to: int):
     with pytest.raises(Refusal, match="organisation-no-such-colleague"):
-        check_may_hand_over(TEAM, from_person=10, to=to)
+        check_can_hand_over(TEAM, from_person_id=10, to_representative_id=to)
 
 
 @pytest.mark.parametrize(
@@ -139,14 +139,14 @@ def test_the_vote_goes_neither_to_oneself_nor_to_a_stranger(to: int):
     ],
 )
 def test_names_are_compared_without_quotes_case_and_legal_form(name: str, known_as: str):
-    assert folded(name) == known_as
+    assert normalise_name(name) == known_as
 
 
 def test_the_history_tells_a_first_coming_from_a_return():
     happened = ["confirmed", "votes", "suspended", "confirmed", "excluded", "votes", "confirmed"]
     at = datetime(2026, 3, 2, tzinfo=UTC)
-    changes = [Change(at, Event(each), "") for each in happened]
-    assert [turn for _, turn in turns_of(changes, votes=True)] == [
+    changes = [MembershipChange(at, MembershipEvent(each), "") for each in happened]
+    assert [turn for _, turn in classify_changes(changes, has_vote=True)] == [
         "observes",
         "votes",
         "suspended",
@@ -155,5 +155,5 @@ def test_the_history_tells_a_first_coming_from_a_return():
         "votes",
         "readmitted",
     ]
-    assert [turn for _, turn in turns_of(changes[:1], votes=True)] == ["came"]
-    assert [turn for _, turn in turns_of(changes[:1], votes=False)] == ["observes"]
+    assert [turn for _, turn in classify_changes(changes[:1], has_vote=True)] == ["came"]
+    assert [turn for _, turn in classify_changes(changes[:1], has_vote=False)] == ["observes"]

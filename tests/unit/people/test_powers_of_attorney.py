@@ -10,14 +10,14 @@ import pytest
 
 from bot.people.organisations.rules import Authority, Basis, Representative
 from bot.people.powers_of_attorney.rules import (
-    WAITS_FOR_A_CHECK,
-    Power,
-    check_is_open,
-    holds_from,
-    is_ending,
+    UNREVIEWED_CLAIM_DELAY,
+    AuthorityClaim,
+    can_review_claim,
+    check_claim_pending,
+    is_expiring,
     is_last_warning,
-    may_check,
-    next_warning,
+    next_expiry_warning_at,
+    unreviewed_effective_at,
 )
 from bot.refusal import Refusal
 
@@ -34,35 +34,35 @@ def person(number: int, authority: Authority = HEAD, *, is_voting: bool = False)
 
 def test_whoever_acts_goes_on_at_once_and_a_contact_waits_for_a_check():
     expired = person(1, Authority(Basis.PROXY, "", TODAY, TODAY - timedelta(days=1)))
-    assert holds_from(expired, [expired], NOW) == NOW
+    assert unreviewed_effective_at(expired, [expired], NOW) == NOW
     contact = person(1, CONTACT)
-    assert holds_from(contact, [contact], NOW) == NOW + WAITS_FOR_A_CHECK
-    assert holds_from(contact, [contact, person(2)], NOW) is None
+    assert unreviewed_effective_at(contact, [contact], NOW) == NOW + UNREVIEWED_CLAIM_DELAY
+    assert unreviewed_effective_at(contact, [contact, person(2)], NOW) is None
 
 
 def test_nobody_checks_their_own_authority():
     team = [person(1, is_voting=True), person(2)]
-    assert may_check(team, 2, 1, is_organiser=False)
-    assert may_check(team, 2, 9, is_organiser=True)
-    assert not may_check(team, 1, 1, is_organiser=True)
-    assert not may_check(team, 1, 2, is_organiser=True)
-    assert not may_check(team, 2, 9, is_organiser=False)
+    assert can_review_claim(team, 2, 1, is_organiser=False)
+    assert can_review_claim(team, 2, 9, is_organiser=True)
+    assert not can_review_claim(team, 1, 1, is_organiser=True)
+    assert not can_review_claim(team, 1, 2, is_organiser=True)
+    assert not can_review_claim(team, 2, 9, is_organiser=False)
 
 
 def test_whoever_named_a_contact_does_not_check_their_authority():
     contact = replace(person(1, CONTACT), named_by=9)
-    assert not may_check([contact], 1, 9, is_organiser=True)
-    assert may_check([contact], 1, 8, is_organiser=True)
-    assert may_check([replace(contact, authority=HEAD)], 1, 9, is_organiser=True)
+    assert not can_review_claim([contact], 1, 9, is_organiser=True)
+    assert can_review_claim([contact], 1, 8, is_organiser=True)
+    assert can_review_claim([replace(contact, authority=HEAD)], 1, 9, is_organiser=True)
 
 
 def test_people_are_warned_two_weeks_before_and_on_the_last_working_day():
     until = date(2026, 4, 5)  # a Sunday
-    first = next_warning(until, NOW, ZONE)
+    first = next_expiry_warning_at(until, NOW, ZONE)
     assert first == datetime(2026, 3, 20, 10, tzinfo=ZONE)
-    last = next_warning(until, first, ZONE)
+    last = next_expiry_warning_at(until, first, ZONE)
     assert last == datetime(2026, 4, 3, 10, tzinfo=ZONE)
-    assert next_warning(until, last, ZONE) is None
+    assert next_expiry_warning_at(until, last, ZONE) is None
     assert not is_last_warning(until, first.date())
     assert is_last_warning(until, last.date())
 
@@ -70,12 +70,12 @@ def test_people_are_warned_two_weeks_before_and_on_the_last_working_day():
 @pytest.mark.parametrize(("days", "ends"), [(-1, True), (14, True), (15, False)])
 def test_what_ends_within_two_weeks_is_ending(days: int, ends: bool):
     until = TODAY + timedelta(days=days)
-    assert is_ending(Authority(Basis.PROXY, "", TODAY, until), TODAY) is ends
-    assert not is_ending(HEAD, TODAY)
+    assert is_expiring(Authority(Basis.PROXY, "", TODAY, until), TODAY) is ends
+    assert not is_expiring(HEAD, TODAY)
 
 
 def test_what_was_checked_is_not_checked_again():
-    power = Power(1, 1, HEAD, CONTACT, NOW, NOW, None, "", None, None, "")
-    check_is_open(power)
+    power = AuthorityClaim(1, 1, HEAD, CONTACT, NOW, NOW, None, "", None, None, "")
+    check_claim_pending(power)
     with pytest.raises(Refusal, match="power-settled"):
-        check_is_open(replace(power, settled_at=NOW))
+        check_claim_pending(replace(power, settled_at=NOW))

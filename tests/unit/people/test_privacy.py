@@ -7,8 +7,9 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.address import EMAIL, TELEGRAM
-from bot.people.privacy.rules import CONSENT_VERSIONS, Person, fingerprint
-from bot.ui.i18n import Language, Texts
+from bot.people.accounts.rules import Person
+from bot.people.privacy.rules import CONSENT_VERSIONS, hash_consent_text
+from bot.ui.i18n import Language, Translator
 from bot.ui.screen import Text
 
 LONG = {"operator": "О" * 200, "address": "А" * 300, "cluster": "К" * 100}
@@ -24,20 +25,20 @@ VERSIONS = {
 
 def consent(language: Language, door: str = TELEGRAM, **values: str) -> str:
     text = Text("consent-text", {"version": CONSENT_VERSIONS[door], "door": door, **values})
-    return Texts(ZoneInfo("Asia/Novosibirsk")).plain(text, language)
+    return Translator(ZoneInfo("Asia/Novosibirsk")).to_plain_text(text, language)
 
 
 def test_a_fingerprint_is_the_sha256_of_the_words():
     known = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
-    assert fingerprint("abc") == known
-    assert fingerprint("Согласен") != fingerprint("Согласна")
+    assert hash_consent_text("abc") == known
+    assert hash_consent_text("Согласен") != hash_consent_text("Согласна")
 
 
 @pytest.mark.parametrize("door", [TELEGRAM, EMAIL])
 @pytest.mark.parametrize("language", list(Language))
 def test_changed_words_of_the_consent_are_a_new_version(language: Language, door: str):
     words = consent(language, door, operator="—", address="—", cluster="—")
-    assert fingerprint(words) == VERSIONS[CONSENT_VERSIONS[door], language]
+    assert hash_consent_text(words) == VERSIONS[CONSENT_VERSIONS[door], language]
 
 
 @pytest.mark.parametrize("language", list(Language))

@@ -7,15 +7,15 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.people.organisations.rules import Authority, Basis, Detail, Representative
+from bot.people.organisations.rules import Authority, Basis, Representative, RepresentativeField
 from bot.people.representatives.rules import (
-    OWN,
+    SELF_EDITABLE_DETAILS,
     Handover,
-    check_may_say,
-    check_may_take,
-    check_may_take_back,
-    details_for,
-    may_change,
+    can_change_mandate,
+    check_can_answer_handover,
+    check_can_withdraw_handover,
+    check_detail_editable,
+    get_editable_details,
 )
 from bot.refusal import Refusal
 
@@ -46,24 +46,28 @@ TEAM, BOSS = [ANNA, VERA], 9
 
 
 def test_people_correct_their_own_and_organisers_the_name_too():
-    assert details_for(TEAM, ANNA, 1, is_organiser=False) == OWN
-    assert details_for(TEAM, ANNA, BOSS, is_organiser=True) == (Detail.NAME, *OWN)
+    assert get_editable_details(TEAM, ANNA, 1, is_organiser=False) == SELF_EDITABLE_DETAILS
+    assert get_editable_details(TEAM, ANNA, BOSS, is_organiser=True) == (
+        RepresentativeField.NAME,
+        *SELF_EDITABLE_DETAILS,
+    )
 
 
 @pytest.mark.parametrize(("who", "is_organiser"), [(2, False), (2, True), (BOSS, False)])
 def test_colleagues_correct_nothing_of_each_other(who, is_organiser):
     with pytest.raises(Refusal, match="amendment-not-you"):
-        details_for(TEAM, ANNA, who, is_organiser=is_organiser)
+        get_editable_details(TEAM, ANNA, who, is_organiser=is_organiser)
 
 
 def test_a_name_under_which_somebody_was_accepted_is_not_theirs_to_change():
-    check_may_say(Detail.PHONE, OWN)
+    check_detail_editable(RepresentativeField.PHONE, SELF_EDITABLE_DETAILS)
     with pytest.raises(Refusal, match="amendment-not-you"):
-        check_may_say(Detail.NAME, OWN)
+        check_detail_editable(RepresentativeField.NAME, SELF_EDITABLE_DETAILS)
 
 
 @pytest.mark.parametrize(
-    ("check", "own", "foreign"), [(check_may_take, 20, 10), (check_may_take_back, 10, 20)]
+    ("check", "own", "foreign"),
+    [(check_can_answer_handover, 20, 10), (check_can_withdraw_handover, 10, 20)],
 )
 def test_each_answers_for_themselves(check, own, foreign):
     check(OFFER, own)
@@ -93,4 +97,7 @@ TEAM_MANDATES = (DIRECTOR, DEPUTY)
 def test_the_voting_representative_and_organisers_from_outside_may(
     holder: Representative, person: int, is_organiser: bool, may: bool
 ):
-    assert may_change(TEAM_MANDATES, holder.person_id, person, is_organiser=is_organiser) is may
+    assert (
+        can_change_mandate(TEAM_MANDATES, holder.person_id, person, is_organiser=is_organiser)
+        is may
+    )

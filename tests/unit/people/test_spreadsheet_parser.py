@@ -8,9 +8,16 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.people.spreadsheets.parser import HEADINGS, read_listing
-from bot.people.spreadsheets.rules import CHOICES, COLUMNS, EXAMPLE_INN, LABELS, Entry, Listing
-from bot.ui.i18n import Language, Texts
+from bot.people.spreadsheets.parser import HEADING_SYNONYMS, parse_participants
+from bot.people.spreadsheets.rules import (
+    CHOICE_LABEL_PREFIXES,
+    COLUMN_CHOICES,
+    COLUMNS,
+    EXAMPLE_INN,
+    Entry,
+    ParsedSheet,
+)
+from bot.ui.i18n import Language, Translator
 from bot.ui.screen import Text
 
 INN = "5499000018"
@@ -18,19 +25,19 @@ OTHER = "5499000025"
 
 
 @cache
-def texts() -> Texts:
-    return Texts(ZoneInfo("UTC"))
+def texts() -> Translator:
+    return Translator(ZoneInfo("UTC"))
 
 
-def read(*rows: tuple[str, ...]) -> Listing:
+def read(*rows: tuple[str, ...]) -> ParsedSheet:
     sheet = [(number, row) for number, row in enumerate(rows, start=1) if any(row)]
-    return read_listing([sheet], texts(), datetime.now(UTC), lambda _done, _many: None)
+    return parse_participants([sheet], texts(), datetime.now(UTC), lambda _done, _many: None)
 
 
 def read_one(**cells: str) -> Entry:
     """Read a list of one row whose columns are called as we call them."""
     told = {"short_name": "ООО «Ромашка»", "inn": INN} | cells
-    listing = read(tuple(HEADINGS[key][0] for key in told), tuple(told.values()))
+    listing = read(tuple(HEADING_SYNONYMS[key][0] for key in told), tuple(told.values()))
     assert listing.flaws == ()
     return listing.entries[0]
 
@@ -38,14 +45,14 @@ def read_one(**cells: str) -> Entry:
 def why(**cells: str) -> tuple[str, str, dict[str, object]]:
     """Read such a row that has one mistake; return its column and what belongs there."""
     told = {"short_name": "ООО «Ромашка»", "inn": INN} | cells
-    [flaw] = read(tuple(HEADINGS[key][0] for key in told), tuple(told.values())).flaws
+    [flaw] = read(tuple(HEADING_SYNONYMS[key][0] for key in told), tuple(told.values())).flaws
     return flaw.column, flaw.why, dict(flaw.details)
 
 
 @pytest.mark.parametrize("language", Language)
 @pytest.mark.parametrize("key", COLUMNS)
 def test_our_own_headings_are_known_in_both_languages(key: str, language: Language):
-    heading = texts().plain(Text(f"list-heading-{key}"), language)
+    heading = texts().to_plain_text(Text(f"list-heading-{key}"), language)
     must = {"short_name": "название", "inn": "инн"}
     head = (heading, *(word for other, word in must.items() if other != key))
     listing = read(head, *[("x",) * len(head)])
@@ -208,14 +215,16 @@ def test_one_column_serves_for_both_names(heading: str, typed: str, short: str):
 
 def test_a_list_is_the_same_after_it_was_kept():
     listing = read(("Название", "ИНН", "Контакт"), ("Р", INN, "Анна"), ("Р", INN, "Борис"))
-    assert Listing.from_kept(listing.kept()) == listing
+    assert ParsedSheet.from_json(listing.to_json()) == listing
     flawed = read(("Название", "ИНН"), ("Р", "12"))
-    assert Listing.from_kept(flawed.kept()) == flawed
+    assert ParsedSheet.from_json(flawed.to_json()) == flawed
 
 
 def test_every_value_of_the_template_is_understood():
-    for key, values in CHOICES.items():
+    for key, values in COLUMN_CHOICES.items():
         for value in values:
             for language in Language:
-                label = texts().plain(Text(f"{LABELS[key]}-{value}"), language)
+                label = texts().to_plain_text(
+                    Text(f"{CHOICE_LABEL_PREFIXES[key]}-{value}"), language
+                )
                 assert read_one(**{key: label}).answers[key] == value

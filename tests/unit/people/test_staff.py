@@ -10,12 +10,12 @@ import pytest
 
 from bot.people.staff.rules import (
     Organiser,
-    Somebody,
-    check_may_leave,
-    code_hash,
-    find,
-    matching,
-    new_code,
+    RoleCandidate,
+    check_not_last_organiser,
+    generate_link_code,
+    get_candidate,
+    hash_link_code,
+    search_candidates,
 )
 from bot.refusal import Refusal
 
@@ -27,27 +27,29 @@ FIRST = Organiser(
     since=datetime(2026, 11, 25, tzinfo=UTC),
 )
 
-ANNA = Somebody(1, "Анна Демидова", "ru", "ООО «Обь-Имплант»", is_here=True)
-PETER = Somebody(2, "Пётр Кластеров", "ru", "", is_here=False)
+ANNA = RoleCandidate(1, "Анна Демидова", "ru", "ООО «Обь-Имплант»", has_account=True)
+PETER = RoleCandidate(2, "Пётр Кластеров", "ru", "", has_account=False)
 SECOND = replace(FIRST, person_id=2, ref="p-second")
 
 
 def test_a_code_fits_a_deep_link_and_is_never_the_same():
-    codes = {new_code() for _ in range(100)}
+    codes = {generate_link_code() for _ in range(100)}
 
     assert len(codes) == 100
     assert all(re.fullmatch("[A-Za-z0-9_-]{22,64}", code) for code in codes)
 
 
 def test_of_a_code_only_its_hash_is_kept():
-    assert code_hash("abc") == "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
+    assert (
+        hash_link_code("abc") == "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
+    )
 
 
 def test_the_last_organiser_stays():
-    check_may_leave([FIRST, SECOND], 1)
-    check_may_leave([FIRST], 2)
+    check_not_last_organiser([FIRST, SECOND], 1)
+    check_not_last_organiser([FIRST], 2)
     with pytest.raises(Refusal, match="organisers-last"):
-        check_may_leave([FIRST], 1)
+        check_not_last_organiser([FIRST], 1)
 
 
 @pytest.mark.parametrize(
@@ -60,11 +62,11 @@ def test_the_last_organiser_stays():
         (" ", [ANNA, PETER]),
     ],
 )
-def test_a_part_of_the_name_or_the_organisation_is_enough(text: str, found: list[Somebody]):
-    assert matching([ANNA, PETER], text, me=2) == found
+def test_a_part_of_the_name_or_the_organisation_is_enough(text: str, found: list[RoleCandidate]):
+    assert search_candidates([ANNA, PETER], text, actor_id=2) == found
 
 
 def test_who_was_forgotten_meanwhile_gets_nothing():
-    assert find([ANNA, PETER], 2) is PETER
+    assert get_candidate([ANNA, PETER], 2) is PETER
     with pytest.raises(Refusal, match="roles-nobody"):
-        find([ANNA], 2)
+        get_candidate([ANNA], 2)

@@ -12,19 +12,19 @@ from docx.document import Document
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.reports.docx_model import Column, Part, Strong, Style, paragraph, table
+from bot.reports.docx_model import Block, Column, Strong, Style, paragraph, table
 from bot.reports.docx_model import Document as Told
-from bot.reports.docx_writer import write
+from bot.reports.docx_writer import build_docx
 
 DAY = date(2026, 12, 17)
 
 
-def opened(*parts: Part, title: str = "Протокол") -> Document:
+def opened(*parts: Block, title: str = "Протокол") -> Document:
     return docx.Document(BytesIO(written(*parts, title=title)))
 
 
-def written(*parts: Part, title: str = "Протокол") -> bytes:
-    return write(Told(parts, title, "Кластер", "ru-RU", DAY))
+def written(*parts: Block, title: str = "Протокол") -> bytes:
+    return build_docx(Told(parts, title, "Кластер", "ru-RU", DAY))
 
 
 def as_read(text: str) -> str:

@@ -10,29 +10,29 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from bot.reports.ical import Event, calendar
+from bot.reports.ical import CalendarEvent, render_ical
 
 OCTETS_PER_LINE = 75  # RFC 5545, 3.1
 NSK = ZoneInfo("Asia/Novosibirsk")
 STARTS = datetime(2016, 7, 5, 10, tzinfo=NSK)
-EVENT = Event(
+EVENT = CalendarEvent(
     uid="0123456789abcdef@veche",
-    edition=0,
-    starts=STARTS,
-    ends=STARTS + timedelta(minutes=150),
-    written_at=datetime(2016, 6, 21, 10, tzinfo=NSK),
+    version=0,
+    starts_at=STARTS,
+    ends_at=STARTS + timedelta(minutes=150),
+    created_at=datetime(2016, 6, 21, 10, tzinfo=NSK),
     title="Общее собрание потенциальных участников медико-технологического кластера",
     place="Технопарк, зал 2; вход со двора",
     link="https://meet.example.org/cluster-2016",
     description="Открытие — 15\nРазное",
-    organiser="Кластер «Медтех»",
-    organiser_address="https://t.me/veche_bot",
+    organiser_name="Кластер «Медтех»",
+    organiser_uri="https://t.me/veche_bot",
 )
 
 
-def lines(event: Event) -> list[str]:
+def lines(event: CalendarEvent) -> list[str]:
     """Unfold the file as a reader does."""
-    return calendar(event).replace("\r\n ", "").split("\r\n")
+    return render_ical(event).replace("\r\n ", "").split("\r\n")
 
 
 def test_an_event_has_all_that_calendars_ask_for():
@@ -60,14 +60,14 @@ def test_an_event_has_all_that_calendars_ask_for():
 
 
 def test_a_cancellation_is_a_later_edition_of_the_same_event():
-    cancelled = lines(replace(EVENT, edition=3, is_cancelled=True))
+    cancelled = lines(replace(EVENT, version=3, is_cancelled=True))
     assert {"METHOD:CANCEL", "STATUS:CANCELLED", "SEQUENCE:3"} <= set(cancelled)
     assert "UID:0123456789abcdef@veche" in cancelled
 
 
 def test_the_zone_of_the_day_counts_novosibirsk_moved_its_clock_in_2016():
     later = datetime(2016, 7, 25, 10, tzinfo=NSK)
-    assert "DTSTART:20160725T030000Z" in lines(replace(EVENT, starts=later))
+    assert "DTSTART:20160725T030000Z" in lines(replace(EVENT, starts_at=later))
 
 
 def test_without_a_place_the_link_is_where_it_is_held():
@@ -79,7 +79,7 @@ def test_a_backslash_is_escaped_before_the_marks_that_it_escapes():
 
 
 def test_a_name_in_quotes_cannot_end_its_parameter():
-    said = lines(replace(EVENT, organiser='A "B"\r\nC:D'))
+    said = lines(replace(EVENT, organiser_name='A "B"\r\nC:D'))
     assert "ORGANIZER;CN=\"A 'B'C:D\":https://t.me/veche_bot" in said
 
 
@@ -94,7 +94,7 @@ def test_a_name_in_quotes_cannot_end_its_parameter():
 )
 def test_no_line_is_longer_than_75_octets_and_none_is_cut_inside_a_character(title: str):
     assume("\\N" not in title)  # icalendar treats this sequence as a line break
-    written = calendar(replace(EVENT, title=title))
+    written = render_ical(replace(EVENT, title=title))
     pieces = written.encode().split(b"\r\n")
     assert max(len(piece) for piece in pieces) <= OCTETS_PER_LINE
     for piece in pieces:
@@ -105,6 +105,6 @@ def test_no_line_is_longer_than_75_octets_and_none_is_cut_inside_a_character(tit
 
 @pytest.mark.parametrize("size", [66, 67, 68, 140, 141, 142])
 def test_lines_at_the_edge_are_folded_right(size: int):
-    written = calendar(replace(EVENT, title="x" * size))
+    written = render_ical(replace(EVENT, title="x" * size))
     assert f"\r\nSUMMARY:{'x' * size}\r\n" in written.replace("\r\n ", "")
     assert (f"\r\nSUMMARY:{'x' * size}\r\n" in written) == (size < OCTETS_PER_LINE - 8)

@@ -10,8 +10,14 @@ from typing import Any
 import pytest
 from xlsxwriter import Workbook
 
-from bot.reports.spreadsheet_reader import LARGEST, Fault, Row, Unreadable, read_sheets
-from bot.reports.spreadsheet_writer import Table, separated, workbook
+from bot.reports.spreadsheet_reader import (
+    MAX_UNPACKED_BYTES,
+    Row,
+    UnreadableReason,
+    UnreadableSpreadsheetError,
+    read_sheets,
+)
+from bot.reports.spreadsheet_writer import Table, render_csv, render_xlsx
 
 NOON = datetime(2026, 12, 17, 12, tzinfo=UTC)
 
@@ -22,7 +28,7 @@ def book(*rows: tuple[Any, ...], hidden: bool = False) -> bytes:
         first, second = made.add_worksheet("Первый"), made.add_worksheet("Второй")
         second.write(0, 0, "второй")
         if hidden:
-            second.hide()
+            second.add_secret()
         day = made.add_format({"num_format": "dd.mm.yyyy"})
         for number, cells in enumerate(rows):
             for column, cell in enumerate(cells):
@@ -61,28 +67,28 @@ def test_the_line_by_which_excel_names_the_separator_is_no_row():
 def test_what_we_write_as_text_is_read_as_it_was():
     cells = ("=1+1", "+7 383 000-00-01", "-", "@x", "0012345673", "1165499000017", "5499000018")
     table = Table("Т", tuple("абвгдеж"), (cells,), NOON)
-    written = separated(table)
+    written = render_csv(table)
     assert written.startswith(b"\xef\xbb\xbf")
     for begun in (b";=", b";+", b"\n=", b";-", b";@", b";0"):
         assert begun not in written
     assert tuple(cell.strip() for cell in first(written)[1][1]) == cells
-    assert first(workbook(table))[1][1] == cells
+    assert first(render_xlsx(table))[1][1] == cells
 
 
 @pytest.mark.parametrize(
     ("content", "fault"),
     [
-        (b"PK\x03\x04 is no book", Fault.BROKEN),
-        (b"\xd0\xcf\x11\xe0" + b"x" * 600, Fault.BROKEN),
-        (b"\xd0\xcf\x11\xe0" + "EncryptedPackage".encode("utf-16-le"), Fault.PROTECTED),
-        (b"\x00\x01\x02", Fault.BROKEN),
-        (b'"' + b"x" * 200_000, Fault.BROKEN),
+        (b"PK\x03\x04 is no book", UnreadableReason.BROKEN),
+        (b"\xd0\xcf\x11\xe0" + b"x" * 600, UnreadableReason.BROKEN),
+        (b"\xd0\xcf\x11\xe0" + "EncryptedPackage".encode("utf-16-le"), UnreadableReason.PROTECTED),
+        (b"\x00\x01\x02", UnreadableReason.BROKEN),
+        (b'"' + b"x" * 200_000, UnreadableReason.BROKEN),
     ],
 )
-def test_a_file_that_is_no_table_says_what_is_wrong(content: bytes, fault: Fault):
-    with pytest.raises(Unreadable) as refused:
+def test_a_file_that_is_no_table_says_what_is_wrong(content: bytes, fault: UnreadableReason):
+    with pytest.raises(UnreadableSpreadsheetError) as refused:
         list(read_sheets(content))
-    assert refused.value.fault is fault
+    assert refused.value.reason is fault
 
 
 def test_a_book_that_would_burst_is_not_unpacked():
@@ -91,11 +97,11 @@ def test_a_book_that_would_burst_is_not_unpacked():
         zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as parts,
         parts.open("xl/worksheets/sheet1.xml", "w") as part,
     ):
-        for _ in range(LARGEST // 2**20 + 1):
+        for _ in range(MAX_UNPACKED_BYTES // 2**20 + 1):
             part.write(bytes(2**20))
-    with pytest.raises(Unreadable) as refused:
+    with pytest.raises(UnreadableSpreadsheetError) as refused:
         list(read_sheets(packed.getvalue()))
-    assert refused.value.fault is Fault.TOO_LARGE
+    assert refused.value.reason is UnreadableReason.TOO_LARGE
 
 
 def test_an_empty_file_has_no_rows():

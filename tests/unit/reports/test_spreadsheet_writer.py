@@ -7,7 +7,7 @@ from io import BytesIO
 from zipfile import ZipFile
 from zoneinfo import ZoneInfo
 
-from bot.reports.spreadsheet_writer import Table, workbook
+from bot.reports.spreadsheet_writer import Table, render_xlsx
 
 NOON = datetime(2026, 11, 25, 12, 0, tzinfo=ZoneInfo("Asia/Novosibirsk"))
 TABLE = Table(
@@ -19,7 +19,7 @@ TABLE = Table(
 
 
 def part(table: Table, name: str) -> str:
-    with ZipFile(BytesIO(workbook(table))) as book:
+    with ZipFile(BytesIO(render_xlsx(table))) as book:
         return book.read(name).decode()
 
 
@@ -56,15 +56,15 @@ def test_it_is_printed_on_a4_with_its_head_on_every_page():
 
 
 def test_the_same_rows_make_the_same_bytes():
-    assert workbook(TABLE) == workbook(TABLE)
-    with ZipFile(BytesIO(workbook(TABLE))) as book:
+    assert render_xlsx(TABLE) == render_xlsx(TABLE)
+    with ZipFile(BytesIO(render_xlsx(TABLE))) as book:
         assert {part.date_time[0] for part in book.infolist()} == {1980}
 
 
 def test_a_table_without_rows_has_its_head():
-    assert "Организация" in part(Table("Пусто", TABLE.head, (), NOON), "xl/sharedStrings.xml")
+    assert "Организация" in part(Table("Пусто", TABLE.header, (), NOON), "xl/sharedStrings.xml")
 
 
 def test_a_title_that_excel_would_refuse_is_cut():
-    long = Table("О" * 40, TABLE.head, (), NOON)
+    long = Table("О" * 40, TABLE.header, (), NOON)
     assert f'name="{"О" * 31}"' in part(long, "xl/workbook.xml")

@@ -10,7 +10,14 @@ import pytest
 
 from bot.refusal import Refusal
 from bot.roadmap.milestones import rules
-from bot.roadmap.milestones.rules import Dossier, Kind, Milestone, MilestoneStatus, Phase, Report
+from bot.roadmap.milestones.rules import (
+    Milestone,
+    MilestoneDetails,
+    MilestoneReport,
+    MilestoneStatus,
+    Phase,
+    ReportKind,
+)
 
 DUE = date(2016, 7, 29)
 MILESTONE = Milestone(5, "m05", "", "", Phase.LEGAL_FORM, DUE, organisation_id=23, needs=(4,))
@@ -23,15 +30,15 @@ DAY = timedelta(days=1)
 )
 def test_a_milestone_is_overdue_from_the_day_after_its_due_date(status: MilestoneStatus):
     milestone = replace(MILESTONE, status=status)
-    assert rules.standing(milestone, DUE) == status
-    assert rules.standing(milestone, DUE + DAY) == "overdue"
+    assert rules.display_status(milestone, DUE) == status
+    assert rules.display_status(milestone, DUE + DAY) == "overdue"
 
 
 @pytest.mark.parametrize(
     "status", [MilestoneStatus.REPORTED, MilestoneStatus.DONE, MilestoneStatus.CANCELLED]
 )
 def test_what_was_reported_or_is_over_is_not_overdue(status: MilestoneStatus):
-    assert rules.standing(replace(MILESTONE, status=status), DUE + DAY) == status
+    assert rules.display_status(replace(MILESTONE, status=status), DUE + DAY) == status
 
 
 def test_a_milestone_opens_what_needs_nothing_else():
@@ -40,9 +47,9 @@ def test_a_milestone_opens_what_needs_nothing_else():
     eight = replace(MILESTONE, id=8, needs=(4, 5))
     over = replace(MILESTONE, id=9, status=MilestoneStatus.CANCELLED)
     other = replace(MILESTONE, id=10, needs=(3,))
-    assert rules.opened_by(4, [four, five, eight, over, other]) == [five]
+    assert rules.milestones_unblocked_by(4, [four, five, eight, over, other]) == [five]
     done = replace(five, status=MilestoneStatus.DONE)
-    assert rules.opened_by(5, [four, done, eight]) == [eight]
+    assert rules.milestones_unblocked_by(5, [four, done, eight]) == [eight]
 
 
 def refused(check: Callable[[], object]) -> str:
@@ -56,8 +63,8 @@ def standing(status: MilestoneStatus) -> Milestone:
 
 
 def test_only_those_responsible_speak_of_a_milestone():
-    rules.check_is_theirs(MILESTONE, {1, 23})
-    assert refused(lambda: rules.check_is_theirs(MILESTONE, {1})) == "milestone-not-yours"
+    rules.check_is_owner(MILESTONE, {1, 23})
+    assert refused(lambda: rules.check_is_owner(MILESTONE, {1})) == "milestone-not-yours"
 
 
 def test_what_is_finished_takes_no_more_reports():
@@ -85,30 +92,30 @@ def test_only_what_is_done_is_opened_again():
 
 
 def test_a_new_due_date_is_another_day_and_not_past():
-    rules.check_new_due(MILESTONE, DUE + DAY, today=DUE + DAY)
+    rules.check_new_due_date(MILESTONE, DUE + DAY, today=DUE + DAY)
     late = DUE + 2 * DAY
-    same = refused(lambda: rules.check_new_due(MILESTONE, DUE, today=DUE))
-    past = refused(lambda: rules.check_new_due(MILESTONE, DUE + DAY, today=late))
+    same = refused(lambda: rules.check_new_due_date(MILESTONE, DUE, today=DUE))
+    past = refused(lambda: rules.check_new_due_date(MILESTONE, DUE + DAY, today=late))
     assert (same, past) == ("milestone-due-same", "milestone-due-past")
 
 
-def report(kind: Kind, *, accepted: bool | None = None) -> Report:
+def report(kind: ReportKind, *, accepted: bool | None = None) -> MilestoneReport:
     settled = None if accepted is None else NOW
-    return Report(5, kind, by=1, at=NOW, id=1, settled_at=settled, is_accepted=accepted)
+    return MilestoneReport(5, kind, by=1, at=NOW, id=1, settled_at=settled, is_accepted=accepted)
 
 
 def test_a_report_is_answered_once():
-    waiting = report(Kind.DONE)
-    assert rules.check_is_waiting(waiting) is waiting
-    for gone in (None, report(Kind.DONE, accepted=True)):
-        key = refused(lambda gone=gone: rules.check_is_waiting(gone))
+    waiting = report(ReportKind.DONE)
+    assert rules.check_is_pending(waiting) is waiting
+    for gone in (None, report(ReportKind.DONE, accepted=True)):
+        key = refused(lambda gone=gone: rules.check_is_pending(gone))
         assert key == "milestone-report-settled"
 
 
 def test_a_dossier_knows_what_waits_and_what_was_achieved():
-    waiting, old = report(Kind.DONE), report(Kind.DONE, accepted=False)
-    dossier = Dossier(standing(MilestoneStatus.REPORTED), "ЦКР", reports=(old, waiting))
-    assert dossier.waiting(Kind.DONE) is waiting
-    assert dossier.waiting(Kind.PROBLEM) is None
-    assert dossier.achievement is waiting
-    assert replace(dossier, milestone=MILESTONE).achievement is None
+    waiting, old = report(ReportKind.DONE), report(ReportKind.DONE, accepted=False)
+    dossier = MilestoneDetails(standing(MilestoneStatus.REPORTED), "ЦКР", reports=(old, waiting))
+    assert dossier.pending_report(ReportKind.DONE) is waiting
+    assert dossier.pending_report(ReportKind.PROBLEM) is None
+    assert dossier.completion_report is waiting
+    assert replace(dossier, milestone=MILESTONE).completion_report is None

@@ -9,7 +9,7 @@ import pytest
 
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus
 from bot.roadmap.overview import rules
-from bot.roadmap.planning.rules import TEMPLATE, due_date
+from bot.roadmap.planning.rules import TEMPLATE, template_due_date
 
 ANCHOR = date(2016, 7, 5)
 
@@ -23,10 +23,10 @@ def road(*, done: Collection[int]) -> list[Milestone]:
             "",
             "",
             typical.phase,
-            due_date(typical, ANCHOR),
+            template_due_date(typical, ANCHOR),
             organisation_id=1,
             status=MilestoneStatus.DONE if number in done else MilestoneStatus.PLANNED,
-            done_on=due_date(typical, ANCHOR) if number in done else None,
+            done_on=template_due_date(typical, ANCHOR) if number in done else None,
         )
         for number, typical in enumerate(TEMPLATE, 1)
     ]
@@ -52,25 +52,25 @@ def test_the_lists_at_three_dates(
     next_14_days: list[int],
 ):
     milestones = road(done=done)
-    assert ids(rules.overdue(milestones, today)) == overdue
-    assert ids(rules.due_on(milestones, today)) == due_today
-    assert ids(rules.coming(milestones, today)) == next_14_days
+    assert ids(rules.overdue_milestones(milestones, today)) == overdue
+    assert ids(rules.milestones_due_on(milestones, today)) == due_today
+    assert ids(rules.milestones_due_soon(milestones, today)) == next_14_days
 
 
 def test_farther_begins_where_the_two_weeks_end():
     milestones = road(done=())
-    assert ids(rules.coming(milestones, date(2016, 7, 15))) == [5]
-    assert ids(rules.coming(milestones, date(2016, 7, 14))) == []
-    assert ids(rules.farther(milestones, date(2016, 7, 14)))[0] == 5
+    assert ids(rules.milestones_due_soon(milestones, date(2016, 7, 15))) == [5]
+    assert ids(rules.milestones_due_soon(milestones, date(2016, 7, 14))) == []
+    assert ids(rules.milestones_due_later(milestones, date(2016, 7, 14)))[0] == 5
 
 
 def test_178_days_lie_between_the_assembly_and_the_formalisation():
-    last = rules.formalisation(road(done=()))
+    last = rules.find_final_milestone(road(done=()))
     assert last is not None
     assert (last.code, (last.due - ANCHOR).days) == ("m14", 178)
-    assert rules.formalisation([]) is None
+    assert rules.find_final_milestone([]) is None
 
 
 def test_a_phase_counts_what_is_done():
-    phase = rules.of_phase(road(done={1, 2}), TEMPLATE[0].phase)
-    assert (ids(phase), rules.done(phase)) == ([1, 2, 3], 2)
+    phase = rules.milestones_in_phase(road(done={1, 2}), TEMPLATE[0].phase)
+    assert (ids(phase), rules.count_done(phase)) == ([1, 2, 3], 2)

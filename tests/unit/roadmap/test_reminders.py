@@ -23,7 +23,7 @@ def local(day: int, hour: int, month: int = 7) -> datetime:
 def reminders(milestone: Milestone, *, after: datetime) -> list[str]:
     """Walk from reminder to reminder, as the clock does."""
     found = []
-    while moment := rules.next_reminder(milestone, after=after):
+    while moment := rules.next_reminder_time(milestone, after=after):
         after = moment.astimezone(NSK)
         found.append(f"{after:%d.%m %H:%M}")
     return found
@@ -42,8 +42,8 @@ def test_the_usual_reminders_come_at_ten_before_on_and_after_the_due_date():
 
 def test_ten_oclock_is_ten_oclock_on_both_sides_of_the_change_of_zone():
     """Novosibirsk was six hours ahead of UTC until 24 July 2016, and seven since."""
-    before = rules.next_reminder(MILESTONE, after=local(5, 11))
-    after = rules.next_reminder(MILESTONE, after=local(25, 11))
+    before = rules.next_reminder_time(MILESTONE, after=local(5, 11))
+    after = rules.next_reminder_time(MILESTONE, after=local(25, 11))
     assert before == datetime(2016, 7, 22, 4, 0, tzinfo=UTC)
     assert after == datetime(2016, 7, 26, 3, 0, tzinfo=UTC)
 
@@ -60,4 +60,4 @@ def test_a_reminder_is_strictly_later_so_that_none_comes_twice():
 
 @pytest.mark.parametrize("status", [MilestoneStatus.DONE, MilestoneStatus.CANCELLED])
 def test_nobody_is_reminded_of_what_is_over(status: MilestoneStatus):
-    assert rules.next_reminder(replace(MILESTONE, status=status), after=local(5, 11)) is None
+    assert rules.next_reminder_time(replace(MILESTONE, status=status), after=local(5, 11)) is None

@@ -7,21 +7,24 @@ from starlette.responses import PlainTextResponse
 from starlette.routing import Route
 
 from bot.address import EMAIL, Address
-from bot.channels.email.parser import Received
-from bot.channels.email.rendering import Enclosure, Letter
+from bot.channels.email.parser import IncomingEmail
+from bot.channels.email.rendering import Attachment, OutgoingEmail
 from bot.sandbox.web_and_email import ByHost, Mailboxes
 from tests.support.web_client import forms_of
 
 PAGES, ANNA = "http://localhost:8080", Address(EMAIL, "anna@example.org")
-LETTER = Letter(
-    "Собрание", f"Ответить: {PAGES}/p/x", name="7.abc", files=(Enclosure("a.pdf", b""),)
+LETTER = OutgoingEmail(
+    "Собрание",
+    f"Ответить: {PAGES}/p/x",
+    message_id="7.abc",
+    attachments=(Attachment("a.pdf", b""),),
 )
 
 
 async def test_a_letter_is_answered_on_the_page_of_a_mailbox() -> None:
-    mailboxes, taken = Mailboxes(), list[Received]()
+    mailboxes, taken = Mailboxes(), list[IncomingEmail]()
 
-    async def take(letter: Received) -> None:
+    async def take(letter: IncomingEmail) -> None:
         taken.append(letter)
 
     await mailboxes.send(ANNA, LETTER)
@@ -39,4 +42,4 @@ async def test_a_letter_is_answered_on_the_page_of_a_mailbox() -> None:
         foreign = {"sec-fetch-site": "cross-site"}
         await anna.post("/mailbox", data=said, headers=foreign)
     [reply] = taken
-    assert (reply.sender, reply.text, reply.answers) == (ANNA, "Придём", ("7.abc",))
+    assert (reply.sender, reply.text, reply.referenced_ids) == (ANNA, "Придём", ("7.abc",))

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.core.failpoints import FailPoints
 from bot.core.workers.scheduler import Scheduler
 from bot.ui.request import JobContext
-from storage.after_restore import Held
+from storage.after_restore import HeldMessageGroup
 from storage.database import open_database
 from tests.support.outbox import HOUSE, Post
 
@@ -25,11 +25,11 @@ async def post(tmp_path: Path) -> AsyncIterator[Post]:
     """A copy that was restored: one message was due, and some work that tells something."""
     database = await open_database(tmp_path / "veche.db")
     post = Post(database, tmp_path / "veche.db")
-    await post.plan(await post.know(ANN), "Утреннее объявление", about="1")
+    await post.plan(await post.know(ANN), "Утреннее объявление", key="1")
     now = post.clock.now()
     await database.transaction(lambda store: store.jobs.schedule("news", "2", now))
     post.clock.seconds += 3600
-    await database.transaction(lambda store: store.restoration.begin(now, post.clock.now()))
+    await database.transaction(lambda store: store.held_messages.start_hold(now, post.clock.now()))
     yield post
     await database.close()
 
@@ -38,10 +38,10 @@ async def serve(post: Post) -> None:
     """Do what is due, then send."""
 
     def tell(due: JobContext) -> None:
-        person = due.store.people.find_by_address(telegram_account(ANN))
+        person = due.store.people.find_by_address(telegram_address(ANN))
         body = '{"html": "Итоги", "buttons": [], "keys": []}'
         kind = {"kind": "news", "body": body}
-        due.store.deliveries.plan(person.id, about=due.key, **kind, now=due.now)
+        due.store.deliveries.enqueue(person.id, key=due.key, **kind, now=due.now)
 
     clockwork = Scheduler(
         post.database,
@@ -49,17 +49,17 @@ async def serve(post: Post) -> None:
         {"news": tell},
         now=post.clock.now,
         failpoints=FailPoints(),
-        committed=lambda: None,
+        on_commit=lambda: None,
     )
-    await clockwork.serve_due()
+    await clockwork.run_due_jobs()
     await post.postman.deliver_due()
 
 
 async def test_what_was_due_before_waits_and_what_comes_after_goes(post: Post) -> None:
     await serve(post)
     assert post.got(ANN) == []
-    held = await post.database.read(lambda store: store.restoration.list_held())
-    assert held == [Held("news", "1", 1), Held("news", "2", 1)]
+    held = await post.database.read(lambda store: store.held_messages.list_groups())
+    assert held == [HeldMessageGroup("news", "1", 1), HeldMessageGroup("news", "2", 1)]
     await post.plan(1, "Свежая новость")
     await post.postman.deliver_due()
     assert post.got(ANN) == ["Свежая новость"]
@@ -67,19 +67,22 @@ async def test_what_was_due_before_waits_and_what_comes_after_goes(post: Post) -
 
 async def test_an_organiser_lets_it_go(post: Post) -> None:
     await serve(post)
-    assert await post.database.transaction(lambda store: store.restoration.let_go()) == 2
+    assert await post.database.transaction(lambda store: store.held_messages.release_all()) == 2
     await post.postman.deliver_due()
     assert [text.split("\n\n") for text in post.got(ANN)] == [
         [MARK, "Утреннее объявление"],
         [MARK, "Итоги"],
     ]
-    assert await post.database.read(lambda store: store.restoration.find_moment()) is None
+    assert (
+        await post.database.read(lambda store: store.held_messages.find_pending_restore_time())
+        is None
+    )
 
 
 async def test_or_says_that_everybody_has_it(post: Post) -> None:
     await serve(post)
     now = post.clock.now() + timedelta(minutes=1)
-    assert await post.database.transaction(lambda store: store.restoration.drop(now)) == 2
+    assert await post.database.transaction(lambda store: store.held_messages.discard_all(now)) == 2
     await post.postman.deliver_due()
     assert post.got(ANN) == []
     assert await post.states() == ["cancelled", "cancelled"]

@@ -10,10 +10,15 @@ from pathlib import Path
 
 import pytest
 
-from bot.admin.backups import make_archive
-from bot.admin.restore import restore
+from bot.admin.backups import write_archive
+from bot.admin.restore import restore_backup
 from bot.config.errors import FatalError
-from storage.migrations.migrate import BASELINE_VERSION, UnsupportedSchemaError, files, migrate
+from storage.migrations.migrate import (
+    BASELINE_VERSION,
+    UnsupportedSchemaError,
+    list_migrations,
+    migrate,
+)
 from tests.support.legacy_data import UPGRADED_AT, unpack_data_folder
 
 SQL_TOKEN = re.compile(r"""'[^']*'|\w+|[^\s"]""")
@@ -22,7 +27,7 @@ SQL_TOKEN = re.compile(r"""'[^']*'|\w+|[^\s"]""")
 @pytest.fixture
 def baseline(tmp_path: Path) -> Path:
     """A database with the baseline and no later migration."""
-    shutil.copy(dict(files())[BASELINE_VERSION], tmp_path)
+    shutil.copy(dict(list_migrations())[BASELINE_VERSION], tmp_path)
     database = tmp_path / "baseline.db"
     migrate(database, tmp_path)
     return database
@@ -91,9 +96,9 @@ def test_an_older_backup_is_refused_and_replaces_nothing(tmp_path: Path, backup:
     settings = unpack_data_folder(tmp_path)
     old = shutil.copy(settings.database_path, tmp_path / "old.db")
     execute(old, f"PRAGMA user_version = {BASELINE_VERSION - 1}")
-    make_archive(old, tmp_path / "files", tmp_path / "old.zip", UPGRADED_AT)
+    write_archive(old, tmp_path / "files", tmp_path / "old.zip", UPGRADED_AT)
     before = file_contents(tmp_path)
 
     with pytest.raises(FatalError, match="commit 1d91b8a0"):
-        restore(settings, tmp_path / backup)
+        restore_backup(settings, tmp_path / backup)
     assert file_contents(tmp_path) == before

@@ -10,15 +10,15 @@ from typing import Any
 import aiosqlite
 import pytest
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from storage.database import Database
-from storage.outbox import Delivery, State, Verdict
+from storage.outbox import AttemptResult, Delivery, DeliveryState
 from storage.store import Store
 from tests.support.empty_database import open_empty
 
 NOW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
-SENT = Verdict(State.SENT, "done", message_id=77)
+SENT = AttemptResult(DeliveryState.SENT, "done", message_id=77)
 ANN, BORIS = 1, 2
 
 
@@ -34,7 +34,7 @@ class Outbox:
 
     async def plan(self, person: int, about: str, **more: Any) -> int | None:
         wanted = {"kind": "news", "body": "{}", "now": NOW} | more
-        return await self.do(lambda s: s.deliveries.plan(person, about=about, **wanted))
+        return await self.do(lambda s: s.deliveries.enqueue(person, key=about, **wanted))
 
     async def claim(self, now: datetime = NOW, resting: tuple[int, ...] = ()) -> Delivery | None:
         return next(iter(await self.claim_many(1, now=now, resting=resting)), None)
@@ -42,11 +42,13 @@ class Outbox:
     async def claim_many(
         self, many: int, *, now: datetime = NOW, resting: tuple[int, ...] = ()
     ) -> list[Delivery]:
-        wanted = {"lease": timedelta(seconds=60), "resting": resting, "many": many}
+        wanted = {"lease": timedelta(seconds=60), "skip_chats": resting, "limit": many}
         return list(await self.do(lambda s: s.deliveries.claim(now, **wanted)))
 
-    async def conclude(self, delivery: Delivery, verdict: Verdict, now: datetime = NOW) -> bool:
-        return await self.do(lambda s: s.attempts.conclude(delivery, verdict, now))
+    async def conclude(
+        self, delivery: Delivery, verdict: AttemptResult, now: datetime = NOW
+    ) -> bool:
+        return await self.do(lambda s: s.attempts.finish(delivery, verdict, now))
 
     async def rows(self, query: str) -> list[tuple[Any, ...]]:
         async with aiosqlite.connect(self.path) as connection:
@@ -62,8 +64,12 @@ async def outbox(tmp_path: Path) -> AsyncIterator[Outbox]:
     made = Outbox(database, tmp_path / "veche.db")
 
     def people(store: Store) -> None:
-        store.people.enter(telegram_account(101), ref="a", name="Анна", language="ru", now=NOW)
-        store.people.enter(telegram_account(102), ref="b", name="Boris", language="en", now=NOW)
+        store.people.add_with_identity(
+            telegram_address(101), ref="a", name="Анна", language="ru", now=NOW
+        )
+        store.people.add_with_identity(
+            telegram_address(102), ref="b", name="Boris", language="en", now=NOW
+        )
 
     await made.do(people)
     yield made
@@ -74,7 +80,7 @@ async def test_a_message_is_planned_claimed_and_sent(outbox: Outbox) -> None:
     planned = await outbox.plan(ANN, "1")
     claimed = await outbox.claim()
     assert claimed
-    assert (claimed.id, claimed.chat, claimed.language) == (planned, 101, "ru")
+    assert (claimed.id, claimed.chat_id, claimed.language) == (planned, 101, "ru")
     assert await outbox.states() == ["sending"]
     assert await outbox.conclude(claimed, SENT)
     assert await outbox.rows("SELECT state, message_id, leased_until FROM deliveries") == [
@@ -130,7 +136,9 @@ async def test_a_message_that_is_tried_again_holds_the_later_ones_back(outbox: O
     await outbox.plan(ANN, "2")
     first = await outbox.claim()
     assert first
-    again = Verdict(State.READY, "surely_not_sent", not_before=NOW + MINUTE, tries=1)
+    again = AttemptResult(
+        DeliveryState.READY, "surely_not_sent", not_before=NOW + MINUTE, added_tries=1
+    )
     await outbox.conclude(first, again)
     assert await outbox.claim() is None
     retried = await outbox.claim(NOW + MINUTE)
@@ -143,7 +151,7 @@ async def test_a_resting_chat_is_left_alone(outbox: Outbox) -> None:
     await outbox.plan(BORIS, "1")
     claimed = await outbox.claim(resting=(101,))
     assert claimed
-    assert claimed.chat == 102
+    assert claimed.chat_id == 102
     assert await outbox.claim(resting=(101,)) is None
 
 
@@ -178,7 +186,7 @@ async def test_a_message_to_an_erased_person_fails_at_once(outbox: Outbox) -> No
     await outbox.plan(BORIS, "1")
     claimed = await outbox.claim()
     assert claimed
-    assert claimed.chat == 102
+    assert claimed.chat_id == 102
     assert await outbox.states() == ["failed", "sending"]
 
 
@@ -187,7 +195,7 @@ async def test_an_attempt_is_concluded_once(outbox: Outbox) -> None:
     claimed = await outbox.claim()
     assert claimed
     assert await outbox.conclude(claimed, SENT)
-    assert not await outbox.conclude(claimed, Verdict(State.FAILED, "payload_bad"))
+    assert not await outbox.conclude(claimed, AttemptResult(DeliveryState.FAILED, "payload_bad"))
     assert await outbox.states() == ["sent"]
     assert await outbox.rows("SELECT outcome FROM attempts") == [("done",)]
 
@@ -197,7 +205,7 @@ async def test_only_a_receipt_that_still_waits_is_taken_back(outbox: Outbox) -> 
     claimed = await outbox.claim()
     assert claimed
     planned = [id_ for id_ in ids if id_ is not None]
-    assert await outbox.do(lambda s: s.deliveries.cancel_receipts(planned, NOW)) == 2
+    assert await outbox.do(lambda s: s.deliveries.cancel(planned, NOW)) == 2
     assert await outbox.states() == ["sending", "cancelled", "cancelled"]
     await outbox.conclude(claimed, SENT)
     assert await outbox.claim() is None
@@ -208,9 +216,9 @@ async def test_what_a_person_has_not_got_yet_is_counted(outbox: Outbox) -> None:
     await outbox.plan(ANN, "2")
     claimed = await outbox.claim()
     assert claimed
-    assert await outbox.do(lambda s: s.deliveries.waiting(ANN)) == 2
+    assert await outbox.do(lambda s: s.deliveries.count_pending(ANN)) == 2
     await outbox.conclude(claimed, SENT)
-    assert await outbox.do(lambda s: s.deliveries.waiting(ANN)) == 1
+    assert await outbox.do(lambda s: s.deliveries.count_pending(ANN)) == 1
 
 
 async def test_a_message_whose_sender_vanished_is_found_when_its_lease_ends(
@@ -220,7 +228,7 @@ async def test_a_message_whose_sender_vanished_is_found_when_its_lease_ends(
     claimed = await outbox.claim()
 
     async def stranded(now: datetime) -> list[Delivery]:
-        return await outbox.do(lambda s: s.attempts.list_stranded(now))
+        return await outbox.do(lambda s: s.attempts.list_interrupted(now))
 
     assert await stranded(NOW + timedelta(seconds=59)) == []
     assert await stranded(NOW + MINUTE) == [claimed]

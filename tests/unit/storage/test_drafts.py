@@ -8,7 +8,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.ui.forms.engine import REVIEW, Draft
+from bot.ui.forms.engine import REVIEW_STEP, Draft
 from tests.support.database import NOW, Cabinet
 
 APPLYING = Draft("application", 0, "kpp", {"inn": "5499000018", "full_name": "АО «Ёж» & <b>"}, 3)
@@ -25,7 +25,7 @@ async def drafts(cabinet: Cabinet) -> Cabinet:
 
 async def keep(cabinet: Cabinet, draft: Draft, minutes: int = 0, person_id: int = ANNA) -> None:
     moment = NOW + timedelta(minutes=minutes)
-    await cabinet.do(lambda s: s.drafts.keep(person_id, draft, moment))
+    await cabinet.do(lambda s: s.drafts.save_as_open(person_id, draft, moment))
 
 
 async def open_of(cabinet: Cabinet, person_id: int = ANNA) -> Draft | None:
@@ -41,11 +41,11 @@ async def test_a_draft_is_kept_word_for_word(drafts: Cabinet):
 
 async def test_each_answer_takes_the_place_of_the_draft_before(drafts: Cabinet):
     await keep(drafts, APPLYING)
-    further = replace(APPLYING, step=REVIEW, answers={"kpp": ""}, version=4)
+    further = replace(APPLYING, step=REVIEW_STEP, answers={"kpp": ""}, version=4)
     await keep(drafts, further)
 
     assert await open_of(drafts) == further
-    assert await drafts.do(lambda s: s.drafts.list_of(ANNA)) == [further]
+    assert await drafts.do(lambda s: s.drafts.list_for_person(ANNA)) == [further]
 
 
 async def test_another_form_is_opened_and_the_first_is_interrupted_not_lost(drafts: Cabinet):
@@ -54,7 +54,7 @@ async def test_another_form_is_opened_and_the_first_is_interrupted_not_lost(draf
 
     assert await open_of(drafts) == REPLYING
     assert await drafts.do(lambda s: s.drafts.find(ANNA, "application", 0)) == APPLYING
-    assert await drafts.do(lambda s: s.drafts.list_of(ANNA)) == [REPLYING, APPLYING]
+    assert await drafts.do(lambda s: s.drafts.list_for_person(ANNA)) == [REPLYING, APPLYING]
     await keep(drafts, APPLYING)
     assert await open_of(drafts) == APPLYING
 
@@ -64,7 +64,7 @@ async def test_one_form_about_two_subjects_is_two_drafts(drafts: Cabinet):
     await keep(drafts, REPLYING)
     await keep(drafts, about_8)
 
-    assert await drafts.do(lambda s: s.drafts.list_of(ANNA)) == [about_8, REPLYING]
+    assert await drafts.do(lambda s: s.drafts.list_for_person(ANNA)) == [about_8, REPLYING]
     assert await drafts.do(lambda s: s.drafts.find(ANNA, "reply", 7)) == REPLYING
     assert await drafts.do(lambda s: s.drafts.find(ANNA, "reply", 9)) is None
 
@@ -80,7 +80,7 @@ async def test_a_second_open_form_is_impossible_whoever_writes_it(drafts: Cabine
 async def test_the_form_of_one_person_is_not_the_other_ones(drafts: Cabinet):
     await keep(drafts, APPLYING)
     await keep(drafts, replace(APPLYING, step="inn"), person_id=BORIS)
-    await drafts.do(lambda s: s.drafts.drop(ANNA, APPLYING))
+    await drafts.do(lambda s: s.drafts.delete(ANNA, APPLYING))
 
     assert await open_of(drafts) is None
     assert (await open_of(drafts, BORIS)).step == "inn"
@@ -93,11 +93,11 @@ async def test_the_interrupted_form_goes_on_when_the_newer_one_ends(drafts: Cabi
     await drafts.do(lambda s: s.drafts.leave(ANNA, newest))
 
     assert await open_of(drafts) == REPLYING
-    await drafts.do(lambda s: s.drafts.drop(ANNA, REPLYING))
+    await drafts.do(lambda s: s.drafts.delete(ANNA, REPLYING))
     assert await open_of(drafts) == APPLYING
-    await drafts.do(lambda s: s.drafts.drop(ANNA, APPLYING))
+    await drafts.do(lambda s: s.drafts.delete(ANNA, APPLYING))
     assert await open_of(drafts) is None
-    assert await drafts.do(lambda s: s.drafts.list_of(ANNA)) == [newest]
+    assert await drafts.do(lambda s: s.drafts.list_for_person(ANNA)) == [newest]
 
 
 async def test_leaving_everything_keeps_what_was_answered(drafts: Cabinet):
@@ -106,13 +106,13 @@ async def test_leaving_everything_keeps_what_was_answered(drafts: Cabinet):
     await drafts.do(lambda s: s.drafts.leave_all(ANNA))
 
     assert await open_of(drafts) is None
-    assert await drafts.do(lambda s: s.drafts.list_of(ANNA)) == [APPLYING]
+    assert await drafts.do(lambda s: s.drafts.list_for_person(ANNA)) == [APPLYING]
 
 
 async def test_what_is_sent_is_forgotten_and_may_be_begun_again(drafts: Cabinet):
     await keep(drafts, APPLYING)
-    await drafts.do(lambda s: s.drafts.drop(ANNA, APPLYING))
-    assert await drafts.do(lambda s: s.drafts.list_of(ANNA)) == []
+    await drafts.do(lambda s: s.drafts.delete(ANNA, APPLYING))
+    assert await drafts.do(lambda s: s.drafts.list_for_person(ANNA)) == []
 
     await keep(drafts, replace(APPLYING, version=1))
     assert (await open_of(drafts)).version == 1
@@ -125,8 +125,8 @@ async def test_the_draft_touched_last_comes_first(drafts: Cabinet):
     await keep(drafts, replying, minutes=3)
     await drafts.do(lambda s: s.drafts.leave_all(ANNA))
 
-    assert await drafts.do(lambda s: s.drafts.list_of(ANNA)) == [replying, APPLYING]
-    assert await drafts.do(lambda s: s.drafts.list_of(BORIS)) == []
+    assert await drafts.do(lambda s: s.drafts.list_for_person(ANNA)) == [replying, APPLYING]
+    assert await drafts.do(lambda s: s.drafts.list_for_person(BORIS)) == []
 
 
 async def test_a_stranger_has_no_draft(drafts: Cabinet):

@@ -6,12 +6,13 @@ from datetime import date, timedelta
 
 import pytest
 
-from bot.address import telegram_account
-from bot.people.applications.rules import ApplicationStatus, Kind
+from bot.address import telegram_address
+from bot.people.accounts.rules import Person, Standing
+from bot.people.applications.rules import ApplicationKind, ApplicationStatus
 from bot.people.organisations.rules import Authority, Basis, OrganisationStatus
-from bot.people.privacy.rules import Consent, Person, Standing
+from bot.people.privacy.rules import Consent
 from bot.ui.forms.engine import Draft
-from storage.outbox import State, Verdict
+from storage.outbox import AttemptResult, DeliveryState
 from storage.store import Store
 from tests.support.database import ANSWERS, MINUTE, NOW, OTHER_INN, Cabinet
 
@@ -50,14 +51,14 @@ WRITTEN = {**ANSWERS, **{key: TRACES[key] for key in ("name", "phone", "email", 
 
 async def enter(cabinet: Cabinet, ref: str = "ref-yolka") -> Person | None:
     return await cabinet.do(
-        lambda s: s.people.enter(
-            telegram_account(ACCOUNT), ref=ref, name="Ёлочка 🎄", language="ru", now=NOW
+        lambda s: s.people.add_with_identity(
+            telegram_address(ACCOUNT), ref=ref, name="Ёлочка 🎄", language="ru", now=NOW
         )
     )
 
 
 async def standing(cabinet: Cabinet) -> Standing | None:
-    return await cabinet.do(lambda s: s.people.find_standing(telegram_account(ACCOUNT)))
+    return await cabinet.do(lambda s: s.people.find_standing(telegram_address(ACCOUNT)))
 
 
 async def erase(cabinet: Cabinet, person_id: int) -> None:
@@ -75,14 +76,16 @@ async def a_life_in_the_cluster(cabinet: Cabinet) -> int:
         store.people.record_consent(1, CONSENT)
         store.people.rename(1, TRACES["name"])
         store.organisers.add(1, NOW)
-        store.drafts.keep(1, Draft("reply", 7, "text", {"text": TRACES["draft"]}, 1), NOW)
-        store.deliveries.plan(1, kind="news", about="1", body=TRACES["message"], now=NOW)
-        store.deliveries.claim(NOW, lease=MINUTE, resting=(), many=1)
-        store.searches.begin(1, TRACES["search"], NOW)
-        store.acquaintances.ask(1, TRACES["request"], NOW, of=organisation, to=organisation)
-        store.journal.append("application accepted", by="ref-yolka", about={}, now=NOW)
-        store.organisations.record_change(
-            organisation, OrganisationStatus.CONFIRMED, by_ref="ref-yolka", now=NOW
+        store.drafts.save_as_open(1, Draft("reply", 7, "text", {"text": TRACES["draft"]}, 1), NOW)
+        store.deliveries.enqueue(1, kind="news", key="1", body=TRACES["message"], now=NOW)
+        store.deliveries.claim(NOW, lease=MINUTE, skip_chats=(), limit=1)
+        store.searches.start(1, TRACES["search"], NOW)
+        store.contact_requests.add(
+            1, TRACES["request"], NOW, from_id=organisation, to_id=organisation
+        )
+        store.journal.append("application accepted", actor_ref="ref-yolka", details={}, now=NOW)
+        store.organisations.update_status(
+            organisation, OrganisationStatus.CONFIRMED, actor_ref="ref-yolka", now=NOW
         )
 
     await cabinet.do(unit)
@@ -97,12 +100,14 @@ async def tell_about(cabinet: Cabinet, colleague: int) -> None:
     """Send a colleague a card of the person, and plan a message that has not gone out yet."""
 
     def unit(store: Store) -> None:
-        plan = {"now": NOW, "of": 1}
-        store.deliveries.plan(colleague, kind="application", about="1", body=TRACES["card"], **plan)
-        [sent] = store.deliveries.claim(NOW, lease=MINUTE, resting=(), many=1)
-        store.attempts.conclude(sent, Verdict(State.SENT, "done"), NOW)
-        store.deliveries.plan(colleague, kind="replied", about="1", body=TRACES["news"], **plan)
-        store.deliveries.plan(colleague, kind="news", about="1", body="О погоде", now=NOW)
+        plan = {"now": NOW, "mentions_id": 1}
+        store.deliveries.enqueue(
+            colleague, kind="application", key="1", body=TRACES["card"], **plan
+        )
+        [sent] = store.deliveries.claim(NOW, lease=MINUTE, skip_chats=(), limit=1)
+        store.attempts.finish(sent, AttemptResult(DeliveryState.SENT, "done"), NOW)
+        store.deliveries.enqueue(colleague, kind="replied", key="1", body=TRACES["news"], **plan)
+        store.deliveries.enqueue(colleague, kind="news", key="1", body="О погоде", now=NOW)
 
     await cabinet.do(unit)
 
@@ -111,10 +116,10 @@ async def exchange(cabinet: Cabinet) -> None:
     """Ask the person about an application, get a reply and refuse it."""
     number = await cabinet.send(1, answers=WRITTEN)
     steps = [
-        lambda s: s.applications.ask(number, TRACES["question"], NOW),
-        lambda s: s.applications.reply(number, 1, TRACES["reply"]),
+        lambda s: s.applications.save_question(number, TRACES["question"], NOW),
+        lambda s: s.applications.save_reply(number, 1, TRACES["reply"]),
         lambda s: s.applications.decide(
-            number, ApplicationStatus.REFUSED, by=1, now=NOW, reason=TRACES["reason"]
+            number, ApplicationStatus.REFUSED, decided_by=1, now=NOW, reason=TRACES["reason"]
         ),
     ]
     for step in steps:
@@ -144,9 +149,9 @@ async def test_acts_and_decisions_stay_when_their_person_is_erased(cabinet: Cabi
     await erase(cabinet, 1)
 
     verdict = await cabinet.do(lambda s: s.journal.verify())
-    assert (verdict.head, verdict.entries, verdict.broken) == (head, 1, None)
+    assert (verdict.head, verdict.entries, verdict.first_broken) == (head, 1, None)
     assert cabinet.rows("SELECT by_ref FROM organisation_history") == [("ref-yolka",)]
-    applications = await cabinet.do(lambda s: s.applications.list_of(1))
+    applications = await cabinet.do(lambda s: s.applications.list_for_person(1))
     assert [(a.status, a.decided_by, a.answers) for a in applications] == [
         (ApplicationStatus.REFUSED, 1, {}),
         (ApplicationStatus.WITHDRAWN, None, {}),
@@ -170,7 +175,7 @@ async def test_an_erasure_ends_every_role_and_touches_nobody_else(cabinet: Cabin
 
     assert await standing(cabinet) is None
     assert not await cabinet.do(lambda s: s.organisers.has_any())
-    assert await cabinet.do(lambda s: s.organisations.list_of(1)) == []
+    assert await cabinet.do(lambda s: s.organisations.list_for_person(1)) == []
     left = await cabinet.do(lambda s: s.organisations.list_representatives(organisation))
     assert [(r.person_id, r.phone) for r in left] == [(2, "+73830000001")]
     assert await cabinet.do(lambda s: s.people.get(2)) == colleague
@@ -243,7 +248,9 @@ async def test_a_person_is_erased_whole_or_not_at_all(cabinet: Cabinet):
 async def test_an_erased_applicant_for_joining_is_not_among_those_who_wait(cabinet: Cabinet):
     organisation = await cabinet.enter_organisation()
     await enter(cabinet)
-    await cabinet.send(1, kind=Kind.JOINING, organisation_id=organisation, answers=WRITTEN)
+    await cabinet.send(
+        1, kind=ApplicationKind.JOINING, organisation_id=organisation, answers=WRITTEN
+    )
     await erase(cabinet, 1)
 
-    assert await cabinet.do(lambda s: s.applications.list_joining(organisation)) == []
+    assert await cabinet.do(lambda s: s.applications.list_pending_join_requests(organisation)) == []

@@ -6,7 +6,7 @@ import asyncio
 import random
 from datetime import datetime, timedelta
 
-from storage.inbox import KEPT
+from storage.inbox import UPDATE_RETENTION
 from tests.support.database import MOMENT, NOW, Cabinet
 
 OUR_BOT, OTHER_BOT = 42, 43
@@ -15,7 +15,7 @@ OUR_BOT, OTHER_BOT = 42, 43
 async def take(
     cabinet: Cabinet, update_id: int, bot_id: int = OUR_BOT, now: datetime = NOW
 ) -> bool:
-    return await cabinet.do(lambda s: s.inbox.take(bot_id, update_id, now))
+    return await cabinet.do(lambda s: s.inbox.mark_handled(bot_id, update_id, now))
 
 
 async def test_of_20_deliveries_of_one_update_at_once_one_counts(cabinet: Cabinet):
@@ -39,17 +39,17 @@ async def test_the_same_number_of_another_bot_is_another_update(cabinet: Cabinet
 
 
 async def test_an_update_that_met_a_bug_is_taken_with_its_code(cabinet: Cabinet):
-    assert await cabinet.do(lambda s: s.inbox.take(OUR_BOT, 7, NOW, fault="ab12cd"))
+    assert await cabinet.do(lambda s: s.inbox.mark_handled(OUR_BOT, 7, NOW, error_code="ab12cd"))
     assert not await take(cabinet, 7)
     assert cabinet.rows("SELECT fault FROM inbox") == [("ab12cd",)]
 
 
 async def test_updates_are_known_for_seven_days_and_then_forgotten(cabinet: Cabinet):
-    assert timedelta(days=7) == KEPT
-    await take(cabinet, 1, now=NOW - KEPT - MOMENT)
-    await take(cabinet, 2, now=NOW - KEPT)
+    assert timedelta(days=7) == UPDATE_RETENTION
+    await take(cabinet, 1, now=NOW - UPDATE_RETENTION - MOMENT)
+    await take(cabinet, 2, now=NOW - UPDATE_RETENTION)
     await take(cabinet, 3)
 
-    assert await cabinet.do(lambda s: s.inbox.forget_old(NOW)) == 1
-    assert await cabinet.do(lambda s: s.inbox.forget_old(NOW)) == 0
+    assert await cabinet.do(lambda s: s.inbox.delete_expired(NOW)) == 1
+    assert await cabinet.do(lambda s: s.inbox.delete_expired(NOW)) == 0
     assert [await take(cabinet, number) for number in (1, 2, 3)] == [True, False, False]

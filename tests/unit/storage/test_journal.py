@@ -10,7 +10,7 @@ from hashlib import sha256
 
 import pytest
 
-from storage.journal import BEGINNING, Check, canonical, chained
+from storage.journal import GENESIS_HASH, JournalVerification, canonical_json, chain_hash
 from storage.store import Store
 from tests.support.database import MINUTE, NOW, Cabinet
 
@@ -28,8 +28,8 @@ async def write(cabinet: Cabinet, count: int = LENGTH) -> list[str]:
         return [
             store.journal.append(
                 "application accepted",
-                by=f"ref-{n % 3}",
-                about={"application": n, "organisation": f"Ёж-{n}"},
+                actor_ref=f"ref-{n % 3}",
+                details={"application": n, "organisation": f"Ёж-{n}"},
                 now=NOW + n * MINUTE,
             )
             for n in range(count)
@@ -38,25 +38,25 @@ async def write(cabinet: Cabinet, count: int = LENGTH) -> list[str]:
     return await cabinet.do(unit)
 
 
-async def verify(cabinet: Cabinet) -> Check:
+async def verify(cabinet: Cabinet) -> JournalVerification:
     return await cabinet.do(lambda store: store.journal.verify())
 
 
 async def test_an_empty_journal_holds(cabinet: Cabinet):
-    assert await verify(cabinet) == Check(0, BEGINNING, None)
+    assert await verify(cabinet) == JournalVerification(0, GENESIS_HASH, None)
 
 
 async def test_a_journal_that_nobody_touched_holds_to_its_last_entry(cabinet: Cabinet):
     hashes = await write(cabinet)
 
-    assert await verify(cabinet) == Check(LENGTH, hashes[-1], None)
+    assert await verify(cabinet) == JournalVerification(LENGTH, hashes[-1], None)
     assert len(set(hashes)) == LENGTH
 
 
 async def test_a_journal_of_several_pages_holds(cabinet: Cabinet):
     hashes = await write(cabinet, 1001)
 
-    assert await verify(cabinet) == Check(1001, hashes[-1], None)
+    assert await verify(cabinet) == JournalVerification(1001, hashes[-1], None)
 
 
 async def test_anybody_can_follow_the_chain_with_a_sha256_of_their_own(cabinet: Cabinet):
@@ -76,12 +76,12 @@ async def test_an_entry_says_who_did_what_and_when(cabinet: Cabinet):
         '{"about":{"application":0,"organisation":"Ёж-0"},"act":"application accepted",'
         '"at":"2026-11-25T03:00:00+00:00","by":"ref-0","number":1}'
     )
-    assert entry == canonical(json.loads(entry))
+    assert entry == canonical_json(json.loads(entry))
 
 
 async def test_what_is_rolled_back_leaves_no_gap(cabinet: Cabinet):
     def unit(store: Store) -> None:
-        store.journal.append("tried", by="console", about={}, now=NOW)
+        store.journal.append("tried", actor_ref="console", details={}, now=NOW)
         raise LookupError
 
     await write(cabinet, 2)
@@ -90,7 +90,7 @@ async def test_what_is_rolled_back_leaves_no_gap(cabinet: Cabinet):
     await write(cabinet, 1)
 
     verdict = await verify(cabinet)
-    assert (verdict.entries, verdict.broken) == (3, None)
+    assert (verdict.valid_entries, verdict.first_broken) == (3, None)
 
 
 @pytest.mark.parametrize(
@@ -136,7 +136,7 @@ def rewritten(rows: list[Row], chance: random.Random) -> int:
     place = chance.randrange(len(rows) - 1)
     number, entry, previous, _ = rows[place]
     forged = entry.replace("accepted", "refused")
-    rows[place] = (number, forged, previous, chained(previous, forged))
+    rows[place] = (number, forged, previous, chain_hash(previous, forged))
     return place + 1
 
 
@@ -157,10 +157,10 @@ def closed_up(rows: list[Row], chance: random.Random) -> int:
 def inserted(rows: list[Row], chance: random.Random) -> int:
     """Put an entry of one's own between two, with a hash that fits the one before."""
     place = chance.randrange(1, len(rows))
-    entry = canonical({"number": place + 1, "at": "", "act": "forged", "by": "x", "about": {}})
+    entry = canonical_json({"number": place + 1, "at": "", "act": "forged", "by": "x", "about": {}})
     before = rows[place - 1][3]
     rows[place:] = [
-        (place + 1, entry, before, chained(before, entry)),
+        (place + 1, entry, before, chain_hash(before, entry)),
         *((number + 1, *rest) for number, *rest in rows[place:]),
     ]
     return place + 1
@@ -186,10 +186,10 @@ async def test_whatever_is_changed_past_the_triggers_is_found_at_its_place(
         rows = list(honest)
         place = change(rows, chance)
         refill(cabinet, rows)
-        assert (await verify(cabinet)).broken == place + 1
+        assert (await verify(cabinet)).first_broken == place + 1
 
     refill(cabinet, honest)
-    assert (await verify(cabinet)).broken is None
+    assert (await verify(cabinet)).first_broken is None
 
 
 def refill(cabinet: Cabinet, rows: list[Row]) -> None:
@@ -205,4 +205,4 @@ async def test_an_end_that_was_cut_off_shows_in_the_number_and_the_head(cabinet:
     hashes = await write(cabinet)
     cabinet.alter(*FREE, f"DELETE FROM journal WHERE id > {LENGTH - 3}")
 
-    assert await verify(cabinet) == Check(LENGTH - 3, hashes[-4], None)
+    assert await verify(cabinet) == JournalVerification(LENGTH - 3, hashes[-4], None)

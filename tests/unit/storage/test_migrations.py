@@ -13,10 +13,10 @@ from threading import Barrier
 import pytest
 
 from storage.database import open_database
-from storage.migrations.migrate import HERE, NewerSchema, files, migrate
+from storage.migrations.migrate import MIGRATIONS_DIR, NewerSchemaError, list_migrations, migrate
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
-NEWEST = files()[-1][0]
+NEWEST = list_migrations()[-1][0]
 NEXT = NEWEST + 1
 GOOD = "ALTER TABLE people ADD COLUMN nickname TEXT NOT NULL DEFAULT '';\n"
 BAD = "INSERT INTO no_such_table VALUES (1);\n"
@@ -42,7 +42,7 @@ def folder(tmp_path: Path) -> Path:
     """The migrations of the product, to which a test adds its own."""
     copied = tmp_path / "migrations"
     copied.mkdir()
-    for _, path in files():
+    for _, path in list_migrations():
         (copied / path.name).write_bytes(path.read_bytes())
     return copied
 
@@ -82,7 +82,7 @@ def names_beside(database: Path) -> list[str]:
 def test_a_new_database_gets_every_migration_and_no_backup(tmp_path: Path):
     path = tmp_path / "veche.db"
 
-    assert migrate(path) == [number for number, _ in files()]
+    assert migrate(path) == [number for number, _ in list_migrations()]
     assert contents(path)[0] == NEWEST
     assert names_beside(path) == []
 
@@ -176,9 +176,9 @@ async def test_a_database_of_a_newer_version_is_refused_and_not_touched(database
         connection.execute(f"PRAGMA user_version = {NEXT}")
     before = contents(database)
 
-    with pytest.raises(NewerSchema):
+    with pytest.raises(NewerSchemaError):
         migrate(database)
-    with pytest.raises(NewerSchema):
+    with pytest.raises(NewerSchemaError):
         await open_database(database)
     assert contents(database) == before
     assert names_beside(database) == []
@@ -193,7 +193,7 @@ def test_of_four_processes_that_start_at_once_one_migrates_and_all_go_on(tmp_pat
     said = [run.communicate(timeout=HANG_TIMEOUT_SECONDS) for run in runs]
 
     assert [errors for _, errors in said] == [""] * 4
-    applied = str([number for number, _ in files()])
+    applied = str([number for number, _ in list_migrations()])
     assert sorted(answer.strip() for answer, _ in said) == sorted([applied, "[]", "[]", "[]"])
     assert contents(database)[0] == NEWEST
 
@@ -201,7 +201,7 @@ def test_of_four_processes_that_start_at_once_one_migrates_and_all_go_on(tmp_pat
 def started(database: Path) -> subprocess.Popen[str]:
     command = [sys.executable, "-c", RUN, str(database)]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
-    return subprocess.Popen(command, text=True, cwd=HERE.parent.parent, **pipes)
+    return subprocess.Popen(command, text=True, cwd=MIGRATIONS_DIR.parent.parent, **pipes)
 
 
 def test_of_many_threads_that_open_one_old_database_at_once_one_migrates(

@@ -13,29 +13,29 @@ from functools import cache
 import aiosql
 import pytest
 
-from storage.database import QUERIES
+from storage.database import QUERIES_DIR
 from storage.migrations.migrate import migrate
 
 NAME = re.compile(r"^-- name: (\w+)[$^!#<*]*$", re.MULTILINE)
 PARAMETER = re.compile(r"(?<!:):([a-z_0-9]+)")
 WAYS = {"one", "find", "get", "all", "list_of", "value", "insert", "change"}
 READ_IN_FULL = {
-    "count_acquaintances": "its index holds nothing but those that were made",
+    "count_connected_pairs": "its index holds nothing but those that were made",
     "count_attendance": "its index alone, some thousand rows, while a quorum is in danger",
-    "count_waiting": "its index holds nothing but the queue that it counts",
-    "hold_everything_due": "once after a restore; its index holds nothing but what waits",
-    "list_assignments_awaiting": "its index holds nothing but what is still to be done",
-    "list_cards_with": "a hundred participants at most, found by an index",
-    "list_decisions_in_minutes": "what minutes resolved without a ballot, a few dozen a year",
-    "list_minutes_in_draft": "its index holds nothing but the drafts",
-    "list_minutes_unsigned": "its index holds nothing but what waits for a signature",
-    "list_open_assignments": "its index holds nothing but what is still to be done",
+    "count_pending_applications": "its index holds nothing but the queue that it counts",
+    "hold_due_deliveries": "once after a restore; its index holds nothing but what waits",
+    "list_open_action_items_for_organisation": "its index holds nothing but what is still to be done",
+    "search_cards": "a hundred participants at most, found by an index",
+    "list_decisions_without_ballot": "what minutes resolved without a ballot, a few dozen a year",
+    "list_draft_minutes": "its index holds nothing but the drafts",
+    "list_unsigned_minutes": "its index holds nothing but what waits for a signature",
+    "list_open_action_items": "its index holds nothing but what is still to be done",
     "list_organisations": "the whole register, to compare a list with it or to take it away",
-    "list_people_of_all": "the same, with the people on the cards",
+    "list_representatives_of_all_organisations": "the same, with the people on the cards",
     "list_uploads_awaiting_votes": "its index holds nothing but what waits",
-    "order_ballots": "ids alone, of a few dozen a year",
-    "order_meetings": "ids alone, of a few dozen a year",
-    "kill_codes": "one row for each start without an organiser; ends with the first of them",
+    "list_published_ballot_ids": "ids alone, of a few dozen a year",
+    "list_meeting_ids": "ids alone, of a few dozen a year",
+    "void_setup_codes": "one row for each start without an organiser; ends with the first of them",
 }
 """Queries that may read a whole table or index, and why that is little."""
 
@@ -43,7 +43,7 @@ READ_IN_FULL = {
 @cache
 def texts() -> dict[str, str]:
     """Return the SQL of every query by its name, as it is run."""
-    queries = aiosql.from_path(QUERIES, "aiosqlite", mandatory_parameters=False)
+    queries = aiosql.from_path(QUERIES_DIR, "aiosqlite", mandatory_parameters=False)
     names = [name for name in queries.available_queries if not name.endswith("_cursor")]
     return {name: getattr(queries, name).sql for name in names}
 
@@ -51,14 +51,14 @@ def texts() -> dict[str, str]:
 def names_in_files() -> list[str]:
     return [
         name
-        for path in sorted(QUERIES.glob("*.sql"))
+        for path in sorted(QUERIES_DIR.glob("*.sql"))
         for name in NAME.findall(path.read_text(encoding="utf-8"))
     ]
 
 
 def names_asked_for() -> Iterator[str]:
     """Yield the first word given to a way of Sql to run a query."""
-    for path in sorted(QUERIES.parent.rglob("*.py")):
+    for path in sorted(QUERIES_DIR.parent.rglob("*.py")):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
             match node:
                 case ast.Call(
@@ -96,7 +96,7 @@ def test_a_name_is_given_once_in_all_files():
 def test_every_query_says_below_its_name_what_it_is_for():
     silent = [
         name
-        for path in sorted(QUERIES.glob("*.sql"))
+        for path in sorted(QUERIES_DIR.glob("*.sql"))
         for name, below in re.findall(
             r"^-- name: (\w+).*\n(.*)$", path.read_text(encoding="utf-8"), re.MULTILINE
         )
@@ -136,8 +136,8 @@ def test_no_query_says_what_one_database_alone_understands():
 
 
 def test_files_of_queries_lie_beside_the_code_that_asks():
-    modules = {path.stem for path in QUERIES.parent.rglob("*.py")}
-    assert {path.stem for path in QUERIES.glob("*.sql")} <= modules
+    modules = {path.stem for path in QUERIES_DIR.parent.rglob("*.py")}
+    assert {path.stem for path in QUERIES_DIR.glob("*.sql")} <= modules
 
 
 @pytest.mark.parametrize(

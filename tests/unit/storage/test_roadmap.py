@@ -9,7 +9,13 @@ from datetime import date, datetime
 import pytest
 
 from bot.refusal import Refusal
-from bot.roadmap.milestones.rules import UNFINISHED, Kind, MilestoneStatus, Phase, Report
+from bot.roadmap.milestones.rules import (
+    UNFINISHED_STATUSES,
+    MilestoneReport,
+    MilestoneStatus,
+    Phase,
+    ReportKind,
+)
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 
 DUE = date(2016, 7, 29)
@@ -27,8 +33,8 @@ async def add(cabinet: Cabinet, organisation: int, **more: object) -> int | None
     return await cabinet.do(lambda s: s.roadmap.add(Phase.STRATEGY, DUE, organisation, **given))
 
 
-def report(kind: Kind, **more: object) -> Report:
-    return Report(1, kind, by=1, at=NOW, **more)
+def report(kind: ReportKind, **more: object) -> MilestoneReport:
+    return MilestoneReport(1, kind, by=1, at=NOW, **more)
 
 
 def alarms(cabinet: Cabinet) -> list[tuple[object, ...]]:
@@ -52,19 +58,25 @@ async def test_a_typical_milestone_stands_on_the_map_once_until_it_is_cancelled(
     numbers = await asyncio.gather(*(add(cabinet, organisation, **typical) for _ in range(10)))
     assert sorted(number or 0 for number in numbers) == [0] * 9 + [1]
     await cabinet.do(
-        lambda s: s.roadmap.change_status(1, MilestoneStatus.CANCELLED, was=UNFINISHED)
+        lambda s: s.roadmap.update_status(
+            1, MilestoneStatus.CANCELLED, from_statuses=UNFINISHED_STATUSES
+        )
     )
     assert await add(cabinet, organisation, **typical) == 2
 
 
 async def test_of_20_answers_at_once_exactly_one_counts(cabinet: Cabinet, organisation: int):
     await add(cabinet, organisation)
-    number = await cabinet.do(lambda s: s.roadmap.record(report(Kind.DONE, note="Готово")))
+    number = await cabinet.do(
+        lambda s: s.roadmap.add_report(report(ReportKind.DONE, note="Готово"))
+    )
     answers = [(yes, by) for yes in (True, False) for by in (1, 2)] * 5
     outcomes = await asyncio.gather(
         *(
             cabinet.do(
-                lambda s, yes=yes, by=by: s.roadmap.settle(number, is_accepted=yes, by=by, now=NOW)
+                lambda s, yes=yes, by=by: s.roadmap.resolve_report(
+                    number, is_accepted=yes, actor_id=by, now=NOW
+                )
             )
             for yes, by in answers
         )
@@ -77,11 +89,15 @@ async def test_of_20_answers_at_once_exactly_one_counts(cabinet: Cabinet, organi
 
 async def test_one_report_of_a_kind_waits_at_a_time(cabinet: Cabinet, organisation: int):
     await add(cabinet, organisation)
-    first = await cabinet.do(lambda s: s.roadmap.record(report(Kind.PROBLEM, note="Нет данных")))
-    assert await cabinet.do(lambda s: s.roadmap.record(report(Kind.PROBLEM))) is None
-    assert await cabinet.do(lambda s: s.roadmap.record(report(Kind.DONE))) is not None
-    await cabinet.do(lambda s: s.roadmap.settle(first, is_accepted=True, by=2, now=NOW))
-    assert await cabinet.do(lambda s: s.roadmap.record(report(Kind.PROBLEM))) is not None
+    first = await cabinet.do(
+        lambda s: s.roadmap.add_report(report(ReportKind.PROBLEM, note="Нет данных"))
+    )
+    assert await cabinet.do(lambda s: s.roadmap.add_report(report(ReportKind.PROBLEM))) is None
+    assert await cabinet.do(lambda s: s.roadmap.add_report(report(ReportKind.DONE))) is not None
+    await cabinet.do(
+        lambda s: s.roadmap.resolve_report(first, is_accepted=True, actor_id=2, now=NOW)
+    )
+    assert await cabinet.do(lambda s: s.roadmap.add_report(report(ReportKind.PROBLEM))) is not None
 
 
 async def test_a_milestone_is_moved_from_the_day_that_was_seen_only(
@@ -89,28 +105,30 @@ async def test_a_milestone_is_moved_from_the_day_that_was_seen_only(
 ):
     await add(cabinet, organisation)
     later, latest = date(2016, 8, 12), date(2016, 9, 1)
-    assert await cabinet.do(lambda s: s.roadmap.move(1, was_due=DUE, due=later))
-    assert not await cabinet.do(lambda s: s.roadmap.move(1, was_due=DUE, due=latest))
+    assert await cabinet.do(lambda s: s.roadmap.reschedule(1, was_due=DUE, due=later))
+    assert not await cabinet.do(lambda s: s.roadmap.reschedule(1, was_due=DUE, due=latest))
     assert cabinet.rows("SELECT due, status FROM milestones") == [("2016-08-12", "postponed")]
 
 
 async def test_the_alarm_stands_at_the_nearest_reminder_of_all(cabinet: Cabinet, organisation: int):
     async def remind(number: int, at: datetime) -> None:
-        await cabinet.do(lambda s: s.roadmap.remind(number, at))
+        await cabinet.do(lambda s: s.roadmap.schedule_reminder(number, at))
 
     await add(cabinet, organisation)
     await add(cabinet, organisation)
     await remind(1, NOW + 5 * MINUTE)
     await remind(2, NOW + 3 * MINUTE)
     await remind(1, NOW + 9 * MINUTE)
-    due = await cabinet.do(lambda s: s.jobs.list_due(NOW + 3 * MINUTE, many=9))
+    due = await cabinet.do(lambda s: s.jobs.list_due(NOW + 3 * MINUTE, limit=9))
     assert [(work.kind, work.due_at) for work in due] == [("milestone reminders", NOW + 3 * MINUTE)]
-    found = await cabinet.do(lambda s: s.roadmap.list_to_remind(NOW + 3 * MINUTE))
+    found = await cabinet.do(lambda s: s.roadmap.list_with_reminder_due(NOW + 3 * MINUTE))
     assert [milestone.id for milestone in found] == [2]
     await cabinet.do(
-        lambda s: s.roadmap.change_status(2, MilestoneStatus.DONE, was=UNFINISHED, done_on=DUE)
+        lambda s: s.roadmap.update_status(
+            2, MilestoneStatus.DONE, from_statuses=UNFINISHED_STATUSES, done_on=DUE
+        )
     )
-    assert await cabinet.do(lambda s: s.roadmap.list_to_remind(NOW + 3 * MINUTE)) == []
+    assert await cabinet.do(lambda s: s.roadmap.list_with_reminder_due(NOW + 3 * MINUTE)) == []
     assert len(alarms(cabinet)) == 1
 
 
@@ -118,17 +136,17 @@ async def test_everybody_is_who_acts_for_a_participant_or_runs_the_cluster(
     cabinet: Cabinet, organisation: int
 ):
     await cabinet.do(lambda s: s.organisers.add(2, NOW))
-    found = await cabinet.do(lambda s: s.roadmap.list_everybody())
+    found = await cabinet.do(lambda s: s.roadmap.list_recipients())
     assert [reader.person_id for reader in found] == [2]
     await cabinet.enter_organisation(OTHER_INN)
     cabinet.alter(
         "INSERT INTO representatives (organisation_id, person_id, position, phone, email,"
         " authority, is_voting, since) VALUES (1, 1, '', '', '', 'head', 1, 0)"
     )
-    found = await cabinet.do(lambda s: s.roadmap.list_everybody())
+    found = await cabinet.do(lambda s: s.roadmap.list_recipients())
     assert [reader.person_id for reader in found] == [1, 2]
     cabinet.alter("UPDATE organisations SET status = 'excluded' WHERE id = 1")
-    found = await cabinet.do(lambda s: s.roadmap.list_everybody())
+    found = await cabinet.do(lambda s: s.roadmap.list_recipients())
     assert [reader.person_id for reader in found] == [2]
 
 

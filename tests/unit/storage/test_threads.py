@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from bot.core.inbound.reply import drawn
+from bot.core.inbound.reply import render_file
 from bot.threads import run_in_thread
 from storage.store import Store
 from tests.support.database import NOW, Cabinet
@@ -20,12 +20,12 @@ def exhaust_iterator(*_args: object) -> None:
 
 async def test_stop_iteration_rolls_back_only_its_own_transaction(cabinet: Cabinet) -> None:
     def failing_unit(store: Store) -> None:
-        store.inbox.take(42, 1, NOW)
+        store.inbox.mark_handled(42, 1, NOW)
         exhaust_iterator()
 
     with pytest.raises(RuntimeError, match="StopIteration"):
         await cabinet.database.transaction(failing_unit)
-    await cabinet.database.transaction(lambda store: store.inbox.take(42, 2, NOW))
+    await cabinet.database.transaction(lambda store: store.inbox.mark_handled(42, 2, NOW))
     assert cabinet.rows("SELECT update_id FROM inbox") == [(2,)]
 
 
@@ -38,7 +38,7 @@ async def test_stop_iteration_fails_a_call_in_either_thread_pool() -> None:
     with pytest.raises(RuntimeError, match="StopIteration"):
         await run_in_thread(exhaust_iterator)
     with pytest.raises(RuntimeError, match="StopIteration"):
-        await drawn(SimpleNamespace(render=exhaust_iterator))
+        await render_file(SimpleNamespace(render=exhaust_iterator))
 
 
 async def test_aiosqlite_private_api_runs_a_function_on_the_connection_thread(

@@ -8,7 +8,7 @@ import sqlite3
 
 import pytest
 
-from storage.database import Busy, WouldWrite, open_database
+from storage.database import DatabaseUnavailableError, ReadOnlyError, open_database
 from storage.store import Store
 from tests.support.database import NOW, Cabinet
 
@@ -17,19 +17,19 @@ BOT = 42
 
 def act(store: Store, number: int = 0) -> str:
     """Read the end of the journal and write what follows from it."""
-    return store.journal.append("tried", by="console", about={"try": number}, now=NOW)
+    return store.journal.append("tried", actor_ref="console", details={"try": number}, now=NOW)
 
 
 def act_twice(store: Store, number: int) -> None:
     """Leave two rows that belong together."""
-    store.inbox.take(BOT, number, NOW)
+    store.inbox.mark_handled(BOT, number, NOW)
     act(store, number)
 
 
 async def entries(cabinet: Cabinet) -> int:
     verdict = await cabinet.database.read(lambda store: store.journal.verify())
-    assert verdict.broken is None
-    return verdict.entries
+    assert verdict.first_broken is None
+    return verdict.valid_entries
 
 
 def pairs_that_broke(cabinet: Cabinet) -> list[tuple[int]]:
@@ -70,7 +70,7 @@ async def test_while_another_program_writes_the_database_is_busy_and_then_works(
     await cabinet.database._writer.execute_fetchall("PRAGMA busy_timeout = 20")
     with cabinet.beside() as other:
         other.execute("BEGIN IMMEDIATE")
-        with pytest.raises(Busy, match="locked"):
+        with pytest.raises(DatabaseUnavailableError, match="locked"):
             await cabinet.do(act)
         assert await entries(cabinet) == 0
         other.execute("ROLLBACK")
@@ -97,10 +97,10 @@ async def test_a_full_disk_is_busy_too_and_nothing_is_half_written(cabinet: Cabi
     await cabinet.database._writer.execute_fetchall(f"PRAGMA max_page_count = {pages}")
 
     def fill(store: Store) -> None:
-        store.inbox.take(BOT, 1, NOW)
-        store.inbox.take(BOT, 2, NOW, fault="x" * 1_000_000)
+        store.inbox.mark_handled(BOT, 1, NOW)
+        store.inbox.mark_handled(BOT, 2, NOW, error_code="x" * 1_000_000)
 
-    with pytest.raises(Busy, match="full"):
+    with pytest.raises(DatabaseUnavailableError, match="full"):
         await cabinet.do(fill)
 
     await cabinet.database._writer.execute_fetchall(f"PRAGMA max_page_count = {2 * pages}")
@@ -135,7 +135,7 @@ async def test_a_broken_constraint_is_no_busy_database_and_takes_everything_back
 
 
 def change_of_mind(store: Store, number: int) -> None:
-    with store.undoable():
+    with store.savepoint():
         act_twice(store, number)
         raise LookupError
 
@@ -145,7 +145,7 @@ async def test_an_undoable_block_takes_back_itself_alone(cabinet: Cabinet):
         act_twice(store, 1)
         with pytest.raises(LookupError):
             change_of_mind(store, 2)
-        with store.undoable():
+        with store.savepoint():
             act_twice(store, 3)
 
     await cabinet.do(unit)
@@ -156,7 +156,7 @@ async def test_an_undoable_block_takes_back_itself_alone(cabinet: Cabinet):
 
 async def test_in_blocks_within_blocks_only_the_inner_one_is_taken_back(cabinet: Cabinet):
     def unit(store: Store) -> None:
-        with store.undoable():
+        with store.savepoint():
             act_twice(store, 1)
             with pytest.raises(LookupError):
                 change_of_mind(store, 2)
@@ -169,9 +169,9 @@ async def test_in_blocks_within_blocks_only_the_inner_one_is_taken_back(cabinet:
 
 async def test_an_error_that_leaves_both_blocks_takes_both_back(cabinet: Cabinet):
     def two_blocks(store: Store) -> None:
-        with store.undoable():
+        with store.savepoint():
             act_twice(store, 2)
-            with store.undoable():
+            with store.savepoint():
                 act_twice(store, 3)
                 store.organisers.add(person_id=404, now=NOW)
 
@@ -188,7 +188,7 @@ async def test_an_error_that_leaves_both_blocks_takes_both_back(cabinet: Cabinet
 
 async def test_an_error_after_an_undoable_block_takes_back_the_block_as_well(cabinet: Cabinet):
     def unit(store: Store) -> None:
-        with store.undoable():
+        with store.savepoint():
             act_twice(store, 1)
         raise LookupError
 
@@ -206,7 +206,7 @@ async def test_a_reader_sees_what_is_committed_alone_and_writes_nothing(cabinet:
     await cabinet.do(unit)
 
     assert await entries(cabinet) == 1
-    with pytest.raises(WouldWrite):
+    with pytest.raises(ReadOnlyError):
         await cabinet.database.read(act)
 
 

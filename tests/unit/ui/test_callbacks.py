@@ -10,7 +10,13 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from bot.registry import build_app_context
-from bot.ui.callbacks import TELEGRAM_LIMIT, Callback, CallbackCodec, UnknownCallbackError, largest
+from bot.ui.callbacks import (
+    MAX_CALLBACK_BYTES,
+    Callback,
+    CallbackCodec,
+    UnknownCallbackError,
+    max_encoded_bytes,
+)
 from tests.support.paths import FIXTURES
 from tests.support.world import settings_for
 
@@ -60,7 +66,7 @@ near_presses = st.from_regex(r"(m|cast|f)(:[0-9a-zA-Z_+\- ]{0,14}){0,3}", fullma
 def test_a_press_that_was_written_is_read_back(press: Callback):
     data = CODEC.encode(press)
     assert CODEC.decode(data) == press
-    assert len(data.encode()) <= TELEGRAM_LIMIT
+    assert len(data.encode()) <= MAX_CALLBACK_BYTES
 
 
 @given(st.one_of(st.text(), near_presses))
@@ -108,9 +114,9 @@ def test_a_press_that_would_not_be_read_back_is_not_written(press: Callback):
 
 
 def test_the_largest_press_is_known_before_it_is_written():
-    assert largest(Menu) == len(CODEC.encode(Menu()))
-    assert largest(Cast) == len(CODEC.encode(Cast(LARGEST_INT, Answer.AGAINST)))
-    assert largest(Change) == len(CODEC.encode(Change(LARGEST_INT, "a" * 16)))
+    assert max_encoded_bytes(Menu) == len(CODEC.encode(Menu()))
+    assert max_encoded_bytes(Cast) == len(CODEC.encode(Cast(LARGEST_INT, Answer.AGAINST)))
+    assert max_encoded_bytes(Change) == len(CODEC.encode(Change(LARGEST_INT, "a" * 16)))
 
 
 def test_two_presses_with_one_tag_are_a_mistake_of_ours():
@@ -142,7 +148,7 @@ def test_a_press_holds_numbers_and_choices_and_last_a_word():
 
     with pytest.raises(ValueError, match="only the last field of WordFirst"):
         CallbackCodec([WordFirst])
-    with pytest.raises(ValueError, match="a press cannot hold"):
+    with pytest.raises(ValueError, match="a callback cannot hold"):
         CallbackCodec([Weighted])
 
 

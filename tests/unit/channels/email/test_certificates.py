@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.channels.email.imap import FAILURES, Mailbox
+from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.smtp import SmtpClient
-from bot.core.delivery.channel import NotDelivered
+from bot.core.delivery.channel import DeliveryError
 from tests.support.world import Clock
 
 # Self-signed for "localhost" and valid until 2120. The key is used only by these tests.
@@ -79,8 +79,10 @@ async def test_the_password_is_sent_only_to_a_verified_server(
         host = "127.0.0.1" if case == "wrong name" else "localhost"
         url = f"{scheme}://user:password@{host}:{server.sockets[0].getsockname()[1]}"
         client = (
-            Mailbox(url) if recorder.is_imap else SmtpClient(url, "a@example.org", now=Clock().now)
+            ImapClient(url)
+            if recorder.is_imap
+            else SmtpClient(url, "a@example.org", now=Clock().now)
         )
-        with pytest.raises((*FAILURES, NotDelivered)):
-            await client.try_out()
+        with pytest.raises((*IMAP_ERRORS, DeliveryError)):
+            await client.count_unread()
     assert recorder.got_password == (case == "valid")

@@ -7,7 +7,7 @@ from email.message import EmailMessage
 import pytest
 from imap_tools import MailMessage
 
-from bot.channels.email.imap import FAILURES, Mailbox
+from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from tests.support.imap_server import mailbox
 
 
@@ -28,17 +28,17 @@ async def test_a_letter_is_read_once_it_was_taken_in_and_else_tried_again() -> N
             seen.append(each.subject)
             return seen.count("Первое") == 2 or each.subject == "Второе"
 
-        ours = Mailbox(box.url)
-        await ours.empty(take)
-        assert await ours.try_out() == 1
-        await ours.empty(take)
+        ours = ImapClient(box.url)
+        await ours.process_unread(take)
+        assert await ours.count_unread() == 1
+        await ours.process_unread(take)
         assert seen == ["Первое", "Второе"], "a letter that failed waits a while"
-        await Mailbox(box.url).empty(take)
+        await ImapClient(box.url).process_unread(take)
         assert seen == ["Первое", "Второе", "Первое"]
-        assert await ours.try_out() == 0
+        assert await ours.count_unread() == 0
 
 
 async def test_a_wrong_password_is_a_failure_that_the_reader_knows() -> None:
     async with mailbox() as box:
-        with pytest.raises(FAILURES):
-            await Mailbox(box.url.replace("pass", "word")).try_out()
+        with pytest.raises(IMAP_ERRORS):
+            await ImapClient(box.url.replace("pass", "word")).count_unread()

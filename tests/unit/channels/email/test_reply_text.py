@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.channels.email.reply_text import answer_in, words_of_page
+from bot.channels.email.reply_text import extract_reply, html_to_text
 
 SAID = "Придём вдвоём.\n\nМожно ли приехать к 11:00?"
 ENDINGS = {
@@ -26,12 +26,12 @@ ENDINGS = {
 
 @pytest.mark.parametrize("program", ENDINGS)
 def test_what_is_quoted_and_signed_stays_out(program: str) -> None:
-    assert answer_in(f"{SAID}\n\n{ENDINGS[program]}\n") == SAID
+    assert extract_reply(f"{SAID}\n\n{ENDINGS[program]}\n") == SAID
 
 
 def test_an_answer_below_or_among_the_quotation_is_kept() -> None:
     letter = "2 марта 2026 г., в 10:00, Кластер написал(а):\n> Придёте?\nДа.\n> Сколько вас?\nДвое."
-    assert answer_in(letter) == "Да.\nДвое."
+    assert extract_reply(letter) == "Да.\nДвое."
 
 
 @pytest.mark.parametrize(
@@ -43,7 +43,7 @@ def test_an_answer_below_or_among_the_quotation_is_kept() -> None:
     ],
 )
 def test_what_only_looks_like_a_quotation_is_kept(said: str) -> None:
-    assert answer_in(said) == said
+    assert extract_reply(said) == said
 
 
 def test_a_letter_of_html_alone_is_read() -> None:
@@ -52,7 +52,7 @@ def test_a_letter_of_html_alone_is_read() -> None:
         "<div>пн, 2 мар. 2026 г. в 10:00, Кластер &lt;c@example.org&gt;:</div>"
         "<blockquote><p>Собрание <img src='x'> в зале</p></blockquote></body></html>"
     )
-    assert answer_in(words_of_page(page)) == "Придём\nвдвоём."
+    assert extract_reply(html_to_text(page)) == "Придём\nвдвоём."
 
 
 @pytest.mark.parametrize(
@@ -61,5 +61,5 @@ def test_a_letter_of_html_alone_is_read() -> None:
 def test_no_letter_keeps_everybody_waiting(piece: str) -> None:
     """Read at a glance, or this test does not end: such letters took the time of their square."""
     endless = piece * 1_000_000
-    answer_in(words_of_page(endless))
-    answer_in(endless)
+    extract_reply(html_to_text(endless))
+    extract_reply(endless)

@@ -8,13 +8,13 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.address import EMAIL, Address
-from bot.channels.email.rendering import Letter
+from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.email.smtp import SmtpClient
-from bot.core.delivery.channel import NotDelivered, Outcome
+from bot.core.delivery.channel import DeliveryError, SendOutcome
 from tests.support.smtp_server import MailServer, mail_server, post_office
 
 ANN = Address(EMAIL, "ann@example.org")
-LETTER = Letter("Собрание", "В понедельник")
+LETTER = OutgoingEmail("Собрание", "В понедельник")
 
 
 @pytest.fixture
@@ -29,12 +29,12 @@ async def office(mail: MailServer) -> AsyncIterator[SmtpClient]:
         yield opened
 
 
-async def outcome(office: SmtpClient) -> Outcome:
+async def outcome(office: SmtpClient) -> SendOutcome:
     try:
         await office.send(ANN, LETTER)
-    except NotDelivered as refused:
+    except DeliveryError as refused:
         return refused.failure.outcome
-    return Outcome.DONE
+    return SendOutcome.DONE
 
 
 async def test_letters_that_follow_one_another_share_a_connection(
@@ -49,16 +49,16 @@ async def test_letters_that_follow_one_another_share_a_connection(
 @pytest.mark.parametrize(
     ("said", "became"),
     [
-        ("550 5.1.1 no such user", Outcome.RECIPIENT_GONE),
-        ("550 no such user", Outcome.RECIPIENT_GONE),
-        ("552 5.2.2 the mailbox is full", Outcome.SURELY_NOT_SENT),
-        ("450 4.2.1 try later", Outcome.SURELY_NOT_SENT),
-        ("550 5.7.1 looks like spam", Outcome.PAYLOAD_BAD),
-        ("554 5.7.1 Relay access denied", Outcome.TOKEN_BAD),
+        ("550 5.1.1 no such user", SendOutcome.RECIPIENT_GONE),
+        ("550 no such user", SendOutcome.RECIPIENT_GONE),
+        ("552 5.2.2 the mailbox is full", SendOutcome.SURELY_NOT_SENT),
+        ("450 4.2.1 try later", SendOutcome.SURELY_NOT_SENT),
+        ("550 5.7.1 looks like spam", SendOutcome.PAYLOAD_BAD),
+        ("554 5.7.1 Relay access denied", SendOutcome.TOKEN_BAD),
     ],
 )
 async def test_an_address_is_gone_only_when_the_server_says_so(
-    mail: MailServer, office: SmtpClient, said: str, became: Outcome
+    mail: MailServer, office: SmtpClient, said: str, became: SendOutcome
 ) -> None:
     mail.refuses[ANN.value] = said
     assert await outcome(office) is became
@@ -67,30 +67,30 @@ async def test_an_address_is_gone_only_when_the_server_says_so(
 @pytest.mark.parametrize(
     ("said", "became"),
     [
-        ("451 4.3.0 try later", Outcome.SURELY_NOT_SENT),
-        ("554 5.6.0 not these words", Outcome.PAYLOAD_BAD),
-        ("", Outcome.MAYBE_SENT),
-        ("+", Outcome.MAYBE_SENT),
+        ("451 4.3.0 try later", SendOutcome.SURELY_NOT_SENT),
+        ("554 5.6.0 not these words", SendOutcome.PAYLOAD_BAD),
+        ("", SendOutcome.MAYBE_SENT),
+        ("+", SendOutcome.MAYBE_SENT),
     ],
 )
 async def test_nobody_knows_what_became_of_a_letter_when_the_server_hangs_up(
-    mail: MailServer, office: SmtpClient, said: str, became: Outcome
+    mail: MailServer, office: SmtpClient, said: str, became: SendOutcome
 ) -> None:
     mail.says = [said]
     assert await outcome(office) is became
     assert len(mail.took) == (said == "+")
-    assert await outcome(office) is Outcome.DONE
+    assert await outcome(office) is SendOutcome.DONE
 
 
 async def test_a_connection_that_the_server_has_given_up_costs_nothing(
     mail: MailServer, office: SmtpClient
 ) -> None:
     await office.send(ANN, LETTER)
-    [(_, server)] = office._open
+    [(_, server)] = office._idle
     server.transport.abort()
-    assert await outcome(office) is Outcome.DONE
+    assert await outcome(office) is SendOutcome.DONE
 
 
 async def test_no_server_is_no_letter() -> None:
     nowhere = SmtpClient("smtp://127.0.0.1:9", "a@example.org", now=lambda: datetime.now(UTC))
-    assert await outcome(nowhere) is Outcome.SURELY_NOT_SENT
+    assert await outcome(nowhere) is SendOutcome.SURELY_NOT_SENT

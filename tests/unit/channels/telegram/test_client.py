@@ -8,10 +8,10 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from bot.channels.telegram.client import connect
+from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import NotDelivered, Outcome
-from bot.ui.rendering import Rendered
+from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.ui.rendering import RenderedScreen
 from tests.support.stub_http_server import HELLO, OK, TOKEN, Server, failure_of, serving
 
 
@@ -23,7 +23,7 @@ async def server() -> AsyncIterator[Server]:
 
 @pytest.fixture
 async def speaker(server: Server) -> AsyncIterator[TelegramSender]:
-    made = TelegramSender(connect(TOKEN, api_url=server.url))
+    made = TelegramSender(create_client(TOKEN, api_url=server.url))
     yield made
     await made.close()
 
@@ -32,7 +32,9 @@ async def test_a_screen_arrives_as_html_without_a_preview_and_with_its_buttons(
     server: Server, speaker: TelegramSender
 ) -> None:
     server.will_take(41)
-    rendered = Rendered("<b>Да</b>?", buttons=((("За", "v:1", ""), ("Сайт", "", "https://a.ru")),))
+    rendered = RenderedScreen(
+        "<b>Да</b>?", buttons=((("За", "v:1", ""), ("Сайт", "", "https://a.ru")),)
+    )
     assert await speaker.send(7, rendered) == 41
     path, fields = server.calls[0]
     assert path == f"/bot{TOKEN}/sendMessage"
@@ -46,7 +48,7 @@ async def test_an_edit_that_changes_nothing_is_done(
     server: Server, speaker: TelegramSender
 ) -> None:
     server.will_refuse(400, "Bad Request: message is not modified: specified new message content")
-    await speaker.edit(7, 1, HELLO)
+    await speaker.edit_text(7, 1, HELLO)
     assert server.calls[0][1]["message_id"] == "1"
 
 
@@ -54,14 +56,14 @@ async def test_an_edit_of_a_vanished_message_is_told(
     server: Server, speaker: TelegramSender
 ) -> None:
     server.will_refuse(400, "Bad Request: message to edit not found")
-    with pytest.raises(NotDelivered) as caught:
-        await speaker.edit(7, 1, HELLO)
-    assert caught.value.failure.outcome is Outcome.PAYLOAD_BAD
+    with pytest.raises(DeliveryError) as caught:
+        await speaker.edit_text(7, 1, HELLO)
+    assert caught.value.failure.outcome is SendOutcome.PAYLOAD_BAD
 
 
 async def test_an_answer_to_an_old_press_is_done(server: Server, speaker: TelegramSender) -> None:
     server.will_refuse(400, "Bad Request: query is too old and response timeout expired")
-    await speaker.answer("q1", "Принято", alert=True)
+    await speaker.answer_callback("q1", "Принято", show_alert=True)
     assert server.calls[0][1] == {
         "callback_query_id": "q1",
         "text": "Принято",
@@ -71,7 +73,7 @@ async def test_an_answer_to_an_old_press_is_done(server: Server, speaker: Telegr
 
 async def test_stripping_takes_the_buttons_away(server: Server, speaker: TelegramSender) -> None:
     server.will_take(3)
-    await speaker.strip(7, 3)
+    await speaker.remove_buttons(7, 3)
     path, fields = server.calls[0]
     assert path.endswith("/editMessageReplyMarkup")
     assert "reply_markup" not in fields
@@ -82,7 +84,9 @@ async def test_markup_that_telegram_cannot_read_goes_once_more_as_plain_text(
 ) -> None:
     server.will_refuse(400, "Bad Request: can't parse entities: unsupported start tag")
     server.will_take(2)
-    assert await speaker.send(7, Rendered("<b>2 &lt; 3</b>", buttons=((("Да", "y", ""),),))) == 2
+    assert (
+        await speaker.send(7, RenderedScreen("<b>2 &lt; 3</b>", buttons=((("Да", "y", ""),),))) == 2
+    )
     plain = server.calls[1][1]
     assert plain["text"] == "2 < 3"
     assert "parse_mode" not in plain
@@ -92,7 +96,7 @@ async def test_markup_that_telegram_cannot_read_goes_once_more_as_plain_text(
 async def test_a_payload_refused_twice_is_given_up(server: Server, speaker: TelegramSender) -> None:
     server.will_refuse(400, "Bad Request: BUTTON_DATA_INVALID")
     server.will_refuse(400, "Bad Request: BUTTON_DATA_INVALID")
-    assert (await failure_of(speaker)).outcome is Outcome.PAYLOAD_BAD
+    assert (await failure_of(speaker)).outcome is SendOutcome.PAYLOAD_BAD
     assert len(server.calls) == 2
 
 
@@ -101,7 +105,7 @@ async def test_an_unreadable_edit_goes_once_more_as_plain_text(
 ) -> None:
     server.will_refuse(400, "Bad Request: can't parse entities: unsupported start tag")
     server.will_take()
-    await speaker.edit(7, 1, Rendered("<b>да</b>"))
+    await speaker.edit_text(7, 1, RenderedScreen("<b>да</b>"))
     assert server.calls[1][1]["text"] == "да"
 
 
@@ -110,7 +114,7 @@ async def test_a_keyboard_is_taken_away_before_the_screen(
 ) -> None:
     server.will_take(1)
     server.will_take(2)
-    assert await speaker.send(7, Rendered("Проверьте", closing="Спасибо.")) == 2
+    assert await speaker.send(7, RenderedScreen("Проверьте", closing="Спасибо.")) == 2
     assert json.loads(server.calls[0][1]["reply_markup"]) == {"remove_keyboard": True}
     assert [fields["text"] for _, fields in server.calls] == ["Спасибо.", "Проверьте"]
 
@@ -118,7 +122,7 @@ async def test_a_keyboard_is_taken_away_before_the_screen(
 async def test_a_key_may_ask_for_the_contact(server: Server, speaker: TelegramSender) -> None:
     server.will_take()
     await speaker.send(
-        7, Rendered("Телефон?", keys=((("Отправить свой", True), ("Назад", False)),))
+        7, RenderedScreen("Телефон?", keys=((("Отправить свой", True), ("Назад", False)),))
     )
     keyboard = json.loads(server.calls[0][1]["reply_markup"])
     assert keyboard["keyboard"] == [
@@ -131,9 +135,9 @@ async def test_a_failure_after_the_first_part_is_maybe_sent(
 ) -> None:
     server.will_take(1)
     server.will_refuse(429, "Too Many Requests: retry after 4", retry_after=4)
-    failure = await failure_of(speaker, Rendered("Проверьте", closing="Спасибо."))
-    assert (failure.outcome, failure.retry_after) == (Outcome.MAYBE_SENT, 4)
-    assert failure.arrived == (1,)
+    failure = await failure_of(speaker, RenderedScreen("Проверьте", closing="Спасибо."))
+    assert (failure.outcome, failure.retry_after) == (SendOutcome.MAYBE_SENT, 4)
+    assert failure.sent_message_ids == (1,)
 
 
 async def test_an_album_goes_first_and_the_ids_of_all_come_back(
@@ -141,7 +145,7 @@ async def test_an_album_goes_first_and_the_ids_of_all_come_back(
 ) -> None:
     server.will_say(200, {"ok": True, "result": [{"message_id": n, **OK} for n in (4, 5)]})
     server.will_take(6)
-    assert await speaker.send_all(7, Rendered("Вот", document="photo:a photo:b")) == (4, 5, 6)
+    assert await speaker.send_all(7, RenderedScreen("Вот", document="photo:a photo:b")) == (4, 5, 6)
     (path, album), (_, text) = server.calls
     assert path.endswith("sendMediaGroup")
     assert [(m["type"], m["media"]) for m in json.loads(album["media"])] == [
@@ -153,7 +157,9 @@ async def test_an_album_goes_first_and_the_ids_of_all_come_back(
 
 async def test_a_paper_is_sent_under_its_name(server: Server, speaker: TelegramSender) -> None:
     server.will_take(8)
-    sent = await speaker.send_paper(7, Rendered("Ваши данные"), name="данные.txt", content=b"xyz")
+    sent = await speaker.send_file(
+        7, RenderedScreen("Ваши данные"), name="данные.txt", content=b"xyz"
+    )
     path, fields = server.calls[0]
     assert (sent, path.rpartition("/")[2]) == (8, "sendDocument")
     assert "данные.txt" in fields["raw"]
@@ -161,9 +167,9 @@ async def test_a_paper_is_sent_under_its_name(server: Server, speaker: TelegramS
 
 
 async def test_the_token_is_in_no_error_that_leaves() -> None:
-    speaker = TelegramSender(connect(TOKEN, api_url="http://127.0.0.1:1"))
-    for call in (speaker.send(7, HELLO), speaker.ask(lambda client: client.initialize())):
-        with pytest.raises(NotDelivered) as caught:
+    speaker = TelegramSender(create_client(TOKEN, api_url="http://127.0.0.1:1"))
+    for call in (speaker.send(7, HELLO), speaker.call_api(lambda client: client.initialize())):
+        with pytest.raises(DeliveryError) as caught:
             await call
         said = "".join(traceback.format_exception(caught.value))
         assert TOKEN not in said + repr(caught.value.__context__) + repr(speaker)
@@ -174,15 +180,17 @@ async def test_a_wrong_token_is_not_repeated_in_the_error(
     server: Server, speaker: TelegramSender
 ) -> None:
     server.will_refuse(401, "Unauthorized")
-    with pytest.raises(NotDelivered) as caught:
-        await speaker.ask(lambda client: client.initialize())
-    assert caught.value.failure.outcome is Outcome.TOKEN_BAD
+    with pytest.raises(DeliveryError) as caught:
+        await speaker.call_api(lambda client: client.initialize())
+    assert caught.value.failure.outcome is SendOutcome.TOKEN_BAD
     assert TOKEN not in str(caught.value)
 
 
 async def test_an_http_proxy_carries_every_call(server: Server) -> None:
     proxy = server.url.replace("//", "//user:pass@")
-    speaker = TelegramSender(connect(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy))
+    speaker = TelegramSender(
+        create_client(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy)
+    )
     server.will_take(5)
     assert await speaker.send(7, HELLO) == 5
     assert server.calls[0][0] == f"http://telegram.invalid/bot{TOKEN}/sendMessage"
@@ -196,7 +204,7 @@ async def test_a_socks_proxy_carries_every_call_and_resolves_the_name(
 ) -> None:
     proxy = server.url.replace("http", scheme)
     speaker = TelegramSender(
-        connect(TOKEN, api_url="http://telegram.invalid:8081", proxy_url=proxy)
+        create_client(TOKEN, api_url="http://telegram.invalid:8081", proxy_url=proxy)
     )
     server.will_take(6)
     assert await speaker.send(7, HELLO) == 6
@@ -206,6 +214,8 @@ async def test_a_socks_proxy_carries_every_call_and_resolves_the_name(
 
 @pytest.mark.parametrize("proxy", ["http://127.0.0.1:1", "socks5://127.0.0.1:1"])
 async def test_a_proxy_that_is_down_sends_nothing(proxy: str) -> None:
-    speaker = TelegramSender(connect(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy))
-    assert (await failure_of(speaker)).outcome is Outcome.SURELY_NOT_SENT
+    speaker = TelegramSender(
+        create_client(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy)
+    )
+    assert (await failure_of(speaker)).outcome is SendOutcome.SURELY_NOT_SENT
     await speaker.close()

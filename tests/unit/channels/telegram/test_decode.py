@@ -7,19 +7,19 @@ from typing import Any
 import pytest
 from telegram import Update
 
-from bot.address import telegram_account
-from bot.channels.telegram.decode import decode
+from bot.address import telegram_address
+from bot.channels.telegram.decode import decode_update
 from bot.core.inbound.events import (
-    Edited,
-    Incoming,
-    InGroup,
-    Pressed,
-    Reached,
-    Said,
-    SentFile,
+    ButtonPress,
+    FileMessage,
+    GroupCommand,
+    InboundEvent,
+    IncomingUpdate,
+    MessageEdit,
+    ReachabilityChange,
     SharedContact,
-    Typed,
-    Unreadable,
+    TextMessage,
+    UnsupportedMessage,
 )
 from bot.ui.feature import Command
 from bot.ui.request import Sender
@@ -31,7 +31,7 @@ PRIVATE = {"id": 201, "type": "private", "first_name": "Анна"}
 GROUP = {"id": -1001, "type": "supergroup", "title": "Кластер"}
 SMALL_GROUP = {"id": -5, "type": "group", "title": "Рабочая группа"}
 CHANNEL = {"id": -1002, "type": "channel", "title": "Новости"}
-SHARED_BY_ANNA = Sender(telegram_account(201), "Анна Демидова")
+SHARED_BY_ANNA = Sender(telegram_address(201), "Анна Демидова")
 
 
 def update(**happened: Any) -> Update:
@@ -44,23 +44,23 @@ def message(chat: dict[str, Any] = PRIVATE, **parts: Any) -> dict[str, Any]:
     return {name: value for name, value in wanted.items() if value is not None}
 
 
-def wrote(chat: dict[str, Any] = PRIVATE, **parts: Any) -> Incoming | None:
-    return decode(update(message=message(chat, **parts)))
+def wrote(chat: dict[str, Any] = PRIVATE, **parts: Any) -> IncomingUpdate | None:
+    return decode_update(update(message=message(chat, **parts)))
 
 
-def said(**parts: Any) -> Said:
+def said(**parts: Any) -> InboundEvent:
     incoming = wrote(**parts)
     assert incoming is not None
-    return incoming.said
+    return incoming.event
 
 
-def pressed(**parts: Any) -> Incoming | None:
+def pressed(**parts: Any) -> IncomingUpdate | None:
     wanted = {"id": "q1", "from": ANNA, "chat_instance": "1", "data": "a:1", "message": message()}
     query = wanted | parts
-    return decode(update(callback_query={k: v for k, v in query.items() if v is not None}))
+    return decode_update(update(callback_query={k: v for k, v in query.items() if v is not None}))
 
 
-def member(status: str, chat: dict[str, Any] = PRIVATE) -> Incoming | None:
+def member(status: str, chat: dict[str, Any] = PRIVATE) -> IncomingUpdate | None:
     us = {"id": 42, "is_bot": True, "first_name": "Вече"}
     banned = {"until_date": 0} if status == "kicked" else {}
     change = {
@@ -70,7 +70,7 @@ def member(status: str, chat: dict[str, Any] = PRIVATE) -> Incoming | None:
         "old_chat_member": {"user": us, "status": "member"},
         "new_chat_member": {"user": us, "status": status, **banned},
     }
-    return decode(update(my_chat_member=change))
+    return decode_update(update(my_chat_member=change))
 
 
 def named(first: str, last: str = "") -> str:
@@ -80,7 +80,9 @@ def named(first: str, last: str = "") -> str:
 
 
 def test_a_text_is_who_said_what_and_where():
-    assert wrote(text="5499 000 018") == Incoming(7, 201, SHARED_BY_ANNA, Typed("5499 000 018"))
+    assert wrote(text="5499 000 018") == IncomingUpdate(
+        7, 201, SHARED_BY_ANNA, TextMessage("5499 000 018")
+    )
 
 
 def test_the_language_of_the_account_comes_along():
@@ -111,19 +113,19 @@ def test_a_command_is_its_name_without_the_bots_and_what_followed(text: str, com
 
 @pytest.mark.parametrize("text", [" /start", "ООО /start", "\u200b/start", "start", ""])
 def test_what_does_not_begin_with_a_slash_is_no_command(text: str):
-    assert said(text=text) == Typed(text)
+    assert said(text=text) == TextMessage(text)
 
 
 def test_a_text_is_handed_on_as_it_was_typed():
     odd = '<b>ООО</b> & "Рога"\u202e ' + "ж" * 4096
-    assert said(text=odd) == Typed(odd)
+    assert said(text=odd) == TextMessage(odd)
 
 
 def test_an_own_contact_is_told_from_somebody_elses_and_from_a_card_without_account():
     card = {"phone_number": "+79130001122", "first_name": "Кто-то"}
 
     for owner in (201, 202):
-        shared = SharedContact("+79130001122", telegram_account(owner))
+        shared = SharedContact("+79130001122", telegram_address(owner))
         assert said(contact={**card, "user_id": owner}) == shared
     assert said(contact=card) == SharedContact("+79130001122", None)
 
@@ -138,19 +140,19 @@ def photo(*sizes: tuple[str, int | None]) -> list[dict[str, Any]]:
 
 def test_of_a_photo_the_largest_size_is_taken():
     sizes = photo(("small", 100), ("middle", 2000), ("large", 30_000))
-    assert said(photo=sizes) == SentFile("photo:large", "photo.jpg", 30_000)
+    assert said(photo=sizes) == FileMessage("photo:large", "photo.jpg", 30_000)
 
 
 def test_a_photo_whose_size_is_not_told_is_no_empty_file():
-    assert said(photo=photo(("only", None))) == SentFile("photo:only", "photo.jpg", 1)
+    assert said(photo=photo(("only", None))) == FileMessage("photo:only", "photo.jpg", 1)
 
 
 def test_a_document_is_its_reference_name_and_size():
     document = {"file_id": "AA", "file_unique_id": "u"}
     named_ = {**document, "file_name": "../../Скан.pdf", "file_size": 0}
 
-    assert said(document=named_) == SentFile("document:AA", "../../Скан.pdf", 0)
-    assert said(document=document) == SentFile("document:AA", "", 0)
+    assert said(document=named_) == FileMessage("document:AA", "../../Скан.pdf", 0)
+    assert said(document=document) == FileMessage("document:AA", "", 0)
 
 
 @pytest.mark.parametrize(
@@ -172,26 +174,28 @@ def test_a_document_is_its_reference_name_and_size():
     ],
 )
 def test_what_answers_nothing_is_unreadable(content: dict[str, Any]):
-    assert said(**content) == Unreadable()
+    assert said(**content) == UnsupportedMessage()
 
 
 def test_a_caption_is_no_text():
-    assert isinstance(said(photo=photo(("p", 5)), caption="/start CODE"), SentFile)
+    assert isinstance(said(photo=photo(("p", 5)), caption="/start CODE"), FileMessage)
 
 
-@pytest.mark.parametrize(("text", "now"), [("Суббота", Typed("Суббота")), ("/start CODE", None)])
-def test_an_edited_message_is_what_it_says_now_but_no_command(text: str, now: Typed | None):
-    edited = decode(update(edited_message=message(text=text, edit_date=2)))
-    assert edited == Incoming(7, 201, SHARED_BY_ANNA, Edited(now))
+@pytest.mark.parametrize(
+    ("text", "now"), [("Суббота", TextMessage("Суббота")), ("/start CODE", None)]
+)
+def test_an_edited_message_is_what_it_says_now_but_no_command(text: str, now: TextMessage | None):
+    edited = decode_update(update(edited_message=message(text=text, edit_date=2)))
+    assert edited == IncomingUpdate(7, 201, SHARED_BY_ANNA, MessageEdit(now))
 
 
 def test_a_press_is_its_payload_and_the_message_it_stood_under():
-    assert pressed() == Incoming(7, 201, SHARED_BY_ANNA, Pressed("a:1", "q1", 50))
+    assert pressed() == IncomingUpdate(7, 201, SHARED_BY_ANNA, ButtonPress("a:1", "q1", 50))
 
 
 def test_a_press_under_a_message_too_old_to_be_edited_is_a_press_without_it():
     old = pressed(message={"chat": PRIVATE, "message_id": 3, "date": 0})
-    assert old == Incoming(7, 201, SHARED_BY_ANNA, Pressed("a:1", "q1", None))
+    assert old == IncomingUpdate(7, 201, SHARED_BY_ANNA, ButtonPress("a:1", "q1", None))
 
 
 @pytest.mark.parametrize(
@@ -212,13 +216,13 @@ def test_a_press_without_a_message_of_ours_or_by_a_bot_is_nothing(parts: dict[st
 def test_a_press_outside_the_private_chat_changes_nothing(chat: dict[str, Any]):
     incoming = pressed(message=message(chat))
     assert incoming is not None
-    assert incoming.said == InGroup()
+    assert incoming.event == GroupCommand()
 
 
 @pytest.mark.parametrize("chat", [GROUP, SMALL_GROUP])
 def test_in_a_group_a_command_is_pointed_to_the_private_chat(chat: dict[str, Any]):
     incoming = wrote(chat, text="/organisation")
-    assert incoming == Incoming(7, chat["id"], SHARED_BY_ANNA, InGroup())
+    assert incoming == IncomingUpdate(7, chat["id"], SHARED_BY_ANNA, GroupCommand())
 
 
 @pytest.mark.parametrize(
@@ -232,7 +236,7 @@ def test_in_a_group_a_command_is_pointed_to_the_private_chat(chat: dict[str, Any
 )
 def test_what_people_say_to_one_another_in_a_group_is_not_heard(content: dict[str, Any]):
     assert wrote(GROUP, **content) is None
-    assert decode(update(edited_message=message(GROUP, **content))) is None
+    assert decode_update(update(edited_message=message(GROUP, **content))) is None
 
 
 def test_an_anonymous_administrator_is_nobody():
@@ -244,8 +248,8 @@ def test_an_anonymous_administrator_is_nobody():
 
 def test_a_channel_is_nobody_wherever_it_speaks():
     post = message(CHANNEL, sender_chat=CHANNEL, text="/start", **{"from": None})
-    assert decode(update(channel_post=post)) is None
-    assert decode(update(edited_channel_post=post)) is None
+    assert decode_update(update(channel_post=post)) is None
+    assert decode_update(update(edited_channel_post=post)) is None
     assert wrote(GROUP, sender_chat=CHANNEL, text="/start") is None
 
 
@@ -253,24 +257,24 @@ def test_a_channel_is_nobody_wherever_it_speaks():
 def test_another_bot_is_nobody(chat: dict[str, Any]):
     assert wrote(chat, text="/start", **{"from": OTHER_BOT}) is None
     bots = message(chat, text="/start", **{"from": OTHER_BOT})
-    assert decode(update(edited_message=bots)) is None
+    assert decode_update(update(edited_message=bots)) is None
 
 
 @pytest.mark.parametrize(("status", "can"), [("kicked", False), ("left", False), ("member", True)])
 def test_blocking_the_bot_and_letting_it_back_in_is_told(status: str, can: bool):
-    assert member(status) == Incoming(7, 201, SHARED_BY_ANNA, Reached(can))
+    assert member(status) == IncomingUpdate(7, 201, SHARED_BY_ANNA, ReachabilityChange(can))
 
 
 @pytest.mark.parametrize("chat", [GROUP, CHANNEL])
 def test_who_takes_the_bot_into_a_group_says_nothing_of_their_own_chat(chat: dict[str, Any]):
-    said = member("left", chat).said
+    said = member("left", chat).event
     assert (said.chat_id, said.can_post) == (chat["id"], False)
 
 
 def test_a_kind_of_update_that_nobody_asked_for_is_nothing():
-    assert decode(update()) is None
+    assert decode_update(update()) is None
     query = {"id": "1", "from": ANNA, "query": "/start", "offset": ""}
-    assert decode(update(inline_query=query)) is None
+    assert decode_update(update(inline_query=query)) is None
 
 
 @pytest.mark.parametrize(
@@ -303,9 +307,9 @@ def test_a_code_behind_a_command_is_read_whatever_white_space_parts_them(between
     chat = {"id": 201, "type": "private", "first_name": "Анна"}
     written = {"message_id": 50, "date": 1, "chat": chat, "from": person}
     text = {"text": f"/start{between}CODE"}
-    incoming = decode(Update.de_json({"update_id": 7, "message": written | text}, None))
+    incoming = decode_update(Update.de_json({"update_id": 7, "message": written | text}, None))
     assert incoming is not None
-    assert incoming.said == Command("start", "CODE")
+    assert incoming.event == Command("start", "CODE")
 
 
 PHOTO = photo(("p", 5))
@@ -314,24 +318,24 @@ PHOTO = photo(("p", 5))
 def test_formatting_comes_along_as_html():
     bold = [{"type": "bold", "offset": 0, "length": 5}]
     text = said(text="Важно: 2 < 3", entities=bold)
-    assert isinstance(text, Typed)
+    assert isinstance(text, TextMessage)
     assert text.html == "<b>Важно</b>: 2 &lt; 3"
     file = said(photo=PHOTO, caption="Важно", caption_entities=bold)
-    assert isinstance(file, SentFile)
+    assert isinstance(file, FileMessage)
     assert (file.caption, file.album) == ("<b>Важно</b>", "")
 
 
 def test_a_part_of_an_album_is_known_as_such():
     part = said(photo=PHOTO, media_group_id="77")
-    assert isinstance(part, SentFile)
+    assert isinstance(part, FileMessage)
     assert part.album == "77"
 
 
 def test_half_a_character_takes_the_formatting_away():
     bold = [{"type": "bold", "offset": 0, "length": 1}]
     text = said(text="\ud83d <", entities=bold)
-    assert isinstance(text, Typed)
+    assert isinstance(text, TextMessage)
     assert (text.text, text.html) == ("? <", "? &lt;")
     plain = said(text="\ud83d")
-    assert isinstance(plain, Typed)
+    assert isinstance(plain, TextMessage)
     assert plain.html == "?"

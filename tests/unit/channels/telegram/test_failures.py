@@ -11,11 +11,11 @@ import pytest
 from telegram.error import Conflict, NetworkError, RetryAfter, TelegramError, TimedOut
 
 import bot.channels.telegram.transport as network_module
-from bot.channels.telegram.client import connect
-from bot.channels.telegram.failures import outcome_of
+from bot.channels.telegram.client import create_client
+from bot.channels.telegram.failures import classify_error
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import Outcome
-from bot.ui.rendering import Rendered
+from bot.core.delivery.channel import SendOutcome
+from bot.ui.rendering import RenderedScreen
 from tests.support.bot_process import until
 from tests.support.stub_http_server import HELLO, TOKEN, Answer, Server, failure_of, serving
 
@@ -28,7 +28,7 @@ async def server() -> AsyncIterator[Server]:
 
 @pytest.fixture
 async def speaker(server: Server) -> AsyncIterator[TelegramSender]:
-    made = TelegramSender(connect(TOKEN, api_url=server.url))
+    made = TelegramSender(create_client(TOKEN, api_url=server.url))
     yield made
     await made.close()
 
@@ -54,7 +54,7 @@ async def test_an_odd_answer_is_maybe_sent(
     status: int, body: object, server: Server, speaker: TelegramSender
 ) -> None:
     server.will_say(status, body)
-    assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
+    assert (await failure_of(speaker)).outcome is SendOutcome.MAYBE_SENT
 
 
 @pytest.mark.parametrize(
@@ -66,7 +66,7 @@ async def test_a_429_is_surely_not_sent_and_its_pause_is_believed_within_reason(
 ) -> None:
     server.will_refuse(429, "Too Many Requests: retry later", retry_after=said)
     failure = await failure_of(speaker)
-    assert (failure.outcome, failure.retry_after) == (Outcome.SURELY_NOT_SENT, pause)
+    assert (failure.outcome, failure.retry_after) == (SendOutcome.SURELY_NOT_SENT, pause)
 
 
 @pytest.mark.parametrize("body", ["<html>slow down</html>", "", {"ok": False}, []])
@@ -75,25 +75,25 @@ async def test_a_429_without_a_pause_waits_a_second(
 ) -> None:
     server.will_say(429, body)
     failure = await failure_of(speaker)
-    assert (failure.outcome, failure.retry_after) == (Outcome.SURELY_NOT_SENT, 1)
+    assert (failure.outcome, failure.retry_after) == (SendOutcome.SURELY_NOT_SENT, 1)
 
 
 REFUSALS = [
-    (403, "Forbidden: bot was blocked by the user", Outcome.RECIPIENT_GONE),
-    (403, "Forbidden: user is deactivated", Outcome.RECIPIENT_GONE),
-    (403, "Forbidden: bot was kicked from the group chat", Outcome.RECIPIENT_GONE),
-    (403, "Forbidden: bot can't initiate conversation with a user", Outcome.RECIPIENT_GONE),
-    (400, "Bad Request: chat not found", Outcome.RECIPIENT_GONE),
-    (400, "Bad Request: private chat not found", Outcome.RECIPIENT_GONE),
-    (401, "Unauthorized", Outcome.TOKEN_BAD),
-    (404, "Not Found", Outcome.TOKEN_BAD),
-    (409, "Conflict: terminated by other getUpdates request", Outcome.SECOND_INSTANCE),
+    (403, "Forbidden: bot was blocked by the user", SendOutcome.RECIPIENT_GONE),
+    (403, "Forbidden: user is deactivated", SendOutcome.RECIPIENT_GONE),
+    (403, "Forbidden: bot was kicked from the group chat", SendOutcome.RECIPIENT_GONE),
+    (403, "Forbidden: bot can't initiate conversation with a user", SendOutcome.RECIPIENT_GONE),
+    (400, "Bad Request: chat not found", SendOutcome.RECIPIENT_GONE),
+    (400, "Bad Request: private chat not found", SendOutcome.RECIPIENT_GONE),
+    (401, "Unauthorized", SendOutcome.TOKEN_BAD),
+    (404, "Not Found", SendOutcome.TOKEN_BAD),
+    (409, "Conflict: terminated by other getUpdates request", SendOutcome.SECOND_INSTANCE),
 ]
 
 
 @pytest.mark.parametrize(("status", "words", "outcome"), REFUSALS)
 async def test_a_refusal_has_its_class(
-    status: int, words: str, outcome: Outcome, server: Server, speaker: TelegramSender
+    status: int, words: str, outcome: SendOutcome, server: Server, speaker: TelegramSender
 ) -> None:
     server.will_refuse(status, words)
     failure = await failure_of(speaker)
@@ -105,14 +105,14 @@ async def test_a_refusal_has_its_class(
 async def test_a_group_that_moved_tells_where(server: Server, speaker: TelegramSender) -> None:
     server.will_refuse(400, "Bad Request: group chat was upgraded", migrate_to_chat_id=-1009)
     failure = await failure_of(speaker)
-    assert (failure.outcome, failure.moved_to) == (Outcome.SURELY_NOT_SENT, -1009)
+    assert (failure.outcome, failure.new_chat_id) == (SendOutcome.SURELY_NOT_SENT, -1009)
 
 
 async def test_a_connection_that_ends_under_the_request_is_maybe_sent(
     server: Server, speaker: TelegramSender
 ) -> None:
     server.answers.append(None)
-    assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
+    assert (await failure_of(speaker)).outcome is SendOutcome.MAYBE_SENT
 
 
 async def test_an_answer_cut_in_the_middle_is_maybe_sent(
@@ -120,7 +120,7 @@ async def test_an_answer_cut_in_the_middle_is_maybe_sent(
 ) -> None:
     server.answers.append(b'HTTP/1.1 200 OK\r\nContent-Length: 900\r\n\r\n{"ok"')
     server.hangs_up = True
-    assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
+    assert (await failure_of(speaker)).outcome is SendOutcome.MAYBE_SENT
 
 
 async def test_an_answer_that_does_not_come_in_time_is_maybe_sent(
@@ -128,10 +128,10 @@ async def test_an_answer_that_does_not_come_in_time_is_maybe_sent(
 ) -> None:
     server.will_take()
     await speaker.send(7, HELLO)  # leaves a connection open, so that none has to be made in time
-    for patience in ("CONNECT_SECONDS", "READ_SECONDS"):
+    for patience in ("CONNECT_TIMEOUT_SECONDS", "READ_TIMEOUT_SECONDS"):
         monkeypatch.setattr(network_module, patience, 0.05)
     server.answers.append(b"")
-    assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
+    assert (await failure_of(speaker)).outcome is SendOutcome.MAYBE_SENT
     await until(lambda: len(server.calls) > 1)
     assert len(server.calls) == 2
 
@@ -139,8 +139,8 @@ async def test_an_answer_that_does_not_come_in_time_is_maybe_sent(
 @pytest.mark.parametrize("where", ["http://127.0.0.1:1", "http://nowhere.invalid", "tls"])
 async def test_without_a_connection_nothing_was_sent(where: str, server: Server) -> None:
     api_url = server.url.replace("http", "https") if where == "tls" else where
-    speaker = TelegramSender(connect(TOKEN, api_url=api_url))
-    assert (await failure_of(speaker)).outcome is Outcome.SURELY_NOT_SENT
+    speaker = TelegramSender(create_client(TOKEN, api_url=api_url))
+    assert (await failure_of(speaker)).outcome is SendOutcome.SURELY_NOT_SENT
     await speaker.close()
 
 
@@ -150,9 +150,9 @@ async def test_a_proxy_that_hangs_up_before_the_call_sends_nothing(
 ) -> None:
     server.answers.append(answer)
     speaker = TelegramSender(
-        connect(TOKEN, api_url="https://nowhere.invalid", proxy_url=server.url)
+        create_client(TOKEN, api_url="https://nowhere.invalid", proxy_url=server.url)
     )
-    assert (await failure_of(speaker)).outcome is Outcome.SURELY_NOT_SENT
+    assert (await failure_of(speaker)).outcome is SendOutcome.SURELY_NOT_SENT
     assert [path for path, _ in server.calls] == ["nowhere.invalid:443"]
     await speaker.close()
 
@@ -164,8 +164,10 @@ async def test_a_socks_proxy_that_is_cut_off_while_it_greets_sends_nothing() -> 
 
     listening = await asyncio.start_server(cut_off, "127.0.0.1", 0)
     proxy = f"socks5://127.0.0.1:{listening.sockets[0].getsockname()[1]}"
-    speaker = TelegramSender(connect(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy))
-    assert (await failure_of(speaker)).outcome is Outcome.SURELY_NOT_SENT
+    speaker = TelegramSender(
+        create_client(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy)
+    )
+    assert (await failure_of(speaker)).outcome is SendOutcome.SURELY_NOT_SENT
     await speaker.close()
     listening.close()
 
@@ -176,8 +178,10 @@ async def test_by_a_proxy_too_a_connection_that_ends_under_the_call_is_maybe_sen
 ) -> None:
     proxy = server.url.replace("http", scheme)
     server.answers.append(None)
-    speaker = TelegramSender(connect(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy))
-    assert (await failure_of(speaker)).outcome is Outcome.MAYBE_SENT
+    speaker = TelegramSender(
+        create_client(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy)
+    )
+    assert (await failure_of(speaker)).outcome is SendOutcome.MAYBE_SENT
     assert len(server.calls) == 1
     await speaker.close()
 
@@ -188,8 +192,8 @@ async def test_what_fails_after_its_first_part_has_gone_maybe_arrived(
 ) -> None:
     server.will_take(41)
     server.will_refuse(status, "No")
-    failure = await failure_of(speaker, Rendered("а" * 5000))
-    assert (failure.outcome, failure.arrived) == (Outcome.MAYBE_SENT, (41,))
+    failure = await failure_of(speaker, RenderedScreen("а" * 5000))
+    assert (failure.outcome, failure.sent_message_ids) == (SendOutcome.MAYBE_SENT, (41,))
 
 
 def raised_from(error: TelegramError, *causes: BaseException) -> TelegramError:
@@ -204,23 +208,28 @@ def raised_from(error: TelegramError, *causes: BaseException) -> TelegramError:
 @pytest.mark.parametrize(
     ("error", "outcome"),
     [
-        (raised_from(TimedOut(), aiohttp.ConnectionTimeoutError()), Outcome.SURELY_NOT_SENT),
-        (raised_from(NetworkError("x"), aiohttp_socks.ProxyError("no")), Outcome.SURELY_NOT_SENT),
-        (raised_from(TimedOut(), aiohttp.SocketTimeoutError()), Outcome.MAYBE_SENT),
-        (raised_from(NetworkError("x"), aiohttp.ServerDisconnectedError()), Outcome.MAYBE_SENT),
-        (raised_from(NetworkError("x"), aiohttp.ClientPayloadError()), Outcome.MAYBE_SENT),
-        (TimedOut(), Outcome.MAYBE_SENT),
-        (KeyError("result"), Outcome.MAYBE_SENT),
-        (AttributeError("'str' object"), Outcome.MAYBE_SENT),
-        (asyncio.CancelledError(), Outcome.MAYBE_SENT),
-        (Conflict("terminated by other getUpdates request"), Outcome.SECOND_INSTANCE),
-        (NetworkError("Too Many Requests (429)"), Outcome.SURELY_NOT_SENT),
+        (raised_from(TimedOut(), aiohttp.ConnectionTimeoutError()), SendOutcome.SURELY_NOT_SENT),
+        (
+            raised_from(NetworkError("x"), aiohttp_socks.ProxyError("no")),
+            SendOutcome.SURELY_NOT_SENT,
+        ),
+        (raised_from(TimedOut(), aiohttp.SocketTimeoutError()), SendOutcome.MAYBE_SENT),
+        (raised_from(NetworkError("x"), aiohttp.ServerDisconnectedError()), SendOutcome.MAYBE_SENT),
+        (raised_from(NetworkError("x"), aiohttp.ClientPayloadError()), SendOutcome.MAYBE_SENT),
+        (TimedOut(), SendOutcome.MAYBE_SENT),
+        (KeyError("result"), SendOutcome.MAYBE_SENT),
+        (AttributeError("'str' object"), SendOutcome.MAYBE_SENT),
+        (asyncio.CancelledError(), SendOutcome.MAYBE_SENT),
+        (Conflict("terminated by other getUpdates request"), SendOutcome.SECOND_INSTANCE),
+        (NetworkError("Too Many Requests (429)"), SendOutcome.SURELY_NOT_SENT),
     ],
 )
-def test_the_cause_tells_whether_the_request_left(error: BaseException, outcome: Outcome) -> None:
-    assert outcome_of(error).outcome is outcome
+def test_the_cause_tells_whether_the_request_left(
+    error: BaseException, outcome: SendOutcome
+) -> None:
+    assert classify_error(error).outcome is outcome
 
 
 def test_the_library_s_own_429_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PTB_TIMEDELTA", "true")
-    assert outcome_of(RetryAfter(7)).retry_after == 7
+    assert classify_error(RetryAfter(7)).retry_after == 7

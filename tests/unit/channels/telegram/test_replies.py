@@ -35,8 +35,10 @@ async def test_a_receipt_whose_answer_was_cut_off_by_the_end_comes_by_the_outbox
 ) -> None:
     await seat_organisers(world)
     await walk_to_review(world)
-    monkeypatch.setattr("bot.channels.telegram.updates.SECONDS_TO_FINISH", 0)
-    monkeypatch.setattr(world.app.intake, "drain", world.app.intake.finish)  # as at shutdown
+    monkeypatch.setattr("bot.channels.telegram.updates.SHUTDOWN_TIMEOUT_SECONDS", 0)
+    monkeypatch.setattr(
+        world.app.update_receiver, "drain", world.app.update_receiver.shut_down
+    )  # as at shutdown
     world.telegram.faults.add(Fault("drop", method="editmessagetext", times=10**9))
     await world.presses(users.APPLICANT, "Отправить")
     assert "отправлена на проверку" not in world.screen(users.APPLICANT)

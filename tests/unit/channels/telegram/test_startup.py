@@ -15,7 +15,7 @@ from tests.support.world import World
 async def test_a_token_that_telegram_refuses_ends_the_start_with_a_sentence(world: World) -> None:
     world.telegram.token = "1:another"
     with pytest.raises(FatalError, match="BOT_TOKEN: Telegram refuses it"):
-        await world.app.introduction.keep_trying(asyncio.Event())
+        await world.app.telegram_startup.connect_with_retries(asyncio.Event())
 
 
 async def test_a_refused_menu_neither_ends_the_start_nor_hides_that_the_bot_answers(
@@ -24,14 +24,14 @@ async def test_a_refused_menu_neither_ends_the_start_nor_hides_that_the_bot_answ
     no_such_method = Fault("400", method="setmycommands", description="Not Found", times=1)
     world.telegram.faults.add(no_such_method)
     stop = asyncio.Event()
-    await world.app.introduction.keep_trying(stop)
+    await world.app.telegram_startup.connect_with_retries(stop)
     assert world.app.context.identity.username
-    adorning = asyncio.create_task(world.app.introduction.keep_describing(stop))
+    adorning = asyncio.create_task(world.app.telegram_startup.publish_profile_with_retries(stop))
     while no_such_method.times:
         await asyncio.sleep(0)
     stop.set()
     await adorning
-    assert "not wholly introduced" in capsys.readouterr().out
+    assert "start-up call failed" in capsys.readouterr().out
 
 
 async def test_who_speaks_another_language_sees_commands_and_words_in_the_default_one(
@@ -39,7 +39,7 @@ async def test_who_speaks_another_language_sees_commands_and_words_in_the_defaul
 ) -> None:
     for code, word in {"": "открыть меню", "ru": "открыть меню", "en": "open the menu"}.items():
         scope = BotCommandScopeAllPrivateChats()
-        menu = await world.app.speaker.ask(
+        menu = await world.app.telegram_sender.call_api(
             lambda client, scope=scope, code=code: client.get_my_commands(scope, code or None)
         )
         assert word in [command.description for command in menu]

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bot.channels.telegram.client import connect
+from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.sandbox.demo.cluster import enter
 from bot.sandbox.telegram.faults import Fault
@@ -37,8 +37,8 @@ async def polled(world: World, server: Server, *batch: Json) -> str:
     world.telegram.start(users.STRANGER)  # else the bot may not write to them
     server.will_say(200, {"ok": True, "result": batch})
     server.answers.append(b"")  # the next poll waits for news
-    speaker, stop = TelegramSender(connect(TOKEN, api_url=server.url)), asyncio.Event()
-    polling = asyncio.create_task(world.app.intake.poll(speaker, stop))
+    speaker, stop = TelegramSender(create_client(TOKEN, api_url=server.url)), asyncio.Event()
+    polling = asyncio.create_task(world.app.update_receiver.poll(speaker, stop))
     while len(server.calls) < 2:
         await asyncio.sleep(0)
     server.will_say(200, {"ok": True, "result": []})
@@ -86,15 +86,15 @@ async def test_a_rival_is_left_ever_longer_pauses_and_said_once_a_minute(
 
     async def pause(_: asyncio.Event, seconds: float) -> None:
         pauses.append(seconds)
-        reasons.extend(world.app.intake.reasons())
+        reasons.extend(world.app.update_receiver.readiness_problems())
         if len(pauses) == 7:
             stop.set()
 
-    monkeypatch.setattr("bot.channels.telegram.updates.pause", pause)
+    monkeypatch.setattr("bot.channels.telegram.updates.wait_for_event", pause)
     for _ in range(7):
         server.will_refuse(409, "Conflict: terminated by other getUpdates request")
-    speaker = TelegramSender(connect(TOKEN, api_url=server.url))
-    await world.app.intake.poll(speaker, stop)
+    speaker = TelegramSender(create_client(TOKEN, api_url=server.url))
+    await world.app.update_receiver.poll(speaker, stop)
     await speaker.close()
     assert pauses == [3, 6, 12, 24, 48, 60, 60]
     assert all("another program asks for them with this token" in why for why in reasons)
@@ -110,23 +110,23 @@ async def test_a_webhook_that_stands_in_the_way_is_called_so(
     async def pause(stopping: asyncio.Event, _: float) -> None:
         stopping.set()
 
-    monkeypatch.setattr("bot.channels.telegram.updates.pause", pause)
+    monkeypatch.setattr("bot.channels.telegram.updates.wait_for_event", pause)
     server.will_refuse(409, "Conflict: can't use getUpdates method while webhook is active")
-    speaker = TelegramSender(connect(TOKEN, api_url=server.url))
-    await world.app.intake.poll(speaker, stop)
+    speaker = TelegramSender(create_client(TOKEN, api_url=server.url))
+    await world.app.update_receiver.poll(speaker, stop)
     await speaker.close()
-    assert "a webhook is set for this token" in str(world.app.intake.reasons())
+    assert "a webhook is set for this token" in str(world.app.update_receiver.readiness_problems())
 
 
 async def test_an_answer_that_hangs_at_the_end_is_called_off(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.channels.telegram.updates.SECONDS_TO_FINISH", 0)
+    monkeypatch.setattr("bot.channels.telegram.updates.SHUTDOWN_TIMEOUT_SECONDS", 0)
     world.telegram.faults.add(Fault("slow", method="sendmessage", seconds=60))
     world.telegram.start(users.STRANGER)
-    await world.app.intake.accept_json(start(1))
-    await world.app.intake.finish()
-    assert world.app.intake._lanes == {}
+    await world.app.update_receiver.accept_json(start(1))
+    await world.app.update_receiver.shut_down()
+    assert world.app.update_receiver._latest_tasks == {}
 
 
 @pytest.mark.parametrize("number", [10**30, -(10**30)])
@@ -137,7 +137,7 @@ async def test_numbers_that_no_database_holds_are_let_go(
     stranger["message"]["from"] = {**ME, "id": number}
     stranger["message"]["chat"] = {**CHAT, "id": number}
     assert await polled(world, server, stranger, start(8)) == "9"
-    await world.app.intake.accept_json(start(number))
+    await world.app.update_receiver.accept_json(start(number))
     assert await world.rows("SELECT update_id FROM inbox") == [(8,)]
 
 
@@ -162,7 +162,7 @@ async def test_a_press_too_old_for_an_alert_and_an_edit_is_answered_by_words_and
     before = len(world.calls())
     old = {"chat": CHAT, "message_id": 1, "date": 0}
     query = {"id": "1", "from": ME, "chat_instance": "1", "data": "mn", "message": old}
-    await world.app.intake.accept_json({"update_id": 99, "callback_query": query})
-    await world.app.intake.finish()
+    await world.app.update_receiver.accept_json({"update_id": 99, "callback_query": query})
+    await world.app.update_receiver.shut_down()
     answers = [call for call in world.calls()[before:] if call != "setMyCommands"]
     assert sorted(answers) == ["answerCallbackQuery", "sendMessage", "sendMessage"]

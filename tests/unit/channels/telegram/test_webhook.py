@@ -14,10 +14,10 @@ from starlette.applications import Starlette
 from starlette.responses import StreamingResponse
 from starlette.routing import Route
 
-from bot.channels.telegram.webhook import LARGEST_BODY, webhook_route
+from bot.channels.telegram.webhook import MAX_BODY_BYTES, webhook_route
 from bot.config.errors import FatalError
-from bot.core.http_server import health_routes, listen, serve
-from storage.database import Busy
+from bot.core.http_server import bind_socket, health_routes, start_http_server
+from storage.database import DatabaseUnavailableError
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")  # one server stands for all of them
@@ -35,14 +35,14 @@ class Door:
         self.missing: list[str] = []
         self.busy = False
         self.metrics = CollectorRegistry()
-        health = health_routes(reasons=lambda: self.missing, metrics=self.metrics)
+        health = health_routes(readiness_check=lambda: self.missing, metrics=self.metrics)
         webhook = webhook_route("/hook/7", secret=SECRET, accept=self.accept)
         self.app = Starlette(routes=[*health, webhook])
         self.port = 0
 
     async def accept(self, update: dict[str, object]) -> None:
         if self.busy:
-            raise Busy
+            raise DatabaseUnavailableError
         self.accepted.append(update)
 
     @property
@@ -74,7 +74,7 @@ class Door:
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def one_door():
     door = Door()
-    server = await serve(door.app, "127.0.0.1", 0)
+    server = await start_http_server(door.app, "127.0.0.1", 0)
     door.port = server.port
     yield door
     await server.stop()
@@ -125,7 +125,7 @@ async def test_a_missing_or_a_second_secret_is_forbidden(door):
 
 async def test_a_stranger_is_answered_before_the_body_comes(door):
     head = ["POST /hook/7 HTTP/1.1", "Host: x", "Content-Type: application/json"]
-    assert "403" in await door.raw(*head, f"Content-Length: {LARGEST_BODY}")
+    assert "403" in await door.raw(*head, f"Content-Length: {MAX_BODY_BYTES}")
     assert "413" in await door.raw(*head, "Content-Length: 80000000")
     assert "403" in await door.raw(*head, "Transfer-Encoding: chunked")
 
@@ -144,7 +144,7 @@ async def test_large_bodies_of_strangers_take_no_memory(door):
 
 async def test_a_body_that_says_it_is_too_large_is_refused_unread(door):
     head = ["POST /hook/7 HTTP/1.1", "Host: x", "Content-Type: application/json"]
-    length = f"Content-Length: {LARGEST_BODY + 1}"
+    length = f"Content-Length: {MAX_BODY_BYTES + 1}"
     assert "413" in await door.raw(*head, f"{SECRET_HEADER}: {SECRET}", length)
 
 
@@ -159,7 +159,7 @@ async def test_a_body_that_does_not_say_how_large_it_is_is_counted(door):
 
 async def test_a_body_of_one_megabyte_is_taken_in(door):
     body = json.dumps(UPDATE)
-    assert (await door.post(body + " " * (LARGEST_BODY - len(body)))).status_code == 200
+    assert (await door.post(body + " " * (MAX_BODY_BYTES - len(body)))).status_code == 200
 
 
 @pytest.mark.parametrize(
@@ -221,12 +221,12 @@ async def test_nothing_of_a_call_is_logged(door, caplog):
 
 async def test_a_taken_port_is_said_with_the_next_command(door):
     with pytest.raises(FatalError, match=f"port {door.port} is taken.*make run HTTP_PORT="):
-        await serve(door.app, "127.0.0.1", door.port)
+        await start_http_server(door.app, "127.0.0.1", door.port)
 
 
 async def test_a_strange_address_is_said_in_words():
     with pytest.raises(FatalError, match="HTTP_HOST"):
-        listen("203.0.113.7", 0)
+        bind_socket("203.0.113.7", 0)
 
 
 async def test_the_server_stops_though_somebody_still_listens():
@@ -236,7 +236,7 @@ async def test_the_server_stops_though_somebody_still_listens():
 
     app = Door().app
     app.routes.append(Route("/events", lambda _: StreamingResponse(forever())))
-    server = await serve(app, "127.0.0.1", 0)
+    server = await start_http_server(app, "127.0.0.1", 0)
     reader, writer = await asyncio.open_connection("127.0.0.1", server.port)
     writer.write(b"GET /events HTTP/1.1\r\nHost: x\r\n\r\n")
     await reader.readuntil(b"hello")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.channels.web.markup import as_page, listed, parted
+from bot.channels.web.markup import extract_numbered_list, split_heading, to_page_html
 
 ONE, TWO = ("1", "a:1", ""), ("2", "a:2", "")
 
@@ -20,15 +20,15 @@ ONE, TWO = ("1", "a:1", ""), ("2", "a:2", "")
     ],
 )
 def test_the_first_line_is_the_heading_where_it_can_be(said: str, title: str, rest: str) -> None:
-    assert parted(said) == (title, rest)
+    assert split_heading(said) == (title, rest)
 
 
 def test_numbered_lines_take_the_place_of_their_buttons() -> None:
-    found = listed(
+    found = extract_numbered_list(
         "Выберите.\n\n1. Один\nи ещё\n2. Два\n\nКонец", [(ONE, TWO), (("Все", "b", ""),)]
     )
     assert (found.before, found.after) == ("Выберите.", "Конец")
-    assert [(item.words, item.data) for item in found.items] == [
+    assert [(item.html, item.data) for item in found.items] == [
         ("Один\nи ещё", "a:1"),
         ("Два", "a:2"),
     ]
@@ -37,17 +37,17 @@ def test_numbered_lines_take_the_place_of_their_buttons() -> None:
 
 @pytest.mark.parametrize("said", ["1. Один", "<b>1. Один\n2. Два</b>", "Без списка"])
 def test_a_button_without_its_line_stays_a_button(said: str) -> None:
-    assert listed(said, [(ONE, TWO)]).rows == [(ONE, TWO)]
+    assert extract_numbered_list(said, [(ONE, TWO)]).rows == [(ONE, TWO)]
 
 
 def test_facts_stand_below_one_another() -> None:
-    page = as_page("Срок: завтра\nМесто: <b>зал</b>\n\nЖдём: всех", more="")
+    page = to_page_html("Срок: завтра\nМесто: <b>зал</b>\n\nЖдём: всех", expand_label="")
     assert "<div><dt>Срок:</dt><dd>завтра</dd></div>" in page
     assert "<dd><b>зал</b></dd>" in page
     assert "Ждём: всех" in page
 
 
 def test_nothing_that_people_write_becomes_markup_of_the_page() -> None:
-    page = as_page('Имя: <script>x</script>\nКто: <img src=x onerror="x">', more="")
+    page = to_page_html('Имя: <script>x</script>\nКто: <img src=x onerror="x">', expand_label="")
     assert "<script" not in page
     assert "<img" not in page

@@ -12,7 +12,7 @@ import pytest
 from bot.core.delivery.outbox import OutboxWorker
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.feature import Feature
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from bot.ui.request import Context
 from bot.ui.screen import Screen, Text, screen
 from storage.database import open_database
@@ -79,7 +79,7 @@ async def test_words_that_are_not_true_any_more_are_said_anew_and_kept(post: Pos
     [read] = post.got(ANN)
     assert read != "Сегодня срок"
     [(kept,)] = await post.rows("SELECT body FROM deliveries")
-    assert Rendered.from_kept(kept).html == read
+    assert RenderedScreen.from_json(kept).html == read
 
 
 def hire_gatherer(post: Post) -> OutboxWorker:

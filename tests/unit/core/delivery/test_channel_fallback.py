@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 import pytest
 
 from bot.address import EMAIL, TELEGRAM, Address
-from bot.core.delivery.channel import Failure, NotDelivered, Outcome
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.core.delivery.outbox import OutboxWorker
 from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.delivery.retry import Outages
+from bot.core.delivery.retry import OutageTracker
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
 from tests.support.empty_database import open_empty
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from collections.abc import AsyncIterator
     from pathlib import Path
 
-    from bot.ui.rendering import Rendered
+    from bot.ui.rendering import RenderedScreen
 
 ANN, LETTERS = 101, Address(EMAIL, "ann@example.org")
 BOTH = replace(HOUSE, channels=(TELEGRAM, EMAIL))
@@ -35,23 +35,23 @@ class Mail:
     def __init__(self) -> None:
         self.took: list[tuple[str, str]] = []
         self.knows = {LETTERS.value}
-        self.outages = Outages()
+        self.outages = OutageTracker()
         self.is_down = False
 
-    async def send_all(
-        self, to: Address, rendered: Rendered, *, repeat_mark: str = "", notice: int = 0
+    async def deliver(
+        self, to: Address, rendered: RenderedScreen, *, repeat_mark: str = "", delivery_id: int = 0
     ) -> tuple[int, ...]:
         if self.is_down:
-            raise NotDelivered(Failure(Outcome.SURELY_NOT_SENT, detail="no mail server"))
+            raise DeliveryError(SendFailure(SendOutcome.SURELY_NOT_SENT, detail="no mail server"))
         if to.value not in self.knows:
-            raise NotDelivered(Failure(Outcome.RECIPIENT_GONE, why="no such address"))
+            raise DeliveryError(SendFailure(SendOutcome.RECIPIENT_GONE, reason="no such address"))
         self.took.append((to.value, repeat_mark + rendered.html))
         return ()
 
-    async def replace(self, to: Address, message_id: int, rendered: Rendered) -> int:
+    async def edit(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
         raise NotImplementedError
 
-    take_back = replace
+    withdraw = edit
 
 
 @pytest.fixture
@@ -80,9 +80,11 @@ async def deliver(post: Post, mail: Mail, *, rounds: int = 2) -> None:
 
 async def write_by_mail(post: Post, person: int, *, is_preferred: bool = False) -> None:
     now = post.clock.now()
-    assert await post.database.transaction(lambda s: s.people.link(person, LETTERS, now))
+    assert await post.database.transaction(
+        lambda s: s.people.add_verified_identity(person, LETTERS, now)
+    )
     if is_preferred:
-        await post.database.transaction(lambda s: s.people.prefer(person, EMAIL))
+        await post.database.transaction(lambda s: s.people.set_preferred_channel(person, EMAIL))
 
 
 async def test_a_person_gets_a_message_once_by_the_door_they_prefer(post: Post, mail: Mail) -> None:
@@ -92,7 +94,7 @@ async def test_a_person_gets_a_message_once_by_the_door_they_prefer(post: Post, 
     await deliver(post, mail)
     assert (post.got(ANN), mail.took) == (["first"], [])
 
-    await post.database.transaction(lambda s: s.people.prefer(ann, EMAIL))
+    await post.database.transaction(lambda s: s.people.set_preferred_channel(ann, EMAIL))
     await post.plan(ann, "second")
     await deliver(post, mail)
     assert (post.got(ANN), mail.took) == (["first"], [(LETTERS.value, "second")])

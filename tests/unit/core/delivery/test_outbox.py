@@ -138,11 +138,11 @@ async def test_a_wrong_token_stops_everything_and_is_said(post: Post, ann: int, 
     post.telegram.token, token = "1:other", post.telegram.token
     await post.postman.deliver_due()
     await post.postman.deliver_due()
-    assert post.postman.reasons() == ["Telegram refuses the bot token"]
+    assert post.postman.readiness_problems() == ["Telegram refuses the bot token"]
     assert set(await post.states()) == {"ready"}
     post.telegram.token = token
     await later(post, 61)
-    assert post.postman.reasons() == []
+    assert post.postman.readiness_problems() == []
     assert await post.states() == ["sent", "sent"]
     assert await post.rows("SELECT max(tries) FROM deliveries") == [(0,)]
 
@@ -151,7 +151,7 @@ class Deadly(FailPoints):
     """Ends the postman, and not the test, at a point."""
 
     def reach(self, name: str) -> None:
-        if name == self._named:
+        if name == self._armed_name:
             raise KilledError
 
 
@@ -226,7 +226,7 @@ async def test_a_running_postman_is_woken_and_stops_politely(post: Post, ann: in
 async def test_a_call_cut_off_by_the_end_is_written_down_as_maybe_sent(
     post: Post, ann: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.core.delivery.outbox.PATIENCE_AT_STOP", 0)
+    monkeypatch.setattr("bot.core.delivery.outbox.SHUTDOWN_TIMEOUT_SECONDS", 0)
     called = asyncio.Event()
 
     class Deaf(WithoutSockets):
@@ -250,10 +250,10 @@ async def test_a_database_that_fails_is_said_and_got_over(post: Post, ann: int) 
     await post.plan(ann, "важно")
     stop = asyncio.Event()
     running = asyncio.create_task(post.postman.run(stop))
-    while not post.postman.reasons():
+    while not post.postman.readiness_problems():
         await asyncio.sleep(0)
     await post.rows("ALTER TABLE hidden RENAME TO attempts")
-    while post.postman.reasons():
+    while post.postman.readiness_problems():
         post.postman.wake()
         await asyncio.sleep(0)
     stop.set()

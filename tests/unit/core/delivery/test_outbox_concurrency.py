@@ -65,7 +65,7 @@ async def test_a_slow_network_costs_no_pace(post: Post) -> None:
     """With one second for a call and 28 a second, so many are under way at once."""
     people = [await post.know(telegram_id) for telegram_id in range(ANN, ANN + MANY)]
     for person in people:
-        await post.plan(person, "важно", lane=Lane.CAMPAIGN)
+        await post.plan(person, "важно", lane=Lane.BROADCAST)
     wire = Slow(post, until=MANY)
     post.hire(wire=wire, pacing=RateLimiter(1000))
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
@@ -76,7 +76,7 @@ async def test_a_slow_network_costs_no_pace(post: Post) -> None:
 async def test_a_text_in_two_parts_takes_two_places_of_the_pace(post: Post) -> None:
     people = [await post.know(telegram_id) for telegram_id in range(ANN, ANN + MANY)]
     for person in people:
-        await post.plan(person, "я" * 5000, lane=Lane.CAMPAIGN)
+        await post.plan(person, "я" * 5000, lane=Lane.BROADCAST)
     post.clock.seconds += 1
     began = post.clock.seconds
     await post.postman.deliver_due()
@@ -104,7 +104,7 @@ async def test_what_goes_together_and_comes_back_together_costs_two_transactions
 ) -> None:
     people = [await post.know(telegram_id) for telegram_id in range(ANN, ANN + MANY)]
     for person in people:
-        await post.plan(person, "важно", lane=Lane.CAMPAIGN)
+        await post.plan(person, "важно", lane=Lane.BROADCAST)
     wire, database = Slow(post, until=MANY), Counting(post.database)
     pacing = RateLimiter(1000, clock=post.clock.monotonic, sleep=post.clock.sleep)
     post.hire(wire=wire, database=database, pacing=pacing)
@@ -117,7 +117,7 @@ async def test_what_goes_together_and_comes_back_together_costs_two_transactions
 async def test_a_pause_that_begins_after_the_claim_is_kept(post: Post) -> None:
     ann = await post.know(ANN)
     await post.plan(ann, "важно")
-    database = Counting(post.database, lambda: post.pacing.messages.refuse(ANN, 30))
+    database = Counting(post.database, lambda: post.pacing.messages.pause(ANN, 30))
     post.hire(database=database)
     await post.postman.deliver_due()
     assert not post.telegram.log
@@ -174,7 +174,7 @@ async def test_a_429_stops_everybody_though_other_calls_come_back_well(post: Pos
 async def test_a_receipt_goes_in_the_middle_of_a_campaign(post: Post) -> None:
     people = [await post.know(telegram_id) for telegram_id in range(ANN, ANN + MANY)]
     for person in people[1:]:
-        await post.plan(person, "кампания", lane=Lane.CAMPAIGN)
+        await post.plan(person, "кампания", lane=Lane.BROADCAST)
     await post.plan(people[0], "расписка")
     await post.postman.deliver_due()
     assert post.telegram.acceptances[0].text == "расписка"

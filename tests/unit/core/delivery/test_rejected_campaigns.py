@@ -29,7 +29,7 @@ async def announce(post: Post, *, people: int, words: str) -> None:
     """Put an announcement to as many people into the outbox."""
     for telegram_id in range(FIRST, FIRST + people):
         person = await post.know(telegram_id)
-        await post.plan(person, words, kind="announcement", about="1", lane=Lane.CAMPAIGN)
+        await post.plan(person, words, kind="announcement", key="1", lane=Lane.BROADCAST)
     with closing(sqlite3.connect(post.path)) as connection, connection:
         connection.execute(
             "INSERT INTO announcements (id, written_by, written_at, html, audience, state, sent_at)"
@@ -54,7 +54,7 @@ async def test_the_third_refusal_of_the_same_words_is_heard_of(
 
 async def test_refusals_of_several_messages_that_are_no_campaign_are_no_poison(post: Post) -> None:
     for telegram_id in range(FIRST, FIRST + 5):
-        await post.plan(await post.know(telegram_id), " ", about="1")
+        await post.plan(await post.know(telegram_id), " ", key="1")
     await post.postman.deliver_due()
     assert set(await post.states()) == {"failed"}
     assert await post.rows(DUE) == []

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bot.sandbox.telegram.faults import Fault
-from bot.ui.rendering import Rendered
+from bot.ui.rendering import RenderedScreen
 from tests.support.empty_database import open_empty
 from tests.support.outbox import Post
 
@@ -48,7 +48,7 @@ async def test_a_text_is_replaced_where_it_stands(post: Post) -> None:
 async def test_under_a_file_the_caption_is_replaced(post: Post) -> None:
     sent = post.telegram.send_file(ANN, "a.pdf", b"%PDF", mime="application/pdf")
     held = f"document:{sent.content['document']['file_id']}"
-    message_id = await post.speaker.send(ANN, Rendered("Подпись", document=held))
+    message_id = await post.speaker.send(ANN, RenderedScreen("Подпись", document=held))
     await replace(post, message_id)
     assert shown(post) == ["Отозвано"]
 

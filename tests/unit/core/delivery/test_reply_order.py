@@ -26,9 +26,9 @@ class Answers:
         self.seconds += seconds
 
     async def answer(self, chat: int, *, since: float | None = None) -> None:
-        await self.pacing.turn(chat, since=since)
+        await self.pacing.acquire_reply_slot(chat, since=since)
         self.went.append((chat, self.seconds))
-        self.pacing.messages.arrived(chat, began=self.seconds)
+        self.pacing.messages.record_success(chat, started_at=self.seconds)
 
     async def all_at_once(self, *chats: int) -> list[float]:
         """Answer chats that all begin to wait now; return the moments, counted from now."""
@@ -53,7 +53,7 @@ async def test_a_crowd_is_answered_at_the_pace_and_in_order(answers: Answers) ->
 async def test_whoever_waits_longest_goes_first(answers: Answers) -> None:
     since = {BORIS: 990.0, ANN: 995.0, VERA: 980.0}
     for chat in range(100, 100 + PACE):
-        answers.pacing.spoke(chat)
+        answers.pacing.reserve(chat)
     waiting = [answers.answer(chat, since=began) for chat, began in since.items()]
     await answers.hours.pass_until(asyncio.gather(*waiting))
     assert [chat for chat, _ in answers.went] == [VERA, BORIS, ANN]
@@ -63,11 +63,11 @@ async def test_the_outbox_sends_what_the_line_leaves(answers: Answers) -> None:
     waiting = asyncio.gather(*map(answers.answer, range(100, 300)))
     sent = []
     while not waiting.done():
-        sent.append(answers.pacing.places())
+        sent.append(answers.pacing.outbox_capacity())
         await answers.hours.pass_until(answers.hours.sleep(0.05))
     assert set(sent[1:-2]) == {0}
     answers.seconds += 1
-    assert answers.pacing.places() > 0
+    assert answers.pacing.outbox_capacity() > 0
 
 
 async def test_a_person_gets_three_messages_at_once_and_then_one_a_second(
@@ -80,16 +80,16 @@ async def test_a_person_gets_three_messages_at_once_and_then_one_a_second(
 async def test_a_refusal_pauses_that_chat_alone_however_many_there_are_between_arrivals(
     answers: Answers,
 ) -> None:
-    answers.pacing.messages.refuse(ANN, 40)
-    answers.pacing.messages.refuse(BORIS, 40)
+    answers.pacing.messages.pause(ANN, 40)
+    answers.pacing.messages.pause(BORIS, 40)
     moments = await answers.all_at_once(ANN, BORIS, VERA)
     assert [chat for chat, _ in answers.went] == [VERA, ANN, BORIS]
     assert [round(moment) for moment in moments] == [0, 40, 40]
 
 
 async def test_a_shorter_refusal_does_not_lift_a_longer_one(answers: Answers) -> None:
-    answers.pacing.messages.refuse(ANN, 30)
-    answers.pacing.messages.refuse(ANN, 1)
+    answers.pacing.messages.pause(ANN, 30)
+    answers.pacing.messages.pause(ANN, 1)
     assert await answers.all_at_once(ANN) == [pytest.approx(30, abs=0.1)]
 
 
@@ -98,41 +98,41 @@ async def test_when_everything_is_refused_one_answer_after_another_tries_again(
 ) -> None:
     pacing, began = answers.pacing, answers.seconds
     for chat in (ANN, BORIS, VERA):
-        pacing.messages.refuse(chat, 60)
+        pacing.messages.pause(chat, 60)
     tried = []
     for chat in (101, 102, 103):
-        await answers.hours.pass_until(pacing.turn(chat))
+        await answers.hours.pass_until(pacing.acquire_reply_slot(chat))
         tried.append(answers.seconds - began)
-        pacing.messages.refuse(chat, 60)
+        pacing.messages.pause(chat, 60)
     assert tried == [pytest.approx(1), pytest.approx(3), pytest.approx(7)]
-    assert pacing.outbox_wait() == pytest.approx(60)
+    assert pacing.outbox_delay() == pytest.approx(60)
 
 
 async def test_one_answer_that_gets_through_opens_the_way_for_all(answers: Answers) -> None:
     for chat in (ANN, BORIS, VERA):
-        answers.pacing.messages.refuse(chat, 60)
+        answers.pacing.messages.pause(chat, 60)
     moments = await answers.all_at_once(101, 102, 103)
     assert moments[-1] < 3
-    assert answers.pacing.pause_of(GLEB) == 0
-    assert answers.pacing.pause_of(ANN) > 50
+    assert answers.pacing.remaining_pause(GLEB) == 0
+    assert answers.pacing.remaining_pause(ANN) > 50
 
 
 async def test_edits_have_a_pace_of_their_own(answers: Answers) -> None:
     for chat in range(100, 100 + PACE):
-        answers.pacing.spoke(chat)
-    edits = asyncio.gather(*(answers.pacing.turn_to_edit(ANN) for _ in range(5)))
+        answers.pacing.reserve(chat)
+    edits = asyncio.gather(*(answers.pacing.acquire_edit_slot(ANN) for _ in range(5)))
     await answers.hours.pass_until(edits)
     assert answers.seconds == 1000
-    await answers.hours.pass_until(answers.pacing.turn_to_edit(ANN))
+    await answers.hours.pass_until(answers.pacing.acquire_edit_slot(ANN))
     assert answers.seconds == pytest.approx(1001, abs=0.2)
 
 
 async def test_whoever_gives_up_waiting_leaves_the_line(answers: Answers) -> None:
     for chat in range(100, 100 + PACE):
-        answers.pacing.spoke(chat)
+        answers.pacing.reserve(chat)
     waiting = asyncio.create_task(answers.answer(ANN))
     await asyncio.sleep(0)
     waiting.cancel()
     await asyncio.gather(waiting, return_exceptions=True)
     answers.seconds += 2
-    assert answers.pacing.places() > 0
+    assert answers.pacing.outbox_capacity() > 0

@@ -16,10 +16,10 @@ async def test_what_a_refused_applicant_wrote_goes_after_thirty_days(world: Worl
     await world.says(users.ORGANISER, "Не по профилю кластера")
     await world.presses(users.ORGANISER, "Отклонить заявку")
     world.clock.tick(days=29)
-    await world.app.housekeeping.sweep()
+    await world.app.cleanup.purge_expired()
     assert "org02@example.org" in str(await world.rows("SELECT answers FROM applications"))
     world.clock.tick(days=2)
-    await world.app.housekeeping.sweep()
+    await world.app.cleanup.purge_expired()
     assert await world.rows("SELECT answers, status FROM applications") == [("{}", "refused")]
     shown = await world.says(users.APPLICANT, "/organisation")
     assert "отклонена" in shown
@@ -30,7 +30,7 @@ async def test_an_application_that_waits_is_kept_however_long(world: World) -> N
     await seat_organisers(world)
     await apply(world, users.participant(2))
     world.clock.tick(days=60)
-    await world.app.housekeeping.sweep()
+    await world.app.cleanup.purge_expired()
     assert "org02@example.org" in str(await world.rows("SELECT answers FROM applications"))
 
 
@@ -38,7 +38,7 @@ async def test_update_ids_are_forgotten_after_a_week(world: World) -> None:
     await seat_organisers(world)
     assert await world.rows("SELECT COUNT(*) > 0 FROM inbox") == [(1,)]
     world.clock.tick(days=8)
-    await world.app.housekeeping.sweep()
+    await world.app.cleanup.purge_expired()
     assert await world.rows("SELECT COUNT(*) FROM inbox") == [(0,)]
 
 
@@ -48,6 +48,6 @@ async def test_a_bug_in_the_sweeping_does_not_end_the_bot(
     def stumble(_store: object) -> None:
         raise LookupError("a bug")
 
-    monkeypatch.setattr(world.app.housekeeping, "_swept", stumble)
-    await world.app.housekeeping._try_turn()
+    monkeypatch.setattr(world.app.cleanup, "_delete_expired_rows", stumble)
+    await world.app.cleanup._run_once_logging_errors()
     assert "the housekeeping stumbled" in capsys.readouterr().out

@@ -26,7 +26,7 @@ def _clockwork(world: World, **serves: Callable[[JobContext], None]) -> Schedule
         serves,
         now=world.clock.now,
         failpoints=FailPoints(),
-        committed=lambda: None,
+        on_commit=lambda: None,
     )
 
 
@@ -47,11 +47,11 @@ async def test_a_thing_happens_at_its_second_and_once(world: World) -> None:
     clockwork = _clockwork(world, bell=heard)
     await _schedule(world, "bell", "1", world.clock.now() + HOUR)
     world.clock.tick(minutes=59, seconds=59)
-    await clockwork.serve_due()
+    await clockwork.run_due_jobs()
     assert heard.about == []
     world.clock.tick(seconds=1)
-    await clockwork.serve_due()
-    await clockwork.serve_due()
+    await clockwork.run_due_jobs()
+    await clockwork.run_due_jobs()
     assert heard.about == ["1"]
 
 
@@ -61,7 +61,7 @@ async def test_the_longest_due_comes_first_and_knows_how_late_it_is(world: World
     for number in (3, 1, 2):
         await _schedule(world, "bell", str(number), start + number * HOUR)
     world.clock.tick(hours=5)
-    await _clockwork(world, bell=heard).serve_due()
+    await _clockwork(world, bell=heard).run_due_jobs()
     assert heard.about == ["1", "2", "3"]
     assert heard.late == [4 * HOUR, 3 * HOUR, 2 * HOUR]
 
@@ -75,14 +75,14 @@ async def test_what_was_moved_or_dropped_does_not_happen_then(world: World) -> N
     await _schedule(world, "bell", "moved", start + 3 * HOUR)
 
     def drop(store: Store) -> bool:
-        return store.jobs.drop("bell", "dropped", world.clock.now())
+        return store.jobs.cancel("bell", "dropped", world.clock.now())
 
     assert await world.app.database.transaction(drop)
     world.clock.tick(hours=2)
-    await clockwork.serve_due()
+    await clockwork.run_due_jobs()
     assert heard.about == []
     world.clock.tick(hours=2)
-    await clockwork.serve_due()
+    await clockwork.run_due_jobs()
     assert heard.about == ["moved"]
     assert not await world.app.database.transaction(drop)
 
@@ -92,8 +92,8 @@ async def test_two_clockworks_serve_a_thousand_rows_without_a_double(world: Worl
     for number in range(1000):
         await _schedule(world, "bell", str(number), world.clock.now())
     first, second = _clockwork(world, bell=heard), _clockwork(world, bell=heard)
-    await first.serve_due()
-    await second.serve_due()
+    await first.run_due_jobs()
+    await second.run_due_jobs()
     assert sorted(heard.about, key=int) == [str(number) for number in range(1000)]
 
 
@@ -113,7 +113,7 @@ async def test_a_failing_row_is_rolled_back_tried_three_times_and_holds_nobody_u
     await _schedule(world, "broken", "1", world.clock.now())
     await _schedule(world, "bell", "2", world.clock.now())
     for _ in range(5):
-        await clockwork.serve_due()
+        await clockwork.run_due_jobs()
         world.clock.tick(seconds=30)
     assert (tries, heard.about) == (3, ["2"])
     assert await world.rows("SELECT state FROM due_work WHERE kind = 'broken'") == [("failed",)]
@@ -125,9 +125,9 @@ async def test_a_row_outlives_the_process_and_a_clock_that_jumps_back(world: Wor
     world.clock.tick(hours=-3)
     again = await world.restart()
     heard = Heard()
-    await _clockwork(again, bell=heard).serve_due()
+    await _clockwork(again, bell=heard).run_due_jobs()
     assert heard.about == []
     again.clock.tick(hours=2)
-    await _clockwork(again, bell=heard).serve_due()
+    await _clockwork(again, bell=heard).run_due_jobs()
     assert heard.about == ["1"]
     await again.app.close()

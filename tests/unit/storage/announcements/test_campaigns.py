@@ -8,19 +8,20 @@ from typing import Any
 
 import pytest
 
-from bot.announcements.composing.rules import Reach, Scope
-from bot.announcements.overview.rules import Announcement, State
-from bot.announcements.sending.rules import Progress
+from bot.announcements.composing.rules import AudienceScope, Reach
+from bot.announcements.overview.rules import Announcement, AnnouncementState
+from bot.announcements.sending.rules import DeliveryProgress
 from bot.refusal import Refusal
-from storage.outbox import Delivery, Verdict
-from storage.outbox import State as Sent
+from storage.outbox import AttemptResult, Delivery, DeliveryState
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 
 ANNA, BORIS, VERA = 1, 2, 3
 LEASE = timedelta(seconds=60)
 LATER = NOW + 10 * MINUTE  # when nothing was settled lately
-GOT = Verdict(Sent.SENT, "done", message_id=77)
-MAYBE = Verdict(Sent.READY, "maybe_sent", not_before=NOW + MINUTE, maybe=1, tries=1)
+GOT = AttemptResult(DeliveryState.SENT, "done", message_id=77)
+MAYBE = AttemptResult(
+    DeliveryState.READY, "maybe_sent", not_before=NOW + MINUTE, added_maybe_sent=1, added_tries=1
+)
 
 
 class Office:
@@ -32,25 +33,27 @@ class Office:
     async def ask(self, name: str, *given: Any, **more: Any) -> Any:
         return await self.cabinet.do(lambda s: getattr(s.announcements, name)(*given, **more))
 
-    async def written(self, audience: Scope = Scope.EVERYBODY, **more: Any) -> Announcement:
-        number = await self.ask("compose", "<b>Текст</b>", file="", by=VERA, now=NOW)
-        await self.ask("address", number, audience, **more)
+    async def written(
+        self, audience: AudienceScope = AudienceScope.EVERYBODY, **more: Any
+    ) -> Announcement:
+        number = await self.ask("add", "<b>Текст</b>", file="", actor_id=VERA, now=NOW)
+        await self.ask("set_audience", number, audience, **more)
         return await self.ask("get", number)
 
     async def sent(self) -> Announcement:
         announcement = await self.written()
-        await self.ask("start", announcement, by=VERA, now=NOW)
-        await self.ask("plan_messages", announcement.id, russian="ру", english="en", now=NOW)
+        await self.ask("mark_sent", announcement, actor_id=VERA, now=NOW)
+        await self.ask("enqueue_messages", announcement.id, russian="ру", english="en", now=NOW)
         return announcement
 
     async def claim(self) -> Delivery:
-        wanted = {"lease": LEASE, "resting": (), "many": 1}
+        wanted = {"lease": LEASE, "skip_chats": (), "limit": 1}
         [found] = await self.cabinet.do(lambda s: s.deliveries.claim(NOW, **wanted))
         assert found
         return found
 
-    async def conclude(self, delivery: Delivery, verdict: Verdict) -> bool:
-        return await self.cabinet.do(lambda s: s.attempts.conclude(delivery, verdict, NOW))
+    async def conclude(self, delivery: Delivery, verdict: AttemptResult) -> bool:
+        return await self.cabinet.do(lambda s: s.attempts.finish(delivery, verdict, NOW))
 
 
 @pytest.fixture
@@ -69,14 +72,14 @@ async def open_office(cabinet: Cabinet) -> Office:
 
 async def test_a_person_of_two_organisations_is_one_person(office: Office):
     announcement = await office.written()
-    assert await office.ask("reach", announcement.id) == Reach(people=2, organisations=2)
+    assert await office.ask("count_reach", announcement.id) == Reach(people=2, organisations=2)
     await office.sent()
     people = office.cabinet.rows("SELECT person_id, body FROM deliveries ORDER BY person_id")
     assert people == [(ANNA, "ру"), (BORIS, "ру")]
 
 
 async def test_each_gets_the_words_of_their_language(office: Office):
-    await office.cabinet.do(lambda s: s.people.choose_language(BORIS, "en"))
+    await office.cabinet.do(lambda s: s.people.set_language(BORIS, "en"))
     await office.sent()
     assert dict(office.cabinet.rows("SELECT person_id, body FROM deliveries")) == {
         ANNA: "ру",
@@ -88,70 +91,76 @@ async def test_who_cannot_be_reached_and_which_organisation_is_silent_is_counted
     await office.cabinet.enter_organisation("5499000032")
     await office.cabinet.do(lambda s: s.people.mark_unreachable(BORIS, NOW))
     announcement = await office.written()
-    assert await office.ask("reach", announcement.id) == Reach(1, 2, unreachable=1, silent=1)
+    assert await office.ask("count_reach", announcement.id) == Reach(
+        1, 2, unreachable=1, unreachable_organisations=1
+    )
 
 
 async def test_a_role_and_chosen_organisations_are_other_audiences(office: Office):
-    nobody = await office.written(Scope.ROLE, cluster_role="science")
-    assert await office.ask("reach", nobody.id) == Reach(0, 0)
-    role = await office.written(Scope.ROLE, cluster_role="infrastructure")
-    assert await office.ask("reach", role.id) == Reach(2, 2)
-    chosen = await office.written(Scope.CHOSEN)
-    assert await office.ask("choose", chosen.id, 1)
-    assert not await office.ask("choose", chosen.id, 1)
-    assert await office.ask("reach", chosen.id) == Reach(1, 1)
-    assert await office.ask("leave_out", chosen.id, 1)
-    assert not await office.ask("leave_out", chosen.id, 1)
-    assert await office.ask("reach", chosen.id) == Reach(0, 0)
+    nobody = await office.written(AudienceScope.ROLE, cluster_role="science")
+    assert await office.ask("count_reach", nobody.id) == Reach(0, 0)
+    role = await office.written(AudienceScope.ROLE, cluster_role="infrastructure")
+    assert await office.ask("count_reach", role.id) == Reach(2, 2)
+    chosen = await office.written(AudienceScope.CHOSEN)
+    assert await office.ask("select_organisation", chosen.id, 1)
+    assert not await office.ask("select_organisation", chosen.id, 1)
+    assert await office.ask("count_reach", chosen.id) == Reach(1, 1)
+    assert await office.ask("deselect_organisation", chosen.id, 1)
+    assert not await office.ask("deselect_organisation", chosen.id, 1)
+    assert await office.ask("count_reach", chosen.id) == Reach(0, 0)
 
 
 async def test_who_left_and_who_was_excluded_gets_nothing(office: Office):
     office.cabinet.alter("UPDATE organisations SET status = 'excluded' WHERE id = 2")
     office.cabinet.alter("UPDATE representatives SET ended_at = 1 WHERE organisation_id = 1")
     announcement = await office.written()
-    assert await office.ask("reach", announcement.id) == Reach(people=0, organisations=0, silent=1)
+    assert await office.ask("count_reach", announcement.id) == Reach(
+        people=0, organisations=0, unreachable_organisations=1
+    )
 
 
 async def test_twenty_organisers_start_one_campaign(office: Office):
     announcement = await office.written()
-    starts = [office.ask("start", announcement, by=VERA, now=NOW) for _ in range(20)]
+    starts = [office.ask("mark_sent", announcement, actor_id=VERA, now=NOW) for _ in range(20)]
     assert sorted(await asyncio.gather(*starts)) == [False] * 19 + [True]
-    assert (await office.ask("get", announcement.id)).state is State.SENT
+    assert (await office.ask("get", announcement.id)).state is AnnouncementState.SENT
 
 
 async def test_an_older_version_is_not_sent(office: Office):
     announcement = await office.written()
-    assert await office.ask("rewrite", announcement.id, "Иначе", file="")
-    assert not await office.ask("start", announcement, by=VERA, now=NOW)
-    assert await office.ask("start", await office.ask("get", announcement.id), by=VERA, now=NOW)
+    assert await office.ask("update_content", announcement.id, "Иначе", file="")
+    assert not await office.ask("mark_sent", announcement, actor_id=VERA, now=NOW)
+    assert await office.ask(
+        "mark_sent", await office.ask("get", announcement.id), actor_id=VERA, now=NOW
+    )
 
 
 async def test_of_what_is_planned_only_the_text_is_changed(office: Office):
     announcement = await office.written()
-    assert await office.ask("plan", announcement.id, NOW + MINUTE, by=VERA)
-    assert await office.ask("rewrite", announcement.id, "Новое", file="")
+    assert await office.ask("mark_scheduled", announcement.id, NOW + MINUTE, actor_id=VERA)
+    assert await office.ask("update_content", announcement.id, "Новое", file="")
     for step in (
-        office.ask("address", announcement.id, Scope.CHOSEN),
-        office.ask("drop", announcement.id),
+        office.ask("set_audience", announcement.id, AudienceScope.CHOSEN),
+        office.ask("discard", announcement.id),
     ):
         assert not await step
-    assert await office.ask("unplan", announcement.id)
-    assert not await office.ask("unplan", announcement.id)
-    assert await office.ask("drop", announcement.id)
-    assert not await office.ask("plan", announcement.id, NOW, by=VERA)
+    assert await office.ask("unschedule", announcement.id)
+    assert not await office.ask("unschedule", announcement.id)
+    assert await office.ask("discard", announcement.id)
+    assert not await office.ask("mark_scheduled", announcement.id, NOW, actor_id=VERA)
 
 
 async def test_the_number_of_a_text_thrown_away_is_not_given_again(office: Office):
     announcement = await office.written()
-    await office.ask("drop", announcement.id)
+    await office.ask("discard", announcement.id)
     assert office.cabinet.rows("SELECT html, state FROM announcements") == [("", "dropped")]
     assert (await office.written()).id == announcement.id + 1
-    assert [a.id for a in await office.ask("list_all", many=9)] == [announcement.id + 1]
+    assert [a.id for a in await office.ask("list_all", limit=9)] == [announcement.id + 1]
 
 
 async def test_what_was_never_written_or_was_thrown_away_is_refused(office: Office):
     dropped = await office.written()
-    await office.ask("drop", dropped.id)
+    await office.ask("discard", dropped.id)
     for number in (dropped.id, 404):
         with pytest.raises(Refusal, match="announcements-dropped"):
             await office.ask("get", number)
@@ -159,22 +168,22 @@ async def test_what_was_never_written_or_was_thrown_away_is_refused(office: Offi
 
 async def test_everything_else_is_there(office: Office):
     announcement = await office.written()
-    assert announcement.state is State.COMPOSED
-    await office.ask("plan", announcement.id, NOW, by=VERA)
+    assert announcement.state is AnnouncementState.DRAFT
+    await office.ask("mark_scheduled", announcement.id, NOW, actor_id=VERA)
     planned = await office.ask("get", announcement.id)
-    assert planned.state is State.PLANNED
-    await office.ask("start", planned, by=VERA, now=NOW)
+    assert planned.state is AnnouncementState.SCHEDULED
+    await office.ask("mark_sent", planned, actor_id=VERA, now=NOW)
     await office.ask("withdraw", announcement.id, NOW)
-    assert (await office.ask("get", announcement.id)).state is State.WITHDRAWN
+    assert (await office.ask("get", announcement.id)).state is AnnouncementState.WITHDRAWN
 
 
 async def test_the_desk_holds_what_one_has_written_and_not_sent(office: Office):
     first = await office.written()
     planned = await office.written()
-    await office.ask("plan", planned.id, NOW, by=VERA)
+    await office.ask("mark_scheduled", planned.id, NOW, actor_id=VERA)
     await office.sent()
-    assert [a.id for a in await office.ask("list_unsent", VERA)] == [first.id]
-    assert await office.ask("list_unsent", ANNA) == []
+    assert [a.id for a in await office.ask("list_drafts", VERA)] == [first.id]
+    assert await office.ask("list_drafts", ANNA) == []
 
 
 async def test_the_report_names_organisations_as_they_were_when_it_was_sent(office: Office):
@@ -183,8 +192,8 @@ async def test_the_report_names_organisations_as_they_were_when_it_was_sent(offi
     office.cabinet.alter(
         f"UPDATE representatives SET ended_at = {10**17} WHERE organisation_id = 1"
     )
-    lines = await office.ask("list_progress", announcement.id, many=9)
+    lines = await office.ask("list_progress_by_organisation", announcement.id, limit=9)
     assert [line.progress for line in lines] == [
-        Progress(people=1, sent=1),
-        Progress(people=2, sent=1, waiting=1),
+        DeliveryProgress(people=1, sent=1),
+        DeliveryProgress(people=2, sent=1, waiting=1),
     ]

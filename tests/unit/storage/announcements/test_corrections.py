@@ -6,10 +6,10 @@ import sqlite3
 
 import pytest
 
-from bot.announcements.corrections.rules import Corrected, Correction
+from bot.announcements.corrections.rules import Correction, CorrectionProgress
 from bot.announcements.overview.rules import Announcement
 from bot.refusal import Refusal
-from storage.outbox import Delivery, State, Verdict
+from storage.outbox import AttemptResult, Delivery, DeliveryState
 from tests.support.database import MINUTE, NOW, Cabinet
 from tests.unit.storage.announcements.test_campaigns import (
     ANNA,
@@ -34,27 +34,33 @@ async def office(cabinet: Cabinet) -> Office:
 
 async def written(office: Office, announcement: Announcement, html: str = "Новое") -> Correction:
     number = await office.cabinet.do(
-        lambda s: s.corrections.write(announcement, html, message_id=5, by=VERA, now=NOW)
+        lambda s: s.corrections.add(announcement, html, message_id=5, actor_id=VERA, now=NOW)
     )
     return await office.cabinet.do(lambda s: s.corrections.get(number))
 
 
 async def make(office: Office, correction: Correction) -> bool:
-    return await office.cabinet.do(lambda s: s.corrections.make(correction, by=VERA, now=NOW))
+    return await office.cabinet.do(
+        lambda s: s.corrections.apply(correction, actor_id=VERA, now=NOW)
+    )
 
 
 async def corrected(office: Office, announcement: Announcement) -> Announcement:
     """Let it be corrected, and return it as it is then."""
     assert await make(office, await written(office, announcement))
     announcement = await office.ask("get", announcement.id)
-    await office.cabinet.do(lambda s: s.corrections.replace_earlier(announcement, NEW, now=NOW))
+    await office.cabinet.do(
+        lambda s: s.corrections.update_queued_messages(announcement, NEW, now=NOW)
+    )
     await spread(office, announcement)
     return announcement
 
 
 async def spread(office: Office, announcement: Announcement) -> None:
-    await office.cabinet.do(lambda s: s.corrections.change_copies(announcement, NEW, now=NOW))
-    await office.cabinet.do(lambda s: s.corrections.send_separately(announcement, NEW, now=NOW))
+    await office.cabinet.do(lambda s: s.corrections.enqueue_edits(announcement, NEW, now=NOW))
+    await office.cabinet.do(
+        lambda s: s.corrections.enqueue_separate_messages(announcement, NEW, now=NOW)
+    )
 
 
 async def claim_edit(office: Office) -> Delivery:
@@ -64,7 +70,7 @@ async def claim_edit(office: Office) -> Delivery:
 
 
 async def is_under_way(office: Office, announcement: Announcement) -> bool:
-    return await office.cabinet.do(lambda s: s.corrections.is_under_way(announcement))
+    return await office.cabinet.do(lambda s: s.corrections.is_in_progress(announcement))
 
 
 async def test_the_first_confirmed_takes_the_place_of_the_text(office: Office):
@@ -103,9 +109,15 @@ async def test_copies_are_edited_and_what_waits_carries_the_new_text(office: Off
     await spread(office, announcement)
     assert office.cabinet.rows(FOLLOWING) == [("announcement corrected", ANNA, 77)]
     assert office.cabinet.rows(WAITING) == [(ANNA, "ру", 0), (BORIS, "новое", announcement.version)]
-    assert (await office.ask("progress", announcement.id, LATER)).corrected == Corrected(waiting=1)
-    await office.conclude(await claim_edit(office), Verdict(State.SENT, "done", message_id=77))
-    assert (await office.ask("progress", announcement.id, LATER)).corrected == Corrected(edited=1)
+    assert (
+        await office.ask("get_progress", announcement.id, LATER)
+    ).corrected == CorrectionProgress(waiting=1)
+    await office.conclude(
+        await claim_edit(office), AttemptResult(DeliveryState.SENT, "done", message_id=77)
+    )
+    assert (
+        await office.ask("get_progress", announcement.id, LATER)
+    ).corrected == CorrectionProgress(edited=1)
     assert not await is_under_way(office, announcement)
 
 
@@ -113,7 +125,7 @@ async def test_a_refused_edit_becomes_a_message(office: Office):
     announcement = await office.sent()
     await office.conclude(await office.claim(), GOT)
     announcement = await corrected(office, announcement)
-    refused = Verdict(State.FAILED, "payload_bad", why="payload")
+    refused = AttemptResult(DeliveryState.FAILED, "payload_bad", reason="payload")
     await office.conclude(await claim_edit(office), refused)
     await spread(office, announcement)
     await spread(office, announcement)
@@ -131,7 +143,7 @@ async def test_what_is_on_its_way_is_followed_by_the_new_text(office: Office):
     assert await is_under_way(office, announcement)
     await office.conclude(flying, MAYBE)
     assert office.cabinet.rows(WAITING)[0] == (ANNA, "новое", 0)
-    wanted = {"lease": MINUTE, "resting": (), "many": 2}
+    wanted = {"lease": MINUTE, "skip_chats": (), "limit": 2}
     taken = await office.cabinet.do(lambda s: s.deliveries.claim(NOW + MINUTE, **wanted))
     for delivery in taken:
         await office.conclude(delivery, GOT)

@@ -7,16 +7,16 @@ from typing import Any
 
 import pytest
 
-from bot.announcements.composing.rules import Scope
-from bot.announcements.delivery_status.rules import Fate, Told
+from bot.announcements.composing.rules import AudienceScope
+from bot.announcements.delivery_status.rules import DeliveryStatus, ManualNotification
 from bot.announcements.overview.rules import Announcement
-from storage.outbox import State, Verdict
+from storage.outbox import AttemptResult, DeliveryState
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 
 ANNA, BORIS, VERA = 1, 2, 3
 FIRST, SECOND, EMPTY = 1, 2, 3
-GOT = Verdict(State.SENT, "done", message_id=77)
-BLOCKED = Verdict(State.FAILED, "recipient_gone", "blocked", "blocked")
+GOT = AttemptResult(DeliveryState.SENT, "done", message_id=77)
+BLOCKED = AttemptResult(DeliveryState.FAILED, "recipient_gone", "blocked", "blocked")
 LATER = NOW + timedelta(hours=1)
 
 
@@ -36,31 +36,36 @@ async def of(cabinet: Cabinet, part: str, name: str, *given: Any, **more: Any) -
     return await cabinet.do(lambda s: getattr(getattr(s, part), name)(*given, **more))
 
 
-async def sent(cabinet: Cabinet, outcomes: dict[int, Verdict]) -> Announcement:
+async def sent(cabinet: Cabinet, outcomes: dict[int, AttemptResult]) -> Announcement:
     """Send one to everybody, with these outcomes by person."""
-    await of(cabinet, "announcements", "compose", "Текст", file="", by=VERA, now=NOW)
-    await of(cabinet, "announcements", "address", 1, Scope.EVERYBODY)
+    await of(cabinet, "announcements", "add", "Текст", file="", actor_id=VERA, now=NOW)
+    await of(cabinet, "announcements", "set_audience", 1, AudienceScope.EVERYBODY)
     announcement = await of(cabinet, "announcements", "get", 1)
-    await of(cabinet, "announcements", "start", announcement, by=VERA, now=NOW)
-    await of(cabinet, "announcements", "plan_messages", 1, russian="ру", english="en", now=NOW)
-    wanted = {"lease": MINUTE, "resting": (), "many": 9}
+    await of(cabinet, "announcements", "mark_sent", announcement, actor_id=VERA, now=NOW)
+    await of(cabinet, "announcements", "enqueue_messages", 1, russian="ру", english="en", now=NOW)
+    wanted = {"lease": MINUTE, "skip_chats": (), "limit": 9}
     for delivery in await of(cabinet, "deliveries", "claim", NOW, **wanted):
         if verdict := outcomes.get(delivery.person_id):
-            await of(cabinet, "attempts", "conclude", delivery, verdict, NOW)
+            await of(cabinet, "attempts", "finish", delivery, verdict, NOW)
     found: Announcement = await of(cabinet, "announcements", "get", 1)
     return found
 
 
 async def unreached(cabinet: Cabinet, announcement: Announcement) -> dict[int, str]:
-    found = await of(cabinet, "reports", "list_unreached", announcement, many=9)
+    found = await of(cabinet, "delivery_reports", "list_unreached", announcement, limit=9)
     return {each.organisation_id: each.source for each in found}
 
 
 async def test_every_copy_stands_by_its_organisation_and_who_has_nobody_too(cabinet: Cabinet):
     announcement = await sent(cabinet, {ANNA: GOT, BORIS: BLOCKED})
-    copies = await of(cabinet, "reports", "list_copies", announcement)
-    assert sorted(copy.fate for copy in copies) == sorted(
-        [Fate.DELIVERED, Fate.DELIVERED, Fate.BLOCKED, Fate.NOBODY]
+    copies = await of(cabinet, "delivery_reports", "list_recipient_statuses", announcement)
+    assert sorted(copy.status for copy in copies) == sorted(
+        [
+            DeliveryStatus.DELIVERED,
+            DeliveryStatus.DELIVERED,
+            DeliveryStatus.BLOCKED,
+            DeliveryStatus.NO_RECIPIENT,
+        ]
     )
 
 
@@ -76,16 +81,16 @@ async def test_who_may_still_get_it_is_not_phoned(cabinet: Cabinet):
 
 async def test_what_was_noted_stands_in_the_list_the_table_and_the_report(cabinet: Cabinet):
     announcement = await sent(cabinet, {ANNA: BLOCKED, BORIS: BLOCKED})
-    note = {"by": VERA, "now": LATER}
-    await of(cabinet, "reports", "note_told", 1, SECOND, "letter", **note)
+    note = {"actor_id": VERA, "now": LATER}
+    await of(cabinet, "delivery_reports", "add_manual_notification", 1, SECOND, "letter", **note)
     assert (await unreached(cabinet, announcement))[SECOND] == "letter"
-    copies = await of(cabinet, "reports", "list_copies", announcement)
-    assert [copy.told for copy in copies].count(Told("letter", LATER)) == 2
-    lines = await of(cabinet, "announcements", "list_progress", 1, many=9)
+    copies = await of(cabinet, "delivery_reports", "list_recipient_statuses", announcement)
+    assert [copy.told for copy in copies].count(ManualNotification("letter", LATER)) == 2
+    lines = await of(cabinet, "announcements", "list_progress_by_organisation", 1, limit=9)
     assert sorted(line.told for line in lines) == ["", "letter"]
 
 
 async def test_what_nobody_was_sent_has_no_report(cabinet: Cabinet):
-    await of(cabinet, "announcements", "compose", "Текст", file="", by=VERA, now=NOW)
+    await of(cabinet, "announcements", "add", "Текст", file="", actor_id=VERA, now=NOW)
     announcement = await of(cabinet, "announcements", "get", 1)
     assert await unreached(cabinet, announcement) == {}

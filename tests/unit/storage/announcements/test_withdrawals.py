@@ -7,10 +7,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.announcements.corrections.rules import TakenBack
+from bot.announcements.corrections.rules import WithdrawalProgress
 from bot.announcements.overview.rules import Announcement
-from bot.announcements.sending.rules import Progress
-from storage.outbox import Delivery, State, Verdict
+from bot.announcements.sending.rules import DeliveryProgress
+from storage.outbox import AttemptResult, Delivery, DeliveryState
 from tests.support.database import MINUTE, NOW, Cabinet
 from tests.unit.storage.announcements.test_campaigns import (
     ANNA,
@@ -23,9 +23,9 @@ from tests.unit.storage.announcements.test_campaigns import (
 )
 
 NOTES = {
-    "in_place": {"russian": "н", "english": "n"},
-    "note": {"russian": "н", "english": "n"},
-    "wordless": "",
+    "placeholder": {"russian": "н", "english": "n"},
+    "notice": {"russian": "н", "english": "n"},
+    "empty_body": "",
 }
 FOLLOWING = "SELECT kind, person_id, edits, removes FROM deliveries WHERE follows = 1 ORDER BY id"
 
@@ -39,17 +39,19 @@ async def take_back(
     office: Office, announcement: Announcement, *, after: timedelta = MINUTE
 ) -> None:
     at = NOW + after
-    await office.cabinet.do(lambda s: s.follow_ups.take_back(announcement.id, **NOTES, now=at))
+    await office.cabinet.do(
+        lambda s: s.withdrawals.enqueue_withdrawal(announcement.id, **NOTES, now=at)
+    )
 
 
 async def claim(office: Office, *, after: timedelta = 2 * MINUTE) -> Delivery:
-    wanted = {"lease": MINUTE, "resting": (), "many": 1}
+    wanted = {"lease": MINUTE, "skip_chats": (), "limit": 1}
     [found] = await office.cabinet.do(lambda s: s.deliveries.claim(NOW + after, **wanted))
     return found
 
 
 async def is_under_way(office: Office, announcement: Announcement) -> bool:
-    return await office.cabinet.do(lambda s: s.follow_ups.is_under_way(announcement.id))
+    return await office.cabinet.do(lambda s: s.withdrawals.has_pending_copies(announcement.id))
 
 
 async def test_a_withdrawal_cancels_what_waits_and_takes_back_what_was_sent(office: Office):
@@ -64,22 +66,22 @@ async def test_a_withdrawal_cancels_what_waits_and_takes_back_what_was_sent(offi
         ("announcement withdrawn", ANNA, None, 0),
     ]
     assert not await is_under_way(office, announcement)
-    taken = TakenBack(waiting=1)
-    assert await office.ask("progress", announcement.id, LATER) == Progress(
-        people=2, sent=1, cancelled=1, taken=taken
+    taken = WithdrawalProgress(waiting=1)
+    assert await office.ask("get_progress", announcement.id, LATER) == DeliveryProgress(
+        people=2, sent=1, cancelled=1, withdrawal=taken
     )
 
 
 @pytest.mark.parametrize(
     ("message_id", "state", "taken"),
     [
-        (0, State.SENT, TakenBack(deleted=1)),
-        (77, State.SENT, TakenBack(replaced=1)),
-        (None, State.FAILED, TakenBack(kept=1)),
+        (0, DeliveryState.SENT, WithdrawalProgress(deleted=1)),
+        (77, DeliveryState.SENT, WithdrawalProgress(replaced=1)),
+        (None, DeliveryState.FAILED, WithdrawalProgress(unchanged=1)),
     ],
 )
 async def test_what_became_of_a_copy_is_counted(
-    office: Office, message_id: int | None, state: State, taken: TakenBack
+    office: Office, message_id: int | None, state: DeliveryState, taken: WithdrawalProgress
 ):
     announcement = await office.sent()
     await office.conclude(await office.claim(), GOT)
@@ -87,8 +89,8 @@ async def test_what_became_of_a_copy_is_counted(
     await take_back(office, announcement)
     first = await claim(office)
     assert (first.person_id, first.body, first.edits, first.removes) == (ANNA, "н", 77, True)
-    await office.conclude(first, Verdict(state, "done", message_id=message_id))
-    assert (await office.ask("progress", announcement.id, LATER)).taken == taken
+    await office.conclude(first, AttemptResult(state, "done", message_id=message_id))
+    assert (await office.ask("get_progress", announcement.id, LATER)).taken == taken
     note = await claim(office)
     assert (note.person_id, note.edits, note.removes) == (ANNA, None, False)
 
@@ -111,8 +113,8 @@ async def test_what_was_on_its_way_is_not_sent_again_and_who_may_have_got_it_is_
     assert office.cabinet.rows(FOLLOWING) == []
     assert await is_under_way(office, announcement)
     await office.conclude(flying, MAYBE)
-    assert await office.ask("progress", announcement.id, LATER) == Progress(
-        people=2, cancelled=2, unsure=1
+    assert await office.ask("get_progress", announcement.id, LATER) == DeliveryProgress(
+        people=2, cancelled=2, maybe_duplicated=1
     )
     await take_back(office, announcement)
     assert office.cabinet.rows(FOLLOWING) == [("announcement withdrawn", flying.person_id, None, 0)]
@@ -121,8 +123,8 @@ async def test_what_was_on_its_way_is_not_sent_again_and_who_may_have_got_it_is_
 
 async def test_files_that_went_before_the_words_are_taken_back_too(office: Office):
     announcement = await office.sent()
-    await office.conclude(await office.claim(), replace(GOT, before=(75, 76)))
-    await office.conclude(await office.claim(), replace(MAYBE, before=(91,)))
+    await office.conclude(await office.claim(), replace(GOT, part_ids=(75, 76)))
+    await office.conclude(await office.claim(), replace(MAYBE, part_ids=(91,)))
     await office.ask("withdraw", announcement.id, NOW)
     for _ in range(2):
         await take_back(office, announcement)
@@ -133,4 +135,6 @@ async def test_files_that_went_before_the_words_are_taken_back_too(office: Offic
         ("announcement file taken back", ANNA, 76, 1),
         ("announcement file taken back", BORIS, 91, 1),
     ]
-    assert (await office.ask("progress", announcement.id, LATER)).taken == TakenBack(waiting=1)
+    assert (await office.ask("get_progress", announcement.id, LATER)).taken == WithdrawalProgress(
+        waiting=1
+    )

@@ -10,15 +10,15 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from bot.ballots.opening.rules import Roll, frozen_roll
+from bot.ballots.opening.rules import Roll, build_roll
 from bot.ballots.overview.rules import (
     Ballot,
+    BallotKind,
     DecisionClass,
-    Kind,
     QuorumRule,
-    Terms,
     Threshold,
-    Whole,
+    ThresholdBase,
+    VotingTerms,
 )
 from bot.ballots.voting.rules import Vote
 from storage.database import open_database
@@ -26,13 +26,15 @@ from storage.store import Store
 from tests.support.database import MOMENT, NOW, Cabinet
 
 CLOSES = NOW + timedelta(days=3)
-TERMS = Terms(QuorumRule.GTE_HALF, Threshold.MAJORITY, Whole.PARTICIPATING, DecisionClass.ADVISORY)
+TERMS = VotingTerms(
+    QuorumRule.GTE_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
+)
 BALLOT = Ballot(
     id=0,
     number=0,
     title="Соглашение",
     question="Согласовать соглашение?",
-    kind=Kind.FOR_AGAINST,
+    kind=BallotKind.FOR_AGAINST,
     options=(),
     terms=TERMS,
     opens_at=NOW,
@@ -48,11 +50,11 @@ async def opened(cabinet: Cabinet, *, organisations: int = 2, ballot: Ballot = B
     ids = [await cabinet.enter_organisation(f"{5499000000 + n}") for n in range(organisations)]
 
     def unit(store: Store) -> Ballot:
-        id_ = store.ballots.prepare(ballot, by="ref-0")
-        store.ballots.call(id_, opens_at=NOW, now=NOW)
+        id_ = store.ballots.add(ballot, actor_ref="ref-0")
+        store.ballots.publish(id_, opens_at=NOW, now=NOW)
         number = store.ballots.next_number()
         called = replace(store.ballots.get(id_), number=number)
-        assert store.ballots.open(called, frozen_roll(called, ids))
+        assert store.ballots.mark_opened(called, build_roll(called, ids))
         return store.ballots.get(id_)
 
     return await cabinet.do(unit)
@@ -78,7 +80,7 @@ async def test_a_ballot_comes_back_as_it_was_opened(cabinet: Cabinet):
     assert (ballot.number, ballot.eligible, ballot.took_part) == (1, 2, 0)
     assert replace(ballot, id=0, number=0, eligible=0, called_at=None, roll_hash="") == BALLOT
     roll = await cabinet.do(lambda s: s.ballots.get_roll(ballot))
-    assert roll == frozen_roll(ballot, [1, 2])
+    assert roll == build_roll(ballot, [1, 2])
 
 
 async def test_an_earlier_vote_stays_as_a_row_and_the_last_one_counts(cabinet: Cabinet):
@@ -138,32 +140,34 @@ async def test_what_is_opened_closed_settled_and_registered_is_so_once(cabinet: 
     ballot = await opened(cabinet)
     again = replace(ballot, number=2)
 
-    assert not await cabinet.do(lambda s: s.ballots.open(again, Roll(frozenset({1}), "other")))
-    assert not await cabinet.do(lambda s: s.ballots.call_off(ballot.id))
+    assert not await cabinet.do(
+        lambda s: s.ballots.mark_opened(again, Roll(frozenset({1}), "other"))
+    )
+    assert not await cabinet.do(lambda s: s.ballots.unpublish(ballot.id))
     assert not await cabinet.do(lambda s: s.ballots.discard(ballot.id, NOW))
-    assert not await cabinet.do(lambda s: s.ballots.settle(ballot.id, "adopted", took_part=1))
+    assert not await cabinet.do(lambda s: s.ballots.save_verdict(ballot.id, "adopted", took_part=1))
     closings = await asyncio.gather(
         *(cabinet.do(lambda s: s.ballots.close(ballot.id, at=CLOSES)) for _ in range(2))
     )
     settled = await asyncio.gather(
         *(
-            cabinet.do(lambda s: s.ballots.settle(ballot.id, "adopted", took_part=1))
+            cabinet.do(lambda s: s.ballots.save_verdict(ballot.id, "adopted", took_part=1))
             for _ in range(2)
         )
     )
     assert sorted(closings) == sorted(settled) == [False, True]
     day = CLOSES.date()
-    decision = await cabinet.do(lambda s: s.decisions.record(ballot, None, on=day))
+    decision = await cabinet.do(lambda s: s.decisions.add(ballot, None, decided_on=day))
     assert (decision.number, decision.year) == (1, 2026)
-    assert await cabinet.do(lambda s: s.decisions.record(ballot, None, on=day)) is None
+    assert await cabinet.do(lambda s: s.decisions.add(ballot, None, decided_on=day)) is None
 
 
 async def test_decisions_are_numbered_within_their_year(cabinet: Cabinet):
     numbers = []
     for year in (2026, 2026, 2027):
-        id_ = await cabinet.do(lambda s: s.ballots.prepare(BALLOT, by="ref-0"))
+        id_ = await cabinet.do(lambda s: s.ballots.add(BALLOT, actor_ref="ref-0"))
         ballot, day = replace(BALLOT, id=id_), CLOSES.date().replace(year=year)
-        one = await cabinet.do(lambda s, b=ballot, d=day: s.decisions.record(b, None, on=d))
+        one = await cabinet.do(lambda s, b=ballot, d=day: s.decisions.add(b, None, decided_on=d))
         numbers.append((one.year, one.number))
     assert numbers == [(2026, 1), (2026, 2), (2027, 1)]
 
@@ -172,8 +176,8 @@ async def test_a_second_run_off_of_the_same_ballot_is_not_prepared(cabinet: Cabi
     first = await opened(cabinet)
     run_off = replace(BALLOT, run_off_of=first.id)
 
-    assert await cabinet.do(lambda s: s.ballots.prepare(run_off, by="clock"))
-    assert await cabinet.do(lambda s: s.ballots.prepare(run_off, by="clock")) is None
+    assert await cabinet.do(lambda s: s.ballots.add(run_off, actor_ref="clock"))
+    assert await cabinet.do(lambda s: s.ballots.add(run_off, actor_ref="clock")) is None
 
 
 async def test_ten_thousand_racing_votes_break_nothing(cabinet: Cabinet):

@@ -10,7 +10,12 @@ from typing import Any
 
 import pytest
 
-from bot.people.applications.rules import WAITING, Application, ApplicationStatus, Kind
+from bot.people.applications.rules import (
+    PENDING_STATUSES,
+    Application,
+    ApplicationKind,
+    ApplicationStatus,
+)
 from bot.refusal import Refusal
 from storage.store import Store
 from tests.support.database import ANSWERS, INN, NOW, OTHER_INN, TECHNOPARK, Cabinet
@@ -21,7 +26,7 @@ LATER = NOW + timedelta(hours=1)
 async def decide(
     cabinet: Cabinet, number: int | None, status: ApplicationStatus, **more: Any
 ) -> bool:
-    wanted = {"by": None, "now": LATER} | more
+    wanted = {"decided_by": None, "now": LATER} | more
     return await cabinet.do(lambda s: s.applications.decide(number, status, **wanted))
 
 
@@ -38,7 +43,7 @@ async def test_an_application_is_kept_word_for_word(cabinet: Cabinet):
 
     assert await got(cabinet, number) == Application(
         id=1,
-        kind=Kind.ORGANISATION,
+        kind=ApplicationKind.ORGANISATION,
         person_id=anna,
         organisation_id=None,
         inn=INN,
@@ -81,7 +86,7 @@ async def test_after_a_decision_the_person_and_the_inn_are_free_again(
 async def test_a_question_does_not_free_the_person(cabinet: Cabinet):
     (anna,) = await cabinet.people(1)
     number = await cabinet.send(anna)
-    assert await cabinet.do(lambda s: s.applications.ask(number, "Кто подписал?", NOW))
+    assert await cabinet.do(lambda s: s.applications.save_question(number, "Кто подписал?", NOW))
 
     assert await cabinet.send(anna, OTHER_INN) is None
 
@@ -89,29 +94,29 @@ async def test_a_question_does_not_free_the_person(cabinet: Cabinet):
 async def test_two_colleagues_may_wait_to_join_one_organisation_at_once(cabinet: Cabinet):
     anna, boris, vera = await cabinet.people(3)
     organisation = await cabinet.enter_organisation()
-    joining = {"kind": Kind.JOINING, "organisation_id": organisation}
+    joining = {"kind": ApplicationKind.JOINING, "organisation_id": organisation}
 
     assert await cabinet.send(anna) is not None
     assert await cabinet.send(boris, **joining) is not None
     assert await cabinet.send(vera, **joining) is not None
     assert await cabinet.send(vera, **joining) is None
-    waiting = await cabinet.do(lambda s: s.applications.list_joining(organisation))
+    waiting = await cabinet.do(lambda s: s.applications.list_pending_join_requests(organisation))
     assert [application.person_id for application in waiting] == [boris, vera]
 
 
 async def test_nobody_joins_no_organisation(cabinet: Cabinet):
     (anna,) = await cabinet.people(1)
     with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
-        await cabinet.send(anna, kind=Kind.JOINING)
+        await cabinet.send(anna, kind=ApplicationKind.JOINING)
 
 
 async def test_of_20_decisions_at_once_exactly_one_counts(cabinet: Cabinet):
     people = await cabinet.people(21)
     number = await cabinet.send(people[0])
-    statuses = sorted(set(ApplicationStatus) - WAITING) * 5
+    statuses = sorted(set(ApplicationStatus) - PENDING_STATUSES) * 5
     outcomes = await asyncio.gather(
         *(
-            decide(cabinet, number, status, by=by, reason=f"Причина {by}")
+            decide(cabinet, number, status, decided_by=by, reason=f"Причина {by}")
             for by, status in zip(people[1:], statuses, strict=True)
         )
     )
@@ -126,11 +131,11 @@ async def test_of_20_decisions_at_once_exactly_one_counts(cabinet: Cabinet):
 async def test_nothing_settled_is_asked_or_answered(cabinet: Cabinet):
     (anna,) = await cabinet.people(1)
     number = await cabinet.send(anna)
-    await cabinet.do(lambda s: s.applications.ask(number, "Кто подписал?", NOW))
+    await cabinet.do(lambda s: s.applications.save_question(number, "Кто подписал?", NOW))
     await decide(cabinet, number, ApplicationStatus.REFUSED)
 
-    assert not await cabinet.do(lambda s: s.applications.ask(number, "А теперь?", NOW))
-    assert not await cabinet.do(lambda s: s.applications.reply(number, anna, "Директор"))
+    assert not await cabinet.do(lambda s: s.applications.save_question(number, "А теперь?", NOW))
+    assert not await cabinet.do(lambda s: s.applications.save_reply(number, anna, "Директор"))
     assert (await got(cabinet, number)).question == "Кто подписал?"
 
 
@@ -141,10 +146,10 @@ async def test_a_question_is_answered_by_the_applicant_alone_and_the_last_answer
     number = await cabinet.send(anna)
 
     async def reply(person_id: int, words: str) -> bool:
-        return await cabinet.do(lambda s: s.applications.reply(number, person_id, words))
+        return await cabinet.do(lambda s: s.applications.save_reply(number, person_id, words))
 
     assert not await reply(anna, "Меня не спрашивали")
-    await cabinet.do(lambda s: s.applications.ask(number, "Кто подписал?", NOW))
+    await cabinet.do(lambda s: s.applications.save_question(number, "Кто подписал?", NOW))
     assert not await reply(boris, "Это я")
     assert [await reply(anna, "Директор"), await reply(anna, "Нет, другой")] == [True, True]
     answered = await got(cabinet, number)
@@ -154,9 +159,9 @@ async def test_a_question_is_answered_by_the_applicant_alone_and_the_last_answer
 async def test_a_second_question_takes_the_first_reply_away(cabinet: Cabinet):
     (anna,) = await cabinet.people(1)
     number = await cabinet.send(anna)
-    await cabinet.do(lambda s: s.applications.ask(number, "Кто подписал?", NOW))
-    await cabinet.do(lambda s: s.applications.reply(number, anna, "Директор"))
-    await cabinet.do(lambda s: s.applications.ask(number, "Какой?", NOW))
+    await cabinet.do(lambda s: s.applications.save_question(number, "Кто подписал?", NOW))
+    await cabinet.do(lambda s: s.applications.save_reply(number, anna, "Директор"))
+    await cabinet.do(lambda s: s.applications.save_question(number, "Какой?", NOW))
 
     asked = await got(cabinet, number)
     assert (asked.status, asked.question, asked.reply) == (ApplicationStatus.ASKED, "Какой?", "")
@@ -174,7 +179,7 @@ async def test_an_acceptance_notes_which_organisation_it_made(cabinet: Cabinet):
 async def test_a_refused_colleague_stays_on_record_with_the_organisation(cabinet: Cabinet):
     (anna,) = await cabinet.people(1)
     organisation = await cabinet.enter_organisation()
-    number = await cabinet.send(anna, kind=Kind.JOINING, organisation_id=organisation)
+    number = await cabinet.send(anna, kind=ApplicationKind.JOINING, organisation_id=organisation)
     await decide(cabinet, number, ApplicationStatus.REFUSED)
 
     assert (await got(cabinet, number)).organisation_id == organisation
@@ -208,16 +213,16 @@ async def test_the_queue_is_read_in_pages_oldest_first(cabinet: Cabinet):
     await decide(cabinet, 2, ApplicationStatus.REFUSED)
 
     async def page(skipped: int) -> list[int]:
-        waiting = await cabinet.do(lambda s: s.applications.list_waiting(many=2, skipped=skipped))
+        waiting = await cabinet.do(lambda s: s.applications.list_pending(limit=2, offset=skipped))
         return [application.id for application in waiting]
 
     assert [await page(0), await page(2), await page(4)] == [[1, 3], [4, 5], []]
-    assert await cabinet.do(lambda s: s.applications.count_waiting()) == 4
+    assert await cabinet.do(lambda s: s.applications.count_pending()) == 4
 
 
 async def test_an_empty_queue_counts_nothing(cabinet: Cabinet):
-    assert await cabinet.do(lambda s: s.applications.count_waiting()) == 0
-    assert await cabinet.do(lambda s: s.applications.list_waiting(many=5)) == []
+    assert await cabinet.do(lambda s: s.applications.count_pending()) == 0
+    assert await cabinet.do(lambda s: s.applications.list_pending(limit=5)) == []
 
 
 async def test_a_person_finds_their_own_newest_application(cabinet: Cabinet):
@@ -226,8 +231,8 @@ async def test_a_person_finds_their_own_newest_application(cabinet: Cabinet):
     await cabinet.send(anna, OTHER_INN)
 
     def look(store: Store) -> tuple[Application | None, Application | None, list[int]]:
-        everything = [application.id for application in store.applications.list_of(anna)]
-        latest = store.applications.find_latest_of
+        everything = [application.id for application in store.applications.list_for_person(anna)]
+        latest = store.applications.find_latest_for_person
         return latest(anna), latest(boris), everything
 
     newest, none, everything = await cabinet.do(look)
@@ -245,9 +250,9 @@ async def test_the_background_holds_five_earlier_applications_with_this_inn(cabi
     await cabinet.send(vera)
 
     application = await got(cabinet, number)
-    background = await cabinet.do(lambda s: s.applications.get_background(application))
+    background = await cabinet.do(lambda s: s.applications.get_related_records(application))
     assert [earlier.id for earlier in background.earlier] == [7, 6, 5, 4, 3]
-    assert background.doubles == ()
+    assert background.duplicate_names == ()
 
 
 async def test_possible_doubles_have_another_inn_and_the_same_number_or_name(cabinet: Cabinet):
@@ -259,18 +264,18 @@ async def test_possible_doubles_have_another_inn_and_the_same_number_or_name(cab
         replace(TECHNOPARK, inn="5499000040", ogrn="2", short_name="Другой"),
     ]
     for particulars in known:
-        await cabinet.do(lambda s, p=particulars: s.organisations.enter(p, votes=True))
+        await cabinet.do(lambda s, p=particulars: s.organisations.add(p, votes=True))
     application = await got(cabinet, await cabinet.send(anna))
-    background = await cabinet.do(lambda s: s.applications.get_background(application))
+    background = await cabinet.do(lambda s: s.applications.get_related_records(application))
 
-    assert sorted(background.doubles) == ["ООО «ОБСКОЙ медтехнопарк»", "Тот же ОГРН"]
+    assert sorted(background.duplicate_names) == ["ООО «ОБСКОЙ медтехнопарк»", "Тот же ОГРН"]
 
 
 async def test_who_joins_is_no_double_of_the_organisation_they_join(cabinet: Cabinet):
     (anna,) = await cabinet.people(1)
     organisation = await cabinet.enter_organisation()
-    number = await cabinet.send(anna, kind=Kind.JOINING, organisation_id=organisation)
+    number = await cabinet.send(anna, kind=ApplicationKind.JOINING, organisation_id=organisation)
     application = await got(cabinet, number)
 
-    background = await cabinet.do(lambda s: s.applications.get_background(application))
-    assert background.doubles == ()
+    background = await cabinet.do(lambda s: s.applications.get_related_records(application))
+    assert background.duplicate_names == ()

@@ -6,14 +6,14 @@ from dataclasses import replace
 
 import pytest
 
-from bot.people.directory.rules import Part, Search
+from bot.people.directory.rules import Search, SearchField
 from tests.support.database import NOW, OTHER_INN, TECHNOPARK, Cabinet
 
 
 async def found(cabinet: Cabinet, words: str, **among: object) -> list[int]:
-    search = replace(Search(0, words, "", Part.ANY, 0, NOW), **among)
+    search = replace(Search(0, words, "", SearchField.ANY, 0, NOW), **among)
     matches = await cabinet.do(lambda s: s.directory.search(search))
-    return [] if matches.is_near else [match.organisation_id for match in matches.found]
+    return [] if matches.is_partial else [match.organisation_id for match in matches.found]
 
 
 async def test_what_is_changed_past_the_product_is_found_by_its_new_words(
@@ -32,15 +32,15 @@ async def test_a_name_comes_before_what_is_done_offered_and_needed(cabinet: Cabi
     texts = ("needs", "offers", "specialisation", "short_name")
     for place, text in enumerate(texts):
         card = replace(TECHNOPARK, inn=f"{place:010}", **{text: "Лазер"})
-        await cabinet.do(lambda s, card=card: s.organisations.enter(card, votes=True))
+        await cabinet.do(lambda s, card=card: s.organisations.add(card, votes=True))
     assert await found(cabinet, "лазеры") == [4, 3, 2, 1]
-    assert await found(cabinet, "лазеры", part=Part.OFFERS) == [2]
+    assert await found(cabinet, "лазеры", part=SearchField.OFFERS) == [2]
 
 
 async def test_a_search_among_one_cluster_role(cabinet: Cabinet) -> None:
     await cabinet.enter_organisation()
     science = replace(TECHNOPARK, inn=OTHER_INN, cluster_role="science")
-    await cabinet.do(lambda s: s.organisations.enter(science, votes=True))
+    await cabinet.do(lambda s: s.organisations.add(science, votes=True))
     assert await found(cabinet, "технопарк") == [1, 2]
     assert await found(cabinet, "технопарк", cluster_role="science") == [2]
 

@@ -10,15 +10,15 @@ from datetime import date, timedelta
 
 import pytest
 
-from bot.address import telegram_account
+from bot.address import telegram_address
 from bot.people.organisations.rules import (
     Authority,
     Basis,
+    MembershipChange,
     Organisation,
     OrganisationStatus,
     Representative,
 )
-from bot.people.organisations.rules import Change as Line
 from storage.store import Store
 from tests.support.database import INN, NOW, OTHER_INN, TECHNOPARK, Cabinet
 
@@ -45,7 +45,9 @@ async def voting(cabinet: Cabinet, organisation_id: int) -> list[int]:
 
 async def hand_over(cabinet: Cabinet, organisation_id: int, from_person: int, to: int) -> bool:
     return await cabinet.do(
-        lambda s: s.organisations.hand_over_vote(organisation_id, from_person=from_person, to=to)
+        lambda s: s.organisations.hand_over_vote(
+            organisation_id, from_person_id=from_person, to_representative_id=to
+        )
     )
 
 
@@ -60,7 +62,7 @@ async def team_of(cabinet: Cabinet, count: int) -> tuple[int, dict[int, int]]:
 @pytest.mark.parametrize(("particulars", "votes"), [(TECHNOPARK, True), (ENTREPRENEUR, False)])
 async def test_an_organisation_is_kept_word_for_word(cabinet: Cabinet, particulars, votes):
     def unit(store: Store) -> tuple[Organisation | None, Organisation | None]:
-        number = store.organisations.enter(particulars, votes=votes)
+        number = store.organisations.add(particulars, votes=votes)
         by_inn = store.organisations.find_by_inn(particulars.inn)
         return store.organisations.get(number or 0), by_inn
 
@@ -112,7 +114,7 @@ async def test_a_representative_is_kept_with_every_word_of_the_mandate(cabinet: 
             email="ёлка@пример.рф",
             authority=PROXY,
             is_voting=True,
-            door="telegram",
+            channel="telegram",
         )
     ]
 
@@ -158,8 +160,8 @@ async def test_one_person_may_act_and_vote_for_two_organisations(cabinet: Cabine
         await cabinet.admit(organisation, anna)
 
     assert [await voting(cabinet, organisation) for organisation in both] == [[anna], [anna]]
-    mine = await cabinet.do(lambda s: s.organisations.list_of(anna))
-    assert [organisation.particulars.inn for organisation in mine] == [INN, OTHER_INN]
+    mine = await cabinet.do(lambda s: s.organisations.list_for_person(anna))
+    assert [organisation.details.inn for organisation in mine] == [INN, OTHER_INN]
 
 
 async def test_a_second_vote_is_impossible_whoever_writes_it(cabinet: Cabinet):
@@ -224,9 +226,9 @@ async def test_the_vote_of_who_left_goes_to_the_eldest_colleague(cabinet: Cabine
 
     async def promote(leaver: int) -> bool:
         await cabinet.do(lambda s: s.people.erase(leaver, NOW))
-        return await cabinet.do(lambda s: s.organisations.pass_vote_on(organisation))
+        return await cabinet.do(lambda s: s.organisations.reassign_vacant_vote(organisation))
 
-    assert not await cabinet.do(lambda s: s.organisations.pass_vote_on(organisation))
+    assert not await cabinet.do(lambda s: s.organisations.reassign_vacant_vote(organisation))
     assert await promote(chair)
     assert await voting(cabinet, organisation) == [second]
     assert await promote(second)
@@ -239,8 +241,8 @@ async def test_who_joins_an_organisation_that_everybody_left_gets_its_vote(cabin
     organisation, team = await team_of(cabinet, 1)
     await cabinet.do(lambda s: s.people.erase(next(iter(team)), NOW))
     newcomer = await cabinet.do(
-        lambda s: s.people.enter(
-            telegram_account(7), ref="ref-7", name="Новая", language="ru", now=NOW
+        lambda s: s.people.add_with_identity(
+            telegram_address(7), ref="ref-7", name="Новая", language="ru", now=NOW
         )
     )
     await cabinet.admit(organisation, newcomer.id)
@@ -251,18 +253,22 @@ async def test_who_joins_an_organisation_that_everybody_left_gets_its_vote(cabin
 async def test_the_history_tells_what_happened_in_its_order(cabinet: Cabinet):
     organisation = await cabinet.enter_organisation()
     story = [
-        Line(NOW, OrganisationStatus.CONFIRMED, ""),
-        Line(NOW + timedelta(days=1), OrganisationStatus.SUSPENDED, "Взносы «не» уплачены"),
-        Line(NOW + timedelta(days=2), OrganisationStatus.CONFIRMED, "Уплачены"),
+        MembershipChange(NOW, OrganisationStatus.CONFIRMED, ""),
+        MembershipChange(
+            NOW + timedelta(days=1), OrganisationStatus.SUSPENDED, "Взносы «не» уплачены"
+        ),
+        MembershipChange(NOW + timedelta(days=2), OrganisationStatus.CONFIRMED, "Уплачены"),
     ]
     for line in story:
         await cabinet.do(
-            lambda s, line=line: s.organisations.record_change(
-                organisation, line.status, by_ref="ref-0", now=line.at, reason=line.reason
+            lambda s, line=line: s.organisations.update_status(
+                organisation, line.status, actor_ref="ref-0", now=line.at, reason=line.reason
             )
         )
 
-    assert await cabinet.do(lambda s: s.organisations.list_changes(organisation)) == story
+    assert (
+        await cabinet.do(lambda s: s.organisations.list_membership_changes(organisation)) == story
+    )
     found = await cabinet.do(lambda s: s.organisations.get(organisation))
     assert found.status is OrganisationStatus.CONFIRMED
 
@@ -270,8 +276,8 @@ async def test_the_history_tells_what_happened_in_its_order(cabinet: Cabinet):
 async def test_the_history_is_of_an_organisation_that_exists(cabinet: Cabinet):
     with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
         await cabinet.do(
-            lambda s: s.organisations.record_change(
-                404, OrganisationStatus.EXCLUDED, by_ref="x", now=NOW
+            lambda s: s.organisations.update_status(
+                404, OrganisationStatus.EXCLUDED, actor_ref="x", now=NOW
             )
         )
 
@@ -282,12 +288,12 @@ async def test_the_list_of_participants_is_in_pages_by_name_and_has_those_of_tod
     names = ["ООО «Яблоко»", "АО «Ёлка»", "ИП Белкин", "Вега"]
     for number, name in enumerate(names):
         particulars = replace(TECHNOPARK, inn=f"540000000{number}", short_name=name)
-        await cabinet.do(lambda s, p=particulars: s.organisations.enter(p, votes=True))
+        await cabinet.do(lambda s, p=particulars: s.organisations.add(p, votes=True))
     cabinet.alter("UPDATE organisations SET status = 'excluded' WHERE short_name = 'Вега'")
 
     async def page(skipped: int) -> list[str]:
-        found = await cabinet.do(lambda s: s.organisations.list_confirmed(many=2, skipped=skipped))
-        return [organisation.particulars.short_name for organisation in found]
+        found = await cabinet.do(lambda s: s.organisations.list_confirmed(limit=2, offset=skipped))
+        return [organisation.details.short_name for organisation in found]
 
     assert await page(0) == ["ИП Белкин", "АО «Ёлка»"]
     assert await page(2) == ["ООО «Яблоко»"]

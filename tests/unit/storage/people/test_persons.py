@@ -8,8 +8,9 @@ from dataclasses import replace
 
 import pytest
 
-from bot.address import telegram_account
-from bot.people.privacy.rules import Consent, Person, Standing
+from bot.address import telegram_address
+from bot.people.accounts.rules import Person, Standing
+from bot.people.privacy.rules import Consent
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 
 ACCOUNT = 7_123_456_789
@@ -19,8 +20,8 @@ NAME = "Ёлочка 🎄"
 
 async def enter(cabinet: Cabinet, account: int = ACCOUNT, ref: str = "ref-yolka") -> Person | None:
     return await cabinet.do(
-        lambda s: s.people.enter(
-            telegram_account(account), ref=ref, name=NAME, language="ru", now=NOW
+        lambda s: s.people.add_with_identity(
+            telegram_address(account), ref=ref, name=NAME, language="ru", now=NOW
         )
     )
 
@@ -33,7 +34,7 @@ async def agree(cabinet: Cabinet) -> Person:
 
 
 async def standing(cabinet: Cabinet, account: int = ACCOUNT) -> Standing | None:
-    return await cabinet.do(lambda s: s.people.find_standing(telegram_account(account)))
+    return await cabinet.do(lambda s: s.people.find_standing(telegram_address(account)))
 
 
 async def test_a_person_is_kept_as_they_are(cabinet: Cabinet):
@@ -41,9 +42,9 @@ async def test_a_person_is_kept_as_they_are(cabinet: Cabinet):
 
     assert await enter(cabinet) == yolka
     assert await cabinet.do(lambda s: s.people.get(1)) == yolka
-    assert await cabinet.do(lambda s: s.people.find_by_address(telegram_account(ACCOUNT))) == yolka
+    assert await cabinet.do(lambda s: s.people.find_by_address(telegram_address(ACCOUNT))) == yolka
     assert (
-        await cabinet.do(lambda s: s.people.find_by_address(telegram_account(ACCOUNT + 1))) is None
+        await cabinet.do(lambda s: s.people.find_by_address(telegram_address(ACCOUNT + 1))) is None
     )
 
 
@@ -56,7 +57,7 @@ async def test_of_20_first_messages_of_one_account_at_once_one_makes_a_person(ca
 async def test_a_person_changes_their_name_and_language(cabinet: Cabinet):
     await enter(cabinet)
     await cabinet.do(lambda s: s.people.rename(1, "Демидова Ёлка"))
-    await cabinet.do(lambda s: s.people.choose_language(1, "en"))
+    await cabinet.do(lambda s: s.people.set_language(1, "en"))
 
     changed = await cabinet.do(lambda s: s.people.get(1))
     assert (changed.name, changed.language) == ("Демидова Ёлка", "en")
@@ -65,13 +66,13 @@ async def test_a_person_changes_their_name_and_language(cabinet: Cabinet):
 async def test_there_are_two_languages(cabinet: Cabinet):
     await enter(cabinet)
     with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
-        await cabinet.do(lambda s: s.people.choose_language(1, "de"))
+        await cabinet.do(lambda s: s.people.set_language(1, "de"))
 
 
 async def test_a_stranger_leaves_one_number_for_all(cabinet: Cabinet):
     assert await standing(cabinet) is None
     for _ in range(3):
-        await cabinet.do(lambda s: s.people.count_stranger())
+        await cabinet.do(lambda s: s.people.increment_anonymous_visits())
 
     assert cabinet.rows("SELECT * FROM counters") == [("strangers", 3)]
     assert cabinet.rows("SELECT * FROM people") == []

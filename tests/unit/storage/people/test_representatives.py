@@ -20,12 +20,16 @@ async def team(cabinet: Cabinet) -> tuple[int, int]:
 
 async def end(cabinet: Cabinet, mandate: int) -> int:
     return await cabinet.do(
-        lambda s: s.mandates.end(s.mandates.get_holder(mandate), by=2, reason="Уволен", now=LATER)
+        lambda s: s.mandates.end(
+            s.mandates.get_holder(mandate), ended_by=2, reason="Уволен", now=LATER
+        )
     )
 
 
 async def give_back(cabinet: Cabinet, ended: int) -> bool:
-    return await cabinet.do(lambda s: s.mandates.give_back(s.mandates.get(ended), by=2, now=LATER))
+    return await cabinet.do(
+        lambda s: s.mandates.restore(s.mandates.get_ended(ended), restored_by=2, now=LATER)
+    )
 
 
 def acting(cabinet: Cabinet) -> list[tuple[int, int]]:
@@ -35,7 +39,7 @@ def acting(cabinet: Cabinet) -> list[tuple[int, int]]:
 async def test_the_vote_comes_back_with_the_mandate(cabinet: Cabinet, team: tuple[int, int]):
     director, deputy = team
     ended = await end(cabinet, director)
-    await cabinet.do(lambda s: s.organisations.pass_vote_on(1))
+    await cabinet.do(lambda s: s.organisations.reassign_vacant_vote(1))
     assert acting(cabinet) == [(deputy, 1)]
 
     assert await give_back(cabinet, ended)

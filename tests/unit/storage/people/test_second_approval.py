@@ -8,7 +8,7 @@ from datetime import datetime
 
 import pytest
 
-from bot.people.second_approval.rules import Act, Proposal
+from bot.people.second_approval.rules import Proposal, ProposalKind
 from bot.refusal import Refusal
 from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
 
@@ -24,24 +24,30 @@ async def organisation(cabinet: Cabinet) -> int:
 
 async def propose(cabinet: Cabinet, organisation: int, reason: str = "Ликвидация") -> int | None:
     return await cabinet.do(
-        lambda s: s.proposals.propose(Act.EXCLUSION, organisation, reason=reason, by=ANNA, now=NOW)
+        lambda s: s.proposals.add(
+            ProposalKind.EXCLUSION, organisation, reason=reason, proposed_by=ANNA, now=NOW
+        )
     )
 
 
 async def settle(cabinet: Cabinet, number: int, *, is_confirmed: bool, by: int = BORIS) -> bool:
     now: datetime = NOW + by * MINUTE
     return await cabinet.do(
-        lambda s: s.proposals.settle(number, is_confirmed=is_confirmed, by=by, now=now)
+        lambda s: s.proposals.decide(number, is_confirmed=is_confirmed, decided_by=by, now=now)
     )
 
 
 async def test_a_proposal_is_kept_word_for_word(cabinet: Cabinet, organisation: int):
     number = await propose(cabinet, organisation, "Ликвидация: «запись» № 7 & <b>")
     reason = "Ликвидация: «запись» № 7 & <b>"
-    proposal = Proposal(1, Act.EXCLUSION, organisation, None, reason, ANNA, NOW, None, None)
+    proposal = Proposal(
+        1, ProposalKind.EXCLUSION, organisation, None, reason, ANNA, NOW, None, None
+    )
 
     assert await cabinet.do(lambda s: s.proposals.get(number)) == proposal
-    assert await cabinet.do(lambda s: s.proposals.list_about(organisation)) == [proposal]
+    assert await cabinet.do(lambda s: s.proposals.list_open_for_organisation(organisation)) == [
+        proposal
+    ]
     with pytest.raises(Refusal, match="proposal-settled"):
         await cabinet.do(lambda s: s.proposals.get(404))
 
@@ -93,8 +99,10 @@ async def test_nobody_excludes_what_is_not_there(cabinet: Cabinet, organisation:
 
 async def test_a_vote_and_an_exclusion_may_be_proposed_at_once(cabinet: Cabinet, organisation: int):
     await propose(cabinet, organisation)
-    vote = await cabinet.do(lambda s: s.proposals.propose(Act.VOTE, organisation, by=ANNA, now=NOW))
+    vote = await cabinet.do(
+        lambda s: s.proposals.add(ProposalKind.VOTE, organisation, proposed_by=ANNA, now=NOW)
+    )
     assert vote == 2
 
-    await cabinet.do(lambda s: s.proposals.drop_about(organisation, NOW))
+    await cabinet.do(lambda s: s.proposals.drop_for_organisation(organisation, NOW))
     assert await cabinet.do(lambda s: s.proposals.list_open()) == []

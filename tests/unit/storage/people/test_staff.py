@@ -8,19 +8,19 @@ from datetime import datetime
 
 import pytest
 
-from bot.address import telegram_account
-from bot.people.staff.rules import CODE_LIVES, Organiser
+from bot.address import telegram_address
+from bot.people.staff.rules import SETUP_CODE_TTL, Organiser
 from tests.support.database import MINUTE, MOMENT, NOW, Cabinet
 
 CODE = "not-a-secret-of-anybody"
 
 
 async def use(cabinet: Cabinet, now: datetime = NOW, code: str = CODE) -> bool:
-    return await cabinet.do(lambda s: s.organisers.use_code(code, now))
+    return await cabinet.do(lambda s: s.organisers.redeem_setup_code(code, now))
 
 
 async def keep(cabinet: Cabinet, now: datetime = NOW, code: str = CODE) -> None:
-    await cabinet.do(lambda s: s.organisers.keep_code(code, now))
+    await cabinet.do(lambda s: s.organisers.save_setup_code(code, now))
 
 
 async def test_of_20_who_use_one_code_at_once_one_gets_in(cabinet: Cabinet):
@@ -40,11 +40,11 @@ async def test_a_wrong_code_opens_nothing_and_spoils_nothing(cabinet: Cabinet, w
 
 
 async def test_a_code_lives_for_30_minutes_and_not_a_moment_longer(cabinet: Cabinet):
-    assert CODE_LIVES == 30 * MINUTE
+    assert SETUP_CODE_TTL == 30 * MINUTE
     await keep(cabinet)
 
-    assert not await use(cabinet, NOW + CODE_LIVES)
-    assert await use(cabinet, NOW + CODE_LIVES - MOMENT)
+    assert not await use(cabinet, NOW + SETUP_CODE_TTL)
+    assert await use(cabinet, NOW + SETUP_CODE_TTL - MOMENT)
 
 
 async def test_a_new_code_ends_the_one_before(cabinet: Cabinet):
@@ -116,15 +116,15 @@ async def test_nobody_unknown_is_an_organiser(cabinet: Cabinet):
 
 async def test_an_appointment_waits_and_is_used_up_once(cabinet: Cabinet):
     appointed = [
-        await cabinet.do(lambda s: s.organisers.appoint(telegram_account(2**40), NOW))
+        await cabinet.do(lambda s: s.organisers.appoint(telegram_address(2**40), NOW))
         for _ in range(2)
     ]
     assert appointed == [True, False]
-    assert await cabinet.do(lambda s: s.organisers.list_appointments()) == [telegram_account(2**40)]
+    assert await cabinet.do(lambda s: s.organisers.list_appointments()) == [telegram_address(2**40)]
 
     used = await asyncio.gather(
         *(
-            cabinet.do(lambda s: s.organisers.withdraw_appointment(telegram_account(2**40)))
+            cabinet.do(lambda s: s.organisers.delete_appointment(telegram_address(2**40)))
             for _ in range(5)
         )
     )
@@ -134,7 +134,7 @@ async def test_an_appointment_waits_and_is_used_up_once(cabinet: Cabinet):
 
 async def test_an_appointment_makes_no_organiser_yet_and_leaves_the_code_alive(cabinet: Cabinet):
     await keep(cabinet)
-    await cabinet.do(lambda s: s.organisers.appoint(telegram_account(101), NOW))
+    await cabinet.do(lambda s: s.organisers.appoint(telegram_address(101), NOW))
 
     assert not await cabinet.do(lambda s: s.organisers.has_any())
     assert await use(cabinet)

@@ -14,11 +14,11 @@ from bot.ui.parsing import contacts, person_names, power_of_attorney, requisites
 @pytest.mark.parametrize(
     ("pattern", "character"),
     [
-        (requisites._ADDRESS_OF_MAIL, "a"),
+        (requisites._EMAIL, "a"),
         (contacts._EXTENSION, ","),
-        (person_names._BETWEEN, " "),
-        (forms._UNTIL, ","),
-        (logs.TOKEN_SHAPED, "1"),
+        (person_names._NAME_POSITION_SEPARATOR, " "),
+        (forms._DEADLINE, ","),
+        (logs.BOT_TOKEN_PATTERN, "1"),
     ],
     ids=["email", "extension", "separator", "deadline", "token"],
 )
@@ -30,4 +30,4 @@ def test_a_search_through_a_million_equal_characters_ends(
 
 def test_a_power_of_attorney_number_full_of_separators_is_read() -> None:
     number = f"1{',' * 100_000}2"
-    assert power_of_attorney.power_of_attorney(f"№ {number}, от 05.07.2016").number == number
+    assert power_of_attorney.split_power_of_attorney(f"№ {number}, от 05.07.2016").number == number

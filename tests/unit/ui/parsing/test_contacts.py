@@ -8,15 +8,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ui.i18n import Language, Texts
-from bot.ui.parsing.contacts import email, phone, shown_phone
+from bot.ui.i18n import Language, Translator
+from bot.ui.parsing.contacts import parse_email, parse_phone, phone_text
 from tests.support.refusal_messages import check_any, refused, sentence
 
-TEXTS = Texts(ZoneInfo("Asia/Novosibirsk"))
+TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
 
 
 def shown(number: str, language: Language = Language.RU) -> str:
-    return TEXTS.plain(shown_phone(number), language)
+    return TEXTS.to_plain_text(phone_text(number), language)
 
 
 @pytest.mark.parametrize(
@@ -36,14 +36,14 @@ def shown(number: str, language: Language = Language.RU) -> str:
     ],
 )
 def test_a_telephone_is_understood_as_people_write_it(typed: str) -> None:
-    assert phone(typed) == "+73830000001"
+    assert parse_phone(typed) == "+73830000001"
 
 
 @pytest.mark.parametrize("number", range(1, 27))
 def test_the_telephones_of_the_demonstration_cluster_are_taken(number: int) -> None:
     typed = f"+7 (383) 000-00-{number:02}"
-    assert phone(typed) == f"+738300000{number:02}"
-    assert shown(phone(typed)) == f"+7 383 000-00-{number:02}"
+    assert parse_phone(typed) == f"+738300000{number:02}"
+    assert shown(parse_phone(typed)) == f"+7 383 000-00-{number:02}"
 
 
 @pytest.mark.parametrize(
@@ -59,19 +59,19 @@ def test_the_telephones_of_the_demonstration_cluster_are_taken(number: int) -> N
     ],
 )
 def test_an_extension_is_kept(typed: str) -> None:
-    assert phone(typed) == "+73830000001;ext=12"
+    assert parse_phone(typed) == "+73830000001;ext=12"
     assert shown("+73830000001;ext=12") == "+7 383 000-00-01, доб. 12"
     assert shown("+73830000001;ext=12", Language.EN) == "+7 383 000-00-01, ext. 12"
 
 
 def test_a_telephone_of_another_country_is_taken() -> None:
-    assert phone("+44 20 7946 0958") == "+442079460958"
-    assert phone("020 7946 0958", region="GB") == "+442079460958"
+    assert parse_phone("+44 20 7946 0958") == "+442079460958"
+    assert parse_phone("020 7946 0958", region="GB") == "+442079460958"
     assert shown("+442079460958") == "+44 20 7946 0958"
 
 
 def test_a_number_that_is_free_of_charge_reads_as_it_is_dialled() -> None:
-    assert shown(phone("8 800 000-00-01")) == "8 800 000-00-01"
+    assert shown(parse_phone("8 800 000-00-01")) == "8 800 000-00-01"
 
 
 @pytest.mark.parametrize(
@@ -84,7 +84,7 @@ def test_a_number_that_is_free_of_charge_reads_as_it_is_dialled() -> None:
     ],
 )
 def test_a_slip_in_a_telephone_comes_back_as_a_suggestion(typed: str, suggestion: str) -> None:
-    refusal = refused(phone, typed)
+    refusal = refused(parse_phone, typed)
     assert refusal.suggestion == suggestion
     assert shown(suggestion).partition(",")[0] in sentence(refusal, language="ru")
 
@@ -115,13 +115,13 @@ def test_a_slip_in_a_telephone_comes_back_as_a_suggestion(typed: str, suggestion
     ],
 )
 def test_a_telephone_that_cannot_be_called_is_refused(typed: str, words: str) -> None:
-    refusal = refused(phone, typed)
+    refusal = refused(parse_phone, typed)
     assert words in sentence(refusal, language="ru")
     assert refusal.suggestion is None
 
 
 def test_a_name_in_russian_letters_before_a_latin_domain_is_no_address() -> None:
-    refusal = refused(email, "нина@ortoline-sib.ru")
+    refusal = refused(parse_email, "нина@ortoline-sib.ru")
     assert "смешаны русские и латинские буквы" in sentence(refusal, language="ru")
 
 
@@ -141,7 +141,7 @@ def test_a_name_in_russian_letters_before_a_latin_domain_is_no_address() -> None
     ],
 )
 def test_an_address_is_understood_as_people_write_it(typed: str, address: str) -> None:
-    assert email(typed) == address
+    assert parse_email(typed) == address
 
 
 @pytest.mark.parametrize(
@@ -157,7 +157,7 @@ def test_an_address_is_understood_as_people_write_it(typed: str, address: str) -
     ],
 )
 def test_a_slip_in_an_address_comes_back_as_a_suggestion(typed: str, suggestion: str) -> None:
-    refusal = refused(email, typed)
+    refusal = refused(parse_email, typed)
     assert refusal.suggestion == suggestion
     assert f"Похоже, вы имели в виду {suggestion}." in sentence(refusal, language="ru")
 
@@ -175,7 +175,7 @@ def test_a_slip_in_an_address_comes_back_as_a_suggestion(typed: str, suggestion:
     ],
 )
 def test_an_address_that_cannot_be_is_refused(typed: str, words: str) -> None:
-    refusal = refused(email, typed)
+    refusal = refused(parse_email, typed)
     assert words in sentence(refusal, language="ru")
     assert refusal.suggestion is None
 
@@ -187,12 +187,12 @@ def test_an_address_that_cannot_be_is_refused(typed: str, words: str) -> None:
     | st.emails()
 )
 def test_no_text_breaks_the_reading_of_contacts(typed: str) -> None:
-    for parse in (phone, email):
+    for parse in (parse_phone, parse_email):
         contact = check_any(parse, typed)
         assert contact is None or parse(str(contact)) == contact
 
 
 @given(st.integers(10**9 * 3, 10**10 - 1), st.integers(0, 9999))
 def test_a_shown_telephone_is_read_back(number: int, extension: int) -> None:
-    read = phone(f"+7{number} доб. {extension}")
-    assert phone(shown(read)) == read
+    read = parse_phone(f"+7{number} доб. {extension}")
+    assert parse_phone(shown(read)) == read

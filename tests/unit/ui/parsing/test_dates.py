@@ -9,12 +9,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ui.parsing.dates import calendar_date
-from bot.ui.parsing.text import line, name, paragraph
+from bot.ui.parsing.document_dates import parse_document_date
+from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser
 from tests.support.refusal_messages import check_any, refused, said, sentence
 
 TODAY = date(2026, 8, 1)
-on_that_day = partial(calendar_date, today=TODAY)
+on_that_day = partial(parse_document_date, today=TODAY)
 
 
 @pytest.mark.parametrize(
@@ -106,5 +106,5 @@ def test_every_date_near_today_is_read_back(day: date) -> None:
 
 @given(st.text() | st.text(alphabet="0123456789. -июляJuly,г", max_size=20))
 def test_no_text_breaks_the_reading_of_dates_and_names(typed: str) -> None:
-    for parse in (on_that_day, name(10), line(10), paragraph(10)):
+    for parse in (on_that_day, name_parser(10), line_parser(10), paragraph_parser(10)):
         assert check_any(parse, typed) != ""

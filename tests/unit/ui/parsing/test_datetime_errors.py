@@ -10,15 +10,15 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.refusal import Refusal
-from bot.ui.i18n import Language, Texts, refused
-from bot.ui.parsing.datetimes import day, moment
+from bot.ui.i18n import Language, Translator, refusal_text
+from bot.ui.parsing.datetimes import parse_future_date, parse_future_datetime
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 MOSCOW = ZoneInfo("Europe/Moscow")
 FRIDAY = datetime(2016, 7, 1, 12, 0, tzinfo=NSK)
-when = partial(moment, now=FRIDAY, zone=NSK)
-which_day = partial(day, now=FRIDAY, zone=NSK)
-TEXTS = Texts(NSK)
+when = partial(parse_future_datetime, now=FRIDAY, zone=NSK)
+which_day = partial(parse_future_date, now=FRIDAY, zone=NSK)
+TEXTS = Translator(NSK)
 
 Said = tuple[str, str | None]
 
@@ -27,7 +27,7 @@ def said(parse: Callable[[str], object], typed: str, language: Language = Langua
     """What a person reads, and what the button under it would type."""
     with pytest.raises(Refusal) as caught:
         parse(typed)
-    return TEXTS.plain(refused(caught.value), language), caught.value.suggestion
+    return TEXTS.to_plain_text(refusal_text(caught.value), language), caught.value.suggestion
 
 
 @pytest.mark.parametrize(
@@ -138,7 +138,7 @@ def test_a_date_without_a_year_that_is_far_off_is_refused(typed, sentence, sugge
 
 def test_a_date_without_a_year_late_in_this_year_is_refused_in_spring():
     march = datetime(2016, 3, 1, 12, tzinfo=NSK)
-    answer, offered = said(partial(day, now=march, zone=NSK), "20 декабря")
+    answer, offered = said(partial(parse_future_date, now=march, zone=NSK), "20 декабря")
     assert answer.startswith("До этой даты больше полугода: 20 декабря 2016 г. Если вы имели")
     assert offered == "20.12.2016"
 
@@ -178,7 +178,7 @@ def test_the_hours_beside_a_change_of_the_clocks_are_taken():
 
 def test_an_hour_that_comes_twice_is_refused_and_the_first_is_suggested_with_its_offset():
     now = datetime(2014, 10, 20, 12, tzinfo=MOSCOW)
-    parse = partial(moment, now=now, zone=MOSCOW)
+    parse = partial(parse_future_datetime, now=now, zone=MOSCOW)
     answer, offered = said(parse, "26.10.2014 01:30")
     assert answer.startswith("01:30 в этот день наступит дважды: часы переводят назад")
     assert offered == "26.10.2014 01:30 UTC+0400"

@@ -13,8 +13,8 @@ from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from bot.refusal import Refusal
-from bot.ui.i18n import Language, Texts, refused
-from bot.ui.parsing.datetimes import day, moment
+from bot.ui.i18n import Language, Translator, refusal_text
+from bot.ui.parsing.datetimes import parse_future_date, parse_future_datetime
 
 ZONES = {
     name: ZoneInfo(name)
@@ -46,11 +46,13 @@ midnight среду следующую эту next this Friday week неделе
 2016 2017 99 999 10:00 02:30 18.30 утра ночи am pm числа th the of г. мск UTC+3 in at а an лет
 месяца , - . <b> 2016-07-24 T10:00 12am 05/07/2016
 """
-TEXTS = Texts(ZONES["Asia/Novosibirsk"])
+TEXTS = Translator(ZONES["Asia/Novosibirsk"])
 
 zones = st.sampled_from(list(ZONES.values()))
 moments = st.integers(FIRST, LAST).map(partial(datetime.fromtimestamp, tz=UTC))
-words = st.lists(st.sampled_from(VOCABULARY.split()), min_size=1, max_size=7).map(" ".join)
+words = st.spreadsheet_importer(st.sampled_from(VOCABULARY.split()), min_size=1, max_size=7).map(
+    " ".join
+)
 
 
 def written(shape: str, when: datetime) -> str:
@@ -76,7 +78,7 @@ def test_a_moment_is_read_as_it_was_written(shape, now, ahead, zone):
     two_days = "/" in shape and when.month != when.day <= 12
     assume(when.astimezone(UTC) > now)
     assume(not (comes_twice(when) or midnight_in_words or two_days))
-    assert moment(written(shape, when), now, zone) == when
+    assert parse_future_datetime(written(shape, when), now, zone) == when
 
 
 @given(now=moments, ahead=st.integers(1, 60 * 24 * 3000), zone=zones)
@@ -85,7 +87,7 @@ def test_a_moment_is_read_as_it_was_written(shape, now, ahead, zone):
 def test_a_moment_that_is_kept_as_text_is_read_as_the_same_instant(now, ahead, zone):
     when = (now + timedelta(minutes=ahead)).replace(second=0, microsecond=0).astimezone(zone)
     assume(when.astimezone(UTC) > now)
-    read = moment(when.isoformat(), now, zone)
+    read = parse_future_datetime(when.isoformat(), now, zone)
     assert read.isoformat() == when.isoformat()
     assert read.tzinfo is zone
 
@@ -93,7 +95,11 @@ def test_a_moment_that_is_kept_as_text_is_read_as_the_same_instant(now, ahead, z
 @given(now=moments, ahead=st.integers(0, 3000), zone=zones)
 def test_a_day_that_is_kept_as_text_is_read_as_the_same_day(now, ahead, zone):
     meant = now.astimezone(zone).date() + timedelta(days=ahead)
-    assert day(meant.isoformat(), now, zone) == day(f"{meant:%d.%m.%Y}", now, zone) == meant
+    assert (
+        parse_future_date(meant.isoformat(), now, zone)
+        == parse_future_date(f"{meant:%d.%m.%Y}", now, zone)
+        == meant
+    )
 
 
 def read_or_suggested(parse: Callable[[str], object], typed: str) -> object:
@@ -101,16 +107,16 @@ def read_or_suggested(parse: Callable[[str], object], typed: str) -> object:
     try:
         return parse(typed)
     except Refusal as refusal:
-        TEXTS.say(refused(refusal), Language.RU)
-        TEXTS.say(refused(refusal), Language.EN)
+        TEXTS.to_html(refusal_text(refusal), Language.RU)
+        TEXTS.to_html(refusal_text(refusal), Language.EN)
         return parse(refusal.suggestion) if refusal.suggestion else None
 
 
 def check(typed: str, now: datetime, zone: ZoneInfo) -> None:
     """Expect what is still to come, understood or suggested."""
-    when = read_or_suggested(partial(moment, now=now, zone=zone), typed)
+    when = read_or_suggested(partial(parse_future_datetime, now=now, zone=zone), typed)
     assert when is None or when.astimezone(UTC) > now
-    on_day = read_or_suggested(partial(day, now=now, zone=zone), typed)
+    on_day = read_or_suggested(partial(parse_future_date, now=now, zone=zone), typed)
     assert on_day is None or on_day >= now.astimezone(zone).date()
 
 
@@ -129,7 +135,7 @@ def test_a_time_alone_is_today_or_refused(hour, minute, now, zone):
     typed = f"{hour}:{minute:02}"
     check(typed, now, zone)
     try:
-        meant = moment(typed, now, zone)
+        meant = parse_future_datetime(typed, now, zone)
     except Refusal:
         return
     assert meant.date() == now.astimezone(zone).date()

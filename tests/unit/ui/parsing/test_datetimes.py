@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.ui.i18n import Language, Texts
-from bot.ui.parsing.datetimes import day, moment
+from bot.ui.i18n import Language, Translator
+from bot.ui.parsing.datetimes import parse_future_date, parse_future_datetime
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 FRIDAY = datetime(2016, 7, 1, 12, 0, tzinfo=NSK)
@@ -31,7 +31,7 @@ def at(day: int, hour: int, minute: int = 0, *, month: int = 7, year: int = 2016
     ],
 )
 def test_what_a_well_known_library_reads_wrongly_is_read_right(typed, meant):
-    assert moment(typed, FRIDAY, NSK) == meant
+    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
 
 
 @pytest.mark.parametrize(
@@ -65,7 +65,7 @@ def test_what_a_well_known_library_reads_wrongly_is_read_right(typed, meant):
     ],
 )
 def test_a_date_with_a_time_is_understood(typed, meant):
-    assert moment(typed, FRIDAY, NSK) == meant
+    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ def test_a_date_with_a_time_is_understood(typed, meant):
     ],
 )
 def test_a_day_counted_from_today_is_understood(typed, meant):
-    assert moment(typed, FRIDAY, NSK) == meant
+    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
 
 
 @pytest.mark.parametrize(
@@ -127,7 +127,7 @@ def test_a_day_counted_from_today_is_understood(typed, meant):
     ],
 )
 def test_a_weekday_is_the_nearest_one_unless_the_words_say_another(typed, meant):
-    assert moment(typed, FRIDAY, NSK) == meant
+    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
 
 
 @pytest.mark.parametrize(
@@ -158,33 +158,35 @@ def test_a_weekday_is_the_nearest_one_unless_the_words_say_another(typed, meant)
     ],
 )
 def test_english_is_understood_as_well(typed, meant):
-    assert moment(typed, FRIDAY, NSK) == meant
+    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
 
 
 @pytest.mark.parametrize("typed", ["ЗАВТРА В 10", " завтра\u00a0 в\n10. ", "«завтра», в 10!"])
 def test_case_spaces_and_punctuation_do_not_matter(typed):
-    assert moment(typed, FRIDAY, NSK) == at(2, 10)
+    assert parse_future_datetime(typed, FRIDAY, NSK) == at(2, 10)
 
 
 def test_yo_and_ye_are_one_letter():
-    assert moment("завтра днём в 3", FRIDAY, NSK) == moment("завтра днем в 3", FRIDAY, NSK)
+    assert parse_future_datetime("завтра днём в 3", FRIDAY, NSK) == parse_future_datetime(
+        "завтра днем в 3", FRIDAY, NSK
+    )
 
 
 @pytest.mark.parametrize("zone", ["Asia/Novosibirsk", "Europe/Moscow"])
 @pytest.mark.parametrize("language", Language)
 def test_what_the_bot_writes_is_understood_when_it_is_sent_back(zone, language):
-    written = Texts(ZoneInfo(zone)).moment(at(5, 10), language)
-    assert moment(written, FRIDAY, NSK) == at(5, 10)
+    written = Translator(ZoneInfo(zone)).format_datetime(at(5, 10), language)
+    assert parse_future_datetime(written, FRIDAY, NSK) == at(5, 10)
 
 
 @pytest.mark.parametrize("typed", ["5 июля 10:00 мск", "10:00 (UTC+3), 5 July", "05.07 07:00 UTC"])
 def test_an_hour_of_another_zone_is_the_same_instant_here(typed):
-    assert moment(typed, FRIDAY, NSK) == at(5, 13)
-    assert moment(typed, FRIDAY, NSK).tzinfo is NSK
+    assert parse_future_datetime(typed, FRIDAY, NSK) == at(5, 13)
+    assert parse_future_datetime(typed, FRIDAY, NSK).tzinfo is NSK
 
 
 def test_an_hour_is_of_the_zone_of_that_day():
-    before, after = (moment(f"{n} июля 10:00", FRIDAY, NSK) for n in (23, 25))
+    before, after = (parse_future_datetime(f"{n} июля 10:00", FRIDAY, NSK) for n in (23, 25))
     assert before.utcoffset() == timedelta(hours=6)
     assert after.utcoffset() == timedelta(hours=7)
     assert after - before == timedelta(days=2)
@@ -193,21 +195,22 @@ def test_an_hour_is_of_the_zone_of_that_day():
 
 def test_an_hour_from_now_is_an_hour_across_a_change_of_the_clocks():
     late = datetime(2016, 7, 24, 1, 30, tzinfo=NSK)
-    assert moment("через час", late, NSK) == datetime(2016, 7, 24, 3, 30, tzinfo=NSK)
+    assert parse_future_datetime("через час", late, NSK) == datetime(2016, 7, 24, 3, 30, tzinfo=NSK)
 
 
 def test_an_hour_that_comes_twice_is_told_apart_by_its_offset():
     moscow = ZoneInfo("Europe/Moscow")
     now = datetime(2014, 10, 20, 12, tzinfo=moscow)
     first, second = (
-        moment(f"2014-10-26T01:30:00+0{n}:00", now, moscow).astimezone(UTC) for n in (4, 3)
+        parse_future_datetime(f"2014-10-26T01:30:00+0{n}:00", now, moscow).astimezone(UTC)
+        for n in (4, 3)
     )
     assert second - first == timedelta(hours=1)
 
 
 def test_today_is_the_day_of_the_zone():
     new_year = datetime(2016, 12, 31, 18, tzinfo=UTC)
-    assert moment("завтра в 10", new_year, NSK) == at(2, 10, month=1, year=2017)
+    assert parse_future_datetime("завтра в 10", new_year, NSK) == at(2, 10, month=1, year=2017)
 
 
 @pytest.mark.parametrize(
@@ -233,19 +236,27 @@ def test_today_is_the_day_of_the_zone():
     ],
 )
 def test_a_day_needs_no_time(typed, meant):
-    assert day(typed, FRIDAY, NSK) == meant
+    assert parse_future_date(typed, FRIDAY, NSK) == meant
 
 
 def test_a_date_without_a_year_is_the_next_one_across_the_new_year():
     december = datetime(2016, 12, 20, 12, tzinfo=NSK)
-    assert day("5 января", december, NSK) == date(2017, 1, 5)
-    assert day("1 числа", december, NSK) == date(2017, 1, 1)
-    assert day("20 декабря", december, NSK) == date(2016, 12, 20)
+    assert parse_future_date("5 января", december, NSK) == date(2017, 1, 5)
+    assert parse_future_date("1 числа", december, NSK) == date(2017, 1, 1)
+    assert parse_future_date("20 декабря", december, NSK) == date(2016, 12, 20)
 
 
 def test_what_is_typed_today_is_understood_today():
     tomorrow, in_two_weeks = (TODAY.date() + timedelta(days=n) for n in (1, 14))
     for typed in ("завтра в 10", "tomorrow 10am", f"{tomorrow:%d.%m.%Y} 10:00"):
-        assert moment(typed, TODAY, NSK).date() == tomorrow
-    assert day("через 2 недели", TODAY, NSK) == day("in 2 weeks", TODAY, NSK) == in_two_weeks
-    assert timedelta(minutes=59) <= moment("через час", TODAY, NSK) - TODAY <= timedelta(hours=1)
+        assert parse_future_datetime(typed, TODAY, NSK).date() == tomorrow
+    assert (
+        parse_future_date("через 2 недели", TODAY, NSK)
+        == parse_future_date("in 2 weeks", TODAY, NSK)
+        == in_two_weeks
+    )
+    assert (
+        timedelta(minutes=59)
+        <= parse_future_datetime("через час", TODAY, NSK) - TODAY
+        <= timedelta(hours=1)
+    )

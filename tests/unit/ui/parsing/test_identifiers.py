@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from stdnum.ru import inn as checksum
 from stdnum.ru import ogrn as other_checksum
 
-from bot.ui.parsing.identifiers import check_ogrn_fits, inn, kpp, ogrn
+from bot.ui.parsing.identifiers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from tests.support.refusal_messages import check_any, refused, said, sentence
 
 if TYPE_CHECKING:
@@ -63,30 +63,34 @@ digits_10 = st.text("0123456789", min_size=10, max_size=10).filter(lambda digits
 def test_the_numbers_of_the_demonstration_cluster_are_taken(
     taxpayer: str, registration: str
 ) -> None:
-    assert inn(taxpayer) == taxpayer
-    assert ogrn(registration) == registration
-    check_ogrn_fits(registration, taxpayer)
+    assert parse_inn(taxpayer) == taxpayer
+    assert parse_ogrn(registration) == registration
+    check_ogrn_matches_inn(registration, taxpayer)
 
 
 def test_the_kpp_of_the_demonstration_cluster_is_taken() -> None:
-    assert kpp("549901001") == "549901001"
+    assert parse_kpp("549901001") == "549901001"
 
 
 @pytest.mark.parametrize(
     ("parse", "typed", "words"),
     [
-        (inn, "5499000019", "В ИНН ошибка: контрольное число не сходится."),
+        (parse_inn, "5499000019", "В ИНН ошибка: контрольное число не сходится."),
         (
-            inn,
+            parse_inn,
             "549900001",
             "ИНН предпринимателя — из 12. Вы ввели 9 цифр. Проверьте и",
         ),
-        (inn, "0000000000", "ИНН из одних нулей не бывает."),
-        (inn, "000000000000", "ИНН из одних нулей не бывает."),
-        (ogrn, "1165499000018", "В ОГРН ошибка: контрольная цифра не сходится."),
-        (ogrn, "11654990000017", "ОГРН состоит из 13 цифр, ОГРНИП — из 15. Вы ввели 14 цифр."),
-        (kpp, "54990100", "КПП состоит из 9 знаков. Вы ввели 8 знаков."),
-        (inn, "5499OOOO18", "Похоже, вы имели в виду 5499000018."),
+        (parse_inn, "0000000000", "ИНН из одних нулей не бывает."),
+        (parse_inn, "000000000000", "ИНН из одних нулей не бывает."),
+        (parse_ogrn, "1165499000018", "В ОГРН ошибка: контрольная цифра не сходится."),
+        (
+            parse_ogrn,
+            "11654990000017",
+            "ОГРН состоит из 13 цифр, ОГРНИП — из 15. Вы ввели 14 цифр.",
+        ),
+        (parse_kpp, "54990100", "КПП состоит из 9 знаков. Вы ввели 8 знаков."),
+        (parse_inn, "5499OOOO18", "Похоже, вы имели в виду 5499000018."),
     ],
 )
 def test_the_wrong_samples_are_refused_for_their_reason(
@@ -97,7 +101,7 @@ def test_the_wrong_samples_are_refused_for_their_reason(
 
 @pytest.mark.parametrize("typed", ["5499000019", "549900001", "1165499000018"])
 def test_a_right_control_digit_is_never_suggested(typed: str) -> None:
-    for parse in (inn, ogrn):
+    for parse in (parse_inn, parse_ogrn):
         assert refused(parse, typed).suggestion is None
 
 
@@ -118,7 +122,7 @@ def test_a_right_control_digit_is_never_suggested(typed: str) -> None:
     ],
 )
 def test_what_people_write_around_an_inn_is_forgiven(typed: str) -> None:
-    assert inn(typed) == "5499000018"
+    assert parse_inn(typed) == "5499000018"
 
 
 @pytest.mark.parametrize(
@@ -147,41 +151,43 @@ def test_what_people_write_around_an_inn_is_forgiven(typed: str) -> None:
 def test_letters_for_digits_in_an_inn_come_back_as_a_suggestion(
     typed: str, suggestion: str
 ) -> None:
-    refusal = refused(inn, typed)
+    refusal = refused(parse_inn, typed)
     assert refusal.suggestion == suggestion
     assert f"Похоже, вы имели в виду {suggestion}." in sentence(refusal, language="ru")
 
 
 def test_letters_that_cannot_be_meant_as_digits_are_refused_in_words() -> None:
-    refusal = refused(inn, "5499ЖЖ0018й")
+    refusal = refused(parse_inn, "5499ЖЖ0018й")
     assert refusal.suggestion is None
     assert "есть буквы или другие знаки." in sentence(refusal, language="ru")
-    assert "есть буквы или другие знаки." in said(inn, "5499000О19")
+    assert "есть буквы или другие знаки." in said(parse_inn, "5499000О19")
 
 
 def test_zeros_meant_by_letters_are_not_suggested() -> None:
-    assert refused(inn, "0ООООООООО").suggestion is None
+    assert refused(parse_inn, "0ООООООООО").suggestion is None
 
 
 @pytest.mark.parametrize("typed", ["ООО Ромашка", "не знаю", "?", "ИНН:", "ЗЗЗЗ"])
 def test_words_instead_of_a_number_are_asked_again(typed: str) -> None:
-    assert said(inn, typed) == (
+    assert said(parse_inn, typed) == (
         "В ответе нет цифр. Отправьте ИНН: 10 цифр у организации, 12 — у предпринимателя."
     )
-    assert said(ogrn, typed).startswith("В ответе нет цифр. Отправьте ОГРН (13 цифр)")
-    assert said(kpp, typed) == "В ответе нет цифр. Отправьте КПП: 9 знаков."
+    assert said(parse_ogrn, typed).startswith("В ответе нет цифр. Отправьте ОГРН (13 цифр)")
+    assert said(parse_kpp, typed) == "В ответе нет цифр. Отправьте КПП: 9 знаков."
 
 
 def test_each_number_in_the_place_of_the_other_is_recognised() -> None:
-    assert said(inn, "1165499000017").startswith("Вы ввели 13 цифр: похоже, это ОГРН.")
-    assert said(inn, "ОГРНИП 316549900000122").startswith("Вы ввели 15 цифр: похоже, это ОГРНИП.")
-    assert said(ogrn, "ИНН 5499000018").startswith("Вы ввели 10 цифр: похоже, это ИНН.")
+    assert said(parse_inn, "1165499000017").startswith("Вы ввели 13 цифр: похоже, это ОГРН.")
+    assert said(parse_inn, "ОГРНИП 316549900000122").startswith(
+        "Вы ввели 15 цифр: похоже, это ОГРНИП."
+    )
+    assert said(parse_ogrn, "ИНН 5499000018").startswith("Вы ввели 10 цифр: похоже, это ИНН.")
 
 
 @given(digits_9, digits_10)
 def test_any_inn_with_right_control_digits_is_taken(nine: str, ten: str) -> None:
     for number in (organisation_inn(nine), entrepreneur_inn(ten)):
-        assert inn(number) == number
+        assert parse_inn(number) == number
 
 
 @given(digits_9, st.integers(0, 9), st.integers(1, 9))
@@ -190,52 +196,52 @@ def test_any_slip_of_one_digit_in_an_inn_is_refused(nine: str, place: int, shift
     wrong = str((int(number[place]) + shift) % 10)
     slipped = number[:place] + wrong + number[place + 1 :]
     if number[-1] != "0":  # 0 stands for two remainders, 0 and 10: there the sum itself is blind
-        refused(inn, slipped)
+        refused(parse_inn, slipped)
 
 
 def test_the_sum_of_an_inn_is_blind_to_some_slips_when_its_control_digit_is_zero() -> None:
-    assert inn("5499000040") == "5499000040"
-    assert inn("5489000040") == "5489000040"
+    assert parse_inn("5499000040") == "5499000040"
+    assert parse_inn("5489000040") == "5489000040"
 
 
 @given(st.integers(0, 10**11 - 1), st.sampled_from("15"))
 def test_any_ogrn_with_a_right_control_digit_is_taken(tail: int, first: str) -> None:
     stem = f"{first}{tail:011}"
     number = stem + other_checksum.calc_check_digit(stem + "0")
-    assert ogrn(number) == number
+    assert parse_ogrn(number) == number
 
 
 def test_an_entrepreneurs_number_with_a_remainder_of_two_digits_is_taken() -> None:
     assert 31654990000035 % 13 == 12
-    assert ogrn("316549900000352") == "316549900000352"
-    assert said(ogrn, "316549900000351").startswith("В ОГРНИП ошибка: контрольная цифра")
+    assert parse_ogrn("316549900000352") == "316549900000352"
+    assert said(parse_ogrn, "316549900000351").startswith("В ОГРНИП ошибка: контрольная цифра")
 
 
 @pytest.mark.parametrize(
     "typed", ["ОГРН: 1165499000017", "1 16 54 99 00001 7", "ogrn1165499000017"]
 )
 def test_what_people_write_around_an_ogrn_is_forgiven(typed: str) -> None:
-    assert ogrn(typed) == "1165499000017"
+    assert parse_ogrn(typed) == "1165499000017"
 
 
 def test_letters_for_digits_in_an_ogrn_come_back_as_a_suggestion() -> None:
-    assert refused(ogrn, "1165499ООООl7").suggestion == "1165499000017"
-    assert refused(ogrn, "З16549900000122").suggestion == "316549900000122"
-    assert "В ОГРН бывают только цифры" in said(ogrn, "1165499ООООl8")
-    assert "есть буквы или другие знаки." in said(ogrn, "116549900001Ж")
+    assert refused(parse_ogrn, "1165499ООООl7").suggestion == "1165499000017"
+    assert refused(parse_ogrn, "З16549900000122").suggestion == "316549900000122"
+    assert "В ОГРН бывают только цифры" in said(parse_ogrn, "1165499ООООl8")
+    assert "есть буквы или другие знаки." in said(parse_ogrn, "116549900001Ж")
 
 
 def test_the_first_digit_of_an_ogrn_tells_its_kind() -> None:
-    assert ogrn("5165499000013") == "5165499000013"
+    assert parse_ogrn("5165499000013") == "5165499000013"
     assert "начинается с цифры 1 или 5, а вы ввели номер, который начинается с 2" in said(
-        ogrn, "2165499000014"
+        parse_ogrn, "2165499000014"
     )
-    assert "ОГРНИП начинается с цифры 3" in said(ogrn, "116549900000122")
+    assert "ОГРНИП начинается с цифры 3" in said(parse_ogrn, "116549900000122")
 
 
 def test_an_ogrn_must_fit_the_kind_of_inn() -> None:
     def fits(numbers: str) -> None:
-        check_ogrn_fits(*numbers.split())
+        check_ogrn_matches_inn(*numbers.split())
 
     assert "Отправьте ОГРНИП из 15 цифр" in said(fits, "1165499000017 549900001242")
     assert "Отправьте ОГРН из 13 цифр" in said(fits, "316549900000122 5499000018")
@@ -246,7 +252,7 @@ def test_an_ogrn_must_fit_the_kind_of_inn() -> None:
     [("5499 01 001", "549901001"), ("КПП: 549901001.", "549901001"), ("5499ab001", "5499AB001")],
 )
 def test_a_kpp_is_taken_as_people_type_it(typed: str, code: str) -> None:
-    assert kpp(typed) == code
+    assert parse_kpp(typed) == code
 
 
 @pytest.mark.parametrize(
@@ -260,19 +266,21 @@ def test_a_kpp_is_taken_as_people_type_it(typed: str, code: str) -> None:
     ],
 )
 def test_look_alikes_in_a_kpp_come_back_as_a_suggestion(typed: str, suggestion: str) -> None:
-    assert refused(kpp, typed).suggestion == suggestion
+    assert refused(parse_kpp, typed).suggestion == suggestion
 
 
 def test_a_kpp_of_another_shape_is_refused() -> None:
-    assert said(kpp, "5499ЖЖ001").startswith("КПП состоит из цифр, и только на пятом и шестом")
-    assert said(kpp, "AB9901001").startswith("КПП состоит из цифр")
-    assert said(kpp, "000000000").startswith("КПП из одних нулей не бывает.")
-    assert said(kpp, "5499010011").startswith("КПП состоит из 9 знаков. Вы ввели 10 знаков.")
+    assert said(parse_kpp, "5499ЖЖ001").startswith(
+        "КПП состоит из цифр, и только на пятом и шестом"
+    )
+    assert said(parse_kpp, "AB9901001").startswith("КПП состоит из цифр")
+    assert said(parse_kpp, "000000000").startswith("КПП из одних нулей не бывает.")
+    assert said(parse_kpp, "5499010011").startswith("КПП состоит из 9 знаков. Вы ввели 10 знаков.")
 
 
 @given(st.text() | st.text("0123456789OО3Зl- ИНКП:№.", max_size=20))
 def test_no_text_breaks_the_reading_of_numbers(typed: str) -> None:
-    for parse in (inn, ogrn, kpp):
+    for parse in (parse_inn, parse_ogrn, parse_kpp):
         number = check_any(parse, typed)
         assert number is None or parse(str(number)) == number
         assert str(number).isascii()

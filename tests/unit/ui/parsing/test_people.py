@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.ui.parsing.person_names import initials, is_meant
+from bot.ui.parsing.person_names import matches_name, surname_with_initials
 
 
 @pytest.mark.parametrize(
@@ -22,7 +22,7 @@ from bot.ui.parsing.person_names import initials, is_meant
     ],
 )
 def test_a_name_in_a_sentence_means_its_bearer(written: str, name: str):
-    assert is_meant(written, name)
+    assert matches_name(written, name)
 
 
 @pytest.mark.parametrize(
@@ -36,10 +36,10 @@ def test_a_name_in_a_sentence_means_its_bearer(written: str, name: str):
     ],
 )
 def test_nobody_else_is_meant(written: str, name: str):
-    assert not is_meant(written, name)
+    assert not matches_name(written, name)
 
 
 def test_initials_are_written_where_the_surname_is_known():
-    assert initials("Иванов Иван Петрович") == "Иванов И. П."
-    assert initials("Иван Петрович Иванов") == "Иванов И. П."
-    assert initials("Борис Заречный") == "Борис Заречный"
+    assert surname_with_initials("Иванов Иван Петрович") == "Иванов И. П."
+    assert surname_with_initials("Иван Петрович Иванов") == "Иванов И. П."
+    assert surname_with_initials("Борис Заречный") == "Борис Заречный"

@@ -7,9 +7,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.sandbox.demo.cluster import Participant, participants, requisites_of
-from bot.ui.parsing.legal_forms import full_name, legal_form, short_name
-from bot.ui.parsing.person_names import Person, person
-from bot.ui.parsing.requisites import read
+from bot.ui.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, expand_legal_form
+from bot.ui.parsing.person_names import NameAndPosition, split_name_and_position
+from bot.ui.parsing.requisites import extract_requisites
 
 BANK = """
 Расчётный счёт\t40702810500000000001
@@ -67,7 +67,7 @@ Bank: Sberbank, BIC 045004641"""
 
 
 def test_a_table_with_the_details_of_a_bank_in_the_middle():
-    found = read(TABLE)
+    found = extract_requisites(TABLE)
 
     assert found.inns == ("5499000018",)
     assert (found.kpp, found.ogrn) == ("540701001", "1165499000017")
@@ -78,38 +78,38 @@ def test_a_table_with_the_details_of_a_bank_in_the_middle():
     assert found.address == (
         "630090, Новосибирская область, г. Новосибирск, ул. Инженерная, д. 5, офис 12"
     )
-    assert found.person == Person("Петров Пётр Петрович", "Генеральный директор")
+    assert found.person == NameAndPosition("Петров Пётр Петрович", "Генеральный директор")
     assert (found.phone, found.email) == ("+73830000001", "info@example.org")
 
 
 def test_a_table_whose_cells_came_one_below_the_other():
-    found = read(CELLS)
+    found = extract_requisites(CELLS)
 
     assert found.inns == ("5499000138",)
     assert found.full_name.endswith("«НИИ восстановительной хирургии» Минздрава России")
     assert (found.short_name, found.legal_form) == ("ФГБУ «НИИ ВХ»", "fgbu")
     assert found.address == "630091, г. Новосибирск, ул. Фрунзе, 17"
-    assert found.person == Person("Петрова Мария Ивановна", "Директор")
+    assert found.person == NameAndPosition("Петрова Мария Ивановна", "Директор")
     assert found.phone == "+73833633131"
 
 
 def test_a_letterhead_in_one_line():
-    found = read(LETTERHEAD)
+    found = extract_requisites(LETTERHEAD)
 
     assert found.inns == ("5499000025",), "the other one is the bank's"
     assert found.full_name == "Общество с ограниченной ответственностью «Ромашка»"
     assert found.short_name == "ООО «Ромашка»"
     assert found.address == "630000, г. Новосибирск, ул. Примерная, д. 1"
-    assert found.person == Person("Иванов И. И.", "Директор")
+    assert found.person == NameAndPosition("Иванов И. И.", "Директор")
 
 
 def test_english_headings():
-    found = read(ENGLISH)
+    found = extract_requisites(ENGLISH)
 
     assert (found.inns, found.kpp) == (("5499000025",), "549901001")
     assert found.legal_form == "ooo"
     assert found.address == "1 Primernaya st., Novosibirsk, 630000, Russia"
-    assert found.person == Person("John Smith", "General Director")
+    assert found.person == NameAndPosition("John Smith", "General Director")
 
 
 LIST = """1. Полное наименование: Государственное бюджетное учреждение здравоохранения \
@@ -131,27 +131,27 @@ CONTRACT = """Заказчик: АО «Институт прикладной ф�
 
 
 def test_a_numbered_list_of_a_hospital():
-    found = read(LIST)
+    found = extract_requisites(LIST)
 
     assert found.full_name.endswith("Новосибирской области «Городская больница № 25»")
     assert (found.short_name, found.legal_form) == ("ГБУЗ НСО «ГБ № 25»", "gbuz")
     assert found.address == "630075, г. Новосибирск, ул. А. Невского, 1а"
     assert (found.inns, found.kpp) == (("5499000177",), "549901001")
-    assert found.person == Person("Иванова Мария Петровна", "Главный врач")
+    assert found.person == NameAndPosition("Иванова Мария Петровна", "Главный врач")
     assert found.phone == "+73832712149"
 
 
 def test_the_last_page_of_a_contract():
-    found = read(CONTRACT)
+    found = extract_requisites(CONTRACT)
 
     assert found.full_name == "Акционерное общество «Институт прикладной физики»"
     assert found.address == "Новосибирск, ул. Арбузова, 1/1"
-    assert found.person == Person(), "a name in another case is left alone"
+    assert found.person == NameAndPosition(), "a name in another case is left alone"
 
 
 @pytest.mark.parametrize("who", participants(), ids=lambda who: who.id)
 def test_what_every_participant_of_the_demo_keeps_ready(who: Participant):
-    found = read(requisites_of(who))
+    found = extract_requisites(requisites_of(who))
 
     assert found.inns == (who.inn,)
     for key in ("ogrn", "kpp", "full_name", "short_name", "legal_form", "address"):
@@ -182,7 +182,7 @@ def test_what_every_participant_of_the_demo_keeps_ready(who: Participant):
     ],
 )
 def test_numbers_that_look_like_others(text: str, inns: tuple[str, ...], kpp: str):
-    found = read(text)
+    found = extract_requisites(text)
 
     assert (found.inns, found.kpp) == (inns, kpp)
 
@@ -190,11 +190,13 @@ def test_numbers_that_look_like_others(text: str, inns: tuple[str, ...], kpp: st
 def test_of_two_organisations_the_chosen_one_brings_its_own_numbers():
     both = "ИНН 5499000018 КПП 549901001\nИНН 5499000025 КПП 540701001"
 
-    assert read(both, inn="5499000025").kpp == "540701001"
+    assert extract_requisites(both, inn="5499000025").kpp == "540701001"
 
 
 def test_an_entrepreneur_is_the_head_and_has_no_kpp():
-    found = read("ИП Образцов Олег Олегович\nИНН 549900001242\nОГРНИП 316549900000122")
+    found = extract_requisites(
+        "ИП Образцов Олег Олегович\nИНН 549900001242\nОГРНИП 316549900000122"
+    )
 
     assert (found.inns, found.ogrn, found.kpp) == (("549900001242",), "316549900000122", "")
     assert found.person.name == "Образцов Олег Олегович"
@@ -220,32 +222,38 @@ END:VCARD"""
 
 
 def test_a_visiting_card():
-    found = read(CARD)
+    found = extract_requisites(CARD)
 
     assert found.inns == ("5499000025",)
     assert found.short_name == "ООО «Ромашка»"
-    assert found.person == Person("Пётр Петров", "Коммерческий директор")
+    assert found.person == NameAndPosition("Пётр Петров", "Коммерческий директор")
     assert (found.phone, found.email) == ("+79130000001", "petrov@example.org")
     assert found.address == "630000, Россия, Новосибирск, ул. Примерная, 1"
-    assert read(OLD_CARD).person.name == "Анна"
+    assert extract_requisites(OLD_CARD).person.name == "Анна"
 
 
 def test_vcard_line_after_a_padded_base64_photo_is_read():
     card = CARD.replace("TEL;", "PHOTO;ENCODING=b;TYPE=JPEG:/9j/4AA=\nTEL;")
-    assert read(card).phone == "+79130000001"
+    assert extract_requisites(card).phone == "+79130000001"
 
 
 def test_vcard_value_is_decoded_with_its_declared_charset():
     name = "FN;CHARSET=windows-1251;ENCODING=QUOTED-PRINTABLE:=C0=ED=\n=ED=E0"
-    assert read(CARD.replace("FN:Пётр Петров", name)).person.name == "Анна"
+    assert extract_requisites(CARD.replace("FN:Пётр Петров", name)).person.name == "Анна"
 
 
 def test_vcard_lone_surrogate_is_replaced():
-    assert read("BEGIN:VCARD\nFN;CHARSET=utf-7;QUOTED-PRINTABLE:A+2AA-").person.name == "A?"
+    assert (
+        extract_requisites("BEGIN:VCARD\nFN;CHARSET=utf-7;QUOTED-PRINTABLE:A+2AA-").person.name
+        == "A?"
+    )
 
 
 def test_vcard_without_a_formatted_name_uses_the_structured_name():
-    assert read(CARD.replace("FN:Пётр Петров\n", "")).person.name == "Петров Пётр Петрович"
+    assert (
+        extract_requisites(CARD.replace("FN:Пётр Петров\n", "")).person.name
+        == "Петров Пётр Петрович"
+    )
 
 
 @pytest.mark.parametrize(
@@ -263,7 +271,7 @@ def test_vcard_without_a_formatted_name_uses_the_structured_name():
     ],
 )
 def test_vcard_variants_are_read_and_not_logged(card, caplog):
-    assert read(card) == read(CARD)
+    assert extract_requisites(card) == extract_requisites(CARD)
     assert not caplog.records
 
 
@@ -278,7 +286,7 @@ def test_vcard_variants_are_read_and_not_logged(card, caplog):
     ],
 )
 def test_broken_vcard_yields_nothing(line):
-    assert read(f"BEGIN:VCARD\n{line}\nEND:VCARD") == read("")
+    assert extract_requisites(f"BEGIN:VCARD\n{line}\nEND:VCARD") == extract_requisites("")
 
 
 @pytest.mark.parametrize(
@@ -295,12 +303,12 @@ def test_broken_vcard_yields_nothing(line):
     ],
 )
 def test_the_name_says_the_legal_form(name: str, form: str, short: str):
-    assert (legal_form(name), short_name(name)) == (form, short)
+    assert (detect_legal_form(name), abbreviate_legal_form(name)) == (form, short)
 
 
 def test_a_short_name_is_written_out():
-    assert full_name("ООО Ромашка") == "Общество с ограниченной ответственностью Ромашка"
-    assert full_name("Ромашка") == "Ромашка"
+    assert expand_legal_form("ООО Ромашка") == "Общество с ограниченной ответственностью Ромашка"
+    assert expand_legal_form("Ромашка") == "Ромашка"
 
 
 @pytest.mark.parametrize(
@@ -319,12 +327,12 @@ def test_a_short_name_is_written_out():
     ],
 )
 def test_a_name_with_its_position(typed: str, name: str, position: str):
-    assert person(typed) == Person(name, position)
+    assert split_name_and_position(typed) == NameAndPosition(name, position)
 
 
 @given(st.text() | st.text('ИНН КПП:/\n\t1234567890«»"Банк.,'))
 def test_any_text_can_be_read(text: str):
-    found = read(text)
+    found = extract_requisites(text)
 
     assert len(found.full_name) <= 300
     assert len(found.short_name) <= 100

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ui.parsing.rich_text import RichText, for_a_letter, safe, words
+from bot.ui.parsing.rich_text import RichText, html_to_text_with_urls, sanitise_html, strip_html
 from tests.support.telegram_oracles import parsed_by_telegram
 
 PIECES = st.sampled_from(
@@ -32,7 +32,7 @@ PIECES = st.sampled_from(
     ],
 )
 def test_what_telegram_knows_is_kept_as_it_is(markup: str):
-    assert safe(markup) == markup
+    assert sanitise_html(markup) == markup
 
 
 @pytest.mark.parametrize(
@@ -51,28 +51,28 @@ def test_what_telegram_knows_is_kept_as_it_is(markup: str):
     ],
 )
 def test_everything_else_leaves_its_words_behind(markup: str, kept: str):
-    assert safe(markup) == kept
+    assert sanitise_html(markup) == kept
 
 
-@given(st.lists(PIECES, max_size=12))
+@given(st.spreadsheet_importer(PIECES, max_size=12))
 def test_cleaned_once_is_cleaned_for_good_and_telegram_reads_it(pieces: list[str]):
-    cleaned = safe("".join(pieces))
+    cleaned = sanitise_html("".join(pieces))
 
-    assert safe(cleaned) == cleaned
+    assert sanitise_html(cleaned) == cleaned
     parsed = parsed_by_telegram(cleaned)
     assert isinstance(parsed, tuple)
-    assert parsed[0] == words(cleaned)
+    assert parsed[0] == strip_html(cleaned)
 
 
 def test_a_message_is_kept_with_its_file():
     written = RichText("<b>Ю</b>", "photo:AgAC")
-    assert RichText.from_kept(written.kept()) == written
+    assert RichText.from_json(written.to_json()) == written
 
 
 @pytest.mark.parametrize("text", ["", "слово", "[]", "3", '{"html": 3}'])
 def test_a_typed_text_is_no_kept_message(text: str):
     with pytest.raises(ValueError, match=r"."):
-        RichText.from_kept(text)
+        RichText.from_json(text)
 
 
 @pytest.mark.parametrize(
@@ -87,4 +87,4 @@ def test_a_typed_text_is_no_kept_message(text: str):
     ],
 )
 def test_a_letter_keeps_where_its_links_lead(markup: str, letter: str):
-    assert for_a_letter(markup) == letter
+    assert html_to_text_with_urls(markup) == letter

@@ -7,14 +7,14 @@ from collections.abc import Callable
 from datetime import date
 
 from bot.refusal import Refusal
-from bot.ui.parsing.date_grammar import MONTHS, existing_date, full_year
-from bot.ui.parsing.text import clean
+from bot.ui.parsing.date_grammar import MONTHS, build_date, expand_year
+from bot.ui.parsing.text import parse_line
 
 _DAY = r"(?P<day>[0-9]{1,2})(?:-?го|st|nd|rd|th)?"
 _YEAR = r"(?P<year>[0-9]{4}|[0-9]{2})"
-_DATE_SHAPES = tuple(
-    re.compile(shape, re.IGNORECASE)
-    for shape in (
+_DATE_PATTERNS = tuple(
+    re.compile(pattern, re.IGNORECASE)
+    for pattern in (
         rf"(?P<day>[0-9]{{1,2}})(?P<mark>[.-])(?P<month>[0-9]{{1,2}})(?P=mark){_YEAR}",
         r"(?P<year>[0-9]{4})(?P<mark>[.-])(?P<month>[0-9]{1,2})(?P=mark)(?P<day>[0-9]{1,2})",
         rf"{_DAY} ?(?P<word>[^\W\d_]+)\.?(?:[ ,] ?{_YEAR})?",
@@ -22,11 +22,11 @@ _DATE_SHAPES = tuple(
     )
 )
 _YEAR_WORD = re.compile(r"(?<=[0-9]) ?(?:года|год|г\.?)?[.,;]*$", re.IGNORECASE)
-_FIRST_YEAR = 1900
-_YEARS_AHEAD = 100
+_MIN_YEAR = 1900
+_MAX_YEARS_AHEAD = 100
 
 
-def calendar_date(text: str, today: date) -> date:
+def parse_document_date(text: str, today: date) -> date:
     """Parse 05.07.2016, 5.7.16, 2016-07-05, «5» июля 2016 г. or 5 July 2016.
 
     A two-digit year is at most 30 years after `today`.
@@ -35,56 +35,58 @@ def calendar_date(text: str, today: date) -> date:
         Refusal: If the date is invalid, uses slashes (05/07/2016 is ambiguous) or has no year. For
             "5 July", the current year is suggested.
     """
-    typed = clean(text, limit=60)
-    bare = _YEAR_WORD.sub("", re.sub("[«»\"“”„']", "", typed))
-    found = next(filter(None, (shape.fullmatch(bare) for shape in _DATE_SHAPES)), None)
-    if found is None:
-        raise Refusal("answers-date-shape", typed=typed)
-    parts = found.groupdict()
-    month = _month(parts, typed=typed)
+    cleaned = parse_line(text, limit=60)
+    bare = _YEAR_WORD.sub("", re.sub("[«»\"“”„']", "", cleaned))
+    match = next(filter(None, (pattern.fullmatch(bare) for pattern in _DATE_PATTERNS)), None)
+    if match is None:
+        raise Refusal("answers-date-shape", typed=cleaned)
+    parts = match.groupdict()
+    month = _parse_month(parts, cleaned=cleaned)
     if parts["year"] is None:
-        raise _year_missing(int(parts["day"]), month, today=today)
-    year = full_year(parts["year"], today=today)
-    if not _FIRST_YEAR <= year <= today.year + _YEARS_AHEAD:
+        raise _missing_year_refusal(int(parts["day"]), month, today=today)
+    year = expand_year(parts["year"], today=today)
+    if not _MIN_YEAR <= year <= today.year + _MAX_YEARS_AHEAD:
         raise Refusal("answers-date-year", year=parts["year"])
-    return existing_date(year, month, int(parts["day"]))
+    return build_date(year, month, int(parts["day"]))
 
 
-def _month(parts: dict[str, str], *, typed: str) -> int:
+def _parse_month(parts: dict[str, str], *, cleaned: str) -> int:
     word = parts.get("word")
     if word is None:
         return int(parts["month"])
     if word.lower() not in MONTHS:
-        raise Refusal("answers-date-shape", typed=typed)
+        raise Refusal("answers-date-shape", typed=cleaned)
     return MONTHS[word.lower()]
 
 
-def _year_missing(day: int, month: int, *, today: date) -> Refusal:
+def _missing_year_refusal(day: int, month: int, *, today: date) -> Refusal:
     try:
         this_year = date(today.year, month, day)
     except ValueError:
         return Refusal("answers-date-year-missing")
-    shown = f"{this_year:%d.%m.%Y}"
-    return Refusal("answers-date-year-missing-fix", suggestion=shown, date=shown)
+    suggestion = f"{this_year:%d.%m.%Y}"
+    return Refusal("answers-date-year-missing-fix", suggestion=suggestion, date=suggestion)
 
 
-def checked_date(text: str, today: date, *, check: Callable[[date], None]) -> str:
+def parse_and_check_date(text: str, today: date, *, check: Callable[[date], None]) -> str:
     """Parse a document date, run `check` on it and return it in ISO format.
 
     Raises:
         Refusal: From parsing or from `check`. A suggestion that would fail `check` is left out.
     """
     try:
-        day = calendar_date(text, today)
+        day = parse_document_date(text, today)
     except Refusal as refusal:
-        if refusal.suggestion and not _passes(calendar_date(refusal.suggestion, today), check):
+        if refusal.suggestion and not _passes_check(
+            parse_document_date(refusal.suggestion, today), check
+        ):
             raise Refusal("answers-date-year-missing") from None
         raise
     check(day)
     return day.isoformat()
 
 
-def _passes(day: date, check: Callable[[date], None]) -> bool:
+def _passes_check(day: date, check: Callable[[date], None]) -> bool:
     try:
         check(day)
     except Refusal:

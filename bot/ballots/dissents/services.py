@@ -1,0 +1,131 @@
+"""Checking and recording dissenting opinions, and adding them to ballot results."""
+
+from __future__ import annotations
+
+from bot.ballots.counting.rules import Verdict, effective_votes
+from bot.ballots.dissents import views
+from bot.ballots.dissents.rules import Dissenter, VotingPosition, check_may_dissent
+from bot.ballots.overview.rules import Ballot, Choice
+from bot.ballots.voting.rules import Voter, check_voter_authority
+from bot.refusal import Refusal
+from bot.ui.permissions import Permission
+from bot.ui.request import Request
+from bot.ui.screen import Screen
+
+
+def check_dissent_subject(request: Request, subject: int) -> tuple[Ballot, Dissenter]:
+    """Return the ballot and the dissenter that a `Dissenter.subject` number identifies.
+
+    Raises:
+        Refusal: If the user cannot speak for the organisation, or it may not dissent now.
+    """
+    dissenter = Dissenter.from_subject(subject)
+    _check_may_speak_for(request, dissenter.organisation_id)
+    ballot = request.store.ballots.get(dissenter.ballot_id)
+    meeting = request.store.meetings.find(ballot.meeting_id or 0)
+    check_may_dissent(ballot, _load_position(request, ballot, dissenter), meeting, now=request.now)
+    return ballot, dissenter
+
+
+def _check_may_speak_for(request: Request, organisation_id: int) -> None:
+    """Raise Refusal unless the user is an authorised representative or an organiser."""
+    if request.has_permission(Permission.SCHEDULE_MEETINGS):
+        return
+    organisations = request.store.organisations
+    representatives = organisations.list_representatives(organisation_id)
+    representative = next(
+        (person for person in representatives if person.person_id == request.actor.id), None
+    )
+    if representative is None:
+        raise Refusal("dissent-only-against")
+    organisation = organisations.get(organisation_id)
+    voter = Voter(organisation, representative.authority, on_roll=True)
+    check_voter_authority(voter, request.today)
+
+
+def _load_position(request: Request, ballot: Ballot, dissenter: Dissenter) -> VotingPosition:
+    store, organisation_id = request.store, dissenter.organisation_id
+    present = store.attendance.list_present_ids(ballot.meeting_id, ballot.closed_at)
+    roll = store.ballots.get_roll(ballot).organisation_ids
+    dissents = store.dissents.list_for_ballot(ballot.id)
+    return VotingPosition(
+        store.ballots.find_vote(ballot.id, organisation_id),
+        store.headcounts.find(ballot.id),
+        was_present=organisation_id in present & roll,
+        other_dissents=sum(dissent.organisation_id != organisation_id for dissent in dissents),
+    )
+
+
+def list_possible_dissenters(request: Request, ballot: Ballot) -> dict[int, str]:
+    """Return the names of the organisations that voted against, by id.
+
+    For an anonymous head count with votes against, this is everyone on the roll who was present.
+    """
+    if headcount := request.store.headcounts.find(ballot.id):
+        present = request.store.attendance.list_present_ids(ballot.meeting_id, ballot.closed_at)
+        roll = request.store.ballots.get_roll(ballot).organisation_ids
+        organisation_ids = present & roll if headcount.against else frozenset[int]()
+    else:
+        votes = effective_votes(ballot, request.store.ballots.list_votes(ballot.id))
+        organisation_ids = frozenset(
+            organisation_id
+            for organisation_id, vote in votes.items()
+            if vote.choice == Choice.AGAINST
+        )
+    organisations = request.store.organisations.list_all()
+    return {
+        organisation.id: organisation.details.short_name
+        for organisation in organisations
+        if organisation.id in organisation_ids
+    }
+
+
+def record_dissent(request: Request, dissenter: Dissenter, text: str) -> Screen:
+    """Save a dissent in place of the organisation's previous one and return a receipt.
+
+    Notifies the organisers and the organisation's representatives.
+
+    Raises:
+        Refusal: If the user cannot speak for the organisation, or it may not dissent now.
+    """
+    ballot, dissenter = check_dissent_subject(request, dissenter.subject)
+    ref, now = request.actor.ref, request.now
+    dissent = request.store.dissents.save(dissenter, text, ref=ref, now=now)
+    details = {"ballot": ballot.id, "organisation": dissenter.organisation_id}
+    entry_hash = request.audit("dissent recorded", **details)
+    notice = views.dissent_notice(ballot, dissent)
+    request.notify_representatives_and_organisers(
+        dissenter.organisation_id, notice, kind="dissent", key=entry_hash
+    )
+    return request.queue_receipt(views.dissent_receipt(ballot, dissent), key=entry_hash)
+
+
+def with_dissents(request: Request, ballot: Ballot, result_view: Screen) -> Screen:
+    """Add the recorded dissents to a result screen.
+
+    If the decision was adopted, also add a button for each of the user's organisations that may
+    still dissent.
+    """
+    result_view = views.with_dissent_lines(
+        result_view, request.store.dissents.list_for_ballot(ballot.id)
+    )
+    if ballot.verdict != Verdict.ADOPTED:
+        return result_view
+    own_names = {
+        organisation.id: organisation.details.short_name
+        for organisation in request.store.organisations.list_for_person(request.actor_id)
+    }
+    eligible_names = {
+        organisation_id: name
+        for organisation_id, name in own_names.items()
+        if _can_dissent(request, ballot, organisation_id)
+    }
+    return views.with_dissent_buttons(result_view, ballot, eligible_names)
+
+
+def _can_dissent(request: Request, ballot: Ballot, organisation_id: int) -> bool:
+    try:
+        check_dissent_subject(request, Dissenter(ballot.id, organisation_id).subject)
+    except Refusal:
+        return False
+    return True
