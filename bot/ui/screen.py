@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from bot.ui.callbacks import Callback
@@ -106,6 +106,22 @@ class Screen:
     """Replace the pressed message even if it is permanent: this is the same card, updated."""
     remove_buttons: bool = False
     """Remove the buttons from the pressed message and keep its text."""
+
+    def prepend(self, *paragraphs: Text) -> Screen:
+        """Return a copy with `paragraphs` above the text."""
+        return replace(self, paragraphs=(*paragraphs, *self.paragraphs))
+
+    def append(self, *paragraphs: Text) -> Screen:
+        """Return a copy with `paragraphs` below the text."""
+        return replace(self, paragraphs=(*self.paragraphs, *paragraphs))
+
+    def prepend_buttons(self, *rows: Sequence[Button]) -> Screen:
+        """Return a copy with `rows` above the buttons. Empty rows are left out."""
+        return replace(self, buttons=(*(tuple(row) for row in rows if row), *self.buttons))
+
+    def append_buttons(self, *rows: Sequence[Button]) -> Screen:
+        """Return a copy with `rows` below the buttons. Empty rows are left out."""
+        return replace(self, buttons=(*self.buttons, *(tuple(row) for row in rows if row)))
 
 
 @dataclass(frozen=True)
