@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import asyncio
 import time
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
 from prometheus_client import CollectorRegistry, Counter
 
@@ -19,6 +20,7 @@ from bot.channels.email.inbound import EMAIL_BOT_ID
 from bot.channels.email.poller import MailboxPoller
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.channel import TelegramChannel
+from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.edit_locks import EditLocks
 from bot.channels.telegram.live_cards import LiveCardUpdater
 from bot.channels.telegram.replies import ReplySender
@@ -28,6 +30,7 @@ from bot.channels.telegram.updates import UpdateReceiver
 from bot.channels.telegram.uploads import UploadCache
 from bot.config import data_dir
 from bot.config.errors import SettingsError
+from bot.config.settings import Settings
 from bot.core.delivery.outbox import OutboxWorker
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.delivery.retry import OutageTracker
@@ -36,22 +39,14 @@ from bot.core.file_store import FILES_FOLDER, FileDownloadWorker, FileStore
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.form_input import OpenFormTracker
 from bot.core.inbound.throttling import Throttle
+from bot.core.worker import Worker
 from bot.core.workers.cleanup import CleanupWorker
 from bot.core.workers.minutes_publisher import MinutesPublisher
 from bot.core.workers.scheduler import Scheduler
 from bot.core.workers.spreadsheet_import import SpreadsheetImportWorker
 from bot.registry import build_app_context, list_commands
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-    from datetime import datetime
-
-    from bot.channels.telegram.client import BotApiClient
-    from bot.config.settings import Settings
-    from bot.core.worker import Worker
-    from bot.ui.app_context import AppContext
-    from storage.database import Database
-
+from bot.ui.app_context import AppContext
+from storage.database import Database
 
 EMAILS_PER_SECOND = 5
 """Most mail servers would treat a higher rate as spam."""

@@ -6,10 +6,7 @@ The rest is called sending hours. Public holidays are not taken into account.
 from __future__ import annotations
 
 from datetime import UTC, date, datetime, time, timedelta, tzinfo
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from zoneinfo import ZoneInfo
+from zoneinfo import ZoneInfo
 
 SENDING_STARTS, SENDING_ENDS = time(9), time(20)
 """Local times between which reminders are sent, Monday to Friday."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 import hmac
 import secrets
 from functools import cache, partial
-from typing import TYPE_CHECKING
 
 from bot.announcements.composing.handlers import FEATURE as COMPOSING
 from bot.announcements.corrections.handlers import FEATURE as CORRECTIONS
@@ -23,6 +22,7 @@ from bot.ballots.overview.handlers import FEATURE as BALLOTS_OVERVIEW
 from bot.ballots.reminders.services import FEATURE as BALLOTS_REMINDERS
 from bot.ballots.results.handlers import FEATURE as RESULTS
 from bot.ballots.voting.handlers import FEATURE as VOTING
+from bot.config.settings import Settings
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.inquiries.handlers import FEATURE as INQUIRIES
@@ -63,14 +63,10 @@ from bot.ui.callbacks import CallbackCodec
 from bot.ui.feature import Command, Feature, merge_features
 from bot.ui.forms.handlers import ROUTES
 from bot.ui.i18n import Language, Translator
+from bot.ui.permissions import Role
 from bot.ui.rendering import Renderer
-from bot.ui.screen import Text
-
-if TYPE_CHECKING:
-    from bot.config.settings import Settings
-    from bot.ui.permissions import Role
-    from bot.ui.request import Request
-    from bot.ui.screen import Screen
+from bot.ui.request import Request
+from bot.ui.screen import Screen, Text
 
 FEATURES = (
     MENU,

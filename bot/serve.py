@@ -6,12 +6,14 @@ import asyncio
 import secrets
 import signal
 import sys
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from datetime import datetime
 
 import uvloop
 from prometheus_client import CollectorRegistry
 from starlette.applications import Starlette
+from starlette.routing import BaseRoute
 
 from bot.address import TELEGRAM
 from bot.admin import commands, startup
@@ -22,21 +24,13 @@ from bot.app import App, build_app, build_mailbox_poller
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
 from bot.config.data_dir import read_or_create_secret
+from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.core.http_server import health_routes, start_http_server
+from bot.core.worker import Worker
 from bot.threads import run_in_thread
 from bot.web_app import build_web_routes
 from storage.database import DatabaseUnavailableError
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import datetime
-
-    from starlette.routing import BaseRoute
-
-    from bot.config.settings import Settings
-    from bot.core.worker import Worker
-
 
 NO_BOT_PLACEHOLDER = "0:none"
 """Used to build the client when Telegram is not configured; never sent anywhere."""

@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Awaitable, Callable, Sequence
+from datetime import datetime
 
-from starlette.routing import Mount, Route
+from starlette.routing import BaseRoute, Mount, Route
 
+from bot.address import Address
+from bot.app import App
+from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.web.auth import Authenticator
 from bot.channels.web.embedding import Embedding
 from bot.channels.web.login import EmailLogin, SessionGuard
@@ -14,16 +18,6 @@ from bot.channels.web.mini_app import MiniAppLogin, telegram_only_login_endpoint
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.routes import WebRoutes
 from bot.core.inbound.dispatch import Dispatcher
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Sequence
-    from datetime import datetime
-
-    from starlette.routing import BaseRoute
-
-    from bot.address import Address
-    from bot.app import App
-    from bot.channels.email.rendering import OutgoingEmail
 
 TELEGRAM_WEB_ORIGIN = "https://web.telegram.org"
 MAX_FORM_BYTES = 256 * 1024

@@ -6,16 +6,12 @@ whether to send them.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from functools import partial
-from typing import TYPE_CHECKING
+from datetime import datetime
 
-from storage.sql import Repository, from_micros, from_optional_micros, from_row
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import datetime
+from storage.sql import Repository, from_micros, from_optional_micros
 
 
 @dataclass(frozen=True)
@@ -62,7 +58,7 @@ class HeldMessageRepository(Repository):
 
     def list_groups(self) -> list[HeldMessageGroup]:
         """Return the held messages grouped by kind and key, largest group first."""
-        return self._sql.list_of("list_held_delivery_groups", partial(from_row, HeldMessageGroup))
+        return self._sql.list_of("list_held_delivery_groups", HeldMessageGroup)
 
     def release_all(self) -> int:
         """End the hold, queue its messages as possible duplicates and return their count."""

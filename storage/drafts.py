@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
-from functools import partial
 from typing import Any
 
 from bot.ui.forms.engine import Draft
@@ -95,9 +94,7 @@ class DraftRepository(Repository):
         Deletes the records of all its messages, so each submission is returned only once.
         """
         params = {"person_id": person_id, "message_id": message_id}
-        submission = self._sql.find(
-            "find_sent_message", partial(from_row, FormSubmission), **params
-        )
+        submission = self._sql.find("find_sent_message", FormSubmission, **params)
         if submission is not None:
             self._sql.change(
                 "delete_sent_messages_for_submission", person_id=person_id, **asdict(submission)

@@ -4,15 +4,12 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 from storage.outbox import DeliveryState
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
 
 _MESSAGE_ID_PATTERN = re.compile(r"(\d{1,15})\.[0-9a-f]{20}", re.ASCII)
 _KEY_PATTERN = re.compile(r"(\d{1,15})(:.*)?", re.ASCII)

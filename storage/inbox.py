@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import datetime, timedelta
 
 from storage.sql import Repository
-
-if TYPE_CHECKING:
-    from datetime import datetime
 
 UPDATE_RETENTION = timedelta(days=7)
 

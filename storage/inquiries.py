@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
 from dataclasses import replace
-from functools import partial
-from typing import TYPE_CHECKING, Any
+from datetime import datetime
+from typing import Any
 
 from bot.home.inquiries.rules import (
     ERASED_INQUIRY_LIMIT_PERIOD,
@@ -19,10 +20,6 @@ from bot.home.inquiries.rules import (
     TopicKind,
 )
 from storage.sql import Repository, from_micros, from_row, row_to_dict
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import datetime
 
 
 class InquiryRepository(Repository):
@@ -96,8 +93,7 @@ class InquiryRepository(Repository):
         inquiry = self._sql.get(
             "get_inquiry", _inquiry_from_row, "questions-none-such", id=inquiry_id
         )
-        answer_from_row = partial(from_row, InquiryAnswer)
-        answers = self._sql.list_of("list_inquiry_answers", answer_from_row, inquiry_id=inquiry_id)
+        answers = self._sql.list_of("list_inquiry_answers", InquiryAnswer, inquiry_id=inquiry_id)
         return replace(inquiry, answers=tuple(answers))
 
     def list_by_author(self, person_id: int, *, limit: int, offset: int) -> list[Inquiry]:

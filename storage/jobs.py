@@ -3,15 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import timedelta
-from functools import partial
-from typing import TYPE_CHECKING
+from datetime import datetime, timedelta
 
-from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
+from storage.sql import Repository
 
 MAX_RECURRENCE_INTERVAL = timedelta(days=8)
 """A recurring job scheduled further ahead than this means that the clock went back."""
@@ -53,7 +47,7 @@ class JobRepository(Repository):
 
     def list_due(self, now: datetime, *, limit: int) -> list[Job]:
         """Return the waiting jobs whose time has come, earliest first."""
-        return self._sql.list_of("list_due_jobs", partial(from_row, Job), now=now, many=limit)
+        return self._sql.list_of("list_due_jobs", Job, now=now, many=limit)
 
     def claim(self, job: Job, now: datetime) -> bool:
         """Mark a job as done, in the transaction that runs it; False if it is not waiting."""

@@ -3,14 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import timedelta
-from functools import partial
-from typing import TYPE_CHECKING
+from datetime import datetime, timedelta
 
-from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
+from storage.sql import Repository
 
 DORMANT_CARD_TTL = timedelta(days=30)
 
@@ -77,9 +72,7 @@ class LiveCardRepository(Repository):
 
     def list_to_refresh(self, *, limit: int) -> list[LiveCard]:
         """Return the active cards and the dormant ones marked as stale, oldest first."""
-        return self._sql.list_of(
-            "list_live_cards_to_refresh", partial(from_row, LiveCard), many=limit
-        )
+        return self._sql.list_of("list_live_cards_to_refresh", LiveCard, many=limit)
 
     def is_unchanged(self, card: LiveCard) -> bool:
         """Return whether the card's row still exists and is as it was when `card` was read."""

@@ -438,7 +438,7 @@ class NoticeRepository(Repository):
         Unsent and failed messages are included; held, cancelled, expired and future ones are not.
         """
         params = {"person_id": person_id, "now": now, "many": limit, "skipped": offset}
-        return self._sql.list_of("list_notices", partial(from_row, Notice), **params)
+        return self._sql.list_of("list_notices", Notice, **params)
 
     def update_buttons(self, notice_id: int, person_id: int, buttons: object) -> None:
         """Replace the buttons in a stored message, unless it is erased or not this person's.

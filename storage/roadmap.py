@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable, Sequence
 from dataclasses import asdict
-from typing import TYPE_CHECKING, Any
+from datetime import date, datetime
+from typing import Any
 
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import (
@@ -17,11 +19,6 @@ from bot.roadmap.milestones.rules import (
 from bot.roadmap.reminders.rules import MILESTONE_REMINDERS_JOB
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-    from datetime import date, datetime
-
 
 _RECIPIENT_BATCH_SIZE = 500
 

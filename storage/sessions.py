@@ -2,16 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
+from bot.address import Address
 from storage.sql import Repository
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.address import Address
 
 SESSION_TTL = timedelta(days=30)
 _TOUCH_INTERVAL = timedelta(hours=1)

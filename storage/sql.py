@@ -4,18 +4,19 @@ from __future__ import annotations
 
 import sqlite3
 import sys
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import fields
+from dataclasses import fields, is_dataclass
 from datetime import UTC, date, datetime, timedelta
 from functools import cache
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
 
 from bot.refusal import Refusal
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
-
 T = TypeVar("T")
+
+RowConverter = Callable[..., T]
+"""A dataclass, which is filled by `from_row`, or a function that takes the row."""
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _MICROSECOND = timedelta(microseconds=1)
@@ -43,15 +44,13 @@ class Sql:
         """Run the named query and return its first row, or None."""
         return self._execute(name, params).fetchone()
 
-    def find(self, name: str, convert: Callable[[Any], T], /, **params: object) -> T | None:
-        """Run the named query and return `convert(first row)`, or None if there is no row."""
+    def find(self, name: str, convert: RowConverter[T], /, **params: object) -> T | None:
+        """Run the named query and return its first row converted, or None if there is no row."""
         row = self.one(name, **params)
-        return None if row is None else convert(row)
+        return None if row is None else _convert(convert, row)
 
-    def get(
-        self, name: str, convert: Callable[[Any], T], refusal_key: str, /, **params: object
-    ) -> T:
-        """Run the named query and return `convert(first row)`.
+    def get(self, name: str, convert: RowConverter[T], refusal_key: str, /, **params: object) -> T:
+        """Run the named query and return its first row converted.
 
         Raises:
             Refusal: With the locale key `refusal_key`, if there is no row.
@@ -59,15 +58,15 @@ class Sql:
         row = self.one(name, **params)
         if row is None:
             raise Refusal(refusal_key)
-        return convert(row)
+        return _convert(convert, row)
 
     def all(self, name: str, /, **params: object) -> list[Any]:
         """Run the named query and return all its rows."""
         return self._execute(name, params).fetchall()
 
-    def list_of(self, name: str, convert: Callable[[Any], T], /, **params: object) -> list[T]:
-        """Run the named query and return `convert(row)` for each row."""
-        return [convert(row) for row in self._execute(name, params)]
+    def list_of(self, name: str, convert: RowConverter[T], /, **params: object) -> list[T]:
+        """Run the named query and return all its rows converted."""
+        return [_convert(convert, row) for row in self._execute(name, params)]
 
     def value(self, name: str, /, **params: object) -> Any:  # noqa: ANN401 - the type depends on the query
         """Run the named query and return the first column of its first row, or None."""
@@ -95,6 +94,11 @@ class Sql:
                 self._connection.execute("RELEASE undoable")
             raise
         self._connection.execute("RELEASE undoable")
+
+
+def _convert(convert: RowConverter[T], row: sqlite3.Row) -> T:
+    is_record_type = is_dataclass(convert)
+    return from_row(convert, row) if is_record_type else convert(row)
 
 
 class Repository:

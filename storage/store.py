@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import cached_property
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 from storage.after_restore import HeldMessageRepository
 from storage.announcements.announcements import (
@@ -50,11 +51,7 @@ from storage.people.spreadsheets import UploadRepository
 from storage.people.staff import OrganiserRepository, RoleRepository
 from storage.roadmap import RoadmapRepository
 from storage.sessions import SessionRepository
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from storage.sql import Sql
+from storage.sql import Sql
 
 R = TypeVar("R")
 

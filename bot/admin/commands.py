@@ -10,7 +10,6 @@ import asyncio
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from datetime import datetime
-from typing import TYPE_CHECKING
 
 import structlog
 
@@ -19,6 +18,7 @@ from bot.admin.checks import read_database
 from bot.admin.control_socket import Json, send_command, serve_control_socket
 from bot.admin.organisers import ORGANISER_COMMANDS
 from bot.admin.startup import open_configured_database
+from bot.app import App
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -31,9 +31,6 @@ from bot.ui.i18n import Language, refusal_text
 from bot.ui.request import Context
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
-
-if TYPE_CHECKING:
-    from bot.app import App
 
 IMPORT_COMMAND = "participants load"
 

@@ -6,12 +6,13 @@ import asyncio
 import os
 import re
 import secrets
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 from hashlib import sha256
-from pathlib import PurePath
-from typing import TYPE_CHECKING
+from pathlib import Path, PurePath
 
 import structlog
 
@@ -19,16 +20,9 @@ from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.core.worker import Worker
 from bot.core.workers.cleanup import ITERATIONS_BETWEEN_PURGES
 from bot.threads import run_in_thread
-from storage.files import NewFile
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-    from datetime import datetime
-    from pathlib import Path
-
-    from storage.database import Database
-    from storage.files import FileRecord
-    from storage.store import Store
+from storage.database import Database
+from storage.files import FileRecord, NewFile
+from storage.store import Store
 
 FILES_FOLDER = "files"
 MAX_CONCURRENT_DOWNLOADS = 4

@@ -6,18 +6,20 @@ import asyncio
 import os
 import secrets
 import sys
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from prometheus_client import CollectorRegistry
 from pydantic import SecretStr
 from starlette.applications import Starlette
+from starlette.routing import BaseRoute
 
 from bot.address import telegram_address
 from bot.admin import commands, startup
 from bot.app import App, build_app, build_email_receiver
+from bot.channels.email.parser import IncomingEmail
 from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
 from bot.core.delivery.rate_limit import RateLimiter
@@ -36,13 +38,6 @@ from bot.sandbox.telegram.persistence import Kept
 from bot.sandbox.web_and_email import ByHost, Mailboxes
 from bot.serve import create_stop_event
 from bot.web_app import build_web_routes
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from starlette.routing import BaseRoute
-
-    from bot.channels.email.parser import IncomingEmail
 
 BOT_ID = 4200000000
 ANSWERED = SecretStr("imap://sandbox")

@@ -9,25 +9,20 @@ import html
 import re
 import secrets
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 
 from starlette.applications import Starlette
 from starlette.datastructures import Headers
 from starlette.requests import Request
 from starlette.responses import HTMLResponse, PlainTextResponse, RedirectResponse, Response
 from starlette.routing import BaseRoute, Route
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 from bot.address import EMAIL, Address
 from bot.channels.email.parser import IncomingEmail
+from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.email.reply_text import extract_reply
 from bot.ui.parsing.rich_text import sanitise_html
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
-
-    from starlette.types import ASGIApp, Receive, Scope, Send
-
-    from bot.channels.email.rendering import OutgoingEmail
 
 HOST = re.compile(r"p(\d{1,15})\.localhost(:\d{1,5})?", re.ASCII | re.IGNORECASE)
 _LINK = re.compile(r"https?://[^\s<]+")

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, TypeVar
+from datetime import datetime
+from typing import Any, TypeVar
 
 from bot.announcements.composing.rules import AudienceScope, Importance, Reach, Topic
 from bot.announcements.corrections.rules import CorrectionProgress, WithdrawalProgress
@@ -13,10 +15,6 @@ from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending.rules import RATE_WINDOW, DeliveryProgress, Rejections
 from bot.refusal import Refusal
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import datetime
 
 T = TypeVar("T")
 

@@ -2,26 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.announcements.corrections.rules import DELETION_WINDOW, AcknowledgedDelivery, Correction
 from storage.sql import Repository, from_micros, from_row
 
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import datetime
-
-
 _correction_from_row = partial(from_row, Correction)
 
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import datetime
 
-    from bot.announcements.overview.rules import Announcement
+from bot.announcements.overview.rules import Announcement
 
-    Bodies = Mapping[str, str]
+Bodies = Mapping[str, str]
 
 
 class CorrectionRepository(Repository):

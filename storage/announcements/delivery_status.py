@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from functools import partial
-from typing import TYPE_CHECKING, Any
+from datetime import datetime
+from typing import Any
 
 from bot.announcements.delivery_status.rules import (
     DeliveryStatus,
@@ -13,13 +13,9 @@ from bot.announcements.delivery_status.rules import (
     StaleCopy,
     classify_delivery,
 )
+from bot.announcements.overview.rules import Announcement
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_micros, from_optional_micros, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.announcements.overview.rules import Announcement
 
 MAX_ROWS = 1_000_000
 
@@ -55,9 +51,7 @@ class DeliveryReportRepository(Repository):
     ) -> list[StaleCopy]:
         """Return a page of the recipients whose copy could not be corrected or withdrawn."""
         page = {"id": announcement_id, "many": limit, "skipped": offset}
-        return self._sql.list_of(
-            "list_stale_announcement_copies", partial(from_row, StaleCopy), **page
-        )
+        return self._sql.list_of("list_stale_announcement_copies", StaleCopy, **page)
 
     def _list_unreached_rows(
         self, announcement: Announcement, *, limit: int, offset: int = 0

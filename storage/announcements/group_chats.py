@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from datetime import datetime
+from typing import Any
 
 from bot.announcements.group_chats.rules import ChatKind, ChatPost, ChatStatus, GroupChat
 from bot.refusal import Refusal
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
 
 
 class GroupChatRepository(Repository):

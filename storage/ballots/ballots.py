@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import json
 from dataclasses import asdict
+from datetime import date, datetime
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.ballots.counting.rules import (
     Headcount,
@@ -23,10 +24,6 @@ from storage.meetings.attendance import AttendanceRepository
 from storage.meetings.meetings import invitee_from_row
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import date, datetime
-
 
 _vote_from_row = partial(from_row, Vote)
 
@@ -320,4 +317,4 @@ class HeadcountRepository(Repository):
 
     def find(self, ballot_id: int) -> Headcount | None:
         """Return the ballot's totals; None if its votes are recorded by organisation."""
-        return self._sql.find("find_headcount", partial(from_row, Headcount), ballot_id=ballot_id)
+        return self._sql.find("find_headcount", Headcount, ballot_id=ballot_id)

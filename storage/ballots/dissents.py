@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
 from bot.ballots.dissents.rules import Dissent, Dissenter
+from bot.meetings.overview.rules import Invitee
 from storage.meetings.meetings import invitee_from_row
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.meetings.overview.rules import Invitee
 
 _dissent_from_row = partial(from_row, Dissent)
 

@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, tzinfo
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from bot.ballots.overview.rules import Ballot, Option
 from bot.ballots.results.rules import Decision
 from storage.sql import Repository, from_micros, from_optional_micros, from_row
-
-if TYPE_CHECKING:
-    from datetime import tzinfo
-
-    from bot.ballots.overview.rules import Ballot, Option
 
 
 class DecisionRepository(Repository):

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
 from bot.meetings.action_items.rules import ActionItem, ActionItemState
 from storage.sql import Repository, from_row, row_to_dict
-
-if TYPE_CHECKING:
-    from datetime import datetime
 
 _action_item_from_row = partial(from_row, ActionItem)
 

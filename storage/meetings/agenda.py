@@ -3,19 +3,15 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
 from bot.meetings.agenda.rules import Material
 from bot.meetings.overview.rules import AgendaItem
 from bot.refusal import Refusal
 from storage.sql import Repository, from_micros, from_row
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-    from datetime import datetime
-
 
 _material_from_row = partial(from_row, Material)
 
@@ -31,9 +27,7 @@ class AgendaRepository(Repository):
         return meeting_id, next(item for item in self._list_items(meeting_id) if item.id == item_id)
 
     def _list_items(self, meeting_id: int) -> list[AgendaItem]:
-        return self._sql.list_of(
-            "list_agenda_items", partial(from_row, AgendaItem), meeting_id=meeting_id
-        )
+        return self._sql.list_of("list_agenda_items", AgendaItem, meeting_id=meeting_id)
 
     def save(
         self, meeting_id: int, agenda: Sequence[AgendaItem], *, actor_id: int, now: datetime

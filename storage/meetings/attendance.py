@@ -3,25 +3,22 @@
 from __future__ import annotations
 
 from dataclasses import asdict
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.meetings.attendance.rules import (
     FAILED_ATTEMPTS_TTL,
+    AttendanceMode,
     CheckInCode,
     CheckInRecord,
     FailedCodeAttempts,
     RollEntry,
 )
+from bot.people.organisations.rules import Representative
 from storage.meetings.meetings import seat_from_row
 from storage.people.organisations import authority_from_row, authority_to_columns
 from storage.sql import Repository, from_row, row_to_dict
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.meetings.attendance.rules import AttendanceMode
-    from bot.people.organisations.rules import Representative
 
 _code_from_row = partial(from_row, CheckInCode)
 
@@ -131,9 +128,8 @@ class CheckInCodeRepository(Repository):
     def find_failed_attempts(self, person_id: int, now: datetime) -> FailedCodeAttempts | None:
         """Return a person's wrong codes, unless the last is older than FAILED_ATTEMPTS_TTL."""
         since = now - FAILED_ATTEMPTS_TTL
-        from_row_ = partial(from_row, FailedCodeAttempts)
         return self._sql.find(
-            "find_failed_code_attempts", from_row_, person_id=person_id, since=since
+            "find_failed_code_attempts", FailedCodeAttempts, person_id=person_id, since=since
         )
 
     def save_failed_attempts(self, person_id: int, count: int, now: datetime) -> None:

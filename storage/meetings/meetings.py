@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import asdict
-from functools import partial
-from typing import TYPE_CHECKING, Any
+from datetime import date, datetime
+from typing import Any
 
 from bot.meetings.overview.rules import (
     AgendaItem,
@@ -16,10 +17,6 @@ from bot.meetings.overview.rules import (
 )
 from bot.meetings.scheduling.rules import MeetingRoleHolder
 from storage.sql import Repository, from_micros, from_row
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date, datetime
 
 
 class MeetingRepository(Repository):
@@ -78,9 +75,7 @@ class MeetingRepository(Repository):
         )
 
     def list_agenda(self, meeting_id: int) -> list[AgendaItem]:
-        return self._sql.list_of(
-            "list_agenda_items", partial(from_row, AgendaItem), meeting_id=meeting_id
-        )
+        return self._sql.list_of("list_agenda_items", AgendaItem, meeting_id=meeting_id)
 
     def list_seats(self) -> list[Seat]:
         """Return all currently confirmed organisations, including observers, by name."""
@@ -145,7 +140,7 @@ class MeetingRoleRepository(Repository):
     def list_for_meeting(self, meeting_id: int) -> list[MeetingRoleHolder]:
         """Return the current role holders in the order in which they were assigned."""
         return self._sql.list_of(
-            "list_meeting_role_holders", partial(from_row, MeetingRoleHolder), meeting_id=meeting_id
+            "list_meeting_role_holders", MeetingRoleHolder, meeting_id=meeting_id
         )
 
     def list_for_person(self, person_id: int) -> dict[int, set[str]]:

@@ -2,23 +2,20 @@
 
 from __future__ import annotations
 
-from functools import partial
+from datetime import datetime
 from itertools import count, islice
-from typing import TYPE_CHECKING
 
 from bot.meetings.minutes.rules import (
     AttendingRepresentative,
+    GoverningBody,
     MinutesCorrection,
     MinutesFile,
+    MinutesFileKind,
     MinutesRecord,
+    NotesLocation,
     NotesSection,
 )
-from storage.sql import Repository, from_row, row_to_dict
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.meetings.minutes.rules import GoverningBody, MinutesFileKind, NotesLocation
+from storage.sql import Repository, row_to_dict
 
 
 class MinutesRepository(Repository):
@@ -29,20 +26,17 @@ class MinutesRepository(Repository):
         self._sql.change("insert_minutes", **{name: getattr(minutes, name) for name in names})
 
     def find(self, meeting_id: int) -> MinutesRecord | None:
-        return self._sql.find(
-            "find_minutes", partial(from_row, MinutesRecord), meeting_id=meeting_id
-        )
+        return self._sql.find("find_minutes", MinutesRecord, meeting_id=meeting_id)
 
     def get(self, meeting_id: int) -> MinutesRecord:
         """Return a meeting's minutes; raise Refusal if the meeting is not closed yet."""
-        from_row_ = partial(from_row, MinutesRecord)
-        return self._sql.get("find_minutes", from_row_, "minutes-not-yet", meeting_id=meeting_id)
+        return self._sql.get(
+            "find_minutes", MinutesRecord, "minutes-not-yet", meeting_id=meeting_id
+        )
 
     def find_last_approved(self, body: GoverningBody) -> MinutesRecord | None:
         """Return the body's most recently approved minutes, ignoring brief legacy ones."""
-        return self._sql.find(
-            "find_last_approved_minutes", partial(from_row, MinutesRecord), body=body
-        )
+        return self._sql.find("find_last_approved_minutes", MinutesRecord, body=body)
 
     def list_draft_ids(self) -> list[int]:
         """Return the ids of meetings with unapproved minutes, oldest first."""
@@ -155,8 +149,7 @@ class MinutesRepository(Repository):
 
     def list_files(self, meeting_id: int) -> list[MinutesFile]:
         """Return the files that are not discarded, oldest first."""
-        from_row_ = partial(from_row, MinutesFile)
-        return self._sql.list_of("list_minutes_files", from_row_, meeting_id=meeting_id)
+        return self._sql.list_of("list_minutes_files", MinutesFile, meeting_id=meeting_id)
 
     def add_correction(self, meeting_id: int, text: str, *, actor_id: int, now: datetime) -> None:
         self._sql.change(
@@ -164,14 +157,15 @@ class MinutesRepository(Repository):
         )
 
     def list_corrections(self, meeting_id: int) -> list[MinutesCorrection]:
-        from_row_ = partial(from_row, MinutesCorrection)
-        return self._sql.list_of("list_minutes_corrections", from_row_, meeting_id=meeting_id)
+        return self._sql.list_of(
+            "list_minutes_corrections", MinutesCorrection, meeting_id=meeting_id
+        )
 
     def list_attending_representatives(self, meeting_id: int) -> dict[int, AttendingRepresentative]:
         """Map the id of each checked-in organisation to the person who represented it."""
         people = self._sql.list_of(
             "list_attending_representatives",
-            partial(from_row, AttendingRepresentative),
+            AttendingRepresentative,
             meeting_id=meeting_id,
         )
         return {person.organisation_id: person for person in people}

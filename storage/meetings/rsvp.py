@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 import json
-from typing import TYPE_CHECKING
+from collections.abc import Collection
+from datetime import datetime
 
 from bot.meetings.rsvp.rules import RsvpAnswer
 from storage.sql import Repository, row_to_dict
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-    from datetime import datetime
 
 
 class RsvpRepository(Repository):

@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
+from bot.address import Address
 from bot.people.accounts.rules import LINK_CODE_TTL, Person
 from bot.people.staff.rules import hash_link_code
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.address import Address
 
 _person_from_row = partial(from_row, Person)
 

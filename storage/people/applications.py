@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import json
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
 
 from bot.people.applications.rules import (
     RATE_LIMIT_WINDOW,
@@ -16,10 +18,6 @@ from bot.people.applications.rules import (
 )
 from bot.people.organisations.rules import normalise_name
 from storage.sql import Repository, from_micros, from_row
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import datetime
 
 
 class ApplicationRepository(Repository):

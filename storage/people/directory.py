@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import json
-from datetime import timedelta
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta
 from functools import partial
-from typing import TYPE_CHECKING
 
 from bot.people.directory.rules import (
     ContactRequest,
@@ -18,14 +18,9 @@ from bot.people.directory.rules import (
     stems_by_field,
     typo_variants,
 )
+from bot.people.organisations.rules import Organisation
 from storage.people.organisations import organisation_from_row
 from storage.sql import EPOCH, Repository, from_row, row_to_dict
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-    from datetime import datetime
-
-    from bot.people.organisations.rules import Organisation
 
 _REINDEX_BATCH_SIZE = 100
 _MAX_CHAR = "\U0010ffff"
@@ -109,7 +104,7 @@ class DirectoryRepository(Repository):
             candidate_stems = min(terms, key=self._count_occurrences)
         return self._sql.list_of(
             "search_cards",
-            partial(from_row, SearchMatch),
+            SearchMatch,
             among=json.dumps(candidate_stems),
             words=json.dumps(
                 {stem: index for index, spellings in enumerate(terms) for stem in spellings}
@@ -196,9 +191,8 @@ class ContactRequestRepository(Repository):
         )
 
     def get(self, contact_request_id: int) -> ContactRequest:
-        from_row_ = partial(from_row, ContactRequest)
         return self._sql.get(
-            "get_contact_request", from_row_, "acquaintance-none", id=contact_request_id
+            "get_contact_request", ContactRequest, "acquaintance-none", id=contact_request_id
         )
 
     def find_latest(self, *, from_id: int, to_id: int) -> ContactRequest | None:

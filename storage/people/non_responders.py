@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import json
-from functools import partial
 from typing import TYPE_CHECKING, TypeVar
 
 from bot.people.non_responders.rules import PhoneContact
-from storage.sql import Repository, from_optional_micros, from_row
+from storage.sql import Repository, from_optional_micros
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
@@ -29,12 +28,12 @@ class NonResponderRepository(Repository):
 
     def list_contacts(self, organisation_ids: Collection[int]) -> list[PhoneContact]:
         """Return one phone contact per given confirmed organisation, sorted by its name."""
-        contacts = self._sql.list_of("list_phone_contacts", partial(from_row, PhoneContact))
+        contacts = self._sql.list_of("list_phone_contacts", PhoneContact)
         return [contact for contact in contacts if contact.organisation_id in organisation_ids]
 
     def list_organiser_contacts(self) -> list[PhoneContact]:
         """Return up to three phone contacts of organisers, longest-serving first."""
-        return self._sql.list_of("list_organiser_phone_contacts", partial(from_row, PhoneContact))
+        return self._sql.list_of("list_organiser_phone_contacts", PhoneContact)
 
     def filter_reachable(self, people: Iterable[RecipientT]) -> list[RecipientT]:
         """Return those people whom the bot can message on some channel, in the same order."""

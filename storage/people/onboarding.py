@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
 from bot.people.onboarding.rules import INVITATION_TTL, Invitation
 from bot.people.staff.rules import hash_link_code
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
 
 _invitation_from_row = partial(from_row, Invitation)
 

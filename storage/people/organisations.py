@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from datetime import date
+from collections.abc import Mapping
+from datetime import date, datetime
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.people.organisations.rules import (
     ENTREPRENEUR,
@@ -21,10 +22,6 @@ from bot.people.organisations.rules import (
     normalise_name,
 )
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import datetime
 
 _DETAIL_COLUMNS = tuple(OrganisationDetails.__dataclass_fields__)
 
@@ -122,9 +119,8 @@ class OrganisationRepository(Repository):
 
     def list_membership_changes(self, organisation_id: int) -> list[MembershipChange]:
         """Return status changes and grants of the voting right, oldest first."""
-        from_row_ = partial(from_row, MembershipChange)
         return self._sql.list_of(
-            "list_organisation_history", from_row_, organisation_id=organisation_id
+            "list_organisation_history", MembershipChange, organisation_id=organisation_id
         )
 
     def add_representative(

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Collection
 from dataclasses import asdict, dataclass
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.address import TELEGRAM, Address
 from bot.ballots.voting.rules import OwnVote
@@ -13,9 +15,6 @@ from bot.people.accounts.rules import Identity, Person, Standing
 from bot.people.privacy.rules import Consent
 from storage.sql import Repository, from_row, row_to_dict
 
-if TYPE_CHECKING:
-    from collections.abc import Collection
-    from datetime import datetime
 _person_from_row = partial(from_row, Person)
 
 
@@ -44,9 +43,7 @@ class PersonRepository(Repository):
 
     def list_identities(self, person_id: int) -> list[Identity]:
         """Return a person's sign-in methods, oldest first; [] if they never signed in."""
-        return self._sql.list_of(
-            "list_identities", partial(from_row, Identity), person_id=person_id
-        )
+        return self._sql.list_of("list_identities", Identity, person_id=person_id)
 
     def find_by_ref(self, ref: str) -> Person | None:
         """Return the person with this journal pseudonym; None if unknown or erased."""
@@ -119,7 +116,7 @@ class PersonRepository(Repository):
 
     def list_consents(self, person_id: int) -> list[Consent]:
         """Return the consents in force, oldest first."""
-        return self._sql.list_of("list_consents", partial(from_row, Consent), person_id=person_id)
+        return self._sql.list_of("list_consents", Consent, person_id=person_id)
 
     def rename(self, person_id: int, name: str) -> None:
         self._sql.change("update_person_name", id=person_id, name=name)
@@ -199,7 +196,7 @@ class PersonalActivityRepository(Repository):
 
     def list_votes(self, ref: str) -> list[OwnVote]:
         """Return the votes cast under a person's journal pseudonym, oldest first."""
-        return self._sql.list_of("list_votes_cast_by_person", partial(from_row, OwnVote), ref=ref)
+        return self._sql.list_of("list_votes_cast_by_person", OwnVote, ref=ref)
 
     def list_announcements(self, person_id: int) -> list[dict[str, object]]:
         """Return the announcements that a person wrote, with the keys "id", "at" and "html"."""

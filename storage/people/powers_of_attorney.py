@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import date
-from typing import TYPE_CHECKING, Any
+from datetime import date, datetime
+from typing import Any
 
 from bot.people.organisations.rules import Authority, Basis
 from bot.people.powers_of_attorney.rules import AuthorityClaim
 from storage.people.organisations import authority_from_row, authority_to_columns
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
 
 
 class AuthorityClaimRepository(Repository):

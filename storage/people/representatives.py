@@ -2,17 +2,12 @@
 
 from __future__ import annotations
 
-from functools import partial
-from typing import TYPE_CHECKING
+from datetime import datetime
 
+from bot.people.organisations.rules import Representative
 from bot.people.representatives.rules import EndedMandate, Handover
 from storage.people.organisations import representative_from_row
-from storage.sql import Repository, from_row, row_to_dict
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.people.organisations.rules import Representative
+from storage.sql import Repository, row_to_dict
 
 
 class MandateRepository(Repository):
@@ -41,9 +36,8 @@ class MandateRepository(Repository):
         return self._sql.find("get_mandate_holder", representative_from_row, id=representative_id)
 
     def get_ended(self, ended_mandate_id: int) -> EndedMandate:
-        from_row_ = partial(from_row, EndedMandate)
         return self._sql.get(
-            "get_ended_mandate", from_row_, "mandate-not-ended", id=ended_mandate_id
+            "get_ended_mandate", EndedMandate, "mandate-not-ended", id=ended_mandate_id
         )
 
     def list_personal_data(self, person_id: int) -> list[dict[str, object]]:
@@ -78,8 +72,7 @@ class HandoverRepository(Repository):
         return self._sql.insert("insert_handover", to_id=to_representative_id, **params)
 
     def get(self, handover_id: int) -> Handover:
-        from_row_ = partial(from_row, Handover)
-        return self._sql.get("get_handover", from_row_, "handover-over", id=handover_id)
+        return self._sql.get("get_handover", Handover, "handover-over", id=handover_id)
 
     def find_pending(self, organisation_id: int) -> Handover | None:
         """Return the unanswered offer, unless a party has left or the vote has moved."""

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
 from bot.people.second_approval.rules import Proposal, ProposalKind
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
 
 _proposal_from_row = partial(from_row, Proposal)
 

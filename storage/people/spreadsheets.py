@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 import json
-from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from typing import Any
 
 from bot.people.spreadsheets.rules import ParsedSheet, Upload, UploadState
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import datetime
 
 UNDECIDED_UPLOAD_TTL = timedelta(days=7)
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
 from bot.address import Address
 from bot.people.staff.rules import (
@@ -15,10 +15,6 @@ from bot.people.staff.rules import (
 )
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_row
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
 
 _organiser_from_row = partial(from_row, Organiser)
 
@@ -78,7 +74,7 @@ class RoleRepository(Repository):
 
     def list_all(self) -> list[RoleHolder]:
         """Return the current secretaries, then the guests, each sorted by name."""
-        return self._sql.list_of("list_role_holders", partial(from_row, RoleHolder))
+        return self._sql.list_of("list_role_holders", RoleHolder)
 
     def list_secretaries(self) -> list[MessageRecipient]:
         return self._sql.list_of("list_secretaries", recipient_from_row)
@@ -94,5 +90,5 @@ class RoleRepository(Repository):
 
     def list_candidates(self) -> list[RoleCandidate]:
         """Return everybody who has a name and is not erased, sorted by name."""
-        people = self._sql.list_of("list_role_candidates", partial(from_row, RoleCandidate))
+        people = self._sql.list_of("list_role_candidates", RoleCandidate)
         return sorted(people, key=lambda person: person.name.casefold())

@@ -189,7 +189,7 @@ async def _vote(world: World, lens: Camera) -> None:
 async def play_on_pages(folder: Path) -> None:
     """Photograph the members' pages around the notice of the meeting."""
     world = await test_assembly_of_2016.registered(folder)
-    given = {"secret": SECRET, "address": "http://127.0.0.1", "send": None}
+    given = {"secret": SECRET, "public_url": "http://127.0.0.1", "send_email": None}
     routes = build_web_routes(world.app, **given, now=world.clock.now, clock=world.clock.seconds)
     async with async_playwright() as playwright, serving(Starlette(routes=routes)) as address:
         browser = await playwright.chromium.launch(

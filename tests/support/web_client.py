@@ -53,7 +53,7 @@ class Office:
     def __init__(self, world: World, address: str = ADDRESS) -> None:
         clock, mail = world.clock, world.app.mailer
         self.mail, self.address = mail if isinstance(mail, Mail) else Mail(), address
-        given = {"secret": SECRET, "address": address, "send": mail.send if mail else None}
+        given = {"secret": SECRET, "public_url": address, "send_email": mail.send if mail else None}
         self.site = Starlette(
             routes=build_web_routes(world.app, **given, now=clock.now, clock=clock.seconds)
         )

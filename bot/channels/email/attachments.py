@@ -3,28 +3,22 @@
 from __future__ import annotations
 
 import mimetypes
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
+from bot.address import Address
 from bot.channels.email.rendering import Attachment
 from bot.core.delivery.channel import DeliveryError
+from bot.core.file_store import FileStore
 from bot.core.inbound.events import ButtonPress, IncomingUpdate
-from bot.core.inbound.reply import render_files
+from bot.core.inbound.reply import Reply, render_files
 from bot.meetings.callbacks import DownloadCalendarFile, DownloadMaterials
-from bot.ui.callbacks import UnknownCallbackError
+from bot.ui.callbacks import CallbackCodec, UnknownCallbackError
+from bot.ui.rendering import RenderedScreen
 from bot.ui.request import Sender
+from storage.database import Database
 
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
-
-    from bot.address import Address
-    from bot.core.file_store import FileStore
-    from bot.core.inbound.reply import Reply
-    from bot.ui.callbacks import CallbackCodec
-    from bot.ui.rendering import RenderedScreen
-    from storage.database import Database
-
-    Preview = Callable[[IncomingUpdate], Awaitable[Reply | None]]
+Preview = Callable[[IncomingUpdate], Awaitable[Reply | None]]
 
 MAX_TOTAL_BYTES = 10 * 1024 * 1024
 """Nearly every mail server accepts this, even after base64 adds a third."""

@@ -2,26 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
-from bot.address import EMAIL
+from bot.address import EMAIL, Address
 from bot.announcements.callbacks import ShowPreferences
+from bot.channels.email.attachments import AttachmentCollector
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
+from bot.ui.rendering import RenderedScreen
 from bot.ui.screen import Text
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.address import Address
-    from bot.channels.email.attachments import AttachmentCollector
-    from bot.ui.app_context import AppContext
-    from bot.ui.rendering import RenderedScreen
-    from storage.database import Database
-    from storage.store import Store
+from storage.database import Database
+from storage.store import Store
 
 
 class Mailer(Protocol):

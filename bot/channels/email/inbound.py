@@ -2,36 +2,29 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from collections.abc import Callable, Iterable
+from datetime import datetime, timedelta
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.channels.email.channel import ThreadContext
+from bot.channels.email.channel import EmailChannel, ThreadContext
+from bot.channels.email.parser import IncomingEmail
 from bot.channels.email.rendering import Attachment
 from bot.core.delivery.channel import DeliveryError
-from bot.core.file_store import MAX_FILE_BYTES
+from bot.core.file_store import MAX_FILE_BYTES, FileStore
+from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import EmailReceived, IncomingUpdate, RepliedTo
+from bot.core.inbound.reply import Reply
 from bot.home.inquiries.forms import MAX_INQUIRY_CHARS
+from bot.people.accounts.rules import Person
+from bot.ui.app_context import AppContext
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.rendering import RenderedScreen
 from bot.ui.request import Sender
 from bot.ui.screen import Text
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-    from datetime import datetime
-
-    from bot.channels.email.channel import EmailChannel
-    from bot.channels.email.parser import IncomingEmail
-    from bot.core.file_store import FileStore
-    from bot.core.inbound.dispatch import Dispatcher
-    from bot.core.inbound.reply import Reply
-    from bot.people.accounts.rules import Person
-    from bot.ui.app_context import AppContext
-    from storage.database import Database
-    from storage.store import Store
+from storage.database import Database
+from storage.store import Store
 
 MAX_ATTACHMENTS = 10
 """The size of a Telegram album."""

@@ -4,17 +4,14 @@ from __future__ import annotations
 
 import re
 from base64 import b64encode
+from collections.abc import Iterator
+from datetime import datetime
 from email.header import decode_header, make_header
 from email.message import EmailMessage
 from email.policy import SMTP
 from email.utils import format_datetime, make_msgid, parseaddr
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import datetime
-
-    from bot.channels.email.rendering import Attachment, OutgoingEmail
+from bot.channels.email.rendering import Attachment, OutgoingEmail
 
 _MAX_ENCODED_WORD_BYTES = 39
 

@@ -4,16 +4,12 @@ from __future__ import annotations
 
 import html
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from bot.ui.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.ui.rendering import RenderedScreen
+from bot.ui.rendering import RenderedScreen
 
 MAX_SUBJECT_CHARS = 70
 MIN_SUBJECT_CHARS = 25

@@ -5,9 +5,10 @@ from __future__ import annotations
 import asyncio
 import re
 import time
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from datetime import datetime
 from email.utils import parseaddr
-from typing import TYPE_CHECKING
 from urllib.parse import unquote, urlsplit
 
 import aiosmtplib
@@ -15,16 +16,11 @@ from aiosmtplib import errors
 from aiosmtplib.errors import SMTPException
 from email_validator import EmailNotValidError, validate_email
 
+from bot.address import Address
 from bot.channels.email.mime import build_mime_message
+from bot.channels.email.rendering import OutgoingEmail
 from bot.config.validators import is_loopback
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from datetime import datetime
-
-    from bot.address import Address
-    from bot.channels.email.rendering import OutgoingEmail
 
 SMTP_TIMEOUT_SECONDS = 20.0
 MAX_CONNECTIONS = 4

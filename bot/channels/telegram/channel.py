@@ -2,14 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
-from bot.address import TELEGRAM
-
-if TYPE_CHECKING:
-    from bot.address import Address
-    from bot.channels.telegram.sender import TelegramSender
-    from bot.ui.rendering import RenderedScreen
+from bot.address import TELEGRAM, Address
+from bot.channels.telegram.sender import TelegramSender
+from bot.ui.rendering import RenderedScreen
 
 
 class TelegramChannel:

@@ -4,16 +4,18 @@ from __future__ import annotations
 
 import html
 import re
-from typing import TYPE_CHECKING
 
 from telegram import (
     Chat,
     ChatMember,
     ChatMemberAdministrator,
+    ChatMemberUpdated,
     Contact,
     Message,
     MessageOriginHiddenUser,
     MessageOriginUser,
+    Update,
+    User,
 )
 
 from bot.address import telegram_address
@@ -33,9 +35,6 @@ from bot.core.inbound.events import (
 from bot.ui.feature import ChatMembership, Command
 from bot.ui.parsing.text import normalise_text
 from bot.ui.request import ForwardedFrom, Sender
-
-if TYPE_CHECKING:
-    from telegram import ChatMemberUpdated, Update, User
 
 MAX_NAME_CHARS = 64
 

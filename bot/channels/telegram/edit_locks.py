@@ -4,13 +4,10 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 
 from bot.core.worker import wait_for_event
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 REFRESH_WAIT_SECONDS = 1.0
 

@@ -3,31 +3,24 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Awaitable, Callable
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
-from typing import TYPE_CHECKING
 
 import structlog
 
 from bot.address import telegram_address
-from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.channels.telegram.edit_locks import EditLocks
+from bot.channels.telegram.sender import TelegramSender
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.core.delivery.rate_limit import RateLimiter
+from bot.core.inbound.reply import Reply
 from bot.core.worker import Worker
-from storage.database import DatabaseUnavailableError
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-    from datetime import datetime
-
-    from bot.channels.telegram.edit_locks import EditLocks
-    from bot.channels.telegram.sender import TelegramSender
-    from bot.core.delivery.channel import SendFailure
-    from bot.core.delivery.rate_limit import RateLimiter
-    from bot.core.inbound.reply import Reply
-    from bot.ui.rendering import RenderedScreen
-    from storage.database import Database
-    from storage.live_cards import LiveCard
-    from storage.store import Store
+from bot.ui.rendering import RenderedScreen
+from storage.database import Database, DatabaseUnavailableError
+from storage.live_cards import LiveCard
+from storage.store import Store
 
 REFRESH_INTERVAL = timedelta(seconds=3)
 LIVE_CARD_TTL = timedelta(hours=2)

@@ -6,7 +6,6 @@ import html
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from telegram import (
     InlineKeyboardButton,
@@ -20,9 +19,7 @@ from telegram import (
 from telegram.constants import MessageLimit, ParseMode
 
 from bot.address import MINI_APP_PATH
-
-if TYPE_CHECKING:
-    from bot.ui.rendering import RenderedScreen
+from bot.ui.rendering import RenderedScreen
 
 ReplyMarkup = InlineKeyboardMarkup | ReplyKeyboardMarkup | ReplyKeyboardRemove
 

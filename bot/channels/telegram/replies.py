@@ -4,32 +4,28 @@ from __future__ import annotations
 
 import asyncio
 import html
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 import structlog
 from telegram import BotCommand, BotCommandScopeChat
 
 from bot.address import telegram_address
+from bot.channels.telegram.edit_locks import EditLocks
+from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.inbound.events import ButtonPress, IncomingUpdate
 from bot.core.inbound.pending_reply import PendingReply
 from bot.core.inbound.reply import Reply, exceeds_message_limit, render_files
+from bot.core.inbound.throttling import Throttle
 from bot.reports.docx_process import DocxError
+from bot.ui.i18n import Language, Translator
 from bot.ui.permissions import Role
 from bot.ui.rendering import RenderedScreen
-from bot.ui.screen import Text
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Iterator, Sequence
-
-    from bot.channels.telegram.edit_locks import EditLocks
-    from bot.channels.telegram.sender import TelegramSender
-    from bot.core.delivery.rate_limit import RateLimiter
-    from bot.core.inbound.throttling import Throttle
-    from bot.ui.i18n import Language, Translator
-    from bot.ui.screen import LazyFile, TextFile
+from bot.ui.screen import LazyFile, Text, TextFile
 
 MAX_ATTEMPTS_WHEN_QUEUED = 3
 """Limits the attempts only when another reply to the same person is waiting."""

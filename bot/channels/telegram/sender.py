@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 from telegram import InlineKeyboardMarkup, InputFile, InputMediaDocument, InputMediaPhoto, Message
 from telegram.constants import ChatAction
@@ -24,13 +24,10 @@ from bot.channels.telegram.message_layout import (
     inline_keyboard,
     split_into_messages,
 )
+from bot.channels.telegram.uploads import UploadCache
 from bot.core.delivery.channel import DeliveryError, SendOutcome
-from bot.core.delivery.rate_limit import RateLimiter
-
-if TYPE_CHECKING:
-    from bot.channels.telegram.uploads import UploadCache
-    from bot.core.delivery.rate_limit import ChatRateLimit
-    from bot.ui.rendering import RenderedScreen
+from bot.core.delivery.rate_limit import ChatRateLimit, RateLimiter
+from bot.ui.rendering import RenderedScreen
 
 NO_MESSAGE_ID = 0
 DOWNLOAD_TIMEOUT_SECONDS = 60

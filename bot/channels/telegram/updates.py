@@ -7,32 +7,27 @@ from __future__ import annotations
 
 import asyncio
 from collections import OrderedDict
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
-from typing import TYPE_CHECKING
 
 import structlog
 from telegram import Update
 
 from bot.address import Address
+from bot.channels.telegram.client import Json
 from bot.channels.telegram.decode import decode_update
 from bot.channels.telegram.failures import CLIENT_ERRORS
+from bot.channels.telegram.replies import ReplySender
+from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.vcard import with_vcard_text
-from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.core.failpoints import FailPoints
+from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import IncomingUpdate
+from bot.core.inbound.pending_reply import PendingReply
+from bot.core.inbound.reply import Reply
 from bot.core.worker import wait_for_event
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from bot.channels.telegram.client import Json
-    from bot.channels.telegram.replies import ReplySender
-    from bot.channels.telegram.sender import TelegramSender
-    from bot.core.delivery.channel import SendFailure
-    from bot.core.failpoints import FailPoints
-    from bot.core.inbound.dispatch import Dispatcher
-    from bot.core.inbound.pending_reply import PendingReply
-    from bot.core.inbound.reply import Reply
 
 ALLOWED_UPDATES = ("message", "edited_message", "callback_query", "my_chat_member")
 POLL_SECONDS = 25

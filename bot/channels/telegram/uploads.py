@@ -2,17 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from telegram import InputFile, Message
 
 from bot.address import TELEGRAM
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.core.file_store import LOCAL_FILE_PREFIX
-
-if TYPE_CHECKING:
-    from bot.core.file_store import FileStore
-    from storage.database import Database
+from bot.core.file_store import LOCAL_FILE_PREFIX, FileStore
+from storage.database import Database
 
 
 class UploadCache:

@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
+from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import DeliveryError
 from bot.core.inbound.events import FileMessage, IncomingUpdate
-
-if TYPE_CHECKING:
-    from bot.channels.telegram.sender import TelegramSender
 
 MAX_VCARD_BYTES = 50_000
 """Only an embedded photo makes a vCard larger than this."""

@@ -6,16 +6,13 @@ import hmac
 import secrets
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from itsdangerous import BadData, URLSafeSerializer, URLSafeTimedSerializer
+from starlette.requests import Request
+from starlette.responses import Response
 
 from bot.address import Address
 from storage.sessions import SESSION_TTL
-
-if TYPE_CHECKING:
-    from starlette.requests import Request
-    from starlette.responses import Response
 
 LOGIN_LINK_MINUTES = 20
 LOGIN_LINK_TTL = timedelta(minutes=LOGIN_LINK_MINUTES)

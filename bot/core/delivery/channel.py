@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
-if TYPE_CHECKING:
-    from bot.address import Address
-    from bot.ui.rendering import RenderedScreen
+from bot.address import Address
+from bot.ui.rendering import RenderedScreen
 
 
 class SendOutcome(StrEnum):

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import structlog
 
@@ -29,7 +29,7 @@ from bot.ui.feature import BeforeSend, always_send
 from bot.ui.i18n import Language
 from bot.ui.rendering import RenderedScreen
 from bot.ui.request import Context
-from bot.ui.screen import Text
+from bot.ui.screen import Screen, Text
 from storage.database import Database, DatabaseUnavailableError
 from storage.outbox import (
     AttemptResult,
@@ -41,9 +41,6 @@ from storage.outbox import (
     QueuedMessage,
 )
 from storage.store import Store
-
-if TYPE_CHECKING:
-    from bot.ui.screen import Screen
 
 LEASE_DURATION = timedelta(seconds=20)  # expiry is ignored while the send is still running
 MAX_IN_FLIGHT = 48  # over a second's worth of sends; leaves pooled connections for replies

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
-from typing import TYPE_CHECKING, TypeVar
+from datetime import datetime
+from typing import TypeVar
 
 import structlog
 
@@ -16,30 +18,23 @@ from bot.core.inbound.events import (
     ReachabilityChange,
     text_length,
 )
-from bot.core.inbound.form_input import SplitMessageDetector
+from bot.core.inbound.form_input import OpenFormTracker, SplitMessageDetector
 from bot.core.inbound.reply import Reply, is_permanent_reply, track_live_cards
 from bot.core.inbound.router import Router, hide_unavailable_buttons
 from bot.core.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecision
+from bot.people.accounts.rules import Standing
+from bot.ui.app_context import AppContext
 from bot.ui.callbacks import UnknownCallbackError, is_marked_permanent
 from bot.ui.feature import Command
+from bot.ui.forms.engine import Draft
 from bot.ui.i18n import Language, language_from_code
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.permissions import Actor, load_actor
 from bot.ui.request import Request, Sender
 from bot.ui.screen import Screen, Text, screen
-from storage.database import DatabaseUnavailableError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import datetime
-
-    from bot.core.inbound.form_input import OpenFormTracker
-    from bot.people.accounts.rules import Standing
-    from bot.ui.app_context import AppContext
-    from bot.ui.forms.engine import Draft
-    from storage.database import Database
-    from storage.live_cards import LiveCard
-    from storage.store import Store
+from storage.database import Database, DatabaseUnavailableError
+from storage.live_cards import LiveCard
+from storage.store import Store
 
 _MAX_TRACKED_USERS = 1_000
 _TEXT_TOO_LONG = Screen(

@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-from bot.core.inbound.events import ButtonPress
-
-if TYPE_CHECKING:
-    from bot.core.inbound.events import IncomingUpdate
-    from bot.core.inbound.reply import Reply
+from bot.core.inbound.events import ButtonPress, IncomingUpdate
+from bot.core.inbound.reply import Reply
 
 
 @dataclass

@@ -5,20 +5,16 @@ from __future__ import annotations
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-from bot.core.inbound.events import ButtonPress, EmailReceived, GroupCommand
+from bot.core.inbound.events import ButtonPress, EmailReceived, GroupCommand, InboundEvent
 from bot.threads import call_for_future
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.permissions import Role
+from bot.ui.rendering import RenderedScreen
+from bot.ui.request import Request
 from bot.ui.screen import LazyFile, Screen, TextFile
-
-if TYPE_CHECKING:
-    from bot.core.inbound.events import InboundEvent
-    from bot.ui.rendering import RenderedScreen
-    from bot.ui.request import Request
 
 _RENDER_POOL = ThreadPoolExecutor(4, "drawing")
 """Small, because each rendering thread competes with request handling."""

@@ -3,20 +3,16 @@
 from __future__ import annotations
 
 from collections import OrderedDict
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import Enum
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.address import Address
-from bot.core.inbound.events import ButtonPress
+from bot.core.inbound.events import ButtonPress, IncomingUpdate
+from bot.core.inbound.reply import Reply
 from bot.ui.rendering import RenderedScreen
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from bot.core.inbound.events import IncomingUpdate
-    from bot.core.inbound.reply import Reply
 
 BUCKET_CAPACITY = 20.0
 _MAX_THROTTLE_ENTRIES = 10_000

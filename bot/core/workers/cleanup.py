@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from datetime import datetime
 
 from bot.core.worker import Worker
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import datetime
-
-    from storage.database import Database
-    from storage.store import Store
+from storage.database import Database
+from storage.store import Store
 
 ITERATIONS_BETWEEN_PURGES = 3600
 """About an hour at the default poll interval."""

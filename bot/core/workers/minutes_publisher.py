@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from datetime import datetime
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 import structlog
 
 from bot.core.delivery.channel import DeliveryError
+from bot.core.file_store import FileStore
 from bot.core.inbound.reply import render_file
 from bot.core.worker import Worker
 from bot.meetings.minutes_approval.services import (
@@ -15,17 +17,10 @@ from bot.meetings.minutes_approval.services import (
     find_edited_minutes_file,
     publish_minutes,
 )
+from bot.ui.app_context import AppContext
 from bot.ui.request import Context
-from storage.database import DatabaseUnavailableError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import datetime
-
-    from bot.core.file_store import FileStore
-    from bot.ui.app_context import AppContext
-    from storage.database import Database
-    from storage.store import Store
+from storage.database import Database, DatabaseUnavailableError
+from storage.store import Store
 
 log = structlog.get_logger("veche.printing")
 

@@ -2,26 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
 from contextlib import nullcontext
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import datetime, timedelta
 
 import structlog
 
+from bot.core.failpoints import FailPoints
 from bot.core.worker import Worker
+from bot.ui.app_context import AppContext
+from bot.ui.feature import JobHandler
 from bot.ui.request import JobContext
-from storage.database import DatabaseUnavailableError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-    from datetime import datetime
-
-    from bot.core.failpoints import FailPoints
-    from bot.ui.app_context import AppContext
-    from bot.ui.feature import JobHandler
-    from storage.database import Database
-    from storage.jobs import Job
-    from storage.store import Store
+from storage.database import Database, DatabaseUnavailableError
+from storage.jobs import Job
+from storage.store import Store
 
 JOB_BATCH_SIZE = 100
 RETRY_DELAY = timedelta(seconds=30)

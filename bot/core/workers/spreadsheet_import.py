@@ -2,27 +2,21 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Awaitable, Callable
+from datetime import datetime
 
 import structlog
 
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.worker import POLL_INTERVAL_SECONDS, Worker, wait_for_event
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
-from bot.people.spreadsheets.rules import ParsedSheet
+from bot.people.spreadsheets.rules import ParsedSheet, Upload
 from bot.people.spreadsheets.services import save_parse_result
 from bot.reports.spreadsheet_reader import UnreadableReason
+from bot.ui.app_context import AppContext
 from bot.ui.request import Context
-from storage.database import DatabaseUnavailableError
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-    from datetime import datetime
-
-    from bot.people.spreadsheets.rules import Upload
-    from bot.ui.app_context import AppContext
-    from storage.database import Database
-    from storage.store import Store
+from storage.database import Database, DatabaseUnavailableError
+from storage.store import Store
 
 RETRY_DELAY_SECONDS = 15.0
 _FILE_LOST = ParsedSheet(fault="lost")

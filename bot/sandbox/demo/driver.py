@@ -7,20 +7,16 @@ from __future__ import annotations
 
 import asyncio
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
+from telegram import Update
+
+from bot.app import App
 from bot.core.delivery.outbox import MAX_DATETIME
+from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.models import Json, Message
 from bot.ui.i18n import restore_links
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from telegram import Update
-
-    from bot.app import App
-    from bot.sandbox.telegram.fake import Telegram
-    from bot.sandbox.telegram.models import Json, Message
-    from storage.store import Store
+from storage.store import Store
 
 
 class QuickTime:

@@ -4,13 +4,10 @@ from __future__ import annotations
 
 import hmac
 import json
-from typing import TYPE_CHECKING
+from datetime import datetime
 from urllib.parse import quote, urlencode
 
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.sandbox.telegram.models import Person
+from bot.sandbox.telegram.models import Person
 
 
 def signed_opening(person: Person, *, token: str, now: datetime) -> str:

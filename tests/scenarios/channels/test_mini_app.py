@@ -35,7 +35,7 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 def phone(world: World) -> Browser:
     """The browser inside Telegram, with nothing kept."""
     office = Office(world)
-    given = {"secret": "s" * 32, "address": ADDRESS, "send": None, "token": TOKEN}
+    given = {"secret": "s" * 32, "public_url": ADDRESS, "send_email": None, "bot_token": TOKEN}
     routes = build_web_routes(world.app, **given, now=world.clock.now, clock=world.clock.seconds)
     browser = office.browser()
     browser.client = httpx.AsyncClient(
