@@ -261,7 +261,7 @@ def _run_in_data_dir(settings: Settings, work: Callable[[Settings], int]) -> int
 
 def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | None = None) -> int:
     from bot.config import data_dir
-    from bot.sandbox.run import run as run_sandbox
+    from bot.sandbox.run import run_sandbox
 
     def work(settings: Settings) -> int:
         if fresh:

@@ -1,11 +1,11 @@
-"""The clock of the sandbox: real time plus an offset that whoever shows the demo moves forward."""
+"""The sandbox clock, which the user can move forward."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 
-FARTHEST = timedelta(days=20 * 366)
+MAX_OFFSET = timedelta(days=20 * 366)
 
 
 def real_now() -> datetime:
@@ -13,7 +13,7 @@ def real_now() -> datetime:
 
 
 class SandboxClock:
-    """Tells the time of the demo; `listeners` are called after every move."""
+    """Real time plus an offset. `listeners` are called whenever the offset is set."""
 
     def __init__(
         self, *, real: Callable[[], datetime] = real_now, offset: timedelta = timedelta()
@@ -34,12 +34,16 @@ class SandboxClock:
             listener()
 
     def now(self) -> datetime:
-        """Return the time of the demo in UTC."""
+        """Return the sandbox time in UTC."""
         return self._real() + self._offset
 
-    def move(self, delta: timedelta) -> None:
-        """Go forward; ValueError for a step back or out of the demo's twenty years."""
-        if delta <= timedelta() or self._offset + delta > FARTHEST:
+    def advance(self, delta: timedelta) -> None:
+        """Move the clock forward.
+
+        Raises:
+            ValueError: If `delta` is not positive or the offset would exceed MAX_OFFSET.
+        """
+        if delta <= timedelta() or self._offset + delta > MAX_OFFSET:
             message = "the clock goes forward only, and twenty years at most"
             raise ValueError(message)
         self.offset = self._offset + delta

@@ -1,4 +1,4 @@
-"""What the chat page asks of the sandbox: chats, actions of people, the clock, faults, the log."""
+"""The HTTP API behind the sandbox page: chats, user actions, clock, faults and log."""
 
 from __future__ import annotations
 
@@ -19,158 +19,164 @@ from starlette.routing import Route
 from bot.address import MINI_APP_PATH
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.hints import Hint
-from bot.sandbox.event_stream import Streams
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.event_stream import EventStreams
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.mini_app import opened, signed_opening
+from bot.sandbox.telegram.mini_app import launch_url, sign_init_data
 from bot.sandbox.telegram.models import Json, Message, StoredFile
-from bot.sandbox.transcript import transcript
+from bot.sandbox.transcript import format_transcript
 
 Note = dict[str, str] | str
-DRAWN_IN_PLACE = frozenset({"image/png", "image/jpeg", "image/gif", "image/webp"})
-LARGEST_UPLOAD = 21 * 1024 * 1024
-LARGEST_BODY = 64 * 1024
-LONGEST_STEP = 366 * 24 * 60 * 60
+INLINE_IMAGE_TYPES = frozenset({"image/png", "image/jpeg", "image/gif", "image/webp"})
+MAX_UPLOAD_BYTES = 21 * 1024 * 1024
+MAX_BODY_BYTES = 64 * 1024
+MAX_CLOCK_STEP_SECONDS = 366 * 24 * 60 * 60
 ACTIONS: dict[str, Callable[..., Message | str | None]] = {
-    "start": Telegram.start,
-    "say": Telegram.say,
-    "press": Telegram.press,
-    "contact": Telegram.share_contact,
-    "edit": Telegram.edit,
-    "read": Telegram.mark_read,
-    "sticker": Telegram.send_sticker,
-    "voice": Telegram.send_voice,
-    "location": Telegram.send_location,
-    "block": Telegram.block,
-    "unblock": Telegram.unblock,
-    "deactivate": Telegram.deactivate,
+    "start": FakeTelegram.start,
+    "say": FakeTelegram.say,
+    "press": FakeTelegram.press,
+    "contact": FakeTelegram.share_contact,
+    "edit": FakeTelegram.edit,
+    "read": FakeTelegram.mark_read,
+    "sticker": FakeTelegram.send_sticker,
+    "voice": FakeTelegram.send_voice,
+    "location": FakeTelegram.send_location,
+    "block": FakeTelegram.block,
+    "unblock": FakeTelegram.unblock,
+    "deactivate": FakeTelegram.deactivate,
 }
-"""What a person does through the page; the fields of the request are the parameters."""
+"""User actions by URL name. The request's JSON keys become keyword arguments."""
 
-_checked = validate_call(config=ConfigDict(strict=True))
+_validated = validate_call(config=ConfigDict(strict=True))
 
 
 @dataclass(frozen=True)
-class Legend:
-    """What the page shows beside the chats.
-
-    `notes` says who a person is, in one line (a text, or texts by language); `guide` is what an
-    address without a person shows: without it the first person's chat opens.
-    """
+class PageHelp:
+    """Explanations that the sandbox page shows beside the chats."""
 
     notes: Callable[[int], Note] = lambda _person_id: ""
+    """Returns a one-line description of a person: a text, or texts by language code."""
     guide: Sequence[Hint] = ()
+    """Hints shown while no person is selected. If empty, the first person's chat opens."""
 
 
 @dataclass(frozen=True)
-class Control:
-    """Everything that the page may look at and turn."""
+class ControlApi:
+    """The endpoints mounted under `/sandbox`."""
 
-    telegram: Telegram
+    telegram: FakeTelegram
     clock: SandboxClock
-    streams: Streams
+    streams: EventStreams
     reset: Callable[[], Awaitable[None]]
-    legend: Legend
+    page_help: PageHelp
     zone: str
 
-    def routes(self) -> Starlette:
-        """Return the control as an application of its own, with errors worded in JSON."""
-        pages: list[tuple[str, str, Callable[[Request], Awaitable[Response]]]] = [
+    def build_app(self) -> Starlette:
+        """Return the API as an ASGI app that reports errors as `{"error": message}`."""
+        endpoints: list[tuple[str, str, Callable[[Request], Awaitable[Response]]]] = [
             ("GET", "/people", self.list_people),
             ("POST", "/people", self.add_person),
             ("POST", "/groups", self.add_group),
             ("GET", "/people/{person:int}", self.show_person),
-            ("GET", "/people/{person:int}/transcript", self.write_transcript),
-            ("GET", "/people/{person:int}/page", self.open_page),
-            ("GET", "/people/{person:int}/answers/{query}", self.show_answer),
-            ("POST", "/people/{person:int}/{action}", self.act),
-            ("GET", "/files/{file_id}", self.give_file),
+            ("GET", "/people/{person:int}/transcript", self.download_transcript),
+            ("GET", "/people/{person:int}/page", self.open_mini_app),
+            ("GET", "/people/{person:int}/answers/{query}", self.show_callback_answer),
+            ("POST", "/people/{person:int}/{action}", self.perform_action),
+            ("GET", "/files/{file_id}", self.download_file),
             ("GET", "/faults", self.list_faults),
-            ("POST", "/faults", self.order_fault),
+            ("POST", "/faults", self.inject_fault),
             ("POST", "/faults/clear", self.clear_faults),
-            ("POST", "/pacing", self.set_pacing),
-            ("GET", "/clock", self.tell_time),
-            ("POST", "/clock", self.move_clock),
+            ("POST", "/pacing", self.set_rate_limits),
+            ("GET", "/clock", self.show_clock),
+            ("POST", "/clock", self.advance_clock),
             ("GET", "/log", self.show_log),
-            ("POST", "/reset", self.start_over),
-            ("GET", "/events", self.streams.answer),
+            ("POST", "/reset", self.reset_demo),
+            ("GET", "/events", self.streams.open_stream),
         ]
         upload = Route(
             "/people/{person:int}/file",
             self.send_file,
             methods=["POST"],
-            max_body_size=LARGEST_UPLOAD,
+            max_body_size=MAX_UPLOAD_BYTES,
         )
         return Starlette(
-            routes=[upload, *(Route(path, act, methods=[method]) for method, path, act in pages)],
-            max_body_size=LARGEST_BODY,
-            exception_handlers={KeyError: _unknown, ValueError: _refused, HTTPException: _worded},
+            routes=[
+                upload,
+                *(Route(path, endpoint, methods=[method]) for method, path, endpoint in endpoints),
+            ],
+            max_body_size=MAX_BODY_BYTES,
+            exception_handlers={
+                KeyError: _handle_not_found,
+                ValueError: _handle_bad_request,
+                HTTPException: _handle_http_error,
+            },
         )
 
     async def list_people(self, _request: Request) -> Response:
+        """Return all accounts, the bot's name, the time zone and the hints."""
         bot = {"name": self.telegram.bot_name, "username": self.telegram.bot_username}
-        people = [self._person(number) for number in self.telegram.world.people]
-        guide = [asdict(hint) for hint in self.legend.guide]
+        people = [self._person_json(person_id) for person_id in self.telegram.data.people]
+        guide = [asdict(hint) for hint in self.page_help.guide]
         return JSONResponse({"bot": bot, "zone": self.zone, "people": people, "guide": guide})
 
     async def show_person(self, request: Request) -> Response:
-        """Show one person's chats, and one of them in full."""
-        person, chat_id = request.path_params["person"], _number(request, "chat")
-        chat = self.telegram.chat_for(person, chat_id)
-        history = self.telegram.history(person, chat_id)
-        shown = history[-(_number(request, "limit") or 100) :]
+        """Return a person's chat list and the last `?limit` (100) messages of `?chat`."""
+        person_id, chat_id = request.path_params["person"], _int_query_param(request, "chat")
+        chat = self.telegram.get_chat(person_id, chat_id)
+        history = self.telegram.history(person_id, chat_id)
+        recent = history[-(_int_query_param(request, "limit") or 100) :]
         return JSONResponse(
             {
-                "person": self._person(person),
-                "dialogs": self.telegram.dialogs(person),
+                "person": self._person_json(person_id),
+                "dialogs": self.telegram.dialogs(person_id),
                 "chat": {"id": chat.id, "kind": chat.kind, "title": chat.title},
-                "members": [self.telegram.person(member).name for member in chat.member_ids],
-                "history": shown,
-                "earlier": len(history) - len(shown),
-                "keyboard": self.telegram.keyboard(person, chat_id),
-                "commands": self.telegram.commands(person, chat_id),
-                "description": self._description(person),
+                "members": [self.telegram.get_person(member).name for member in chat.member_ids],
+                "history": recent,
+                "earlier": len(history) - len(recent),
+                "keyboard": self.telegram.keyboard(person_id, chat_id),
+                "commands": self.telegram.commands(person_id, chat_id),
+                "description": self._bot_description(person_id),
             }
         )
 
-    async def open_page(self, request: Request) -> Response:
-        """Lead to the members' pages as Telegram opens them for somebody, signed."""
-        person = self.telegram.person(request.path_params["person"])
-        data = signed_opening(person, token=self.telegram.token, now=self.clock.now())
+    async def open_mini_app(self, request: Request) -> Response:
+        """Redirect to the Mini App with signed init data for the person, as Telegram does."""
+        person = self.telegram.get_person(request.path_params["person"])
+        init_data = sign_init_data(person, token=self.telegram.token, now=self.clock.now())
         host = f"p{person.id}.localhost:{request.url.port or 80}"
-        return RedirectResponse(opened(f"http://{host}{MINI_APP_PATH}", data), 303)
+        return RedirectResponse(launch_url(f"http://{host}{MINI_APP_PATH}", init_data), 303)
 
-    async def write_transcript(self, request: Request) -> Response:
+    async def download_transcript(self, request: Request) -> Response:
         """Return a chat as a text file."""
-        person, chat_id = request.path_params["person"], _number(request, "chat")
-        text = transcript(self.telegram.history(person, chat_id), ZoneInfo(self.zone))
-        name = f'attachment; filename="chat-{person if chat_id is None else chat_id}.txt"'
-        return PlainTextResponse(text, headers={"Content-Disposition": name})
+        person_id, chat_id = request.path_params["person"], _int_query_param(request, "chat")
+        text = format_transcript(self.telegram.history(person_id, chat_id), ZoneInfo(self.zone))
+        disposition = f'attachment; filename="chat-{person_id if chat_id is None else chat_id}.txt"'
+        return PlainTextResponse(text, headers={"Content-Disposition": disposition})
 
-    async def show_answer(self, request: Request) -> Response:
-        """Show how the bot answered a press, null while it has not."""
+    async def show_callback_answer(self, request: Request) -> Response:
+        """Return the bot's answer to a callback query, or null if there is none yet."""
         answer = self.telegram.callback_answer(request.path_params["query"])
         return JSONResponse({"answer": answer})
 
     async def add_person(self, request: Request) -> Response:
-        person = _checked(self.telegram.add_person)(**await _fields(request))
+        person = _validated(self.telegram.add_person)(**await _read_arguments(request))
         return JSONResponse({"id": person.id}, status_code=201)
 
     async def add_group(self, request: Request) -> Response:
-        group = _checked(self.telegram.add_group)(**await _fields(request))
+        group = _validated(self.telegram.add_group)(**await _read_arguments(request))
         return JSONResponse({"id": group.id}, status_code=201)
 
-    async def act(self, request: Request) -> Response:
-        """Let a person do one thing; the answer names the message or the press."""
-        act, person = ACTIONS[request.path_params["action"]], request.path_params["person"]
-        done = _checked(act)(self.telegram, person, **await _fields(request))
-        if isinstance(done, Message):
-            return JSONResponse({"message_id": done.message_id})
-        return JSONResponse({"query_id": done} if done else {})
+    async def perform_action(self, request: Request) -> Response:
+        """Run one of ACTIONS as a person; return its `message_id` or `query_id`, if any."""
+        action, person_id = ACTIONS[request.path_params["action"]], request.path_params["person"]
+        result = _validated(action)(self.telegram, person_id, **await _read_arguments(request))
+        if isinstance(result, Message):
+            return JSONResponse({"message_id": result.message_id})
+        return JSONResponse({"query_id": result} if result else {})
 
     async def send_file(self, request: Request) -> Response:
-        """Send a picture or a document as this person."""
-        self.telegram.person(request.path_params["person"])
+        """Send the uploaded photo or document to the bot as the person in the URL."""
+        self.telegram.get_person(request.path_params["person"])
         async with request.form(max_files=1, max_fields=4) as form:
             upload, caption = form.get("file"), form.get("caption")
             if not isinstance(upload, UploadFile):
@@ -185,20 +191,21 @@ class Control:
             )
         return JSONResponse({"message_id": message.message_id})
 
-    async def give_file(self, request: Request) -> Response:
-        """Return the bytes of a file; everything but pictures is downloaded, never shown."""
+    async def download_file(self, request: Request) -> Response:
+        """Serve a stored file: photos inline, anything else as an attachment."""
         stored = self.telegram.find_file(request.path_params["file_id"])
         if stored is None:
             raise HTTPException(404, "there is no such file")
-        return _file(stored)
+        return _file_response(stored)
 
     async def list_faults(self, _request: Request) -> Response:
-        """List the faults that have not struck yet."""
-        waiting = [asdict(fault) for fault in self.telegram.faults.waiting]
-        return JSONResponse({"faults": waiting, "pacing": self.telegram.pacing.on})
+        """Return the pending injected faults and whether rate limits are on (`pacing`)."""
+        pending = [asdict(fault) for fault in self.telegram.faults.pending]
+        return JSONResponse({"faults": pending, "pacing": self.telegram.rate_limits.enabled})
 
-    async def order_fault(self, request: Request) -> Response:
-        fault = TypeAdapter(Fault).validate_python(await _fields(request))
+    async def inject_fault(self, request: Request) -> Response:
+        """Queue the `Fault` in the request body and return the pending faults."""
+        fault = TypeAdapter(Fault).validate_python(await _read_arguments(request))
         self.telegram.faults.add(fault)
         return await self.list_faults(request)
 
@@ -206,91 +213,94 @@ class Control:
         self.telegram.faults.clear()
         return await self.list_faults(request)
 
-    async def set_pacing(self, request: Request) -> Response:
-        """Turn Telegram's rate limits on or off."""
-        self.telegram.pacing.on = (await request.json()) == {"on": True}
+    async def set_rate_limits(self, request: Request) -> Response:
+        """Enable Telegram's rate limits if the body is `{"on": true}`, else disable them."""
+        self.telegram.rate_limits.enabled = (await request.json()) == {"on": True}
         return await self.list_faults(request)
 
-    async def tell_time(self, _request: Request) -> Response:
-        """Return the time of the demo, and by how many seconds it is ahead of the real time."""
+    async def show_clock(self, _request: Request) -> Response:
+        """Return the sandbox time and its offset from real time in seconds."""
         offset = int(self.clock.offset.total_seconds())
         return JSONResponse({"now": self.clock.now().isoformat(), "offset": offset})
 
-    async def move_clock(self, request: Request) -> Response:
-        seconds = (await _fields(request)).get("seconds")
-        if type(seconds) is not int or not 0 < seconds <= LONGEST_STEP:
+    async def advance_clock(self, request: Request) -> Response:
+        """Advance the clock by the body's `seconds` (at most a year); return the new time."""
+        seconds = (await _read_arguments(request)).get("seconds")
+        if type(seconds) is not int or not 0 < seconds <= MAX_CLOCK_STEP_SECONDS:
             raise HTTPException(400, "one step is a number of seconds, a year at most")
-        self.clock.move(timedelta(seconds=seconds))
-        self.telegram.changed("clock")
-        return await self.tell_time(request)
+        self.clock.advance(timedelta(seconds=seconds))
+        self.telegram.notify_change("clock")
+        return await self.show_clock(request)
 
     async def show_log(self, request: Request) -> Response:
-        """List the calls of the bot after the one whose number is given."""
-        after = _number(request, "after") or 0
+        """Return the logged Bot API calls whose number is greater than `?after`."""
+        after = _int_query_param(request, "after") or 0
         calls = [asdict(c) | {"time": c.time.isoformat()} for c in self.telegram.log]
         return JSONResponse({"calls": [call for call in calls if call["number"] > after]})
 
-    async def start_over(self, _request: Request) -> Response:
-        """Start the demo again from the beginning."""
+    async def reset_demo(self, _request: Request) -> Response:
+        """Restore the initial demo data and clear the faults and the call log."""
         await self.reset()
         self.telegram.faults.clear()
         self.telegram.log.clear()
-        self.telegram.changed("reset")
+        self.telegram.notify_change("reset")
         return JSONResponse({})
 
-    def _person(self, number: int) -> Json:
-        person = self.telegram.person(number)
+    def _person_json(self, person_id: int) -> Json:
+        person = self.telegram.get_person(person_id)
         return {
-            "id": number,
+            "id": person_id,
             "name": person.name,
             "username": person.username,
             "language": person.language_code,
             "started": person.started,
             "blocked": person.blocked,
             "deactivated": person.deactivated,
-            "note": self.legend.notes(number),
-            "unread": sum(dialog["unread"] for dialog in self.telegram.dialogs(number)),
+            "note": self.page_help.notes(person_id),
+            "unread": sum(dialog["unread"] for dialog in self.telegram.dialogs(person_id)),
         }
 
-    def _description(self, number: int) -> str:
-        told = self.telegram.world.descriptions
-        language = self.telegram.person(number).language_code
-        return told.get(f"description|{language}") or told.get("description|", "")
+    def _bot_description(self, person_id: int) -> str:
+        descriptions = self.telegram.data.descriptions
+        language = self.telegram.get_person(person_id).language_code
+        return descriptions.get(f"description|{language}") or descriptions.get("description|", "")
 
 
-async def _fields(request: Request) -> Json:
-    """Return the body, in which the page calls a chat `chat`."""
+async def _read_arguments(request: Request) -> Json:
+    """Return the JSON body with its `chat` key renamed to `chat_id`."""
     body = await request.json()
     if not isinstance(body, dict):
         raise HTTPException(400, "the body must be an object")
     return {"chat_id" if name == "chat" else name: value for name, value in body.items()}
 
 
-def _number(request: Request, name: str) -> int | None:
+def _int_query_param(request: Request, name: str) -> int | None:
     value = request.query_params.get(name, "")
     return int(value) if value else None
 
 
-def _file(stored: StoredFile) -> Response:
-    is_picture = stored.kind == "photo" and stored.mime in DRAWN_IN_PLACE
-    place = "inline" if is_picture else "attachment"
+def _file_response(stored: StoredFile) -> Response:
+    is_image = stored.kind == "photo" and stored.mime in INLINE_IMAGE_TYPES
+    disposition = "inline" if is_image else "attachment"
     return Response(
         stored.content,
-        media_type=stored.mime if is_picture else "application/octet-stream",
-        headers={"Content-Disposition": f"{place}; filename*=UTF-8''{quote(stored.name, safe='')}"},
+        media_type=stored.mime if is_image else "application/octet-stream",
+        headers={
+            "Content-Disposition": f"{disposition}; filename*=UTF-8''{quote(stored.name, safe='')}"
+        },
     )
 
 
-async def _unknown(_request: Request, _error: Exception) -> Response:
+async def _handle_not_found(_request: Request, _error: Exception) -> Response:
     return JSONResponse({"error": "there is no such person, chat or action"}, status_code=404)
 
 
-async def _refused(_request: Request, error: Exception) -> Response:
-    words = error.errors()[0]["msg"] if isinstance(error, ValidationError) else str(error)
-    return JSONResponse({"error": words}, status_code=400)
+async def _handle_bad_request(_request: Request, error: Exception) -> Response:
+    message = error.errors()[0]["msg"] if isinstance(error, ValidationError) else str(error)
+    return JSONResponse({"error": message}, status_code=400)
 
 
-async def _worded(_request: Request, error: Exception) -> Response:
+async def _handle_http_error(_request: Request, error: Exception) -> Response:
     status = error.status_code if isinstance(error, HTTPException) else 500
     detail = error.detail if isinstance(error, HTTPException) else ""
     return JSONResponse({"error": detail}, status_code=status)

@@ -1,4 +1,4 @@
-"""Server-sent events for every open page: which chat has changed, not what is in it."""
+"""Server-sent events that tell open sandbox pages what to reload."""
 
 from __future__ import annotations
 
@@ -10,54 +10,57 @@ from dataclasses import asdict
 from starlette.requests import Request
 from starlette.responses import StreamingResponse
 
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Change
 
-HEARTBEAT = 15.0
+HEARTBEAT_SECONDS = 15.0
 
 
-class Listener:
-    """One open page; equal changes are sent once."""
+class ChangeBuffer:
+    """Changes not yet sent to one open page, without duplicates."""
 
     def __init__(self) -> None:
-        self._heard: dict[Change, None] = {}
-        self._woken = asyncio.Event()
+        self._changes: dict[Change, None] = {}
+        self._wakeup = asyncio.Event()
 
-    def hear(self, change: Change) -> None:
-        self._heard[change] = None
-        self._woken.set()
+    def add(self, change: Change) -> None:
+        self._changes[change] = None
+        self._wakeup.set()
 
     def wake(self) -> None:
-        """End the waiting without news."""
-        self._woken.set()
+        """Make `wait_for_changes` return even if nothing has changed."""
+        self._wakeup.set()
 
-    async def news(self, patience: float) -> list[Change]:
-        """Wait for changes; none within `patience` seconds is an empty list."""
+    async def wait_for_changes(self, timeout_seconds: float) -> list[Change]:
+        """Wait for changes and take them out of the buffer; return [] on timeout."""
         try:
-            await asyncio.wait_for(self._woken.wait(), patience)
+            await asyncio.wait_for(self._wakeup.wait(), timeout_seconds)
         except TimeoutError:
             return []
-        self._woken.clear()
-        heard, self._heard = list(self._heard), {}
-        return heard
+        self._wakeup.clear()
+        changes, self._changes = list(self._changes), {}
+        return changes
 
 
-class Streams:
-    """All open streams; a server cannot stop until `close` has ended them."""
+class EventStreams:
+    """All open event streams. Call `close` before stopping the server."""
 
-    def __init__(self, telegram: Telegram, *, heartbeat: float = HEARTBEAT) -> None:
+    def __init__(
+        self, telegram: FakeTelegram, *, heartbeat_seconds: float = HEARTBEAT_SECONDS
+    ) -> None:
         self._telegram = telegram
-        self._heartbeat = heartbeat
-        self._listeners: set[Listener] = set()
+        self._heartbeat_seconds = heartbeat_seconds
+        self._buffers: set[ChangeBuffer] = set()
         self._is_open = True
 
     def close(self) -> None:
-        """End every stream and refuse new ones."""
+        """End every stream; later requests get status 503."""
         self._is_open = False
-        for listener in self._listeners:
-            listener.wake()
+        for buffer in self._buffers:
+            buffer.wake()
 
-    async def answer(self, _request: Request) -> StreamingResponse:
+    async def open_stream(self, _request: Request) -> StreamingResponse:
+        """Start a stream in which each event is a JSON list of `Change` objects."""
         return StreamingResponse(
             self._events(),
             status_code=200 if self._is_open else 503,
@@ -66,14 +69,17 @@ class Streams:
         )
 
     async def _events(self) -> AsyncIterator[str]:
-        listener = Listener()
-        self._listeners.add(listener)
-        self._telegram.listeners.append(listener.hear)
+        buffer = ChangeBuffer()
+        self._buffers.add(buffer)
+        self._telegram.change_listeners.append(buffer.add)
         try:
             yield "retry: 1000\n\n"
             while self._is_open:
-                news = [asdict(change) for change in await listener.news(self._heartbeat)]
-                yield f"data: {json.dumps(news)}\n\n" if news else ": still here\n\n"
+                changes = [
+                    asdict(change)
+                    for change in await buffer.wait_for_changes(self._heartbeat_seconds)
+                ]
+                yield f"data: {json.dumps(changes)}\n\n" if changes else ": still here\n\n"
         finally:
-            self._telegram.listeners.remove(listener.hear)
-            self._listeners.discard(listener)
+            self._telegram.change_listeners.remove(buffer.add)
+            self._buffers.discard(buffer)

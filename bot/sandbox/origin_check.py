@@ -1,4 +1,4 @@
-"""Protection of the sandbox: only its own page may control it, not other pages in the browser."""
+"""Host and origin checks that stop other websites from controlling the sandbox."""
 
 from __future__ import annotations
 
@@ -8,11 +8,13 @@ from starlette.datastructures import Headers, MutableHeaders
 from starlette.responses import JSONResponse
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-CONTROL = "/sandbox/"
-BOT_API = ("/bot", "/file/bot")
+CONTROL_API_PREFIX = "/sandbox/"
+BOT_API_PREFIXES = ("/bot", "/file/bot")
 
-_OWN_HOST = re.compile(r"(127\.0\.0\.1|localhost|\[::1\])(:\d{1,5})?", re.ASCII | re.IGNORECASE)
-_HEADERS = {
+_LOOPBACK_HOST = re.compile(
+    r"(127\.0\.0\.1|localhost|\[::1\])(:\d{1,5})?", re.ASCII | re.IGNORECASE
+)
+_SECURITY_HEADERS = {
     "Content-Security-Policy": (
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
         "connect-src 'self'; frame-src 'self' http://*.localhost:*; "
@@ -26,8 +28,8 @@ _HEADERS = {
 }
 
 
-class Gate:
-    """Refuses other hosts and pages before a body is read, and sets the security headers."""
+class OriginCheckMiddleware:
+    """Rejects foreign hosts and origins before the body is read; adds security headers."""
 
     def __init__(self, app: ASGIApp) -> None:
         self.app = app
@@ -36,45 +38,46 @@ class Gate:
         if scope["type"] != "http":
             await self.app(scope, receive, send)
             return
-        refusal = _refusal(scope)
-        app = JSONResponse({"error": refusal[1]}, status_code=refusal[0]) if refusal else self.app
-        await app(scope, receive, _guarded(send))
+        error = _request_error(scope)
+        app = JSONResponse({"error": error[1]}, status_code=error[0]) if error else self.app
+        await app(scope, receive, _with_security_headers(send))
 
 
-def _guarded(send: Send) -> Send:
-    async def send_guarded(message: Message) -> None:
+def _with_security_headers(send: Send) -> Send:
+    async def send_with_headers(message: Message) -> None:
         if message["type"] == "http.response.start":
             headers = MutableHeaders(scope=message)
-            for name, value in _HEADERS.items():
+            for name, value in _SECURITY_HEADERS.items():
                 headers.setdefault(name, value)
         await send(message)
 
-    return send_guarded
+    return send_with_headers
 
 
-def _refusal(scope: Scope) -> tuple[int, str] | None:
+def _request_error(scope: Scope) -> tuple[int, str] | None:
+    """Return (status, message) if the request must be rejected."""
     headers = Headers(scope=scope)
     hosts = headers.getlist("host")
-    if len(hosts) != 1 or not _OWN_HOST.fullmatch(hosts[0]):
+    if len(hosts) != 1 or not _LOOPBACK_HOST.fullmatch(hosts[0]):
         return 421, "the sandbox answers on the loopback address only"
-    if scope["path"].startswith(BOT_API):
-        return _foreign(headers)  # in any method: its calls act by GET as well
-    if scope["method"] in {"GET", "HEAD"} or not scope["path"].startswith(CONTROL):
+    if scope["path"].startswith(BOT_API_PREFIXES):
+        return _origin_error(headers)  # Bot API calls have side effects even with GET
+    if scope["method"] in {"GET", "HEAD"} or not scope["path"].startswith(CONTROL_API_PREFIX):
         return None
-    return _foreign(headers) or _unfit(headers)
+    return _origin_error(headers) or _content_type_error(headers)
 
 
-def _foreign(headers: Headers) -> tuple[int, str] | None:
-    """Refuse what another page sends; a request that names no page comes from a program."""
-    origin, site = headers.get("origin"), headers.get("sec-fetch-site", "same-origin")
-    own = {f"http://{headers['host']}", None}
-    if origin not in own or site not in {"same-origin", "none"}:
+def _origin_error(headers: Headers) -> tuple[int, str] | None:
+    """Reject cross-origin requests. Non-browser clients send no origin and are allowed."""
+    origin, fetch_site = headers.get("origin"), headers.get("sec-fetch-site", "same-origin")
+    allowed_origins = {f"http://{headers['host']}", None}
+    if origin not in allowed_origins or fetch_site not in {"same-origin", "none"}:
         return 403, "only the sandbox's own page may do this"
     return None
 
 
-def _unfit(headers: Headers) -> tuple[int, str] | None:
-    kind = headers.get("content-type", "").partition(";")[0].strip().lower()
-    if kind not in {"application/json", "multipart/form-data"}:
+def _content_type_error(headers: Headers) -> tuple[int, str] | None:
+    content_type = headers.get("content-type", "").partition(";")[0].strip().lower()
+    if content_type not in {"application/json", "multipart/form-data"}:
         return 415, "the body must be JSON, or a form with a file"
     return None

@@ -1,4 +1,4 @@
-"""Runs the product on the stand-in: page, Bot API and bot in one process; restarts lose nothing."""
+"""Runs the bot, the fake Telegram and the chat page in one process."""
 
 from __future__ import annotations
 
@@ -25,118 +25,123 @@ from bot.config.settings import Settings
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.http_server import health_routes, start_http_server
 from bot.sandbox.clock import SandboxClock
-from bot.sandbox.control_api import Legend
+from bot.sandbox.control_api import PageHelp
 from bot.sandbox.demo import cluster as demo
-from bot.sandbox.demo.driver import QuickTime, Stage
-from bot.sandbox.demo.hints import guide
-from bot.sandbox.event_stream import Streams
-from bot.sandbox.server import site
+from bot.sandbox.demo.driver import ChatDriver, InstantClock
+from bot.sandbox.demo.hints import list_hints
+from bot.sandbox.event_stream import EventStreams
+from bot.sandbox.server import create_sandbox_app
 from bot.sandbox.telegram.bot_api import BotApi
-from bot.sandbox.telegram.fake import Telegram
-from bot.sandbox.telegram.in_process import WithoutSockets
-from bot.sandbox.telegram.persistence import Kept
-from bot.sandbox.web_and_email import ByHost, Mailboxes
+from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.in_process import InProcessRequest
+from bot.sandbox.telegram.persistence import TelegramPersistence
+from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
 from bot.serve import create_stop_event
 from bot.web_app import build_web_routes
 
 BOT_ID = 4200000000
-ANSWERED = SecretStr("imap://sandbox")
-"""Lets letters say that they can be answered: here people do that on the page of their mailbox."""
+FAKE_MAILBOX_URL = SecretStr("imap://sandbox")
+"""Never contacted. Setting it makes emails invite replies, which the fake inbox takes."""
 
-OPERATOR = {
+DEMO_NAMES = {
     "operator_name": "АО «Обской медтехнопарк» (демо)",
     "operator_address": "630000, г. Новосибирск, ул. Примерная, д. 1",
     "cluster_name": "Медико-технологический кластер (демо)",
 }
 
 
-def run(settings: Settings, *, empty: bool) -> int:
-    """Serve the sandbox until SIGTERM or SIGINT."""
+def run_sandbox(settings: Settings, *, empty: bool) -> int:
+    """Serve the sandbox until SIGTERM or SIGINT and return the exit code.
+
+    With `empty`, a new sandbox gets the demo's Telegram accounts but no cluster data.
+    """
     return asyncio.run(Sandbox(settings, is_empty=empty).serve())
 
 
 class Sandbox:
-    """One demo; it can start again from the beginning while the page stays open."""
+    """The running demo. It survives restarts and can be reset while the page is open."""
 
     def __init__(self, settings: Settings, *, is_empty: bool) -> None:
         organisers = settings.organisers or tuple(map(telegram_address, demo.ORGANISERS))
-        known = {"organisers": organisers, "mailbox_url": ANSWERED}
-        self._settings = settings.model_copy(update=_named(settings) | known)
-        self._folder = settings.data_dir
+        overrides = {"organisers": organisers, "mailbox_url": FAKE_MAILBOX_URL}
+        self._settings = settings.model_copy(update=_names_with_demo_defaults(settings) | overrides)
+        self._data_dir = settings.data_dir
         self._is_empty = is_empty
-        self._clock = SandboxClock(offset=self._kept_offset())
-        self._clock.listeners.append(self._keep_offset)
-        self._token = f"{BOT_ID}:{secrets.token_urlsafe(26)}"  # nobody else may speak as the bot
-        self._telegram = Telegram(now=self._clock.now, token=self._token)
-        self._kept = Kept(self._folder / "telegram.db", self._telegram)
+        self._clock = SandboxClock(offset=self._load_clock_offset())
+        self._clock.listeners.append(self._save_clock_offset)
+        self._token = f"{BOT_ID}:{secrets.token_urlsafe(26)}"  # random: prevents impersonation
+        self._telegram = FakeTelegram(now=self._clock.now, token=self._token)
+        self._persistence = TelegramPersistence(self._data_dir / "telegram.db", self._telegram)
         self._metrics = CollectorRegistry()
         self._app: App | None = None
         self._stop = asyncio.Event()
-        self._serving: asyncio.Task[None] | None = None
-        self._mailboxes = Mailboxes()
-        self._pages: Sequence[BaseRoute] = ()
+        self._bot_task: asyncio.Task[None] | None = None
+        self._mailboxes = FakeMailboxes()
+        self._web_routes: Sequence[BaseRoute] = ()
 
     async def serve(self) -> int:
-        """Open the page, prepare the demo, and run the bot until the process is told to stop."""
+        """Start the server, load or seed the demo, and run until SIGTERM or SIGINT."""
         stop = create_stop_event()
-        streams, bot_api = Streams(self._telegram), BotApi(self._telegram)
-        doors = ByHost(
-            self._site(streams, bot_api),
+        streams, bot_api = EventStreams(self._telegram), BotApi(self._telegram)
+        router = HostRouter(
+            self._build_chat_app(streams, bot_api),
             self._mailboxes,
-            routes=lambda: self._pages,
-            emails=demo.emails(),
-            pages=self._settings.public_url,
-            take=self._take_letter,
+            get_routes=lambda: self._web_routes,
+            addresses=demo.representative_emails(),
+            public_url=self._settings.public_url,
+            on_email=self._receive_email,
         )
-        server = await start_http_server(doors, self._settings.http_host, self._settings.http_port)
+        server = await start_http_server(router, self._settings.http_host, self._settings.http_port)
         try:
-            await self._open()
-            saving = asyncio.create_task(self._kept.keep_saving())
-            _say(self._settings, self._token)
+            await self._start_bot()
+            autosave = asyncio.create_task(self._persistence.autosave())
+            _print_banner(self._settings, self._token)
             await stop.wait()
-            await self._close()
-            saving.cancel()
-            await asyncio.wait([saving])
+            await self._stop_bot()
+            autosave.cancel()
+            await asyncio.wait([autosave])
         finally:
             streams.close()
             bot_api.close()
             await server.stop()
         return 0
 
-    def _site(self, streams: Streams, bot_api: BotApi) -> Starlette:
-        notes = demo.notes()
-        health = health_routes(readiness_check=self._reasons, metrics=self._metrics)
-        return site(
+    def _build_chat_app(self, streams: EventStreams, bot_api: BotApi) -> Starlette:
+        notes = demo.account_descriptions()
+        health = health_routes(readiness_check=self._not_ready_reasons, metrics=self._metrics)
+        return create_sandbox_app(
             self._telegram,
             self._clock,
             reset=self._reset,
             api=bot_api,
             streams=streams,
-            legend=Legend(lambda person: notes.get(person, ""), guide(is_empty=self._is_empty)),
+            page_help=PageHelp(
+                lambda person_id: notes.get(person_id, ""), list_hints(is_empty=self._is_empty)
+            ),
             zone=self._settings.time_zone.key,
-            more_routes=health,
+            extra_routes=health,
         )
 
-    async def _take_letter(self, letter: IncomingEmail) -> None:
+    async def _receive_email(self, email: IncomingEmail) -> None:
         if self._app:
-            await build_email_receiver(self._app, self._mailboxes, self._clock.now).receive(letter)
+            await build_email_receiver(self._app, self._mailboxes, self._clock.now).receive(email)
             self._app.wake_outboxes()
 
-    def _reasons(self) -> list[str]:
+    def _not_ready_reasons(self) -> list[str]:
         return (
             self._app.readiness_problems()
-            if self._app and self._serving
+            if self._app and self._bot_task
             else ["the scene is being set"]
         )
 
-    async def _open(self) -> None:
-        if not (self._folder / "ready").exists() or not self._kept.load():
-            await self._set_scene()
-        self._app = await self._built()
+    async def _start_bot(self) -> None:
+        if not (self._data_dir / "ready").exists() or not self._persistence.load():
+            await self._seed_database()
+        self._app = await self._build_app()
         self._stop = asyncio.Event()
         await self._app.telegram_startup.run_once()
         port = self._settings.http_port
-        self._pages = build_web_routes(
+        self._web_routes = build_web_routes(
             self._app,
             secret=self._token,
             public_url=self._settings.public_url,
@@ -145,56 +150,58 @@ class Sandbox:
             bot_token=self._token,
             frame_ancestors=f"http://localhost:{port} http://127.0.0.1:{port}",
         )
-        self._serving = asyncio.create_task(self._served(self._app))
+        self._bot_task = asyncio.create_task(self._run_bot(self._app))
 
-    async def _served(self, app: App) -> None:
+    async def _run_bot(self, app: App) -> None:
         async with commands.serve_console_commands(app, self._clock.now):
             await app.serve(self._stop, use_polling=True)
 
-    async def _close(self) -> None:
-        if self._app and self._serving:
+    async def _stop_bot(self) -> None:
+        if self._app and self._bot_task:
             self._stop.set()
-            await self._serving
-            self._serving = None
+            await self._bot_task
+            self._bot_task = None
             self._metrics.unregister(self._app.update_counter)
             await self._app.close()
 
     async def _reset(self) -> None:
-        await self._close()
-        (self._folder / "ready").unlink(missing_ok=True)
+        await self._stop_bot()
+        (self._data_dir / "ready").unlink(missing_ok=True)
         self._clock.offset = timedelta()
         self._mailboxes.clear()
-        await self._open()
+        await self._start_bot()
 
-    async def _set_scene(self) -> None:
-        """Play the demo cluster through the product itself, without waiting for rate limits."""
+    async def _seed_database(self) -> None:
+        """Recreate the database by scripting the bot, without waiting for rate limits."""
         for name in ("veche.db", "veche.db-wal", "veche.db-shm"):
-            (self._folder / name).unlink(missing_ok=True)
+            (self._data_dir / name).unlink(missing_ok=True)
         self._telegram.clear()
-        quick = QuickTime()
-        app = await self._built(pacing=RateLimiter(1000, clock=quick.clock, sleep=quick.sleep))
+        instant = InstantClock()
+        app = await self._build_app(
+            rate_limiter=RateLimiter(1000, clock=instant.clock, sleep=instant.sleep)
+        )
         await app.database.disable_fsync()
-        stage = Stage(app, self._telegram)
+        driver = ChatDriver(app, self._telegram)
         await app.telegram_startup.run_once()
-        demo.set_people(stage)
+        demo.create_accounts(driver)
         if not self._is_empty:
-            await demo.play(stage, self._clock)
+            await demo.seed_cluster(driver, self._clock)
         await app.close()
-        _bring_to_disk(self._folder / "veche.db")
-        self._kept.save()
-        (self._folder / "ready").touch()
+        _fsync(self._data_dir / "veche.db")
+        self._persistence.save()
+        (self._data_dir / "ready").touch()
 
-    async def _built(self, pacing: RateLimiter | None = None) -> App:
-        request = WithoutSockets(self._telegram)
+    async def _build_app(self, rate_limiter: RateLimiter | None = None) -> App:
+        request = InProcessRequest(self._telegram)
         client = create_client(self._token, api_url="http://sandbox", request=request)
         database = await startup.open_configured_database(self._settings)
-        metrics = None if pacing else self._metrics
+        metrics = None if rate_limiter else self._metrics
         app = build_app(
             self._settings,
             client,
             database,
             now=self._clock.now,
-            rate_limiter=pacing,
+            rate_limiter=rate_limiter,
             metrics=metrics,
             mailer=self._mailboxes,
         )
@@ -204,31 +211,30 @@ class Sandbox:
         )
         return app
 
-    def _kept_offset(self) -> timedelta:
+    def _load_clock_offset(self) -> timedelta:
         with suppress(OSError, ValueError):
-            return timedelta(seconds=float((self._folder / "clock").read_text(encoding="utf-8")))
+            return timedelta(seconds=float((self._data_dir / "clock").read_text(encoding="utf-8")))
         return timedelta()
 
-    def _keep_offset(self) -> None:
-        (self._folder / "clock").write_text(
+    def _save_clock_offset(self) -> None:
+        (self._data_dir / "clock").write_text(
             str(self._clock.offset.total_seconds()), encoding="utf-8"
         )
 
 
-def _bring_to_disk(path: Path) -> None:
+def _fsync(path: Path) -> None:
     with path.open("rb") as file:
         os.fsync(file.fileno())
 
 
-def _named(settings: Settings) -> dict[str, str]:
-    """Return names of the operator and the cluster, invented where the settings have none."""
+def _names_with_demo_defaults(settings: Settings) -> dict[str, str]:
     is_default = settings.cluster_name == type(settings).model_fields["cluster_name"].default
     names = {"operator_name": settings.operator_name, "operator_address": settings.operator_address}
-    given = {name: value for name, value in names.items() if value}
-    return OPERATOR | given | ({} if is_default else {"cluster_name": settings.cluster_name})
+    configured = {name: value for name, value in names.items() if value}
+    return DEMO_NAMES | configured | ({} if is_default else {"cluster_name": settings.cluster_name})
 
 
-def _say(settings: Settings, token: str) -> None:
+def _print_banner(settings: Settings, token: str) -> None:
     address = f"http://{settings.http_host}:{settings.http_port}"
     sys.stdout.write(
         f"The sandbox is open: {address}\n"

@@ -1,4 +1,4 @@
-"""The sandbox as one web application: the chat page, its control and the Bot API side by side."""
+"""The sandbox's ASGI application."""
 
 from __future__ import annotations
 
@@ -14,54 +14,54 @@ from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 
 from bot.sandbox.clock import SandboxClock
-from bot.sandbox.control_api import Control, Legend
-from bot.sandbox.event_stream import Streams
-from bot.sandbox.origin_check import Gate
+from bot.sandbox.control_api import ControlApi, PageHelp
+from bot.sandbox.event_stream import EventStreams
+from bot.sandbox.origin_check import OriginCheckMiddleware
 from bot.sandbox.telegram.bot_api import BotApi
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 
-PAGE = Path(__file__).parent / "page"
+PAGE_DIR = Path(__file__).parent / "page"
 
 
-def site(
-    telegram: Telegram,
+def create_sandbox_app(
+    telegram: FakeTelegram,
     clock: SandboxClock,
     *,
     reset: Callable[[], Awaitable[None]],
     api: BotApi | None = None,
-    streams: Streams | None = None,
-    legend: Legend | None = None,
+    streams: EventStreams | None = None,
+    page_help: PageHelp | None = None,
     zone: str = "UTC",
-    more_routes: Sequence[BaseRoute] = (),
+    extra_routes: Sequence[BaseRoute] = (),
 ) -> Starlette:
-    """Put the page, its control and the Bot API together; `more_routes` come first.
+    """Combine the chat page, the control API and the fake Bot API in one ASGI app.
 
-    `reset` empties the same `telegram` and fills it again. `zone` is the zone of all times on
-    the page. Keep `api` and `streams` and close both before the server is told to stop: it waits
-    for them.
+    `reset` must clear and repopulate the same `telegram`. `zone` is the IANA time zone of the page.
+    `extra_routes` take precedence. Close `api` and `streams` before stopping the server, or it
+    waits for their open requests.
     """
-    door = api or BotApi(telegram)
-    control = Control(
-        telegram, clock, streams or Streams(telegram), reset, legend or Legend(), zone
+    bot_api = api or BotApi(telegram)
+    control = ControlApi(
+        telegram, clock, streams or EventStreams(telegram), reset, page_help or PageHelp(), zone
     )
 
     @asynccontextmanager
-    async def lifespan(_site: Starlette) -> AsyncIterator[None]:
-        async with door.open():
+    async def lifespan(_app: Starlette) -> AsyncIterator[None]:
+        async with bot_api.open():
             yield
 
     return Starlette(
         routes=[
-            *more_routes,
-            *door.routes,
-            Route("/", _page),
-            Mount("/sandbox/page", StaticFiles(directory=PAGE)),
-            Mount("/sandbox", control.routes()),
+            *extra_routes,
+            *bot_api.routes,
+            Route("/", _serve_index),
+            Mount("/sandbox/page", StaticFiles(directory=PAGE_DIR)),
+            Mount("/sandbox", control.build_app()),
         ],
-        middleware=[Middleware(Gate)],
+        middleware=[Middleware(OriginCheckMiddleware)],
         lifespan=lifespan,
     )
 
 
-async def _page(_request: Request) -> FileResponse:
-    return FileResponse(PAGE / "index.html")
+async def _serve_index(_request: Request) -> FileResponse:
+    return FileResponse(PAGE_DIR / "index.html")

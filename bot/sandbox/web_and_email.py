@@ -1,6 +1,7 @@
-"""The other doors of the demo: a page and a mailbox for everybody, each on a host name of its own.
+"""The web and email channels of the sandbox, with one host name per person.
 
-`http://p2002.localhost:8080/` is the page of the person 2002, `/mailbox` there holds their letters.
+`http://p2002.localhost:8080/` is the web page of person 2002; `/mailbox` on that host shows their
+emails.
 """
 
 from __future__ import annotations
@@ -24,59 +25,65 @@ from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.email.reply_text import extract_reply
 from bot.ui.parsing.rich_text import sanitise_html
 
-HOST = re.compile(r"p(\d{1,15})\.localhost(:\d{1,5})?", re.ASCII | re.IGNORECASE)
+PERSON_HOST = re.compile(r"p(\d{1,15})\.localhost(:\d{1,5})?", re.ASCII | re.IGNORECASE)
 _LINK = re.compile(r"https?://[^\s<]+")
-_RULES = "default-src 'none'; style-src 'self'; frame-ancestors 'none'; base-uri 'none'"
+_CONTENT_SECURITY_POLICY = (
+    "default-src 'none'; style-src 'self'; frame-ancestors 'none'; base-uri 'none'"
+)
 
 
-class Mailboxes:
-    """Takes letters in the place of a mail server, and shows them."""
+class FakeMailboxes:
+    """Replaces the SMTP server: holds outgoing emails in memory and displays them."""
 
     def __init__(self) -> None:
-        """Begin with empty mailboxes."""
-        self._letters: dict[str, list[OutgoingEmail]] = defaultdict(list)
+        self._emails: dict[str, list[OutgoingEmail]] = defaultdict(list)
 
-    async def send(self, to: Address, letter: OutgoingEmail) -> None:
-        self._letters[to.value].append(letter)
+    async def send(self, to: Address, email: OutgoingEmail) -> None:
+        self._emails[to.value].append(email)
 
     def clear(self) -> None:
-        self._letters.clear()
+        self._emails.clear()
 
-    def page(self, email: str, *, others: Collection[str], pages: str, host: str) -> Response:
-        """Show the letters to an address, the newest first; their links lead to this host.
+    def render_inbox(
+        self, address: str, *, demo_addresses: Collection[str], public_url: str, host: str
+    ) -> Response:
+        """Render the emails to `address` as HTML, newest first.
 
-        Whoever tries the login with an address of their own finds its letters in every mailbox.
+        Links to `public_url` are rewritten to `host`. Emails to anyone outside `demo_addresses`
+        appear in every inbox, so a user can try signing in with their own address.
         """
-        found = [one for to, sent in self._letters.items() if to not in others for one in sent]
-        found = [*found, *self._letters[email]]
-        letters = [_drawn(letter, pages, host) for letter in reversed(found)]
-        said = "".join(letters) or "<p>Писем пока нет. No e-mails yet.</p>"
-        name = html.escape(email)
+        emails = [
+            email for to, sent in self._emails.items() if to not in demo_addresses for email in sent
+        ]
+        emails = [*emails, *self._emails[address]]
+        sections = [_render_email(email, public_url, host) for email in reversed(emails)]
+        body = "".join(sections) or "<p>Писем пока нет. No e-mails yet.</p>"
+        title = html.escape(address)
         page = (
-            f'<!doctype html><html lang="ru"><meta charset="utf-8"><title>{name}</title>'
+            f'<!doctype html><html lang="ru"><meta charset="utf-8"><title>{title}</title>'
             '<meta name="viewport" content="width=device-width, initial-scale=1">'
             '<link rel="stylesheet" href="/static/page.css"><header>'
-            f'<span class="cluster">{name}</span><a class="due" href="/">Страница · Page</a>'
-            f'</header><main class="login">{said}</main></html>'
+            f'<span class="cluster">{title}</span><a class="due" href="/">Страница · Page</a>'
+            f'</header><main class="login">{body}</main></html>'
         )
-        return HTMLResponse(page, headers={"Content-Security-Policy": _RULES})
+        return HTMLResponse(page, headers={"Content-Security-Policy": _CONTENT_SECURITY_POLICY})
 
 
-def _drawn(letter: OutgoingEmail, pages: str, host: str) -> str:
-    text = letter.text.replace(pages, f"http://{host}")
-    said = _LINK.sub(
+def _render_email(email: OutgoingEmail, public_url: str, host: str) -> str:
+    text = email.text.replace(public_url, f"http://{host}")
+    body = _LINK.sub(
         lambda link: f'<a href="{link[0]}">{link[0]}</a>', sanitise_html(html.escape(text))
     )
-    files = ", ".join(html.escape(file.name) for file in letter.attachments)
+    files = ", ".join(html.escape(file.name) for file in email.attachments)
     return (
-        f'<section class="notice"><h2>{html.escape(letter.subject)}</h2>'
-        f'<div class="words">{said}</div>{f"<p>📎 {files}</p>" if files else ""}'
-        f"{_reply_form(letter) if letter.message_id or letter.in_reply_to else ''}</section>"
+        f'<section class="notice"><h2>{html.escape(email.subject)}</h2>'
+        f'<div class="words">{body}</div>{f"<p>📎 {files}</p>" if files else ""}'
+        f"{_render_reply_form(email) if email.message_id or email.in_reply_to else ''}</section>"
     )
 
 
-def _reply_form(letter: OutgoingEmail) -> str:
-    name, subject = html.escape(letter.message_id), html.escape(letter.subject)
+def _render_reply_form(email: OutgoingEmail) -> str:
+    name, subject = html.escape(email.message_id), html.escape(email.subject)
     return (
         f'<form method="post"><input type="hidden" name="letter" value="{name}">'
         f'<input type="hidden" name="subject" value="{subject}">'
@@ -85,60 +92,69 @@ def _reply_form(letter: OutgoingEmail) -> str:
     )
 
 
-async def _written(request: Request, email: str) -> IncomingEmail:
-    """Return what somebody of the demo answers to a letter."""
+async def _parse_reply_form(request: Request, address: str) -> IncomingEmail:
     form = await request.form()
     subject, text = (str(form.get(name, "")) for name in ("subject", "text"))
-    known = (str(form.get("letter", "")),)
+    references = (str(form.get("letter", "")),)
     name = f"<{secrets.token_hex(8)}@sandbox>"
     return IncomingEmail(
-        Address(EMAIL, email), name, subject.removeprefix("Re: "), extract_reply(text), known
+        Address(EMAIL, address), name, subject.removeprefix("Re: "), extract_reply(text), references
     )
 
 
-class ByHost:
-    """Leads `p<person>.localhost` to the doors of that person, everything else to the chat page."""
+class HostRouter:
+    """Routes `p<id>.localhost` to that person's pages, other hosts to the chat page."""
 
     def __init__(
         self,
-        chat: ASGIApp,
-        mailboxes: Mailboxes,
+        chat_app: ASGIApp,
+        mailboxes: FakeMailboxes,
         *,
-        routes: Callable[[], Sequence[BaseRoute]],
-        emails: Mapping[int, str],
-        pages: str,
-        take: Callable[[IncomingEmail], Awaitable[None]],
+        get_routes: Callable[[], Sequence[BaseRoute]],
+        addresses: Mapping[int, str],
+        public_url: str,
+        on_email: Callable[[IncomingEmail], Awaitable[None]],
     ) -> None:
-        """`routes` are the members' pages of now: the demo may have begun again.
+        """Create the router.
 
-        `take` is given what people answer to letters.
+        `get_routes` is called per request because a reset replaces the web channel's routes.
+        `on_email` receives replies written in a mailbox. `addresses` maps Telegram ids to email
+        addresses.
         """
-        self._chat = chat
+        self._chat_app = chat_app
         self._mailboxes = mailboxes
-        self._routes = routes
-        self._emails = emails
-        self._pages = pages
-        self._take = take
+        self._get_routes = get_routes
+        self._addresses = addresses
+        self._public_url = public_url
+        self._on_email = on_email
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         host = Headers(scope=scope).get("host", "") if scope["type"] == "http" else ""
-        person = HOST.fullmatch(host)
-        app = self._doors(int(person[1]), host) if person else self._chat
+        match = PERSON_HOST.fullmatch(host)
+        app = self._build_person_app(int(match[1]), host) if match else self._chat_app
         await app(scope, receive, send)
 
-    def _doors(self, person: int, host: str) -> ASGIApp:
-        email, routes = self._emails.get(person, f"p{person}@example.org"), self._routes()
+    def _build_person_app(self, person_id: int, host: str) -> ASGIApp:
+        address, routes = (
+            self._addresses.get(person_id, f"p{person_id}@example.org"),
+            self._get_routes(),
+        )
         if not routes:
             return PlainTextResponse("Подождите несколько секунд. Wait a few seconds.", 503)
 
-        async def mailbox(_request: Request) -> Response:
-            others = {*self._emails.values(), email}
-            return self._mailboxes.page(email, others=others, pages=self._pages, host=host)
+        async def show_inbox(_request: Request) -> Response:
+            demo_addresses = {*self._addresses.values(), address}
+            return self._mailboxes.render_inbox(
+                address, demo_addresses=demo_addresses, public_url=self._public_url, host=host
+            )
 
-        async def answer(request: Request) -> Response:
+        async def submit_reply(request: Request) -> Response:
             if request.headers.get("sec-fetch-site", "same-origin") == "same-origin":
-                await self._take(await _written(request, email))
+                await self._on_email(await _parse_reply_form(request, address))
             return RedirectResponse("/mailbox", 303)
 
-        ours = [Route("/mailbox", mailbox), Route("/mailbox", answer, methods=["POST"])]
-        return Starlette(routes=[*ours, *routes])
+        mailbox_routes = [
+            Route("/mailbox", show_inbox),
+            Route("/mailbox", submit_reply, methods=["POST"]),
+        ]
+        return Starlette(routes=[*mailbox_routes, *routes])

@@ -1,4 +1,4 @@
-"""A bare bot of aiogram, as its guide shows one: what we are measured beside."""
+"""Baseline: a minimal aiogram bot that answers a callback and edits its message."""
 
 from __future__ import annotations
 
@@ -14,14 +14,12 @@ dispatcher = Dispatcher()
 
 @dispatcher.callback_query()
 async def echo(query: CallbackQuery) -> None:
-    """Answer a press and edit its message."""
     await query.answer()
     if isinstance(query.message, Message):
         await query.message.edit_text(query.id)
 
 
 def main() -> None:
-    """Poll until killed."""
     server = TelegramAPIServer.from_base(os.environ["TELEGRAM_API_URL"])
     dispatcher.run_polling(Bot(os.environ["BOT_TOKEN"], session=AiohttpSession(api=server)))
 

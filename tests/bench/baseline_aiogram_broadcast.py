@@ -1,4 +1,4 @@
-"""A bare bot of aiogram that also broadcasts, as its examples do: twenty messages a second."""
+"""Baseline: an aiogram bot that broadcasts 20 messages a second, as its examples do."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ tasks: set[asyncio.Task[None]] = set()
 
 @dispatcher.callback_query()
 async def echo(query: CallbackQuery, bot: Bot) -> None:
-    """Answer a press and edit its message; the press on "broadcast" starts one."""
+    """Answer a callback and edit its message. The data "broadcast" starts a broadcast."""
     await query.answer()
     if isinstance(query.message, Message):
         await query.message.edit_text(query.id)
@@ -25,14 +25,12 @@ async def echo(query: CallbackQuery, bot: Bot) -> None:
 
 
 async def broadcast(bot: Bot) -> None:
-    """Send the words to everybody, one after another."""
-    for account in range(int(os.environ["FIRST"]), int(os.environ["LAST"])):
-        await bot.send_message(account, os.environ["WORDS"], parse_mode="HTML")
+    for account in range(int(os.environ["FIRST_ACCOUNT"]), int(os.environ["LAST_ACCOUNT"])):
+        await bot.send_message(account, os.environ["BROADCAST_HTML"], parse_mode="HTML")
         await asyncio.sleep(0.05)
 
 
 def main() -> None:
-    """Poll until killed."""
     server = TelegramAPIServer.from_base(os.environ["TELEGRAM_API_URL"])
     dispatcher.run_polling(Bot(os.environ["BOT_TOKEN"], session=AiohttpSession(api=server)))
 

@@ -1,6 +1,6 @@
-"""Plain python-docx writing paragraphs and tables as its guide shows, told on the standard input.
+"""Baseline: plain python-docx writes the paragraphs and tables given as JSON on stdin.
 
-Prints the seconds that a file takes, and the megabytes of this process.
+Prints [median seconds per file, resident MB] as JSON.
 """
 
 from __future__ import annotations
@@ -14,10 +14,10 @@ from pathlib import Path
 
 import docx
 
-FILES = 20
+FILE_COUNT = 20
 
 
-def write(parts: list[str | list[list[str]]]) -> None:
+def write_docx(parts: list[str | list[list[str]]]) -> None:
     document = docx.Document()
     for part in parts:
         if isinstance(part, str):
@@ -32,10 +32,10 @@ def write(parts: list[str | list[list[str]]]) -> None:
 
 def main() -> None:
     parts, seconds = json.load(sys.stdin), []
-    for _ in range(FILES):
-        began = time.perf_counter()
-        write(parts)
-        seconds.append(time.perf_counter() - began)
+    for _ in range(FILE_COUNT):
+        started_at = time.perf_counter()
+        write_docx(parts)
+        seconds.append(time.perf_counter() - started_at)
     status = Path("/proc/self/status").read_text(encoding="ascii")
     kilobytes = next(line.split()[1] for line in status.splitlines() if line.startswith("VmRSS"))
     print(json.dumps([statistics.median(seconds), int(kilobytes) / 1024]))

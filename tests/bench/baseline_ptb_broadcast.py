@@ -1,4 +1,4 @@
-"""A bare bot of python-telegram-bot that also broadcasts, as its guide advises: AIORateLimiter."""
+"""Baseline: a python-telegram-bot bot that broadcasts through AIORateLimiter."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from telegram.ext import AIORateLimiter, Application, CallbackQueryHandler, Cont
 
 
 async def echo(update: Update, context: ContextTypes.DEFAULT_TYPE) -> None:
-    """Answer a press and edit its message; the press on "broadcast" starts one."""
+    """Answer a callback and edit its message. The data "broadcast" starts a broadcast."""
     query = update.callback_query
     if query is None:
         return
@@ -20,16 +20,14 @@ async def echo(update: Update, context: ContextTypes.DEFAULT_TYPE) -> None:
 
 
 async def broadcast(context: ContextTypes.DEFAULT_TYPE) -> None:
-    """Send the words to everybody, one after another."""
-    for account in range(int(os.environ["FIRST"]), int(os.environ["LAST"])):
-        await context.bot.send_message(account, os.environ["WORDS"], parse_mode="HTML")
+    for account in range(int(os.environ["FIRST_ACCOUNT"]), int(os.environ["LAST_ACCOUNT"])):
+        await context.bot.send_message(account, os.environ["BROADCAST_HTML"], parse_mode="HTML")
 
 
 def main() -> None:
-    """Poll until killed."""
-    token, api = os.environ["BOT_TOKEN"], os.environ["TELEGRAM_API_URL"]
+    token, api_url = os.environ["BOT_TOKEN"], os.environ["TELEGRAM_API_URL"]
     builder = Application.builder().token(token).rate_limiter(AIORateLimiter())
-    application = builder.base_url(f"{api}/bot").base_file_url(f"{api}/file/bot").build()
+    application = builder.base_url(f"{api_url}/bot").base_file_url(f"{api_url}/file/bot").build()
     application.add_handler(CallbackQueryHandler(echo))
     application.run_polling()
 

@@ -1,4 +1,4 @@
-"""Ten thousand announcements: put into the outbox, and sent as fast as Telegram takes them."""
+"""Benchmark: queue and deliver an announcement to 10,000 people under a rate limit."""
 
 from __future__ import annotations
 
@@ -21,63 +21,74 @@ from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import Database, open_database
 from storage.store import Store
-from tests.bench.cluster import prepare
-from tests.bench.rate_limited_api import Limited
-from tests.bench.startup import OURS, running, settings
-from tests.bench.stub import listening
+from tests.bench.cluster import create_cluster
+from tests.bench.rate_limited_api import RateLimitedApi
+from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
+from tests.bench.stub_api import serve_stub_api
 
 RECIPIENTS = 10_000
-LIMIT = 300
-PACE = 298
-"""What the bot is told to keep: a little less than the limit, for calls that are late or early."""
+API_LIMIT_PER_SECOND = 300
+SENDS_PER_SECOND = 298
+"""The bot's configured rate: slightly below the limit, to allow for jitter."""
 
-AT_ONCE = 0.5
-"""Of a second's worth: what is late and comes all at once does not yet break the limit."""
+BURST_SECONDS = 0.5
+"""The API tolerates a burst of this many seconds' worth of messages."""
 
-WORDS = "<b>Собрание переносится</b>\nНовая дата: 5 июля 2026 г., воскресенье, 10:00."
-PATIENCE = 300
-
-
-def broadcast() -> tuple[float, float, int]:
-    """Return (seconds to enqueue, wall ÷ (calls ÷ limit), refusals) for all recipients."""
-    return uvloop.run(_broadcast())
+ANNOUNCEMENT_HTML = "<b>Собрание переносится</b>\nНовая дата: 5 июля 2026 г., воскресенье, 10:00."
+TIMEOUT_SECONDS = 300
 
 
-async def _broadcast() -> tuple[float, float, int]:
+def measure_broadcast() -> tuple[float, float, int]:
+    """Return (seconds to enqueue, actual / ideal delivery time, number of 429s)."""
+    return uvloop.run(_measure_broadcast())
+
+
+async def _measure_broadcast() -> tuple[float, float, int]:
     with tempfile.TemporaryDirectory() as folder:
-        home = Path(folder)
-        (home / "data").mkdir(mode=0o700)
-        file = home / "data" / "veche.db"
-        await prepare(file, organisations=RECIPIENTS, ballots=0)
-        seconds = await enqueue(file)
-        stub = Limited(LIMIT, at_once=LIMIT * AT_ONCE, people=RECIPIENTS)
-        more = {"MESSAGES_PER_SECOND": f"{PACE}"}
-        async with listening(stub) as (_, api), asyncio.timeout(PATIENCE):
-            with running(OURS, home, settings(api) | more):
-                await stub.is_through.wait()
-        wall = stub.taken[-1] - stub.taken[0]
-        return seconds, wall / (len(stub.taken) / LIMIT), stub.refused
+        work_dir = Path(folder)
+        (work_dir / "data").mkdir(mode=0o700)
+        database_path = work_dir / "data" / "veche.db"
+        await create_cluster(database_path, organisations=RECIPIENTS, ballots=0)
+        seconds = await enqueue_announcement(database_path)
+        stub = RateLimitedApi(
+            API_LIMIT_PER_SECOND, burst=API_LIMIT_PER_SECOND * BURST_SECONDS, recipients=RECIPIENTS
+        )
+        extra_env = {"MESSAGES_PER_SECOND": f"{SENDS_PER_SECOND}"}
+        async with serve_stub_api(stub) as (_, api_url), asyncio.timeout(TIMEOUT_SECONDS):
+            with run_process(BOT_COMMAND, work_dir, bot_environment(api_url) | extra_env):
+                await stub.all_reached.wait()
+        duration = stub.accepted_at[-1] - stub.accepted_at[0]
+        return (
+            seconds,
+            duration / (len(stub.accepted_at) / API_LIMIT_PER_SECOND),
+            stub.rejected_count,
+        )
 
 
-async def enqueue(file: Path, recipients: int = RECIPIENTS) -> float:
-    """Let an organiser's announcement start and return the seconds of that transaction."""
-    database = await open_database(file)
+async def enqueue_announcement(database_path: Path, recipients: int = RECIPIENTS) -> float:
+    """Queue an announcement to everyone and return the seconds that the transaction took.
+
+    Raises LookupError unless exactly `recipients` messages are queued.
+    """
+    database = await open_database(database_path)
     await database.transaction(_compose)
-    began = time.perf_counter()
-    await database.transaction(_begin)
-    seconds = time.perf_counter() - began
-    await _check_whole(database, recipients)
+    started_at = time.perf_counter()
+    await database.transaction(_start_sending)
+    seconds = time.perf_counter() - started_at
+    await _check_all_queued(database, recipients)
     await database.close()
     return seconds
 
 
 def _compose(store: Store) -> None:
-    number = store.announcements.add(WORDS, file="", actor_id=1, now=datetime.now(UTC))
-    store.announcements.set_audience(number, AudienceScope.EVERYBODY)
-    store.announcements.set_importance(number, Importance.URGENT)
+    announcement_id = store.announcements.add(
+        ANNOUNCEMENT_HTML, file="", actor_id=1, now=datetime.now(UTC)
+    )
+    store.announcements.set_audience(announcement_id, AudienceScope.EVERYBODY)
+    store.announcements.set_importance(announcement_id, Importance.URGENT)
 
 
-def _begin(store: Store) -> None:
+def _start_sending(store: Store) -> None:
     announcement = store.announcements.get(1)
     if announcement is None:
         raise LookupError(1)
@@ -89,19 +100,19 @@ def _begin(store: Store) -> None:
     )
 
 
-async def _check_whole(database: Database, recipients: int) -> None:
+async def _check_all_queued(database: Database, recipients: int) -> None:
     progress = await database.read(lambda s: s.announcements.get_progress(1, datetime.now(UTC)))
     if progress.waiting != recipients:
         raise LookupError(progress)
 
 
 def _settings() -> Settings:
-    known: dict[str, Any] = {n: field.default for n, field in Settings.model_fields.items()}
+    defaults: dict[str, Any] = {n: field.default for n, field in Settings.model_fields.items()}
     zone = ZoneInfo("Asia/Novosibirsk")
-    return Settings.model_construct(**known | {"time_zone": zone, "default_language": "ru"})
+    return Settings.model_construct(**defaults | {"time_zone": zone, "default_language": "ru"})
 
 
-def hold(file: Path, *, lane: int) -> None:
-    """Move the campaign to another lane."""
-    with closing(sqlite3.connect(file)) as connection, connection:
+def move_to_lane(database_path: Path, *, lane: int) -> None:
+    """Move all pending deliveries to an outbox lane, to hold or release them."""
+    with closing(sqlite3.connect(database_path)) as connection, connection:
         connection.execute("UPDATE deliveries SET lane = ? WHERE state = 'ready'", (lane,))

@@ -1,4 +1,4 @@
-"""The long trial: fifteen hundred deliveries, a hundred and fifty kills."""
+"""Benchmark: a long chaos run with 1,500 deliveries and 150 kills."""
 
 from __future__ import annotations
 
@@ -6,24 +6,26 @@ import asyncio
 import tempfile
 from pathlib import Path
 
-from tests.support.chaos.checker import Checker, Findings
-from tests.support.chaos.runner import Trial, prepare, torment, troubled
+from tests.support.chaos.checker import ChaosSummary, InvariantChecker
+from tests.support.chaos.runner import ChaosRun, deliver_with_kills, fill_outbox, flaky_servers
 
-PEOPLE = 500
+RECIPIENTS = 500
 REMINDERS, NOTICES = 300, 200
 KILLS = 150
 SEED = 14
 
 
-def long_trial(kills: int = KILLS) -> Findings:
-    """Torment the worker and return what was found; an invariant that is broken stops the bench."""
-    return asyncio.run(_long_trial(kills))
+def run_chaos(kills: int = KILLS) -> ChaosSummary:
+    """Return the totals of the run. Raises AssertionError if an invariant is violated."""
+    return asyncio.run(_run_chaos(kills))
 
 
-async def _long_trial(kills: int) -> Findings:
+async def _run_chaos(kills: int) -> ChaosSummary:
     with tempfile.TemporaryDirectory() as folder:
-        trial = Trial(SEED, Path(folder), people=PEOPLE)
-        await prepare(trial, reminders=REMINDERS, notices=NOTICES)
-        with troubled(trial) as api:
-            torment(trial, api, kills=kills, pace=60, calls_of_a_life=16)
-        return await Checker(trial).check()
+        run = ChaosRun(SEED, Path(folder), recipient_count=RECIPIENTS)
+        await fill_outbox(run, reminders=REMINDERS, notices=NOTICES)
+        with flaky_servers(run) as api_url:
+            deliver_with_kills(
+                run, api_url, kills=kills, messages_per_second=60, max_calls_per_process=16
+            )
+        return await InvariantChecker(run).check()

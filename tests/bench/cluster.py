@@ -1,4 +1,4 @@
-"""Clusters of any size, written at one stroke: each organisation has one representative."""
+"""Bulk-creates benchmark databases with one representative per organisation."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from storage.migrations.migrate import migrate
 from storage.store import Store
 
 FIRST_ACCOUNT = 1_000_000_000
-BEGAN = datetime(2026, 1, 1, tzinfo=UTC)
+OPENS_AT = datetime(2026, 1, 1, tzinfo=UTC)
 TERMS = VotingTerms(
     QuorumRule.GT_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
 )
@@ -36,12 +36,14 @@ _BALLOT = Ballot(
     kind=BallotKind.FOR_AGAINST,
     options=(),
     terms=TERMS,
-    opens_at=BEGAN,
-    closes_at=BEGAN.replace(year=2126),
+    opens_at=OPENS_AT,
+    closes_at=OPENS_AT.replace(year=2126),
     may_change=True,
 )
-NUMBERS = "WITH RECURSIVE n (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM n WHERE id < :many)"
-ROWS = (
+SEQUENCE_SQL = (
+    "WITH RECURSIVE n (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM n WHERE id < :count)"
+)
+INSERT_STATEMENTS = (
     """INSERT INTO people (id, ref, name, language, created_at)
     SELECT id, printf('%016x', id), 'Анна Демидова', 'ru', 0 FROM n""",
     """INSERT INTO identities (person_id, channel, address, verified_at)
@@ -64,19 +66,19 @@ ROWS = (
 
 
 def account_of(organisation_id: int) -> int:
-    """Return the account of an organisation's representative."""
+    """Return the Telegram account of an organisation's representative."""
     return FIRST_ACCOUNT + organisation_id
 
 
-async def prepare(path: Path, *, organisations: int, ballots: int) -> Sequence[int]:
-    """Make a database with a cluster and open ballots for all of it; return the ballots' ids."""
+async def create_cluster(path: Path, *, organisations: int, ballots: int) -> Sequence[int]:
+    """Create a database with this many organisations and open ballots; return ballot ids."""
     migrate(path)
     with closing(sqlite3.connect(path)) as connection, connection:
-        for rows in ROWS:
-            into, select = rows.split("SELECT", 1)
-            values = {"many": organisations, "first": FIRST_ACCOUNT}
-            connection.execute(f"{into} {NUMBERS} SELECT {select}", values)
-        connection.execute("DELETE FROM changed_cards")  # nobody searches these
+        for statement in INSERT_STATEMENTS:
+            into, select = statement.split("SELECT", 1)
+            values = {"count": organisations, "first": FIRST_ACCOUNT}
+            connection.execute(f"{into} {SEQUENCE_SQL} SELECT {select}", values)
+        connection.execute("DELETE FROM changed_cards")  # skip search indexing
     database = await open_database(path)
     try:
         return [await database.transaction(_open_ballot) for _ in range(ballots)]
@@ -85,9 +87,9 @@ async def prepare(path: Path, *, organisations: int, ballots: int) -> Sequence[i
 
 
 def _open_ballot(store: Store) -> int:
-    prepared = store.ballots.add(_BALLOT, actor_ref="")
-    if prepared is None or not store.ballots.publish(prepared, opens_at=BEGAN, now=BEGAN):
-        raise LookupError(prepared)
-    called = replace(_BALLOT, id=prepared, number=store.ballots.next_number())
-    store.ballots.mark_opened(called, build_roll(called, store.ballots.list_eligible_ids()))
-    return prepared
+    ballot_id = store.ballots.add(_BALLOT, actor_ref="")
+    if ballot_id is None or not store.ballots.publish(ballot_id, opens_at=OPENS_AT, now=OPENS_AT):
+        raise LookupError(ballot_id)
+    ballot = replace(_BALLOT, id=ballot_id, number=store.ballots.next_number())
+    store.ballots.mark_opened(ballot, build_roll(ballot, store.ballots.list_eligible_ids()))
+    return ballot_id

@@ -1,4 +1,4 @@
-"""The bot as it runs; fifty minutes are drawn in it whenever the file `wanted` appears."""
+"""Runs the bot and renders 50 DOCX minutes in it whenever a trigger file appears."""
 
 from __future__ import annotations
 
@@ -10,24 +10,29 @@ from threading import Thread
 from bot.cli import main
 from bot.core.inbound.reply import render_file
 from bot.ui.screen import LazyFile
-from tests.bench.docx_writer import draw
+from tests.bench.docx_writer import render_large_minutes
 
-DOCUMENTS = 50
-WANTED = Path("wanted")
+DOCUMENT_COUNT = 50
+TRIGGER_FILE = Path("render.trigger")
 
 
-def draw_when_wanted() -> None:
+def render_on_trigger() -> None:
     while True:
-        if WANTED.exists():
-            asyncio.run(_draw())
-            WANTED.unlink()
+        if TRIGGER_FILE.exists():
+            asyncio.run(_render_batch())
+            TRIGGER_FILE.unlink()
         time.sleep(0.01)
 
 
-async def _draw() -> None:
-    await asyncio.gather(*(render_file(LazyFile("minutes.docx", draw)) for _ in range(DOCUMENTS)))
+async def _render_batch() -> None:
+    await asyncio.gather(
+        *(
+            render_file(LazyFile("minutes.docx", render_large_minutes))
+            for _ in range(DOCUMENT_COUNT)
+        )
+    )
 
 
 if __name__ == "__main__":
-    Thread(target=draw_when_wanted, daemon=True).start()
+    Thread(target=render_on_trigger, daemon=True).start()
     main(["run"])

@@ -1,7 +1,6 @@
-"""Minutes of twenty items and a hundred organisations, as the product has them written.
+"""Benchmark process: renders minutes with 20 agenda items and 100 organisations.
 
-`python -m tests.bench.docx_writer` prints the seconds that a file takes, the megabytes of the process
-that writes it, and what stands in it.
+Prints [median seconds per file, MB of the DOCX process, document content] as JSON.
 """
 
 from __future__ import annotations
@@ -22,8 +21,8 @@ from tests.bench.startup import resident_megabytes
 from tests.support.samples.reports import MINUTES, RUSSIAN
 
 ITEMS, ORGANISATIONS = 20, 100
-FILES = 20
-TOLD = replace(
+FILE_COUNT = 20
+LARGE_MINUTES = replace(
     MINUTES,
     attendees=tuple(
         Attendee(f"ООО «Завод {n}»", "Анна Демидова", "главный инженер", "устав")
@@ -33,31 +32,31 @@ TOLD = replace(
 )
 
 
-def draw() -> bytes:
-    return render_minutes(TOLD, RUSSIAN)
+def render_large_minutes() -> bytes:
+    return render_minutes(LARGE_MINUTES, RUSSIAN)
 
 
-def parts_of(file: bytes) -> list[str | list[list[str]]]:
-    """Return the words of each paragraph, and of each cell of a table."""
+def extract_content(content: bytes) -> list[str | list[list[str]]]:
+    """Return a DOCX file's paragraphs as strings and its tables as rows of strings."""
     return [
         [[cell.text for cell in row.cells] for row in part.rows]
         if isinstance(part, Table)
         else part.text
-        for part in docx.Document(BytesIO(file)).iter_inner_content()
+        for part in docx.Document(BytesIO(content)).iter_inner_content()
     ]
 
 
 def main() -> None:
-    office = docx_process.DocxProcess()
-    docx_process.render_docx = office.render
-    seconds, written = [], b""
-    for _ in range(FILES):
-        began = time.perf_counter()
-        written = draw()
-        seconds.append(time.perf_counter() - began)
-    writer = office._worker
+    renderer = docx_process.DocxProcess()
+    docx_process.render_docx = renderer.render
+    seconds, content = [], b""
+    for _ in range(FILE_COUNT):
+        started_at = time.perf_counter()
+        content = render_large_minutes()
+        seconds.append(time.perf_counter() - started_at)
+    writer = renderer._worker
     megabytes = resident_megabytes(writer.process.pid) if writer else 0.0
-    print(json.dumps([statistics.median(seconds), megabytes, parts_of(written)]))
+    print(json.dumps([statistics.median(seconds), megabytes, extract_content(content)]))
 
 
 if __name__ == "__main__":

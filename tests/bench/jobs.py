@@ -1,4 +1,4 @@
-"""Ten thousand due rows: claimed, decided and committed, beside as many bare commits."""
+"""Benchmark: the scheduler runs 10,000 jobs that are due at once."""
 
 from __future__ import annotations
 
@@ -17,46 +17,46 @@ from bot.ui.request import JobContext
 from storage.database import Database, open_database
 from storage.store import Store
 
-ROWS = 10_000
+JOB_COUNT = 10_000
 NOW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 
 
-def seconds_for_rows() -> float:
-    """Return how long the clockwork takes for all rows, each a decision with one write."""
+def measure_jobs() -> float:
+    """Return the seconds taken to run all jobs, each of which makes one write."""
     with tempfile.TemporaryDirectory() as folder:
-        return asyncio.run(_measured(Path(folder)))
+        return asyncio.run(_measure_jobs(Path(folder)))
 
 
-async def _measured(folder: Path) -> float:
+async def _measure_jobs(folder: Path) -> float:
     database = await open_database(folder / "veche.db")
     await database.transaction(_schedule)
-    clockwork = _clockwork(database)
-    began = time.perf_counter()
-    await clockwork.run_due_jobs()
-    seconds = time.perf_counter() - began
+    scheduler = _make_scheduler(database)
+    started_at = time.perf_counter()
+    await scheduler.run_due_jobs()
+    seconds = time.perf_counter() - started_at
     await database.close()
     return seconds
 
 
 def _schedule(store: Store) -> None:
-    for number in range(ROWS):
+    for number in range(JOB_COUNT):
         store.jobs.schedule("bench", str(number), NOW)
 
 
-def _clockwork(database: Database) -> Scheduler:
+def _make_scheduler(database: Database) -> Scheduler:
     settings = Settings.model_construct(
         **{name: field.default for name, field in Settings.model_fields.items()}
         | {"time_zone": ZoneInfo("Asia/Novosibirsk"), "default_language": "ru"}
     )
 
-    def serve(due: JobContext) -> None:
-        due.store.people.increment_anonymous_visits()
+    def run_job(context: JobContext) -> None:
+        context.store.people.increment_anonymous_visits()
 
-    serves = {"bench": serve}
+    handlers = {"bench": run_job}
     return Scheduler(
         database,
         build_app_context(settings),
-        serves,
+        handlers,
         now=lambda: NOW,
         failpoints=FailPoints(),
         on_commit=lambda: None,

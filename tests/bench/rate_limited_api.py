@@ -1,67 +1,66 @@
-"""A Bot API that refuses new messages as Telegram does, when there are too many of them."""
+"""A Bot API stub that limits the rate of new messages as Telegram does."""
 
 from __future__ import annotations
 
 import asyncio
 import time
 
-from tests.bench.stub import CHAT, Line, Stub, found
+from tests.bench.stub_api import CHAT_ID, HttpConnection, StubApi, extract
 
-TO_A_CHAT = (1.0, 3.0)
-"""One message a second, three at once."""
+CHAT_LIMIT = (1.0, 3.0)
+"""(messages per second, burst size) for one chat."""
 
 
-class Bucket:
-    """So many a second, and some at once after a rest."""
+class TokenBucket:
+    """Refills at `rate` tokens per second, up to `burst`."""
 
-    def __init__(self, rate: float, at_once: float) -> None:
+    def __init__(self, rate: float, burst: float) -> None:
         self._rate = rate
-        self._most = self._room = at_once
+        self._capacity = self._tokens = burst
         self._filled_at = time.perf_counter()
 
-    def takes(self, now: float) -> bool:
-        filled = self._room + (now - self._filled_at) * self._rate
-        self._room, self._filled_at = min(filled, self._most), now
-        if self._room < 1:
+    def try_acquire(self, now: float) -> bool:
+        filled = self._tokens + (now - self._filled_at) * self._rate
+        self._tokens, self._filled_at = min(filled, self._capacity), now
+        if self._tokens < 1:
             return False
-        self._room -= 1
+        self._tokens -= 1
         return True
 
 
-class Limited(Stub):
-    """Takes so many messages a second, and one a second for each chat.
+class RateLimitedApi(StubApi):
+    """Applies a global and a per-chat limit to sendMessage.
 
-    A refusal asks for a pause of a second; a call before its end is refused too and begins it
-    again.
+    A 429 pauses the chat for a second, and a call during the pause restarts it. `all_reached` is
+    set once `recipients` different chats have received a message.
     """
 
-    def __init__(self, rate: float, *, at_once: float, people: int) -> None:
-        """Wait for messages to so many people."""
+    def __init__(self, rate: float, *, burst: float, recipients: int) -> None:
         super().__init__()
-        self.taken: list[float] = []
-        self.refused = 0
-        self.reached: set[bytes] = set()
-        self.is_through = asyncio.Event()
-        self._people = people
-        self._all = Bucket(rate, at_once)
-        self._chats: dict[bytes, Bucket] = {}
+        self.accepted_at: list[float] = []
+        self.rejected_count = 0
+        self.reached_chats: set[bytes] = set()
+        self.all_reached = asyncio.Event()
+        self._recipients = recipients
+        self._global_bucket = TokenBucket(rate, burst)
+        self._chat_buckets: dict[bytes, TokenBucket] = {}
         self._paused_until: dict[bytes, float] = {}
 
-    def reply(self, line: Line, method: bytes, body: bytes) -> None:
+    def handle_call(self, connection: HttpConnection, method: bytes, body: bytes) -> None:
         if method.lower() != b"sendmessage":
-            super().reply(line, method, body)
+            super().handle_call(connection, method, body)
             return
-        now, chat = time.perf_counter(), found(CHAT, body)
-        bucket = self._chats.setdefault(chat, Bucket(*TO_A_CHAT))
+        now, chat = time.perf_counter(), extract(CHAT_ID, body)
+        bucket = self._chat_buckets.setdefault(chat, TokenBucket(*CHAT_LIMIT))
         if now < self._paused_until.get(chat, 0) or not (
-            bucket.takes(now) and self._all.takes(now)
+            bucket.try_acquire(now) and self._global_bucket.try_acquire(now)
         ):
-            self.refused += 1
+            self.rejected_count += 1
             self._paused_until[chat] = now + 1
-            line.refuse_for(1)
+            connection.send_retry_after(1)
             return
-        self.taken.append(now)
-        super().reply(line, method, body)
-        self.reached.add(chat)
-        if len(self.reached) >= self._people:
-            self.is_through.set()
+        self.accepted_at.append(now)
+        super().handle_call(connection, method, body)
+        self.reached_chats.add(chat)
+        if len(self.reached_chats) >= self._recipients:
+            self.all_reached.set()

@@ -1,4 +1,4 @@
-"""How long people wait for the answer to a press while a broadcast goes out, beside bare bots."""
+"""Benchmark: reply latency during a broadcast, compared with the baseline bots."""
 
 from __future__ import annotations
 
@@ -13,85 +13,96 @@ import uvloop
 
 from bot.ballots.callbacks import AskToCastVote
 from storage.outbox import Lane
-from tests.bench.broadcast import WORDS, enqueue, hold
-from tests.bench.cluster import account_of, prepare
-from tests.bench.startup import OURS, running, settings
-from tests.bench.stub import Stub, listening, press
+from tests.bench.broadcast import ANNOUNCEMENT_HTML, enqueue_announcement, move_to_lane
+from tests.bench.cluster import account_of, create_cluster
+from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
+from tests.bench.stub_api import StubApi, callback_update, serve_stub_api
 from tests.bench.votes import CODEC
 
 ORGANISATIONS = 10_000
 PRESSES = 300
-BARE = [sys.executable, "-m", "tests.bench.baseline_ptb_broadcast"]
-BARE_AIOGRAM = [sys.executable, "-m", "tests.bench.baseline_aiogram_broadcast"]
-Begin = Callable[[Stub], Awaitable[None]]
+PTB_COMMAND = [sys.executable, "-m", "tests.bench.baseline_ptb_broadcast"]
+AIOGRAM_COMMAND = [sys.executable, "-m", "tests.bench.baseline_aiogram_broadcast"]
+StartBroadcast = Callable[[StubApi], Awaitable[None]]
 
 
-def waits() -> dict[str, tuple[float, float]]:
-    """Return by bot the 99th of a hundred waits, in seconds, while it sends and while it rests.
+def measure_reply_latency() -> dict[str, tuple[float, float]]:
+    """Return bot name -> p99 latency in seconds (while broadcasting, while idle).
 
-    Two processes of the same bot, one that sends and one that rests, get one press in turn. Presses
-    on ours are choices of a vote: they read and write the database as its people do.
+    A busy and an idle process of each bot get callbacks alternately. For our bot each callback
+    selects a ballot option, which reads and writes the database.
     """
-    return uvloop.run(_waits())
+    return uvloop.run(_measure_reply_latency())
 
 
-async def _waits() -> dict[str, tuple[float, float]]:
+async def _measure_reply_latency() -> dict[str, tuple[float, float]]:
     with tempfile.TemporaryDirectory() as folder:
-        sending, resting = Path(folder) / "sending", Path(folder) / "resting"
-        (sending / "data").mkdir(mode=0o700, parents=True)
-        file = sending / "data" / "veche.db"
-        [ballot] = await prepare(file, organisations=ORGANISATIONS, ballots=1)
-        await enqueue(file)
-        hold(file, lane=Lane.HELD)
-        shutil.copytree(sending, resting)
+        busy, idle = Path(folder) / "sending", Path(folder) / "resting"
+        (busy / "data").mkdir(mode=0o700, parents=True)
+        database_path = busy / "data" / "veche.db"
+        [ballot_id] = await create_cluster(database_path, organisations=ORGANISATIONS, ballots=1)
+        await enqueue_announcement(database_path)
+        move_to_lane(database_path, lane=Lane.HELD)
+        shutil.copytree(busy, idle)
 
-        async def let_go(_stub: Stub) -> None:
-            hold(file, lane=Lane.BROADCAST)
+        async def release_broadcast(_stub: StubApi) -> None:
+            move_to_lane(database_path, lane=Lane.BROADCAST)
 
         return {
-            name: await _pair(command, (sending, resting), ballot, begin)
-            for name, command, begin in (
-                ("ours", OURS, let_go),
-                ("python-telegram-bot", BARE, _order),
-                ("aiogram", BARE_AIOGRAM, _order),
+            name: await _compare_busy_and_idle(command, (busy, idle), ballot_id, start_broadcast)
+            for name, command, start_broadcast in (
+                ("ours", BOT_COMMAND, release_broadcast),
+                ("python-telegram-bot", PTB_COMMAND, _start_baseline_broadcast),
+                ("aiogram", AIOGRAM_COMMAND, _start_baseline_broadcast),
             )
         }
 
 
-async def _order(stub: Stub) -> None:
-    """Start the broadcast of a bare bot, by a press."""
-    await stub.is_asked()
-    await stub.hand_out([press(1, account_of(1), "broadcast")])
+async def _start_baseline_broadcast(stub: StubApi) -> None:
+    await stub.wait_for_poll()
+    await stub.time_callbacks([callback_update(1, account_of(1), "broadcast")])
 
 
-async def _pair(
-    command: list[str], homes: tuple[Path, Path], ballot: int, begin: Begin
+async def _compare_busy_and_idle(
+    command: list[str],
+    work_dirs: tuple[Path, Path],
+    ballot_id: int,
+    start_broadcast: StartBroadcast,
 ) -> tuple[float, float]:
     pairs = []
-    async with _bot(command, homes[0]) as sending, _bot(command, homes[1]) as resting:
-        await begin(sending)
-        await sending.has_sent(30)
+    async with _run_bot(command, work_dirs[0]) as busy, _run_bot(command, work_dirs[1]) as idle:
+        await start_broadcast(busy)
+        await busy.wait_for_messages(30)
         for number in range(2, PRESSES + 2):
-            wait = await _wait(sending, ballot, number)
-            pairs.append((wait, await _wait(resting, ballot, number)))
-    of_sending, of_resting = (sorted(side) for side in zip(*pairs, strict=True))
-    slow = PRESSES * 99 // 100
-    return of_sending[slow], of_resting[slow]
+            latency = await _time_callback(busy, ballot_id, number)
+            pairs.append((latency, await _time_callback(idle, ballot_id, number)))
+    busy_latencies, idle_latencies = (sorted(samples) for samples in zip(*pairs, strict=True))
+    p99_index = PRESSES * 99 // 100
+    return busy_latencies[p99_index], idle_latencies[p99_index]
 
 
 @asynccontextmanager
-async def _bot(command: list[str], home: Path) -> AsyncIterator[Stub]:
-    more = {"FIRST": f"{account_of(1)}", "LAST": f"{account_of(ORGANISATIONS)}", "WORDS": WORDS}
-    async with listening() as (stub, api):
-        with running(command, home, settings(api) | more):
-            await stub.is_asked()
+async def _run_bot(command: list[str], work_dir: Path) -> AsyncIterator[StubApi]:
+    extra_env = {
+        "FIRST_ACCOUNT": f"{account_of(1)}",
+        "LAST_ACCOUNT": f"{account_of(ORGANISATIONS)}",
+        "BROADCAST_HTML": ANNOUNCEMENT_HTML,
+    }
+    async with serve_stub_api() as (stub, api_url):
+        with run_process(command, work_dir, bot_environment(api_url) | extra_env):
+            await stub.wait_for_poll()
             yield stub
 
 
-async def _wait(stub: Stub, ballot: int, number: int) -> float:
-    """Press, and return the seconds until the answer and the edit."""
-    of = ORGANISATIONS - number
-    await stub.is_asked()
-    return await stub.hand_out(
-        [press(number, account_of(of), CODEC.encode(AskToCastVote(ballot, of, "for")))]
+async def _time_callback(stub: StubApi, ballot_id: int, number: int) -> float:
+    organisation_id = ORGANISATIONS - number
+    await stub.wait_for_poll()
+    return await stub.time_callbacks(
+        [
+            callback_update(
+                number,
+                account_of(organisation_id),
+                CODEC.encode(AskToCastVote(ballot_id, organisation_id, "for")),
+            )
+        ]
     )

@@ -1,4 +1,4 @@
-"""What a paper costs, and how long people wait for an answer while fifty are drawn."""
+"""Benchmark: the cost of DOCX minutes, and reply latency while they are rendered."""
 
 from __future__ import annotations
 
@@ -15,75 +15,81 @@ from typing import Any
 import uvloop
 
 from bot.ballots.callbacks import AskToCastVote
-from tests.bench.cluster import account_of, prepare
-from tests.bench.docx_load import WANTED
-from tests.bench.startup import running, settings
-from tests.bench.stub import Stub, listening, press
+from tests.bench.cluster import account_of, create_cluster
+from tests.bench.docx_load import TRIGGER_FILE
+from tests.bench.startup import bot_environment, run_process
+from tests.bench.stub_api import StubApi, callback_update, serve_stub_api
 from tests.bench.votes import CODEC
 from tests.support.paths import ROOT
 
 ORGANISATIONS = 1_000
 PRESSES = 300
-WARM = 20
-"""How many presses come first and do not count."""
+WARM_UP_PRESSES = 20
 
-DRAWING = [sys.executable, "-m", "tests.bench.docx_load"]
-WRITING = [sys.executable, "-m", "tests.bench.docx_writer"]
-BARE = [sys.executable, "-m", "tests.bench.baseline_docx"]
-
-
-def cost() -> tuple[tuple[float, float], tuple[float, float]]:
-    """Return (milliseconds, megabytes) of minutes, ours and those of plain python-docx."""
-    seconds, megabytes, parts = _measured(WRITING)
-    bare_seconds, bare_megabytes = _measured(BARE, json.dumps(parts))
-    return (seconds * 1000, megabytes), (bare_seconds * 1000, bare_megabytes)
+LOADED_BOT_COMMAND = [sys.executable, "-m", "tests.bench.docx_load"]
+WRITER_COMMAND = [sys.executable, "-m", "tests.bench.docx_writer"]
+BASELINE_COMMAND = [sys.executable, "-m", "tests.bench.baseline_docx"]
 
 
-def _measured(command: list[str], told: str = "") -> Any:
-    done = subprocess.run(
-        command, cwd=ROOT, check=True, input=told, stdout=subprocess.PIPE, text=True
+def measure_docx_cost() -> tuple[tuple[float, float], tuple[float, float]]:
+    """Return (milliseconds per file, MB) for our writer and for plain python-docx."""
+    seconds, megabytes, parts = _run_for_json(WRITER_COMMAND)
+    baseline_seconds, baseline_megabytes = _run_for_json(BASELINE_COMMAND, json.dumps(parts))
+    return (seconds * 1000, megabytes), (baseline_seconds * 1000, baseline_megabytes)
+
+
+def _run_for_json(command: list[str], stdin: str = "") -> Any:
+    process = subprocess.run(
+        command, cwd=ROOT, check=True, input=stdin, stdout=subprocess.PIPE, text=True
     )
-    return json.loads(done.stdout)
+    return json.loads(process.stdout)
 
 
-def waits() -> tuple[float, float]:
-    """Return the 99th of a hundred waits, in seconds, while papers are drawn and at rest.
+def measure_latency_under_load() -> tuple[float, float]:
+    """Return the p99 reply latency in seconds: (while rendering, while idle).
 
-    Two processes of the bot get one press in turn.
+    Two bot processes get callbacks alternately.
     """
-    return uvloop.run(_waits())
+    return uvloop.run(_measure_latency_under_load())
 
 
-async def _waits() -> tuple[float, float]:
+async def _measure_latency_under_load() -> tuple[float, float]:
     with tempfile.TemporaryDirectory() as folder:
         busy, idle = Path(folder) / "busy", Path(folder) / "idle"
         (busy / "data").mkdir(mode=0o700, parents=True)
-        file = busy / "data" / "veche.db"
-        [ballot] = await prepare(file, organisations=ORGANISATIONS, ballots=1)
+        database_path = busy / "data" / "veche.db"
+        [ballot_id] = await create_cluster(database_path, organisations=ORGANISATIONS, ballots=1)
         shutil.copytree(busy, idle)
         pairs = []
-        async with _bot(busy) as drawing, _bot(idle) as resting:
-            for number in range(1, WARM + PRESSES + 1):
-                if number > WARM:
-                    (busy / WANTED).touch()
-                wait = await _wait(drawing, ballot, number)
-                pairs.append((wait, await _wait(resting, ballot, number)))
-    of_drawing, of_resting = (sorted(side) for side in zip(*pairs[WARM:], strict=True))
-    slow = PRESSES * 99 // 100
-    return of_drawing[slow], of_resting[slow]
+        async with _run_bot(busy) as busy_api, _run_bot(idle) as idle_api:
+            for number in range(1, WARM_UP_PRESSES + PRESSES + 1):
+                if number > WARM_UP_PRESSES:
+                    (busy / TRIGGER_FILE).touch()
+                latency = await _time_callback(busy_api, ballot_id, number)
+                pairs.append((latency, await _time_callback(idle_api, ballot_id, number)))
+    busy_latencies, idle_latencies = (
+        sorted(samples) for samples in zip(*pairs[WARM_UP_PRESSES:], strict=True)
+    )
+    p99_index = PRESSES * 99 // 100
+    return busy_latencies[p99_index], idle_latencies[p99_index]
 
 
 @asynccontextmanager
-async def _bot(home: Path) -> AsyncIterator[Stub]:
-    async with listening() as (stub, api):
-        with running(DRAWING, home, settings(api)):
-            await stub.is_asked()
+async def _run_bot(work_dir: Path) -> AsyncIterator[StubApi]:
+    async with serve_stub_api() as (stub, api_url):
+        with run_process(LOADED_BOT_COMMAND, work_dir, bot_environment(api_url)):
+            await stub.wait_for_poll()
             yield stub
 
 
-async def _wait(stub: Stub, ballot: int, of: int) -> float:
-    """Press, and return the seconds until the answer and the edit."""
-    await stub.is_asked()
-    return await stub.hand_out(
-        [press(of, account_of(of), CODEC.encode(AskToCastVote(ballot, of, "for")))]
+async def _time_callback(stub: StubApi, ballot_id: int, organisation_id: int) -> float:
+    await stub.wait_for_poll()
+    return await stub.time_callbacks(
+        [
+            callback_update(
+                organisation_id,
+                account_of(organisation_id),
+                CODEC.encode(AskToCastVote(ballot_id, organisation_id, "for")),
+            )
+        ]
     )

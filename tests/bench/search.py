@@ -1,4 +1,4 @@
-"""How long somebody waits who looks for a partner, in a cluster that has grown."""
+"""Benchmark: directory search latency in a large and a small cluster."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from pathlib import Path
 
 import uvloop
 
-from bot.sandbox.demo.cluster import participants
+from bot.sandbox.demo.cluster import load_participants
 from storage.database import open_database
-from tests.bench.cluster import account_of, prepare
-from tests.bench.startup import OURS, running, settings
-from tests.bench.stub import Stub, command, listening
+from tests.bench.cluster import account_of, create_cluster
+from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
+from tests.bench.stub_api import StubApi, command_update, serve_stub_api
 
-FEW, MANY = 100, 5_000
+SMALL_CLUSTER_SIZE, LARGE_CLUSTER_SIZE = 100, 5_000
 SEARCHES = 500
 ROUNDS = 3
 SYLLABLES = ("ба", "ве", "го", "ди", "жу", "зо", "ки", "лу", "ме", "но")
-SOUGHT = (
+QUERIES = (
     "стерилизация",
     "стерелизация",
     "хирургические лазеры",
@@ -36,63 +36,67 @@ SOUGHT = (
 )
 
 
-def searches() -> list[tuple[float, float]]:
-    """Return the 99th of a hundred waits among many organisations and among few, in each round.
+def measure_search_latency() -> list[tuple[float, float]]:
+    """Return each round's p99 latency in seconds: (large cluster, small cluster).
 
-    Two processes of the bot, one for each cluster, get one message in turn.
+    Two bot processes get the queries alternately.
     """
-    return uvloop.run(_searches())
+    return uvloop.run(_measure_search_latency())
 
 
-async def _searches() -> list[tuple[float, float]]:
-    async with _cluster(MANY) as many, _cluster(FEW) as few:
+async def _measure_search_latency() -> list[tuple[float, float]]:
+    async with _run_cluster(LARGE_CLUSTER_SIZE) as large, _run_cluster(SMALL_CLUSTER_SIZE) as small:
         rounds = []
-        for begun in range(0, ROUNDS * SEARCHES, SEARCHES):
-            numbers = range(begun + 1, begun + SEARCHES + 1)
-            pairs = [(await _wait(many, number), await _wait(few, number)) for number in numbers]
-            rounds.append(tuple(_slow(side) for side in zip(*pairs, strict=True)))
+        for offset in range(0, ROUNDS * SEARCHES, SEARCHES):
+            update_ids = range(offset + 1, offset + SEARCHES + 1)
+            pairs = [
+                (await _time_search(large, number), await _time_search(small, number))
+                for number in update_ids
+            ]
+            rounds.append(tuple(_p99(samples) for samples in zip(*pairs, strict=True)))
         return rounds
 
 
-async def _wait(stub: Stub, number: int) -> float:
-    """Let somebody look for something; return the seconds from the message to the answer."""
-    await stub.is_asked()
-    sought = f"/participants {SOUGHT[number % len(SOUGHT)]}"
-    began = time.perf_counter()
-    stub.bring([command(number, account_of(number % FEW + 1), sought)])
-    await stub.has_sent(1)
-    return time.perf_counter() - began
+async def _time_search(stub: StubApi, number: int) -> float:
+    await stub.wait_for_poll()
+    text = f"/participants {QUERIES[number % len(QUERIES)]}"
+    started_at = time.perf_counter()
+    stub.push_updates([command_update(number, account_of(number % SMALL_CLUSTER_SIZE + 1), text)])
+    await stub.wait_for_messages(1)
+    return time.perf_counter() - started_at
 
 
-def _slow(waits: Sequence[float]) -> float:
-    return sorted(waits)[len(waits) * 99 // 100]
+def _p99(latencies: Sequence[float]) -> float:
+    return sorted(latencies)[len(latencies) * 99 // 100]
 
 
 @asynccontextmanager
-async def _cluster(organisations: int) -> AsyncIterator[Stub]:
+async def _run_cluster(organisations: int) -> AsyncIterator[StubApi]:
     with tempfile.TemporaryDirectory() as folder:
-        home = Path(folder)
-        (home / "data").mkdir(mode=0o700)
-        file = home / "data" / "veche.db"
-        await prepare(file, organisations=organisations, ballots=0)
-        await _describe(file, organisations)
-        async with listening() as (stub, api):
-            with running(OURS, home, settings(api) | {"MESSAGES_PER_SECOND": "10000"}):
-                await stub.is_asked()
+        work_dir = Path(folder)
+        (work_dir / "data").mkdir(mode=0o700)
+        database_path = work_dir / "data" / "veche.db"
+        await create_cluster(database_path, organisations=organisations, ballots=0)
+        await _fill_directory(database_path, organisations)
+        async with serve_stub_api() as (stub, api_url):
+            with run_process(
+                BOT_COMMAND, work_dir, bot_environment(api_url) | {"MESSAGES_PER_SECOND": "10000"}
+            ):
+                await stub.wait_for_poll()
                 yield stub
 
 
-async def _describe(file: Path, organisations: int) -> None:
-    """Give each organisation the card of one of the demo cluster and a name of its own."""
-    cards = [(p.specialisation, p.offers, p.needs, p.address) for p in participants()]
-    rows = [(_name(i), *cards[i % len(cards)], i) for i in range(1, organisations + 1)]
-    with closing(sqlite3.connect(file)) as connection, connection:
+async def _fill_directory(database_path: Path, organisations: int) -> None:
+    """Give each organisation a unique name and a demo profile, and index them."""
+    cards = [(p.specialisation, p.offers, p.needs, p.address) for p in load_participants()]
+    rows = [(_organisation_name(i), *cards[i % len(cards)], i) for i in range(1, organisations + 1)]
+    with closing(sqlite3.connect(database_path)) as connection, connection:
         connection.executemany(
             "UPDATE organisations SET short_name = ?, specialisation = ?, offers = ?, needs = ?,"
             " address = ? WHERE id = ?",
             rows,
         )
-    database = await open_database(file)
+    database = await open_database(database_path)
     try:
         while await database.transaction(lambda store: store.directory.reindex_changed()):
             pass
@@ -100,5 +104,5 @@ async def _describe(file: Path, organisations: int) -> None:
         await database.close()
 
 
-def _name(number: int) -> str:
+def _organisation_name(number: int) -> str:
     return "ООО «" + "".join(SYLLABLES[int(digit)] for digit in f"{number:04}").capitalize() + "»"

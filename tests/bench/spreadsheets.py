@@ -1,4 +1,4 @@
-"""A list of five thousand participants: read, checked and kept, beside plain calamine."""
+"""Benchmark: import a spreadsheet of 5,000 participants."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from xlsxwriter import Workbook
 
 from bot.admin import commands
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
-from tests.support.world import settings_for
+from tests.support.world import make_settings
 
 ROWS = 5_000
-HEAD = (
+HEADER_ROW = (
     "Название",
     "Полное название",
     "ИНН",
@@ -33,40 +33,44 @@ HEAD = (
 )
 
 
-def seconds_for_list() -> tuple[float, float]:
-    """Return how long the product takes from the file to the commit, and calamine to read it."""
-    content = _book()
+def measure_import() -> tuple[float, float]:
+    """Return the seconds of (the whole import, only reading the file with calamine)."""
+    content = _make_xlsx()
     with tempfile.TemporaryDirectory() as folder:
-        began = time.perf_counter()
+        started_at = time.perf_counter()
         listing = asyncio.run(parse_in_subprocess(content))
-        done = commands.run_import_command(
-            settings_for(Path(folder)), listing, update_existing=False
+        counts = commands.run_import_command(
+            make_settings(Path(folder)), listing, update_existing=False
         )
-        ours = time.perf_counter() - began
-    if done["new"] != ROWS:
-        raise AssertionError(done)
-    began = time.perf_counter()
+        import_seconds = time.perf_counter() - started_at
+    if counts["new"] != ROWS:
+        raise AssertionError(counts)
+    started_at = time.perf_counter()
     CalamineWorkbook.from_filelike(BytesIO(content)).get_sheet_by_index(0).to_python()
-    return ours, time.perf_counter() - began
+    return import_seconds, time.perf_counter() - started_at
 
 
-def _book() -> bytes:
-    drawn = BytesIO()
-    with Workbook(drawn, {"in_memory": True}) as book:
-        sheet = book.add_worksheet()
-        sheet.write_row(0, 0, HEAD)
+def _make_xlsx() -> bytes:
+    buffer = BytesIO()
+    with Workbook(buffer, {"in_memory": True}) as workbook:
+        sheet = workbook.add_worksheet()
+        sheet.write_row(0, 0, HEADER_ROW)
         for number in range(1, ROWS + 1):
             sheet.write_row(number, 0, _row(number))
-    return drawn.getvalue()
+    return buffer.getvalue()
 
 
 def _row(number: int) -> tuple[str, ...]:
-    begun, state = f"54{number:07}", f"11654{number:07}"
+    inn_prefix, ogrn_prefix = f"54{number:07}", f"11654{number:07}"
     return (
         f"ООО «Завод {number}»",
         f"Общество с ограниченной ответственностью «Завод {number}»",
-        next(f"{begun}{last}" for last in range(10) if checksum.is_valid(f"{begun}{last}")),
-        f"{state}{int(state) % 11 % 10}",
+        next(
+            f"{inn_prefix}{digit}"
+            for digit in range(10)
+            if checksum.is_valid(f"{inn_prefix}{digit}")
+        ),
+        f"{ogrn_prefix}{int(ogrn_prefix) % 11 % 10}",
         "540101001",
         "Эндопротезы крупных суставов",
         "Серийное производство имплантатов из титановых сплавов",

@@ -1,4 +1,4 @@
-"""Starts, measured from outside: the bot beside a bare one, on one stand-in."""
+"""Benchmark of start-up time and memory, and helpers that run bot processes."""
 
 from __future__ import annotations
 
@@ -17,50 +17,50 @@ from pathlib import Path
 from starlette.applications import Starlette
 
 from bot.sandbox.telegram.bot_api import BotApi
-from bot.sandbox.telegram.fake import Telegram
-from tests.support.http_server import serving
+from bot.sandbox.telegram.fake import FakeTelegram
+from tests.support.http_server import serve_asgi
 from tests.support.paths import ROOT
 
-OURS = [sys.executable, "-m", "bot", "run"]
-BARE = [sys.executable, "-m", "tests.bench.baseline_ptb"]
+BOT_COMMAND = [sys.executable, "-m", "bot", "run"]
+PTB_COMMAND = [sys.executable, "-m", "tests.bench.baseline_ptb"]
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
-PATIENCE = 30
+TIMEOUT_SECONDS = 30
 
 
-def beside_a_bare_bot() -> tuple[tuple[float, float], tuple[float, float]]:
-    """Return (seconds, megabytes) of ours and of a bare bot, each until it asks for updates."""
-    return asyncio.run(_both())
+def measure_startup() -> tuple[tuple[float, float], tuple[float, float]]:
+    """Return (seconds until the first poll, resident MB) for our bot and the baseline."""
+    return asyncio.run(_measure_startup())
 
 
-async def _both() -> tuple[tuple[float, float], tuple[float, float]]:
-    telegram = Telegram(now=lambda: datetime.now(UTC), token=TOKEN)
-    door = BotApi(telegram)
-    async with door.open(), serving(Starlette(routes=door.routes)) as api:
-        ours = await _start(telegram, OURS, settings(api))
-        bare = await _start(telegram, BARE, settings(api))
-        door.close()
-    return ours, bare
+async def _measure_startup() -> tuple[tuple[float, float], tuple[float, float]]:
+    telegram = FakeTelegram(now=lambda: datetime.now(UTC), token=TOKEN)
+    bot_api = BotApi(telegram)
+    async with bot_api.open(), serve_asgi(Starlette(routes=bot_api.routes)) as api_url:
+        ours = await _measure_process(telegram, BOT_COMMAND, bot_environment(api_url))
+        baseline = await _measure_process(telegram, PTB_COMMAND, bot_environment(api_url))
+        bot_api.close()
+    return ours, baseline
 
 
-async def _start(
-    telegram: Telegram, command: list[str], more: dict[str, str]
+async def _measure_process(
+    telegram: FakeTelegram, command: list[str], extra_env: dict[str, str]
 ) -> tuple[float, float]:
-    polls = telegram.polls
+    polls = telegram.poll_count
     with tempfile.TemporaryDirectory() as folder:
-        began = time.perf_counter()
-        with running(command, Path(folder), more) as program:
-            async with asyncio.timeout(PATIENCE):
-                while telegram.polls == polls:
+        started_at = time.perf_counter()
+        with run_process(command, Path(folder), extra_env) as process:
+            async with asyncio.timeout(TIMEOUT_SECONDS):
+                while telegram.poll_count == polls:
                     await asyncio.sleep(0.01)
-            seconds = time.perf_counter() - began
+            seconds = time.perf_counter() - started_at
             await asyncio.sleep(2)
-            return seconds, resident_megabytes(program.pid)
+            return seconds, resident_megabytes(process.pid)
 
 
-def settings(api: str) -> dict[str, str]:
+def bot_environment(api_url: str) -> dict[str, str]:
     return {
         "BOT_TOKEN": TOKEN,
-        "TELEGRAM_API_URL": api,
+        "TELEGRAM_API_URL": api_url,
         "OPERATOR_NAME": "Bench",
         "OPERATOR_ADDRESS": "Bench",
         "HTTP_PORT": str(free_port()),
@@ -68,27 +68,26 @@ def settings(api: str) -> dict[str, str]:
 
 
 def free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as taken:
-        return int(taken.getsockname()[1])
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return int(listener.getsockname()[1])
 
 
 @contextmanager
-def running(
-    command: list[str], folder: Path, more: dict[str, str]
+def run_process(
+    command: list[str], folder: Path, extra_env: dict[str, str]
 ) -> Iterator[subprocess.Popen[bytes]]:
-    """Run a command in a folder of its own until the block ends."""
-    environment = os.environ | {"PYTHONPATH": str(ROOT)} | more
-    silent = subprocess.DEVNULL
-    program = subprocess.Popen(command, cwd=folder, env=environment, stdout=silent, stderr=silent)
+    """Run a command in `folder`, discarding its output, and terminate it on exit."""
+    environment = os.environ | {"PYTHONPATH": str(ROOT)} | extra_env
+    devnull = subprocess.DEVNULL
+    process = subprocess.Popen(command, cwd=folder, env=environment, stdout=devnull, stderr=devnull)
     try:
-        yield program
+        yield process
     finally:
-        program.terminate()
-        program.wait(PATIENCE)
+        process.terminate()
+        process.wait(TIMEOUT_SECONDS)
 
 
 def resident_megabytes(pid: int) -> float:
-    """Return the resident memory of a process."""
     status = Path(f"/proc/{pid}/status").read_text(encoding="ascii")
     kilobytes = next(line.split()[1] for line in status.splitlines() if line.startswith("VmRSS"))
     return int(kilobytes) / 1024

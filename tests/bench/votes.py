@@ -1,4 +1,4 @@
-"""Votes, the whole path: a press in over HTTP, a committed vote, an answer and an edit out."""
+"""Benchmark: votes end to end, from the polled callback to the commit and the reply."""
 
 from __future__ import annotations
 
@@ -16,102 +16,124 @@ import uvloop
 
 from bot.ballots.callbacks import AskToCastVote, CastVote
 from bot.ui.callbacks import Callback, CallbackCodec
-from tests.bench.cluster import account_of, prepare
-from tests.bench.startup import BARE, OURS, running, settings
-from tests.bench.stub import Update, listening, press
+from tests.bench.cluster import account_of, create_cluster
+from tests.bench.startup import BOT_COMMAND, PTB_COMMAND, bot_environment, run_process
+from tests.bench.stub_api import Update, callback_update, serve_stub_api
 
 VOTES = 1000
-FEW, MANY = 100, 100_000
-"""Organisations of the two clusters that `growth` compares."""
+SMALL_CLUSTER_SIZE, LARGE_CLUSTER_SIZE = 100, 100_000
 
-PATIENCE = 120
-BARE_AIOGRAM = [sys.executable, "-m", "tests.bench.baseline_aiogram"]
+TIMEOUT_SECONDS = 120
+AIOGRAM_COMMAND = [sys.executable, "-m", "tests.bench.baseline_aiogram"]
 CODEC = CallbackCodec([AskToCastVote, CastVote])
 
 
-def speeds(votes: int = VOTES) -> tuple[float, float, float]:
-    """Return votes a second, and echoes of bare bots of aiogram and of python-telegram-bot.
+def measure_throughput(votes: int = VOTES) -> tuple[float, float, float]:
+    """Return callbacks per second for (our bot, aiogram, python-telegram-bot).
 
-    Each is a process of its own that polls; all get the same presses from the same stub. Before
-    each vote its person presses the choice, which is not measured.
+    All get the same updates; the baselines only echo them. Only the confirmation of each vote is
+    timed, not the choice before it.
     """
-    return uvloop.run(_speeds(votes))
+    return uvloop.run(_measure_throughput(votes))
 
 
-async def _speeds(votes: int) -> tuple[float, float, float]:
+async def _measure_throughput(votes: int) -> tuple[float, float, float]:
     with tempfile.TemporaryDirectory() as folder:
-        home = Path(folder)
-        (home / "data").mkdir(mode=0o700)
-        [ballot] = await prepare(home / "data" / "veche.db", organisations=votes, ballots=1)
-        ours = await _speed(OURS, home, ballot, votes=votes)
-        _check_kept(home / "data" / "veche.db", votes)
-        aiogram = await _speed(BARE_AIOGRAM, home, ballot, votes=votes)
-        return ours, aiogram, await _speed(BARE, home, ballot, votes=votes)
+        work_dir = Path(folder)
+        (work_dir / "data").mkdir(mode=0o700)
+        [ballot_id] = await create_cluster(
+            work_dir / "data" / "veche.db", organisations=votes, ballots=1
+        )
+        ours = await _votes_per_second(BOT_COMMAND, work_dir, ballot_id, votes=votes)
+        _check_votes_saved(work_dir / "data" / "veche.db", votes)
+        aiogram = await _votes_per_second(AIOGRAM_COMMAND, work_dir, ballot_id, votes=votes)
+        return ours, aiogram, await _votes_per_second(PTB_COMMAND, work_dir, ballot_id, votes=votes)
 
 
-def growth(few: int = FEW, many: int = MANY) -> tuple[float, float]:
-    """Return the median seconds of a vote among many organisations, and among few.
+def measure_scaling(
+    small_size: int = SMALL_CLUSTER_SIZE, large_size: int = LARGE_CLUSTER_SIZE
+) -> tuple[float, float]:
+    """Return the median seconds per vote: (large cluster, small cluster).
 
-    Two processes of the bot, one for each cluster, get one press in turn.
+    Sizes are numbers of organisations. Two bot processes get the votes alternately.
     """
-    return uvloop.run(_growth(few, many))
+    return uvloop.run(_measure_scaling(small_size, large_size))
 
 
-async def _growth(few: int, many: int) -> tuple[float, float]:
-    async with _cluster(many) as vote_among_many, _cluster(few) as vote_among_few:
+async def _measure_scaling(small_size: int, large_size: int) -> tuple[float, float]:
+    async with _run_cluster(large_size) as vote_in_large, _run_cluster(small_size) as vote_in_small:
         pairs = []
-        for voter in range(1, few + 1):
-            among_many = await vote_among_many(voter * (many // few))
-            pairs.append((among_many, await vote_among_few(voter)))
-    of_many, of_few = zip(*pairs, strict=True)
-    return statistics.median(of_many), statistics.median(of_few)
+        for voter in range(1, small_size + 1):
+            large_latency = await vote_in_large(voter * (large_size // small_size))
+            pairs.append((large_latency, await vote_in_small(voter)))
+    large_latencies, small_latencies = zip(*pairs, strict=True)
+    return statistics.median(large_latencies), statistics.median(small_latencies)
 
 
 @asynccontextmanager
-async def _cluster(organisations: int) -> AsyncIterator[Callable[[int], Awaitable[float]]]:
-    """Yield what lets an organisation vote and returns the seconds of its vote."""
+async def _run_cluster(organisations: int) -> AsyncIterator[Callable[[int], Awaitable[float]]]:
+    """Yield a function that casts an organisation's vote and returns the seconds taken."""
     with tempfile.TemporaryDirectory() as folder:
-        home = Path(folder)
-        (home / "data").mkdir(mode=0o700)
-        file = home / "data" / "veche.db"
-        [ballot] = await prepare(file, organisations=organisations, ballots=1)
-        async with listening() as (stub, api), asyncio.timeout(PATIENCE):
-            with running(OURS, home, settings(api)):
-                numbers = itertools.count(1)
+        work_dir = Path(folder)
+        (work_dir / "data").mkdir(mode=0o700)
+        database_path = work_dir / "data" / "veche.db"
+        [ballot_id] = await create_cluster(database_path, organisations=organisations, ballots=1)
+        async with serve_stub_api() as (stub, api_url), asyncio.timeout(TIMEOUT_SECONDS):
+            with run_process(BOT_COMMAND, work_dir, bot_environment(api_url)):
+                update_ids = itertools.count(1)
 
-                async def vote(of: int) -> float:
-                    for wanted in (
-                        AskToCastVote(ballot, of, "for"),
-                        CastVote(ballot, of, 0, "for"),
+                async def vote(organisation_id: int) -> float:
+                    for callback in (
+                        AskToCastVote(ballot_id, organisation_id, "for"),
+                        CastVote(ballot_id, organisation_id, 0, "for"),
                     ):
-                        await stub.is_asked()
-                        pressed = press(next(numbers), account_of(of), CODEC.encode(wanted))
-                        seconds = await stub.hand_out([pressed])
+                        await stub.wait_for_poll()
+                        update = callback_update(
+                            next(update_ids), account_of(organisation_id), CODEC.encode(callback)
+                        )
+                        seconds = await stub.time_callbacks([update])
                     return seconds
 
                 yield vote
 
 
-async def _speed(command: list[str], home: Path, ballot: int, *, votes: int) -> float:
-    async with listening() as (stub, api), asyncio.timeout(PATIENCE):
-        with running(command, home, settings(api)):
-            await stub.is_asked()
-            await stub.hand_out(presses(votes, lambda of: AskToCastVote(ballot, of, "for")))
-            await stub.is_asked()
-            cast = presses(votes, lambda of: CastVote(ballot, of, 0, "for"), after=votes)
-            return votes / await stub.hand_out(cast)
+async def _votes_per_second(
+    command: list[str], work_dir: Path, ballot_id: int, *, votes: int
+) -> float:
+    async with serve_stub_api() as (stub, api_url), asyncio.timeout(TIMEOUT_SECONDS):
+        with run_process(command, work_dir, bot_environment(api_url)):
+            await stub.wait_for_poll()
+            await stub.time_callbacks(
+                callback_updates(
+                    votes, lambda organisation_id: AskToCastVote(ballot_id, organisation_id, "for")
+                )
+            )
+            await stub.wait_for_poll()
+            cast = callback_updates(
+                votes,
+                lambda organisation_id: CastVote(ballot_id, organisation_id, 0, "for"),
+                after=votes,
+            )
+            return votes / await stub.time_callbacks(cast)
 
 
-def presses(many: int, press_of: Callable[[int], Callback], *, after: int = 0) -> list[Update]:
-    """Return one press for each organisation, their updates numbered on from `after`."""
+def callback_updates(
+    count: int, make_callback: Callable[[int], Callback], *, after: int = 0
+) -> list[Update]:
+    """Return an update for each organisation 1 to `count`, with ids from `after + 1`."""
     return [
-        press(after + of, account_of(of), CODEC.encode(press_of(of))) for of in range(1, many + 1)
+        callback_update(
+            after + organisation_id,
+            account_of(organisation_id),
+            CODEC.encode(make_callback(organisation_id)),
+        )
+        for organisation_id in range(1, count + 1)
     ]
 
 
-def _check_kept(database: Path, votes: int) -> None:
+def _check_votes_saved(database: Path, votes: int) -> None:
     with closing(sqlite3.connect(database)) as connection:
-        [kept] = connection.execute("SELECT COUNT(*) FROM votes").fetchone()
+        [saved] = connection.execute("SELECT COUNT(*) FROM votes").fetchone()
         [entries] = connection.execute("SELECT COUNT(*) FROM journal").fetchone()
-    if (kept, entries) != (votes, votes):
-        raise LookupError(f"{kept} votes and {entries} entries of the journal are kept")
+    if (saved, entries) != (votes, votes):
+        raise LookupError(f"{saved} votes and {entries} journal entries were saved")

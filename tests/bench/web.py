@@ -1,4 +1,4 @@
-"""The same vote by a page and in Telegram, until its person sees the answer; what a page weighs."""
+"""Benchmark: vote latency on the web and in Telegram, and the size of the page."""
 
 from __future__ import annotations
 
@@ -20,109 +20,122 @@ from bot.ballots.callbacks import AskToCastVote, CastVote
 from bot.channels.web.auth import Authenticator, Visitor
 from storage.database import open_database
 from storage.store import Store
-from tests.bench.cluster import account_of, prepare
-from tests.bench.startup import OURS, running, settings
-from tests.bench.stub import listening, press
+from tests.bench.cluster import account_of, create_cluster
+from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
+from tests.bench.stub_api import callback_update, serve_stub_api
 from tests.bench.votes import CODEC
 
 VOTES = 300
-SECRET = "a secret of this benchmark, as long as those that are made"
-Vote = Callable[[int], Awaitable[float]]
+SECRET = "a fixed benchmark secret that is long enough to be accepted"
+Measurement = Callable[[int], Awaitable[float]]
 
 
-def votes() -> tuple[float, float, float]:
-    """Return the 99th of a hundred waits by a page and in Telegram, and the bytes of that page.
+def measure_web_votes() -> tuple[float, float, float]:
+    """Return (p99 seconds on the web, p99 seconds in Telegram, page bytes with CSS and JS).
 
-    One process gets both in turn, each from another organisation.
+    One bot process gets both kinds of vote alternately, from different organisations.
     """
-    return uvloop.run(_votes())
+    return uvloop.run(_measure_web_votes())
 
 
-async def _votes() -> tuple[float, float, float]:
-    async with _cluster() as (by_page, by_chat, weigh):
-        pairs = [(await by_page(of), await by_chat(of + VOTES)) for of in range(1, VOTES + 1)]
-        of_page, of_chat = (sorted(side) for side in zip(*pairs, strict=True))
-        slow = VOTES * 99 // 100
-        return of_page[slow], of_chat[slow], await weigh(1)
+async def _measure_web_votes() -> tuple[float, float, float]:
+    async with _run_cluster() as (vote_on_web, vote_in_telegram, measure_page_size):
+        pairs = [
+            (await vote_on_web(organisation_id), await vote_in_telegram(organisation_id + VOTES))
+            for organisation_id in range(1, VOTES + 1)
+        ]
+        web_latencies, telegram_latencies = (
+            sorted(samples) for samples in zip(*pairs, strict=True)
+        )
+        p99_index = VOTES * 99 // 100
+        return web_latencies[p99_index], telegram_latencies[p99_index], await measure_page_size(1)
 
 
 @asynccontextmanager
-async def _cluster() -> AsyncIterator[tuple[Vote, Vote, Vote]]:
-    """Yield how an organisation votes by a page, how in Telegram, and what its page weighs."""
+async def _run_cluster() -> AsyncIterator[tuple[Measurement, Measurement, Measurement]]:
+    """Yield functions of an organisation id: web latency, Telegram latency, page size."""
     with tempfile.TemporaryDirectory() as folder:
         data = Path(folder) / "data"
         data.mkdir(mode=0o700)
         secret = data / "page_secret"
         secret.touch(mode=0o600)
         secret.write_text(SECRET, encoding="utf-8")
-        [ballot] = await prepare(data / "veche.db", organisations=2 * VOTES, ballots=1)
-        door = Authenticator(SECRET, is_secure=True)
-        visitors = await _logged_in(data / "veche.db", door)
-        async with listening() as (stub, api):
-            given = settings(api) | {"PUBLIC_URL": "https://cluster.example"}
-            address, numbers = f"http://127.0.0.1:{given['HTTP_PORT']}", itertools.count(1)
-            with running(OURS, Path(folder), given):
-                async with httpx.AsyncClient(base_url=address) as browser:
-                    await stub.is_asked()
+        [ballot_id] = await create_cluster(data / "veche.db", organisations=2 * VOTES, ballots=1)
+        auth = Authenticator(SECRET, is_secure=True)
+        visitors = await _open_sessions(data / "veche.db", auth)
+        async with serve_stub_api() as (stub, api_url):
+            environment = bot_environment(api_url) | {"PUBLIC_URL": "https://cluster.example"}
+            url, update_ids = f"http://127.0.0.1:{environment['HTTP_PORT']}", itertools.count(1)
+            with run_process(BOT_COMMAND, Path(folder), environment):
+                async with httpx.AsyncClient(base_url=url) as client:
+                    await stub.wait_for_poll()
 
-                    async def by_page(of: int) -> float:
-                        visitor = visitors[of]
-                        browser.headers["cookie"] = (
-                            f"{door.cookie_name}={door.cookie_value(visitor)}"
+                    async def vote_on_web(organisation_id: int) -> float:
+                        visitor = visitors[organisation_id]
+                        client.headers["cookie"] = (
+                            f"{auth.cookie_name}={auth.cookie_value(visitor)}"
                         )
-                        for wanted in (
-                            AskToCastVote(ballot, of, "for"),
-                            CastVote(ballot, of, 0, "for"),
+                        for callback in (
+                            AskToCastVote(ballot_id, organisation_id, "for"),
+                            CastVote(ballot_id, organisation_id, 0, "for"),
                         ):
-                            page, data = door.create_csrf_token(visitor), CODEC.encode(wanted)
-                            began = time.perf_counter()
-                            await browser.post("/press", data={"page": page, "data": data})
-                            seen = await browser.get("/now")
-                            seconds = time.perf_counter() - began
-                        _check(seen, "Голос принят")
+                            page, data = auth.create_csrf_token(visitor), CODEC.encode(callback)
+                            started_at = time.perf_counter()
+                            await client.post("/press", data={"page": page, "data": data})
+                            response = await client.get("/now")
+                            seconds = time.perf_counter() - started_at
+                        _check_page_contains(response, "Голос принят")
                         return seconds
 
-                    async def by_chat(of: int) -> float:
-                        for wanted in (
-                            AskToCastVote(ballot, of, "for"),
-                            CastVote(ballot, of, 0, "for"),
+                    async def vote_in_telegram(organisation_id: int) -> float:
+                        for callback in (
+                            AskToCastVote(ballot_id, organisation_id, "for"),
+                            CastVote(ballot_id, organisation_id, 0, "for"),
                         ):
-                            await stub.is_asked()
-                            pressed = press(next(numbers), account_of(of), CODEC.encode(wanted))
-                            seconds = await stub.hand_out([pressed])
+                            await stub.wait_for_poll()
+                            update = callback_update(
+                                next(update_ids),
+                                account_of(organisation_id),
+                                CODEC.encode(callback),
+                            )
+                            seconds = await stub.time_callbacks([update])
                         return seconds
 
-                    async def weigh(of: int) -> float:
-                        cookie = f"{door.cookie_name}={door.cookie_value(visitors[of])}"
-                        browser.headers["cookie"] = cookie
-                        page = await browser.get("/now")
-                        _check(page, "Голос принят")
-                        parts = re.findall(r'(?:href|src)="(/static/[^"]+\.(?:css|js))"', page.text)
-                        rest = [len((await browser.get(part)).content) for part in parts]
-                        return len(page.content) + sum(rest)
+                    async def measure_page_size(organisation_id: int) -> float:
+                        cookie = (
+                            f"{auth.cookie_name}={auth.cookie_value(visitors[organisation_id])}"
+                        )
+                        client.headers["cookie"] = cookie
+                        page = await client.get("/now")
+                        _check_page_contains(page, "Голос принят")
+                        assets = re.findall(
+                            r'(?:href|src)="(/static/[^"]+\.(?:css|js))"', page.text
+                        )
+                        asset_sizes = [len((await client.get(asset)).content) for asset in assets]
+                        return len(page.content) + sum(asset_sizes)
 
-                    yield by_page, by_chat, weigh
+                    yield vote_on_web, vote_in_telegram, measure_page_size
 
 
-def _check(page: httpx.Response, words: str) -> None:
-    if words not in page.text:
+def _check_page_contains(page: httpx.Response, text: str) -> None:
+    if text not in page.text:
         raise LookupError(page.url, page.history, page.text)
 
 
-async def _logged_in(path: Path, door: Authenticator) -> dict[int, Visitor]:
-    """Log the representatives in who vote by a page."""
+async def _open_sessions(path: Path, auth: Authenticator) -> dict[int, Visitor]:
     now = datetime.now(UTC)
     visitors = {
-        of: door.create_visitor(telegram_address(account_of(of))) for of in range(1, VOTES + 1)
+        organisation_id: auth.create_visitor(telegram_address(account_of(organisation_id)))
+        for organisation_id in range(1, VOTES + 1)
     }
     database = await open_database(path)
     try:
-        for one in visitors.values():
-            await database.transaction(partial(_log_in, visitor=one, now=now))
+        for visitor in visitors.values():
+            await database.transaction(partial(_open_session, visitor=visitor, now=now))
     finally:
         await database.close()
     return visitors
 
 
-def _log_in(store: Store, *, visitor: Visitor, now: datetime) -> None:
+def _open_session(store: Store, *, visitor: Visitor, now: datetime) -> None:
     store.sessions.add(visitor.address, visitor.session_key, now)

@@ -1,4 +1,4 @@
-"""The house keeps its own order: these tests need no care when a feature moves in."""
+"""Static checks of the locale files, the source code and the project metadata."""
 
 from __future__ import annotations
 
@@ -19,45 +19,47 @@ from fluent.syntax import ast as ftl
 from tests.support.paths import ROOT
 
 LOCALES = ROOT / "locales"
-WINGS = ("home", "people", "meetings", "ballots", "roadmap", "announcements")
-NOT_OURS = {".git", ".venv", "data", "build", "dist", "__pycache__"}
-CACHES = re.compile(r"\..*_cache|\.hypothesis|\.coverage.*|\.env")
+DOMAINS = ("home", "people", "meetings", "ballots", "roadmap", "announcements")
+IGNORED_DIRS = {".git", ".venv", "data", "build", "dist", "__pycache__"}
+IGNORED_NAMES = re.compile(r"\..*_cache|\.hypothesis|\.coverage.*|\.env")
 
 
 @cache
-def sources(*folders: str) -> list[Path]:
-    found = [path for folder in folders for path in sorted((ROOT / folder).rglob("*.py"))]
-    assert found
-    return found
+def python_files(*folders: str) -> list[Path]:
+    paths = [path for folder in folders for path in sorted((ROOT / folder).rglob("*.py"))]
+    assert paths
+    return paths
 
 
-def every_source() -> list[Path]:
-    return sources("bot", "storage", "tests")
+def all_python_files() -> list[Path]:
+    return python_files("bot", "storage", "tests")
 
 
 @cache
-def parsed(path: Path) -> ast.Module:
+def parse_module(path: Path) -> ast.Module:
     return ast.parse(path.read_text(encoding="utf-8"))
 
 
-def name_of(path: Path) -> str:
+def relative_path(path: Path) -> str:
     return str(path.relative_to(ROOT))
 
 
-def files_of_the_project() -> Iterator[Path]:
-    """Every text that is published, wherever git is or is not at hand."""
+def project_files() -> Iterator[Path]:
+    """Yield all files except generated and local ones, without relying on git."""
     for path in ROOT.rglob("*"):
         parts = path.relative_to(ROOT).parts
-        ours = not any(part in NOT_OURS or CACHES.fullmatch(part) for part in parts)
-        if ours and path.is_file():
+        is_included = not any(
+            part in IGNORED_DIRS or IGNORED_NAMES.fullmatch(part) for part in parts
+        )
+        if is_included and path.is_file():
             yield path
 
 
-# Sentences
+# Locale messages
 
 
-class Variables(visitor.Visitor):
-    """Collects the variables that a sentence asks for."""
+class VariableCollector(visitor.Visitor):
+    """Collects the variables that a Fluent message uses."""
 
     def __init__(self, entry: ftl.EntryType) -> None:
         self.names: set[str] = set()
@@ -68,48 +70,50 @@ class Variables(visitor.Visitor):
 
 
 @cache
-def sentences(language: str) -> dict[str, set[str]]:
-    """Every key of a language with the variables of its sentence."""
-    found: dict[str, set[str]] = {}
+def locale_messages(language: str) -> dict[str, set[str]]:
+    """Return message key -> variable names. Fails on syntax errors and duplicate keys."""
+    messages: dict[str, set[str]] = {}
     for path in sorted((LOCALES / language).rglob("*.ftl")):
         for entry in FluentParser().parse(path.read_text(encoding="utf-8")).body:
-            assert not isinstance(entry, ftl.Junk), f"{name_of(path)}: {entry.content[:60]!r}"
+            assert not isinstance(entry, ftl.Junk), f"{relative_path(path)}: {entry.content[:60]!r}"
             if isinstance(entry, ftl.Message):
-                assert entry.id.name not in found, f"{entry.id.name} is defined twice"
-                found[entry.id.name] = Variables(entry).names
-    return found
+                assert entry.id.name not in messages, f"{entry.id.name} is defined twice"
+                messages[entry.id.name] = VariableCollector(entry).names
+    return messages
 
 
-def test_both_languages_have_the_same_sentences():
-    assert sentences("ru").keys() == sentences("en").keys()
+def test_both_languages_have_the_same_message_keys():
+    assert locale_messages("ru").keys() == locale_messages("en").keys()
 
 
-def test_a_sentence_asks_for_the_same_variables_in_both_languages():
-    english = sentences("en")
-    different = {key for key, names in sentences("ru").items() if names != english.get(key)}
+def test_messages_use_the_same_variables_in_both_languages():
+    english = locale_messages("en")
+    different = {key for key, names in locale_messages("ru").items() if names != english.get(key)}
     assert different == set()
 
 
 def test_both_languages_have_the_same_files():
     russian, english = (
-        {path.relative_to(LOCALES / one) for path in (LOCALES / one).rglob("*.ftl")}
-        for one in ("ru", "en")
+        {path.relative_to(LOCALES / language) for path in (LOCALES / language).rglob("*.ftl")}
+        for language in ("ru", "en")
     )
     assert russian == english
 
 
 @cache
-def words_in_code() -> tuple[set[str], set[str]]:
-    """Every string of the code, and what every f-string begins with."""
-    nodes = [node for path in sources("bot", "storage") for node in ast.walk(parsed(path))]
-    whole = {node.value for node in nodes if isinstance(node, ast.Constant)}
-    begun = {node.values[0].value for node in nodes if is_begun(node)}
-    pages = "".join(page.read_text() for page in sorted(ROOT.glob("bot/**/*.html")))
-    on_pages = set(re.findall(r'translate\("([a-z-]+)"', pages))
-    return {text for text in whole if isinstance(text, str)} | on_pages, begun
+def possible_message_keys() -> tuple[set[str], set[str]]:
+    """Return (string literals and template keys, key prefixes of f-strings)."""
+    nodes = [
+        node for path in python_files("bot", "storage") for node in ast.walk(parse_module(path))
+    ]
+    literals = {node.value for node in nodes if isinstance(node, ast.Constant)}
+    prefixes = {node.values[0].value for node in nodes if is_key_fstring(node)}
+    templates = "".join(template.read_text() for template in sorted(ROOT.glob("bot/**/*.html")))
+    template_keys = set(re.findall(r'translate\("([a-z-]+)"', templates))
+    return {text for text in literals if isinstance(text, str)} | template_keys, prefixes
 
 
-def is_begun(node: ast.AST) -> bool:
+def is_key_fstring(node: ast.AST) -> bool:
     return (
         isinstance(node, ast.JoinedStr)
         and isinstance(node.values[0], ast.Constant)
@@ -117,35 +121,46 @@ def is_begun(node: ast.AST) -> bool:
     )
 
 
-def test_every_sentence_is_used():
-    whole, begun = words_in_code()
-    used = {key for key in sentences("ru") if key in whole or key.startswith(tuple(begun))}
-    assert sentences("ru").keys() - used == set()
+def test_every_message_is_used():
+    literals, prefixes = possible_message_keys()
+    used = {
+        key for key in locale_messages("ru") if key in literals or key.startswith(tuple(prefixes))
+    }
+    assert locale_messages("ru").keys() - used == set()
 
 
-def keys_asked_for() -> Iterator[tuple[str, bool]]:
-    """What is given as a key to Text, Text.of and Refusal; True where it is only the beginning."""
-    for path in sources("bot", "storage"):
-        for node in ast.walk(parsed(path)):
-            if isinstance(node, ast.Call) and node.args and called(node) in {"Text", "Refusal"}:
+def referenced_message_keys() -> Iterator[tuple[str, bool]]:
+    """Yield (key, whether it is only a prefix) for each Text, Text.of and Refusal call."""
+    for path in python_files("bot", "storage"):
+        for node in ast.walk(parse_module(path)):
+            if (
+                isinstance(node, ast.Call)
+                and node.args
+                and callee_name(node) in {"Text", "Refusal"}
+            ):
                 first = node.args[0]
                 if isinstance(first, ast.Constant):
                     yield str(first.value), False
-                elif is_begun(first):
+                elif is_key_fstring(first):
                     yield first.values[0].value, True
 
 
-def called(node: ast.Call) -> str:
+def callee_name(node: ast.Call) -> str:
+    """Return "X" for the calls `X(...)` and `X.method(...)`, otherwise ""."""
     function = node.func.value if isinstance(node.func, ast.Attribute) else node.func
     return function.id if isinstance(function, ast.Name) else ""
 
 
-def test_every_key_that_the_code_asks_for_is_a_sentence():
-    known = sentences("ru")
+def test_every_referenced_message_exists():
+    messages = locale_messages("ru")
     missing = {
         key
-        for key, only_begun in keys_asked_for()
-        if not (any(one.startswith(key) for one in known) if only_begun else key in known)
+        for key, is_prefix in referenced_message_keys()
+        if not (
+            any(candidate.startswith(key) for candidate in messages)
+            if is_prefix
+            else key in messages
+        )
     }
     assert missing == set()
 
@@ -153,33 +168,35 @@ def test_every_key_that_the_code_asks_for_is_a_sentence():
 # Code
 
 
-def test_a_module_says_what_it_is_for():
-    modules = [path for path in every_source() if path.name != "__init__.py"]
-    assert [name_of(path) for path in modules if not ast.get_docstring(parsed(path))] == []
+def test_every_module_has_a_docstring():
+    modules = [path for path in all_python_files() if path.name != "__init__.py"]
+    assert [
+        relative_path(path) for path in modules if not ast.get_docstring(parse_module(path))
+    ] == []
 
 
-def test_packages_are_empty():
-    packages = [path for path in every_source() if path.name == "__init__.py"]
-    assert [name_of(path) for path in packages if path.read_bytes().strip()] == []
+def test_init_files_are_empty():
+    packages = [path for path in all_python_files() if path.name == "__init__.py"]
+    assert [relative_path(path) for path in packages if path.read_bytes().strip()] == []
 
 
-def test_rules_stand_on_the_standard_library_alone():
-    pure = [ROOT / "bot" / "quiet_hours.py", ROOT / "bot" / "refusal.py"]
-    for path in [*(ROOT / "bot").glob("*/*/rules.py"), *pure]:
-        for node in ast.walk(parsed(path)):
-            for name in imported(node):
-                ours = re.fullmatch(
+def test_rules_import_only_pure_modules_and_the_standard_library():
+    pure_modules = [ROOT / "bot" / "quiet_hours.py", ROOT / "bot" / "refusal.py"]
+    for path in [*(ROOT / "bot").glob("*/*/rules.py"), *pure_modules]:
+        for node in ast.walk(parse_module(path)):
+            for name in imported_modules(node):
+                is_pure = re.fullmatch(
                     r"bot\.(address|refusal|quiet_hours|\w+\.\w+\.(rules|cluster_roles))", name
                 )
-                assert ours or name.split(".")[0] in sys.stdlib_module_names, (path, name)
+                assert is_pure or name.split(".")[0] in sys.stdlib_module_names, (path, name)
 
 
-def imported(node: ast.AST) -> list[str]:
+def imported_modules(node: ast.AST) -> list[str]:
     if isinstance(node, ast.Import):
         return [alias.name for alias in node.names]
     if not isinstance(node, ast.ImportFrom):
         return []
-    if (ROOT / node.module.replace(".", "/")).is_dir():  # from a package come modules
+    if (ROOT / node.module.replace(".", "/")).is_dir():  # the imported names are modules
         return [f"{node.module}.{alias.name}" for alias in node.names]
     return [node.module]
 
@@ -190,42 +207,43 @@ def test_there_is_no_import_cycle():
     TopologicalSorter(imports).prepare()  # raises CycleError, which lists the modules
 
 
-def test_tasks_start_in_the_runtime_only():
-    elsewhere = [
-        name_of(path)
-        for path in sources(*(f"bot/{room}" for room in (*WINGS, "ui")))
+def test_features_and_ui_do_not_start_asyncio_tasks():
+    offenders = [
+        relative_path(path)
+        for path in python_files(*(f"bot/{package}" for package in (*DOMAINS, "ui")))
         if re.search(r"\b(create_task|ensure_future)\(", path.read_text(encoding="utf-8"))
     ]
-    assert elsewhere == []
+    assert offenders == []
 
 
-def test_nobody_writes_to_telegram_past_the_pace():
-    """The speaker takes a turn for every message and every edit."""
-    writes = re.compile(r"\.(send|edit|copy|forward|delete)_(message|photo|document|media|part)")
-    writing = {
+def test_only_the_rate_limited_sender_writes_to_telegram():
+    write_call = re.compile(
+        r"\.(send|edit|copy|forward|delete)_(message|photo|document|media|part)"
+    )
+    writers = {
         path.name
-        for path in sources("bot/channels")
-        if writes.search(path.read_text(encoding="utf-8"))
+        for path in python_files("bot/channels")
+        if write_call.search(path.read_text(encoding="utf-8"))
     }
-    assert writing == {"sender.py"}
+    assert writers == {"sender.py"}
 
 
-# Papers around the code
+# Project metadata
 
 
 @cache
-def project() -> dict[str, object]:
+def project_metadata() -> dict[str, object]:
     return tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 
 
 @cache
-def locked(name: str) -> dict[str, str]:
+def locked_versions(name: str) -> dict[str, str]:
     text = (ROOT / name).read_text(encoding="utf-8")
     return dict(re.findall(r"^([\w.-]+)(?:\[[^]]*\])?==(\S+)", text, re.MULTILINE))
 
 
 @pytest.mark.parametrize("name", ["requirements.lock", "requirements-dev.lock"])
-def test_a_lock_holds_hashes_and_no_address(name):
+def test_lock_file_has_hashes_and_no_urls(name):
     text = (ROOT / name).read_text(encoding="utf-8")
     assert "://" not in text
     assert "--index" not in text
@@ -233,33 +251,33 @@ def test_a_lock_holds_hashes_and_no_address(name):
     assert len(re.findall(r"^[\w.-]+.*==", text, re.MULTILINE)) <= text.count("--hash=sha256:")
 
 
-def test_the_tools_need_nothing_that_the_bot_does_not_run_with():
-    tools, bot = locked("requirements-dev.lock"), locked("requirements.lock")
-    assert bot
-    assert bot.items() <= tools.items()
+def test_dev_lock_includes_the_runtime_lock():
+    dev, runtime = locked_versions("requirements-dev.lock"), locked_versions("requirements.lock")
+    assert runtime
+    assert runtime.items() <= dev.items()
 
 
 def test_every_dependency_is_locked():
-    names = {re.match(r"[\w.-]+", line).group() for line in project()["dependencies"]}
-    known = {flat(name) for name in locked("requirements.lock")}
-    assert {flat(name) for name in names} <= known
+    names = {re.match(r"[\w.-]+", line).group() for line in project_metadata()["dependencies"]}
+    locked_names = {normalise_package_name(name) for name in locked_versions("requirements.lock")}
+    assert {normalise_package_name(name) for name in names} <= locked_names
 
 
-def flat(name: str) -> str:
+def normalise_package_name(name: str) -> str:
     return re.sub(r"[-_.]+", "-", name).lower()
 
 
-def test_the_changelog_begins_with_the_version_that_is_built():
+def test_changelog_starts_with_the_current_version():
     text = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")
     versions = re.findall(r"^## \[?v?(\d+\.\d+\.\d+)", text, re.MULTILINE)
-    assert versions[:1] == [project()["version"]]
+    assert versions[:1] == [project_metadata()["version"]]
 
 
-def test_nothing_published_names_a_place_on_somebodys_machine():
-    places = r"\.\./" + r"shared|(?<!\w)/(home|root|work)/"  # bot/home is ours
-    named = [
-        name_of(path)
-        for path in files_of_the_project()
-        if re.search(places, path.read_text(encoding="utf-8", errors="ignore"))
+def test_no_file_contains_a_local_path():
+    local_path = r"\.\./" + r"shared|(?<!\w)/(home|root|work)/"  # does not match bot/home
+    offenders = [
+        relative_path(path)
+        for path in project_files()
+        if re.search(local_path, path.read_text(encoding="utf-8", errors="ignore"))
     ]
-    assert named == []
+    assert offenders == []

@@ -1,4 +1,4 @@
-"""The house keeps these by itself: what cannot be undone is asked first, and answers stay put."""
+"""Static checks that irreversible actions ask for confirmation."""
 
 from __future__ import annotations
 
@@ -8,43 +8,43 @@ from importlib import import_module
 
 from bot.registry import FEATURES
 from bot.ui.callbacks import Callback
-from tests.lint.test_codebase import WINGS, name_of, parsed, sources
+from tests.lint.test_codebase import DOMAINS, parse_module, python_files, relative_path
 from tests.support.paths import ROOT
 
-CANNOT_BE_UNDONE = {
+IRREVERSIBLE_CALLBACKS = {
     "aw": "withdraw an application",
-    "cm": "put a corrected text in the place of an announcement",
-    "fx": "throw a draft away",
+    "cm": "correct an announcement",
+    "fx": "discard a draft",
     "fz": "delete a draft",
     "gv": "hand the vote over",
     "is": "send an urgent announcement",
     "je": "erase a contact",
-    "kd": "throw a prepared ballot away",
+    "kd": "discard a draft ballot",
     "kt": "extend a ballot, which is possible once",
     "kx": "close a ballot",
     "mj": "approve minutes",
-    "nb": "throw an unsent announcement away",
+    "nb": "discard an unsent announcement",
     "nx": "withdraw an announcement",
-    "od": "leave the organisers",
+    "od": "step down as organiser",
     "pe": "erase one's data",
     "uc": "close a meeting",
-    "wx": "stop a campaign",
+    "wx": "stop sending an announcement",
     "xl": "take one's organisation out of the cluster",
 }
-"""Buttons of acts that nothing takes back, by the tags of their presses."""
+"""Callback tag -> action. Only confirmation screens may show these buttons."""
 
 
-FORMS_THAT_WEIGH = {
-    "inquiry_by_letter": "answer for the organisers, which anybody may have written in a letter",
+IRREVERSIBLE_FORMS = {
+    "inquiry_by_letter": "send an organiser's reply that came by email and could be forged",
     "mandate_end": "end somebody's mandate",
     "meeting_cancel": "cancel a meeting",
     "milestone_cancel": "cancel a milestone",
-    "minutes_correction": "tell everybody what is wrong in approved minutes",
+    "minutes_correction": "publish a correction to approved minutes",
     "refusal_reason": "refuse an application",
-    "told_resolution": "tell everybody that a decision reads otherwise",
+    "told_resolution": "reword a published resolution",
     "suspension": "suspend an organisation",
 }
-"""Forms of one answer that must not act on that answer alone, by their names."""
+"""Form name -> action. These one-question forms must confirm before they submit."""
 
 
 def resolve(node: ast.expr, module: object) -> object:
@@ -54,37 +54,39 @@ def resolve(node: ast.expr, module: object) -> object:
     return getattr(module, node.id, None) if isinstance(node, ast.Name) else None
 
 
-def makers_of_buttons() -> Iterator[tuple[str, str]]:
-    """Every function of a view with the tag of each press that it puts on a button."""
-    for path in sources("bot"):
+def callbacks_in_views() -> Iterator[tuple[str, str]]:
+    """Yield (callback tag, function name) for each callback that a view constructs."""
+    for path in python_files("bot"):
         if path.name != "views.py":
             continue
         module = import_module(".".join(path.relative_to(ROOT).with_suffix("").parts))
-        for maker in parsed(path).body:
-            for node in ast.walk(maker) if isinstance(maker, ast.FunctionDef) else ():
-                press = resolve(node.func, module) if isinstance(node, ast.Call) else None
-                if isinstance(press, type) and issubclass(press, Callback):
-                    yield press.TAG, maker.name
+        for view in parse_module(path).body:
+            for node in ast.walk(view) if isinstance(view, ast.FunctionDef) else ():
+                callback = resolve(node.func, module) if isinstance(node, ast.Call) else None
+                if isinstance(callback, type) and issubclass(callback, Callback):
+                    yield callback.TAG, view.name
 
 
-def test_what_cannot_be_undone_is_asked_first():
-    makers = {(tag, maker) for tag, maker in makers_of_buttons() if tag in CANNOT_BE_UNDONE}
-    assert {tag for tag, _ in makers} == CANNOT_BE_UNDONE.keys()
-    assert {(tag, maker) for tag, maker in makers if not maker.startswith("sure")} == set()
+def test_irreversible_buttons_appear_only_on_confirmation_screens():
+    views = {(tag, view) for tag, view in callbacks_in_views() if tag in IRREVERSIBLE_CALLBACKS}
+    assert {tag for tag, _ in views} == IRREVERSIBLE_CALLBACKS.keys()
+    assert {(tag, view) for tag, view in views if "confirm" not in view} == set()
 
 
-def test_a_form_that_cannot_be_undone_says_what_will_happen():
+def test_irreversible_forms_have_a_warning():
     forms = [route for feature in FEATURES for route in feature.forms]
     assert [
         route.form.name for route in forms if route.form.is_irreversible and not route.warning
     ] == []
 
 
-def test_one_careless_answer_does_nothing_that_weighs():
+def test_irreversible_forms_require_confirmation():
     forms = [route.form for feature in FEATURES for route in feature.forms]
-    assert {form.name for form in forms if form.is_irreversible} == FORMS_THAT_WEIGH.keys()
+    assert {form.name for form in forms if form.is_irreversible} == IRREVERSIBLE_FORMS.keys()
 
 
-def test_where_an_answer_comes_is_no_matter_of_a_feature():
-    said = [path for wing in WINGS for path in sources(f"bot/{wing}")]
-    assert [name_of(path) for path in said if "send_as_new=True" in path.read_text("utf-8")] == []
+def test_features_do_not_force_replies_into_new_messages():
+    paths = [path for domain in DOMAINS for path in python_files(f"bot/{domain}")]
+    assert [
+        relative_path(path) for path in paths if "send_as_new=True" in path.read_text("utf-8")
+    ] == []

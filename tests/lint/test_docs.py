@@ -1,4 +1,4 @@
-"""The documents are short and true: commands, folders, links, pictures, words on buttons."""
+"""Checks that the commands, paths, links, pictures and labels in the docs exist."""
 
 from __future__ import annotations
 
@@ -22,92 +22,94 @@ def read(path: Path) -> str:
     return path.read_text(encoding="utf-8")
 
 
-def sentences(language: str) -> str:
+def locale_source(language: str) -> str:
     return "\n".join(read(path) for path in (ROOT / "locales" / language).rglob("*.ftl"))
 
 
-def test_the_readme_is_short_and_names_every_make_command():
+def test_readme_is_short_and_lists_the_main_make_commands():
     readme = read(ROOT / "README.md")
-    typed = ["make run", "make test", "make check", "make bench"]
-    assert [command for command in typed if command not in readme] == []
+    make_commands = ["make run", "make test", "make check", "make bench"]
+    assert [command for command in make_commands if command not in readme] == []
     assert readme.count("\n") <= 130
 
 
 # Commands
 
 
-def test_every_command_of_the_chat_is_documented_and_in_the_menu_in_words():
+def test_every_chat_command_is_documented_and_in_the_menu():
     documented = read(DOCS / "commands.md")
     triggers = [route.trigger for feature in FEATURES for route in feature.routes]
     routed = {trigger for trigger in triggers if isinstance(trigger, str)}
-    own, theirs = (
+    conditional, for_organisers = (
         (*commands.TASK_COMMANDS, *commands.APPLICANT_COMMANDS),
         commands.ORGANISER_COMMANDS,
     )
-    in_menu = {*commands.COMMON_COMMANDS, *own, *commands.MEMBER_COMMANDS, *theirs}
+    in_menu = {*commands.COMMON_COMMANDS, *conditional, *commands.MEMBER_COMMANDS, *for_organisers}
     assert routed == {"start"} | in_menu
     assert {name for name in routed if f"`/{name}`" not in documented} == set()
-    assert {name for name in in_menu if f"\ncommand-{name} = " not in sentences("ru")} == set()
+    assert {name for name in in_menu if f"\ncommand-{name} = " not in locale_source("ru")} == set()
 
 
-def test_every_command_of_the_console_is_documented():
+def test_every_cli_command_is_documented():
     documented = read(DOCS / "commands.md")
-    assert [name for name in console(veche) if f"`{name}" not in documented] == []
+    assert [name for name in cli_command_names(veche) if f"`{name}" not in documented] == []
 
 
-def console(group: click.Group, before: str = "") -> Iterator[str]:
+def cli_command_names(group: click.Group, prefix: str = "") -> Iterator[str]:
     for name, command in group.commands.items():
         if isinstance(command, click.Group):
-            yield from console(command, f"{before}{name} ")
+            yield from cli_command_names(command, f"{prefix}{name} ")
         else:
-            yield f"{before}{name}"
+            yield f"{prefix}{name}"
 
 
-# Places
+# Paths and links
 
 
-def test_every_file_that_the_architecture_names_is_there():
-    told = read(DOCS / "architecture.md")
-    named = set(re.findall(r"`((?:bot|storage|tests)/[\w/]+\.py)`", told))
-    example = {place for place in named if "meetings/topics" in place}
-    assert {place for place in named - example if not (ROOT / place).exists()} == set()
+def test_files_named_in_the_architecture_doc_exist():
+    text = read(DOCS / "architecture.md")
+    mentioned = set(re.findall(r"`((?:bot|storage|tests)/[\w/]+\.py)`", text))
+    example = {path for path in mentioned if "meetings/topics" in path}
+    assert {path for path in mentioned - example if not (ROOT / path).exists()} == set()
 
 
 @pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: path.name)
-def test_every_link_leads_somewhere(document):
-    for place, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", read(document)):
-        target = document.parent / place if place else document
-        assert target.exists(), place
-        assert not anchor or anchor in anchors(read(target)), anchor
+def test_relative_links_resolve(document):
+    for path, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", read(document)):
+        target = document.parent / path if path else document
+        assert target.exists(), path
+        assert not anchor or anchor in heading_anchors(read(target)), anchor
 
 
-def anchors(text: str) -> set[str]:
-    """Return what headings are called in a link, as GitHub makes it."""
-    heads = re.findall(r"^#+ (.+)$", text, re.MULTILINE)
-    return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads}
+def heading_anchors(text: str) -> set[str]:
+    """Return the anchors that GitHub generates for the Markdown headings."""
+    headings = re.findall(r"^#+ (.+)$", text, re.MULTILINE)
+    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
-# What people read
+# User guides
 
 
-def test_every_picture_is_shown_in_a_document_and_is_there():
-    shown = {name for path in DOCUMENTS for name in re.findall(r"pictures/([\w.-]+)\)", read(path))}
-    assert shown == {path.name for path in (DOCS / "pictures").iterdir()}
+def test_no_picture_is_missing_or_unused():
+    referenced = {
+        name for path in DOCUMENTS for name in re.findall(r"pictures/([\w.-]+)\)", read(path))
+    }
+    assert referenced == {path.name for path in (DOCS / "pictures").iterdir()}
 
 
 @pytest.mark.parametrize("guide", ["guide", "members", "operators"])
-def test_a_guide_has_the_same_parts_and_pictures_in_both_languages(guide):
-    russian, english = (parts(read(DOCS / f"{guide}.{language}.md")) for language in ("ru", "en"))
+def test_guide_has_the_same_outline_in_both_languages(guide):
+    russian, english = (outline(read(DOCS / f"{guide}.{language}.md")) for language in ("ru", "en"))
     assert russian == english != []
 
 
-def parts(text: str) -> list[str]:
-    """Return the marks of headings, steps and pictures in their order."""
+def outline(text: str) -> list[str]:
+    """Return the markers of headings, numbered steps and pictures, in order."""
     return re.findall(r"^#+ |^\d+\. |!\[", text, re.MULTILINE)
 
 
-@pytest.mark.parametrize(("language", "quoted"), [("ru", "«([^»]+)»"), ("en", '"([^"]+)"')])
-def test_members_are_told_the_words_that_stand_on_buttons(language, quoted):
-    words = re.findall(quoted, read(DOCS / f"members.{language}.md"))
-    assert [word for word in words if f" = {word}" not in sentences(language)] == []
-    assert words
+@pytest.mark.parametrize(("language", "quote_pattern"), [("ru", "«([^»]+)»"), ("en", '"([^"]+)"')])
+def test_members_guide_quotes_existing_button_labels(language, quote_pattern):
+    labels = re.findall(quote_pattern, read(DOCS / f"members.{language}.md"))
+    assert [label for label in labels if f" = {label}" not in locale_source(language)] == []
+    assert labels

@@ -1,4 +1,4 @@
-"""The product as a process of its own, beside a stand-in served on loopback, to be killed."""
+"""Runs the bot as a subprocess against a fake Telegram, for kill and restart tests."""
 
 from __future__ import annotations
 
@@ -14,78 +14,79 @@ from pathlib import Path
 from starlette.applications import Starlette
 
 from bot.sandbox.telegram.bot_api import BotApi
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 from tests.support import fork_server
-from tests.support.http_server import serving
+from tests.support.http_server import serve_asgi
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
-from tests.support.world import TOKEN, Clock, World, settings_for
+from tests.support.world import TOKEN, Clock, World, make_settings
 
 
-class Prepared:
-    """A cluster that was played once, to be copied for each test."""
+class WorldTemplate:
+    """A closed world that can be copied for each test."""
 
     def __init__(self, world: World) -> None:
-        """Take a world whose app is closed."""
         self._world = world
         self._database = world.settings.database_path.read_bytes()
 
     def copy_to(self, folder: Path) -> World:
-        """Put it into a folder as it was."""
+        """Copy the database into a new folder; return a closed world with copied chats."""
         clock = Clock(self._world.clock.moment)
-        telegram = Telegram(now=clock.now, token=TOKEN)
-        telegram.world = deepcopy(self._world.telegram.world)
+        telegram = FakeTelegram(now=clock.now, token=TOKEN)
+        telegram.data = deepcopy(self._world.telegram.data)
         world = World(self._world.app, telegram)
-        world.clock, world.settings = clock, settings_for(folder)
+        world.clock, world.settings = clock, make_settings(folder)
         folder.mkdir(mode=0o700)
         world.settings.database_path.write_bytes(self._database)
         return world
 
 
-class Outside:
-    """A prepared cluster that no process serves: its Telegram, its clock, its folder."""
+class ProcessHarness:
+    """Starts bot processes on the data of a closed world and inspects the results."""
 
-    def __init__(self, world: World, api: str) -> None:
-        """Take a world whose app is closed; `api` is the address of its stand-in."""
+    def __init__(self, world: World, api_url: str) -> None:
         self.world = world
-        self.telegram: Telegram = world.telegram
+        self.telegram: FakeTelegram = world.telegram
         self.folder = world.settings.data_dir
         self.output = self.folder.parent / "output.txt"
         self.output.touch()
         self.clock_file = self.folder.parent / "clock.txt"
         self.port = free_port()
-        self._api = api
-        self._running: list[ForkServerProcess] = []
+        self._api_url = api_url
+        self._processes: list[ForkServerProcess] = []
         self.tick(seconds=0)
 
     def tick(self, **delta: float) -> None:
-        """Move the clock of Telegram and of the process."""
+        """Advance the clock shared by the fake Telegram and the bot processes."""
         self.world.clock.tick(**delta)
-        unfinished = self.clock_file.with_suffix(".new")
-        unfinished.write_text(self.world.clock.now().isoformat())
-        unfinished.replace(self.clock_file)
+        temporary_file = self.clock_file.with_suffix(".new")
+        temporary_file.write_text(self.world.clock.now().isoformat())
+        temporary_file.replace(self.clock_file)
 
     def start(
-        self, work: Callable[..., object] = fork_server.veche, **settings: str
+        self, target: Callable[..., object] = fork_server.run_cli, **settings: str
     ) -> ForkServerProcess:
-        """Start `run`; everything that it writes goes to one file, at the level DEBUG."""
-        known = {
+        """Start the bot's `run` command, with `settings` as extra environment variables.
+
+        Its stdout and stderr, including debug logs, are appended to `self.output`.
+        """
+        defaults = {
             "VECHE_ENV": "test",
             "TEST_CLOCK_FILE": str(self.clock_file),
             "BOT_TOKEN": TOKEN,
-            "TELEGRAM_API_URL": self._api,
+            "TELEGRAM_API_URL": self._api_url,
             "DATA_DIR": str(self.folder),
             "OPERATOR_NAME": "Оператор",
             "ORGANISERS": "101,102",
             "HTTP_PORT": str(self.port),
             "LOG_LEVEL": "DEBUG",
         }
-        place = {"folder": self.folder.parent, "output": self.output}
-        process = fork_server.start(work, "run", environment=known | settings, **place)
-        self._running.append(process)
+        paths = {"folder": self.folder.parent, "output": self.output}
+        process = fork_server.start(target, "run", environment=defaults | settings, **paths)
+        self._processes.append(process)
         return process
 
     def rows(self, sql: str) -> list[tuple[object, ...]]:
-        """Look into the file of the database from outside."""
+        """Run a query on a separate read-only connection and return all rows."""
         connection = sqlite3.connect(f"file:{self.world.settings.database_path}?mode=ro", uri=True)
         try:
             return connection.execute(sql).fetchall()
@@ -93,51 +94,51 @@ class Outside:
             connection.close()
 
     def texts(self, person: int) -> list[str]:
+        """Return the texts of the bot's messages to a Telegram account, oldest first."""
         return [m["text"] for m in self.world.messages(person)]
 
-    def written(self) -> str:
+    def read_output(self) -> str:
         return self.output.read_text(encoding="utf-8")
 
-    async def end(self) -> None:
-        """Kill what still runs."""
-        for process in self._running:
-            await killed(process)
+    async def kill_all(self) -> None:
+        for process in self._processes:
+            await kill_and_wait(process)
 
 
-async def until(holds: Callable[[], object]) -> None:
-    """Wait until something holds, and not for ever."""
+async def wait_until(condition: Callable[[], object]) -> None:
+    """Poll until the condition is true. Raises TimeoutError after the hang time-out."""
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
-        while not holds():
+        while not condition():
             await asyncio.sleep(0.02)
 
 
-async def ended(process: ForkServerProcess) -> int:
-    """Wait for the end and return the exit code."""
+async def wait_for_exit(process: ForkServerProcess) -> int:
+    """Wait for the process to exit and return its exit code."""
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
         while process.exitcode is None:
             await asyncio.sleep(0.005)
     return process.exitcode
 
 
-async def killed(process: ForkServerProcess) -> None:
-    """Kill it as `kill -9` does, and wait until it is gone."""
+async def kill_and_wait(process: ForkServerProcess) -> None:
+    """Send SIGKILL and wait for the process to exit."""
     process.kill()
-    await ended(process)
+    await wait_for_exit(process)
 
 
 @asynccontextmanager
-async def outside(world: World) -> AsyncIterator[Outside]:
-    """Serve the Telegram of a world whose app is closed to processes."""
-    door = BotApi(world.telegram)
-    async with door.open(), serving(Starlette(routes=door.routes)) as api:
-        place = Outside(world, api)
+async def process_harness(world: World) -> AsyncIterator[ProcessHarness]:
+    """Serve a closed world's fake Telegram over HTTP; kill all bot processes on exit."""
+    bot_api = BotApi(world.telegram)
+    async with bot_api.open(), serve_asgi(Starlette(routes=bot_api.routes)) as api_url:
+        harness = ProcessHarness(world, api_url)
         try:
-            yield place
+            yield harness
         finally:
-            await place.end()
-            door.close()
+            await harness.kill_all()
+            bot_api.close()
 
 
 def free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as listening:
-        return int(listening.getsockname()[1])
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return int(listener.getsockname()[1])

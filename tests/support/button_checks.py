@@ -1,4 +1,4 @@
-"""What is wrong with the buttons of a screen: a phone cuts a label, or a named one is not there."""
+"""Checks each rendered screen for overlong labels and mentions of missing buttons."""
 
 from __future__ import annotations
 
@@ -9,41 +9,40 @@ from bot.ui.i18n import Language
 from bot.ui.rendering import RenderedScreen, Renderer, label_width, max_label_width
 from bot.ui.screen import Screen
 
-wrong: set[str] = set()
-"""What was wrong on the screens shown so far."""
+problems: set[str] = set()
+"""Problems found since the current test began."""
 
-_NAMED = re.compile(
+_BUTTON_MENTION = re.compile(
     r"\b(откройте[^.!?]*|open [^.!?]*)?(?:нажмите|press) [«“]([^»”]+)[»”]", re.IGNORECASE
 )
-"""A button that a sentence names, and what is to be opened before."""
+"""Matches "press «X»". Groups: a preceding "open …" instruction, and the label."""
 
 
-def _cut(screen: Screen, rendered: RenderedScreen) -> Iterator[str]:
-    """Yield the labels that a phone cuts; of a name that people gave, it shows the beginning."""
-    asked = [button for row in screen.buttons for button in row]
-    shown = [(label, len(row)) for row in rendered.buttons for label, _, _ in row]
-    for button, (label, many) in zip(asked, shown, strict=True):
-        is_named = any(isinstance(value, str) for value in button.label.values.values())
-        if label_width(label) > max_label_width(many) and not is_named:
-            yield f"{button.label.key}: {label!r} has {label_width(label)}, {many} in a row"
+def _find_overlong_labels(screen: Screen, rendered: RenderedScreen) -> Iterator[str]:
+    """Report labels that a phone would truncate, unless they contain user-supplied text."""
+    buttons = [button for row in screen.buttons for button in row]
+    labels = [(label, len(row)) for row in rendered.buttons for label, _, _ in row]
+    for button, (label, row_length) in zip(buttons, labels, strict=True):
+        has_user_text = any(isinstance(value, str) for value in button.label.values.values())
+        if label_width(label) > max_label_width(row_length) and not has_user_text:
+            yield f"{button.label.key}: {label!r} has {label_width(label)}, {row_length} in a row"
 
 
-def _missing(rendered: RenderedScreen) -> Iterator[str]:
-    """Yield the buttons that the words tell to press though they are not below them."""
+def _find_missing_buttons(rendered: RenderedScreen) -> Iterator[str]:
     labels = [label for row in rendered.buttons for label, _, _ in row]
     labels += [label for row in rendered.keys for label, _ in row]
-    for elsewhere, name in _NAMED.findall(rendered.html):
-        if not elsewhere and not any(label.startswith(name) for label in labels):
+    for other_screen, name in _BUTTON_MENTION.findall(rendered.html):
+        if not other_screen and not any(label.startswith(name) for label in labels):
             yield f"no button {name!r}: {rendered.html[:300]!r} {labels}"
 
 
-def watch() -> None:
-    """Look at every screen that is rendered from now on."""
+def install() -> None:
+    """Patch the renderer to check every screen for the rest of the process."""
     render = Renderer.render
 
-    def watched(self: Renderer, screen: Screen, language: Language) -> RenderedScreen:
+    def render_and_check(self: Renderer, screen: Screen, language: Language) -> RenderedScreen:
         rendered = render(self, screen, language)
-        wrong.update(_cut(screen, rendered), _missing(rendered))
+        problems.update(_find_overlong_labels(screen, rendered), _find_missing_buttons(rendered))
         return rendered
 
-    Renderer.render = watched  # type: ignore[method-assign]
+    Renderer.render = render_and_check  # type: ignore[method-assign]

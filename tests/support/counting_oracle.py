@@ -1,4 +1,7 @@
-"""The same decisions told another way: by cross-multiplied conditions, never by a number needed."""
+"""An independent implementation of vote counting, to compare the product with.
+
+It uses cross-multiplied inequalities instead of computing the votes needed.
+"""
 
 from __future__ import annotations
 
@@ -7,57 +10,70 @@ from collections.abc import Mapping
 from bot.ballots.counting.rules import Verdict
 from bot.ballots.overview.rules import QuorumRule, Threshold
 
-QUORUM = {
-    QuorumRule.GTE_HALF: lambda part, roll: 2 * part >= roll,
-    QuorumRule.GT_HALF: lambda part, roll: 2 * part > roll,
-    QuorumRule.NONE: lambda part, roll: True,
+HAS_QUORUM = {
+    QuorumRule.GTE_HALF: lambda participating, roll: 2 * participating >= roll,
+    QuorumRule.GT_HALF: lambda participating, roll: 2 * participating > roll,
+    QuorumRule.NONE: lambda participating, roll: True,
 }
 
-ENOUGH = {
-    Threshold.MAJORITY: lambda votes, whole, rival: votes > whole - votes,
-    Threshold.TWO_THIRDS: lambda votes, whole, rival: votes > 0 and 2 * whole <= 3 * votes,
-    Threshold.THREE_QUARTERS: lambda votes, whole, rival: votes > 0 and 3 * whole <= 4 * votes,
-    Threshold.UNANIMOUS: lambda votes, whole, rival: votes >= max(whole, 1),
-    Threshold.PLURALITY: lambda votes, whole, rival: votes > rival,
+MEETS_THRESHOLD = {
+    Threshold.MAJORITY: lambda votes, base, rival_votes: votes > base - votes,
+    Threshold.TWO_THIRDS: lambda votes, base, rival_votes: votes > 0 and 2 * base <= 3 * votes,
+    Threshold.THREE_QUARTERS: lambda votes, base, rival_votes: votes > 0 and 3 * base <= 4 * votes,
+    Threshold.UNANIMOUS: lambda votes, base, rival_votes: votes >= max(base, 1),
+    Threshold.PLURALITY: lambda votes, base, rival_votes: votes > rival_votes,
 }
 
 
-def fewest(threshold: Threshold, whole: int, rival: int) -> int:
-    """Count up from nothing until it is enough."""
+def min_votes_needed(threshold: Threshold, base: int, rival_votes: int) -> int:
+    """Find the smallest number of votes that meets the threshold, by counting up."""
     votes = 0
-    while not ENOUGH[threshold](votes, whole, rival):
+    while not MEETS_THRESHOLD[threshold](votes, base, rival_votes):
         votes += 1
     return votes
 
 
-def of_options(
-    threshold: Threshold, tallies: Mapping[str, int], whole: int
+def decide_single_choice(
+    threshold: Threshold, tallies: Mapping[str, int], base: int
 ) -> tuple[Verdict, set[str], set[str], set[str]]:
-    """Return the verdict, who won, who leads and who is tied, by counting who is ahead of whom.
+    """Return (verdict, winner, options that reach the run-off, tied options).
 
-    `tallies` are those of the options alone.
+    `tallies` maps each option to its votes and excludes abstentions.
     """
-    ahead = {one: sum(v > votes for v in tallies.values()) for one, votes in tallies.items()}
-    for one, votes in tallies.items():
-        rival = max(v for other, v in tallies.items() if other != one)
-        if ENOUGH[threshold](votes, whole, rival):
-            return Verdict.ADOPTED, {one}, set(), set()
+    options_ahead = {
+        option: sum(v > votes for v in tallies.values()) for option, votes in tallies.items()
+    }
+    for option, votes in tallies.items():
+        rival_votes = max(v for other, v in tallies.items() if other != option)
+        if MEETS_THRESHOLD[threshold](votes, base, rival_votes):
+            return Verdict.ADOPTED, {option}, set(), set()
     places = 1 if threshold is Threshold.PLURALITY else 2
-    through = {one for one, votes in tallies.items() if votes and ahead[one] < places}
+    qualified = {
+        option for option, votes in tallies.items() if votes and options_ahead[option] < places
+    }
     if threshold is Threshold.PLURALITY:
-        return (Verdict.TIE, set(), set(), through) if through else nothing()
-    if len(tallies) == 2 or len(through) < 2:
-        return nothing()
-    if len(through) == 2:
-        return Verdict.RUN_OFF, set(), through, set()
-    first = {one for one in through if not ahead[one]} if len(through) > 2 else set()
-    return Verdict.TIE, set(), first - tied(through, tallies), tied(through, tallies)
+        return (Verdict.TIE, set(), set(), qualified) if qualified else _not_adopted()
+    if len(tallies) == 2 or len(qualified) < 2:
+        return _not_adopted()
+    if len(qualified) == 2:
+        return Verdict.RUN_OFF, set(), qualified, set()
+    leaders = (
+        {option for option in qualified if not options_ahead[option]}
+        if len(qualified) > 2
+        else set()
+    )
+    return (
+        Verdict.TIE,
+        set(),
+        leaders - _tied_for_last(qualified, tallies),
+        _tied_for_last(qualified, tallies),
+    )
 
 
-def tied(through: set[str], tallies: Mapping[str, int]) -> set[str]:
-    weakest = min(tallies[one] for one in through)
-    return {one for one in through if tallies[one] == weakest}
+def _tied_for_last(qualified: set[str], tallies: Mapping[str, int]) -> set[str]:
+    fewest_votes = min(tallies[option] for option in qualified)
+    return {option for option in qualified if tallies[option] == fewest_votes}
 
 
-def nothing() -> tuple[Verdict, set[str], set[str], set[str]]:
+def _not_adopted() -> tuple[Verdict, set[str], set[str], set[str]]:
     return Verdict.NOT_ADOPTED, set(), set(), set()

@@ -1,4 +1,4 @@
-"""A real database file as tests hold it: units of work in one hand, the file in the other."""
+"""A database harness and sample data for storage tests."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 NOW = datetime(2026, 11, 25, 3, 0, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
-MOMENT = timedelta(microseconds=1)
+MICROSECOND = timedelta(microseconds=1)
 INN = "5499000018"
 OTHER_INN = "5499000025"
-ANSWERS: Mapping[str, str] = MappingProxyType(
+APPLICATION_ANSWERS: Mapping[str, str] = MappingProxyType(
     {
         "inn": INN,
         "ogrn": "1165499000017",
@@ -44,40 +44,40 @@ TECHNOPARK = OrganisationDetails(
     needs="Резиденты",
     address="630000, г. Новосибирск, ул. Примерная, д. 1",
 )
-HEAD = Authority(Basis.HEAD)
+HEAD_AUTHORITY = Authority(Basis.HEAD)
 
 
-class Cabinet:
-    """One open database, and the file under it as another process would see it."""
+class DatabaseHarness:
+    """An open database with raw access to its file and shortcuts that insert test data."""
 
     def __init__(self, database: Database, path: Path) -> None:
         self.database = database
         self.path = path
 
-    async def do(self, unit: Callable[[Store], Any]) -> Any:
-        """Run a unit of work in a transaction of its own."""
-        return await self.database.transaction(unit)
+    async def run(self, work: Callable[[Store], Any]) -> Any:
+        """Call `work(store)` in a transaction and return its result."""
+        return await self.database.transaction(work)
 
-    def beside(self, timeout: float = HANG_TIMEOUT_SECONDS) -> closing[sqlite3.Connection]:
-        """Connect to the file as another process does."""
+    def connect(self, timeout: float = HANG_TIMEOUT_SECONDS) -> closing[sqlite3.Connection]:
+        """Open a separate autocommit connection that waits `timeout` seconds for locks."""
         return closing(sqlite3.connect(self.path, isolation_level=None, timeout=timeout))
 
     def rows(self, query: str) -> list[tuple[Any, ...]]:
-        """Read what is committed."""
-        with self.beside() as connection:
+        """Run a query on a separate connection, which sees only committed data."""
+        with self.connect() as connection:
             return connection.execute(query).fetchall()
 
-    def alter(self, *statements: str) -> None:
-        """Write past the product, as somebody with the file in their hands could."""
-        with self.beside() as connection:
+    def execute(self, *statements: str) -> None:
+        """Run raw SQL statements, bypassing the repositories."""
+        with self.connect() as connection:
             for statement in statements:
                 connection.execute(statement)
 
-    async def people(self, count: int) -> list[int]:
-        """Let some people agree and return their rows."""
+    async def add_people(self, count: int) -> list[int]:
+        """Add people with Telegram accounts 1000, 1001, … and return their person ids."""
 
-        def unit(store: Store) -> list[int]:
-            entered = [
+        def work(store: Store) -> list[int]:
+            people = [
                 store.people.add_with_identity(
                     telegram_address(1000 + n),
                     ref=f"ref-{n}",
@@ -87,30 +87,35 @@ class Cabinet:
                 )
                 for n in range(count)
             ]
-            return [person.id for person in entered if person]
+            return [person.id for person in people if person]
 
-        return await self.do(unit)
+        return await self.run(work)
 
-    async def send(self, person_id: int, inn: str = INN, **more: Any) -> int | None:
-        """Send an application of a new organisation, or what `more` says."""
-        wanted = {"answers": {**ANSWERS, "inn": inn}, "now": NOW} | more
-        kind = wanted.pop("kind", ApplicationKind.ORGANISATION)
-        return await self.do(lambda s: s.applications.add(kind, person_id, inn=inn, **wanted))
+    async def add_application(self, person_id: int, inn: str = INN, **overrides: Any) -> int | None:
+        """Submit an application, by default for a new organisation.
 
-    async def enter_organisation(self, inn: str = INN) -> int:
-        """Accept an organisation."""
-        particulars = replace(TECHNOPARK, inn=inn)
-        return await self.do(lambda s: s.organisations.add(particulars, votes=True))
+        Returns its id, or None if the repository rejects it.
+        """
+        fields = {"answers": {**APPLICATION_ANSWERS, "inn": inn}, "now": NOW} | overrides
+        kind = fields.pop("kind", ApplicationKind.ORGANISATION)
+        return await self.run(lambda s: s.applications.add(kind, person_id, inn=inn, **fields))
 
-    async def admit(self, organisation_id: int, person_id: int, **more: Any) -> int | None:
-        """Let a person act for an organisation."""
-        wanted = {
+    async def add_organisation(self, inn: str = INN) -> int:
+        """Add a voting organisation and return its id."""
+        details = replace(TECHNOPARK, inn=inn)
+        return await self.run(lambda s: s.organisations.add(details, votes=True))
+
+    async def add_representative(
+        self, organisation_id: int, person_id: int, **overrides: Any
+    ) -> int | None:
+        """Add a representative, by default the head; return the id, or None if rejected."""
+        fields = {
             "position": "Директор",
             "phone": "+73830000001",
             "email": "org01@example.org",
-            "authority": HEAD,
+            "authority": HEAD_AUTHORITY,
             "now": NOW,
-        } | more
-        return await self.do(
-            lambda s: s.organisations.add_representative(organisation_id, person_id, **wanted)
+        } | overrides
+        return await self.run(
+            lambda s: s.organisations.add_representative(organisation_id, person_id, **fields)
         )

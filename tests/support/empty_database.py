@@ -1,4 +1,4 @@
-"""An empty database: its file is made once, since every migration takes its time."""
+"""Creates test databases from a template that is migrated once per process."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from storage.database import Database, open_database
 from storage.migrations.migrate import migrate
 
 
-async def open_empty(path: Path) -> Database:
-    """Open a new database of the newest schema, or the one that is there."""
+async def open_test_database(path: Path) -> Database:
+    """Open the database at `path`, first creating an empty one if there is none."""
     if not path.exists():
-        path.write_bytes(_newest())
+        path.write_bytes(_empty_database_bytes())
     return await open_database(path)
 
 
 @cache
-def _newest() -> bytes:
+def _empty_database_bytes() -> bytes:
     with TemporaryDirectory() as folder:
         path = Path(folder) / "veche.db"
         migrate(path)

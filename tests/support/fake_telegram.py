@@ -8,7 +8,7 @@ TOKEN = "5000000:AAsandbox-token"
 
 
 class Clock:
-    """Stands still until it is told to tick."""
+    """A callable clock that moves only on `tick`."""
 
     def __init__(self) -> None:
         self.moment = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
@@ -16,5 +16,5 @@ class Clock:
     def __call__(self) -> datetime:
         return self.moment
 
-    def tick(self, **by: float) -> None:
-        self.moment += timedelta(**by)
+    def tick(self, **delta: float) -> None:
+        self.moment += timedelta(**delta)

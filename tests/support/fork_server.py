@@ -1,7 +1,6 @@
-"""Processes of the product that begin at once: forked from one that has imported all of it.
+"""Starts subprocesses from a fork server that has already imported the product.
 
-Each is a process like any other, with files, sockets and signals of its own. What is spared is the
-second and a half that Python takes to import everything.
+Each has its own files, sockets and signals, but saves about 1.5 s of imports.
 """
 
 from __future__ import annotations
@@ -24,43 +23,47 @@ _SERVER.set_forkserver_preload([PRELOAD])
 
 
 def start(
-    work: Callable[..., object],
+    target: Callable[..., object],
     *arguments: object,
     folder: Path,
     environment: Mapping[str, str],
     output: Path,
     errors: Path | None = None,
 ) -> ForkServerProcess:
-    """Let a new process do some work; what it writes is added to these files."""
-    place = (folder, dict(environment), output, errors or output)
-    process = _SERVER.Process(target=_work, args=(place, work, arguments), daemon=True)
+    """Run `target(*arguments)` in a new process; its result becomes the exit code.
+
+    The process works in `folder` and has only the given environment variables. Its stdout is
+    appended to `output`, and so is stderr unless `errors` is given.
+    """
+    setup = (folder, dict(environment), output, errors or output)
+    process = _SERVER.Process(target=_run_child, args=(setup, target, arguments), daemon=True)
     process.start()
     return process
 
 
-def veche(*words: str) -> int:
-    """Do what `python -m bot` does."""
-    return main(words)
+def run_cli(*argv: str) -> int:
+    """Run the command line in the current process and return the exit code."""
+    return main(argv)
 
 
-def python_veche(*words: str) -> None:
-    """Become `python -m bot`, from its first line on."""
-    program = (sys.executable, "-m", "bot", *words)
-    os.execve(sys.executable, program, os.environ | {"PYTHONPATH": str(ROOT)})
+def exec_cli(*argv: str) -> None:
+    """Replace the current process with `python -m bot`, to test a cold start."""
+    command = (sys.executable, "-m", "bot", *argv)
+    os.execve(sys.executable, command, os.environ | {"PYTHONPATH": str(ROOT)})
 
 
-def _work(
-    place: tuple[Path, Mapping[str, str], Path, Path],
-    work: Callable[..., object],
+def _run_child(
+    setup: tuple[Path, Mapping[str, str], Path, Path],
+    target: Callable[..., object],
     arguments: tuple[object, ...],
 ) -> None:
-    folder, environment, *files = place
+    folder, environment, *files = setup
     os.chdir(folder)
     os.environ.clear()
     os.environ.update(environment)
-    for number, path in enumerate(files, start=1):
+    for descriptor, path in enumerate(files, start=1):
         with path.open("ab") as file:
-            os.dup2(file.fileno(), number)
+            os.dup2(file.fileno(), descriptor)
     # The fork server ignores an ImportError in its preload. This import raises it again.
     import_module(PRELOAD)
-    sys.exit(work(*arguments))
+    sys.exit(target(*arguments))

@@ -1,4 +1,4 @@
-"""A real web server on loopback for the length of a test."""
+"""Serves an ASGI application on a loopback port during a test."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from typing import Any
 import uvicorn
 
 
-class QuietServer(uvicorn.Server):
-    """Leaves the signals of the test runner alone."""
+class NoSignalsServer(uvicorn.Server):
+    """A uvicorn server that does not replace the test runner's signal handlers."""
 
     @contextmanager
     def capture_signals(self) -> Any:
@@ -20,14 +20,14 @@ class QuietServer(uvicorn.Server):
 
 
 @asynccontextmanager
-async def serving(application: Any) -> AsyncIterator[str]:
-    """Serve an ASGI application and yield its address."""
-    with socket.create_server(("127.0.0.1", 0)) as listening:
+async def serve_asgi(application: Any) -> AsyncIterator[str]:
+    """Serve an ASGI application on a free port and yield its base URL."""
+    with socket.create_server(("127.0.0.1", 0)) as listener:
         config = uvicorn.Config(application, log_config=None, ws="none")
-        server = QuietServer(config)
-        running = asyncio.create_task(server.serve(sockets=[listening]))
+        server = NoSignalsServer(config)
+        server_task = asyncio.create_task(server.serve(sockets=[listener]))
         try:
-            yield f"http://127.0.0.1:{listening.getsockname()[1]}"
+            yield f"http://127.0.0.1:{listener.getsockname()[1]}"
         finally:
             server.should_exit = True
-            await running
+            await server_task

@@ -1,4 +1,4 @@
-"""A mailbox for tests: a real IMAP server in this process, and letters that people put into it."""
+"""An in-process IMAP server with one mailbox."""
 
 from __future__ import annotations
 
@@ -20,56 +20,54 @@ from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 USER, PASSWORD = "cluster@example.org", "a:pass/word"
 
 
-class TestMailbox:
-    """The mailbox as its owner sees it in a mail program."""
-
-    __test__ = False
+class ImapInbox:
+    """An IMAP client that fills and inspects the inbox which the bot polls."""
 
     def __init__(self, port: int) -> None:
         self._port = port
         self.url = f"imap://cluster%40example.org:a%3Apass%2Fword@127.0.0.1:{port}"
 
-    async def put(self, letter: EmailMessage | bytes) -> None:
-        """Let a letter arrive."""
-        content = letter if isinstance(letter, bytes) else letter.as_bytes(policy=SMTP)
-        await asyncio.to_thread(self._put, content)
+    async def deliver(self, message: EmailMessage | bytes) -> None:
+        content = message if isinstance(message, bytes) else message.as_bytes(policy=SMTP)
+        await asyncio.to_thread(self._deliver, content)
 
-    async def unread(self) -> int:
-        return await asyncio.to_thread(self._unread)
+    async def count_unread(self) -> int:
+        return await asyncio.to_thread(self._count_unread)
 
-    async def leave_unread(self) -> None:
-        """Let everything look as if nobody had read it: so it is after a kill."""
-        await asyncio.to_thread(self._leave_unread)
+    async def mark_all_unread(self) -> None:
+        """Clear the Seen flags, as if the bot had been killed before it set them."""
+        await asyncio.to_thread(self._mark_all_unread)
 
-    def _put(self, content: bytes) -> None:
-        with self._opened() as box:
-            box.append(content, "INBOX")
+    def _deliver(self, content: bytes) -> None:
+        with self._connect() as client:
+            client.append(content, "INBOX")
 
-    def _unread(self) -> int:
-        with self._opened() as box:
-            return len(box.uids(AND(seen=False)))
+    def _count_unread(self) -> int:
+        with self._connect() as client:
+            return len(client.uids(AND(seen=False)))
 
-    def _leave_unread(self) -> None:
-        with self._opened() as box:
-            box.flag(box.uids(), "\\Seen", False)
+    def _mark_all_unread(self) -> None:
+        with self._connect() as client:
+            client.flag(client.uids(), "\\Seen", False)
 
-    def _opened(self) -> MailBoxUnencrypted:
+    def _connect(self) -> MailBoxUnencrypted:
         return MailBoxUnencrypted("127.0.0.1", self._port, timeout=HANG_TIMEOUT_SECONDS).login(
             USER, PASSWORD
         )
 
 
 @asynccontextmanager
-async def mailbox() -> AsyncIterator[TestMailbox]:
+async def serve_imap() -> AsyncIterator[ImapInbox]:
+    """Run an IMAP server on a free port and yield its empty inbox."""
     port = free_port()
     settings = {"host": "127.0.0.1", "port": port, "debug": False, "cert": None, "key": None}
     settings |= {"tls": False, "proxy_protocol": None, "passlib_cfg": None}
     settings |= {"inherited_sockets": None, "demo_data": False}
     user = {"demo_user": USER, "demo_password": PASSWORD}
-    quick = BuiltinHash(rounds=1)  # no password here is worth a guess
-    backend, config = await DictBackend.init(Namespace(**settings, **user), hash_context=quick)
+    fast_hash = BuiltinHash(rounds=1)  # keeps logins fast
+    backend, config = await DictBackend.init(Namespace(**settings, **user), hash_context=fast_hash)
     config.apply_context()
     async with AsyncExitStack() as stack:
         await backend.start(stack)
         await IMAPService(backend, config).start(stack)
-        yield TestMailbox(port)
+        yield ImapInbox(port)

@@ -11,12 +11,12 @@ from zipfile import ZipFile
 
 from bot.admin import restore
 from bot.config.settings import Settings
-from bot.sandbox.telegram.fake import Telegram
-from bot.sandbox.telegram.persistence import Kept
-from tests.support.web_client import ADDRESS, Mail
-from tests.support.world import TOKEN, Clock, World, settings_for
+from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.persistence import TelegramPersistence
+from tests.support.web_client import PUBLIC_URL, FakeMailer
+from tests.support.world import TOKEN, Clock, World, make_settings
 
-FIXTURES = next(each for each in Path(__file__).parents if each.name == "tests") / "fixtures"
+FIXTURES = next(parent for parent in Path(__file__).parents if parent.name == "tests") / "fixtures"
 DATA_FOLDER_ZIP = FIXTURES / "data-0.6.0.zip"
 BACKUP_ZIP = FIXTURES / "backup-0.6.0.zip"
 UPGRADED_AT = datetime(2026, 3, 18, 2, 33, tzinfo=UTC)  # a minute after the data was saved
@@ -26,7 +26,7 @@ def unpack_data_folder(folder: Path) -> Settings:
     """Unpack the 0.6.0 data folder without upgrading it, and return settings that use it."""
     with ZipFile(DATA_FOLDER_ZIP) as archive:
         archive.extractall(folder)
-    return settings_for(folder, public_url=ADDRESS)
+    return make_settings(folder, public_url=PUBLIC_URL)
 
 
 async def restore_backup(folder: Path) -> Settings:
@@ -35,7 +35,7 @@ async def restore_backup(folder: Path) -> Settings:
         archive.extract("telegram.db", folder)
     clock_file = folder / "clock.txt"
     clock_file.write_text(UPGRADED_AT.isoformat())
-    settings = settings_for(folder, public_url=ADDRESS, test_clock_file=clock_file)
+    settings = make_settings(folder, public_url=PUBLIC_URL, test_clock_file=clock_file)
     await asyncio.to_thread(restore.restore_backup, settings, BACKUP_ZIP)
     return settings
 
@@ -47,9 +47,9 @@ async def upgraded_world(settings: Settings) -> AsyncIterator[World]:
     The migrations have run on entry. Jobs and queued messages wait for the first `settle()`.
     """
     clock = Clock(UPGRADED_AT)
-    telegram = Telegram(now=clock.now, token=TOKEN)
-    assert Kept(settings.data_dir / "telegram.db", telegram).load()
-    world = await World.open(settings, clock=clock, telegram=telegram, mail=Mail())
+    telegram = FakeTelegram(now=clock.now, token=TOKEN)
+    assert TelegramPersistence(settings.data_dir / "telegram.db", telegram).load()
+    world = await World.open(settings, clock=clock, telegram=telegram, mail=FakeMailer())
     try:
         yield world
     finally:

@@ -1,4 +1,4 @@
-"""A postman, a database and the stand-in for Telegram on one clock, for the tests of the outbox."""
+"""A harness for unit tests of the outbox."""
 
 from __future__ import annotations
 
@@ -16,20 +16,20 @@ from bot.core.delivery.outbox import OutboxWorker
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.failpoints import FailPoints
 from bot.registry import build_app_context
-from bot.sandbox.telegram.fake import Telegram
-from bot.sandbox.telegram.in_process import WithoutSockets
+from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.ui.rendering import RenderedScreen
 from storage.database import Database
 from storage.store import Store
-from tests.support.world import settings_for
+from tests.support.world import make_settings
 
 TOKEN = "123456:AbCdEfGhIjKlMnOpQrStUvWxYz0123456789"
-BEGINNING = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
-HOUSE = build_app_context(settings_for(Path()))
+START_TIME = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
+APP_CONTEXT = build_app_context(make_settings(Path()))
 
 
 class Clock:
-    """One clock for both ways of looking at it; it moves by sleeping or by hand."""
+    """A wall and monotonic clock that advances on `sleep` or when `seconds` is changed."""
 
     def __init__(self) -> None:
         self.seconds = 0.0
@@ -38,82 +38,91 @@ class Clock:
         return self.seconds
 
     def now(self) -> datetime:
-        return BEGINNING + timedelta(seconds=self.seconds)
+        return START_TIME + timedelta(seconds=self.seconds)
 
     async def sleep(self, seconds: float) -> None:
         self.seconds += seconds
 
 
-class Post:
-    """Everything around a postman; `hire` gives a new one over the same file."""
+class OutboxHarness:
+    """An outbox worker, a real database and a fake Telegram that share one clock."""
 
     def __init__(self, database: Database, path: Path) -> None:
         self.database = database
         self.path = path
         self.clock = Clock()
-        self.telegram = Telegram(now=self.clock.now, token=TOKEN)
-        self.postman = self.hire()
+        self.telegram = FakeTelegram(now=self.clock.now, token=TOKEN)
+        self.worker = self.new_worker()
 
-    def hire(
+    def new_worker(
         self,
         *,
-        wire: WithoutSockets | None = None,
-        pacing: RateLimiter | None = None,
-        **instead: Any,
+        transport: InProcessRequest | None = None,
+        rate_limiter: RateLimiter | None = None,
+        **overrides: Any,
     ) -> OutboxWorker:
-        """Hire a postman who speaks through a wire, at a pace of his own."""
-        self.pacing = pacing or RateLimiter(28, clock=self.clock.monotonic, sleep=self.clock.sleep)
-        request = wire or WithoutSockets(self.telegram)
+        """Replace `self.worker` with a new one, as a restart would, and return it.
+
+        `overrides` may set `database`, `app_context`, `failpoints` and `outages`.
+        """
+        self.rate_limiter = rate_limiter or RateLimiter(
+            28, clock=self.clock.monotonic, sleep=self.clock.sleep
+        )
+        request = transport or InProcessRequest(self.telegram)
         client = create_client(TOKEN, api_url="http://sandbox", request=request)
-        self.speaker = TelegramSender(client, self.pacing)
-        given = {"database": self.database} | instead
-        self.postman = OutboxWorker(
-            given["database"],
-            TelegramChannel(self.speaker),
-            self.pacing,
-            app_context=given.get("house", HOUSE),
+        self.sender = TelegramSender(client, self.rate_limiter)
+        options = {"database": self.database} | overrides
+        self.worker = OutboxWorker(
+            options["database"],
+            TelegramChannel(self.sender),
+            self.rate_limiter,
+            app_context=options.get("app_context", APP_CONTEXT),
             now=self.clock.now,
             jitter=lambda: 0.5,
-            failpoints=given.get("failpoints", FailPoints()),
-            outages=given.get("outages"),
+            failpoints=options.get("failpoints", FailPoints()),
+            outages=options.get("outages"),
         )
-        return self.postman
+        return self.worker
 
-    async def know(self, telegram_id: int, *, language: str = "ru") -> int:
-        """Let a person start the bot and agree; return their row."""
+    async def add_person(self, telegram_id: int, *, language: str = "ru") -> int:
+        """Add a person who has started the bot and return their person id."""
         self.telegram.add_person(f"P{telegram_id}", person_id=telegram_id)
         self.telegram.start(telegram_id)
 
-        def unit(store: Store) -> int:
-            entered = store.people.add_with_identity(
+        def work(store: Store) -> int:
+            person = store.people.add_with_identity(
                 telegram_address(telegram_id),
                 ref=f"r{telegram_id}",
                 name="",
                 language=language,
-                now=BEGINNING,
+                now=START_TIME,
             )
-            assert entered
-            return entered.id
+            assert person
+            return person.id
 
-        return await self.database.transaction(unit)
+        return await self.database.transaction(work)
 
-    async def plan(self, person: int, text: str, **more: Any) -> int:
-        wanted = {
+    async def enqueue(self, person_id: int, text: str, **overrides: Any) -> int:
+        """Queue a message, by default of the kind "news", and return its delivery id."""
+        fields = {
             "kind": "news",
             "key": text,
-        } | more
-        wanted |= {"body": RenderedScreen(text).to_json(), "now": self.clock.now()}
-        planned = await self.database.transaction(lambda s: s.deliveries.enqueue(person, **wanted))
-        assert planned is not None
-        return planned
+        } | overrides
+        fields |= {"body": RenderedScreen(text).to_json(), "now": self.clock.now()}
+        delivery_id = await self.database.transaction(
+            lambda s: s.deliveries.enqueue(person_id, **fields)
+        )
+        assert delivery_id is not None
+        return delivery_id
 
     async def rows(self, query: str) -> list[tuple[Any, ...]]:
         async with aiosqlite.connect(self.path) as connection:
             return [tuple(row) for row in await connection.execute_fetchall(query)]
 
     async def states(self) -> list[str]:
+        """Return the state of every delivery, oldest first."""
         return [row[0] for row in await self.rows("SELECT state FROM deliveries ORDER BY id")]
 
-    def got(self, telegram_id: int) -> list[str]:
-        """Return what Telegram took for this person, oldest first."""
-        return [a.text for a in self.telegram.acceptances if a.chat_id == telegram_id]
+    def delivered_texts(self, telegram_id: int) -> list[str]:
+        """Return the texts that Telegram accepted for this account, oldest first."""
+        return [a.text for a in self.telegram.accepted_messages if a.chat_id == telegram_id]

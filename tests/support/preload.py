@@ -1,4 +1,4 @@
-"""All of the product, imported and warmed up once: what processes of tests are forked from."""
+"""Imports and warms up the product in the fork server."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ import tests.support.fork_server
 from bot.registry import build_app_context
 from storage.database import load_queries
 from tests.support.timeouts import PRODUCT_TIMEOUTS, extend_timeouts
-from tests.support.world import settings_for
+from tests.support.world import make_settings
 
 __all__ = ["bot", "tests", "uvicorn"]
 
 extend_timeouts(*PRODUCT_TIMEOUTS)
 load_queries()
-build_app_context(settings_for(Path()))
-gc.freeze()  # else the collector of each process would touch, and so copy, all of it
+build_app_context(make_settings(Path()))
+gc.freeze()  # otherwise garbage collection in each child would copy the shared pages

@@ -1,4 +1,4 @@
-"""What a person reads when an answer is refused: the whole sentence in both languages."""
+"""Assertions about the refusals that input parsers raise."""
 
 from __future__ import annotations
 
@@ -17,36 +17,36 @@ if TYPE_CHECKING:
 _TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
 
 
-def sentence(refusal: Refusal, *, language: str) -> str:
-    """Say a refusal; a missing key or variable fails the test."""
+def render_refusal(refusal: Refusal, *, language: str) -> str:
+    """Render a refusal as plain text. A missing message or variable fails the test."""
     return _TEXTS.to_plain_text(Text(refusal.key, refusal.details), Language(language))
 
 
-def refused(parse: Callable[[str], object], text: str) -> Refusal:
-    """Expect a refusal that can be said in both languages, its suggestion being acceptable."""
+def expect_refusal(parse: Callable[[str], object], text: str) -> Refusal:
+    """Assert that `parse(text)` raises a valid refusal, and return it."""
     with pytest.raises(Refusal) as caught:
         parse(text)
-    check_refusal(caught.value, parse=parse)
+    assert_valid_refusal(caught.value, parse=parse)
     return caught.value
 
 
-def check_refusal(refusal: Refusal, *, parse: Callable[[str], object]) -> None:
-    """Fail on a refusal that cannot be said, or that suggests what would be refused again."""
-    assert sentence(refusal, language="ru") != sentence(refusal, language="en")
+def assert_valid_refusal(refusal: Refusal, *, parse: Callable[[str], object]) -> None:
+    """Assert that a refusal is translated and that `parse` accepts its suggestion."""
+    assert render_refusal(refusal, language="ru") != render_refusal(refusal, language="en")
     assert refusal.details.get("odd") != ""
     if refusal.suggestion is not None:
         assert parse(refusal.suggestion)
 
 
-def check_any(parse: Callable[[str], object], text: str) -> object:
-    """Take whatever comes of `text`: something clean, or None after a refusal in order."""
+def parse_or_none(parse: Callable[[str], object], text: str) -> object:
+    """Return `parse(text)`, or None if it raises a valid refusal."""
     try:
         return parse(text)
     except Refusal as refusal:
-        check_refusal(refusal, parse=parse)
+        assert_valid_refusal(refusal, parse=parse)
         return None
 
 
-def said(parse: Callable[[str], object], text: str) -> str:
-    """Give the Russian sentence that answers `text`."""
-    return sentence(refused(parse, text), language="ru")
+def refusal_message(parse: Callable[[str], object], text: str) -> str:
+    """Assert that `parse(text)` is refused and return the Russian message."""
+    return render_refusal(expect_refusal(parse, text), language="ru")

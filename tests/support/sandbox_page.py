@@ -1,4 +1,4 @@
-"""What is done on the chat page, in the words of its buttons, and through its control."""
+"""Helpers for the sandbox's chat page, in a browser and through its control API."""
 
 from __future__ import annotations
 
@@ -11,51 +11,54 @@ from playwright.async_api import Locator, Page, expect
 
 USES_BROWSER_LOOP = pytest.mark.asyncio(loop_scope="session")
 Visit = Callable[..., Awaitable[Page]]
-UNLABELLED = """
+FIND_UNLABELLED_JS = """
 () => [...document.querySelectorAll("button, input, select, textarea, a, summary")]
   .filter((e) => e.checkVisibility() && !e.ariaLabel && !e.labels?.length && !e.textContent.trim()
     && !e.querySelector("img[alt]:not([alt=''])"))
   .map((e) => e.outerHTML)
 """
+"""Returns the HTML of visible controls that have no accessible name."""
 
 
 def button(page: Page, name: str) -> Locator:
-    """Find a button by exactly its words."""
+    """Locate a button by its exact label."""
     return page.get_by_role("button", name=name, exact=True)
 
 
-async def started(visit: Visit) -> Page:
-    """Open Ivan's chat and press Start."""
+async def start_chat(visit: Visit) -> Page:
+    """Open Ivan's chat, press Start and wait for the greeting."""
     page = await visit()
     await page.get_by_role("button", name="Начать", exact=True).click()
     await expect(page.get_by_text("Здравствуйте!")).to_be_visible()
     return page
 
 
-async def write(page: Page, text: str) -> None:
-    """Write a text and send it with Enter."""
+async def send_text(page: Page, text: str) -> None:
+    """Type a message and send it with Enter."""
     await page.get_by_role("textbox", name="Сообщение").fill(text)
     await page.keyboard.press("Enter")
 
 
-async def done(page: httpx.AsyncClient, path: str, **fields: object) -> dict[str, object]:
-    """Do something that must succeed, and let the bot answer."""
-    answer = await page.post(f"/sandbox{path}", json=fields)
-    assert answer.is_success, answer.text
+async def post_action(client: httpx.AsyncClient, path: str, **fields: object) -> dict[str, object]:
+    """POST to the control API, expect success, let the bot reply and return the JSON."""
+    response = await client.post(f"/sandbox{path}", json=fields)
+    assert response.is_success, response.text
     await asyncio.sleep(0)
-    return dict(answer.json())
+    return dict(response.json())
 
 
-async def seen(page: httpx.AsyncClient, person: int, chat: int | None = None) -> dict[str, object]:
-    """Look at a chat."""
+async def get_chat(
+    client: httpx.AsyncClient, person: int, chat: int | None = None
+) -> dict[str, object]:
+    """Return a person's view of a chat as JSON; by default their chat with the bot."""
     query = {} if chat is None else {"chat": chat}
-    answer = await page.get(f"/sandbox/people/{person}", params=query)
-    assert answer.is_success, answer.text
-    return dict(answer.json())
+    response = await client.get(f"/sandbox/people/{person}", params=query)
+    assert response.is_success, response.text
+    return dict(response.json())
 
 
-def texts(view: dict[str, object]) -> list[str]:
-    """The words of a chat."""
+def chat_texts(view: dict[str, object]) -> list[str]:
+    """Return the message texts in a result of `get_chat`."""
     history = view["history"]
     assert isinstance(history, list)
     return [message["text"] for message in history]

@@ -1,4 +1,4 @@
-"""A cluster in which everything is due at one second of 4 March: noon in Novosibirsk."""
+"""A cluster with several jobs due at once: at noon on 4 March, Novosibirsk time."""
 
 from __future__ import annotations
 
@@ -7,108 +7,132 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 
 from tests.support import users
-from tests.support.bot_process import Outside, Prepared, outside
+from tests.support.bot_process import ProcessHarness, WorldTemplate, process_harness
 from tests.support.steps import announcements, ballots, meetings
-from tests.support.steps.ballots import FIRST, everybody_votes, seat_voters
-from tests.support.world import World, settings_for
+from tests.support.steps.ballots import VOTER_BASE, add_voters, cast_votes
+from tests.support.world import World, make_settings
 
-BOSS = users.ORGANISER
+ORGANISER = users.ORGANISER
 ORGANISERS = (users.ORGANISER, users.SECOND_ORGANISER)
-ADOPTED = "Голосование № 1 «Соглашение об участии» завершено: решение принято"
-RUN_OFF = "Голосование № 2 «Место собрания» завершено: будет второй тур"
-NEWS, MEETING, MILESTONE = "Объявление № 1", "Напоминаем о собрании", "Сегодня, 4 марта 2026 г."
-CHOICES = ("Один из вариантов", "Место собрания", "Где собраться?", "Бердск\nКольцово\nОмск")
+ADOPTED_NOTICE = "Голосование № 1 «Соглашение об участии» завершено: решение принято"
+RUN_OFF_NOTICE = "Голосование № 2 «Место собрания» завершено: будет второй тур"
+ANNOUNCEMENT_NOTICE, MEETING_REMINDER, MILESTONE_REMINDER = (
+    "Объявление № 1",
+    "Напоминаем о собрании",
+    "Сегодня, 4 марта 2026 г.",
+)
+SINGLE_CHOICE_ANSWERS = (
+    "Один из вариантов",
+    "Место собрания",
+    "Где собраться?",
+    "Бердск\nКольцово\nОмск",
+)
 
 
-async def morning(folder: Path, *numbers: int) -> Prepared:
-    """Prepare a cluster with these organisations, two days before.
+async def prepare_noon_jobs(folder: Path, *numbers: int) -> WorldTemplate:
+    """Build a cluster of these demo organisations, two days before the jobs are due.
 
-    Two ballots close: one adopts its proposal, the other calls for a run-off. An announcement was
-    planned, a meeting begins in two hours, and a milestone of the first organisation is due today.
+    At noon two ballots close (one is adopted, one needs a run-off), an announcement goes out, and
+    reminders are due for a meeting and for a milestone of the first organisation. The number of
+    organisations must be even.
     """
-    world = await World.open(settings_for(folder))
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
-    await seat_voters(world, *numbers)
-    await _call_meeting(world, *numbers)
-    await _plan_milestone(world, numbers[0])
-    await _call_ballots(world, *numbers)
-    await _plan_news(world)
+    world = await World.open(make_settings(folder))
+    for account, (first_name, last_name, language) in users.NAMES.items():
+        world.telegram.add_person(
+            first_name, last_name=last_name, language_code=language, person_id=account
+        )
+    await add_voters(world, *numbers)
+    await _schedule_meeting(world, *numbers)
+    await _add_milestone(world, numbers[0])
+    await _open_ballots_and_vote(world, *numbers)
+    await _schedule_announcement(world)
     await world.app.close()
-    return Prepared(world)
+    return WorldTemplate(world)
 
 
 @asynccontextmanager
-async def noon(prepared: Prepared, folder: Path) -> AsyncIterator[Outside]:
-    """Let it be noon of the day on which all that is due, and nobody there to serve it."""
-    async with outside(prepared.copy_to(folder)) as place:
-        place.tick(days=2, hours=2, seconds=1)
-        yield place
+async def harness_at_noon(template: WorldTemplate, folder: Path) -> AsyncIterator[ProcessHarness]:
+    """Copy the template and advance the clock to just after noon. No bot is running yet."""
+    async with process_harness(template.copy_to(folder)) as harness:
+        harness.tick(days=2, hours=2, seconds=1)
+        yield harness
 
 
-def people_of(numbers: tuple[int, ...]) -> tuple[int, ...]:
-    """Return who acts for these organisations."""
-    return tuple(FIRST + number for number in numbers)
+def representative_accounts(numbers: tuple[int, ...]) -> tuple[int, ...]:
+    """Return the Telegram accounts that represent these demo organisations."""
+    return tuple(VOTER_BASE + number for number in numbers)
 
 
-def expected_of(numbers: tuple[int, ...]) -> list[tuple[int, str]]:
-    """Return who is to be told what."""
-    people = people_of(numbers)
-    results = [(person, said) for person in (*people, *ORGANISERS) for said in (ADOPTED, RUN_OFF)]
-    to_all = [(person, said) for person in people for said in (NEWS, MEETING)]
-    return [*results, *to_all, (people[0], MILESTONE)]
+def expected_notices(numbers: tuple[int, ...]) -> list[tuple[int, str]]:
+    """Return (Telegram account, text fragment) for each notice that is due at noon."""
+    people = representative_accounts(numbers)
+    results = [
+        (person, fragment)
+        for person in (*people, *ORGANISERS)
+        for fragment in (ADOPTED_NOTICE, RUN_OFF_NOTICE)
+    ]
+    to_all = [
+        (person, fragment)
+        for person in people
+        for fragment in (ANNOUNCEMENT_NOTICE, MEETING_REMINDER)
+    ]
+    return [*results, *to_all, (people[0], MILESTONE_REMINDER)]
 
 
-def copies(place: Outside, person: int, said: str) -> list[str]:
-    """Return what Telegram took for a person of one notice, oldest first."""
-    taken = place.telegram.acceptances
-    return [one.text for one in taken if one.chat_id == person and said in one.text]
+def delivered_copies(harness: ProcessHarness, person: int, fragment: str) -> list[str]:
+    """Return the texts delivered to a person that contain `fragment`, oldest first."""
+    accepted = harness.telegram.accepted_messages
+    return [
+        message.text
+        for message in accepted
+        if message.chat_id == person and fragment in message.text
+    ]
 
 
-def outbox(place: Outside) -> list[str]:
-    """Return the state of every notice that is due at noon."""
+def notice_states(harness: ProcessHarness) -> list[str]:
+    """Return the delivery state of each noon notice queued so far."""
     kinds = "'ballot result', 'meeting: soon', 'milestone reminder'"
-    rows = place.rows(
+    rows = harness.rows(
         f"SELECT state FROM deliveries WHERE kind IN ({kinds}) OR campaign_id IS NOT NULL"
     )
     return [str(state) for (state,) in rows]
 
 
-def is_all_settled(place: Outside, numbers: tuple[int, ...]) -> bool:
-    """Tell whether every notice was planned and none waits."""
-    found = outbox(place)
-    return len(found) == len(expected_of(numbers)) and not {"ready", "sending"} & {*found}
+def are_all_notices_settled(harness: ProcessHarness, numbers: tuple[int, ...]) -> bool:
+    """Return whether all expected notices were queued and have reached a final state."""
+    states = notice_states(harness)
+    return len(states) == len(expected_notices(numbers)) and not {"ready", "sending"} & {*states}
 
 
-def acts(place: Outside, *names: str) -> list[int]:
-    """Return how often each of these acts stands in the journal."""
-    entries = [str(entry) for (entry,) in place.rows("SELECT entry FROM journal")]
-    return [sum(f'"act":"{name}"' in entry for entry in entries) for name in names]
+def count_journal_entries(harness: ProcessHarness, *actions: str) -> list[int]:
+    """Return the number of journal entries for each action."""
+    entries = [str(entry) for (entry,) in harness.rows("SELECT entry FROM journal")]
+    return [sum(f'"act":"{action}"' in entry for entry in entries) for action in actions]
 
 
-async def _call_meeting(world: World, *numbers: int) -> None:
-    await meetings.call(world, starts="4 марта 14:00", reply_by="3 марта 18:00")
-    for person in people_of(numbers):
+async def _schedule_meeting(world: World, *numbers: int) -> None:
+    await meetings.schedule_meeting(world, starts="4 марта 14:00", reply_by="3 марта 18:00")
+    for person in representative_accounts(numbers):
         await world.presses(person, "Буду онлайн")
 
 
-async def _plan_milestone(world: World, number: int) -> None:
-    await world.says(BOSS, "/roadmap")
-    await world.presses(BOSS, "Новая веха", users.participant(number).short_name)
-    await world.says(BOSS, "Каталог", "Инициирование", "04.03.2026", "Каталог участников")
-    await world.presses(BOSS, "Пропустить", "Пропустить", "Добавить веху")
+async def _add_milestone(world: World, number: int) -> None:
+    await world.says(ORGANISER, "/roadmap")
+    await world.presses(ORGANISER, "Новая веха", users.participant(number).short_name)
+    await world.says(ORGANISER, "Каталог", "Инициирование", "04.03.2026", "Каталог участников")
+    await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
 
 
-async def _call_ballots(world: World, *numbers: int) -> None:
-    await ballots.call(world, closes="4 марта 12:00")
-    await everybody_votes(world, dict.fromkeys(numbers, "За"))
-    await ballots.call(world, *CHOICES, closes="4 марта 12:00")
+async def _open_ballots_and_vote(world: World, *numbers: int) -> None:
+    await ballots.open_ballot(world, closes="4 марта 12:00")
+    await cast_votes(world, dict.fromkeys(numbers, "За"))
+    await ballots.open_ballot(world, *SINGLE_CHOICE_ANSWERS, closes="4 марта 12:00")
     half = len(numbers) // 2
-    sides = ["Бердск"] * half + ["Кольцово"] * half
-    await everybody_votes(world, dict(zip(numbers, sides, strict=True)))
+    choices = ["Бердск"] * half + ["Кольцово"] * half
+    await cast_votes(world, dict(zip(numbers, choices, strict=True)))
 
 
-async def _plan_news(world: World) -> None:
-    await announcements.address(world)
-    await world.presses(BOSS, "Назначить время")
-    await world.says(BOSS, "4 марта 12:00")
+async def _schedule_announcement(world: World) -> None:
+    await announcements.prepare_announcement(world)
+    await world.presses(ORGANISER, "Назначить время")
+    await world.says(ORGANISER, "4 марта 12:00")

@@ -1,4 +1,4 @@
-"""A mail server for tests: it speaks SMTP over a socket, and refuses or hangs up when told."""
+"""An in-process SMTP server with scripted failures."""
 
 from __future__ import annotations
 
@@ -18,15 +18,18 @@ SENDER = "Кластер «Обской» <cluster@example.org>"
 
 
 @dataclass
-class MailServer:
-    """Takes letters; `refuses` answers an address, `says` the next letters, "" hangs up.
+class FakeSmtpServer:
+    """An aiosmtpd handler that records the emails it accepts."""
 
-    A hang-up after "+" takes the letter first: its sender never hears of that.
+    rejected_recipients: dict[str, str] = field(default_factory=dict)
+    """Address -> SMTP response to its RCPT command."""
+    responses: list[str] = field(default_factory=list)
+    """Responses to the next DATA commands; after them, emails are accepted.
+
+    "" drops the connection. "+" accepts the email and then drops the connection.
     """
-
-    refuses: dict[str, str] = field(default_factory=dict)
-    says: list[str] = field(default_factory=list)
-    took: list[tuple[str, EmailMessage]] = field(default_factory=list)
+    received: list[tuple[str, EmailMessage]] = field(default_factory=list)
+    """(recipient, email) pairs, oldest first."""
     connections: int = 0
     port: int = 0
 
@@ -34,41 +37,43 @@ class MailServer:
     def url(self) -> str:
         return f"smtp://127.0.0.1:{self.port}"
 
-    def letters_to(self, address: str) -> list[EmailMessage]:
-        return [letter for to, letter in self.took if to == address]
+    def emails_to(self, address: str) -> list[EmailMessage]:
+        return [message for to, message in self.received if to == address]
 
     async def handle_RCPT(self, _server, _session, envelope, address: str, _options) -> str:  # noqa: N802
-        if address in self.refuses:
-            return self.refuses[address]
+        if address in self.rejected_recipients:
+            return self.rejected_recipients[address]
         envelope.rcpt_tos.append(address)
         return "250 2.1.5 OK"
 
     async def handle_DATA(self, server: Any, _session, envelope) -> str:  # noqa: N802
-        said = self.says.pop(0) if self.says else "250 2.0.0 taken"
-        if said.startswith(("2", "+")):
-            letter = message_from_bytes(envelope.content, policy=policy.default)
-            self.took.append((envelope.rcpt_tos[0], letter))
-        if said in {"", "+"}:
+        response = self.responses.pop(0) if self.responses else "250 2.0.0 taken"
+        if response.startswith(("2", "+")):
+            message = message_from_bytes(envelope.content, policy=policy.default)
+            self.received.append((envelope.rcpt_tos[0], message))
+        if response in {"", "+"}:
             server.transport.abort()
-        return said or "421 gone"
+        return response or "421 gone"
 
 
 @asynccontextmanager
-async def mail_server() -> AsyncIterator[MailServer]:
-    mail = MailServer()
+async def serve_smtp() -> AsyncIterator[FakeSmtpServer]:
+    """Run a fake SMTP server on a free loopback port."""
+    mail = FakeSmtpServer()
 
-    def connected() -> SMTP:
+    def on_connect() -> SMTP:
         mail.connections += 1
         return SMTP(mail, hostname="mail.example.org", enable_SMTPUTF8=True)
 
-    server = await asyncio.get_running_loop().create_server(connected, "127.0.0.1", 0)
+    server = await asyncio.get_running_loop().create_server(on_connect, "127.0.0.1", 0)
     mail.port = server.sockets[0].getsockname()[1]
     async with server:
         yield mail
 
 
 @asynccontextmanager
-async def post_office(mail: MailServer, now: Any) -> AsyncIterator[SmtpClient]:
-    office = SmtpClient(mail.url, SENDER, now=now)
-    yield office
-    await office.close()
+async def open_smtp_client(mail: FakeSmtpServer, now: Any) -> AsyncIterator[SmtpClient]:
+    """Yield the product's SMTP client, configured for the fake server."""
+    client = SmtpClient(mail.url, SENDER, now=now)
+    yield client
+    await client.close()

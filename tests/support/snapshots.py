@@ -1,4 +1,4 @@
-"""What the cast does to set the stage is played once; who begins in the same way gets a copy."""
+"""Caching of setup steps: run a step once and restore its snapshot in later tests."""
 
 from __future__ import annotations
 
@@ -9,55 +9,59 @@ from tempfile import TemporaryDirectory
 from typing import Concatenate, ParamSpec, TypeVar
 
 from bot.config.settings import Settings
-from tests.support.world import State, World, settings_for
+from tests.support.world import Snapshot, World, make_settings
 
 P = ParamSpec("P")
 T = TypeVar("T")
 
-PLACE = ("data_dir", "database_url")
-_KEPT: dict[object, tuple[State, object]] = {}
-_THE_WORLD = object()
+PATH_SETTINGS = ("data_dir", "database_url")
+_CACHE: dict[object, tuple[Snapshot, object]] = {}
+_WORLD_PLACEHOLDER = object()
 """Cached in place of the world that a fixture returns: each test gets its own."""
 
 
-class Rehearsal(World):
-    """A world in which an act is played for all others, with every act that is a part of it."""
+class RecordingWorld(World):
+    """A temporary world that runs a step for the cache. Nested steps run uncached."""
 
 
-def played_once(
-    act: Callable[Concatenate[World, P], Awaitable[T]],
+def cached_step(
+    step: Callable[Concatenate[World, P], Awaitable[T]],
 ) -> Callable[Concatenate[World, P], Awaitable[T]]:
-    """Let an act be played in a world of its own; each world in the same state becomes its copy.
+    """Cache a setup step by its arguments, the settings and the state of the world.
 
-    The product of the test itself sees nothing of the act: it is as if it had been restarted. A
-    world that watches what happens in it has everything played.
+    The step runs once per process in a temporary world, and callers get the resulting snapshot.
+    In-memory state of the caller's application is not updated, as if the step had preceded a
+    restart. Arguments must be hashable.
+    Subclasses of `World` and worlds with Telegram listeners bypass the cache.
     """
 
-    @wraps(act)
-    async def copied(world: World, *args: P.args, **how: P.kwargs) -> T:
-        if type(world) is not World or world.telegram.listeners:
-            return await act(world, *args, **how)
-        before = await world.state()
-        settings = world.settings.model_copy(update=dict.fromkeys(PLACE))
-        known = (act, args, tuple(how.items()), str(settings), before.mark())
-        if known not in _KEPT:
-            _KEPT[known] = await _played(before, settings, lambda other: act(other, *args, **how))
-        after, answer = _KEPT[known]
-        await world.become(after)
-        return world if answer is _THE_WORLD else answer
+    @wraps(step)
+    async def wrapper(world: World, *args: P.args, **kwargs: P.kwargs) -> T:
+        if type(world) is not World or world.telegram.change_listeners:
+            return await step(world, *args, **kwargs)
+        before = await world.take_snapshot()
+        settings = world.settings.model_copy(update=dict.fromkeys(PATH_SETTINGS))
+        key = (step, args, tuple(kwargs.items()), str(settings), before.fingerprint())
+        if key not in _CACHE:
+            _CACHE[key] = await _record_step(
+                before, settings, lambda recorder: step(recorder, *args, **kwargs)
+            )
+        after, result = _CACHE[key]
+        await world.restore_snapshot(after)
+        return world if result is _WORLD_PLACEHOLDER else result
 
-    return copied
+    return wrapper
 
 
-async def _played(
-    before: State, settings: Settings, act: Callable[[World], Awaitable[T]]
-) -> tuple[State, T]:
+async def _record_step(
+    before: Snapshot, settings: Settings, step: Callable[[World], Awaitable[T]]
+) -> tuple[Snapshot, T]:
     with TemporaryDirectory() as folder:
-        place = {name: getattr(settings_for(Path(folder)), name) for name in PLACE}
-        world = await Rehearsal.open(settings.model_copy(update=place))
+        paths = {name: getattr(make_settings(Path(folder)), name) for name in PATH_SETTINGS}
+        world = await RecordingWorld.open(settings.model_copy(update=paths))
         try:
-            await world.become(before)
-            answer = await act(world)
-            return await world.state(), _THE_WORLD if answer is world else answer
+            await world.restore_snapshot(before)
+            result = await step(world)
+            return await world.take_snapshot(), _WORLD_PLACEHOLDER if result is world else result
         finally:
             await world.app.close()

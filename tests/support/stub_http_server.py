@@ -1,4 +1,4 @@
-"""A server that gives canned answers over a real socket, as Bot API, as proxy and as SOCKS."""
+"""A socket server with scripted responses that acts as Bot API, HTTP or SOCKS5 proxy."""
 
 from __future__ import annotations
 
@@ -17,51 +17,59 @@ from bot.ui.rendering import RenderedScreen
 
 TOKEN = "123456:AbCdEfGhIjKlMnOpQrStUvWxYz0123456789"
 HELLO = RenderedScreen("Здравствуйте")
-OK = {"date": 0, "chat": {"id": 7, "type": "private"}}
+MESSAGE_FIELDS = {"date": 0, "chat": {"id": 7, "type": "private"}}
 
-Answer = bytes | None
+RawResponse = bytes | None
 
 
-class Server:
-    """Answers each request with the next of `answers`; None hangs up without a word."""
+class StubHttpServer:
+    """Records each request and replies with the next item of `responses`.
+
+    None closes the connection without a reply; b"" stalls until `release` is set.
+    """
 
     def __init__(self) -> None:
-        self.answers: list[Answer] = []
+        self.responses: list[RawResponse] = []
         self.calls: list[tuple[str, dict[str, Any]]] = []
         self.headers: list[dict[str, str]] = []
         self.socks_targets: list[tuple[str, int]] = []
-        self.silent = asyncio.Event()
-        self.hangs_up = False
+        self.release = asyncio.Event()
+        self.closes_after_response = False
         self.url = ""
 
-    def will_say(self, status: int, body: object) -> None:
-        words = body if isinstance(body, str) else json.dumps(body)
-        payload = words.encode()
+    def queue_response(self, status: int, body: object) -> None:
+        """Queue a response. A body that is not a string is sent as JSON."""
+        text = body if isinstance(body, str) else json.dumps(body)
+        payload = text.encode()
         head = f"HTTP/1.1 {status} X\r\nContent-Length: {len(payload)}\r\n\r\n".encode()
-        self.answers.append(head + payload)
+        self.responses.append(head + payload)
 
-    def will_take(self, message_id: int = 1) -> None:
-        self.will_say(200, {"ok": True, "result": {"message_id": message_id, **OK}})
+    def queue_success(self, message_id: int = 1) -> None:
+        self.queue_response(
+            200, {"ok": True, "result": {"message_id": message_id, **MESSAGE_FIELDS}}
+        )
 
-    def will_refuse(self, status: int, description: str, **parameters: object) -> None:
+    def queue_error(self, status: int, description: str, **parameters: object) -> None:
         body: dict[str, object] = {"ok": False, "error_code": status, "description": description}
-        self.will_say(status, body | ({"parameters": parameters} if parameters else {}))
+        self.queue_response(status, body | ({"parameters": parameters} if parameters else {}))
 
-    async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def handle_connection(
+        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
+    ) -> None:
         try:
-            first = await reader.readexactly(1)
-            if first == b"\x16":
-                return  # a TLS handshake, and this is no TLS server
-            if first == b"\x05":
-                await self._shake_hands(reader, writer)
+            first_byte = await reader.readexactly(1)
+            if first_byte == b"\x16":
+                return  # TLS is not supported
+            if first_byte == b"\x05":
+                await self._socks_handshake(reader, writer)
                 await reader.readexactly(1)
-            await self._answer(reader, writer)
+            await self._handle_requests(reader, writer)
         except (asyncio.IncompleteReadError, ConnectionError):
             pass
         finally:
             writer.close()
 
-    async def _shake_hands(
+    async def _socks_handshake(
         self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
     ) -> None:
         await reader.readexactly((await reader.readexactly(1))[0])
@@ -71,39 +79,43 @@ class Server:
         self.socks_targets.append((name.decode(), int.from_bytes(await reader.readexactly(2))))
         writer.write(b"\x05\x00\x00\x01\x00\x00\x00\x00\x00\x00")
 
-    async def _answer(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _handle_requests(
+        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
+    ) -> None:
         while head := await reader.readuntil(b"\r\n\r\n"):
-            line, *rest = head.decode().split("\r\n")
-            headers = {k.lower(): v for k, _, v in (h.partition(": ") for h in rest)}
+            line, *header_lines = head.decode().split("\r\n")
+            headers = {k.lower(): v for k, _, v in (h.partition(": ") for h in header_lines)}
             body = await reader.readexactly(int(headers.get("content-length", 0)))
             fields = {k: v[0] for k, v in parse_qs(body.decode(errors="replace")).items()}
             if headers.get("content-type", "").startswith("multipart"):
                 fields = {"raw": body.decode()}
             self.headers.append(headers)
             self.calls.append((line.split()[1], fields))
-            answer = self.answers.pop(0)
-            if answer is None:
+            response = self.responses.pop(0)
+            if response is None:
                 return
-            if not answer:
-                await self.silent.wait()
-            writer.write(answer)
+            if not response:
+                await self.release.wait()
+            writer.write(response)
             await writer.drain()
-            if self.hangs_up:
+            if self.closes_after_response:
                 return
 
 
 @asynccontextmanager
-async def serving() -> AsyncIterator[Server]:
-    made = Server()
-    listening = await asyncio.start_server(made.serve, "127.0.0.1", 0)
-    made.url = f"http://127.0.0.1:{listening.sockets[0].getsockname()[1]}"
-    yield made
-    made.silent.set()
-    listening.close()
+async def serve_stub() -> AsyncIterator[StubHttpServer]:
+    server = StubHttpServer()
+    listener = await asyncio.start_server(server.handle_connection, "127.0.0.1", 0)
+    server.url = f"http://127.0.0.1:{listener.sockets[0].getsockname()[1]}"
+    yield server
+    server.release.set()
+    listener.close()
 
 
-async def failure_of(speaker: TelegramSender, rendered: RenderedScreen = HELLO) -> SendFailure:
-    """Send and return how it failed."""
+async def expect_send_failure(
+    sender: TelegramSender, rendered: RenderedScreen = HELLO
+) -> SendFailure:
+    """Send a message to chat 7, assert that it fails and return the failure."""
     with pytest.raises(DeliveryError) as caught:
-        await speaker.send(7, rendered)
+        await sender.send(7, rendered)
     return caught.value.failure

@@ -1,4 +1,4 @@
-"""Judges of the stand-in: Telegram's own library for texts, two other libraries for objects."""
+"""Text parsing by TDLib, Telegram's own library, to compare the fake Telegram with."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import tdjson
 
 Entity = dict[str, Any]
 
-_KINDS = {
+_ENTITY_TYPES = {
     "Bold": "bold",
     "Italic": "italic",
     "Underline": "underline",
@@ -31,49 +31,52 @@ _KINDS = {
 }
 
 
-def execute(request: dict[str, Any]) -> dict[str, Any]:
-    answer = tdjson.td_execute(json.dumps(request).encode())
-    return json.loads(answer)
+def td_execute(request: dict[str, Any]) -> dict[str, Any]:
+    response = tdjson.td_execute(json.dumps(request).encode())
+    return json.loads(response)
 
 
-execute({"@type": "setLogVerbosityLevel", "new_verbosity_level": 0})
+td_execute({"@type": "setLogVerbosityLevel", "new_verbosity_level": 0})
 
 
-def parsed_by_telegram(source: str) -> tuple[str, list[Entity]] | str:
-    """Return text and entities, or the refusal as the Bot API words it."""
-    return _read(_parse(source))
+def tdlib_parse_html(source: str) -> tuple[str, list[Entity]] | str:
+    """Return (text, entities), or the error description that the Bot API would give."""
+    return _to_bot_api_result(_parse(source))
 
 
-def kept_by_telegram(source: str) -> tuple[str, list[Entity]] | str:
-    """Return what is left after cleaning and merging, before spaces are trimmed."""
+def tdlib_normalise_html(source: str) -> tuple[str, list[Entity]] | str:
+    """Like `tdlib_parse_html`, but clean the text and merge entities. Does not trim."""
     parsed = _parse(source)
     if parsed["@type"] == "error":
-        return _read(parsed)
-    return _read(execute({"@type": "parseMarkdown", "text": parsed}))
+        return _to_bot_api_result(parsed)
+    return _to_bot_api_result(td_execute({"@type": "parseMarkdown", "text": parsed}))
 
 
-def found_by_telegram(text: str) -> list[Entity]:
-    """Return the commands, links and addresses that Telegram finds in a text."""
-    return [_entity(e) for e in execute({"@type": "getTextEntities", "text": text})["entities"]]
+def tdlib_detect_entities(text: str) -> list[Entity]:
+    """Return the commands, links and addresses that Telegram detects in plain text."""
+    return [
+        _to_bot_api_entity(e)
+        for e in td_execute({"@type": "getTextEntities", "text": text})["entities"]
+    ]
 
 
 def _parse(source: str) -> dict[str, Any]:
     mode = {"@type": "textParseModeHTML"}
-    return execute({"@type": "parseTextEntities", "text": source, "parse_mode": mode})
+    return td_execute({"@type": "parseTextEntities", "text": source, "parse_mode": mode})
 
 
-def _read(answer: dict[str, Any]) -> tuple[str, list[Entity]] | str:
-    if answer["@type"] == "error":
-        words = answer["message"]
-        return f"Bad Request: {words[0].lower()}{words[1:]}"
-    return answer["text"], [_entity(entity) for entity in answer["entities"]]
+def _to_bot_api_result(response: dict[str, Any]) -> tuple[str, list[Entity]] | str:
+    if response["@type"] == "error":
+        message = response["message"]
+        return f"Bad Request: {message[0].lower()}{message[1:]}"
+    return response["text"], [_to_bot_api_entity(entity) for entity in response["entities"]]
 
 
-def _entity(entity: dict[str, Any]) -> Entity:
+def _to_bot_api_entity(entity: dict[str, Any]) -> Entity:
     kind = dict(entity["type"])
     name = kind.pop("@type").removeprefix("textEntityType")
     return {
-        "type": _KINDS.get(name, name),
+        "type": _ENTITY_TYPES.get(name, name),
         "offset": entity["offset"],
         "length": entity["length"],
         **kind,

@@ -1,8 +1,8 @@
-"""The people of the tests: each is an account number; the world must be told who comes."""
+"""Telegram account ids and names of the standard test users."""
 
 from __future__ import annotations
 
-from bot.sandbox.demo.cluster import Participant, participants
+from bot.sandbox.demo.cluster import DemoParticipant, load_participants
 
 ORGANISER = 101
 SECOND_ORGANISER = 102
@@ -19,8 +19,9 @@ NAMES = {
     STRANGER: ("Степан", "Прохожий", "ru"),
     FOREIGNER: ("John", "Smith", "en-GB"),
 }
+"""Account id -> (first name, last name, Telegram language code)."""
 
 
-def participant(number: int) -> Participant:
-    """Return a participant of the demo cluster: 1 is org-01."""
-    return participants()[number - 1]
+def participant(number: int) -> DemoParticipant:
+    """Return an organisation of the demo data by its number, starting at 1."""
+    return load_participants()[number - 1]

@@ -1,4 +1,4 @@
-"""Time that passes only while everybody waits for it, and wakes them in order."""
+"""Virtual time that jumps to the next wake-up whenever all tasks are waiting."""
 
 from __future__ import annotations
 
@@ -8,55 +8,55 @@ from heapq import heappop, heappush
 from itertools import count
 from typing import Any, TypeVar
 
-TURNS_OF_A_CALL = 60
-"""In so many turns of the loop every call to the stand-in in this process comes back."""
+IDLE_LOOP_ITERATIONS = 60
+"""Enough event loop iterations for any in-process fake Telegram call to finish."""
 
 T = TypeVar("T")
 
 
-class Hours:
-    """A clock for the pacing and for the limits of the stand-in alike."""
+class VirtualTime:
+    """Provides `sleep` on a manual clock, given functions that read and advance it."""
 
     def __init__(self, clock: Callable[[], float], tick: Callable[[float], object]) -> None:
         self._clock = clock
         self._tick = tick
-        self._numbers = count()
-        self._asleep: list[tuple[float, int, asyncio.Event]] = []
-        self._at_work = 0
+        self._sequence = count()
+        self._sleepers: list[tuple[float, int, asyncio.Event]] = []
+        self._active_calls = 0
 
-    def standing_still(self, work: Callable[..., Awaitable[T]]) -> Callable[..., Awaitable[T]]:
-        """Return the same work, during which no time passes."""
+    def freeze_during(self, function: Callable[..., Awaitable[T]]) -> Callable[..., Awaitable[T]]:
+        """Wrap a coroutine function so that time does not advance while it runs."""
 
-        async def timeless(*args: Any, **kwargs: Any) -> T:
-            self._at_work += 1
+        async def wrapper(*args: Any, **kwargs: Any) -> T:
+            self._active_calls += 1
             try:
-                return await work(*args, **kwargs)
+                return await function(*args, **kwargs)
             finally:
-                self._at_work -= 1
+                self._active_calls -= 1
 
-        return timeless
+        return wrapper
 
     async def sleep(self, seconds: float) -> None:
-        awake = asyncio.Event()
-        heappush(self._asleep, (self._clock() + seconds, next(self._numbers), awake))
-        await awake.wait()
+        wake_up = asyncio.Event()
+        heappush(self._sleepers, (self._clock() + seconds, next(self._sequence), wake_up))
+        await wake_up.wait()
 
-    async def pass_until(self, done: Awaitable[T]) -> T:
-        """Let time pass, from one who wakes to the next, until something is done."""
-        task = asyncio.ensure_future(done)
+    async def run_until_complete(self, awaitable: Awaitable[T]) -> T:
+        """Wake sleepers in order until the awaitable finishes, and return its result."""
+        task = asyncio.ensure_future(awaitable)
         while not task.done():
-            await self._let_others_work()
-            if self._asleep and not task.done():
+            await self._wait_until_idle()
+            if self._sleepers and not task.done():
                 self._wake_next()
         return await task
 
-    async def _let_others_work(self) -> None:
-        turns = 0
-        while turns < TURNS_OF_A_CALL:
+    async def _wait_until_idle(self) -> None:
+        idle_iterations = 0
+        while idle_iterations < IDLE_LOOP_ITERATIONS:
             await asyncio.sleep(0)
-            turns = 0 if self._at_work else turns + 1
+            idle_iterations = 0 if self._active_calls else idle_iterations + 1
 
     def _wake_next(self) -> None:
-        until, _, awake = heappop(self._asleep)
-        self._tick(max(0.0, until - self._clock()))
-        awake.set()
+        wake_at, _, wake_up = heappop(self._sleepers)
+        self._tick(max(0.0, wake_at - self._clock()))
+        wake_up.set()

@@ -1,4 +1,4 @@
-"""Somebody at a browser: reads pages, presses buttons, and gets the letters that were asked for."""
+"""An in-process client for the web interface that follows links and submits forms."""
 
 from __future__ import annotations
 
@@ -22,193 +22,206 @@ if TYPE_CHECKING:
     from bot.channels.email.rendering import OutgoingEmail
     from tests.support.world import World
 
-ADDRESS = "https://cluster.example"
+PUBLIC_URL = "https://cluster.example"
 SECRET = "s" * 32
 
 
-async def logged_in(world: World, account: int, url: str) -> SetCookieParam:
-    """Log somebody in, and return the cookie by which a page at an address without https knows."""
-    door, now = Authenticator(SECRET, is_secure=False), world.clock.now()
-    who = telegram_address(account)
-    visitor = door.create_visitor(who)
+async def create_session_cookie(world: World, account: int, url: str) -> SetCookieParam:
+    """Open a session for a Telegram account; return its Playwright cookie for plain HTTP."""
+    authenticator, now = Authenticator(SECRET, is_secure=False), world.clock.now()
+    address = telegram_address(account)
+    visitor = authenticator.create_visitor(address)
     await world.app.database.transaction(
-        lambda store: store.sessions.add(who, visitor.session_key, now)
+        lambda store: store.sessions.add(address, visitor.session_key, now)
     )
-    return {"name": door.cookie_name, "value": door.cookie_value(visitor), "url": url}
+    return {
+        "name": authenticator.cookie_name,
+        "value": authenticator.cookie_value(visitor),
+        "url": url,
+    }
 
 
-class Mail:
-    """Takes every letter, and keeps it by address."""
+class FakeMailer:
+    """Collects outgoing emails by recipient address instead of sending them."""
 
     def __init__(self) -> None:
-        self.letters: dict[str, list[OutgoingEmail]] = defaultdict(list)
+        self.emails: dict[str, list[OutgoingEmail]] = defaultdict(list)
 
-    async def send(self, to: Address, letter: OutgoingEmail) -> None:
-        self.letters[to.value].append(letter)
+    async def send(self, to: Address, email: OutgoingEmail) -> None:
+        self.emails[to.value].append(email)
 
 
-class Office:
-    """The site of one world, and the letters that it sent."""
+class WebSite:
+    """The web interface of a world, with the mailer that receives its sign-in links."""
 
-    def __init__(self, world: World, address: str = ADDRESS) -> None:
+    def __init__(self, world: World, address: str = PUBLIC_URL) -> None:
         clock, mail = world.clock, world.app.mailer
-        self.mail, self.address = mail if isinstance(mail, Mail) else Mail(), address
-        given = {"secret": SECRET, "public_url": address, "send_email": mail.send if mail else None}
-        self.site = Starlette(
-            routes=build_web_routes(world.app, **given, now=clock.now, clock=clock.seconds)
+        self.mail, self.address = mail if isinstance(mail, FakeMailer) else FakeMailer(), address
+        options = {
+            "secret": SECRET,
+            "public_url": address,
+            "send_email": mail.send if mail else None,
+        }
+        self.asgi_app = Starlette(
+            routes=build_web_routes(world.app, **options, now=clock.now, clock=clock.timestamp)
         )
-        self.transport: httpx.AsyncBaseTransport = httpx.ASGITransport(self.site)
+        self.transport: httpx.AsyncBaseTransport = httpx.ASGITransport(self.asgi_app)
 
-    def browser(self, **headers: str) -> Browser:
-        return Browser(self, headers)
+    def new_client(self, **headers: str) -> WebClient:
+        """Return a client without cookies that sends these extra headers."""
+        return WebClient(self, headers)
 
 
-class Browser:
-    """One browser without JavaScript: it keeps cookies, follows links and sends forms."""
+class WebClient:
+    """A browser session without JavaScript.
 
-    def __init__(self, office: Office, headers: dict[str, str]) -> None:
-        self.office = office
+    Actions follow redirects, assert status 200 and return the text of the new page.
+    """
+
+    def __init__(self, site: WebSite, headers: dict[str, str]) -> None:
+        self.site = site
         self.client = httpx.AsyncClient(
-            transport=office.transport,
-            base_url=office.address,
+            transport=site.transport,
+            base_url=site.address,
             follow_redirects=True,
             headers={"accept-language": "ru", **headers},
         )
-        self.page = ""
-        self.forms: list[Form] = []
-        self.links: list[Form] = []
+        self.html = ""
+        self.forms: list[HtmlForm] = []
+        self.links: list[HtmlForm] = []
 
     async def opens(self, path: str) -> str:
-        return self._read(await self.client.get(path))
+        return self._load(await self.client.get(path))
 
-    async def sends(self, form: Form, **typed: str) -> str:
-        """Send a form as it stands, with what was typed; follow what is a link."""
+    async def submits(self, form: HtmlForm, **values: str) -> str:
+        """Submit a form with its hidden fields and `values`, or follow a link."""
         if form.is_link:
             return await self.opens(form.action)
-        return self._read(await self.client.post(form.action, data={**form.fields, **typed}))
+        return self._load(await self.client.post(form.action, data={**form.fields, **values}))
 
     async def presses(self, *labels: str) -> str:
-        """Press one button after another, each on the page that the one before brought."""
+        """Press buttons or links in turn, by exact label."""
         for label in labels:
-            await self.sends(self.button(label))
-        return self.words
+            await self.submits(self.button(label))
+        return self.text
 
     async def writes(self, *texts: str) -> str:
-        """Fill in the field under the screen and send it, again and again."""
+        """Submit each text in turn through the page's input form."""
         for text in texts:
-            await self.sends(self.field, text=text)
-        return self.words
+            await self.submits(self.input_form, text=text)
+        return self.text
 
     async def attaches(self, *names: str, content: bytes = b"%PDF-1.7", text: str = "") -> str:
-        """Choose files in the field for them, and send them with what was typed."""
-        form = self.field
+        """Submit files with these names, all with the same content, and optional text."""
+        form = self.input_form
         files = [("file", (name, content)) for name in names]
-        given = {"data": {**form.fields, "text": text}, "files": files}
-        return self._read(await self.client.post(form.action, **given))
+        options = {"data": {**form.fields, "text": text}, "files": files}
+        return self._load(await self.client.post(form.action, **options))
 
     async def logs_in(self, email: str, path: str = "/") -> Self:
-        """Open a page, ask for a letter and use its link."""
+        """Open `path`, request a sign-in email and follow its link."""
         await self.opens(path)
-        await self.sends(self.forms[0], email=email)
-        [link] = re.findall(r"https?://\S+", self.office.mail.letters[email][-1].text)
+        await self.submits(self.forms[0], email=email)
+        [link] = re.findall(r"https?://\S+", self.site.mail.emails[email][-1].text)
         await self.opens(link)
         await self.presses("Войти")
         return self
 
-    def button(self, label: str) -> Form:
-        here = [*self.forms, *self.links]
-        found = [form for form in here if form.label == label]
-        assert found, f"no button {label!r} among {[f.label for f in here]}"
-        return found[0]
+    def button(self, label: str) -> HtmlForm:
+        """Return the first form or link with exactly this label, or fail the test."""
+        controls = [*self.forms, *self.links]
+        matches = [form for form in controls if form.label == label]
+        assert matches, f"no button {label!r} among {[f.label for f in controls]}"
+        return matches[0]
 
     @property
-    def field(self) -> Form:
-        """The form into which one may write."""
-        mine = [form for form in self.forms if form.action == "/say" and form.typed]
-        return min(mine, key=lambda form: "find" in form.fields)
+    def input_form(self) -> HtmlForm:
+        """The form for text and files; the search form only if there is no other."""
+        text_forms = [form for form in self.forms if form.action == "/say" and form.input_names]
+        return min(text_forms, key=lambda form: "find" in form.fields)
 
     @property
-    def words(self) -> str:
-        """The whole page as text."""
-        return " ".join(unescape(re.sub(r"<[^>]+>", " ", self.page)).split())
+    def text(self) -> str:
+        """The page without tags and with whitespace collapsed."""
+        return " ".join(unescape(re.sub(r"<[^>]+>", " ", self.html)).split())
 
-    def _read(self, answer: httpx.Response) -> str:
-        assert answer.status_code == httpx.codes.OK, answer.text
-        self.page = answer.text
-        self.forms, self.links = forms_of(answer.text), links_of(answer.text)
-        return self.words
+    def _load(self, response: httpx.Response) -> str:
+        assert response.status_code == httpx.codes.OK, response.text
+        self.html = response.text
+        self.forms, self.links = parse_forms(response.text), parse_links(response.text)
+        return self.text
 
 
-class Form:
-    """A form with the button that sends it, or a link, by its label."""
+class HtmlForm:
+    """A form or a link, with its label, hidden `fields` and the names of other inputs."""
 
     def __init__(self, action: str, *, is_link: bool = False) -> None:
         self.action = action
         self.is_link = is_link
         self.fields: dict[str, str] = {}
-        self.typed: set[str] = set()
+        self.input_names: set[str] = set()
         self.label = ""
 
 
-class _Reader(HTMLParser):
-    """Finds forms, the buttons that stand elsewhere and send them, and links."""
+class _FormParser(HTMLParser):
+    """Collects forms, links, and buttons that refer to a form by its id."""
 
     def __init__(self) -> None:
         super().__init__()
-        self.found: list[Form] = []
-        self.by_id: dict[str, Form] = {}
-        self.inner: Form | None = None
-        self.pressed: Form | None = None
+        self.forms: list[HtmlForm] = []
+        self.by_id: dict[str, HtmlForm] = {}
+        self.current_form: HtmlForm | None = None
+        self.label_target: HtmlForm | None = None
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        given = {name: value or "" for name, value in attrs}
+        attributes = {name: value or "" for name, value in attrs}
         if tag == "form":
-            self.inner = Form(given.get("action", ""))
-            self.by_id[given.get("id", "")] = self.inner
-            self.found.append(self.inner)
+            self.current_form = HtmlForm(attributes.get("action", ""))
+            self.by_id[attributes.get("id", "")] = self.current_form
+            self.forms.append(self.current_form)
         elif tag == "a":
-            self.pressed = Form(given.get("href", ""), is_link=True)
-            self.found.append(self.pressed)
+            self.label_target = HtmlForm(attributes.get("href", ""), is_link=True)
+            self.forms.append(self.label_target)
         elif tag == "button":
-            self.pressed = self._button(given)
-        elif tag in {"input", "textarea"} and self.inner:
-            if given.get("type") == "hidden":
-                self.inner.fields[given["name"]] = given.get("value", "")
+            self.label_target = self._form_for_button(attributes)
+        elif tag in {"input", "textarea"} and self.current_form:
+            if attributes.get("type") == "hidden":
+                self.current_form.fields[attributes["name"]] = attributes.get("value", "")
             else:
-                self.inner.typed.add(given["name"])
+                self.current_form.input_names.add(attributes["name"])
 
-    def _button(self, given: dict[str, str]) -> Form:
-        """Return the form that a button sends: its own, or another one in its place."""
-        form = self.by_id[given["form"]] if "form" in given else self.inner
+    def _form_for_button(self, attributes: dict[str, str]) -> HtmlForm:
+        """Return the enclosing form, or a copy of the one named by the `form` attribute."""
+        form = self.by_id[attributes["form"]] if "form" in attributes else self.current_form
         assert form, "a button without a form"
-        if "form" in given:
-            form, fields = Form(given.get("formaction", form.action)), form.fields
+        if "form" in attributes:
+            form, fields = HtmlForm(attributes.get("formaction", form.action)), form.fields
             form.fields = dict(fields)
-            self.found.append(form)
-        if "name" in given:
-            form.fields[given["name"]] = given.get("value", "")
+            self.forms.append(form)
+        if "name" in attributes:
+            form.fields[attributes["name"]] = attributes.get("value", "")
         return form
 
     def handle_data(self, data: str) -> None:
-        if self.pressed:
-            self.pressed.label += data.strip()
+        if self.label_target:
+            self.label_target.label += data.strip()
 
     def handle_endtag(self, tag: str) -> None:
         if tag in {"a", "button"}:
-            self.pressed = None
+            self.label_target = None
         elif tag == "form":
-            self.inner = None
+            self.current_form = None
 
 
-def forms_of(page: str) -> list[Form]:
-    return [form for form in _found(page) if not form.is_link]
+def parse_forms(page: str) -> list[HtmlForm]:
+    return [form for form in _parse_forms_and_links(page) if not form.is_link]
 
 
-def links_of(page: str) -> list[Form]:
-    return [form for form in _found(page) if form.is_link]
+def parse_links(page: str) -> list[HtmlForm]:
+    return [form for form in _parse_forms_and_links(page) if form.is_link]
 
 
-def _found(page: str) -> list[Form]:
-    reader = _Reader()
-    reader.feed(page)
-    return reader.found
+def _parse_forms_and_links(page: str) -> list[HtmlForm]:
+    parser = _FormParser()
+    parser.feed(page)
+    return parser.forms

@@ -1,7 +1,4 @@
-"""A whole cluster in one process.
-
-The product on the stand-in, a clock that tests move, people who act.
-"""
+"""The scenario harness: the whole application, a fake Telegram and a manual clock."""
 
 from __future__ import annotations
 
@@ -25,65 +22,72 @@ from bot.config.settings import Settings
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.file_store import FILES_FOLDER
 from bot.registry import ALL_FEATURES
-from bot.sandbox.demo.driver import QuickTime, Stage
-from bot.sandbox.telegram.fake import Telegram
-from bot.sandbox.telegram.in_process import WithoutSockets
+from bot.sandbox.demo.driver import ChatDriver, InstantClock
+from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.in_process import InProcessRequest
 from storage.store import Store
-from tests.support.empty_database import open_empty
+from tests.support.empty_database import open_test_database
 
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
-OUTSIDE = ("world", "log", "acceptances", "faults", "pacing")
-BEGINNING = datetime(2026, 3, 2, 3, 0, tzinfo=UTC)  # a Monday, 10:00 in Novosibirsk
+TELEGRAM_STATE_ATTRIBUTES = ("data", "log", "accepted_messages", "faults", "rate_limits")
+START_TIME = datetime(2026, 3, 2, 3, 0, tzinfo=UTC)  # a Monday, 10:00 in Novosibirsk
 
 
 class Clock:
-    """Stands still until a test moves it."""
+    """A clock that moves only when a test calls `tick` or sets `moment`."""
 
-    def __init__(self, moment: datetime = BEGINNING) -> None:
+    def __init__(self, moment: datetime = START_TIME) -> None:
         self.moment = moment
 
     def now(self) -> datetime:
         return self.moment
 
-    def seconds(self) -> float:
+    def timestamp(self) -> float:
         return self.moment.timestamp()
 
     def tick(self, **delta: float) -> None:
+        """Advance by `timedelta(**delta)`. Due jobs run at the next `World.settle`."""
         self.moment += timedelta(**delta)
 
 
-class Quick(QuickTime):
-    """Waiting takes no time here; time that a test lets pass has passed here too."""
+class RateLimiterClock(InstantClock):
+    """A monotonic clock that follows the test clock and whose `sleep` returns at once."""
 
     def __init__(self, clock: Clock) -> None:
         super().__init__()
-        self._of_the_test = clock
-        self._looked_at = clock.now().timestamp()
+        self._test_clock = clock
+        self._last_timestamp = clock.now().timestamp()
 
     def clock(self) -> float:
-        now = self._of_the_test.now().timestamp()
-        self._seconds += max(0.0, now - self._looked_at)  # this clock never goes back
-        self._looked_at = now
+        now = self._test_clock.now().timestamp()
+        self._seconds += max(0.0, now - self._last_timestamp)  # stay monotonic
+        self._last_timestamp = now
         return self._seconds
 
 
 @dataclass(frozen=True)
-class State:
-    """All that a cluster consists of while nothing is under way: equal states go on equally."""
+class Snapshot:
+    """The persistent state of an idle world."""
 
     database: bytes
+    """The serialised SQLite database."""
     telegram: bytes
+    """The pickled state of the fake Telegram."""
     moment: datetime
     files: dict[Path, bytes]
     """The file store, by path relative to the data folder."""
 
-    def mark(self) -> tuple[bytes, bytes, datetime]:
-        """Return what takes less room and tells this state from every other."""
+    def fingerprint(self) -> tuple[bytes, bytes, datetime]:
+        """Return a compact cache key for the database, the fake Telegram and the time."""
         return _digest(self.database), _digest(self.telegram), self.moment
 
 
-class World(Stage):
-    """A Stage that can be shut and opened again on the same file."""
+class World(ChatDriver):
+    """A running application that tests drive as Telegram users.
+
+    The base class provides the user actions. This class adds restarts, snapshots and database
+    access.
+    """
 
     clock: Clock
     settings: Settings
@@ -94,24 +98,39 @@ class World(Stage):
         settings: Settings,
         *,
         clock: Clock | None = None,
-        telegram: Telegram | None = None,
+        telegram: FakeTelegram | None = None,
         flood_clock: Callable[[], float] | None = None,
-        pacing: RateLimiter | None = None,
+        rate_limiter: RateLimiter | None = None,
         mail: Mailer | None = None,
     ) -> Self:
+        """Start the application, creating its database if there is none.
+
+        The caller must close `world.app`.
+
+        Args:
+            settings: Usually the result of `make_settings`.
+            clock: Defaults to a new clock at `START_TIME`.
+            telegram: An existing fake Telegram, to keep its users and chats.
+            flood_clock: Seconds for inbound throttling; defaults to `clock`.
+            rate_limiter: The outbound limiter; the default one never really waits.
+            mail: The email sender, or None to run without email.
+        """
         clock = clock or Clock()
-        telegram = telegram or Telegram(now=clock.now, token=TOKEN)
-        client = create_client(TOKEN, api_url="http://stand-in", request=WithoutSockets(telegram))
-        database = await open_empty(settings.database_path)
-        await database._writer.execute("PRAGMA synchronous = OFF")  # no test cuts the power
-        quick = Quick(clock)
+        telegram = telegram or FakeTelegram(now=clock.now, token=TOKEN)
+        client = create_client(
+            TOKEN, api_url="http://fake-telegram", request=InProcessRequest(telegram)
+        )
+        database = await open_test_database(settings.database_path)
+        await database._writer.execute("PRAGMA synchronous = OFF")  # tests need no fsync
+        limiter_clock = RateLimiterClock(clock)
         app = build_app(
             settings,
             client,
             database,
             now=clock.now,
-            rate_limiter=pacing or RateLimiter(1000, clock=quick.clock, sleep=quick.sleep),
-            throttle_clock=flood_clock or clock.seconds,
+            rate_limiter=rate_limiter
+            or RateLimiter(1000, clock=limiter_clock.clock, sleep=limiter_clock.sleep),
+            throttle_clock=flood_clock or clock.timestamp,
             mailer=mail,
         )
         world = cls(app, telegram)
@@ -123,57 +142,62 @@ class World(Stage):
         return world
 
     async def restart(self) -> World:
-        """End the process and begin another on the same file, with the same Telegram outside."""
+        """Close the application and return a new world on the same data, clock and chats."""
         await self.app.close()
         return await World.open(
             self.settings, clock=self.clock, telegram=self.telegram, mail=self.app.mailer
         )
 
-    async def on_the_console(self, act: str, account: int) -> dict[str, object]:
-        """Let whoever runs the bot type a command beside it."""
-        asked = {"act": act, "who": telegram_address(account)}
+    async def run_admin_command(self, command: str, account: int) -> dict[str, object]:
+        """Run a console command that takes a Telegram account, and return its result."""
+        request = {"act": command, "who": telegram_address(account)}
         app = self.app
-        return await commands.execute_command(app.database, app.context, asked, now=self.clock.now)
+        return await commands.execute_command(
+            app.database, app.context, request, now=self.clock.now
+        )
 
-    async def state(self) -> State:
-        """Return what `become` makes of another world."""
+    async def take_snapshot(self) -> Snapshot:
         writer = self.app.database._writer
-        outside = {name: getattr(self.telegram, name) for name in OUTSIDE}
+        telegram_state = {name: getattr(self.telegram, name) for name in TELEGRAM_STATE_ATTRIBUTES}
         database = await writer.call(writer.raw.serialize)
         files = _read_stored_files(self.settings.data_dir)
-        return State(_as_one_file(database), pickle.dumps(outside), self.clock.moment, files)
+        return Snapshot(
+            _normalise_header(database), pickle.dumps(telegram_state), self.clock.moment, files
+        )
 
-    async def become(self, state: State) -> None:
-        """Put another cluster in the place of this one, without a restart."""
+    async def restore_snapshot(self, snapshot: Snapshot) -> None:
+        """Load the database, chats, time and files of a snapshot without restarting."""
         writer = self.app.database._writer
 
-        def put() -> None:
-            with closing(sqlite3.connect(":memory:")) as kept:
-                kept.deserialize(state.database)
-                kept.backup(writer.raw)
+        def overwrite_database() -> None:
+            with closing(sqlite3.connect(":memory:")) as source:
+                source.deserialize(snapshot.database)
+                source.backup(writer.raw)
 
-        await writer.call(put)
-        vars(self.telegram).update(pickle.loads(state.telegram))
-        self.clock.moment = state.moment
-        _write_stored_files(self.settings.data_dir, state.files)
+        await writer.call(overwrite_database)
+        vars(self.telegram).update(pickle.loads(snapshot.telegram))
+        self.clock.moment = snapshot.moment
+        _write_stored_files(self.settings.data_dir, snapshot.files)
 
     async def rows(self, sql: str) -> list[tuple[object, ...]]:
-        """Look into the database as an auditor would, to prove what is and what is not kept."""
+        """Run a read-only SQL query and return all rows."""
 
-        def unit(store: Store) -> list[tuple[object, ...]]:
+        def work(store: Store) -> list[tuple[object, ...]]:
             cursor = store.journal._sql._connection.execute(sql)
             return [tuple(row) for row in cursor.fetchall()]
 
-        return await self.app.database.read(unit)
+        return await self.app.database.read(work)
 
-    def undeclared(self) -> set[str]:
-        """Return the kinds of messages that were planned though no feature says if they hold."""
-        with closing(sqlite3.connect(self.settings.database_path)) as file:
-            planned = {kind for (kind,) in file.execute("SELECT DISTINCT kind FROM deliveries")}
-        return planned - declared_kinds()
+    def undeclared_message_kinds(self) -> set[str]:
+        """Return the kinds of messages in the outbox that have no `before_send` hook."""
+        with closing(sqlite3.connect(self.settings.database_path)) as connection:
+            queued_kinds = {
+                kind for (kind,) in connection.execute("SELECT DISTINCT kind FROM deliveries")
+            }
+        return queued_kinds - declared_message_kinds()
 
-    def calls(self) -> list[str]:
-        """Return the names of the Bot API calls so far, without asking for updates."""
+    def api_calls(self) -> list[str]:
+        """Return the lower-case Bot API methods called so far, except `getupdates`."""
         return [call.method for call in self.telegram.log if call.method != "getupdates"]
 
 
@@ -193,23 +217,26 @@ def _digest(content: bytes) -> bytes:
     return blake2b(content, digest_size=16).digest()
 
 
-def _as_one_file(database: bytes) -> bytes:
-    """Turn off WAL, which a database in memory cannot have; leave out what counts its changes."""
+def _normalise_header(database: bytes) -> bytes:
+    """Make a serialised database loadable in memory and comparable with others.
+
+    Turns off WAL, which in-memory databases lack, and zeroes the change counters.
+    """
     header = bytearray(database[:100])
     header[18:20] = b"\1\1"
-    for counter in (24, 40, 92):
-        header[counter : counter + 4] = bytes(4)
+    for offset in (24, 40, 92):
+        header[offset : offset + 4] = bytes(4)
     return bytes(header) + database[100:]
 
 
-def declared_kinds() -> set[str]:
-    """Return the kinds of messages for which somebody says whether they still hold."""
+def declared_message_kinds() -> set[str]:
+    """Return the kinds of messages that have a `before_send` hook."""
     return set(ALL_FEATURES.before_send)
 
 
-def settings_for(folder: Path, **changes: object) -> Settings:
-    """Return settings of a test cluster in a folder of its own."""
-    known = {
+def make_settings(folder: Path, **overrides: object) -> Settings:
+    """Return unvalidated test settings with `folder` as the data folder."""
+    test_values = {
         "data_dir": folder,
         "database_url": f"sqlite:///{folder}/veche.db",
         "cluster_name": "Медико-технологический кластер",
@@ -217,8 +244,8 @@ def settings_for(folder: Path, **changes: object) -> Settings:
         "operator_address": "630000, г. Новосибирск, ул. Примерная, д. 1",
         "organisers": (telegram_address(101), telegram_address(102)),
     }
-    return Settings.model_construct(**{**_defaults(), **known, **changes})
+    return Settings.model_construct(**{**_default_settings(), **test_values, **overrides})
 
 
-def _defaults() -> dict[str, object]:
+def _default_settings() -> dict[str, object]:
     return {name: field.default for name, field in Settings.model_fields.items()}

@@ -1,4 +1,4 @@
-"""The command line as an operator meets it: other processes, their words and their exit codes."""
+"""Output and exit codes of the command line, run in separate processes."""
 
 from __future__ import annotations
 
@@ -29,61 +29,61 @@ TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
 
 
 @dataclass(frozen=True)
-class Program:
-    """A command that was typed; what it says is read when it has ended."""
+class RunningCommand:
+    """A started command and the files that capture its output."""
 
     process: ForkServerProcess
     output: Path
     errors: Path
 
-    def end(self) -> subprocess.CompletedProcess[str]:
-        """Ask it politely to end."""
+    def terminate(self) -> subprocess.CompletedProcess[str]:
+        """Send SIGTERM and wait for the result."""
         self.process.terminate()
-        return self.answer()
+        return self.wait()
 
-    def answer(self) -> subprocess.CompletedProcess[str]:
+    def wait(self) -> subprocess.CompletedProcess[str]:
         self.process.join(HANG_TIMEOUT_SECONDS)
-        said = self.output.read_text(), self.errors.read_text()
-        return subprocess.CompletedProcess((), self.process.exitcode, *said)
+        streams = self.output.read_text(), self.errors.read_text()
+        return subprocess.CompletedProcess((), self.process.exitcode, *streams)
 
 
 class Console:
-    """A console in an empty folder, where `python -m bot` is typed."""
+    """Runs `python -m bot` commands in an empty folder."""
 
-    def __init__(self, place: Path, bot: Callable[..., object] = fork_server.veche) -> None:
-        self.folder = place / "folder"
+    def __init__(self, root: Path, bot: Callable[..., object] = fork_server.run_cli) -> None:
+        self.folder = root / "folder"
         self.folder.mkdir()
         self.port = free_port()
         self.bot = bot
-        self.running: list[Program] = []
+        self.running: list[RunningCommand] = []
 
-    def type(self, *words: str, **settings: str) -> subprocess.CompletedProcess[str]:
-        return self.start(*words, **settings).answer()
+    def run(self, *args: str, **settings: str) -> subprocess.CompletedProcess[str]:
+        return self.start(*args, **settings).wait()
 
-    def start(self, *words: str, **settings: str) -> Program:
-        outside = {
+    def start(self, *args: str, **settings: str) -> RunningCommand:
+        inherited = {
             name: value for name, value in os.environ.items() if name not in allowed_env_names()
         }
         files = [self.folder.with_name(f"{len(self.running)}.{name}") for name in ("out", "err")]
         process = fork_server.start(
-            *(self.bot, *words),
+            *(self.bot, *args),
             folder=self.folder,
-            environment=outside | settings,
+            environment=inherited | settings,
             output=files[0],
             errors=files[1],
         )
-        self.running.append(Program(process, *files))
+        self.running.append(RunningCommand(process, *files))
         return self.running[-1]
 
-    def sandbox(self, *words: str) -> Program:
-        """Start the sandbox and wait until it says that it is ready."""
-        program = self.start("sandbox", "--port", str(self.port), *words)
-        until = time.monotonic() + HANG_TIMEOUT_SECONDS
-        while program.process.is_alive() and time.monotonic() < until:
+    def start_sandbox(self, *args: str) -> RunningCommand:
+        """Start the sandbox and wait until it is ready."""
+        program = self.start("sandbox", "--port", str(self.port), *args)
+        deadline = time.monotonic() + HANG_TIMEOUT_SECONDS
+        while program.process.is_alive() and time.monotonic() < deadline:
             if is_ready(self.port):
                 return program
         program.process.kill()
-        raise AssertionError(program.answer())
+        raise AssertionError(program.wait())
 
     def close(self) -> None:
         for program in self.running:
@@ -93,7 +93,7 @@ class Console:
 
 def is_ready(port: int) -> bool:
     try:
-        answer = httpx.get(
+        response = httpx.get(
             f"http://127.0.0.1:{port}/readyz",
             trust_env=False,
             verify=False,
@@ -102,7 +102,7 @@ def is_ready(port: int) -> bool:
     except httpx.TransportError:
         time.sleep(0.05)
         return False
-    return answer.status_code == httpx.codes.OK
+    return response.status_code == httpx.codes.OK
 
 
 @pytest.fixture
@@ -113,17 +113,17 @@ def console(tmp_path):
 
 
 @pytest.fixture(scope="module")
-def played(tmp_path_factory):
-    """A console where the sandbox has set its scene, which takes a while, and was ended."""
-    console = Console(tmp_path_factory.mktemp("played"), fork_server.python_veche)
-    console.sandbox().end()
-    console.bot = fork_server.veche
+def demo_console(tmp_path_factory):
+    """A console whose sandbox has created the demo data (which is slow) and stopped."""
+    console = Console(tmp_path_factory.mktemp("played"), fork_server.exec_cli)
+    console.start_sandbox().terminate()
+    console.bot = fork_server.run_cli
     yield console
     console.close()
 
 
 @pytest.mark.parametrize(
-    "words",
+    "args",
     [
         "",
         "run",
@@ -137,161 +137,161 @@ def played(tmp_path_factory):
         "journal verify",
     ],
 )
-def test_every_command_explains_itself(console, words):
-    answer = console.type(*words.split(), "--help")
-    assert answer.returncode == 0
-    assert answer.stdout.startswith("Usage: ")
-    assert answer.stderr == ""
+def test_every_command_has_help(console, args):
+    result = console.run(*args.split(), "--help")
+    assert result.returncode == 0
+    assert result.stdout.startswith("Usage: ")
+    assert result.stderr == ""
 
 
 @pytest.mark.parametrize(
-    "words",
+    "args",
     ["frobnicate", "sandbox --port 0", "sandbox --fresh --keep", "organisers add -- -5", "run 7"],
 )
-def test_wrong_usage_is_said_and_ends_with_two(console, words):
-    answer = console.type(*words.split())
-    assert answer.returncode == 2
-    assert "Error: " in answer.stderr
-    assert answer.stdout == ""
+def test_usage_error_exits_with_2(console, args):
+    result = console.run(*args.split())
+    assert result.returncode == 2
+    assert "Error: " in result.stderr
+    assert result.stdout == ""
 
 
-def test_a_wrong_setting_is_one_line_without_its_value_and_ends_with_two(console):
-    console.bot = fork_server.python_veche
-    answer = console.type("run", BOT_TOKEN="hunter2", HTTP_PORT="8080")
-    assert answer.returncode == 2
-    assert answer.stderr.startswith("BOT_TOKEN: ")
-    assert len(answer.stderr.splitlines()) == 1
-    assert "hunter2" not in answer.stderr
+def test_invalid_setting_exits_with_2_without_printing_its_value(console):
+    console.bot = fork_server.exec_cli
+    result = console.run("run", BOT_TOKEN="hunter2", HTTP_PORT="8080")
+    assert result.returncode == 2
+    assert result.stderr.startswith("BOT_TOKEN: ")
+    assert len(result.stderr.splitlines()) == 1
+    assert "hunter2" not in result.stderr
 
 
-def test_a_lost_token_never_opens_real_data_on_a_page_without_a_login(console):
+def test_missing_token_with_real_data_does_not_start_the_sandbox(console):
     (console.folder / "data").mkdir()
     (console.folder / "data" / "veche.db").touch()
-    answer = console.type()
-    assert answer.returncode == 2
-    assert "BOT_TOKEN" in answer.stderr
-    assert "make run ARGS=sandbox" in answer.stderr
-    assert len(answer.stderr.splitlines()) == 1
+    result = console.run()
+    assert result.returncode == 2
+    assert "BOT_TOKEN" in result.stderr
+    assert "make run ARGS=sandbox" in result.stderr
+    assert len(result.stderr.splitlines()) == 1
 
 
-def test_pages_to_which_nobody_could_log_in_are_a_wrong_setting(console):
-    answer = console.type("run", PUBLIC_URL="https://cluster.example")
-    assert answer.returncode == 2
-    assert answer.stderr.startswith("MAIL_URL: it is empty")
-    assert len(answer.stderr.splitlines()) == 1
+def test_public_url_without_a_sign_in_method_is_rejected(console):
+    result = console.run("run", PUBLIC_URL="https://cluster.example")
+    assert result.returncode == 2
+    assert result.stderr.startswith("MAIL_URL: it is empty")
+    assert len(result.stderr.splitlines()) == 1
 
 
-def test_an_env_file_that_lies_open_is_refused(console):
+def test_world_readable_env_file_is_rejected(console):
     (console.folder / ".env").write_text(f"BOT_TOKEN={TOKEN}\n")
     (console.folder / ".env").chmod(0o644)
-    answer = console.type("check")
-    assert answer.returncode == 2
-    assert "chmod 600 .env" in answer.stderr
-    assert TOKEN not in answer.stderr
+    result = console.run("check")
+    assert result.returncode == 2
+    assert "chmod 600 .env" in result.stderr
+    assert TOKEN not in result.stderr
 
 
 def test_the_fail_points_are_listed(console):
-    lines = console.type("check", "--fail-points").stdout.splitlines()
-    rows = json.loads(console.type("check", "--fail-points", "--json").stdout)
+    lines = console.run("check", "--fail-points").stdout.splitlines()
+    rows = json.loads(console.run("check", "--fail-points", "--json").stdout)
     assert [line.split(":")[0] for line in lines] == [row["name"] for row in rows]
     assert rows
 
 
-def test_the_sandbox_gets_ready_and_ends_politely(played):
-    answer = played.running[0].answer()
-    assert answer.returncode == 0
-    assert f"http://127.0.0.1:{played.port}" in answer.stdout + answer.stderr
-    assert "Traceback" not in answer.stdout + answer.stderr
-    assert (played.folder / "data" / "sandbox").stat().st_mode & 0o077 == 0
-    assert not (played.folder / "data" / "veche.db").exists()
+def test_sandbox_starts_and_exits_cleanly_on_sigterm(demo_console):
+    result = demo_console.running[0].wait()
+    assert result.returncode == 0
+    assert f"http://127.0.0.1:{demo_console.port}" in result.stdout + result.stderr
+    assert "Traceback" not in result.stdout + result.stderr
+    assert (demo_console.folder / "data" / "sandbox").stat().st_mode & 0o077 == 0
+    assert not (demo_console.folder / "data" / "veche.db").exists()
 
 
-def test_the_doctor_finds_a_played_sandbox_well_and_says_so_to_machines(played):
-    answer = played.type("check", "--json")
-    findings = json.loads(answer.stdout)
-    assert answer.returncode == 0, findings
+def test_check_reports_a_healthy_sandbox_as_json(demo_console):
+    result = demo_console.run("check", "--json")
+    findings = json.loads(result.stdout)
+    assert result.returncode == 0, findings
     assert {"settings", "folder", "room"} <= {finding["name"] for finding in findings}
     assert all(finding["is_well"] for finding in findings)
-    assert played.type("journal", "verify").returncode == 0
+    assert demo_console.run("journal", "verify").returncode == 0
 
 
-def test_the_sandbox_ends_politely_by_a_key_too(console):
-    program = console.sandbox("--empty")
+def test_sandbox_exits_cleanly_on_sigint(console):
+    program = console.start_sandbox("--empty")
     os.kill(program.process.pid, signal.SIGINT)
-    answer = program.answer()
-    assert answer.returncode == 0
-    assert "Traceback" not in answer.stderr
+    result = program.wait()
+    assert result.returncode == 0
+    assert "Traceback" not in result.stderr
 
 
 def test_a_second_bot_on_the_same_folder_is_refused_in_one_line(console):
-    console.sandbox("--empty")
-    answer = console.type("sandbox", "--port", str(console.port + 1))
-    assert answer.returncode == 1
-    assert "DATA_DIR=" in answer.stderr
-    assert len(answer.stderr.splitlines()) == 1
+    console.start_sandbox("--empty")
+    result = console.run("sandbox", "--port", str(console.port + 1))
+    assert result.returncode == 1
+    assert "DATA_DIR=" in result.stderr
+    assert len(result.stderr.splitlines()) == 1
 
 
-def test_a_taken_port_is_one_line_with_the_next_command(console):
+def test_port_in_use_gives_a_one_line_error_with_a_hint(console):
     with socket.create_server(("127.0.0.1", 0)) as taken:
-        answer = console.type("sandbox", "--port", str(taken.getsockname()[1]))
-    assert answer.returncode == 1
-    assert "make run HTTP_PORT=" in answer.stderr
-    assert len(answer.stderr.splitlines()) == 1
+        result = console.run("sandbox", "--port", str(taken.getsockname()[1]))
+    assert result.returncode == 1
+    assert "make run HTTP_PORT=" in result.stderr
+    assert len(result.stderr.splitlines()) == 1
 
 
-def test_the_doctor_says_that_nobody_can_register_without_an_operator(console):
-    answer = console.type("check", BOT_TOKEN=TOKEN, TELEGRAM_API_URL="http://127.0.0.1:9")
-    assert answer.returncode == 1
-    assert "OPERATOR_NAME" in answer.stdout
-    assert TOKEN not in answer.stdout + answer.stderr
+def test_check_reports_a_missing_operator_name(console):
+    result = console.run("check", BOT_TOKEN=TOKEN, TELEGRAM_API_URL="http://127.0.0.1:9")
+    assert result.returncode == 1
+    assert "OPERATOR_NAME" in result.stdout
+    assert TOKEN not in result.stdout + result.stderr
 
 
-def test_the_first_organiser_is_invited_by_a_code_and_listed(console):
-    console.sandbox("--empty").end()
-    first, second = (json.loads(console.type("organisers", "code", "--json").stdout) for _ in "12")
+def test_organiser_codes_are_unique_and_organisers_are_listed(console):
+    console.start_sandbox("--empty").terminate()
+    first, second = (json.loads(console.run("organisers", "code", "--json").stdout) for _ in "12")
     assert first[0]["code"] != second[0]["code"]
-    listed = json.loads(console.type("organisers", "list", "--json").stdout)
+    listed = json.loads(console.run("organisers", "list", "--json").stdout)
     assert {row["name"] for row in listed} == {"(has not logged in yet)"}
 
 
-def test_an_account_that_has_not_come_is_appointed_once_and_listed(console):
-    console.sandbox("--empty").end()
-    assert "as soon as they come in" in console.type("organisers", "add", "999999").stdout
-    console.type("organisers", "add", "Olga@cluster.example")
-    listed = json.loads(console.type("organisers", "list", "--json").stdout)
+def test_unregistered_account_can_be_appointed_once_and_removed(console):
+    console.start_sandbox("--empty").terminate()
+    assert "as soon as they come in" in console.run("organisers", "add", "999999").stdout
+    console.run("organisers", "add", "Olga@cluster.example")
+    listed = json.loads(console.run("organisers", "list", "--json").stdout)
     assert {"999999", "olga@cluster.example"} <= {row["who"] for row in listed}
-    answer = console.type("organisers", "add", "olga@cluster.example")
-    assert answer.returncode == 1
-    assert len(answer.stderr.splitlines()) == 1
-    assert console.type("organisers", "remove", "olga@cluster.example").returncode == 0
+    result = console.run("organisers", "add", "olga@cluster.example")
+    assert result.returncode == 1
+    assert len(result.stderr.splitlines()) == 1
+    assert console.run("organisers", "remove", "olga@cluster.example").returncode == 0
 
 
-def test_a_copy_is_made_beside_the_bot_and_comes_back_when_it_has_stopped(console):
-    console.type("organisers", "add", "7", BOT_TOKEN=TOKEN)
-    [made] = json.loads(console.type("backup", "--json", BOT_TOKEN=TOKEN).stdout)
-    assert len(made["sha256"]) == 64
-    console.type("organisers", "add", "8", BOT_TOKEN=TOKEN)
+def test_backup_can_be_restored_only_while_the_bot_is_stopped(console):
+    console.run("organisers", "add", "7", BOT_TOKEN=TOKEN)
+    [backup] = json.loads(console.run("backup", "--json", BOT_TOKEN=TOKEN).stdout)
+    assert len(backup["sha256"]) == 64
+    console.run("organisers", "add", "8", BOT_TOKEN=TOKEN)
     with data_dir.exclusive_lock(console.folder / "data"):
-        refused = console.type("restore", made["path"], BOT_TOKEN=TOKEN)
+        refused = console.run("restore", backup["path"], BOT_TOKEN=TOKEN)
     assert refused.returncode == 1
-    assert f"restore {made['path']}" in refused.stderr
-    assert console.type("restore", made["path"], BOT_TOKEN=TOKEN).returncode == 0
-    listed = json.loads(console.type("organisers", "list", "--json", BOT_TOKEN=TOKEN).stdout)
+    assert f"restore {backup['path']}" in refused.stderr
+    assert console.run("restore", backup["path"], BOT_TOKEN=TOKEN).returncode == 0
+    listed = json.loads(console.run("organisers", "list", "--json", BOT_TOKEN=TOKEN).stdout)
     assert [row["telegram_id"] for row in listed] == [7]
-    kept = [path for path in (console.folder / "data").rglob("*") if path.is_file()]
-    assert {path.name for path in kept if path.stat().st_mode & 0o077} == set()
+    files = [path for path in (console.folder / "data").rglob("*") if path.is_file()]
+    assert {path.name for path in files if path.stat().st_mode & 0o077} == set()
 
 
-def test_a_token_that_was_made_up_is_found_before_the_first_start(console):
-    answer = console.type("check", BOT_TOKEN=TOKEN, TELEGRAM_API_URL="http://127.0.0.1:9")
-    assert "WRONG  telegram" in answer.stdout
+def test_check_reports_a_telegram_failure_without_creating_data(console):
+    result = console.run("check", BOT_TOKEN=TOKEN, TELEGRAM_API_URL="http://127.0.0.1:9")
+    assert "WRONG  telegram" in result.stdout
     assert not (console.folder / "data").exists()
 
 
-def test_an_unknown_fail_point_is_said_and_the_process_ends(console):
-    done = console.type("run", BOT_TOKEN=TOKEN, VECHE_ENV="test", FAIL_POINT="nowhere")
-    assert done.returncode == 2
-    assert "FAIL_POINT: no such fail point" in done.stderr
+def test_unknown_fail_point_exits_with_2(console):
+    result = console.run("run", BOT_TOKEN=TOKEN, VECHE_ENV="test", FAIL_POINT="nowhere")
+    assert result.returncode == 2
+    assert "FAIL_POINT: no such fail point" in result.stderr
 
 
 @pytest.mark.parametrize(
@@ -305,7 +305,7 @@ def test_a_database_older_than_the_baseline_is_refused_unchanged(console, comman
         connection.execute("PRAGMA user_version = 44")
     before = database.read_bytes()
 
-    result = console.type(
+    result = console.run(
         command,
         BOT_TOKEN=token,
         HTTP_PORT=str(console.port),

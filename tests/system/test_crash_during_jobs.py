@@ -1,4 +1,4 @@
-"""The process dies at the very second at which ballots close, reminders and an announcement go."""
+"""The process is killed while ballots close and reminders and an announcement are due."""
 
 from __future__ import annotations
 
@@ -11,109 +11,123 @@ import pytest
 import pytest_asyncio
 
 from bot.sandbox.telegram.faults import Fault
-from tests.support.bot_process import Outside, Prepared, ended, killed, until
+from tests.support.bot_process import (
+    ProcessHarness,
+    WorldTemplate,
+    kill_and_wait,
+    wait_for_exit,
+    wait_until,
+)
 from tests.support.simultaneous_jobs import (
-    ADOPTED,
-    acts,
-    copies,
-    expected_of,
-    is_all_settled,
-    morning,
-    noon,
-    outbox,
+    ADOPTED_NOTICE,
+    are_all_notices_settled,
+    count_journal_entries,
+    delivered_copies,
+    expected_notices,
+    harness_at_noon,
+    notice_states,
+    prepare_noon_jobs,
 )
 
-KILLED = 137
-TWO = (2, 3)
-SIX = (2, 3, 4, 5, 6, 7)
+KILLED_EXIT_CODE = 137
+TWO_VOTERS = (2, 3)
+SIX_VOTERS = (2, 3, 4, 5, 6, 7)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def prepared(tmp_path_factory: pytest.TempPathFactory) -> Prepared:
-    return await morning(tmp_path_factory.mktemp("prepared"), *TWO)
+async def prepared(tmp_path_factory: pytest.TempPathFactory) -> WorldTemplate:
+    return await prepare_noon_jobs(tmp_path_factory.mktemp("prepared"), *TWO_VOTERS)
 
 
 @pytest.fixture
-async def place(prepared: Prepared, tmp_path: Path) -> AsyncIterator[Outside]:
-    """It is noon, and nobody serves the cluster of two organisations."""
-    async with noon(prepared, tmp_path / "data") as place:
-        yield place
+async def deployment(prepared: WorldTemplate, tmp_path: Path) -> AsyncIterator[ProcessHarness]:
+    """A cluster of two organisations at noon, when the jobs are due; the bot is stopped."""
+    async with harness_at_noon(prepared, tmp_path / "data") as deployment:
+        yield deployment
 
 
-def assert_it_happened_once(place: Outside) -> None:
-    """Look for one closing of each ballot, one decision, one run-off, one campaign."""
-    verdicts = place.rows("SELECT verdict FROM ballots ORDER BY id")
+def assert_jobs_ran_once(deployment: ProcessHarness) -> None:
+    verdicts = deployment.rows("SELECT verdict FROM ballots ORDER BY id")
     assert verdicts == [("adopted",), ("run_off",), ("",)]
-    assert place.rows("SELECT number, ballot_id FROM decisions") == [(1, 1)]
-    once = ("decision adopted", "announcement sent")
-    assert acts(place, "ballot counted", *once) == [2, 1, 1]
-    assert place.rows("SELECT state FROM announcements") == [("sent",)]
+    assert deployment.rows("SELECT number, ballot_id FROM decisions") == [(1, 1)]
+    single_entries = ("decision adopted", "announcement sent")
+    assert count_journal_entries(deployment, "ballot counted", *single_entries) == [2, 1, 1]
+    assert deployment.rows("SELECT state FROM announcements") == [("sent",)]
 
 
-def assert_everybody_knows(place: Outside, numbers: tuple[int, ...]) -> None:
-    """Look for each notice at each person: it came, and what came again says so."""
-    for person, said in expected_of(numbers):
-        came = copies(place, person, said)
-        assert all(text.startswith("Повтор") for text in came[1:]), "no repeat is undeclared"
-        assert came, f"{person} never learnt: {said}"
+def assert_everyone_notified(deployment: ProcessHarness, numbers: tuple[int, ...]) -> None:
+    """Assert that each notice arrived and that any further copy is marked as a repeat."""
+    for person, notice in expected_notices(numbers):
+        received = delivered_copies(deployment, person, notice)
+        assert all(text.startswith("Повтор") for text in received[1:]), "no repeat is undeclared"
+        assert received, f"{person} never learnt: {notice}"
 
 
 @pytest.mark.parametrize("point", ["due-before-commit", "due-committed"])
-async def test_a_kill_around_the_commit_costs_nothing_and_repeats_nothing(
-    place: Outside, point: str
+async def test_kill_around_the_commit_loses_and_repeats_nothing(
+    deployment: ProcessHarness, point: str
 ) -> None:
-    dying = place.start(FAIL_POINT=point)
-    assert await ended(dying) == KILLED
-    assert acts(place, "ballot counted") == [2 if point == "due-committed" else 0]
-    place.start()
-    await until(lambda: is_all_settled(place, TWO))
-    assert_it_happened_once(place)
-    for person, said in expected_of(TWO):
-        assert len(copies(place, person, said)) == 1
+    process = deployment.start(FAIL_POINT=point)
+    assert await wait_for_exit(process) == KILLED_EXIT_CODE
+    assert count_journal_entries(deployment, "ballot counted") == [
+        2 if point == "due-committed" else 0
+    ]
+    deployment.start()
+    await wait_until(lambda: are_all_notices_settled(deployment, TWO_VOTERS))
+    assert_jobs_ran_once(deployment)
+    for person, notice in expected_notices(TWO_VOTERS):
+        assert len(delivered_copies(deployment, person, notice)) == 1
 
 
-async def test_a_kill_while_one_message_is_sent_loses_none_and_declares_the_repeat(
-    place: Outside,
+async def test_kill_during_a_send_loses_nothing_and_marks_the_repeat(
+    deployment: ProcessHarness,
 ) -> None:
-    assert await ended(place.start(FAIL_POINT="sent-not-recorded")) == KILLED
-    place.start()
-    await until(lambda: place.tick(seconds=1) or is_all_settled(place, TWO))
-    assert_it_happened_once(place)
-    assert_everybody_knows(place, TWO)
+    assert await wait_for_exit(deployment.start(FAIL_POINT="sent-not-recorded")) == KILLED_EXIT_CODE
+    deployment.start()
+    await wait_until(
+        lambda: deployment.tick(seconds=1) or are_all_notices_settled(deployment, TWO_VOTERS)
+    )
+    assert_jobs_ran_once(deployment)
+    assert_everyone_notified(deployment, TWO_VOTERS)
 
 
-async def test_a_kill_between_two_results_tells_the_second_person_and_not_the_first_again(
-    place: Outside,
+async def test_kill_between_two_result_notices_still_notifies_everyone(
+    deployment: ProcessHarness,
 ) -> None:
-    place.telegram.faults.add(Fault("429", method="sendmessage", chat_id=503, retry_after=600))
-    dying = place.start()
-    await until(lambda: copies(place, 502, ADOPTED))
-    await until(lambda: not place.telegram.faults.waiting)
-    await killed(dying)
-    assert copies(place, 503, ADOPTED) == []
-    place.start()
-    minutes = iter(range(45))  # the reminder an hour before would be another one
-    await until(
+    deployment.telegram.faults.add(Fault("429", method="sendmessage", chat_id=503, retry_after=600))
+    process = deployment.start()
+    await wait_until(lambda: delivered_copies(deployment, 502, ADOPTED_NOTICE))
+    await wait_until(lambda: not deployment.telegram.faults.pending)
+    await kill_and_wait(process)
+    assert delivered_copies(deployment, 503, ADOPTED_NOTICE) == []
+    deployment.start()
+    minutes = iter(range(45))  # stop before the next reminder is due
+    await wait_until(
         lambda: (
-            any(place.tick(seconds=60) for _ in islice(minutes, 1)) or is_all_settled(place, TWO)
+            any(deployment.tick(seconds=60) for _ in islice(minutes, 1))
+            or are_all_notices_settled(deployment, TWO_VOTERS)
         )
     )
-    assert_it_happened_once(place)
-    assert_everybody_knows(place, TWO)
-    assert len(copies(place, 503, ADOPTED)) == 1
+    assert_jobs_ran_once(deployment)
+    assert_everyone_notified(deployment, TWO_VOTERS)
+    assert len(delivered_copies(deployment, 503, ADOPTED_NOTICE)) == 1
 
 
-async def test_kills_at_random_moments_lose_nothing_and_hide_no_repeat(tmp_path: Path) -> None:
+async def test_random_kills_lose_nothing_and_mark_every_repeat(tmp_path: Path) -> None:
     random = Random(13)
-    async with noon(await morning(tmp_path, *SIX), tmp_path / "data") as place:
+    async with harness_at_noon(
+        await prepare_noon_jobs(tmp_path, *SIX_VOTERS), tmp_path / "data"
+    ) as deployment:
         for _ in range(5):
-            dying = place.start()
-            enough = len(place.telegram.log) + random.randrange(1, 12)
-            await until(lambda at=enough: len(place.telegram.log) >= at)
-            await killed(dying)
-            place.tick(seconds=3)  # what was cut off goes again, and the chats have rested
-        place.start()
-        await until(lambda: place.tick(seconds=1) or is_all_settled(place, SIX))
-        assert_it_happened_once(place)
-        assert_everybody_knows(place, SIX)
-        assert {*outbox(place)} == {"sent"}
+            process = deployment.start()
+            call_count = len(deployment.telegram.log) + random.randrange(1, 12)
+            await wait_until(lambda at=call_count: len(deployment.telegram.log) >= at)
+            await kill_and_wait(process)
+            deployment.tick(seconds=3)  # past the retry delay and the per-chat rate limit
+        deployment.start()
+        await wait_until(
+            lambda: deployment.tick(seconds=1) or are_all_notices_settled(deployment, SIX_VOTERS)
+        )
+        assert_jobs_ran_once(deployment)
+        assert_everyone_notified(deployment, SIX_VOTERS)
+        assert {*notice_states(deployment)} == {"sent"}

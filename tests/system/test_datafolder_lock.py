@@ -10,7 +10,7 @@ import pytest
 from bot.config import data_dir
 from bot.config.errors import FatalError
 
-HOLD = """
+HOLD_LOCK_SCRIPT = """
 import sys
 from pathlib import Path
 from bot.config.datafolder import opened
@@ -22,8 +22,8 @@ with opened(Path(sys.argv[1])):
 
 @pytest.fixture
 def other_process(tmp_path):
-    """Another process that holds the folder `data` until it is killed."""
-    command = [sys.executable, "-c", HOLD, str(tmp_path / "data")]
+    """A process that holds the lock on `data` until it is killed."""
+    command = [sys.executable, "-c", HOLD_LOCK_SCRIPT, str(tmp_path / "data")]
     holder = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
     assert holder.stdout.readline() == "held\n"
     yield holder
@@ -31,7 +31,7 @@ def other_process(tmp_path):
     holder.communicate()
 
 
-def test_a_second_process_is_refused_and_told_who_holds_the_folder(tmp_path, other_process):
+def test_second_process_is_refused_with_the_holders_pid(tmp_path, other_process):
     with (
         pytest.raises(FatalError, match=f"process {other_process.pid}.*DATA_DIR="),
         data_dir.exclusive_lock(tmp_path / "data"),
@@ -39,7 +39,7 @@ def test_a_second_process_is_refused_and_told_who_holds_the_folder(tmp_path, oth
         pytest.fail("two processes hold one folder")
 
 
-def test_a_killed_process_leaves_the_folder_free(tmp_path, other_process):
+def test_killed_process_releases_the_lock(tmp_path, other_process):
     other_process.kill()
     other_process.wait()
     with data_dir.exclusive_lock(tmp_path / "data"):

@@ -1,6 +1,6 @@
-"""The worker is killed in the middle of everything: nothing is lost, no repetition is hidden.
+"""The outbox worker is killed repeatedly while Telegram fails at random.
 
-Another seed: `CHAOS_SEED=7 make test-system`. The long trial runs in `make bench`.
+To use another seed: `CHAOS_SEED=7 make test-system`. `make bench` runs a longer version.
 """
 
 from __future__ import annotations
@@ -9,22 +9,22 @@ import os
 import sys
 from pathlib import Path
 
-from tests.support.chaos.checker import Checker
-from tests.support.chaos.runner import Trial, prepare, torment, troubled
+from tests.support.chaos.checker import InvariantChecker
+from tests.support.chaos.runner import ChaosRun, deliver_with_kills, fill_outbox, flaky_servers
 
 KILLS = 20
 
 
-async def test_after_twenty_kills_nothing_is_lost_and_no_repetition_is_hidden(
+async def test_twenty_kills_lose_nothing_and_mark_every_repeat(
     tmp_path: Path,
 ) -> None:
     seed = int(os.environ.get("CHAOS_SEED", "14"))
     sys.stdout.write(f"the seed is {seed}\n")  # pytest shows it when the test fails
-    trial = Trial(seed, tmp_path, people=40)
-    await prepare(trial, reminders=30, notices=30)
-    with troubled(trial) as api:
-        torment(trial, api, kills=KILLS, pace=60, calls_of_a_life=9)
-    found = await Checker(trial).check()
-    assert (found.lost, found.undeclared) == (0, 0)
-    assert found.kills >= KILLS
-    assert found.quarantined >= 1
+    trial = ChaosRun(seed, tmp_path, recipient_count=40)
+    await fill_outbox(trial, reminders=30, notices=30)
+    with flaky_servers(trial) as api:
+        deliver_with_kills(trial, api, kills=KILLS, messages_per_second=60, max_calls_per_process=9)
+    findings = await InvariantChecker(trial).check()
+    assert (findings.lost, findings.unmarked_duplicates) == (0, 0)
+    assert findings.kills >= KILLS
+    assert findings.quarantined >= 1

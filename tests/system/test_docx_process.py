@@ -1,4 +1,4 @@
-"""Word files are written in a process apart: whatever happens to it, the files come."""
+"""The DOCX worker process: crashes, time-outs and clean-up."""
 
 from __future__ import annotations
 
@@ -17,35 +17,37 @@ from bot.reports.docx_process import DocxProcess, WorkerProcess
 from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
-TOLD = Document((paragraph("Протокол"),), "Протокол", "Кластер", "ru-RU", date(2026, 12, 17))
-BOT = """
+DOCUMENT = Document((paragraph("Протокол"),), "Протокол", "Кластер", "ru-RU", date(2026, 12, 17))
+PARENT_SCRIPT = """
 from bot.papers.scribe import Writer
 print(Writer.begin().process.pid, flush=True)
 input()
 """
 
 
-def test_a_file_comes_also_when_its_writer_was_killed():
-    office = DocxProcess()
-    first = office.render(TOLD)
-    os.kill(office._worker.process.pid, signal.SIGKILL)
-    assert office.render(TOLD) == first == docx_process.render_docx(TOLD)
-    office._worker.kill()
+def test_document_is_rendered_after_the_worker_is_killed():
+    renderer = DocxProcess()
+    first = renderer.render(DOCUMENT)
+    os.kill(renderer._worker.process.pid, signal.SIGKILL)
+    assert renderer.render(DOCUMENT) == first == docx_process.render_docx(DOCUMENT)
+    renderer._worker.kill()
 
 
-def test_a_writer_that_hangs_is_ended(monkeypatch):
+def test_hung_worker_times_out(monkeypatch):
     monkeypatch.setattr(docx_process, "DOCX_TIMEOUT_SECONDS", 0)
     writer = WorkerProcess.spawn()
     os.kill(writer.process.pid, signal.SIGSTOP)
     with pytest.raises((OSError, EOFError)):
-        writer.render(TOLD)
+        writer.render(DOCUMENT)
     writer.kill()
 
 
-def test_a_killed_bot_leaves_no_writer_behind():
+def test_worker_exits_when_its_parent_is_killed():
     pipe = subprocess.PIPE
-    with subprocess.Popen([sys.executable, "-c", BOT], cwd=ROOT, stdin=pipe, stdout=pipe) as bot:
-        writer = os.pidfd_open(int(bot.stdout.readline()))
+    with subprocess.Popen(
+        [sys.executable, "-c", PARENT_SCRIPT], cwd=ROOT, stdin=pipe, stdout=pipe
+    ) as bot:
+        worker_pidfd = os.pidfd_open(int(bot.stdout.readline()))
         bot.kill()
-    assert select([writer], [], [], HANG_TIMEOUT_SECONDS)[0]
-    os.close(writer)
+    assert select([worker_pidfd], [], [], HANG_TIMEOUT_SECONDS)[0]
+    os.close(worker_pidfd)

@@ -1,4 +1,4 @@
-"""A list is read in a process of its own: what bursts there costs nobody else anything."""
+"""Spreadsheets are parsed in a child process with limited resources."""
 
 from __future__ import annotations
 
@@ -10,52 +10,54 @@ from xlsxwriter import Workbook
 
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
 
-HEAD = ("Название", "ИНН")
+HEADER = ("Название", "ИНН")
 
 
-def book(*rows: tuple[Any, ...], far: tuple[int, int]) -> bytes:
-    """A book with one more cell that nobody sees, far below or to the right."""
-    drawn = BytesIO()
-    with Workbook(drawn, {"in_memory": True}) as made:
-        sheet = made.add_worksheet()
+def make_workbook(*rows: tuple[Any, ...], distant_cell: tuple[int, int]) -> bytes:
+    """Return an XLSX file with the rows and a space in `distant_cell` (row, column)."""
+    buffer = BytesIO()
+    with Workbook(buffer, {"in_memory": True}) as workbook:
+        sheet = workbook.add_worksheet()
         for number, cells in enumerate(rows):
             sheet.write_row(number, 0, cells)
-        sheet.write_string(*far, " ")
-    return drawn.getvalue()
+        sheet.write_string(*distant_cell, " ")
+    return buffer.getvalue()
 
 
-async def test_a_million_empty_rows_are_no_obstacle() -> None:
-    content = book(HEAD, ("ООО «Ромашка»", 5499000018), far=(1_048_575, 3))
+async def test_million_empty_rows_are_skipped() -> None:
+    content = make_workbook(HEADER, ("ООО «Ромашка»", 5499000018), distant_cell=(1_048_575, 3))
     listing = await parse_in_subprocess(content)
     assert [entry.inn for entry in listing.entries] == ["5499000018"]
 
 
-async def test_a_table_that_takes_all_memory_is_called_too_large() -> None:
-    listing = await parse_in_subprocess(book(HEAD, far=(1_048_575, 1_000)))
+async def test_sheet_over_the_memory_limit_is_reported_as_too_large() -> None:
+    listing = await parse_in_subprocess(make_workbook(HEADER, distant_cell=(1_048_575, 1_000)))
     assert listing.fault == "too_large"
 
 
-async def test_whoever_watches_hears_how_far_it_is() -> None:
-    heard: list[tuple[int, int]] = []
+async def test_progress_is_reported_every_hundred_rows() -> None:
+    progress: list[tuple[int, int]] = []
     rows = "".join(f"ООО «{number}»;{number}\r\n" for number in range(250))
     listing = await parse_in_subprocess(
-        f"Название;ИНН\r\n{rows}".encode(), lambda done, many: heard.append((done, many))
+        f"Название;ИНН\r\n{rows}".encode(), lambda done, total: progress.append((done, total))
     )
-    assert heard == [(100, 250), (200, 250), (250, 250)]
+    assert progress == [(100, 250), (200, 250), (250, 250)]
     assert len({flaw.row for flaw in listing.flaws}) == 250
 
 
 @pytest.mark.parametrize("secret", ["BOT_TOKEN", "WEBHOOK_SECRET"])
-async def test_no_secret_goes_along(secret: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    given: dict[str, str] = {}
+async def test_secrets_are_not_passed_to_the_child_process(
+    secret: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    child_env: dict[str, str] = {}
 
     async def start(*_: str, env: dict[str, str], **__: object) -> None:
-        given.update(env)
+        child_env.update(env)
         raise InterruptedError
 
     monkeypatch.setenv(secret, "hidden")
     monkeypatch.setattr("asyncio.create_subprocess_exec", start)
     with pytest.raises(InterruptedError):
         await parse_in_subprocess(b"")
-    assert given
-    assert secret not in given
+    assert child_env
+    assert secret not in child_env

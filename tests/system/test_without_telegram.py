@@ -1,4 +1,4 @@
-"""A cluster without Telegram: pages and letters carry everything, in a process of its own."""
+"""A real bot process that runs with only the web page and email."""
 
 from __future__ import annotations
 
@@ -16,60 +16,60 @@ import pytest
 from aiosmtpd.smtp import SMTP
 
 from bot.channels.email.rendering import OutgoingEmail
-from bot.sandbox.demo.cluster import requisites_of
+from bot.sandbox.demo.cluster import requisites_text
 from tests.support import fork_server, users
-from tests.support.bot_process import ended, free_port, killed, until
-from tests.support.web_client import Browser, Mail, Office
+from tests.support.bot_process import free_port, kill_and_wait, wait_for_exit, wait_until
+from tests.support.web_client import FakeMailer, WebClient, WebSite
 
 if TYPE_CHECKING:
     from aiosmtpd.smtp import Envelope
 
 OLGA, NINA = "olga@cluster.example", "nina@newcomer.example"
 ORGANISATION = users.participant(2)
-OF_TELEGRAM = re.compile(r"Telegram|BotFather|\bчат|\bбот|\bbot\b|\bchat", re.IGNORECASE)
+TELEGRAM_TERMS = re.compile(r"Telegram|BotFather|\bчат|\bбот|\bbot\b|\bchat", re.IGNORECASE)
 
 
-class MailServer(Mail):
-    """Takes letters as the rest of the world does."""
+class RecordingSmtpHandler(FakeMailer):
+    """Records the emails received over SMTP, by recipient."""
 
     def __init__(self) -> None:
         super().__init__()
         self.port = free_port()
 
     async def handle_DATA(self, _server: SMTP, _session: object, envelope: Envelope) -> str:  # noqa: N802
-        taken: Any = email.message_from_bytes(envelope.content, policy=email.policy.default)
-        letter = OutgoingEmail(taken["Subject"], taken.get_body(("plain",)).get_content())
-        self.letters[envelope.rcpt_tos[0]].append(letter)
+        parsed: Any = email.message_from_bytes(envelope.content, policy=email.policy.default)
+        message = OutgoingEmail(parsed["Subject"], parsed.get_body(("plain",)).get_content())
+        self.emails[envelope.rcpt_tos[0]].append(message)
         return "250 OK"
 
 
-class Online(Office):
-    """The pages of a process, as people see them from outside."""
+class RemoteSite(WebSite):
+    """The web pages of another process, accessed over HTTP."""
 
-    def __init__(self, address: str, mail: Mail) -> None:
+    def __init__(self, address: str, mail: FakeMailer) -> None:
         self.address, self.mail = address, mail
         self.transport = httpx.AsyncHTTPTransport()
 
 
 @pytest.fixture
-async def mail() -> AsyncIterator[MailServer]:
-    server = MailServer()
-    listening = await asyncio.get_running_loop().create_server(
+async def mail() -> AsyncIterator[RecordingSmtpHandler]:
+    server = RecordingSmtpHandler()
+    listener = await asyncio.get_running_loop().create_server(
         lambda: SMTP(server), "127.0.0.1", server.port
     )
-    async with listening:
+    async with listener:
         yield server
 
 
-async def test_the_first_organiser_and_an_applicant_come_by_letters_alone(
-    mail: MailServer, tmp_path: Path
+async def test_registration_works_by_email_and_never_mentions_telegram(
+    mail: RecordingSmtpHandler, tmp_path: Path
 ) -> None:
     port, output = free_port(), tmp_path / "output.txt"
-    office = Online(f"http://127.0.0.1:{port}", mail)
+    site = RemoteSite(f"http://127.0.0.1:{port}", mail)
     environment = {
         "MAIL_URL": f"smtp://127.0.0.1:{mail.port}",
         "MAIL_FROM": "Кластер <cluster@cluster.example>",
-        "PUBLIC_URL": office.address,
+        "PUBLIC_URL": site.address,
         "TELEGRAM_API_URL": "http://127.0.0.1:9",
         "DATA_DIR": str(tmp_path / "data"),
         "OPERATOR_NAME": "Оператор",
@@ -77,11 +77,11 @@ async def test_the_first_organiser_and_an_applicant_come_by_letters_alone(
         "HTTP_PORT": str(port),
     }
     output.touch()
-    place = {"folder": tmp_path, "environment": environment, "output": output}
-    process = fork_server.start(fork_server.veche, "run", **place)
+    options = {"folder": tmp_path, "environment": environment, "output": output}
+    process = fork_server.start(fork_server.run_cli, "run", **options)
     try:
-        await until(lambda: "/c/start/" in output.read_text())
-        olga = office.browser()
+        await wait_until(lambda: "/c/start/" in output.read_text())
+        olga = site.new_client()
         assert (await olga.client.get("/readyz")).json() == []
 
         [code] = re.findall(r"/c/start/[\w-]+", output.read_text())
@@ -89,44 +89,43 @@ async def test_the_first_organiser_and_an_applicant_come_by_letters_alone(
         assert "Вы — организатор кластера" in await olga.presses("Согласен(на)")
         assert "Ольга Секретарёва, организатор" in await olga.writes("Ольга Секретарёва")
 
-        nina = await office.browser().logs_in(NINA)
+        nina = await site.new_client().logs_in(NINA)
         await nina.presses("Согласен(на)")
-        assert "О решении вам придёт сообщение" in await applied(nina)
-        await until(lambda: len(mail.letters[OLGA]) > 1)
-        assert ORGANISATION.short_name in mail.letters[OLGA][-1].text
+        assert "О решении вам придёт сообщение" in await apply_on_web(nina)
+        await wait_until(lambda: len(mail.emails[OLGA]) > 1)
+        assert ORGANISATION.short_name in mail.emails[OLGA][-1].text
 
-        seen = [letter.text for letters in mail.letters.values() for letter in letters]
-        seen += [*await walked(olga), *await walked(nina)]
-        assert [words for words in seen if OF_TELEGRAM.search(words)] == []
+        seen = [message.text for messages in mail.emails.values() for message in messages]
+        seen += [*await crawl_pages(olga), *await crawl_pages(nina)]
+        assert [text for text in seen if TELEGRAM_TERMS.search(text)] == []
 
         process.terminate()
-        assert await ended(process) == 0
-        assert not OF_TELEGRAM.search(output.read_text())
+        assert await wait_for_exit(process) == 0
+        assert not TELEGRAM_TERMS.search(output.read_text())
     finally:
-        await killed(process)
-        await office.transport.aclose()
+        await kill_and_wait(process)
+        await site.transport.aclose()
 
 
-async def walked(browser: Browser) -> list[str]:
-    """Look at every page that the help leads to, and at all that their buttons show."""
+async def crawl_pages(browser: WebClient) -> list[str]:
+    """Return the text of the help page, its links and the pages behind their buttons."""
     await browser.opens("/c/help")
-    ahead = re.findall(r'href="(/c/\w+)"', browser.page)
-    seen = {"/c/help": browser.words}
+    pending = re.findall(r'href="(/c/\w+)"', browser.html)
+    seen = {"/c/help": browser.text}
     for depth in range(2):
-        found = []
-        for path in dict.fromkeys(ahead):
+        discovered = []
+        for path in dict.fromkeys(pending):
             if path not in seen:
                 seen[path] = await browser.opens(path)
                 presses = [form.fields.get("data") for form in browser.forms]
-                found += [f"/p/{quote(data, safe=':=')}" for data in presses if data]
-        ahead = found if depth == 0 else []
+                discovered += [f"/p/{quote(data, safe=':=')}" for data in presses if data]
+        pending = discovered if depth == 0 else []
     return list(seen.values())
 
 
-async def applied(browser: Browser) -> str:
-    """Apply for an organisation, as its representative would on a page."""
+async def apply_on_web(browser: WebClient) -> str:
     await browser.presses("Подать заявку")
-    await browser.writes(requisites_of(ORGANISATION))
+    await browser.writes(requisites_text(ORGANISATION))
     await browser.presses("Всё верно", "Поставщик")
     await browser.writes(ORGANISATION.specialisation, "Нина Новичкова, директор")
     await browser.writes(ORGANISATION.phone, NINA)

@@ -1,4 +1,4 @@
-"""No message waits in the outbox of which nobody knows whether it still holds."""
+"""Every kind of queued message has a `before_send` hook."""
 
 from __future__ import annotations
 
@@ -7,22 +7,24 @@ import re
 from collections.abc import Iterator
 
 from tests.support.paths import ROOT
-from tests.support.world import declared_kinds
+from tests.support.world import declared_message_kinds
 
 
-def kinds_of_messages() -> Iterator[str]:
-    """Every kind that is planned under a name written there: in the code, or in a query."""
+def find_message_kinds_in_source() -> Iterator[str]:
+    """Yield the message kinds that appear as literals in Python calls and SQL queries."""
     for path in (ROOT / "bot").rglob("*.py"):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
-            given = {k.arg: k.value for k in node.keywords} if isinstance(node, ast.Call) else {}
-            if "about" in given and isinstance(given.get("kind"), ast.Constant):
-                yield given["kind"].value
+            keywords = {k.arg: k.value for k in node.keywords} if isinstance(node, ast.Call) else {}
+            if keywords.keys() & {"key", "about"} and isinstance(
+                keywords.get("kind"), ast.Constant
+            ):
+                yield keywords["kind"].value
     for path in (ROOT / "storage" / "queries").glob("*.sql"):
         for query in path.read_text(encoding="utf-8").split("-- name: "):
             if "INSERT INTO deliveries" in query:
                 yield from re.findall(r"'([a-z ]+)',\s+(?::about|d\.about|:id \|\|)", query)
 
 
-def test_every_message_that_waits_says_until_when_it_holds():
-    """Each kind is declared in `before_send`; tests/conftest.py finds those named elsewhere."""
-    assert {*kinds_of_messages()} - declared_kinds() == set()
+def test_every_message_kind_has_a_before_send_hook():
+    """Kinds that are not literals are checked at run time by tests/conftest.py."""
+    assert {*find_message_kinds_in_source()} - declared_message_kinds() == set()

@@ -20,12 +20,12 @@ NSK = ZoneInfo("Asia/Novosibirsk")
 
 
 def at(day: int, hour: int, minute: int = 0, *, month: int = 7) -> datetime:
-    """Return a moment of summer 2016 in Novosibirsk; 5 July is a Tuesday."""
+    """Return a datetime in 2016 in Novosibirsk; 5 July is a Tuesday."""
     return datetime(2016, month, day, hour, minute, tzinfo=NSK)
 
 
 @pytest.mark.parametrize(
-    ("moment", "opening"),
+    ("now", "expected"),
     [
         (at(4, 20), at(5, 9)),
         (at(4, 23), at(5, 9)),
@@ -36,13 +36,13 @@ def at(day: int, hour: int, minute: int = 0, *, month: int = 7) -> datetime:
         (at(11, 3), at(11, 9)),
     ],
 )
-def test_quiet_time_ends_at_nine_of_the_next_working_day(moment: datetime, opening: datetime):
-    assert not is_sending_time(moment, NSK)
-    assert next_sending_start(moment, NSK) == opening
+def test_quiet_hours_end_at_nine_on_the_next_working_day(now: datetime, expected: datetime):
+    assert not is_sending_time(now, NSK)
+    assert next_sending_start(now, NSK) == expected
 
 
 @pytest.mark.parametrize(
-    ("now", "event", "found"),
+    ("now", "event", "expected"),
     [
         (at(4, 10, 20), at(5, 10), at(4, 19)),
         (at(4, 21), at(5, 11), at(5, 9)),
@@ -51,22 +51,22 @@ def test_quiet_time_ends_at_nine_of_the_next_working_day(moment: datetime, openi
         (at(5, 9, 30), at(5, 10, 30), at(5, 10)),
     ],
 )
-def test_half_way_to_an_event_is_an_hour_that_somebody_would_name(
-    now: datetime, event: datetime, found: datetime
+def test_halfway_time_is_a_whole_hour_and_prefers_daytime(
+    now: datetime, event: datetime, expected: datetime
 ):
-    assert round_midpoint(now, event, NSK) == found
+    assert round_midpoint(now, event, NSK) == expected
 
 
-def test_the_change_of_the_zone_in_2016_moves_no_nine_o_clock():
+def test_quiet_hours_end_at_nine_after_a_change_of_utc_offset():
     assert next_sending_start(at(23, 21), NSK) == datetime(2016, 7, 25, 2, tzinfo=UTC)
 
 
-_MOMENTS = st.datetimes(datetime(2016, 6, 1), datetime(2016, 9, 1), timezones=st.just(NSK))  # noqa: DTZ001 - the zone is given beside
+_DATETIMES = st.datetimes(datetime(2016, 6, 1), datetime(2016, 9, 1), timezones=st.just(NSK))  # noqa: DTZ001 - Hypothesis requires naive bounds
 
 
-@given(_MOMENTS, st.integers(0, 20 * 24 * 60))
-def test_a_reminder_is_never_sent_in_quiet_time_or_later_than_an_hour_before(moment, minutes):
+@given(_DATETIMES, st.integers(0, 20 * 24 * 60))
+def test_reminder_avoids_quiet_hours_and_is_not_delayed_too_long(moment, minutes):
     event = moment + timedelta(minutes=minutes)
-    found = move_out_of_quiet_hours(moment, event, NSK)
-    assert is_sending_time(found, NSK)
-    assert found == moment or found <= event - timedelta(hours=1) or found < moment
+    result = move_out_of_quiet_hours(moment, event, NSK)
+    assert is_sending_time(result, NSK)
+    assert result == moment or result <= event - timedelta(hours=1) or result < moment

@@ -1,4 +1,4 @@
-"""The process that serves Telegram: how its start and its end hang together."""
+"""Start-up and shutdown of the bot process."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from bot.config.settings import Settings
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
-from tests.support.world import BEGINNING, World, settings_for
+from tests.support.world import START_TIME, World, make_settings
 
 
-async def test_a_start_that_hangs_does_not_hold_up_the_end(
+async def test_hanging_start_up_does_not_block_shutdown(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def hang(*_: object) -> None:
@@ -46,7 +46,7 @@ async def test_a_refused_token_ends_the_process(
         await serve._serve_app(world.app, asyncio.Event())
 
 
-async def test_the_link_is_said_with_those_who_have_not_come(
+async def test_start_up_prints_the_bot_link(
     world: World, capsys: pytest.CaptureFixture[str]
 ) -> None:
     stop = asyncio.Event()
@@ -54,7 +54,7 @@ async def test_the_link_is_said_with_those_who_have_not_come(
     assert "https://t.me/" in capsys.readouterr().out
 
 
-async def test_an_update_that_is_brought_in_the_last_second_is_to_be_brought_again(
+async def test_update_received_during_shutdown_is_rejected_for_retry(
     world: World,
 ) -> None:
     stop = asyncio.Event()
@@ -63,18 +63,18 @@ async def test_an_update_that_is_brought_in_the_last_second_is_to_be_brought_aga
         await serve._accept_webhook_update(world.app, {"update_id": 1}, stop)
 
 
-def test_a_damaged_database_is_not_built_upon(tmp_path: Path) -> None:
-    settings = settings_for(tmp_path)
-    asyncio.run(_fill(settings))
-    wound = settings.database_path.read_bytes()
-    settings.database_path.write_bytes(wound[:20480] + bytes(8192) + wound[28672:])
+def test_corrupt_database_prevents_start_up(tmp_path: Path) -> None:
+    settings = make_settings(tmp_path)
+    asyncio.run(_create_database_with_journal(settings))
+    content = settings.database_path.read_bytes()
+    settings.database_path.write_bytes(content[:20480] + bytes(8192) + content[28672:])
     with pytest.raises(FatalError, match="is damaged"):
         check_database_integrity(settings)
 
 
-async def test_a_journal_that_was_changed_raises_an_alarm(tmp_path: Path) -> None:
-    settings = settings_for(tmp_path)
-    await _fill(settings)
+async def test_tampered_journal_raises_an_alarm(tmp_path: Path) -> None:
+    settings = make_settings(tmp_path)
+    await _create_database_with_journal(settings)
     connection = sqlite3.connect(settings.database_path)
     for (trigger,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'trigger'"):
         connection.execute(f"DROP TRIGGER {trigger}")
@@ -86,14 +86,14 @@ async def test_a_journal_that_was_changed_raises_an_alarm(tmp_path: Path) -> Non
     await database.close()
 
 
-async def _fill(settings: Settings) -> None:
+async def _create_database_with_journal(settings: Settings) -> None:
     database = await startup.open_configured_database(settings)
 
-    def unit(store: Store) -> None:
+    def append_entries(store: Store) -> None:
         for number in range(400):
-            store.journal.append("one", actor_ref="console", details={"n": number}, now=BEGINNING)
+            store.journal.append("one", actor_ref="console", details={"n": number}, now=START_TIME)
 
-    await database.transaction(unit)
+    await database.transaction(append_entries)
     assert await startup.list_journal_alarms(database) == []
     await database.close()
     check_database_integrity(settings)

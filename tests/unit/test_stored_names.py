@@ -13,7 +13,7 @@ from bot.registry import FEATURES
 from bot.ui.callbacks import Callback
 from bot.ui.forms.handlers import ROUTES
 from tests.support.legacy_data import FIXTURES
-from tests.support.world import declared_kinds
+from tests.support.world import declared_message_kinds
 
 RETIRED: dict[str, set[str]] = {
     "buttons": {"eb", "ec", "en", "eo", "er", "ey", "kb", "kk", "wde", "wg", "wp"},
@@ -54,7 +54,7 @@ def current_names() -> dict[str, Any]:
     return {
         "buttons": {callback.TAG: field_types(callback) for callback in callbacks},
         "jobs": sorted(kind for feature in FEATURES for kind in feature.jobs),
-        "messages": sorted(declared_kinds()),
+        "messages": sorted(declared_message_kinds()),
         "forms": {
             form.name: {question.key: question.choices for question in form.questions}
             for form in forms

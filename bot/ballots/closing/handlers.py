@@ -32,7 +32,7 @@ def ask_to_extend_ballot(request: Request, callback: callbacks.AskToExtendBallot
         days: _extended_closing_time(request, ballot, days).date()
         for days in rules.EXTENSION_WORKING_DAYS
     }
-    return views.extension_options_screen(ballot, closing_dates)
+    return views.extension_confirmation_screen(ballot, closing_dates)
 
 
 def _get_extendable_ballot(request: Request, callback: callbacks.BallotCallback) -> Ballot:

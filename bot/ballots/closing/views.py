@@ -20,7 +20,7 @@ from bot.ballots.voting.views import choice_buttons, deadline_text
 from bot.ui.screen import Button, Screen, Text, screen
 
 
-def extension_options_screen(ballot: Ballot, closing_dates: Mapping[int, date]) -> Screen:
+def extension_confirmation_screen(ballot: Ballot, closing_dates: Mapping[int, date]) -> Screen:
     """Offer new closing dates; `closing_dates` is keyed by the working days added."""
     rows = [
         [

@@ -1,7 +1,4 @@
-"""People acting on the stand-in one after another, each answered before the next.
-
-For the demo and for tests.
-"""
+"""Scripts user actions against the bot, for seeding the demo and for tests."""
 
 from __future__ import annotations
 
@@ -13,91 +10,100 @@ from telegram import Update
 
 from bot.app import App
 from bot.core.delivery.outbox import MAX_DATETIME
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Message
 from bot.ui.i18n import restore_links
 from storage.store import Store
 
 
-class QuickTime:
-    """A clock for pacing on which waiting takes no time."""
+class InstantClock:
+    """A clock for the rate limiter on which sleeping takes no real time."""
 
     def __init__(self) -> None:
-        """Begin at nought."""
         self._seconds = 0.0
 
     def clock(self) -> float:
-        """Return the seconds passed."""
+        """Return the simulated time in seconds."""
         return self._seconds
 
     async def sleep(self, seconds: float) -> None:
-        """Let the seconds pass at once."""
+        """Advance the simulated time and yield to the event loop."""
         self._seconds += seconds
         await asyncio.sleep(0)
 
 
-class Stage:
-    """What people do and see; after each act everything that follows from it has happened."""
+class ChatDriver:
+    """Acts as Telegram users and reads their chats.
 
-    def __init__(self, app: App, telegram: Telegram) -> None:
-        """Play with an app that nobody else serves."""
+    Each action calls `settle` and returns the text of the bot's newest message to that user. The
+    driver runs the workers itself, so nothing else may be serving the app.
+    """
+
+    def __init__(self, app: App, telegram: FakeTelegram) -> None:
         self.app = app
         self.telegram = telegram
         self._offset: int | None = None
 
-    async def starts(self, person: int, payload: str = "") -> str:
-        """Press Start and return what is answered."""
-        return await self._after(person, self.telegram.start(person, payload))
+    async def starts(self, user_id: int, payload: str = "") -> str:
+        """Send /start with an optional deep-link payload; return the bot's newest text."""
+        return await self._settle_and_read(user_id, self.telegram.start(user_id, payload))
 
-    async def says(self, person: int, *texts: str) -> str:
-        """Write texts one after another and return the last answer."""
+    async def says(self, user_id: int, *texts: str) -> str:
+        """Send each text in turn as the user; return the bot's newest text."""
         for text in texts:
-            await self._after(person, self.telegram.say(person, text))
-        return self.screen(person)
+            await self._settle_and_read(user_id, self.telegram.say(user_id, text))
+        return self.screen(user_id)
 
-    async def presses(self, person: int, *labels: str) -> str:
-        """Press buttons by what they say, on the newest message that has one.
+    async def presses(self, user_id: int, *labels: str) -> str:
+        """Press each button in turn; return the bot's newest text.
 
-        In a list whose buttons are numbers, that is what stands behind the number. Return the last
-        answer.
+        A label is matched as a substring, on the newest message that has such a button. In a list
+        with numbered buttons it may be the text of an item.
+
+        Raises:
+            LookupError: If no message has the button.
         """
         for label in labels:
-            message = self._with_button(person, label)
-            said = _button_of(label, self.telegram.world.messages[message])
-            await self._after(person, self.telegram.press_label(person, message, said))
-        return self.screen(person)
+            message_id = self._find_message_with_button(user_id, label)
+            matched_label = _match_button_label(label, self.telegram.data.messages[message_id])
+            await self._settle_and_read(
+                user_id, self.telegram.press_label(user_id, message_id, matched_label)
+            )
+        return self.screen(user_id)
 
-    async def shares_contact(self, person: int, phone: str, *, of: int | None = None) -> str:
-        """Share one's own contact, or somebody else's."""
-        return await self._after(person, self.telegram.share_contact(person, phone, of=of))
+    async def shares_contact(self, user_id: int, phone: str, *, of: int | None = None) -> str:
+        """Share the user's own contact, or that of user `of`; return the bot's newest text."""
+        return await self._settle_and_read(
+            user_id, self.telegram.share_contact(user_id, phone, of=of)
+        )
 
     async def sends_file(
-        self, person: int, name: str, content: bytes, *, mime: str, as_photo: bool = False
+        self, user_id: int, name: str, content: bytes, *, mime: str, as_photo: bool = False
     ) -> str:
-        """Send a document or a photo."""
-        sent = self.telegram.send_file(person, name, content, mime=mime, as_photo=as_photo)
-        return await self._after(person, sent)
+        """Send a document or photo as the user; return the bot's newest text."""
+        sent = self.telegram.send_file(user_id, name, content, mime=mime, as_photo=as_photo)
+        return await self._settle_and_read(user_id, sent)
 
-    def screen(self, person: int) -> str:
-        """Return the newest message of the bot to a person, as text."""
-        return next((m["text"] for m in self._newest_first(person)), "")
+    def screen(self, user_id: int) -> str:
+        """Return the text of the bot's newest message to the user, or ""."""
+        return next((m["text"] for m in self._newest_first(user_id)), "")
 
-    def messages(self, person: int) -> list[Json]:
-        """Return what the bot wrote to a person, oldest first, as it reads now."""
-        return list(self._newest_first(person))[::-1]
+    def messages(self, user_id: int) -> list[Json]:
+        """Return the bot's undeleted messages to the user as last edited, oldest first."""
+        return list(self._newest_first(user_id))[::-1]
 
-    def labels(self, person: int) -> list[str]:
-        """Return what the buttons under the newest message say."""
-        newest = next(self._newest_first(person))
+    def labels(self, user_id: int) -> list[str]:
+        """Return the button labels of the bot's newest message to the user."""
+        newest = next(self._newest_first(user_id))
         return [button["text"] for row in newest["buttons"] for button in row]
 
-    def alert(self, person: int) -> str:
-        """Return the last alert that a person saw."""
-        alerts = self.telegram.alerts(person)
+    def alert(self, user_id: int) -> str:
+        """Return the text of the last callback alert or toast that the user saw, or ""."""
+        alerts = self.telegram.alerts(user_id)
         return str(alerts[-1]["text"]) if alerts else ""
 
     async def settle(self) -> None:
-        """Serve until nothing waits: no update, no answer under way, nothing due in the outbox."""
+        """Process all pending updates, then run the jobs and deliveries that are due."""
         is_idle = False
         while batch := await self._fetch_updates():
             await asyncio.gather(*map(self.app.update_receiver.accept, batch))
@@ -128,7 +134,7 @@ class Stage:
         return is_due
 
     def _is_anything_due(self, store: Store) -> bool:
-        """Tell whether there is work for the clockwork or the postman: most acts leave none."""
+        """Return whether the scheduler or the outbox has work; most actions leave none."""
         now = self.telegram.now()
         return bool(
             store.jobs.list_due(now, limit=1)
@@ -136,31 +142,33 @@ class Stage:
             or store.attempts.list_interrupted(MAX_DATETIME)
         )
 
-    async def _after(self, person: int, _act: Message | str | None) -> str:
+    async def _settle_and_read(self, user_id: int, _action_result: Message | str | None) -> str:
         await self.settle()
-        return self.screen(person)
+        return self.screen(user_id)
 
-    def _newest_first(self, person: int) -> Iterator[Json]:
-        """Return messages with their texts as people read them: without signs that nobody sees."""
-        shown = self.telegram.newest_first(person)
-        ours = (m for m in shown if m["from"]["is_bot"] and not m["deleted"])
-        return (m | {"text": restore_links(m["text"])} for m in ours)
+    def _newest_first(self, user_id: int) -> Iterator[Json]:
+        """Iterate over the bot's messages, with invisible joiners removed from their text."""
+        messages = self.telegram.newest_first(user_id)
+        bot_messages = (m for m in messages if m["from"]["is_bot"] and not m["deleted"])
+        return (m | {"text": restore_links(m["text"])} for m in bot_messages)
 
-    def _with_button(self, person: int, label: str) -> int:
-        for shown in self._newest_first(person):
-            if _button_of(label, self.telegram.world.messages[shown["message_id"]]):
-                return int(shown["message_id"])
-        seen = [
-            [b["text"] for row in m["buttons"] for b in row] for m in self.messages(person)[-3:]
+    def _find_message_with_button(self, user_id: int, label: str) -> int:
+        for message in self._newest_first(user_id):
+            if _match_button_label(label, self.telegram.data.messages[message["message_id"]]):
+                return int(message["message_id"])
+        recent_labels = [
+            [b["text"] for row in m["buttons"] for b in row] for m in self.messages(user_id)[-3:]
         ]
-        missing = f"{person} sees no button {label!r}; the last three screens have {seen}"
-        raise LookupError(missing)
+        error = f"{user_id} sees no button {label!r}; the last three screens have {recent_labels}"
+        raise LookupError(error)
 
 
-def _button_of(words: str, message: Message) -> str:
-    """Return what to press: the words of a button, or the number before them in a list."""
+def _match_button_label(text: str, message: Message) -> str:
+    """Return `text` if a button contains it, else its list item's number, else ""."""
     labels = [button["text"] for row in message.inline_keyboard or [] for button in row]
     items = re.split(r"^(\d+)\. ", message.text, flags=re.MULTILINE)
-    numbers = (n for n, item in zip(items[1::2], items[2::2], strict=True) if words in item)
-    known = [words, *(number for number in numbers if number in labels)]
-    return next((each for each in known if any(each in label for label in labels)), "")
+    numbers = (n for n, item in zip(items[1::2], items[2::2], strict=True) if text in item)
+    candidates = [text, *(number for number in numbers if number in labels)]
+    return next(
+        (candidate for candidate in candidates if any(candidate in label for label in labels)), ""
+    )

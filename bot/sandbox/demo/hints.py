@@ -1,4 +1,4 @@
-"""Hints for whoever opens the page for the first time: which person to play, what to try."""
+"""Getting-started hints on the sandbox page."""
 
 from __future__ import annotations
 
@@ -9,18 +9,19 @@ from bot.sandbox.demo import cluster
 
 NEWCOMER, ENGLISH_NEWCOMER = cluster.NEWCOMERS
 ORGANISER = next(iter(cluster.ORGANISERS))
-REQUISITES = (
+SAMPLE_REQUISITES = (
     "ООО «Ромашка», ИНН 5499000272, КПП 549901001, ОГРН 1165499000270, "
     "630000, г. Новосибирск, ул. Примерная, д. 1"
 )
-"""Of an organisation that is not in the cluster yet."""
+"""Legal details of an organisation that is not in the demo cluster."""
 
 
 @dataclass(frozen=True)
 class Hint:
-    """A person to begin with and what to do as this person, by language."""
+    """Something to try, in both languages. Field names are JSON keys read by the page."""
 
     person: int
+    """Telegram id of the account to try it with."""
     ru: str
     en: str
 
@@ -28,37 +29,38 @@ class Hint:
 _APPLY = Hint(
     NEWCOMER,
     "Подайте заявку новой организации: нажмите «Начать», согласитесь и вставьте реквизиты. "
-    f"Для пробы подойдут эти: {REQUISITES}",
+    f"Для пробы подойдут эти: {SAMPLE_REQUISITES}",
     "Apply for a new organisation: press Start, agree and paste its particulars. "
-    f"These will do for a try: {REQUISITES}",
+    f"These will do for a try: {SAMPLE_REQUISITES}",
 )
-_DECIDE = Hint(
+_REVIEW = Hint(
     ORGANISER,
     "Рассмотрите её как организатор: заявка придёт сюда сама.",
     "Decide on it as the organiser: the application arrives here by itself.",
 )
 _JOIN = Hint(
-    cluster.COLLEAGUE,
+    cluster.COLLEAGUE_ID,
     "Присоединитесь к ООО «Обь-Имплант» (ИНН 5499000025). Подтвердит Борис Заречный.",
     "Join Ob-Implant LLC (INN 5499000025). Борис Заречный approves.",
 )
 _TAKE_PART = Hint(
-    cluster.FIRST_REPRESENTATIVE + 20,
+    cluster.REPRESENTATIVE_ID_BASE + 20,
     "Посмотрите, что ждёт участника: отправьте /desk. Собрание ждёт ответа, голосование — голоса. "
     "Потом переведите часы в пульте справа вверху: придут напоминания, голосование закроется.",
     "See what waits for a participant: send /desk. The meeting wants a reply, the ballot a vote. "
     "Then turn the clock in the panel at the top right: reminders come, the ballot closes.",
 )
 _IN_ENGLISH = Hint(ENGLISH_NEWCOMER, "То же самое по-английски.", "The same in English.")
-_TAKE_THE_SEAT = Hint(
+_BECOME_ORGANISER = Hint(
     ORGANISER,
     "Сначала станьте организатором: нажмите «Начать» и дайте согласие.",
     "First become the organiser: press Start and consent.",
 )
 
 
-_WHOLE = (_APPLY, _DECIDE, _TAKE_PART, _JOIN, _IN_ENGLISH)
+_DEMO_HINTS = (_APPLY, _REVIEW, _TAKE_PART, _JOIN, _IN_ENGLISH)
 
 
-def guide(*, is_empty: bool) -> Sequence[Hint]:
-    return (_TAKE_THE_SEAT, _APPLY) if is_empty else _WHOLE
+def list_hints(*, is_empty: bool) -> Sequence[Hint]:
+    """Return the getting-started hints for an empty sandbox or for the demo cluster."""
+    return (_BECOME_ORGANISER, _APPLY) if is_empty else _DEMO_HINTS

@@ -1,11 +1,19 @@
-"""The objects of the Bot API, with exactly the fields that Telegram fills."""
+"""Serialises models to Bot API objects with exactly the fields that Telegram sends."""
 
 from __future__ import annotations
 
-from bot.sandbox.telegram.models import Chat, Json, Message, Person, Press, Queued, StoredFile
+from bot.sandbox.telegram.models import (
+    CallbackQuery,
+    Chat,
+    Json,
+    Message,
+    PendingUpdate,
+    Person,
+    StoredFile,
+)
 
 
-def user(person: Person) -> Json:
+def user_json(person: Person) -> Json:
     optional = {"last_name": person.last_name, "username": person.username}
     return {
         "id": person.id,
@@ -16,20 +24,20 @@ def user(person: Person) -> Json:
     }
 
 
-def chat(chat: Chat, person: Person | None) -> Json:
-    """Shape a Chat: names for a dialog, a title for a group."""
+def chat_json(chat: Chat, person: Person | None) -> Json:
+    """Return a Bot API Chat. `person` is the user of a private chat, otherwise None."""
     if person is None:
         return {"id": chat.id, "type": chat.kind, "title": chat.title}
-    shaped = user(person)
-    for hidden in ("is_bot", "language_code"):
-        del shaped[hidden]
-    return {**shaped, "type": "private"}
+    result = user_json(person)
+    for key in ("is_bot", "language_code"):
+        del result[key]
+    return {**result, "type": "private"}
 
 
-def message(message: Message, *, chat: Json, sender: Json) -> Json:
-    """Shape a Message; a reply keyboard is never echoed, an inline one always is."""
+def message_json(message: Message, *, chat: Json, sender: Json) -> Json:
+    """Return a Bot API Message. It includes an inline keyboard, never a reply keyboard."""
     is_text = message.kind == "text"
-    shaped: Json = {
+    result: Json = {
         "message_id": message.message_id,
         "from": sender,
         "chat": chat,
@@ -37,30 +45,30 @@ def message(message: Message, *, chat: Json, sender: Json) -> Json:
         **message.content,
     }
     if message.edited:
-        shaped["edit_date"] = message.edited
+        result["edit_date"] = message.edited
     if message.text:
-        shaped["text" if is_text else "caption"] = message.text
+        result["text" if is_text else "caption"] = message.text
     if message.entities:
-        shaped["entities" if is_text else "caption_entities"] = message.entities
+        result["entities" if is_text else "caption_entities"] = message.entities
     if message.inline_keyboard:
-        shaped["reply_markup"] = {"inline_keyboard": message.inline_keyboard}
-    return shaped
+        result["reply_markup"] = {"inline_keyboard": message.inline_keyboard}
+    return result
 
 
-def press(press: Press, *, sender: Json, message: Json | None) -> Json:
-    """Shape a CallbackQuery; without a message it came from an inline message."""
-    place = {"message": message} if message else {"inline_message_id": f"AAAA{press.id}"}
+def callback_query_json(query: CallbackQuery, *, sender: Json, message: Json | None) -> Json:
+    """Return a Bot API CallbackQuery; `message=None` means an inline-mode message."""
+    origin = {"message": message} if message else {"inline_message_id": f"AAAA{query.id}"}
     return {
-        "id": press.id,
+        "id": query.id,
         "from": sender,
-        **place,
-        "chat_instance": str(press.chat_id * 7_919),
-        "data": press.data,
+        **origin,
+        "chat_instance": str(query.chat_id * 7_919),
+        "data": query.data,
     }
 
 
-def file(stored: StoredFile) -> Json:
-    """Return the fields that every file object has."""
+def file_json(stored: StoredFile) -> Json:
+    """Return the id and size fields common to all Bot API file objects."""
     return {
         "file_id": stored.file_id,
         "file_unique_id": stored.unique_id,
@@ -68,5 +76,5 @@ def file(stored: StoredFile) -> Json:
     }
 
 
-def update(queued: Queued) -> Json:
-    return {"update_id": queued.update_id, queued.kind: queued.body}
+def update_json(pending: PendingUpdate) -> Json:
+    return {"update_id": pending.update_id, pending.kind: pending.body}

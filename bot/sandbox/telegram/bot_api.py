@@ -1,4 +1,4 @@
-"""The Bot API over HTTP: methods, files, long polling, and pushing to a webhook."""
+"""Serves the fake Bot API over HTTP."""
 
 from __future__ import annotations
 
@@ -15,95 +15,96 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 from starlette.types import Receive, Scope, Send
 
-from bot.sandbox.telegram.fake import Telegram, refusal_answer
-from bot.sandbox.telegram.models import Answer, RefusedError, Upload, bad_request
-from bot.sandbox.telegram.polling import Polling
-from bot.sandbox.telegram.webhook import Pusher
+from bot.sandbox.telegram.fake import FakeTelegram, error_response
+from bot.sandbox.telegram.models import ApiResponse, BotApiError, Upload, bad_request
+from bot.sandbox.telegram.polling import LongPolling
+from bot.sandbox.telegram.webhook import WebhookSender
 
-LARGEST_BODY = 55 * 1024 * 1024
+MAX_BODY_BYTES = 55 * 1024 * 1024
 
 
 class BotApi:
-    """The bot's door to a stand-in; put `routes` into an application and run it inside `open()`."""
+    """HTTP endpoints of the fake. Add `routes` to an app and run it inside `open()`."""
 
-    def __init__(self, telegram: Telegram) -> None:
+    def __init__(self, telegram: FakeTelegram) -> None:
         self.telegram = telegram
-        self.polling = Polling(telegram)
+        self.polling = LongPolling(telegram)
         self.routes = [
-            Route("/bot{token}/{method}", self.call, methods=["GET", "POST"]),
-            Route("/file/bot{token}/{path:path}", self.file, methods=["GET"]),
+            Route("/bot{token}/{method}", self.handle_call, methods=["GET", "POST"]),
+            Route("/file/bot{token}/{path:path}", self.download_file, methods=["GET"]),
         ]
 
     @asynccontextmanager
     async def open(self, _: object = None) -> AsyncIterator[None]:
-        """Push updates to the webhook while inside; an application may take it as its lifespan."""
+        """Deliver webhook updates while the context is open; usable as an ASGI lifespan."""
         async with asyncio.TaskGroup() as tasks:
-            pushing = tasks.create_task(Pusher(self.telegram).run())
+            webhook_task = tasks.create_task(WebhookSender(self.telegram).run())
             yield
             self.close()
-            pushing.cancel()
+            webhook_task.cancel()
 
     def close(self) -> None:
-        """Let waiting polls go; call it before the server is told to stop, or it waits for them."""
+        """End waiting long polls. Call it before stopping the server, which waits for them."""
         self.polling.release()
 
-    async def call(self, request: Request) -> Response:
+    async def handle_call(self, request: Request) -> Response:
+        """Check the token and execute the Bot API method named in the URL."""
         method = request.path_params["method"]
         try:
             self.telegram.check_token(request.path_params["token"])
-            values, files = await read_call(request)
-        except RefusedError as refused:
-            return response(refusal_answer(refused))
-        is_gone = request.is_disconnected
-        answer = await self.polling.answer(method, values, files, is_gone=is_gone)
-        await asyncio.sleep(answer.delay)
-        return response(answer)
+            values, files = await _parse_request(request)
+        except BotApiError as error:
+            return _http_response(error_response(error))
+        is_disconnected = request.is_disconnected
+        result = await self.polling.call(method, values, files, is_disconnected=is_disconnected)
+        await asyncio.sleep(result.delay)
+        return _http_response(result)
 
-    async def file(self, request: Request) -> Response:
-        """Give the bytes of a file that getFile has named."""
+    async def download_file(self, request: Request) -> Response:
+        """Serve the file at a `file_path` given by getFile."""
         try:
             stored = self.telegram.get_file(**request.path_params)
-        except RefusedError as refused:
-            return response(refusal_answer(refused))
+        except BotApiError as error:
+            return _http_response(error_response(error))
         return Response(stored.content, media_type="application/octet-stream")
 
 
-def bot_api(telegram: Telegram) -> Starlette:
-    """Return an application that is nothing but the Bot API."""
+def create_bot_api_app(telegram: FakeTelegram) -> Starlette:
+    """Return an ASGI app that serves only the fake Bot API."""
     api = BotApi(telegram)
     return Starlette(routes=api.routes, lifespan=api.open)
 
 
-class BrokenOff(Response):
-    """A connection that breaks in the middle of an answer: the header promises more than comes."""
+class TruncatedResponse(Response):
+    """Simulates a connection that breaks in the middle of a response."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:  # noqa: ARG002
-        """Send the header and stop; the server then closes the connection."""
+        """Send only the headers; the server then closes the connection."""
         headers = [(b"content-type", b"application/json"), (b"content-length", b"1000")]
         await send({"type": "http.response.start", "status": 200, "headers": headers})
 
 
-async def read_call(request: Request) -> tuple[dict[str, object], dict[str, Upload]]:
-    """Return the values and the files of a call, from the query and from any kind of body."""
-    if int(request.headers.get("content-length") or 0) > LARGEST_BODY:
-        raise RefusedError(413, "Request Entity Too Large")
+async def _parse_request(request: Request) -> tuple[dict[str, object], dict[str, Upload]]:
+    """Return (parameters, uploads) from the query string and a JSON or form body."""
+    if int(request.headers.get("content-length") or 0) > MAX_BODY_BYTES:
+        raise BotApiError(413, "Request Entity Too Large")
     values: dict[str, object] = dict(request.query_params)
-    kind = request.headers.get("content-type", "").partition(";")[0].strip().lower()
-    if kind == "application/json":
-        return values | await _json_values(request), {}
-    if kind in {"application/x-www-form-urlencoded", "multipart/form-data"}:
-        given, files = await _form_values(request)
-        return values | given, files
+    content_type = request.headers.get("content-type", "").partition(";")[0].strip().lower()
+    if content_type == "application/json":
+        return values | await _parse_json_body(request), {}
+    if content_type in {"application/x-www-form-urlencoded", "multipart/form-data"}:
+        form_values, files = await _parse_form_body(request)
+        return values | form_values, files
     return values, {}
 
 
-def response(answer: Answer) -> Response:
-    if answer.lost:
-        return BrokenOff()
-    return JSONResponse(answer.body, status_code=answer.status)
+def _http_response(result: ApiResponse) -> Response:
+    if result.lost:
+        return TruncatedResponse()
+    return JSONResponse(result.body, status_code=result.status)
 
 
-async def _json_values(request: Request) -> dict[str, object]:
+async def _parse_json_body(request: Request) -> dict[str, object]:
     body = await request.body()
     if not body:
         return {}
@@ -116,7 +117,7 @@ async def _json_values(request: Request) -> dict[str, object]:
     return values
 
 
-async def _form_values(request: Request) -> tuple[dict[str, object], dict[str, Upload]]:
+async def _parse_form_body(request: Request) -> tuple[dict[str, object], dict[str, Upload]]:
     values: dict[str, object] = {}
     files: dict[str, Upload] = {}
     try:

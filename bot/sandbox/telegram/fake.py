@@ -1,80 +1,88 @@
-"""The stand-in as a whole: people on one side, the bot's calls on the other."""
+"""The fake Telegram server: user actions plus Bot API dispatch."""
 
 from __future__ import annotations
 
 from collections import deque
 from collections.abc import Mapping
 
-from bot.sandbox.telegram.calls.call import Call
-from bot.sandbox.telegram.faults import Fault, Faults
-from bot.sandbox.telegram.methods import KNOWN, METHODS
-from bot.sandbox.telegram.models import Answer, Json, LoggedCall, Now, RefusedError, Upload
-from bot.sandbox.telegram.user_actions import People
-from bot.sandbox.telegram.user_views import Sights
+from bot.sandbox.telegram.calls.call import ApiCall
+from bot.sandbox.telegram.faults import Fault, FaultQueue
+from bot.sandbox.telegram.methods import ALL_METHOD_NAMES, METHODS
+from bot.sandbox.telegram.models import ApiResponse, BotApiError, Json, LoggedCall, Now, Upload
+from bot.sandbox.telegram.user_actions import UserActions
+from bot.sandbox.telegram.user_views import UserViews
 
-CALLS_IN_THE_LOG = 500
+MAX_LOGGED_CALLS = 500
 
 
-class Telegram(People, Sights):
-    """A Telegram with one bot in it; no clock, no sockets, no randomness of its own."""
+class FakeTelegram(UserActions, UserViews):
+    """A deterministic in-memory Telegram with one bot and an injected clock."""
 
     def __init__(self, *, now: Now, token: str) -> None:
         super().__init__(now=now, token=token)
-        self.log: deque[LoggedCall] = deque(maxlen=CALLS_IN_THE_LOG)
-        self.faults = Faults()
+        self.log: deque[LoggedCall] = deque(maxlen=MAX_LOGGED_CALLS)
+        self.faults = FaultQueue()
 
     def call(
         self,
         method: str,
         params: Mapping[str, object],
         files: Mapping[str, Upload] | None = None,
-    ) -> Answer:
-        """Do what the bot asks, at once; getUpdates does not wait."""
-        call = Call(self, params, files or {})
+    ) -> ApiResponse:
+        """Execute and log a Bot API call, applying any matching injected fault.
+
+        API errors are returned, not raised. getUpdates does not wait.
+        """
+        call = ApiCall(self, params, files or {})
         fault = self.faults.take(method.lower(), call)
         try:
-            result = self._result(method.lower(), call, fault)
-            answer = Answer(200, {"ok": True, "result": result})
-        except RefusedError as refused:
-            answer = refusal_answer(refused)
-        self._note(method, call, answer)
-        return fault.spoil(answer) if fault else answer
+            result = self._execute(method.lower(), call, fault)
+            response = ApiResponse(200, {"ok": True, "result": result})
+        except BotApiError as error:
+            response = error_response(error)
+        self._log_call(method, call, response)
+        return fault.apply_to(response) if fault else response
 
     def clear(self) -> None:
-        """Start again with nobody in it, no faults and an empty log."""
+        """Delete all users, chats, injected faults and logged calls."""
         super().clear()
         self.faults.clear()
         self.log.clear()
 
-    def _result(self, method: str, call: Call, fault: Fault | None) -> object:
+    def _execute(self, method: str, call: ApiCall, fault: Fault | None) -> object:
         if method not in METHODS:
-            if method in KNOWN:
-                words = f"Not Implemented: this stand-in does not do {KNOWN[method]}"
-                raise RefusedError(501, words)
-            raise RefusedError(404, "Not Found")
-        refusal = fault and fault.refusal()
-        if refusal:
-            raise refusal
-        if fault and fault.never_arrives:
+            if method in ALL_METHOD_NAMES:
+                description = (
+                    f"Not Implemented: the fake does not support {ALL_METHOD_NAMES[method]}"
+                )
+                raise BotApiError(501, description)
+            raise BotApiError(404, "Not Found")
+        error = fault and fault.api_error()
+        if error:
+            raise error
+        if fault and fault.drops_request:
             return None
         call.check_encoding()
         return METHODS[method](call)
 
-    def _note(self, method: str, call: Call, answer: Answer) -> None:
-        if method.lower() == "getupdates" and not answer.body.get("result", True):
+    def _log_call(self, method: str, call: ApiCall, response: ApiResponse) -> None:
+        if method.lower() == "getupdates" and not response.body.get("result", True):
             return
         values = call.values | {name: f"<{f.name}>" for name, f in call.files.items()}
-        shown = {k: v.replace(self.token, "<token>") for k, v in values.items()}
-        description = answer.body.get("description", "")
-        number = self.count("call")
-        self.log.append(LoggedCall(number, self.now(), method, shown, answer.status, description))
-        self.changed("log")
+        redacted = {k: v.replace(self.token, "<token>") for k, v in values.items()}
+        description = response.body.get("description", "")
+        number = self.next_id("call")
+        self.log.append(
+            LoggedCall(number, self.now(), method, redacted, response.status, description)
+        )
+        self.notify_change("log")
 
 
-def refusal_answer(refused: RefusedError) -> Answer:
-    body: Json = {"ok": False, "error_code": refused.status, "description": refused.description}
-    if refused.retry_after is not None:
-        body["parameters"] = {"retry_after": refused.retry_after}
-    if refused.migrated_to is not None:
-        body["parameters"] = {"migrate_to_chat_id": refused.migrated_to}
-    return Answer(refused.status, body)
+def error_response(error: BotApiError) -> ApiResponse:
+    """Convert an error to the Bot API's `{"ok": false, ...}` response."""
+    body: Json = {"ok": False, "error_code": error.status, "description": error.description}
+    if error.retry_after is not None:
+        body["parameters"] = {"retry_after": error.retry_after}
+    if error.migrated_to is not None:
+        body["parameters"] = {"migrate_to_chat_id": error.migrated_to}
+    return ApiResponse(error.status, body)

@@ -1,4 +1,4 @@
-"""Faults made on purpose: refusals, slow, dropped and lost answers, and Telegram's rate limits."""
+"""Fault injection (API errors, network failures) and simulated rate limits."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Literal
 
-from bot.sandbox.telegram.models import Answer, RefusedError
+from bot.sandbox.telegram.models import ApiResponse, BotApiError
 from bot.sandbox.telegram.params import Params
 
-Kind = Literal["429", "403", "400", "500", "slow", "drop", "lost", "unreachable"]
+FaultKind = Literal["429", "403", "400", "500", "slow", "drop", "lost", "unreachable"]
 
-_WORDS = {
+_DEFAULT_DESCRIPTIONS = {
     "403": "Forbidden: bot was blocked by the user",
     "400": "Bad Request: chat not found",
     "500": "Internal Server Error",
@@ -21,97 +21,113 @@ _WORDS = {
 
 @dataclass
 class Fault:
-    """Strikes the next `times` calls that fit; without conditions all do, except getUpdates."""
+    """A failure injected into the next `times` matching Bot API calls.
 
-    kind: Kind
+    Field names are JSON keys of the control API.
+    """
+
+    kind: FaultKind
+    """An HTTP status or a network failure.
+
+    With "slow" and "lost" the call is executed; with "drop" and "unreachable" it is not.
+    """
     method: str = ""
+    """If empty, every method except getUpdates matches."""
     chat_id: int | None = None
     text: str = ""
+    """A substring that the text or caption must contain."""
     times: int = 1
     retry_after: int = 5
+    """Seconds reported by a "429" fault."""
     seconds: float = 5.0
+    """Delay of a "slow" fault."""
     description: str | None = None
 
-    def fits(self, method: str, params: Params) -> bool:
-        wanted = method == self.method.lower() if self.method else method != "getupdates"
-        chat = self.chat_id is None or params.text("chat_id") == str(self.chat_id)
-        return wanted and chat and self.text in params.text("text") + params.text("caption")
+    def matches(self, method: str, params: Params) -> bool:
+        """Return whether the fault applies to a call. `method` must be lower case."""
+        method_matches = method == self.method.lower() if self.method else method != "getupdates"
+        chat_matches = self.chat_id is None or params.text("chat_id") == str(self.chat_id)
+        return (
+            method_matches
+            and chat_matches
+            and self.text in params.text("text") + params.text("caption")
+        )
 
-    def refusal(self) -> RefusedError | None:
-        """Return what the server answers instead of doing anything, None for a network fault."""
+    def api_error(self) -> BotApiError | None:
+        """Return the error that replaces the call's result, or None for a network fault."""
         if self.kind == "429":
-            return too_many(self.retry_after)
-        if self.kind in _WORDS:
-            return RefusedError(int(self.kind), self.description or _WORDS[self.kind])
+            return too_many_requests(self.retry_after)
+        if self.kind in _DEFAULT_DESCRIPTIONS:
+            return BotApiError(int(self.kind), self.description or _DEFAULT_DESCRIPTIONS[self.kind])
         return None
 
     @property
-    def never_arrives(self) -> bool:
+    def drops_request(self) -> bool:
         return self.kind in {"drop", "unreachable"}
 
-    def spoil(self, answer: Answer) -> Answer:
-        """Return the answer marked with what happens to it on the way back."""
+    def apply_to(self, response: ApiResponse) -> ApiResponse:
+        """Return a copy of the response marked as delayed, lost or unreachable by this fault."""
         return replace(
-            answer,
+            response,
             delay=self.seconds if self.kind == "slow" else 0.0,
-            lost=self.never_arrives or self.kind == "lost",
+            lost=self.drops_request or self.kind == "lost",
             unreachable=self.kind == "unreachable",
         )
 
 
 @dataclass
-class Faults:
-    """The faults that are still to strike; of those that fit a call, the oldest goes first."""
+class FaultQueue:
+    """Injected faults that are not used up yet, oldest first."""
 
-    waiting: list[Fault] = field(default_factory=list)
+    pending: list[Fault] = field(default_factory=list)
 
     def add(self, fault: Fault) -> None:
-        self.waiting.append(fault)
+        self.pending.append(fault)
 
     def clear(self) -> None:
-        self.waiting.clear()
+        self.pending.clear()
 
     def take(self, method: str, params: Params) -> Fault | None:
-        """Return the first fault that fits, and count this time."""
-        fault = next((f for f in self.waiting if f.fits(method, params)), None)
+        """Return the oldest matching fault, if any, and use up one of its `times`."""
+        fault = next((f for f in self.pending if f.matches(method, params)), None)
         if fault is not None:
             fault.times -= 1
-            self.waiting = [f for f in self.waiting if f.times > 0]
+            self.pending = [f for f in self.pending if f.times > 0]
         return fault
 
 
-class Pacing:
-    """Telegram's limits: 30 messages a second, 1 a second and chat, 20 a minute and group.
+class RateLimits:
+    """Telegram's sending limits, disabled by default.
 
-    A chat takes three messages at once if it was quiet before.
+    30 messages a second overall, 3 in 3 seconds per private chat, 20 a minute per group.
     """
 
     def __init__(self) -> None:
-        self.on = False
+        self.enabled = False
         self._sent: dict[int, deque[datetime]] = defaultdict(deque)
 
-    def check(self, chat_id: int, now: datetime, *, messages: int = 1) -> None:
-        """Count messages that go together, or refuse them all with the seconds to wait."""
-        if not self.on:
+    def consume(self, chat_id: int, now: datetime, *, messages: int = 1) -> None:
+        """Count a batch of messages, or raise a 429 BotApiError if a limit is reached."""
+        if not self.enabled:
             return
-        everywhere, here = self._sent[0], self._sent[chat_id]
+        sent_overall, sent_to_chat = self._sent[0], self._sent[chat_id]
         limit, seconds = (20, 60) if chat_id < 0 else (3, 3)
-        _check(everywhere, 30, now=now, seconds=1)
-        _check(here, limit, now=now, seconds=seconds)
-        for sent in (everywhere, here):
+        _check_window(sent_overall, 30, now=now, seconds=1)
+        _check_window(sent_to_chat, limit, now=now, seconds=seconds)
+        for sent in (sent_overall, sent_to_chat):
             sent.extend([now] * messages)
 
 
-def _check(sent: deque[datetime], limit: int, *, now: datetime, seconds: int) -> None:
+def _check_window(sent: deque[datetime], limit: int, *, now: datetime, seconds: int) -> None:
     window = timedelta(seconds=seconds)
     while sent and now - sent[0] >= window:
         sent.popleft()
     if len(sent) >= limit:
         wait = window - (now - sent[0])
-        raise too_many(max(1, -(-wait // timedelta(seconds=1))))
+        raise too_many_requests(max(1, -(-wait // timedelta(seconds=1))))
 
 
-def too_many(seconds: int) -> RefusedError:
-    """Return the 429 that says how long to wait."""
-    words = f"Too Many Requests: retry after {seconds}"
-    return RefusedError(429, words, retry_after=seconds)
+def too_many_requests(seconds: int) -> BotApiError:
+    """Build a 429 error that asks the bot to retry after `seconds`."""
+    description = f"Too Many Requests: retry after {seconds}"
+    return BotApiError(429, description, retry_after=seconds)

@@ -1,4 +1,4 @@
-"""A request class of python-telegram-bot that reaches the stand-in without sockets."""
+"""A python-telegram-bot transport that calls the fake Telegram without sockets."""
 
 from __future__ import annotations
 
@@ -12,26 +12,26 @@ import aiohttp
 from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
-from bot.sandbox.telegram.fake import Telegram, refusal_answer
-from bot.sandbox.telegram.models import Answer, RefusedError, Upload
-from bot.sandbox.telegram.polling import Polling
+from bot.sandbox.telegram.fake import FakeTelegram, error_response
+from bot.sandbox.telegram.models import ApiResponse, BotApiError, Upload
+from bot.sandbox.telegram.polling import LongPolling
 
 
-class WithoutSockets(BaseRequest):
-    """For `Bot(request=…, get_updates_request=…)`; network faults raise the same errors.
+class InProcessRequest(BaseRequest):
+    """Pass as `Bot(request=..., get_updates_request=...)`.
 
-    `sleep` passes the time of slow answers.
+    Injected network faults raise the same errors as real ones. `sleep` waits out slow responses.
     """
 
     def __init__(
         self,
-        telegram: Telegram,
+        telegram: FakeTelegram,
         *,
         read_timeout: float = 5.0,
         sleep: Callable[[float], Awaitable[None]] = asyncio.sleep,
     ) -> None:
         self._telegram = telegram
-        self._polling = Polling(telegram)
+        self._polling = LongPolling(telegram)
         self._read_timeout = read_timeout
         self._sleep = sleep
 
@@ -40,7 +40,7 @@ class WithoutSockets(BaseRequest):
         return self._read_timeout
 
     async def initialize(self) -> None:
-        """There is nothing to open."""
+        """Do nothing: there is no connection to open."""
 
     async def shutdown(self) -> None:
         """End a waiting poll."""
@@ -52,61 +52,61 @@ class WithoutSockets(BaseRequest):
         method: str,  # noqa: ARG002 - GET and POST are the same to the Bot API
         request_data: RequestData | None = None,
         read_timeout: object = BaseRequest.DEFAULT_NONE,
-        write_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - nothing to write to
-        connect_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - nor to connect
+        write_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - no socket
+        connect_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - no socket
         pool_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - no pool
     ) -> tuple[int, bytes]:
-        place, token, name = _parts(url)
+        """Serve a Bot API call or file download from the fake; return (status, body)."""
+        prefix, token, name = _split_url(url)
         await asyncio.sleep(0)
         try:
-            if place == "file":
+            if prefix == "file":
                 return 200, self._telegram.get_file(token, name).content
             self._telegram.check_token(token)
-        except RefusedError as refused:
-            return _written(refusal_answer(refused))
+        except BotApiError as error:
+            return _encode_response(error_response(error))
         values = request_data.json_parameters if request_data else {}
-        answer = await self._polling.answer(name, values, _files(request_data))
-        await self._carry(answer, self._seconds(read_timeout))
-        return _written(answer)
+        response = await self._polling.call(name, values, _read_uploads(request_data))
+        await self._simulate_network(response, self._timeout_seconds(read_timeout))
+        return _encode_response(response)
 
-    async def _carry(self, answer: Answer, patience: float) -> None:
-        """Wait for a slow answer, and raise the network faults that were ordered."""
-        if answer.delay:
-            await self._sleep(min(answer.delay, patience))
-        if answer.delay > patience:
+    async def _simulate_network(self, response: ApiResponse, timeout_seconds: float) -> None:
+        if response.delay:
+            await self._sleep(min(response.delay, timeout_seconds))
+        if response.delay > timeout_seconds:
             raise TimedOut from aiohttp.SocketTimeoutError
-        if answer.unreachable:
-            raise _broken(aiohttp.ConnectionTimeoutError("All connection attempts failed"))
-        if answer.lost:
-            raise _broken(aiohttp.ServerDisconnectedError("Server disconnected"))
+        if response.unreachable:
+            raise _network_error(aiohttp.ConnectionTimeoutError("All connection attempts failed"))
+        if response.lost:
+            raise _network_error(aiohttp.ServerDisconnectedError("Server disconnected"))
 
-    def _seconds(self, given: object) -> float:
-        if isinstance(given, int | float):
-            return given
-        return float("inf") if given is None else self._read_timeout
+    def _timeout_seconds(self, timeout: object) -> float:
+        if isinstance(timeout, int | float):
+            return timeout
+        return float("inf") if timeout is None else self._read_timeout
 
 
-def _broken(cause: aiohttp.ClientError) -> NetworkError:
+def _network_error(cause: aiohttp.ClientError) -> NetworkError:
     error = NetworkError(f"{type(cause).__name__}: {cause}")
     error.__cause__ = cause
     return error
 
 
-def _parts(url: str) -> tuple[str, str, str]:
-    """Split …/bot<token>/<method> and …/file/bot<token>/<path>, escaped or not."""
+def _split_url(url: str) -> tuple[str, str, str]:
+    """Return (prefix, token, method or file path); the prefix is "file" for downloads."""
     before, _, after = unquote(urlsplit(url).path).partition("/bot")
     token, _, name = after.partition("/")
     return before.rpartition("/")[2], token, name
 
 
-def _files(request_data: RequestData | None) -> dict[str, Upload]:
+def _read_uploads(request_data: RequestData | None) -> dict[str, Upload]:
     parts = request_data.multipart_data if request_data else {}
-    return {name: _upload(*part) for name, part in parts.items()}
+    return {name: _read_upload(*part) for name, part in parts.items()}
 
 
-def _upload(name: str, content: bytes | IO[bytes], mime: str) -> Upload:
+def _read_upload(name: str, content: bytes | IO[bytes], mime: str) -> Upload:
     return Upload(name, content if isinstance(content, bytes) else content.read(), mime)
 
 
-def _written(answer: Answer) -> tuple[int, bytes]:
-    return answer.status, json.dumps(answer.body, ensure_ascii=False).encode()
+def _encode_response(response: ApiResponse) -> tuple[int, bytes]:
+    return response.status, json.dumps(response.body, ensure_ascii=False).encode()

@@ -1,4 +1,4 @@
-"""The methods of the Bot API that this stand-in does, and those that it knows but does not do."""
+"""The table of Bot API methods that the fake implements."""
 
 from __future__ import annotations
 
@@ -8,9 +8,9 @@ from collections.abc import Callable
 from telegram import Bot
 
 from bot.sandbox.telegram.calls import edits, files, messages, profile, updates
-from bot.sandbox.telegram.calls.call import Call
+from bot.sandbox.telegram.calls.call import ApiCall
 
-METHODS: dict[str, Callable[[Call], object]] = {
+METHODS: dict[str, Callable[[ApiCall], object]] = {
     "getme": profile.get_me,
     "getupdates": updates.get_updates,
     "setwebhook": updates.set_webhook,
@@ -38,5 +38,7 @@ METHODS: dict[str, Callable[[Call], object]] = {
     "getchatmember": profile.get_chat_member,
 }
 
-KNOWN = {name.lower(): name for name in dir(Bot) if re.fullmatch(r"[a-z]+([A-Z][a-z]*)+", name)}
-"""All methods that the library knows, with the capital letters of the documentation."""
+ALL_METHOD_NAMES = {
+    name.lower(): name for name in dir(Bot) if re.fullmatch(r"[a-z]+([A-Z][a-z]*)+", name)
+}
+"""Every method in python-telegram-bot: {lower-case name: camelCase name}."""

@@ -1,4 +1,4 @@
-"""Opens pages inside the stand-in, which says who they are opened for and signs it."""
+"""Signed launch data for Mini Apps opened in the fake Telegram."""
 
 from __future__ import annotations
 
@@ -10,24 +10,24 @@ from urllib.parse import quote, urlencode
 from bot.sandbox.telegram.models import Person
 
 
-def signed_opening(person: Person, *, token: str, now: datetime) -> str:
-    """Return what Telegram gives to a page of the bot with this token."""
+def sign_init_data(person: Person, *, token: str, now: datetime) -> str:
+    """Return the Mini App `initData` query string, signed with the bot token."""
     user = {
         "id": person.id,
         "first_name": person.first_name,
         "last_name": person.last_name or "",
         "language_code": person.language_code or "",
     }
-    said = {
+    fields = {
         "auth_date": str(int(now.timestamp())),
         "query_id": f"AA{person.id}{now.microsecond}",
         "user": json.dumps(user, ensure_ascii=False, separators=(",", ":")),
     }
-    lines = "\n".join(f"{name}={said[name]}" for name in sorted(said))
+    check_string = "\n".join(f"{name}={fields[name]}" for name in sorted(fields))
     key = hmac.digest(b"WebAppData", token.encode(), "sha256")
-    return urlencode({**said, "hash": hmac.digest(key, lines.encode(), "sha256").hex()})
+    return urlencode({**fields, "hash": hmac.digest(key, check_string.encode(), "sha256").hex()})
 
 
-def opened(url: str, data: str) -> str:
-    """Return the address that is loaded: the page itself reads what stands behind the #."""
-    return f"{url}#tgWebAppData={quote(data)}&tgWebAppVersion=8.0&tgWebAppPlatform=web"
+def launch_url(url: str, init_data: str) -> str:
+    """Return the Mini App URL with `init_data` in the fragment, as Telegram opens it."""
+    return f"{url}#tgWebAppData={quote(init_data)}&tgWebAppVersion=8.0&tgWebAppPlatform=web"

@@ -1,4 +1,8 @@
-"""Plain records of the stand-in: people, chats, messages, files, presses, updates."""
+"""Data classes of the fake Telegram. Integer dates are Unix times in seconds.
+
+The field names of `TelegramData` and its contents are stored in telegram.db; those of `Change` and
+`LoggedCall` are JSON keys of the control API.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,9 @@ class Person:
     username: str | None = None
     language_code: str = "ru"
     started: bool = False
+    """Whether the user has ever written to the bot in private."""
     blocked: bool = False
+    """Whether the user has blocked the bot."""
     deactivated: bool = False
     alerts: list[Json] = field(default_factory=list)
 
@@ -30,7 +36,7 @@ class Person:
 
 @dataclass
 class Chat:
-    """A dialog with the bot (its id is the person's id) or a group (its id is negative)."""
+    """A private chat with the bot (id = user id), or a group or channel (negative id)."""
 
     id: int
     kind: str
@@ -38,27 +44,32 @@ class Chat:
     member_ids: list[int] = field(default_factory=list)
     message_ids: list[int] = field(default_factory=list)
     read: dict[int, int] = field(default_factory=dict)
+    """Id of the last message read, by user id."""
     keyboard: Json | None = None
+    """The current reply keyboard."""
     bot_status: str = "member"
     migrated_to: int | None = None
+    """Id of the supergroup that replaced this group."""
 
 
 @dataclass
 class Message:
-    """A message; `text` is the caption where `content` is a picture or a file."""
-
     message_id: int
     chat_id: int
     sender_id: int
     date: int
     text: str = ""
+    """The text, or the caption of an attachment."""
     entities: list[Json] = field(default_factory=list)
     kind: str = "text"
     content: Json = field(default_factory=dict)
+    """Additional Bot API fields, such as `photo` or `contact`."""
     inline_keyboard: list[list[Json]] | None = None
     had_reply_keyboard: bool = False
+    """Whether it set or removed a reply keyboard, which makes it uneditable."""
     reply_to: int | None = None
     edited: int = 0
+    """Time of the last text edit; 0 if never edited."""
     deleted: bool = False
 
 
@@ -77,8 +88,8 @@ class StoredFile:
 
 
 @dataclass
-class Press:
-    """A press of an inline button that waits for its answer."""
+class CallbackQuery:
+    """A press of an inline button."""
 
     id: str
     person_id: int
@@ -87,22 +98,24 @@ class Press:
     data: str
     date: int
     answer: Json | None = None
+    """The bot's `text` and `show_alert`; None until it answers."""
 
 
 @dataclass
-class Queued:
-    """An update that the bot has not confirmed; within a `lane` (a person) order is kept."""
+class PendingUpdate:
+    """An update that the bot has not acknowledged."""
 
     update_id: int
     kind: str
     body: Json
     date: int
     lane: int
+    """The sender's id. Updates in one lane reach the webhook in order."""
 
 
 @dataclass
 class Webhook:
-    """Where updates are pushed, and what went wrong last."""
+    """Webhook settings and the last delivery error. An empty `url` means no webhook."""
 
     url: str = ""
     secret: str = ""
@@ -112,21 +125,25 @@ class Webhook:
 
 
 @dataclass
-class World:
-    """Everything that survives a restart of the stand-in."""
+class TelegramData:
+    """The state that is saved across restarts."""
 
     people: dict[int, Person] = field(default_factory=dict)
     chats: dict[int, Chat] = field(default_factory=dict)
     messages: dict[int, Message] = field(default_factory=dict)
     files: dict[str, StoredFile] = field(default_factory=dict)
-    presses: dict[str, Press] = field(default_factory=dict)
-    updates: dict[int, Queued] = field(default_factory=dict)
+    presses: dict[str, CallbackQuery] = field(default_factory=dict)
+    updates: dict[int, PendingUpdate] = field(default_factory=dict)
     commands: dict[str, list[Json]] = field(default_factory=dict)
+    """Command menus by "<scope>|<language>"."""
     descriptions: dict[str, str] = field(default_factory=dict)
+    """Texts by "description|<language>" or "short_description|<language>"."""
     menu_buttons: dict[int, Json] = field(default_factory=dict)
+    """By chat id; 0 is the default."""
     webhook: Webhook = field(default_factory=Webhook)
     allowed_updates: list[str] = field(default_factory=list)
     counters: dict[str, int] = field(default_factory=dict)
+    """The last value of each id sequence."""
 
 
 @dataclass(frozen=True)
@@ -139,19 +156,22 @@ class Upload:
 
 
 @dataclass(frozen=True)
-class Answer:
-    """What the Bot API answers, and the network faults on the way back."""
+class ApiResponse:
+    """A Bot API response, with the network faults that the transport must simulate."""
 
     status: int
     body: Json
     delay: float = 0.0
+    """Seconds to wait before responding."""
     lost: bool = False
+    """The connection breaks before the response arrives."""
     unreachable: bool = False
+    """The connection cannot be established."""
 
 
 @dataclass(frozen=True)
 class Change:
-    """Something that an open page may want to load again."""
+    """An event that tells open pages what to reload."""
 
     kind: str
     person_id: int | None = None
@@ -169,8 +189,8 @@ class LoggedCall:
 
 
 @dataclass(frozen=True)
-class Acceptance:
-    """A message that Telegram took for delivery, whatever the bot learned of it."""
+class AcceptedMessage:
+    """A bot message that Telegram accepted, even if the response was lost."""
 
     time: datetime
     chat_id: int
@@ -178,8 +198,8 @@ class Acceptance:
     text: str
 
 
-class RefusedError(Exception):
-    """The Bot API refuses a call; `description` has Telegram's own words, with the prefix."""
+class BotApiError(Exception):
+    """A failed Bot API call. `description` is Telegram's wording, including the prefix."""
 
     def __init__(
         self,
@@ -196,8 +216,11 @@ class RefusedError(Exception):
         self.migrated_to = migrated_to
 
 
-def bad_request(description: str) -> RefusedError:
-    """Return a 400 as the official server words it: prefix, small letter unless it is a CODE."""
+def bad_request(description: str) -> BotApiError:
+    """Build a 400 error worded like the official server's.
+
+    Adds "Bad Request: " and lowercases the first letter, unless the text is an ERROR_CODE.
+    """
     is_code = len(description) > 1 and (description[1] == "_" or "A" <= description[1] <= "Z")
-    worded = description if is_code else description[:1].lower() + description[1:]
-    return RefusedError(400, f"Bad Request: {worded}")
+    text = description if is_code else description[:1].lower() + description[1:]
+    return BotApiError(400, f"Bad Request: {text}")

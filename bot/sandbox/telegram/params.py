@@ -1,4 +1,4 @@
-"""The parameters of one call, read as the official server reads them: from text."""
+"""Parsing of Bot API parameters, which the official server receives as strings."""
 
 from __future__ import annotations
 
@@ -9,53 +9,56 @@ from typing import Any
 
 from bot.sandbox.telegram.models import Json, Upload, bad_request
 
-_HALF_OF_A_PAIR = re.compile("[\ud800-\udfff]")
-_TRUE = frozenset({"true", "yes", "1"})
+_SURROGATE = re.compile("[\ud800-\udfff]")
+_TRUE_VALUES = frozenset({"true", "yes", "1"})
 
 
 class Params:
-    """Named values of a call and the files that came with it."""
+    """The parameters and uploaded files of one Bot API call."""
 
     def __init__(self, values: Mapping[str, object], files: Mapping[str, Upload]) -> None:
-        """Turn every value into text, nested ones into JSON."""
+        """Drop None values and encode other non-strings as JSON."""
         self.values = {k: _as_text(v) for k, v in values.items() if v is not None}
         self.files = files
 
     def check_encoding(self) -> None:
-        """Refuse halves of surrogate pairs, which JSON can carry and UTF-8 cannot."""
-        if any(_HALF_OF_A_PAIR.search(value) for value in self.values.values()):
+        """Raise BotApiError for lone surrogates, which JSON can carry but UTF-8 cannot."""
+        if any(_SURROGATE.search(value) for value in self.values.values()):
             raise bad_request("Strings must be encoded in UTF-8")
 
     def text(self, name: str) -> str:
+        """Return the parameter, or "" if it is absent."""
         return self.values.get(name, "")
 
     def has(self, name: str) -> bool:
-        """True when the parameter was given and is not empty."""
+        """Return whether the parameter is present and not empty."""
         return bool(self.values.get(name))
 
     def integer(self, name: str, default: int = 0) -> int:
-        """Return the whole number that the value begins with, 0 where there is none."""
+        """Parse the parameter's leading integer: 0 if it has none, `default` if absent."""
         if not self.has(name):
             return default
-        found = re.match(r"\s*-?\d+", self.values[name])
-        return int(found.group()) if found else 0
+        match = re.match(r"\s*-?\d+", self.values[name])
+        return int(match.group()) if match else 0
 
     def flag(self, name: str) -> bool:
-        return self.text(name).lower() in _TRUE
+        """Return whether the parameter is "true", "yes" or "1", in any case."""
+        return self.text(name).lower() in _TRUE_VALUES
 
-    def decoded(self, name: str, *, refusal: str) -> Any:  # noqa: ANN401 - whatever JSON may hold
-        """Return the decoded JSON, None where it is missing; `refusal` answers broken JSON."""
+    def json_value(self, name: str, *, error_message: str) -> Any:  # noqa: ANN401 - any JSON
+        """Decode a JSON parameter, or return None if absent; raises BotApiError if invalid."""
         if not self.has(name):
             return None
         try:
             return json.loads(self.values[name])
         except ValueError:
-            raise bad_request(refusal) from None
+            raise bad_request(error_message) from None
 
-    def object(self, name: str, *, refusal: str) -> Json | None:
-        value = self.decoded(name, refusal=refusal)
+    def json_object(self, name: str, *, error_message: str) -> Json | None:
+        """Decode a JSON object, or return None if absent; raises BotApiError if invalid."""
+        value = self.json_value(name, error_message=error_message)
         if value is not None and not isinstance(value, dict):
-            raise bad_request(refusal)
+            raise bad_request(error_message)
         return value
 
 
@@ -63,24 +66,24 @@ def _as_text(value: object) -> str:
     return value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
 
 
-def text_field(source: Json, name: str, *, prefix: str = "") -> str:
-    """Return a text; the field must exist."""
-    value = _found(source, name, prefix)
+def require_str(source: Json, name: str, *, error_prefix: str = "") -> str:
+    """Return a string field; raises BotApiError if it is missing or of another type."""
+    value = _require_field(source, name, error_prefix)
     if not isinstance(value, str):
-        raise bad_request(f'{prefix}Field "{name}" must be of type String')
+        raise bad_request(f'{error_prefix}Field "{name}" must be of type String')
     return value
 
 
-def number_field(source: Json, name: str, *, prefix: str = "") -> int:
-    """Return a whole number, written as a number or as text; the field must exist."""
-    number = whole(_found(source, name, prefix))
+def require_int(source: Json, name: str, *, error_prefix: str = "") -> int:
+    """Return a field holding an integer or its digits; otherwise raise BotApiError."""
+    number = parse_int(_require_field(source, name, error_prefix))
     if number is None:
-        raise bad_request(f'{prefix}Field "{name}" must be a Number')
+        raise bad_request(f'{error_prefix}Field "{name}" must be a Number')
     return number
 
 
-def whole(value: object) -> int | None:
-    """Return a whole number, written as a number or as text; None for anything else."""
+def parse_int(value: object) -> int | None:
+    """Return an integer given as an int or a decimal string; None for anything else."""
     if isinstance(value, int) and not isinstance(value, bool):
         return value
     if isinstance(value, str) and re.fullmatch(r"-?[0-9]{1,18}", value):
@@ -88,7 +91,7 @@ def whole(value: object) -> int | None:
     return None
 
 
-def _found(source: Json, name: str, prefix: str) -> object:
+def _require_field(source: Json, name: str, error_prefix: str) -> object:
     if name not in source:
-        raise bad_request(f'{prefix}Can\'t find field "{name}"')
+        raise bad_request(f'{error_prefix}Can\'t find field "{name}"')
     return source[name]

@@ -1,4 +1,4 @@
-"""The stand-in kept in one SQLite file, so that the demo survives a restart."""
+"""Saves the fake Telegram to a SQLite file so that the demo survives a restart."""
 
 from __future__ import annotations
 
@@ -9,31 +9,31 @@ from pathlib import Path
 
 from pydantic import TypeAdapter
 
-from bot.sandbox.telegram.fake import Telegram
-from bot.sandbox.telegram.models import World
+from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.models import TelegramData
 from bot.threads import run_in_thread
 
-SECONDS_BETWEEN_SAVES = 2.0
-NUMBERS_SKIPPED_ON_LOAD = 1000
-NUMBERS_THAT_THE_BOT_KEEPS = frozenset({"update", "message", "press", "file"})
-_WORLD = TypeAdapter(World)
-_TABLES = """
+SAVE_INTERVAL_SECONDS = 2.0
+IDS_SKIPPED_ON_LOAD = 1000
+COUNTERS_SEEN_BY_BOT = frozenset({"update", "message", "press", "file"})
+_DATA_ADAPTER = TypeAdapter(TelegramData)
+_SCHEMA = """
 CREATE TABLE IF NOT EXISTS world (id INTEGER PRIMARY KEY CHECK (id = 1), state TEXT NOT NULL);
 CREATE TABLE IF NOT EXISTS files (file_id TEXT PRIMARY KEY, content BLOB NOT NULL);
 """
 
 
-class Kept:
-    def __init__(self, path: Path, telegram: Telegram) -> None:
+class TelegramPersistence:
+    def __init__(self, path: Path, telegram: FakeTelegram) -> None:
         self._path = path
         self._telegram = telegram
         self._saved_revision = -1
 
     def load(self) -> bool:
-        """Load what was saved; False when there is nothing.
+        """Restore the saved state; return False if there is none.
 
-        Numbers jump ahead: those used after the last save must not be used again, or the bot would
-        take new updates for old ones.
+        Id counters skip ahead: if ids issued after the last save were reused, the bot would treat
+        new updates as duplicates.
         """
         if not self._path.exists():
             return False
@@ -42,26 +42,26 @@ class Kept:
             contents = dict(connection.execute("SELECT file_id, content FROM files").fetchall())
         if row is None:
             return False
-        world = _WORLD.validate_json(row[0])
-        for key, stored in world.files.items():
-            stored.content = contents[key]
-        for counter in NUMBERS_THAT_THE_BOT_KEEPS & world.counters.keys():
-            world.counters[counter] += NUMBERS_SKIPPED_ON_LOAD
-        self._telegram.world = world
-        self._telegram.changed("people")
+        data = _DATA_ADAPTER.validate_json(row[0])
+        for file_id, stored in data.files.items():
+            stored.content = contents[file_id]
+        for counter in COUNTERS_SEEN_BY_BOT & data.counters.keys():
+            data.counters[counter] += IDS_SKIPPED_ON_LOAD
+        self._telegram.data = data
+        self._telegram.notify_change("people")
         return True
 
     def save(self) -> None:
-        """Write the world if it has changed."""
+        """Write the state to disk if it has changed since the last save."""
         if self._telegram.revision != self._saved_revision:
             self._saved_revision = self._telegram.revision
             self._write(*self._snapshot())
 
-    async def keep_saving(self) -> None:
-        """Save every few seconds, and once more when cancelled."""
+    async def autosave(self) -> None:
+        """Save changes every two seconds, and once more when cancelled."""
         try:
             while True:
-                await asyncio.sleep(SECONDS_BETWEEN_SAVES)
+                await asyncio.sleep(SAVE_INTERVAL_SECONDS)
                 if self._telegram.revision != self._saved_revision:
                     self._saved_revision = self._telegram.revision
                     await run_in_thread(self._write, *self._snapshot())
@@ -69,20 +69,24 @@ class Kept:
             self.save()
 
     def _snapshot(self) -> tuple[str, dict[str, bytes]]:
-        world = self._telegram.world
-        contents = {file.file_id: file.content for file in world.files.values()}
+        data = self._telegram.data
+        contents = {file.file_id: file.content for file in data.files.values()}
         without_contents = {"files": {"__all__": {"content"}}}
-        return _WORLD.dump_json(world, exclude=without_contents).decode(), contents
+        return _DATA_ADAPTER.dump_json(data, exclude=without_contents).decode(), contents
 
     def _write(self, state: str, contents: dict[str, bytes]) -> None:
         with closing(self._connect()) as connection, connection:
-            known = {row[0] for row in connection.execute("SELECT file_id FROM files")}
-            new = [(key, content) for key, content in contents.items() if key not in known]
+            saved_ids = {row[0] for row in connection.execute("SELECT file_id FROM files")}
+            new = [
+                (file_id, content)
+                for file_id, content in contents.items()
+                if file_id not in saved_ids
+            ]
             connection.executemany("INSERT INTO files VALUES (?, ?)", new)
             connection.execute("INSERT OR REPLACE INTO world VALUES (1, ?)", (state,))
 
     def _connect(self) -> sqlite3.Connection:
         self._path.parent.mkdir(parents=True, exist_ok=True)
         connection = sqlite3.connect(self._path)
-        connection.executescript(_TABLES)
+        connection.executescript(_SCHEMA)
         return connection

@@ -1,78 +1,79 @@
-"""Long polling: getUpdates waits for news, and ends when a second poller comes."""
+"""Long polling for the fake getUpdates."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
 
-from bot.sandbox.telegram.fake import Telegram, refusal_answer
-from bot.sandbox.telegram.models import Answer, RefusedError, Upload
+from bot.sandbox.telegram.fake import FakeTelegram, error_response
+from bot.sandbox.telegram.models import ApiResponse, BotApiError, Upload
 from bot.sandbox.telegram.params import Params
 
-LONGEST_WAIT = 50
-SECONDS_BETWEEN_LOOKS = 1.0
-SECOND_POLLER = (
+MAX_WAIT_SECONDS = 50
+POLL_INTERVAL_SECONDS = 1.0
+POLLER_CONFLICT = (
     "Conflict: terminated by other getUpdates request; "
     "make sure that only one bot instance is running"
 )
-WEBHOOK_CAME = "Conflict: terminated by setWebhook request"
+WEBHOOK_CONFLICT = "Conflict: terminated by setWebhook request"
 
 
-async def _never() -> bool:
+async def _never_disconnected() -> bool:
     return False
 
 
-class Polling:
-    """Answers calls; only getUpdates may have to wait."""
+class LongPolling:
+    """Wraps `FakeTelegram.call` so that getUpdates waits for updates."""
 
-    def __init__(self, telegram: Telegram) -> None:
+    def __init__(self, telegram: FakeTelegram) -> None:
         self._telegram = telegram
-        self._arrival = asyncio.Event()
+        self._wakeup = asyncio.Event()
         self._released = False
-        telegram.arrivals.append(self._arrival.set)
+        telegram.update_listeners.append(self._wakeup.set)
 
-    async def answer(
+    async def call(
         self,
         method: str,
         values: Mapping[str, object],
         files: Mapping[str, Upload],
         *,
-        is_gone: Callable[[], Awaitable[bool]] = _never,
-    ) -> Answer:
-        """Answer at once; getUpdates is answered when there are updates or its time is over.
+        is_disconnected: Callable[[], Awaitable[bool]] = _never_disconnected,
+    ) -> ApiResponse:
+        """Execute a Bot API call; getUpdates waits for an update or its timeout.
 
-        `is_gone` says whether nobody listens any more; such a poll ends within a second.
+        A waiting poll ends with 409 if another poll starts or a webhook is set, and within a second
+        of `is_disconnected` returning True.
         """
         if method.lower() != "getupdates":
             return self._telegram.call(method, values, files)
-        self._telegram.polls += 1
+        self._telegram.poll_count += 1
         self._released = False
-        self._telegram.announce_arrival()
-        turn, clock = self._telegram.polls, asyncio.get_running_loop().time
-        deadline = clock() + min(max(Params(values, {}).integer("timeout"), 0), LONGEST_WAIT)
-        answer = self._telegram.call(method, values)
-        while answer.body.get("result") == [] and clock() < deadline and not self._released:
-            await self._next_arrival(min(deadline - clock(), SECONDS_BETWEEN_LOOKS))
-            if await is_gone():
+        self._telegram.wake_update_listeners()
+        poll_number, clock = self._telegram.poll_count, asyncio.get_running_loop().time
+        deadline = clock() + min(max(Params(values, {}).integer("timeout"), 0), MAX_WAIT_SECONDS)
+        response = self._telegram.call(method, values)
+        while response.body.get("result") == [] and clock() < deadline and not self._released:
+            await self._wait_for_update(min(deadline - clock(), POLL_INTERVAL_SECONDS))
+            if await is_disconnected():
                 break
-            answer = self._interruption(turn) or self._telegram.call(method, values)
-        return answer
+            response = self._conflict_response(poll_number) or self._telegram.call(method, values)
+        return response
 
     def release(self) -> None:
-        """Answer whoever waits with what there is, so that a server can stop."""
+        """Make waiting polls return now, so that the server can stop."""
         self._released = True
-        self._arrival.set()
+        self._wakeup.set()
 
-    def _interruption(self, turn: int) -> Answer | None:
-        if self._telegram.world.webhook.url:
-            return refusal_answer(RefusedError(409, WEBHOOK_CAME))
-        if turn != self._telegram.polls:
-            return refusal_answer(RefusedError(409, SECOND_POLLER))
+    def _conflict_response(self, poll_number: int) -> ApiResponse | None:
+        if self._telegram.data.webhook.url:
+            return error_response(BotApiError(409, WEBHOOK_CONFLICT))
+        if poll_number != self._telegram.poll_count:
+            return error_response(BotApiError(409, POLLER_CONFLICT))
         return None
 
-    async def _next_arrival(self, seconds: float) -> None:
-        self._arrival.clear()
+    async def _wait_for_update(self, seconds: float) -> None:
+        self._wakeup.clear()
         try:
-            await asyncio.wait_for(self._arrival.wait(), seconds)
+            await asyncio.wait_for(self._wakeup.wait(), seconds)
         except TimeoutError:
             return

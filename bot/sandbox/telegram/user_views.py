@@ -1,64 +1,67 @@
-"""What people see: the list of chats, a chat, its keyboard, alerts and the command menu."""
+"""What users of the fake Telegram see: chats, keyboards, alerts and command menus."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from bot.sandbox.telegram.models import Chat, Json, Message
-from bot.sandbox.telegram.state import State
+from bot.sandbox.telegram.state import TelegramState
 
 
-class Sights(State):
-    """Everything that the page and the tests look at, as plain dictionaries."""
+class UserViews(TelegramState):
+    """JSON views for the page and tests. `chat_id=None` means the chat with the bot."""
 
     def dialogs(self, person_id: int) -> list[Json]:
-        """List the chats of a person: the bot first, then groups."""
-        chats = [c for c in self.world.chats.values() if person_id in c.member_ids]
-        return [self._dialog(chat, person_id) for chat in chats]
+        """List a person's chats, the bot first, with unread counts and last messages."""
+        chats = [c for c in self.data.chats.values() if person_id in c.member_ids]
+        return [self._dialog_json(chat, person_id) for chat in chats]
 
     def history(self, person_id: int, chat_id: int | None = None) -> list[Json]:
-        """Show a chat, oldest first, with deleted messages marked."""
+        """Return a chat's messages, oldest first, including those flagged `deleted`."""
         return list(self.newest_first(person_id, chat_id))[::-1]
 
     def newest_first(self, person_id: int, chat_id: int | None = None) -> Iterator[Json]:
-        """Show a chat from its end, message by message: drawing them all takes time."""
-        chat = self.chat_for(person_id, chat_id)
-        return (self._shown(self.world.messages[number]) for number in reversed(chat.message_ids))
+        """Iterate lazily over a chat's messages, newest first, including deleted ones."""
+        chat = self.get_chat(person_id, chat_id)
+        return (
+            self._message_json(self.data.messages[message_id])
+            for message_id in reversed(chat.message_ids)
+        )
 
     def keyboard(self, person_id: int, chat_id: int | None = None) -> Json | None:
-        """Return the reply keyboard that is shown under the chat now."""
-        return self.chat_for(person_id, chat_id).keyboard
+        """Return the chat's current reply keyboard, or None."""
+        return self.get_chat(person_id, chat_id).keyboard
 
     def callback_answer(self, query_id: str) -> Json | None:
-        """Return how a press was answered, or None while it is not."""
-        return self.world.presses[query_id].answer
+        """Return the bot's `text` and `show_alert` for a button press; None if unanswered."""
+        return self.data.presses[query_id].answer
 
     def alerts(self, person_id: int) -> list[Json]:
-        """List the answers to presses that had a text, oldest first."""
-        return self.person(person_id).alerts
+        """List the person's recent callback answers that had a text, oldest first."""
+        return self.get_person(person_id).alerts
 
     def commands(self, person_id: int, chat_id: int | None = None) -> list[Json]:
-        """Return the command menu that the person sees: nearest scope, own language first."""
-        chat = self.chat_for(person_id, chat_id)
-        language = self.person(person_id).language_code
-        near = "all_private_chats" if chat.kind == "private" else "all_group_chats"
-        for scope in (f"chat:{chat.id}", near, "default"):
-            for wanted in (language, ""):
-                listed = self.world.commands.get(f"{scope}|{wanted}")
-                if listed:
-                    return listed
+        """Return the person's command menu, preferring a narrow scope, then their language."""
+        chat = self.get_chat(person_id, chat_id)
+        language = self.get_person(person_id).language_code
+        chat_type_scope = "all_private_chats" if chat.kind == "private" else "all_group_chats"
+        for scope in (f"chat:{chat.id}", chat_type_scope, "default"):
+            for language_code in (language, ""):
+                commands = self.data.commands.get(f"{scope}|{language_code}")
+                if commands:
+                    return commands
         return []
 
     def mark_read(self, person_id: int, chat_id: int | None = None) -> None:
-        chat = self.chat_for(person_id, chat_id)
+        chat = self.get_chat(person_id, chat_id)
         if chat.message_ids and chat.read.get(person_id) != chat.message_ids[-1]:
             chat.read[person_id] = chat.message_ids[-1]
-            self.changed("people", person_id=person_id, chat_id=chat.id)
+            self.notify_change("people", person_id=person_id, chat_id=chat.id)
 
-    def _dialog(self, chat: Chat, person_id: int) -> Json:
-        visible = [m for m in map(self.world.messages.get, chat.message_ids) if m and not m.deleted]
-        read = chat.read.get(person_id, 0)
-        unread = [m for m in visible if m.message_id > read and m.sender_id != person_id]
+    def _dialog_json(self, chat: Chat, person_id: int) -> Json:
+        visible = [m for m in map(self.data.messages.get, chat.message_ids) if m and not m.deleted]
+        last_read_id = chat.read.get(person_id, 0)
+        unread = [m for m in visible if m.message_id > last_read_id and m.sender_id != person_id]
         last = visible[-1] if visible else None
         return {
             "chat_id": chat.id,
@@ -68,8 +71,8 @@ class Sights(State):
             "last": last and {"text": last.text or last.kind, "date": last.date},
         }
 
-    def _shown(self, message: Message) -> Json:
-        sender = self.user(message.sender_id)
+    def _message_json(self, message: Message) -> Json:
+        sender = self.user_object(message.sender_id)
         name = f"{sender['first_name']} {sender.get('last_name', '')}".strip()
         return {
             "message_id": message.message_id,
@@ -81,15 +84,15 @@ class Sights(State):
             "text": message.text,
             "entities": message.entities,
             "reply_to": message.reply_to,
-            "buttons": [[_button(b) for b in row] for row in message.inline_keyboard or []],
+            "buttons": [[_button_json(b) for b in row] for row in message.inline_keyboard or []],
             **message.content,
         }
 
 
-def _button(button: Json) -> Json:
-    shown = {"text": button["text"]}
+def _button_json(button: Json) -> Json:
+    result = {"text": button["text"]}
     if "web_app" in button:
-        return shown | {"web_app": button["web_app"]}
+        return result | {"web_app": button["web_app"]}
     if "callback_data" in button:
-        return shown | {"data": button["callback_data"]}
-    return shown | {"url": button.get("url")}
+        return result | {"data": button["callback_data"]}
+    return result | {"url": button.get("url")}

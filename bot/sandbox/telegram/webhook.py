@@ -1,4 +1,4 @@
-"""Updates pushed to the webhook: one at a time for each person, repeated until it answers 2xx."""
+"""Delivery of updates from the fake Telegram to the bot's webhook."""
 
 from __future__ import annotations
 
@@ -8,91 +8,101 @@ import json
 from aiohttp import ClientConnectorError, ClientError, ClientResponse, ClientSession, ClientTimeout
 
 from bot.sandbox.telegram import api_objects
-from bot.sandbox.telegram.fake import Telegram
-from bot.sandbox.telegram.models import Queued, Webhook
+from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.models import PendingUpdate, Webhook
 
-SECONDS_FOR_AN_ANSWER = 60
-LONGEST_PAUSE = 60
-LONGEST_ASKED_PAUSE = 3600
+RESPONSE_TIMEOUT_SECONDS = 60
+MAX_BACKOFF_SECONDS = 60
+MAX_RETRY_AFTER_SECONDS = 3600
 
 
-class Pusher:
-    """Sends what is in the queue to the webhook; updates of different people go in parallel."""
+class WebhookSender:
+    """Posts pending updates with retries: in order per user, in parallel across users."""
 
-    def __init__(self, telegram: Telegram) -> None:
+    def __init__(self, telegram: FakeTelegram) -> None:
         self._telegram = telegram
         self._wake = asyncio.Event()
-        self._busy: set[int] = set()
+        self._busy_lanes: set[int] = set()
 
     async def run(self) -> None:
-        self._telegram.arrivals.append(self._wake.set)
-        patience = ClientTimeout(total=SECONDS_FOR_AN_ANSWER)
+        """Deliver updates whenever a webhook is set, until cancelled."""
+        self._telegram.update_listeners.append(self._wake.set)
+        timeout = ClientTimeout(total=RESPONSE_TIMEOUT_SECONDS)
         try:
-            async with ClientSession(timeout=patience) as client, asyncio.TaskGroup() as lanes:
+            async with ClientSession(timeout=timeout) as client, asyncio.TaskGroup() as lanes:
                 while True:
                     self._start_lanes(lanes, client)
                     await self._wake.wait()
                     self._wake.clear()
         finally:
-            self._telegram.arrivals.remove(self._wake.set)
+            self._telegram.update_listeners.remove(self._wake.set)
 
     def _start_lanes(self, lanes: asyncio.TaskGroup, client: ClientSession) -> None:
-        webhook = self._telegram.world.webhook
+        webhook = self._telegram.data.webhook
         if not webhook.url:
             return
-        self._telegram.drop_expired()
-        for queued in self._telegram.world.updates.values():
-            if queued.lane not in self._busy and len(self._busy) < webhook.max_connections:
-                self._busy.add(queued.lane)
-                lanes.create_task(self._push(client, webhook, queued))
+        self._telegram.drop_expired_updates()
+        for pending in self._telegram.data.updates.values():
+            if (
+                pending.lane not in self._busy_lanes
+                and len(self._busy_lanes) < webhook.max_connections
+            ):
+                self._busy_lanes.add(pending.lane)
+                lanes.create_task(self._deliver(client, webhook, pending))
 
-    async def _push(self, client: ClientSession, webhook: Webhook, queued: Queued) -> None:
-        """Push one update until it is taken, it is too old, or the webhook has changed."""
-        pause = 0.0
-        while self._is_wanted(webhook, queued):
-            asked = await self._post(client, webhook, queued)
-            if asked is None:
-                self._telegram.world.updates.pop(queued.update_id, None)
+    async def _deliver(
+        self, client: ClientSession, webhook: Webhook, pending: PendingUpdate
+    ) -> None:
+        """Retry one update until it is accepted, it expires or the webhook changes."""
+        backoff = 0.0
+        while self._should_deliver(webhook, pending):
+            retry_after = await self._post(client, webhook, pending)
+            if retry_after is None:
+                self._telegram.data.updates.pop(pending.update_id, None)
                 break
-            await asyncio.sleep(min(asked, LONGEST_ASKED_PAUSE) or pause)
-            pause = min(max(2 * pause, 1.0), LONGEST_PAUSE)
-            self._telegram.drop_expired()
-        self._busy.discard(queued.lane)
+            await asyncio.sleep(min(retry_after, MAX_RETRY_AFTER_SECONDS) or backoff)
+            backoff = min(max(2 * backoff, 1.0), MAX_BACKOFF_SECONDS)
+            self._telegram.drop_expired_updates()
+        self._busy_lanes.discard(pending.lane)
         self._wake.set()
 
-    def _is_wanted(self, webhook: Webhook, queued: Queued) -> bool:
-        world = self._telegram.world
-        return queued.update_id in world.updates and webhook is world.webhook
+    def _should_deliver(self, webhook: Webhook, pending: PendingUpdate) -> bool:
+        world = self._telegram.data
+        return pending.update_id in world.updates and webhook is world.webhook
 
-    async def _post(self, client: ClientSession, webhook: Webhook, queued: Queued) -> float | None:
-        """Return None when the update is taken, else the pause that the webhook asks for."""
+    async def _post(
+        self, client: ClientSession, webhook: Webhook, pending: PendingUpdate
+    ) -> float | None:
+        """Return None on success, else the Retry-After seconds (0 if there are none)."""
         secret = {"X-Telegram-Bot-Api-Secret-Token": webhook.secret} if webhook.secret else {}
-        update = api_objects.update(queued)
+        update = api_objects.update_json(pending)
         try:
-            async with client.post(webhook.url, json=update, headers=secret) as answer:
-                if answer.ok:
-                    await self._do_what_it_says(answer)
+            async with client.post(webhook.url, json=update, headers=secret) as response:
+                if response.ok:
+                    await self._execute_reply_method(response)
                     return None
         except TimeoutError:
-            self._note(webhook, "Read timeout expired")
+            self._record_error(webhook, "Read timeout expired")
             return 0.0
         except ClientError as error:
             is_refused = isinstance(error, ClientConnectorError)
-            self._note(webhook, "Connection refused" if is_refused else "Connection failed")
+            self._record_error(webhook, "Connection refused" if is_refused else "Connection failed")
             return 0.0
-        self._note(webhook, f"Wrong response from the webhook: {answer.status} {answer.reason}")
-        asked = answer.headers.get("Retry-After", "")
-        return float(asked) if asked.isdigit() else 0.0
+        self._record_error(
+            webhook, f"Wrong response from the webhook: {response.status} {response.reason}"
+        )
+        retry_after = response.headers.get("Retry-After", "")
+        return float(retry_after) if retry_after.isdigit() else 0.0
 
-    def _note(self, webhook: Webhook, words: str) -> None:
-        webhook.last_error_date = self._telegram.moment()
-        webhook.last_error_message = words
+    def _record_error(self, webhook: Webhook, message: str) -> None:
+        webhook.last_error_date = self._telegram.timestamp()
+        webhook.last_error_message = message
 
-    async def _do_what_it_says(self, answer: ClientResponse) -> None:
-        """Make the call that the webhook may have put into its answer."""
+    async def _execute_reply_method(self, response: ClientResponse) -> None:
+        """Execute the Bot API call in the webhook's response body, if any."""
         try:
-            said = json.loads(await answer.read())
+            payload = json.loads(await response.read())
         except ValueError:
             return
-        if isinstance(said, dict) and isinstance(said.get("method"), str):
-            self._telegram.call(said.pop("method"), said)
+        if isinstance(payload, dict) and isinstance(payload.get("method"), str):
+            self._telegram.call(payload.pop("method"), payload)

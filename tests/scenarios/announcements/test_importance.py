@@ -1,4 +1,4 @@
-"""A normal announcement waits for the end of quiet hours, an urgent one goes at once."""
+"""Normal announcements wait for the end of quiet hours; urgent ones are sent at once."""
 
 from __future__ import annotations
 
@@ -7,15 +7,15 @@ import pytest
 from tests.support import users
 from tests.support.steps.announcements import (
     ANNA,
+    ANNOUNCEMENT_TEXT,
     BORIS,
-    BOSS,
-    NEWS,
-    SECOND,
+    ORGANISER,
+    SECOND_ORGANISER,
     SUPPLIER,
-    address,
-    gather,
+    prepare_announcement,
+    set_up_audience,
 )
-from tests.support.steps.people import accepted
+from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
 TO_FRIDAY_EVENING = {"days": 4, "hours": 10, "minutes": 30}  # 20:30
@@ -25,60 +25,60 @@ MONDAY = "9 марта 2026 г., понедельник, 09:00 (НСК)"
 
 @pytest.fixture
 async def cluster(world: World) -> World:
-    await gather(world)
+    await set_up_audience(world)
     return world
 
 
-def got(world: World, person: int) -> int:
-    return sum(NEWS in m["text"] for m in world.messages(person))
+def count_received(world: World, person: int) -> int:
+    return sum(ANNOUNCEMENT_TEXT in m["text"] for m in world.messages(person))
 
 
-async def test_what_is_sent_on_friday_evening_comes_on_monday_morning(cluster: World) -> None:
+async def test_announcement_sent_on_friday_evening_arrives_on_monday(cluster: World) -> None:
     cluster.clock.tick(**TO_FRIDAY_EVENING)
-    card = await address(cluster)
+    card = await prepare_announcement(cluster)
     assert f"Сейчас тихие часы: объявление уйдёт {MONDAY}" in card
-    assert "Отправить сейчас" not in cluster.labels(BOSS)
-    sent = await cluster.presses(BOSS, "Отправить после тихих часов")
-    assert f"ждёт конца тихих часов: люди получат его {MONDAY}" in sent
-    assert "Доставлено: 0 из 2." in sent
-    assert "Ждут конца тихих часов: 2." in sent
-    assert "░" not in sent
-    assert "Обновить" not in cluster.labels(BOSS)
-    assert got(cluster, ANNA) == got(cluster, BORIS) == 0
+    assert "Отправить сейчас" not in cluster.labels(ORGANISER)
+    sent_card = await cluster.presses(ORGANISER, "Отправить после тихих часов")
+    assert f"ждёт конца тихих часов: люди получат его {MONDAY}" in sent_card
+    assert "Доставлено: 0 из 2." in sent_card
+    assert "Ждут конца тихих часов: 2." in sent_card
+    assert "░" not in sent_card
+    assert "Обновить" not in cluster.labels(ORGANISER)
+    assert count_received(cluster, ANNA) == count_received(cluster, BORIS) == 0
 
-    again = await cluster.restart()
-    again.clock.tick(**TO_MONDAY_NINE)
-    again.clock.tick(minutes=-1)
-    await again.settle()
-    assert got(again, ANNA) == 0
-    again.clock.tick(minutes=1)
-    await again.settle()
-    assert got(again, ANNA) == got(again, BORIS) == 1
-    again.clock.tick(seconds=15)
-    await again.settle()
-    assert "Рассылка объявления № 1 завершена" in again.screen(BOSS)
-    assert f"№ 1 отправлено: {MONDAY}" in await again.presses(BOSS, "К объявлению")
-    await again.app.close()
+    restarted = await cluster.restart()
+    restarted.clock.tick(**TO_MONDAY_NINE)
+    restarted.clock.tick(minutes=-1)
+    await restarted.settle()
+    assert count_received(restarted, ANNA) == 0
+    restarted.clock.tick(minutes=1)
+    await restarted.settle()
+    assert count_received(restarted, ANNA) == count_received(restarted, BORIS) == 1
+    restarted.clock.tick(seconds=15)
+    await restarted.settle()
+    assert "Рассылка объявления № 1 завершена" in restarted.screen(ORGANISER)
+    assert f"№ 1 отправлено: {MONDAY}" in await restarted.presses(ORGANISER, "К объявлению")
+    await restarted.app.close()
 
 
-async def test_while_most_wait_for_monday_no_end_is_promised_for_tonight(cluster: World) -> None:
+async def test_no_finish_time_is_estimated_during_quiet_hours(cluster: World) -> None:
     await cluster.says(ANNA, "/menu")
     await cluster.presses(ANNA, "Уведомления", "Получать в любое время")
     cluster.clock.tick(**TO_FRIDAY_EVENING)
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить после тихих часов")
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить после тихих часов")
     cluster.clock.tick(seconds=5)
     await cluster.settle()
-    card = await cluster.presses(BOSS, "Все объявления", "№ 1")
+    card = await cluster.presses(ORGANISER, "Все объявления", "№ 1")
     assert "Доставлено: 1 из 2." in card
     assert "Ждут конца тихих часов: 1." in card
     assert "Закончится" not in card
 
 
-async def test_nobody_looks_for_the_report_before_the_campaign_may_begin(cluster: World) -> None:
+async def test_report_job_is_scheduled_after_quiet_hours(cluster: World) -> None:
     cluster.clock.tick(**TO_FRIDAY_EVENING)
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить после тихих часов")
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить после тихих часов")
     [(due_at, opens_at)] = await cluster.rows(
         "SELECT w.due_at, a.opens_at FROM due_work w, announcements a"
         " WHERE w.kind = 'announcement report' AND w.state = 'waiting'"
@@ -86,115 +86,115 @@ async def test_nobody_looks_for_the_report_before_the_campaign_may_begin(cluster
     assert due_at == int(str(opens_at)) + 15_000_000
 
 
-async def test_what_waits_can_be_withdrawn(cluster: World) -> None:
+async def test_deferred_announcement_can_be_withdrawn(cluster: World) -> None:
     cluster.clock.tick(**TO_FRIDAY_EVENING)
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить после тихих часов")
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить после тихих часов")
     await cluster.settle()
-    assert got(cluster, ANNA) == 0
-    await cluster.presses(BOSS, "Отозвать", "Да, отозвать")
+    assert count_received(cluster, ANNA) == 0
+    await cluster.presses(ORGANISER, "Отозвать", "Да, отозвать")
     cluster.clock.tick(**TO_MONDAY_NINE)
     await cluster.settle()
-    assert got(cluster, ANNA) == got(cluster, BORIS) == 0
-    assert "отозвано" in cluster.screen(BOSS)
+    assert count_received(cluster, ANNA) == count_received(cluster, BORIS) == 0
+    assert "отозвано" in cluster.screen(ORGANISER)
 
 
-async def test_a_reminder_to_acknowledge_waits_too(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Кнопка «Ознакомлен»: нет", "Отправить сейчас")
+async def test_acknowledgement_reminder_respects_quiet_hours(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Кнопка «Ознакомлен»: нет", "Отправить сейчас")
     cluster.clock.tick(**TO_FRIDAY_EVENING)
-    await cluster.presses(BOSS, "Кто не ознакомился")
-    await cluster.presses(BOSS, "Напомнить")
-    said = next(m["text"] for m in cluster.messages(BOSS) if "тихие часы" in m["text"])
-    assert f"напоминание уйдёт {MONDAY}. Его получат 2 человека" in said
-    asks = "просят подтвердить, что вы ознакомились"
-    assert asks not in cluster.screen(ANNA)
+    await cluster.presses(ORGANISER, "Кто не ознакомился")
+    await cluster.presses(ORGANISER, "Напомнить")
+    reply = next(m["text"] for m in cluster.messages(ORGANISER) if "тихие часы" in m["text"])
+    assert f"напоминание уйдёт {MONDAY}. Его получат 2 человека" in reply
+    reminder_text = "просят подтвердить, что вы ознакомились"
+    assert reminder_text not in cluster.screen(ANNA)
     cluster.clock.tick(**TO_MONDAY_NINE)
     await cluster.settle()
-    assert asks in cluster.screen(ANNA)
+    assert reminder_text in cluster.screen(ANNA)
 
 
-async def test_who_acknowledges_in_the_night_is_not_reminded_in_the_morning(
+async def test_acknowledging_cancels_deferred_reminder(
     cluster: World,
 ) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Кнопка «Ознакомлен»: нет", "Отправить сейчас")
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Кнопка «Ознакомлен»: нет", "Отправить сейчас")
     cluster.clock.tick(**TO_FRIDAY_EVENING)
-    await cluster.presses(BOSS, "Кто не ознакомился", "Напомнить")
+    await cluster.presses(ORGANISER, "Кто не ознакомился", "Напомнить")
     await cluster.presses(ANNA, "Ознакомлен")
     cluster.clock.tick(**TO_MONDAY_NINE)
     await cluster.settle()
-    asks = "просят подтвердить, что вы ознакомились"
-    assert asks not in str(cluster.messages(ANNA))
-    assert asks in cluster.screen(BORIS)
+    reminder_text = "просят подтвердить, что вы ознакомились"
+    assert reminder_text not in str(cluster.messages(ANNA))
+    assert reminder_text in cluster.screen(BORIS)
 
 
-async def test_an_urgent_one_goes_at_once_after_a_warning(cluster: World) -> None:
+async def test_urgent_announcement_is_sent_at_once_after_confirmation(cluster: World) -> None:
     cluster.clock.tick(**TO_FRIDAY_EVENING)
-    await address(cluster)
-    card = await cluster.presses(BOSS, "Сделать срочным")
+    await prepare_announcement(cluster)
+    card = await cluster.presses(ORGANISER, "Сделать срочным")
     assert "Срочное объявление: придёт сразу, и ночью, и в выходной" in card
     assert "Сейчас тихие часы" not in card
-    asked = await cluster.presses(BOSS, "Отправить сейчас")
-    assert "Его сразу получат 2 человека, даже ночью и в выходной" in asked
-    assert got(cluster, ANNA) == 0
-    await cluster.presses(BOSS, "Да, отправить сразу")
-    assert got(cluster, ANNA) == got(cluster, BORIS) == 1
+    prompt = await cluster.presses(ORGANISER, "Отправить сейчас")
+    assert "Его сразу получат 2 человека, даже ночью и в выходной" in prompt
+    assert count_received(cluster, ANNA) == 0
+    await cluster.presses(ORGANISER, "Да, отправить сразу")
+    assert count_received(cluster, ANNA) == count_received(cluster, BORIS) == 1
 
 
-async def test_it_can_be_made_normal_again_and_a_warning_can_be_left(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Сделать срочным", "Отправить сейчас", "К объявлению")
-    assert got(cluster, ANNA) == 0
-    assert "Обычное объявление" in await cluster.presses(BOSS, "Сделать обычным")
-    await cluster.presses(BOSS, "Отправить сейчас")
-    assert got(cluster, ANNA) == 1
+async def test_urgent_announcement_can_be_made_normal_again(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Сделать срочным", "Отправить сейчас", "К объявлению")
+    assert count_received(cluster, ANNA) == 0
+    assert "Обычное объявление" in await cluster.presses(ORGANISER, "Сделать обычным")
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    assert count_received(cluster, ANNA) == 1
 
 
-async def test_who_looked_before_it_became_urgent_looks_again(cluster: World) -> None:
-    await address(cluster)
-    await cluster.says(SECOND, "/menu")
-    await cluster.presses(SECOND, "Объявления", "№ 1", "Сделать срочным")
-    await cluster.presses(BOSS, "Отправить сейчас")
-    assert "изменились, пока вы смотрели" in cluster.alert(BOSS)
-    assert "Срочное объявление" in cluster.screen(BOSS)
-    assert got(cluster, ANNA) == 0
-    await cluster.presses(BOSS, "Отправить сейчас", "Да, отправить сразу")
-    await cluster.presses(SECOND, "Сделать обычным")
-    assert "уже отправлено" in cluster.alert(SECOND)
+async def test_sending_is_refused_if_importance_changed_since_viewing(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.says(SECOND_ORGANISER, "/menu")
+    await cluster.presses(SECOND_ORGANISER, "Объявления", "№ 1", "Сделать срочным")
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    assert "изменились, пока вы смотрели" in cluster.alert(ORGANISER)
+    assert "Срочное объявление" in cluster.screen(ORGANISER)
+    assert count_received(cluster, ANNA) == 0
+    await cluster.presses(ORGANISER, "Отправить сейчас", "Да, отправить сразу")
+    await cluster.presses(SECOND_ORGANISER, "Сделать обычным")
+    assert "уже отправлено" in cluster.alert(SECOND_ORGANISER)
 
 
-async def test_a_time_in_quiet_hours_is_read_back_as_such(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Назначить время")
-    card = await cluster.says(BOSS, "07.03.2026 12:00")
+async def test_time_scheduled_in_quiet_hours_is_deferred_with_warning(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Назначить время")
+    card = await cluster.says(ORGANISER, "07.03.2026 12:00")
     assert f"Назначенное время попадает в тихие часы: люди получат объявление {MONDAY}" in card
     cluster.clock.tick(days=5, hours=2)
     await cluster.settle()
-    assert got(cluster, ANNA) == 0
+    assert count_received(cluster, ANNA) == 0
     cluster.clock.tick(days=1, hours=21)
     await cluster.settle()
-    assert got(cluster, ANNA) == 1
+    assert count_received(cluster, ANNA) == 1
 
 
-async def test_an_urgent_one_is_sent_at_its_time_in_quiet_hours_too(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Сделать срочным", "Назначить время")
-    assert "тихие часы" not in await cluster.says(BOSS, "07.03.2026 12:00")
+async def test_scheduled_urgent_announcement_ignores_quiet_hours(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Сделать срочным", "Назначить время")
+    assert "тихие часы" not in await cluster.says(ORGANISER, "07.03.2026 12:00")
     cluster.clock.tick(days=5, hours=2)
     await cluster.settle()
-    assert got(cluster, ANNA) == 1
+    assert count_received(cluster, ANNA) == 1
 
 
-async def test_nobody_but_an_organiser_says_how_it_is_meant(cluster: World) -> None:
-    watcher = users.STRANGER
-    await accepted(cluster, users.participant(24), person=watcher)
-    await address(cluster)
+async def test_only_organisers_can_set_importance_and_topic(cluster: World) -> None:
+    observer = users.STRANGER
+    await admit_organisation(cluster, users.participant(24), person=observer)
+    await prepare_announcement(cluster)
     await cluster.starts(users.FOREIGNER)
-    for person in (watcher, ANNA, users.FOREIGNER):
-        newest = cluster.messages(person)[-1]["message_id"]
+    for person in (observer, ANNA, users.FOREIGNER):
+        last_message_id = cluster.messages(person)[-1]["message_id"]
         for data in ("iu:1:urgent", "it:1:events", "ik:1", "is:1:2"):
-            cluster.telegram.press(person, newest, data)
+            cluster.telegram.press(person, last_message_id, data)
             cluster.clock.tick(seconds=10)
             await cluster.settle()
         assert cluster.alert(person)
@@ -202,35 +202,38 @@ async def test_nobody_but_an_organiser_says_how_it_is_meant(cluster: World) -> N
     assert rows == [("composed", "normal", "general")]
 
 
-async def test_an_english_organiser_reads_when_it_goes(cluster: World) -> None:
-    await cluster.says(BOSS, "/language")
-    await cluster.presses(BOSS, "English")
+async def test_importance_in_english(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/language")
+    await cluster.presses(ORGANISER, "English")
     cluster.clock.tick(**TO_FRIDAY_EVENING)
-    await cluster.says(BOSS, "/announce")
-    await cluster.says(BOSS, NEWS)
-    card = await cluster.presses(BOSS, "Next: recipients", "All participants")
+    await cluster.says(ORGANISER, "/announce")
+    await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
+    card = await cluster.presses(ORGANISER, "Next: recipients", "All participants")
     assert "the announcement will go out on 9 March 2026, Monday, 09:00 (NSK)" in card
-    await cluster.presses(BOSS, "Make it urgent", "Send now")
-    assert "2 people will receive it at once, even at night or at a weekend" in cluster.screen(BOSS)
-    await cluster.presses(BOSS, "To the announcement", "Make it normal")
-    sent = await cluster.presses(BOSS, "Send after quiet hours")
+    await cluster.presses(ORGANISER, "Make it urgent", "Send now")
+    assert "2 people will receive it at once, even at night or at a weekend" in cluster.screen(
+        ORGANISER
+    )
+    await cluster.presses(ORGANISER, "To the announcement", "Make it normal")
+    sent_card = await cluster.presses(ORGANISER, "Send after quiet hours")
     assert (
-        "is waiting for quiet hours to end: people will receive it on 9 March 2026, Monday" in sent
+        "is waiting for quiet hours to end: people will receive it on 9 March 2026, Monday"
+        in sent_card
     )
 
 
-async def test_who_is_excluded_while_it_waits_does_not_get_it(cluster: World) -> None:
+async def test_organisation_excluded_during_quiet_hours_receives_nothing(cluster: World) -> None:
     cluster.clock.tick(**TO_FRIDAY_EVENING)
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить после тихих часов")
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить после тихих часов")
     supplier = users.participant(SUPPLIER)
-    await cluster.says(BOSS, "/participants", supplier.short_name)
-    await cluster.presses(BOSS, "Предложить исключить")
-    await cluster.says(BOSS, "Прекратила деятельность", supplier.inn)
-    await cluster.presses(SECOND, "Подтвердить исключение")
+    await cluster.says(ORGANISER, "/participants", supplier.short_name)
+    await cluster.presses(ORGANISER, "Предложить исключить")
+    await cluster.says(ORGANISER, "Прекратила деятельность", supplier.inn)
+    await cluster.presses(SECOND_ORGANISER, "Подтвердить исключение")
     cluster.clock.tick(**TO_MONDAY_NINE)
     await cluster.settle()
     cluster.clock.tick(seconds=15)
     await cluster.settle()
-    assert (got(cluster, ANNA), got(cluster, BORIS)) == (1, 0)
-    assert "Доставлено: 1 из 2." in cluster.screen(BOSS)
+    assert (count_received(cluster, ANNA), count_received(cluster, BORIS)) == (1, 0)
+    assert "Доставлено: 1 из 2." in cluster.screen(ORGANISER)

@@ -1,108 +1,121 @@
-"""An announcement comes in several messages, in any order, today or since last week."""
+"""Composing an announcement from several messages, and resuming an old draft."""
 
 from __future__ import annotations
 
 import pytest
 
 from bot.sandbox.telegram.models import Upload
-from tests.support.steps.announcements import ANNA, BOSS, NEWS, gather, write
+from tests.support.steps.announcements import (
+    ANNA,
+    ANNOUNCEMENT_TEXT,
+    ORGANISER,
+    compose_announcement,
+    set_up_audience,
+)
 from tests.support.world import World
 
 PHOTOS = [Upload(f"{n}.jpg", b"x", "image/jpeg") for n in (1, 2, 3)]
-MORE = "Возьмите паспорт."
+EXTRA_TEXT = "Возьмите паспорт."
 
 
 @pytest.fixture
 async def cluster(world: World) -> World:
-    await gather(world)
+    await set_up_audience(world)
     return world
 
 
-async def sends_photo(world: World) -> str:
-    return await world.sends_file(BOSS, "схема.jpg", b"x", mime="image/jpeg", as_photo=True)
+async def send_photo(world: World) -> str:
+    return await world.sends_file(ORGANISER, "схема.jpg", b"x", mime="image/jpeg", as_photo=True)
 
 
-async def sends_album(world: World) -> str:
-    world.telegram.send_album(BOSS, PHOTOS)
+async def send_album(world: World) -> str:
+    world.telegram.send_album(ORGANISER, PHOTOS)
     await world.settle()
-    return world.screen(BOSS)
+    return world.screen(ORGANISER)
 
 
-async def test_a_photo_that_comes_after_the_text_joins_it(cluster: World) -> None:
-    await write(cluster)
-    assert await sends_photo(cluster) == f"Объявление № 1\n\n{NEWS}"
-    assert cluster.messages(BOSS)[-1]["kind"] == "photo"
-    await cluster.presses(BOSS, "Дальше: кому", "Все участники", "Отправить сейчас")
-    got = cluster.messages(ANNA)[-1]
-    assert (got["kind"], got["text"]) == ("photo", f"Объявление № 1\n\n{NEWS}")
+async def test_photo_sent_after_text_is_attached(cluster: World) -> None:
+    await compose_announcement(cluster)
+    assert await send_photo(cluster) == f"Объявление № 1\n\n{ANNOUNCEMENT_TEXT}"
+    assert cluster.messages(ORGANISER)[-1]["kind"] == "photo"
+    await cluster.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить сейчас")
+    received = cluster.messages(ANNA)[-1]
+    assert (received["kind"], received["text"]) == (
+        "photo",
+        f"Объявление № 1\n\n{ANNOUNCEMENT_TEXT}",
+    )
 
 
-async def test_a_long_text_and_a_photo_go_one_after_the_other(cluster: World) -> None:
-    await write(cluster, "ж" * 3000)
-    await sends_photo(cluster)
-    await cluster.presses(BOSS, "Дальше: кому", "Все участники", "Отправить сейчас")
+async def test_long_text_and_photo_are_sent_as_two_messages(cluster: World) -> None:
+    await compose_announcement(cluster, "ж" * 3000)
+    await send_photo(cluster)
+    await cluster.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить сейчас")
     photo, text = cluster.messages(ANNA)[-2:]
     assert (photo["kind"], photo["text"]) == ("photo", "")
     assert text["text"].endswith("ж" * 3000)
 
 
-async def test_an_album_that_comes_after_the_text_is_awaited_whole(cluster: World) -> None:
-    await write(cluster)
-    assert "Приняты 3 файла. Текст есть." in await sends_album(cluster)
-    assert (await cluster.presses(BOSS, "Готово")).endswith(NEWS)
-    assert [m["kind"] for m in cluster.messages(BOSS)[-4:]] == ["photo"] * 3 + ["text"]
+async def test_album_sent_after_text_is_attached_whole(cluster: World) -> None:
+    await compose_announcement(cluster)
+    assert "Приняты 3 файла. Текст есть." in await send_album(cluster)
+    assert (await cluster.presses(ORGANISER, "Готово")).endswith(ANNOUNCEMENT_TEXT)
+    assert [m["kind"] for m in cluster.messages(ORGANISER)[-4:]] == ["photo"] * 3 + ["text"]
 
 
-async def test_a_second_text_is_added_or_takes_the_place_of_the_first(cluster: World) -> None:
-    await write(cluster)
-    assert "Это к объявлению № 1?" in await cluster.says(BOSS, MORE)
-    assert (await cluster.presses(BOSS, "Добавить")).endswith(f"{NEWS}\n\n{MORE}")
-    await cluster.says(BOSS, "Всё заново.")
-    again = await cluster.restart()
-    assert await again.presses(BOSS, "Заменить") == "Объявление № 1\n\nВсё заново."
-    await again.says(BOSS, "привет")
-    await again.presses(BOSS, "Оставить как было")
-    assert (await again.presses(BOSS, "Показать текст")).endswith("Всё заново.")
-    await again.app.close()
+async def test_second_text_is_appended_substituted_or_ignored(cluster: World) -> None:
+    await compose_announcement(cluster)
+    assert "Это к объявлению № 1?" in await cluster.says(ORGANISER, EXTRA_TEXT)
+    assert (await cluster.presses(ORGANISER, "Добавить")).endswith(
+        f"{ANNOUNCEMENT_TEXT}\n\n{EXTRA_TEXT}"
+    )
+    await cluster.says(ORGANISER, "Всё заново.")
+    restarted = await cluster.restart()
+    assert await restarted.presses(ORGANISER, "Заменить") == "Объявление № 1\n\nВсё заново."
+    await restarted.says(ORGANISER, "привет")
+    await restarted.presses(ORGANISER, "Оставить как было")
+    assert (await restarted.presses(ORGANISER, "Показать текст")).endswith("Всё заново.")
+    await restarted.app.close()
 
 
-async def test_what_comes_much_later_belongs_to_nothing(cluster: World) -> None:
-    await write(cluster)
+async def test_photo_sent_hours_later_is_not_attached(cluster: World) -> None:
+    await compose_announcement(cluster)
     cluster.clock.tick(hours=2)
-    assert NEWS not in await sends_photo(cluster)
+    assert ANNOUNCEMENT_TEXT not in await send_photo(cluster)
     assert await cluster.rows("SELECT file FROM announcements") == [("",)]
 
 
-async def test_last_weeks_album_is_named_and_not_sent_with_the_new_text(cluster: World) -> None:
-    await cluster.says(BOSS, "/announce")
-    cluster.telegram.send_album(BOSS, PHOTOS, caption="Субботник")
+async def test_old_draft_is_offered_and_not_mixed_with_new_text(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    cluster.telegram.send_album(ORGANISER, PHOTOS, caption="Субботник")
     await cluster.settle()
-    await cluster.says(BOSS, "/menu")
+    await cluster.says(ORGANISER, "/menu")
     cluster.clock.tick(days=7)
-    named = await cluster.says(BOSS, "/announce")
-    assert "объявление" in named
-    assert "3 файла. Текст: «Субботник»" in named
-    assert "Последнее изменение: 2 марта 2026 г." in named
-    assert cluster.labels(BOSS) == ["Продолжить", "Начать заново", "Удалить черновик"]
-    assert "Приняты 3 файла" in await cluster.presses(BOSS, "Продолжить")
-    await cluster.says(BOSS, "/announce")
-    await cluster.presses(BOSS, "Начать заново", "Да, начать заново")
-    assert await cluster.says(BOSS, NEWS) == f"Объявление № 1\n\n{NEWS}"
-    assert cluster.messages(BOSS)[-1]["kind"] == "text"
+    prompt = await cluster.says(ORGANISER, "/announce")
+    assert "объявление" in prompt
+    assert "3 файла. Текст: «Субботник»" in prompt
+    assert "Последнее изменение: 2 марта 2026 г." in prompt
+    assert cluster.labels(ORGANISER) == ["Продолжить", "Начать заново", "Удалить черновик"]
+    assert "Приняты 3 файла" in await cluster.presses(ORGANISER, "Продолжить")
+    await cluster.says(ORGANISER, "/announce")
+    await cluster.presses(ORGANISER, "Начать заново", "Да, начать заново")
+    assert (
+        await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT) == f"Объявление № 1\n\n{ANNOUNCEMENT_TEXT}"
+    )
+    assert cluster.messages(ORGANISER)[-1]["kind"] == "text"
 
 
-async def test_the_present_text_comes_to_be_copied(cluster: World) -> None:
-    long = "Первый абзац.\n\n" + "ж" * 3800
-    await write(cluster, long)
-    before = len(cluster.messages(BOSS))
-    await cluster.presses(BOSS, "Изменить текст")
+async def test_editing_offers_current_text_for_copying(cluster: World) -> None:
+    long_text = "Первый абзац.\n\n" + "ж" * 3800
+    await compose_announcement(cluster, long_text)
+    before = len(cluster.messages(ORGANISER))
+    await cluster.presses(ORGANISER, "Изменить текст")
     copied = [
         m["text"][e["offset"] : e["offset"] + e["length"]]
-        for m in cluster.messages(BOSS)[before:]
+        for m in cluster.messages(ORGANISER)[before:]
         for e in m["entities"]
         if e["type"] == "pre"
     ]
-    assert copied == [long]
-    assert (await cluster.says(BOSS, NEWS)).endswith(NEWS)
-    await cluster.presses(BOSS, "Дальше: кому", "Все участники", "Отправить сейчас")
-    assert NEWS in await cluster.presses(BOSS, "Исправить текст")
+    assert copied == [long_text]
+    assert (await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)).endswith(ANNOUNCEMENT_TEXT)
+    await cluster.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить сейчас")
+    assert ANNOUNCEMENT_TEXT in await cluster.presses(ORGANISER, "Исправить текст")

@@ -1,4 +1,4 @@
-"""An organiser tries an announcement out: it comes to them alone, and says that it was a test."""
+"""Sending a preview of an announcement to the organiser alone."""
 
 from __future__ import annotations
 
@@ -6,85 +6,85 @@ import pytest
 
 from tests.support.steps.announcements import (
     ANNA,
+    ANNOUNCEMENT_TEXT,
     BORIS,
-    BOSS,
-    NEWS,
-    SECOND,
-    address,
-    gather,
-    write,
+    ORGANISER,
+    SECOND_ORGANISER,
+    compose_announcement,
+    prepare_announcement,
+    set_up_audience,
 )
 from tests.support.world import World
 
 
 @pytest.fixture
 async def cluster(world: World) -> World:
-    await gather(world)
+    await set_up_audience(world)
     return world
 
 
-def trials_of(world: World, person: int = BOSS) -> list[str]:
+def preview_notices(world: World, person: int = ORGANISER) -> list[str]:
     return [m["text"] for m in world.messages(person) if "Это была проверка" in m["text"]]
 
 
-async def test_an_organiser_gets_exactly_what_people_would_get(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Кнопка «Ознакомлен»: нет")
-    others = {p: len(cluster.messages(p)) for p in (ANNA, BORIS, SECOND)}
-    await cluster.presses(BOSS, "Проверить на себе")
-    assert "пришлём объявление только вам" in cluster.alert(BOSS)
-    *_, copy, said = cluster.messages(BOSS)
-    assert "Это была проверка" in said["text"]
+async def test_preview_matches_what_recipients_receive(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Кнопка «Ознакомлен»: нет")
+    others = {p: len(cluster.messages(p)) for p in (ANNA, BORIS, SECOND_ORGANISER)}
+    await cluster.presses(ORGANISER, "Проверить на себе")
+    assert "пришлём объявление только вам" in cluster.alert(ORGANISER)
+    *_, preview, notice = cluster.messages(ORGANISER)
+    assert "Это была проверка" in notice["text"]
     assert {p: len(cluster.messages(p)) for p in others} == others
 
-    await cluster.presses(BOSS, "К объявлению", "Отправить сейчас")
-    got = cluster.messages(ANNA)[-1]
+    await cluster.presses(ORGANISER, "К объявлению", "Отправить сейчас")
+    received = cluster.messages(ANNA)[-1]
     for part in ("text", "entities", "buttons"):
-        assert got[part] == copy[part]
+        assert received[part] == preview[part]
 
 
-async def test_a_double_press_and_a_restart_send_one_test(cluster: World) -> None:
-    await address(cluster)
-    card = cluster._with_button(BOSS, "Проверить на себе")
+async def test_double_press_across_restart_sends_one_preview(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    card = cluster._find_message_with_button(ORGANISER, "Проверить на себе")
     for _ in range(2):
-        cluster.telegram.press_label(BOSS, card, "Проверить на себе")
-    again = await cluster.restart()
-    await again.settle()
-    assert len(trials_of(again)) == 1
-    again.clock.tick(minutes=1)
-    again.telegram.press_label(BOSS, card, "Проверить на себе")
-    await again.settle()
-    assert len(trials_of(again)) == 2
-    assert await again.rows("SELECT state, version FROM announcements") == [("composed", 2)]
-    await again.app.close()
+        cluster.telegram.press_label(ORGANISER, card, "Проверить на себе")
+    restarted = await cluster.restart()
+    await restarted.settle()
+    assert len(preview_notices(restarted)) == 1
+    restarted.clock.tick(minutes=1)
+    restarted.telegram.press_label(ORGANISER, card, "Проверить на себе")
+    await restarted.settle()
+    assert len(preview_notices(restarted)) == 2
+    assert await restarted.rows("SELECT state, version FROM announcements") == [("composed", 2)]
+    await restarted.app.close()
 
 
-async def test_what_was_sent_or_deleted_is_not_tested_any_more(cluster: World) -> None:
-    await address(cluster)
-    card = cluster.messages(BOSS)[-1]["message_id"]
-    await cluster.presses(BOSS, "Отправить сейчас")
-    cluster.telegram.press(BOSS, card, "tt:1")
+async def test_sent_or_deleted_announcement_cannot_be_previewed(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    card = cluster.messages(ORGANISER)[-1]["message_id"]
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    cluster.telegram.press(ORGANISER, card, "tt:1")
     await cluster.settle()
-    assert "уже отправлено" in cluster.alert(BOSS)
-    cluster.telegram.press(BOSS, card, "tt:7")
+    assert "уже отправлено" in cluster.alert(ORGANISER)
+    cluster.telegram.press(ORGANISER, card, "tt:7")
     await cluster.settle()
-    assert "удалили" in cluster.alert(BOSS)
-    assert trials_of(cluster) == []
+    assert "удалили" in cluster.alert(ORGANISER)
+    assert preview_notices(cluster) == []
 
 
-async def test_nobody_but_an_organiser_tests(cluster: World) -> None:
-    await write(cluster)
+async def test_only_organisers_can_preview(cluster: World) -> None:
+    await compose_announcement(cluster)
     cluster.telegram.press(ANNA, cluster.messages(ANNA)[-1]["message_id"], "tt:1")
     await cluster.settle()
     assert "устарела" in cluster.alert(ANNA)
-    assert NEWS not in str(cluster.messages(ANNA))
+    assert ANNOUNCEMENT_TEXT not in str(cluster.messages(ANNA))
 
 
-async def test_an_english_organiser_reads_english(cluster: World) -> None:
-    await cluster.says(BOSS, "/language")
-    await cluster.presses(BOSS, "English")
-    await write(cluster)
-    await cluster.presses(BOSS, "Next: recipients", "All participants", "Send a test to me")
-    *_, copy, said = [m["text"] for m in cluster.messages(BOSS)]
-    assert copy == f"Announcement No. 1\n\n{NEWS}"
-    assert "That was a test" in said
+async def test_preview_in_english(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/language")
+    await cluster.presses(ORGANISER, "English")
+    await compose_announcement(cluster)
+    await cluster.presses(ORGANISER, "Next: recipients", "All participants", "Send a test to me")
+    *_, preview, notice = [m["text"] for m in cluster.messages(ORGANISER)]
+    assert preview == f"Announcement No. 1\n\n{ANNOUNCEMENT_TEXT}"
+    assert "That was a test" in notice

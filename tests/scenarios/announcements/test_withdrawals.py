@@ -1,4 +1,4 @@
-"""An announcement taken back: nothing goes out any more, copies go, and nobody is left in doubt."""
+"""Withdrawing an announcement: cancelling delivery, deleting copies, notifying recipients."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from bot.ui.rendering import RenderedScreen
 from tests.support import users
 from tests.support.steps.announcements import (
     ANNA,
+    ANNOUNCEMENT_TEXT,
     BORIS,
-    BOSS,
-    NEWS,
-    SECOND,
+    ORGANISER,
+    SECOND_ORGANISER,
     SUPPLIER,
-    address,
-    gather,
+    prepare_announcement,
+    set_up_audience,
 )
-from tests.support.steps.live_cards import pass_time
+from tests.support.steps.live_cards import advance_time
 from tests.support.world import World
 
 WITHDRAWN = "Объявление № 1 отозвано организатором 2 марта 2026 г."
@@ -28,12 +28,12 @@ WITHDRAWN = "Объявление № 1 отозвано организатор�
 
 @pytest.fixture
 async def cluster(world: World) -> World:
-    await gather(world)
+    await set_up_audience(world)
     return world
 
 
-async def hear(world: World) -> None:
-    """Serve what people have pressed, while the outbox is busy."""
+async def process_updates_only(world: World) -> None:
+    """Handle pending Telegram updates without running the outbox."""
     batch = await world.app.telegram_sender.call_api(
         lambda c: c.get_updates(world._offset, timeout=0)
     )
@@ -42,197 +42,209 @@ async def hear(world: World) -> None:
     await world.app.update_receiver.shut_down()
 
 
-async def test_a_withdrawn_one_is_deleted_and_what_waits_is_not_sent(cluster: World) -> None:
-    await address(cluster)
+async def test_withdrawal_deletes_delivered_copies_and_cancels_queued_ones(cluster: World) -> None:
+    await prepare_announcement(cluster)
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60))
-    await cluster.presses(BOSS, "Отправить сейчас")
-    assert NEWS in cluster.screen(ANNA)
-    assert NEWS not in cluster.screen(BORIS)
-    sure = await cluster.presses(BOSS, "Отозвать")
-    assert "объявление будет удалено" in sure
-    await cluster.presses(BOSS, "Да, отозвать")
-    assert NEWS not in str(cluster.messages(ANNA))
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    assert ANNOUNCEMENT_TEXT in cluster.screen(ANNA)
+    assert ANNOUNCEMENT_TEXT not in cluster.screen(BORIS)
+    confirmation = await cluster.presses(ORGANISER, "Отозвать")
+    assert "объявление будет удалено" in confirmation
+    await cluster.presses(ORGANISER, "Да, отозвать")
+    assert ANNOUNCEMENT_TEXT not in str(cluster.messages(ANNA))
     assert WITHDRAWN in cluster.screen(ANNA)
-    await pass_time(cluster, hours=1)
+    await advance_time(cluster, hours=1)
     assert "Объявление № 1" not in str(cluster.messages(BORIS))
-    card = await cluster.presses(BOSS, "Все объявления", "№ 1")
+    card = await cluster.presses(ORGANISER, "Все объявления", "№ 1")
     assert "Удалено из чатов: 1." in card
     assert "Не отправлено из-за отзыва: 1." in card
     [(entry,)] = await cluster.rows("SELECT entry FROM journal ORDER BY id DESC LIMIT 1")
     assert "announcement withdrawn" in str(entry)
 
 
-async def test_where_telegram_does_not_delete_the_words_are_replaced(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас")
-    copy = cluster.messages(ANNA)[-1]["message_id"]
-    await pass_time(cluster, hours=49)
-    refused = "Bad Request: message can't be edited"
+async def test_copy_too_old_to_delete_has_its_text_replaced(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    message_id = cluster.messages(ANNA)[-1]["message_id"]
+    await advance_time(cluster, hours=49)
+    error_text = "Bad Request: message can't be edited"
     cluster.telegram.faults.add(
-        Fault("400", method="editmessagetext", chat_id=BORIS, description=refused)
+        Fault("400", method="editmessagetext", chat_id=BORIS, description=error_text)
     )
-    await cluster.presses(BOSS, "Отозвать", "Да, отозвать")
-    [stands] = [m["text"] for m in cluster.messages(ANNA) if m["message_id"] == copy]
-    assert stands == "Объявление № 1 отозвано."
+    await cluster.presses(ORGANISER, "Отозвать", "Да, отозвать")
+    [replaced] = [m["text"] for m in cluster.messages(ANNA) if m["message_id"] == message_id]
+    assert replaced == "Объявление № 1 отозвано."
     for person in (ANNA, BORIS):
         texts = [m["text"] for m in cluster.messages(person)]
         assert sum("отозвано организатором" in text for text in texts) == 1
-    await cluster.presses(BOSS, "Все объявления", "№ 1")
-    [card] = [m["text"] for m in cluster.messages(BOSS) if "Заменено" in m["text"]]
+    await cluster.presses(ORGANISER, "Все объявления", "№ 1")
+    [card] = [m["text"] for m in cluster.messages(ORGANISER) if "Заменено" in m["text"]]
     assert "Заменено пометкой об отзыве: 1." in card
     assert "Не удалось ни удалить, ни заменить: 1." in card
 
 
-async def test_who_keeps_the_text_is_named_with_a_telephone(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас")
+async def test_recipient_whose_copy_remains_is_listed_with_phone_number(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас")
     cluster.telegram.block(BORIS)
-    await cluster.presses(BOSS, "Отозвать", "Да, отозвать")
-    await pass_time(cluster, minutes=1)
-    await cluster.presses(BOSS, "Все объявления", "№ 1")
-    card = cluster.screen(BOSS)
-    who = users.participant(SUPPLIER)
+    await cluster.presses(ORGANISER, "Отозвать", "Да, отозвать")
+    await advance_time(cluster, minutes=1)
+    await cluster.presses(ORGANISER, "Все объявления", "№ 1")
+    card = cluster.screen(ORGANISER)
+    participant = users.participant(SUPPLIER)
     assert "Прежний текст остался, убрать его нельзя. Позвоните:" in card
-    assert f"{who.name}, {who.short_name}: +7 383 000-00-07" in card
+    assert f"{participant.name}, {participant.short_name}: +7 383 000-00-07" in card
     assert users.participant(2).name not in card
 
 
-async def test_a_refused_deletion_and_a_message_that_is_gone_are_no_trouble(
+async def test_withdrawal_handles_refused_deletion_and_missing_message(
     cluster: World,
 ) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас")
-    refused = "Bad Request: message can't be deleted for everyone"
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    error_text = "Bad Request: message can't be deleted for everyone"
     cluster.telegram.faults.add(
-        Fault("400", method="deletemessage", chat_id=ANNA, description=refused)
+        Fault("400", method="deletemessage", chat_id=ANNA, description=error_text)
     )
-    gone = cluster.telegram.find_message(BORIS, cluster.messages(BORIS)[-1]["message_id"])
-    assert gone
-    gone.deleted = True
-    await cluster.presses(BOSS, "Отозвать", "Да, отозвать")
+    deleted_message = cluster.telegram.find_message(
+        BORIS, cluster.messages(BORIS)[-1]["message_id"]
+    )
+    assert deleted_message
+    deleted_message.deleted = True
+    await cluster.presses(ORGANISER, "Отозвать", "Да, отозвать")
     replaced, note = (m["text"] for m in cluster.messages(ANNA)[-2:])
     assert replaced == "Объявление № 1 отозвано."
     assert note.startswith(WITHDRAWN)
     assert cluster.screen(BORIS).startswith(WITHDRAWN)
-    card = await cluster.presses(BOSS, "Все объявления", "№ 1")
+    card = await cluster.presses(ORGANISER, "Все объявления", "№ 1")
     assert "Удалено из чатов: 1." in card
     assert "Заменено пометкой об отзыве: 1." in card
 
 
-async def test_a_deletion_whose_answer_was_lost_is_made_sure_of(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас")
+async def test_deletion_is_retried_after_lost_response(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас")
     cluster.telegram.faults.add(Fault("lost", method="deletemessage", chat_id=ANNA))
-    await cluster.presses(BOSS, "Отозвать", "Да, отозвать")
-    await pass_time(cluster, minutes=1)
+    await cluster.presses(ORGANISER, "Отозвать", "Да, отозвать")
+    await advance_time(cluster, minutes=1)
     assert [m["text"].startswith(WITHDRAWN) for m in cluster.messages(ANNA)].count(True) == 1
-    assert "Удалено из чатов: 2." in await cluster.presses(BOSS, "Все объявления", "№ 1")
+    assert "Удалено из чатов: 2." in await cluster.presses(ORGANISER, "Все объявления", "№ 1")
 
 
-async def test_a_file_goes_with_its_words(cluster: World) -> None:
-    await cluster.says(BOSS, "/announce")
-    cluster.telegram.send_file(BOSS, "план.pdf", b"%PDF", mime="application/pdf", caption="План")
+async def test_withdrawal_deletes_attached_file(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    cluster.telegram.send_file(
+        ORGANISER, "план.pdf", b"%PDF", mime="application/pdf", caption="План"
+    )
     await cluster.settle()
-    await cluster.presses(BOSS, "Дальше: кому", "Все участники", "Отправить сейчас")
+    await cluster.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить сейчас")
     assert cluster.messages(ANNA)[-1]["kind"] == "document"
-    await cluster.presses(BOSS, "Отозвать", "Да, отозвать")
+    await cluster.presses(ORGANISER, "Отозвать", "Да, отозвать")
     assert "document" not in [m["kind"] for m in cluster.messages(ANNA)]
     assert cluster.screen(ANNA).startswith(WITHDRAWN)
 
 
-async def test_a_withdrawal_reaches_who_may_have_got_it_too(cluster: World) -> None:
-    await address(cluster)
+async def test_withdrawal_notice_is_sent_after_uncertain_delivery(cluster: World) -> None:
+    await prepare_announcement(cluster)
     cluster.telegram.faults.add(Fault("lost", method="sendmessage", chat_id=BORIS))
-    await cluster.presses(BOSS, "Отправить сейчас")
-    await cluster.presses(BOSS, "Отозвать", "Да, отозвать")
-    await pass_time(cluster, minutes=1)
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    await cluster.presses(ORGANISER, "Отозвать", "Да, отозвать")
+    await advance_time(cluster, minutes=1)
     assert "отозвано организатором" in cluster.screen(BORIS)
-    again = await cluster.restart()
-    await again.settle()
-    assert [m["text"] for m in again.messages(BORIS)].count(again.screen(BORIS)) == 1
-    await again.app.close()
+    restarted = await cluster.restart()
+    await restarted.settle()
+    assert [m["text"] for m in restarted.messages(BORIS)].count(restarted.screen(BORIS)) == 1
+    await restarted.app.close()
 
 
 @pytest.mark.parametrize("is_lost", [False, True])
-async def test_nothing_is_sent_after_the_withdrawal_but_what_was_on_its_way(
+async def test_only_in_flight_message_is_delivered_after_withdrawal(
     cluster: World, is_lost: bool
 ) -> None:
-    """The call to Анна is slow: the withdrawal is committed while it waits on the network."""
-    speaker, reached, let_go = cluster.app.telegram_sender, asyncio.Event(), asyncio.Event()
-    send_all = speaker.send_all
+    """The withdrawal is committed while the request that sends Anna's copy is blocked."""
+    sender, request_started, release = cluster.app.telegram_sender, asyncio.Event(), asyncio.Event()
+    send_all = sender.send_all
 
-    async def held_up(
+    async def delayed_send(
         chat_id: int, rendered: RenderedScreen, *, repeat_mark: str = ""
     ) -> tuple[int, ...]:
-        is_first = chat_id == ANNA and NEWS in rendered.html and not reached.is_set()
+        is_first = (
+            chat_id == ANNA and ANNOUNCEMENT_TEXT in rendered.html and not request_started.is_set()
+        )
         if is_first:
-            reached.set()
-            await let_go.wait()
+            request_started.set()
+            await release.wait()
         ids = await send_all(chat_id, rendered, preface=repeat_mark)
         if is_first and is_lost:
             raise DeliveryError(SendFailure(SendOutcome.MAYBE_SENT))
         return ids
 
-    speaker.send_all = held_up
-    await address(cluster)
+    sender.send_all = delayed_send
+    await prepare_announcement(cluster)
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60))
-    offer = cluster._with_button(BOSS, "Отправить сейчас")
-    cluster.telegram.press_label(BOSS, offer, "Отправить сейчас")
-    await hear(cluster)
+    button_message_id = cluster._find_message_with_button(ORGANISER, "Отправить сейчас")
+    cluster.telegram.press_label(ORGANISER, button_message_id, "Отправить сейчас")
+    await process_updates_only(cluster)
     sending = asyncio.create_task(cluster.app.telegram_outbox.deliver_due())
-    await reached.wait()
-    cluster.telegram.press(SECOND, cluster.messages(SECOND)[-1]["message_id"], "nx:1")
-    await hear(cluster)
+    await request_started.wait()
+    cluster.telegram.press(
+        SECOND_ORGANISER, cluster.messages(SECOND_ORGANISER)[-1]["message_id"], "nx:1"
+    )
+    await process_updates_only(cluster)
     assert await cluster.rows("SELECT state FROM announcements") == [("withdrawn",)]
-    let_go.set()
+    release.set()
     await sending
-    await pass_time(cluster, minutes=2)
-    sent = [a.chat_id for a in cluster.telegram.acceptances if NEWS in a.text]
+    await advance_time(cluster, minutes=2)
+    sent = [a.chat_id for a in cluster.telegram.accepted_messages if ANNOUNCEMENT_TEXT in a.text]
     assert sent.count(ANNA) == 1
     assert BORIS not in sent
     assert cluster.screen(ANNA).startswith(WITHDRAWN)
-    assert (NEWS in str(cluster.messages(ANNA))) == is_lost
+    assert (ANNOUNCEMENT_TEXT in str(cluster.messages(ANNA))) == is_lost
 
 
-async def test_two_organisers_take_it_back_once(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас", "Отозвать")
-    await cluster.says(SECOND, "/menu")
-    await cluster.presses(SECOND, "Объявления", "№ 1", "Отозвать")
-    for person in (BOSS, SECOND, SECOND):
-        offer = cluster._with_button(person, "Да, отозвать")
-        cluster.telegram.press_label(person, offer, "Да, отозвать")
+async def test_concurrent_presses_withdraw_once(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас", "Отозвать")
+    await cluster.says(SECOND_ORGANISER, "/menu")
+    await cluster.presses(SECOND_ORGANISER, "Объявления", "№ 1", "Отозвать")
+    for person in (ORGANISER, SECOND_ORGANISER, SECOND_ORGANISER):
+        button_message_id = cluster._find_message_with_button(person, "Да, отозвать")
+        cluster.telegram.press_label(person, button_message_id, "Да, отозвать")
     await cluster.settle()
     assert [m["text"].startswith(WITHDRAWN) for m in cluster.messages(ANNA)].count(True) == 1
-    assert "уже отозвано" in cluster.alert(SECOND)
-    assert "Отозвано: 2 марта" in cluster.screen(SECOND)
-    acts = await cluster.rows("SELECT 1 FROM journal WHERE entry LIKE '%announcement withdrawn%'")
-    assert len(acts) == 1
+    assert "уже отозвано" in cluster.alert(SECOND_ORGANISER)
+    assert "Отозвано: 2 марта" in cluster.screen(SECOND_ORGANISER)
+    journal_entries = await cluster.rows(
+        "SELECT 1 FROM journal WHERE entry LIKE '%announcement withdrawn%'"
+    )
+    assert len(journal_entries) == 1
 
 
-async def test_a_restart_in_the_middle_leaves_no_copy(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас")
+async def test_withdrawal_survives_restart(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас")
     cluster.telegram.faults.add(Fault("429", method="deletemessage", retry_after=60, times=2))
-    await cluster.presses(BOSS, "Отозвать", "Да, отозвать")
-    assert "Ещё удаляется: 2." in cluster.screen(BOSS)
-    assert NEWS in str(cluster.messages(ANNA))
-    again = await cluster.restart()
-    await pass_time(again, minutes=2)
+    await cluster.presses(ORGANISER, "Отозвать", "Да, отозвать")
+    assert "Ещё удаляется: 2." in cluster.screen(ORGANISER)
+    assert ANNOUNCEMENT_TEXT in str(cluster.messages(ANNA))
+    restarted = await cluster.restart()
+    await advance_time(restarted, minutes=2)
     for person in (ANNA, BORIS):
-        assert NEWS not in str(again.messages(person))
-        assert again.screen(person).startswith(WITHDRAWN)
-    await again.app.close()
+        assert ANNOUNCEMENT_TEXT not in str(restarted.messages(person))
+        assert restarted.screen(person).startswith(WITHDRAWN)
+    await restarted.app.close()
 
 
-async def test_an_english_reader_is_told_in_english(cluster: World) -> None:
-    for person in (BORIS, BOSS):
+async def test_withdrawal_in_english(cluster: World) -> None:
+    for person in (BORIS, ORGANISER):
         await cluster.says(person, "/language")
         await cluster.presses(person, "English")
-    await cluster.says(BOSS, "/announce", NEWS)
-    await cluster.presses(BOSS, "Next: recipients", "All participants", "Send now")
-    assert "it will be deleted" in await cluster.presses(BOSS, "Withdraw")
-    await cluster.presses(BOSS, "Yes, withdraw")
+    await cluster.says(ORGANISER, "/announce", ANNOUNCEMENT_TEXT)
+    await cluster.presses(ORGANISER, "Next: recipients", "All participants", "Send now")
+    assert "it will be deleted" in await cluster.presses(ORGANISER, "Withdraw")
+    await cluster.presses(ORGANISER, "Yes, withdraw")
     assert "Announcement No. 1 was withdrawn by an organiser" in cluster.screen(BORIS)
-    await pass_time(cluster, seconds=5)
-    assert "Deleted from chats: 2." in await cluster.presses(BOSS, "All announcements", "No. 1")
+    await advance_time(cluster, seconds=5)
+    assert "Deleted from chats: 2." in await cluster.presses(
+        ORGANISER, "All announcements", "No. 1"
+    )

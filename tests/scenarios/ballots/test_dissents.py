@@ -1,100 +1,113 @@
-"""Whoever voted against what was adopted has a dissenting opinion recorded."""
+"""Dissenting opinions of organisations that voted against an adopted motion."""
 
 from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.ballots import FIRST, TITLE, call, everybody_votes, seat_voters
-from tests.support.steps.callbacks import answers_to
-from tests.support.steps.meeting_ballots import finish, hold, prepare, put, vote
-from tests.support.steps.meetings import CERAMICS, MAKER, PEOPLE, approve, gather, run
-from tests.support.steps.meetings import call as call_meeting
-from tests.support.steps.people import accepted, own_file
+from tests.support.snapshots import cached_step
+from tests.support.steps.ballots import TITLE, VOTER_BASE, add_voters, cast_votes, open_ballot
+from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.meeting_ballots import (
+    close_voting,
+    draft_motion,
+    open_check_in,
+    put_to_vote,
+    vote_on_motion,
+)
+from tests.support.steps.meetings import (
+    CERAMICS,
+    MANUFACTURER,
+    REPRESENTATIVES,
+    approve_minutes,
+    open_meeting_controls,
+    schedule_meeting,
+    set_up_members,
+)
+from tests.support.steps.people import admit_organisation, download_personal_data
 from tests.support.world import World
 
-ONE, TWO = PEOPLE[MAKER], PEOPLE[CERAMICS]
+FIRST_VOTER, SECOND_VOTER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 CERAMICS_NAME = "ООО «Приобская биокерамика»"
-WORDS = "Считаем срок нереальным"
-THIRD = 2004
+DISSENT_TEXT = "Считаем срок нереальным"
+THIRD_VOTER = 2004
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """A meeting has adopted something by two votes to one."""
-    await gather(world)
-    world.telegram.add_person("Третий", person_id=THIRD)
-    await accepted(world, users.participant(4), person=THIRD)
-    await call_meeting(world)
-    await prepare(world)
-    await hold(world, ONE, TWO, THIRD)
-    await put(world)
-    await vote(world, ONE, "За")
-    await vote(world, THIRD, "За")
-    await vote(world, TWO, "Против")
-    await finish(world)
+    """A meeting has adopted a motion by two votes to one."""
+    await set_up_members(world)
+    world.telegram.add_person("Третий", person_id=THIRD_VOTER)
+    await admit_organisation(world, users.participant(4), person=THIRD_VOTER)
+    await schedule_meeting(world)
+    await draft_motion(world)
+    await open_check_in(world, FIRST_VOTER, SECOND_VOTER, THIRD_VOTER)
+    await put_to_vote(world)
+    await vote_on_motion(world, FIRST_VOTER, "За")
+    await vote_on_motion(world, THIRD_VOTER, "За")
+    await vote_on_motion(world, SECOND_VOTER, "Против")
+    await close_voting(world)
     return world
 
 
-async def test_an_opinion_is_recorded_read_and_changed(cluster: World) -> None:
-    assert "Особое мнение" not in cluster.labels(ONE)
-    await cluster.presses(TWO, "Особое мнение")
-    again = await cluster.restart()
-    await again.says(TWO, WORDS)
-    assert f"Особое мнение записано: {CERAMICS_NAME}" in str(again.messages(TWO))
+async def test_dissent_is_recorded_shown_and_edited(cluster: World) -> None:
+    assert "Особое мнение" not in cluster.labels(FIRST_VOTER)
+    await cluster.presses(SECOND_VOTER, "Особое мнение")
+    restarted = await cluster.restart()
+    await restarted.says(SECOND_VOTER, DISSENT_TEXT)
+    assert f"Особое мнение записано: {CERAMICS_NAME}" in str(restarted.messages(SECOND_VOTER))
     for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
-        assert f"{CERAMICS_NAME} просит записать особое мнение" in again.screen(organiser)
-    await again.presses(TWO, "Изменить особое мнение")
-    await again.says(TWO, "Срок нужно продлить до осени")
-    await again.says(ONE, "/ballots")
-    result = await again.presses(ONE, TITLE)
+        assert f"{CERAMICS_NAME} просит записать особое мнение" in restarted.screen(organiser)
+    await restarted.presses(SECOND_VOTER, "Изменить особое мнение")
+    await restarted.says(SECOND_VOTER, "Срок нужно продлить до осени")
+    await restarted.says(FIRST_VOTER, "/ballots")
+    result = await restarted.presses(FIRST_VOTER, TITLE)
     assert f"Особое мнение, {CERAMICS_NAME}: Срок нужно продлить до осени" in result
-    assert WORDS not in result
-    assert WORDS in await own_file(again, TWO)
-    await again.app.close()
+    assert DISSENT_TEXT not in result
+    assert DISSENT_TEXT in await download_personal_data(restarted, SECOND_VOTER)
+    await restarted.app.close()
 
 
-async def test_approved_minutes_take_no_opinion(cluster: World) -> None:
-    await cluster.presses(TWO, "Особое мнение")
-    await run(cluster)
+async def test_dissent_is_refused_after_minutes_are_approved(cluster: World) -> None:
+    await cluster.presses(SECOND_VOTER, "Особое мнение")
+    await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Закрыть собрание", "Да, закрыть собрание")
-    await approve(cluster)
-    refused = await cluster.says(TWO, WORDS)
-    assert "уже утверждён" in refused
+    await approve_minutes(cluster)
+    refusal = await cluster.says(SECOND_VOTER, DISSENT_TEXT)
+    assert "уже утверждён" in refusal
     assert await cluster.rows("SELECT COUNT(*) FROM dissents") == [(0,)]
 
 
-async def test_only_who_was_against_has_one_recorded(cluster: World) -> None:
-    await enter(cluster, users.STRANGER)
-    for person, organisation in ((ONE, 1), (ONE, 2), (users.STRANGER, 2)):
-        newest = cluster.messages(person)[-1]["message_id"]
-        cluster.telegram.press(person, newest, f"bh:1:{organisation}")
+async def test_only_those_who_voted_against_can_dissent(cluster: World) -> None:
+    await start_and_consent(cluster, users.STRANGER)
+    for person, organisation in ((FIRST_VOTER, 1), (FIRST_VOTER, 2), (users.STRANGER, 2)):
+        last_message_id = cluster.messages(person)[-1]["message_id"]
+        cluster.telegram.press(person, last_message_id, f"bh:1:{organisation}")
         await cluster.settle()
         assert "которая голосовала против" in cluster.alert(person)
         cluster.clock.tick(seconds=10)
 
 
-async def test_a_ballot_without_a_meeting_takes_one_for_three_days(world: World) -> None:
-    await seat_voters(world, 2, 3, 4)
-    await call(world)
-    await everybody_votes(world, {2: "За", 3: "За", 4: "Против"})
-    await world.says(FIRST + 4, "/language")
-    await world.presses(FIRST + 4, "English")
+async def test_ballot_without_meeting_accepts_dissent_for_three_days(world: World) -> None:
+    await add_voters(world, 2, 3, 4)
+    await open_ballot(world)
+    await cast_votes(world, {2: "За", 3: "За", 4: "Против"})
+    await world.says(VOTER_BASE + 4, "/language")
+    await world.presses(VOTER_BASE + 4, "English")
     world.clock.tick(days=5)
     await world.settle()
-    await world.presses(FIRST + 4, "Dissenting opinion")
-    said = await world.says(FIRST + 4, "We need more time")
-    assert "Dissenting opinion recorded" in said
+    await world.presses(VOTER_BASE + 4, "Dissenting opinion")
+    reply = await world.says(VOTER_BASE + 4, "We need more time")
+    assert "Dissenting opinion recorded" in reply
     world.clock.tick(days=3)
-    newest = world.messages(FIRST + 4)[-1]["message_id"]
-    world.telegram.press(FIRST + 4, newest, "bh:1:3")
+    last_message_id = world.messages(VOTER_BASE + 4)[-1]["message_id"]
+    world.telegram.press(VOTER_BASE + 4, last_message_id, "bh:1:3")
     await world.settle()
-    assert "within 3 days" in world.alert(FIRST + 4)
+    assert "within 3 days" in world.alert(VOTER_BASE + 4)
 
 
-async def test_notes_on_an_item_that_is_not_on_the_agenda_are_refused(cluster: World) -> None:
-    for alert, _ in await answers_to(cluster, users.ORGANISER, ["mf:1:z", "yk:1:z:noted"]):
+async def test_notes_on_unknown_agenda_item_are_refused(cluster: World) -> None:
+    for alert, _ in await dispatch_callbacks(cluster, users.ORGANISER, ["mf:1:z", "yk:1:z:noted"]):
         assert "Такого пункта в повестке нет" in alert

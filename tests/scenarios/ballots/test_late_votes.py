@@ -1,76 +1,76 @@
-"""A vote that waited in the queue: the time at which it is taken in decides, and words tell it."""
+"""Votes near the deadline: the time at which the bot receives a vote decides if it counts."""
 
 from __future__ import annotations
 
 import pytest
 
-from tests.support.snapshots import played_once
-from tests.support.steps.ballots import FIRST, call, seat_voters, vote
+from tests.support.snapshots import cached_step
+from tests.support.steps.ballots import VOTER_BASE, add_voters, cast_vote, open_ballot
 from tests.support.world import World
 
-TWO, THREE = FIRST + 2, FIRST + 3
+VOTER_2, VOTER_3 = VOTER_BASE + 2, VOTER_BASE + 3
 NOT_COUNTED = "Голосование завершено: 3 марта 2026 г., вторник, 10:00 (НСК). Голос не учтён."
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """Two voting organisations; the ballot closes in half a minute, the second is about to vote."""
-    await seat_voters(world, 2, 3)
-    await call(world, closes="3 марта 10:00")
-    await vote(world, TWO, "За")
-    await world.presses(THREE, "За")
+    """A ballot closes in 30 seconds; one of its two voters has yet to confirm a vote."""
+    await add_voters(world, 2, 3)
+    await open_ballot(world, closes="3 марта 10:00")
+    await cast_vote(world, VOTER_2, "За")
+    await world.presses(VOTER_3, "За")
     world.clock.tick(days=1, seconds=-30)
     return world
 
 
-def _confirms(world: World, person: int) -> None:
-    """Press without being heard yet: the update waits at Telegram."""
+def _queue_confirmation(world: World, person: int) -> None:
+    """Press the confirm button, leaving the update unprocessed at Telegram."""
     message = world.messages(person)[-1]["message_id"]
     world.telegram.press_label(person, message, "Подтвердить голос")
 
 
-async def test_pressed_before_the_closing_and_taken_in_after_it_is_told_that_it_does_not_count(
+async def test_vote_pressed_before_but_received_after_closing_is_refused(
     cluster: World,
 ) -> None:
-    _confirms(cluster, THREE)
+    _queue_confirmation(cluster, VOTER_3)
     cluster.clock.tick(seconds=45)
     await cluster.settle()
-    assert cluster.alert(THREE) == NOT_COUNTED
+    assert cluster.alert(VOTER_3) == NOT_COUNTED
     assert await cluster.rows("SELECT organisation_id FROM votes") == [(1,)]
-    assert "Участвовало 1 из 2" in cluster.screen(THREE)
+    assert "Участвовало 1 из 2" in cluster.screen(VOTER_3)
 
 
-async def test_where_the_button_waits_no_more_the_same_words_come_as_a_message(
+async def test_refusal_is_sent_as_message_when_the_callback_has_expired(
     cluster: World,
 ) -> None:
-    _confirms(cluster, THREE)
+    _queue_confirmation(cluster, VOTER_3)
     cluster.clock.tick(seconds=120)
-    again = await cluster.restart()
-    await again.settle()
-    assert NOT_COUNTED in [m["text"] for m in again.messages(THREE)]
-    assert again.alert(THREE) == ""
-    assert await again.rows("SELECT organisation_id FROM votes") == [(1,)]
-    await again.app.close()
+    restarted = await cluster.restart()
+    await restarted.settle()
+    assert NOT_COUNTED in [m["text"] for m in restarted.messages(VOTER_3)]
+    assert restarted.alert(VOTER_3) == ""
+    assert await restarted.rows("SELECT organisation_id FROM votes") == [(1,)]
+    await restarted.app.close()
 
 
-async def test_a_vote_taken_in_at_the_closing_second_counts_though_the_row_is_served_late(
+async def test_vote_received_in_the_closing_second_counts(
     cluster: World,
 ) -> None:
     cluster.clock.tick(seconds=30)
-    _confirms(cluster, THREE)
+    _queue_confirmation(cluster, VOTER_3)
     await cluster.settle()
-    assert "Голос принят: ООО «Приобская биокерамика» — «За»" in cluster.screen(THREE)
+    assert "Голос принят: ООО «Приобская биокерамика» — «За»" in cluster.screen(VOTER_3)
     cluster.clock.tick(seconds=1)
     await cluster.settle()
-    assert "За: 2" in cluster.screen(THREE)
+    assert "За: 2" in cluster.screen(VOTER_3)
 
 
-async def test_a_change_that_comes_too_late_is_told_which_vote_has_counted(cluster: World) -> None:
-    await cluster.presses(THREE, "Подтвердить голос")
-    receipt = cluster.messages(THREE)[-1]["message_id"]
+async def test_late_vote_change_reports_the_counted_vote(cluster: World) -> None:
+    await cluster.presses(VOTER_3, "Подтвердить голос")
+    receipt = cluster.messages(VOTER_3)[-1]["message_id"]
     cluster.clock.tick(seconds=45)
-    cluster.telegram.press_label(THREE, receipt, "Изменить голос")
+    cluster.telegram.press_label(VOTER_3, receipt, "Изменить голос")
     await cluster.settle()
-    assert "Учтён голос «За»: ООО «Приобская биокерамика»" in cluster.alert(THREE)
-    assert "не учтён" not in cluster.alert(THREE)
+    assert "Учтён голос «За»: ООО «Приобская биокерамика»" in cluster.alert(VOTER_3)
+    assert "не учтён" not in cluster.alert(VOTER_3)

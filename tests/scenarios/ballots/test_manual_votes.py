@@ -1,100 +1,102 @@
-"""Votes that came by telephone or on paper are entered; their organisations may change them."""
+"""Organisers enter votes received by phone or on paper; organisations can change them."""
 
 from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.ballots import FIRST, TITLE, call, seat_voters, vote
+from tests.support.snapshots import cached_step
+from tests.support.steps.ballots import TITLE, VOTER_BASE, add_voters, cast_vote, open_ballot
 from tests.support.world import World
 
-ONE, TWO = FIRST + 2, FIRST + 3
-CERAMICS = "ООО «Приобская биокерамика»"
+VOTER_2, VOTER_3 = VOTER_BASE + 2, VOTER_BASE + 3
+CERAMICS_NAME = "ООО «Приобская биокерамика»"
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
     """A ballot without a meeting is open to three participants; one of them has voted."""
-    await seat_voters(world, 2, 3, 4)
-    await call(world)
-    await vote(world, ONE, "За")
+    await add_voters(world, 2, 3, 4)
+    await open_ballot(world)
+    await cast_vote(world, VOTER_2, "За")
     return world
 
 
-async def _enter_list(world: World, way: str) -> str:
+async def _open_manual_votes(world: World, source_label: str) -> str:
     await world.says(users.ORGANISER, "/ballots")
-    return await world.presses(users.ORGANISER, TITLE, "Внести голос", way)
+    return await world.presses(users.ORGANISER, TITLE, "Внести голос", source_label)
 
 
-async def test_a_vote_by_telephone_counts_and_is_marked_as_such(cluster: World) -> None:
-    asked = await _enter_list(cluster, "По телефону")
-    assert "По телефону: кто проголосовал?" in asked
-    assert "ООО «Обь-Имплант»" not in asked, "it has voted by itself"
-    place = next(line[0] for line in asked.splitlines() if CERAMICS in line)
-    assert f"{CERAMICS}: какой голос?" in await cluster.presses(users.ORGANISER, place)
-    again = await cluster.restart()
-    assert f"Голос внесён: {CERAMICS} — «Против»" in await again.presses(users.ORGANISER, "Против")
-    told = again.screen(TWO)
-    assert f"Организатор внёс голос: {CERAMICS} — «Против»" in told
-    assert "со слов по телефону" in told
+async def test_phone_vote_counts_and_is_marked_as_manual(cluster: World) -> None:
+    prompt = await _open_manual_votes(cluster, "По телефону")
+    assert "По телефону: кто проголосовал?" in prompt
+    assert "ООО «Обь-Имплант»" not in prompt, "it has voted by itself"
+    row_number = next(line[0] for line in prompt.splitlines() if CERAMICS_NAME in line)
+    assert f"{CERAMICS_NAME}: какой голос?" in await cluster.presses(users.ORGANISER, row_number)
+    restarted = await cluster.restart()
+    assert f"Голос внесён: {CERAMICS_NAME} — «Против»" in await restarted.presses(
+        users.ORGANISER, "Против"
+    )
+    notice = restarted.screen(VOTER_3)
+    assert f"Организатор внёс голос: {CERAMICS_NAME} — «Против»" in notice
+    assert "со слов по телефону" in notice
 
-    again.clock.tick(days=5)
-    await again.settle()
-    assert "Голосов внесено организаторами: 1." in again.screen(ONE)
-    names = await again.presses(ONE, "Голоса поимённо")
-    assert f"{CERAMICS} — Против (внесено организатором: по телефону)" in names
-    await again.app.close()
+    restarted.clock.tick(days=5)
+    await restarted.settle()
+    assert "Голосов внесено организаторами: 1." in restarted.screen(VOTER_2)
+    names = await restarted.presses(VOTER_2, "Голоса поимённо")
+    assert f"{CERAMICS_NAME} — Против (внесено организатором: по телефону)" in names
+    await restarted.app.close()
 
 
-async def test_the_organisation_changes_what_was_entered_and_then_it_stands(
+async def test_own_vote_replaces_manual_vote_and_cannot_be_overwritten(
     cluster: World,
 ) -> None:
-    asked = await _enter_list(cluster, "На бумаге")
-    place = next(line[0] for line in asked.splitlines() if CERAMICS in line)
-    await cluster.presses(users.ORGANISER, place, "Против")
-    sure = await cluster.presses(TWO, "Изменить голос", "За")
-    assert "организатор внёс с бумаги: «Против»" in sure
-    await cluster.presses(TWO, "Подтвердить голос")
-    newest = cluster.messages(users.ORGANISER)[-1]["message_id"]
-    cluster.telegram.press(users.ORGANISER, newest, "kr:1:2:phone:against")
+    prompt = await _open_manual_votes(cluster, "На бумаге")
+    row_number = next(line[0] for line in prompt.splitlines() if CERAMICS_NAME in line)
+    await cluster.presses(users.ORGANISER, row_number, "Против")
+    confirmation = await cluster.presses(VOTER_3, "Изменить голос", "За")
+    assert "организатор внёс с бумаги: «Против»" in confirmation
+    await cluster.presses(VOTER_3, "Подтвердить голос")
+    last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
+    cluster.telegram.press(users.ORGANISER, last_message_id, "kr:1:2:phone:against")
     await cluster.settle()
     assert "уже проголосовала сама" in cluster.alert(users.ORGANISER)
     votes = "SELECT organisation_id, choice, ground FROM votes WHERE superseded_at IS NULL"
     assert await cluster.rows(votes) == [(1, "for", ""), (2, "for", "")]
 
 
-async def test_two_organisers_enter_the_same_vote_once(cluster: World) -> None:
-    both = (users.ORGANISER, users.SECOND_ORGANISER)
-    for organiser in both:
-        newest = cluster.messages(organiser)[-1]["message_id"]
-        cluster.telegram.press(organiser, newest, "kr:1:2:phone:for")
+async def test_same_vote_entered_by_two_organisers_is_recorded_once(cluster: World) -> None:
+    organisers = (users.ORGANISER, users.SECOND_ORGANISER)
+    for organiser in organisers:
+        last_message_id = cluster.messages(organiser)[-1]["message_id"]
+        cluster.telegram.press(organiser, last_message_id, "kr:1:2:phone:for")
     await cluster.settle()
     assert await cluster.rows("SELECT COUNT(*) FROM votes WHERE ground = 'phone'") == [(1,)]
-    told = [m for m in cluster.messages(TWO) if "Организатор внёс голос" in m["text"]]
-    assert len(told) == 1
+    notices = [m for m in cluster.messages(VOTER_3) if "Организатор внёс голос" in m["text"]]
+    assert len(notices) == 1
 
 
-async def test_nobody_else_enters_votes(cluster: World) -> None:
-    await enter(cluster, users.STRANGER)
-    for person in (ONE, users.STRANGER):
-        newest = cluster.messages(person)[-1]["message_id"]
-        for press in ("ki:1:0:phone", "km:1:2:phone", "kr:1:2:phone:for"):
-            cluster.telegram.press(person, newest, press)
+async def test_only_organisers_can_enter_votes(cluster: World) -> None:
+    await start_and_consent(cluster, users.STRANGER)
+    for person in (VOTER_2, users.STRANGER):
+        last_message_id = cluster.messages(person)[-1]["message_id"]
+        for callback_data in ("ki:1:0:phone", "km:1:2:phone", "kr:1:2:phone:for"):
+            cluster.telegram.press(person, last_message_id, callback_data)
             await cluster.settle()
             assert "устарела" in cluster.alert(person)
             cluster.clock.tick(seconds=10)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(1,)]
 
 
-async def test_it_is_said_in_english_too(cluster: World) -> None:
-    await cluster.says(TWO, "/language")
-    await cluster.presses(TWO, "English")
-    await _enter_list(cluster, "На бумаге")
-    newest = cluster.messages(users.ORGANISER)[-1]["message_id"]
-    cluster.telegram.press(users.ORGANISER, newest, "kr:1:2:paper:for")
+async def test_manual_vote_notice_in_english(cluster: World) -> None:
+    await cluster.says(VOTER_3, "/language")
+    await cluster.presses(VOTER_3, "English")
+    await _open_manual_votes(cluster, "На бумаге")
+    last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
+    cluster.telegram.press(users.ORGANISER, last_message_id, "kr:1:2:paper:for")
     await cluster.settle()
-    assert f"An organiser has entered a vote: {CERAMICS} — “For”" in cluster.screen(TWO)
-    assert "It was entered from paper." in cluster.screen(TWO)
+    assert f"An organiser has entered a vote: {CERAMICS_NAME} — “For”" in cluster.screen(VOTER_3)
+    assert "It was entered from paper." in cluster.screen(VOTER_3)

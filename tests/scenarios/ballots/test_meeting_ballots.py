@@ -1,4 +1,4 @@
-"""Ballots that are opened at an item of a meeting: prepared, put to the vote, in its minutes."""
+"""Ballots on agenda items: opening, voting, closing and the record in the minutes."""
 
 from __future__ import annotations
 
@@ -6,119 +6,127 @@ from itertools import pairwise
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import QUESTION
 from tests.support.steps.ballots import TITLE as AGREEMENT
-from tests.support.steps.meeting_ballots import finish, hold, prepare, put, vote
+from tests.support.steps.meeting_ballots import (
+    close_voting,
+    draft_motion,
+    open_check_in,
+    put_to_vote,
+    vote_on_motion,
+)
 from tests.support.steps.meetings import (
     CERAMICS,
-    MAKER,
+    MANUFACTURER,
     OBSERVER,
-    PEOPLE,
-    call,
-    gather,
+    REPRESENTATIVES,
+    open_meeting_controls,
     open_minutes,
-    run,
+    schedule_meeting,
+    set_up_members,
 )
-from tests.support.steps.people import accepted
+from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
-THIRD = 2004
-ONE, TWO = PEOPLE[MAKER], PEOPLE[CERAMICS]
+THIRD_VOTER = 2004
+FIRST_VOTER, SECOND_VOTER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """Three voters and an observer are invited to a meeting; a ballot waits for its second item."""
-    await gather(world)
-    world.telegram.add_person("Третий", person_id=THIRD)
-    await accepted(world, users.participant(4), person=THIRD)
-    await call(world)
-    await prepare(world)
+    """A meeting of three voters and an observer, with a ballot prepared for item 2."""
+    await set_up_members(world)
+    world.telegram.add_person("Третий", person_id=THIRD_VOTER)
+    await admit_organisation(world, users.participant(4), person=THIRD_VOTER)
+    await schedule_meeting(world)
+    await draft_motion(world)
     return world
 
 
-async def test_a_result_leads_the_organiser_back_to_the_meeting(cluster: World) -> None:
-    await hold(cluster, ONE, TWO)
-    await put(cluster)
-    await vote(cluster, ONE, "За")
-    await finish(cluster)
+async def test_result_links_organiser_back_to_the_meeting(cluster: World) -> None:
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    await put_to_vote(cluster)
+    await vote_on_motion(cluster, FIRST_VOTER, "За")
+    await close_voting(cluster)
     result = await cluster.presses(users.ORGANISER, f"Вопрос 2: {AGREEMENT}")
     assert "решение не принято" in result.lower()
     assert "Кворум есть" in await cluster.presses(users.ORGANISER, "Вести собрание")
-    assert "Вести собрание" not in cluster.labels(ONE)
+    assert "Вести собрание" not in cluster.labels(FIRST_VOTER)
 
 
-async def test_a_ballot_that_was_not_adopted_is_held_again_and_told_apart(
+async def test_rejected_ballot_is_repeated_under_a_distinct_title(
     cluster: World,
 ) -> None:
-    await hold(cluster, ONE, TWO)
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
     titles = (AGREEMENT, f"{AGREEMENT} (повторное)", f"{AGREEMENT} (повторное 2)")
-    for title, again in pairwise(titles):
-        await put(cluster, title=title)
-        await vote(cluster, ONE, "Против")
-        assert "решение не принято" in await finish(cluster)
+    for title, next_title in pairwise(titles):
+        await put_to_vote(cluster, title=title)
+        await vote_on_motion(cluster, FIRST_VOTER, "Против")
+        assert "решение не принято" in await close_voting(cluster)
         card = await cluster.presses(users.ORGANISER, "Провести снова 2")
         assert QUESTION in card
-        assert f"«{again}»" in card
+        assert f"«{next_title}»" in card
     await cluster.presses(users.ORGANISER, "Открыть сейчас")
-    assert f"Открыто голосование № 3 «{AGREEMENT} (повторное 2)»" in cluster.screen(ONE)
-    for person in (ONE, TWO):
-        await vote(cluster, person, "За")
-    await finish(cluster)
-    assert f"№ 3 «{AGREEMENT} (повторное 2)» завершено: решение принято" in cluster.screen(ONE)
+    assert f"Открыто голосование № 3 «{AGREEMENT} (повторное 2)»" in cluster.screen(FIRST_VOTER)
+    for person in (FIRST_VOTER, SECOND_VOTER):
+        await vote_on_motion(cluster, person, "За")
+    await close_voting(cluster)
+    assert f"№ 3 «{AGREEMENT} (повторное 2)» завершено: решение принято" in cluster.screen(
+        FIRST_VOTER
+    )
     await cluster.presses(users.ORGANISER, "Закрыть собрание")
     minutes = await cluster.presses(users.ORGANISER, "Да, закрыть собрание")
     assert "Решение принято. Голосовали повторно." in minutes
     assert "Провести снова" not in str(cluster.labels(users.ORGANISER))
 
 
-async def test_who_is_present_takes_part_also_without_a_vote(cluster: World) -> None:
-    card = await run(cluster)
+async def test_attendee_who_does_not_vote_counts_as_taking_part(cluster: World) -> None:
+    card = await open_meeting_controls(cluster)
     assert f"Вопрос 2: голосование «{AGREEMENT}» ждёт открытия" in card
-    await hold(cluster, ONE, TWO)
-    card = await put(cluster)
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    card = await put_to_vote(cluster)
     assert f"Вопрос 2: идёт голосование № 1 «{AGREEMENT}»" in card
     assert "Проголосовало 0, на собрании присутствует 2 из 3" in card
-    assert "Вопрос 2 повестки" in cluster.screen(ONE)
+    assert "Вопрос 2 повестки" in cluster.screen(FIRST_VOTER)
 
-    await vote(cluster, ONE, "За")
-    look = await cluster.presses(users.ORGANISER, f"Вопрос 2: {AGREEMENT}")
-    assert "Проголосовало 1, на собрании присутствует 2 из 3." in look
-    card = await finish(cluster)
+    await vote_on_motion(cluster, FIRST_VOTER, "За")
+    ballot_card = await cluster.presses(users.ORGANISER, f"Вопрос 2: {AGREEMENT}")
+    assert "Проголосовало 1, на собрании присутствует 2 из 3." in ballot_card
+    card = await close_voting(cluster)
     assert f"Вопрос 2: голосование № 1 «{AGREEMENT}» — решение не принято" in card
-    result = cluster.screen(TWO)
+    result = cluster.screen(SECOND_VOTER)
     assert "Присутствовало на собрании 2 из 3, проголосовало 1." in result
     assert "Не голосовало 1: присутствующие без голоса считаются участвовавшими." in result
     assert "«За» — 1, а нужно было 2. Нужно больше половины присутствовавших (всего 2)" in result
     assert await cluster.rows("SELECT took_part, eligible FROM ballots") == [(2, 3)]
-    names = await cluster.presses(TWO, "Голоса поимённо")
+    names = await cluster.presses(SECOND_VOTER, "Голоса поимённо")
     assert "ООО «Обь-Имплант» — За" in names
     assert "ООО «Приобская биокерамика» — голоса нет" in names
     assert "— нет регистрации на собрании" in names
 
 
-async def test_the_minutes_carry_the_decision_and_stay_as_they_were(cluster: World) -> None:
-    await hold(cluster, ONE, TWO)
-    await put(cluster)
-    for person in (ONE, TWO):
-        await vote(cluster, person, "За")
-    await finish(cluster)
+async def test_minutes_record_the_decision_and_ignore_later_ballots(cluster: World) -> None:
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    await put_to_vote(cluster)
+    for person in (FIRST_VOTER, SECOND_VOTER):
+        await vote_on_motion(cluster, person, "За")
+    await close_voting(cluster)
     await cluster.presses(users.ORGANISER, "Закрыть собрание")
     minutes = await cluster.presses(users.ORGANISER, "Да, закрыть собрание")
-    written = (
+    expected_item = (
         "2. СЛУШАЛИ: О создании кластера — ЦКР\n"
         f"РЕШИЛИ: {QUESTION}.\n"
         "Голосовали: «за» — 2, «против» — 0, «воздержались» — 0. Решение принято. "
         "Присутствовало на собрании 2 из 3, проголосовало 2. "
         "В реестре: решение № 1 от 16 марта 2026 г."
     )
-    assert written in minutes
-    await cluster.says(TWO, "/ballots")
-    register = await cluster.presses(TWO, "Решения")
+    assert expected_item in minutes
+    await cluster.says(SECOND_VOTER, "/ballots")
+    register = await cluster.presses(SECOND_VOTER, "Решения")
     place = "Принято на собрании 16 марта 2026 г., понедельник, 10:00 (НСК), вопрос 2 повестки"
     assert place in register
 
@@ -130,172 +138,176 @@ async def test_the_minutes_carry_the_decision_and_stay_as_they_were(cluster: Wor
     assert no_meeting in cluster.alert(users.ORGANISER)
     await cluster.says(users.ORGANISER, "Сразу", "завтра 18:00")
     await cluster.presses(users.ORGANISER, "Открыть сейчас")
-    again = await cluster.restart()
-    assert await open_minutes(again) == minutes
-    await again.app.close()
+    restarted = await cluster.restart()
+    assert await open_minutes(restarted) == minutes
+    await restarted.app.close()
 
 
-async def test_who_is_not_checked_in_is_told_to_and_then_votes(cluster: World) -> None:
-    await hold(cluster, ONE, TWO)
-    await put(cluster)
-    assert "Открыто голосование № 1" in cluster.screen(THIRD)
-    card = await cluster.presses(THIRD, "За")
+async def test_voter_must_check_in_before_voting(cluster: World) -> None:
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    await put_to_vote(cluster)
+    assert "Открыто голосование № 1" in cluster.screen(THIRD_VOTER)
+    card = await cluster.presses(THIRD_VOTER, "За")
     assert "Голосуют те, кто зарегистрировался на собрании" in card
-    assert "За" not in cluster.labels(THIRD)
-    assert AGREEMENT not in await cluster.says(THIRD, "/desk")
-    await cluster.says(THIRD, "/ballots")
-    await cluster.presses(THIRD, AGREEMENT)
-    assert cluster.labels(THIRD)[0] == "Я на месте"
-    assert QUESTION in await cluster.presses(THIRD, "Я на месте")
-    assert cluster.labels(THIRD)[:2] == ["За", "Против"]
-    assert AGREEMENT in await cluster.says(THIRD, "/desk")
-    await cluster.presses(THIRD, "Голосование № 1", "Против", "Подтвердить голос")
-    assert "принят" in cluster.screen(THIRD)
+    assert "За" not in cluster.labels(THIRD_VOTER)
+    assert AGREEMENT not in await cluster.says(THIRD_VOTER, "/desk")
+    await cluster.says(THIRD_VOTER, "/ballots")
+    await cluster.presses(THIRD_VOTER, AGREEMENT)
+    assert cluster.labels(THIRD_VOTER)[0] == "Я на месте"
+    assert QUESTION in await cluster.presses(THIRD_VOTER, "Я на месте")
+    assert cluster.labels(THIRD_VOTER)[:2] == ["За", "Против"]
+    assert AGREEMENT in await cluster.says(THIRD_VOTER, "/desk")
+    await cluster.presses(THIRD_VOTER, "Голосование № 1", "Против", "Подтвердить голос")
+    assert "принят" in cluster.screen(THIRD_VOTER)
 
 
-async def test_a_vote_stays_when_the_registration_is_taken_back(cluster: World) -> None:
-    await hold(cluster, ONE, TWO)
-    await put(cluster)
-    await vote(cluster, ONE, "За")
-    await run(cluster)
+async def test_vote_remains_when_check_in_is_undone(cluster: World) -> None:
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    await put_to_vote(cluster)
+    await vote_on_motion(cluster, FIRST_VOTER, "За")
+    await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Регистрация", "ООО «Обь-Имплант»: очно")
-    await finish(cluster)
-    assert "Присутствовало на собрании 2 из 3, проголосовало 1" in cluster.screen(TWO)
+    await close_voting(cluster)
+    assert "Присутствовало на собрании 2 из 3, проголосовало 1" in cluster.screen(SECOND_VOTER)
 
 
-async def test_a_meeting_is_not_closed_over_an_open_ballot(cluster: World) -> None:
-    await hold(cluster, ONE, TWO)
-    await put(cluster)
-    first = await cluster.presses(users.ORGANISER, "Закрыть собрание")
-    assert f"Сначала завершите голосование «{AGREEMENT}»" in first
-    newest = cluster.messages(users.ORGANISER)[-1]["message_id"]
-    cluster.telegram.press(users.ORGANISER, newest, "uc:1")
+async def test_meeting_cannot_be_closed_while_a_ballot_is_open(cluster: World) -> None:
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    await put_to_vote(cluster)
+    refusal = await cluster.presses(users.ORGANISER, "Закрыть собрание")
+    assert f"Сначала завершите голосование «{AGREEMENT}»" in refusal
+    last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
+    cluster.telegram.press(users.ORGANISER, last_message_id, "uc:1")
     await cluster.settle()
     assert "Сначала завершите голосование" in cluster.alert(users.ORGANISER)
-    again = await cluster.restart()
-    assert "Закрыть голосование № 1" in await again.presses(users.ORGANISER, "Закрыть голосование")
-    await again.presses(users.ORGANISER, "Да, закрыть", "Вести собрание", "Закрыть собрание")
-    minutes = await again.presses(users.ORGANISER, "Да, закрыть собрание")
+    restarted = await cluster.restart()
+    assert "Закрыть голосование № 1" in await restarted.presses(
+        users.ORGANISER, "Закрыть голосование"
+    )
+    await restarted.presses(users.ORGANISER, "Да, закрыть", "Вести собрание", "Закрыть собрание")
+    minutes = await restarted.presses(users.ORGANISER, "Да, закрыть собрание")
     assert f"ПРЕДЛОЖЕНО: {QUESTION}" in minutes
     assert "«воздержались» — 0. Решение не принято." in minutes
-    await again.app.close()
+    await restarted.app.close()
 
 
-async def test_minutes_of_the_clock_close_a_ballot_by_themselves(cluster: World) -> None:
+async def test_timed_ballot_closes_automatically(cluster: World) -> None:
     await cluster.presses(users.ORGANISER, "Изменить", "Продлится", "10 минут")
-    await hold(cluster, ONE, TWO)
-    await put(cluster)
-    assert "Голосовать можно до 16 марта 2026 г., понедельник, 09:40 (НСК)" in cluster.screen(ONE)
-    assert "Организаторы могут закрыть голосование раньше." in cluster.screen(ONE)
-    await vote(cluster, ONE, "За")
-    await vote(cluster, TWO, "За")
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    await put_to_vote(cluster)
+    assert "Голосовать можно до 16 марта 2026 г., понедельник, 09:40 (НСК)" in cluster.screen(
+        FIRST_VOTER
+    )
+    assert "Организаторы могут закрыть голосование раньше." in cluster.screen(FIRST_VOTER)
+    await vote_on_motion(cluster, FIRST_VOTER, "За")
+    await vote_on_motion(cluster, SECOND_VOTER, "За")
     cluster.clock.tick(minutes=10, seconds=1)
     await cluster.settle()
-    assert "решение принято" in cluster.screen(TWO)
-    assert "решение принято" in await run(cluster)
+    assert "решение принято" in cluster.screen(SECOND_VOTER)
+    assert "решение принято" in await open_meeting_controls(cluster)
 
 
-async def test_when_all_have_voted_an_organiser_closes_before_the_minutes_are_over(
+async def test_organiser_closes_timed_ballot_early(
     cluster: World,
 ) -> None:
     await cluster.presses(users.ORGANISER, "Изменить", "Продлится", "10 минут")
-    await hold(cluster, ONE, TWO)
-    await put(cluster)
-    for person in (ONE, TWO):
-        await vote(cluster, person, "За")
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    await put_to_vote(cluster)
+    for person in (FIRST_VOTER, SECOND_VOTER):
+        await vote_on_motion(cluster, person, "За")
     cluster.clock.tick(minutes=2)
-    await run(cluster)
-    sure = await cluster.presses(users.ORGANISER, "Закрыть голосование")
-    assert "Проголосовало 2, на собрании присутствует 2 из 3" in sure
+    await open_meeting_controls(cluster)
+    confirmation = await cluster.presses(users.ORGANISER, "Закрыть голосование")
+    assert "Проголосовало 2, на собрании присутствует 2 из 3" in confirmation
     assert (
         "Участникам сообщили, что голосовать можно до 16 марта 2026 г., понедельник, 09:40 (НСК)"
-        in sure
+        in confirmation
     )
     await cluster.presses(users.ORGANISER, "Да, закрыть")
-    assert "решение принято" in cluster.screen(TWO)
-    told = len(cluster.messages(TWO))
+    assert "решение принято" in cluster.screen(SECOND_VOTER)
+    message_count = len(cluster.messages(SECOND_VOTER))
     cluster.clock.tick(minutes=10)
     await cluster.settle()
-    assert len(cluster.messages(TWO)) == told, "the time that was told passes without a word"
+    assert len(cluster.messages(SECOND_VOTER)) == message_count, (
+        "the time that was told passes without a word"
+    )
     assert await cluster.rows("SELECT COUNT(*) FROM decisions") == [(1,)]
-    assert "решение принято" in await run(cluster)
+    assert "решение принято" in await open_meeting_controls(cluster)
 
 
 @pytest.mark.parametrize("end", ["closed", "cancelled"])
-async def test_a_ballot_that_a_meeting_did_not_come_to_is_given_back(
-    cluster: World, end: str
-) -> None:
+async def test_unopened_ballot_is_detached_when_its_meeting_ends(cluster: World, end: str) -> None:
     if end == "closed":
-        await hold(cluster, ONE, TWO)
-        await run(cluster)
-        sure = await cluster.presses(users.ORGANISER, "Закрыть собрание")
-        assert f"Не открыты голосования:\nВопрос 2: {AGREEMENT}" in sure
+        await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+        await open_meeting_controls(cluster)
+        confirmation = await cluster.presses(users.ORGANISER, "Закрыть собрание")
+        assert f"Не открыты голосования:\nВопрос 2: {AGREEMENT}" in confirmation
         await cluster.presses(users.ORGANISER, "Да, закрыть собрание")
-        said = "не открыто: собрание завершено"
+        expected_notice = "не открыто: собрание завершено"
     else:
-        await run(cluster)
+        await open_meeting_controls(cluster)
         await cluster.presses(users.ORGANISER, "Отменить собрание")
         await cluster.says(users.ORGANISER, "Зал закрыт")
         await cluster.presses(users.ORGANISER, "Отменить собрание")
-        said = "не открыто: собрание отменено"
+        expected_notice = "не открыто: собрание отменено"
     for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
-        assert said in cluster.screen(organiser)
-    newest = cluster.messages(users.ORGANISER)[-1]["message_id"]
-    cluster.telegram.press(users.ORGANISER, newest, "kv:1:1")
+        assert expected_notice in cluster.screen(organiser)
+    last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
+    cluster.telegram.press(users.ORGANISER, last_message_id, "kv:1:1")
     await cluster.settle()
     assert "только что изменили" in cluster.alert(users.ORGANISER)
-    shown = await cluster.presses(users.SECOND_ORGANISER, "Карточка голосования")
-    assert "сразу, когда вы нажмёте «Открыть сейчас»" in shown
+    screen_text = await cluster.presses(users.SECOND_ORGANISER, "Карточка голосования")
+    assert "сразу, когда вы нажмёте «Открыть сейчас»" in screen_text
     await cluster.presses(users.SECOND_ORGANISER, "Открыть сейчас")
-    assert "Открыто голосование № 1" in cluster.screen(ONE)
-    assert "повестки" not in cluster.screen(ONE)
-    await vote(cluster, THIRD, "За")
+    assert "Открыто голосование № 1" in cluster.screen(FIRST_VOTER)
+    assert "повестки" not in cluster.screen(FIRST_VOTER)
+    await vote_on_motion(cluster, THIRD_VOTER, "За")
 
 
-async def test_it_opens_at_its_meeting_only_and_once(cluster: World) -> None:
-    newest = cluster.messages(users.ORGANISER)[-1]["message_id"]
-    cluster.telegram.press(users.ORGANISER, newest, "kv:1:1")
+async def test_ballot_opens_only_during_its_meeting_and_only_once(cluster: World) -> None:
+    last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
+    cluster.telegram.press(users.ORGANISER, last_message_id, "kv:1:1")
     await cluster.settle()
     assert "когда открыта регистрация" in cluster.alert(users.ORGANISER)
-    await hold(cluster, ONE, TWO)
-    both = (users.ORGANISER, users.SECOND_ORGANISER)
-    for organiser in both:
-        await run(cluster, who=organiser)
-    for organiser in both:
-        shown = cluster.messages(organiser)[-1]["message_id"]
-        cluster.telegram.press_label(organiser, shown, f"Открыть голосование 2: {AGREEMENT}")
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    organisers = (users.ORGANISER, users.SECOND_ORGANISER)
+    for organiser in organisers:
+        await open_meeting_controls(cluster, person=organiser)
+    for organiser in organisers:
+        message_id = cluster.messages(organiser)[-1]["message_id"]
+        cluster.telegram.press_label(organiser, message_id, f"Открыть голосование 2: {AGREEMENT}")
     await cluster.settle()
-    opened = [m for m in cluster.messages(ONE) if "Открыто голосование" in m["text"]]
+    opened = [m for m in cluster.messages(FIRST_VOTER) if "Открыто голосование" in m["text"]]
     assert len(opened) == 1
     assert "уже назначено или открыто" in cluster.alert(users.SECOND_ORGANISER)
     assert await cluster.rows("SELECT number, eligible FROM ballots") == [(1, 3)]
 
 
-async def test_only_organisers_open_and_close_it(cluster: World) -> None:
-    await hold(cluster, ONE, TWO)
-    await enter(cluster, users.STRANGER)
-    for person in (users.STRANGER, PEOPLE[OBSERVER], ONE):
-        newest = cluster.messages(person)[-1]["message_id"]
-        for press in ("kv:1:1", "kp:1", "kx:1"):
-            cluster.telegram.press(person, newest, press)
+async def test_only_organisers_can_open_and_close(cluster: World) -> None:
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    await start_and_consent(cluster, users.STRANGER)
+    for person in (users.STRANGER, REPRESENTATIVES[OBSERVER], FIRST_VOTER):
+        last_message_id = cluster.messages(person)[-1]["message_id"]
+        for callback_data in ("kv:1:1", "kp:1", "kx:1"):
+            cluster.telegram.press(person, last_message_id, callback_data)
             await cluster.settle()
             assert "устарела" in cluster.alert(person)
             cluster.clock.tick(seconds=10)
     assert await cluster.rows("SELECT called_at FROM ballots") == [(None,)]
-    await put(cluster)
-    card = await cluster.says(PEOPLE[OBSERVER], "/ballots")
+    await put_to_vote(cluster)
+    card = await cluster.says(REPRESENTATIVES[OBSERVER], "/ballots")
     assert "Голосования" in card
-    await cluster.presses(PEOPLE[OBSERVER], "(идёт)")
-    assert "За" not in cluster.labels(PEOPLE[OBSERVER])
+    await cluster.presses(REPRESENTATIVES[OBSERVER], "(идёт)")
+    assert "За" not in cluster.labels(REPRESENTATIVES[OBSERVER])
 
 
-async def test_who_is_admitted_after_the_registration_opened_is_not_on_the_roll(
+async def test_organisation_admitted_after_check_in_opens_is_not_on_the_roll(
     cluster: World,
 ) -> None:
-    await hold(cluster, ONE, TWO)
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
     cluster.telegram.add_person("Поздний", person_id=777)
-    await accepted(cluster, users.participant(5), person=777)
-    card = await put(cluster)
+    await admit_organisation(cluster, users.participant(5), person=777)
+    card = await put_to_vote(cluster)
     assert "присутствует 2 из 3" in card
     await cluster.says(777, "/ballots")
     assert "нет в списке имеющих право голоса" in await cluster.presses(777, "(идёт)")

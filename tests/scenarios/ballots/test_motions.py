@@ -1,123 +1,135 @@
-"""A question that nobody prepared is decided at a meeting: in the bot, or by raised hands."""
+"""Motions raised during a meeting and decided in the bot or by a show of hands."""
 
 from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.meeting_ballots import finish, hold, vote
-from tests.support.steps.meetings import CERAMICS, MAKER, OBSERVER, PEOPLE, call, gather, run
-from tests.support.steps.people import accepted
+from tests.support.snapshots import cached_step
+from tests.support.steps.meeting_ballots import close_voting, open_check_in, vote_on_motion
+from tests.support.steps.meetings import (
+    CERAMICS,
+    MANUFACTURER,
+    OBSERVER,
+    REPRESENTATIVES,
+    open_meeting_controls,
+    schedule_meeting,
+    set_up_members,
+)
+from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
-THIRD = 2004
-ONE, TWO = PEOPLE[MAKER], PEOPLE[CERAMICS]
-WORDS = "Поручить совету подготовить устав до 1 мая"
+THIRD_VOTER = 2004
+FIRST_VOTER, SECOND_VOTER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
+MOTION_TEXT = "Поручить совету подготовить устав до 1 мая"
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """A meeting is going on; two of its three voters are there."""
-    await gather(world)
-    world.telegram.add_person("Третий", person_id=THIRD)
-    await accepted(world, users.participant(4), person=THIRD)
-    await call(world)
-    await hold(world, ONE, TWO)
+    """A meeting is in progress with two of its three voters checked in."""
+    await set_up_members(world)
+    world.telegram.add_person("Третий", person_id=THIRD_VOTER)
+    await admit_organisation(world, users.participant(4), person=THIRD_VOTER)
+    await schedule_meeting(world)
+    await open_check_in(world, FIRST_VOTER, SECOND_VOTER)
     return world
 
 
-async def _move(world: World, who: int = users.ORGANISER) -> str:
-    """Type the words of a decision at the second item."""
-    await run(world, who=who)
-    await world.presses(who, "Решить вопрос сейчас", "2")
-    return await world.says(who, WORDS)
+async def _propose_motion(world: World, organiser: int = users.ORGANISER) -> str:
+    """Type a motion for the second agenda item and return the ballot card."""
+    await open_meeting_controls(world, person=organiser)
+    await world.presses(organiser, "Решить вопрос сейчас", "2")
+    return await world.says(organiser, MOTION_TEXT)
 
 
-async def test_a_typed_question_becomes_a_ballot_in_three_presses(cluster: World) -> None:
-    card = await _move(cluster)
-    assert WORDS in card
+async def test_typed_motion_becomes_a_ballot(cluster: World) -> None:
+    card = await _propose_motion(cluster)
+    assert MOTION_TEXT in card
     assert "О создании кластера" in card
     await cluster.presses(users.ORGANISER, "Открыть сейчас")
-    assert f"Открыто голосование № 1 «О создании кластера»\n{WORDS}" in cluster.screen(ONE)
-    await vote(cluster, ONE, "За")
-    await vote(cluster, TWO, "За")
-    done = "Вопрос 2: голосование № 1 «О создании кластера» — решение принято"
-    assert done in await finish(cluster)
+    assert f"Открыто голосование № 1 «О создании кластера»\n{MOTION_TEXT}" in cluster.screen(
+        FIRST_VOTER
+    )
+    await vote_on_motion(cluster, FIRST_VOTER, "За")
+    await vote_on_motion(cluster, SECOND_VOTER, "За")
+    result_line = "Вопрос 2: голосование № 1 «О создании кластера» — решение принято"
+    assert result_line in await close_voting(cluster)
 
 
-async def test_hands_are_entered_with_one_press_and_stand_in_the_minutes(cluster: World) -> None:
-    await _move(cluster)
+async def test_votes_entered_in_bulk_appear_in_the_minutes(cluster: World) -> None:
+    await _propose_motion(cluster)
     await cluster.presses(users.ORGANISER, "Открыть сейчас")
-    await run(cluster)
+    await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Голоса из зала")
-    again = await cluster.restart()
-    await again.presses(users.ORGANISER, "Остальные (2): «За»")
-    await finish(again)
-    assert "решение принято" in again.screen(THIRD)
-    assert "Голоса поимённо" in again.labels(THIRD)
+    restarted = await cluster.restart()
+    await restarted.presses(users.ORGANISER, "Остальные (2): «За»")
+    await close_voting(restarted)
+    assert "решение принято" in restarted.screen(THIRD_VOTER)
+    assert "Голоса поимённо" in restarted.labels(THIRD_VOTER)
 
-    await run(again)
-    await again.presses(users.ORGANISER, "Закрыть собрание")
-    minutes = await again.presses(users.ORGANISER, "Да, закрыть собрание")
+    await open_meeting_controls(restarted)
+    await restarted.presses(users.ORGANISER, "Закрыть собрание")
+    minutes = await restarted.presses(users.ORGANISER, "Да, закрыть собрание")
     assert "Голосовали: «за» — 2, «против» — 0, «воздержались» — 0. Решение принято." in minutes
-    await again.app.close()
+    await restarted.app.close()
 
 
-async def test_two_organisers_record_one_result(cluster: World) -> None:
-    await _move(cluster)
+async def test_concurrent_bulk_entries_record_each_vote_once(cluster: World) -> None:
+    await _propose_motion(cluster)
     await cluster.presses(users.ORGANISER, "Открыть сейчас")
-    both = (users.ORGANISER, users.SECOND_ORGANISER)
-    for organiser in both:
-        await run(cluster, who=organiser)
+    organisers = (users.ORGANISER, users.SECOND_ORGANISER)
+    for organiser in organisers:
+        await open_meeting_controls(cluster, person=organiser)
         await cluster.presses(organiser, "Голоса из зала", "Против")
-    for organiser in both:
-        newest = cluster.messages(organiser)[-1]["message_id"]
-        cluster.telegram.press_label(organiser, newest, "Остальные (2): «Против»")
+    for organiser in organisers:
+        last_message_id = cluster.messages(organiser)[-1]["message_id"]
+        cluster.telegram.press_label(organiser, last_message_id, "Остальные (2): «Против»")
     await cluster.settle()
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(2,)]
-    await finish(cluster)
-    results = [m for m in cluster.messages(ONE) if "завершено: решение не принято" in m["text"]]
+    await close_voting(cluster)
+    results = [
+        m for m in cluster.messages(FIRST_VOTER) if "завершено: решение не принято" in m["text"]
+    ]
     assert len(results) == 1
 
 
-async def test_only_organisers_put_questions_and_only_at_a_meeting(cluster: World) -> None:
-    await enter(cluster, users.STRANGER)
-    for person in (users.STRANGER, PEOPLE[OBSERVER], ONE):
-        newest = cluster.messages(person)[-1]["message_id"]
-        for press in ("kf:1", "kg:1:2"):
-            cluster.telegram.press(person, newest, press)
+async def test_only_organisers_put_motions_and_only_during_a_meeting(cluster: World) -> None:
+    await start_and_consent(cluster, users.STRANGER)
+    for person in (users.STRANGER, REPRESENTATIVES[OBSERVER], FIRST_VOTER):
+        last_message_id = cluster.messages(person)[-1]["message_id"]
+        for callback_data in ("kf:1", "kg:1:2"):
+            cluster.telegram.press(person, last_message_id, callback_data)
             await cluster.settle()
             assert "устарела" in cluster.alert(person)
             cluster.clock.tick(seconds=10)
-    await run(cluster)
+    await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Закрыть собрание", "Да, закрыть собрание")
-    newest = cluster.messages(users.ORGANISER)[-1]["message_id"]
-    cluster.telegram.press(users.ORGANISER, newest, "kg:1:2")
+    last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
+    cluster.telegram.press(users.ORGANISER, last_message_id, "kg:1:2")
     await cluster.settle()
     assert "Это собрание завершено" in cluster.alert(users.ORGANISER)
     assert await cluster.rows("SELECT COUNT(*) FROM ballots") == [(0,)]
 
 
-async def test_hands_at_a_late_item_are_counted_for_a_reason_of_the_chair(world: World) -> None:
-    await gather(world)
-    await call(world)
-    await run(world)
+async def test_motion_on_late_item_requires_a_reason(world: World) -> None:
+    await set_up_members(world)
+    await schedule_meeting(world)
+    await open_meeting_controls(world)
     await world.presses(users.ORGANISER, "Изменить повестку", "Добавить вопрос")
     await world.says(users.ORGANISER, "О бюджете")
-    await hold(world, ONE, TWO)
-    await run(world)
+    await open_check_in(world, FIRST_VOTER, SECOND_VOTER)
+    await open_meeting_controls(world)
     await world.presses(users.ORGANISER, "Решить вопрос сейчас", "О бюджете")
-    await world.says(users.ORGANISER, WORDS)
-    asked = await world.presses(users.ORGANISER, "Открыть сейчас")
-    assert "Почему собрание решает этот вопрос?" in asked
+    await world.says(users.ORGANISER, MOTION_TEXT)
+    prompt = await world.presses(users.ORGANISER, "Открыть сейчас")
+    assert "Почему собрание решает этот вопрос?" in prompt
     assert "Напишите словами" in await world.says(users.ORGANISER, "2 0 0")
     await world.says(users.ORGANISER, "Все участники согласны")
-    await run(world)
+    await open_meeting_controls(world)
     await world.presses(users.ORGANISER, "Голоса из зала", "Остальные (2): «За»")
-    await finish(world)
-    assert "решение принято" in world.screen(ONE)
-    reasons = await world.rows("SELECT entry FROM journal")
-    assert sum("late item admitted" in str(entry) for entry in reasons) == 1
+    await close_voting(world)
+    assert "решение принято" in world.screen(FIRST_VOTER)
+    journal_entries = await world.rows("SELECT entry FROM journal")
+    assert sum("late item admitted" in str(entry) for entry in journal_entries) == 1

@@ -1,4 +1,4 @@
-"""Whoever replies «Буду очно» or «За» to a letter is told that it does not count, and what does."""
+"""RSVPs and votes typed in an email reply are not recorded."""
 
 from __future__ import annotations
 
@@ -9,54 +9,54 @@ import pytest
 from pydantic import SecretStr
 
 from bot.app import build_mailbox_poller
-from tests.support.imap_server import TestMailbox, mailbox
+from tests.support.imap_server import ImapInbox, serve_imap
 from tests.support.steps import ballots, meetings
 from tests.support.steps.emails import (
-    ANNA_AT,
-    Posted,
-    cluster_with_mail,
-    reply_to,
-    text_of,
-    write_to,
+    ANNA_EMAIL,
+    EmailWorld,
+    email_text,
+    link_email,
+    make_reply,
+    open_email_world,
 )
 
-MAKER = meetings.PEOPLE[meetings.MAKER]
+MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
 
 
 @pytest.fixture
-async def box() -> AsyncIterator[TestMailbox]:
-    async with mailbox() as opened:
+async def inbox() -> AsyncIterator[ImapInbox]:
+    async with serve_imap() as opened:
         yield opened
 
 
 @pytest.fixture
-async def cluster(tmp_path: Path, box: TestMailbox) -> AsyncIterator[Posted]:
-    async with cluster_with_mail(tmp_path, mailbox_url=SecretStr(box.url)) as world:
+async def cluster(tmp_path: Path, inbox: ImapInbox) -> AsyncIterator[EmailWorld]:
+    async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
         yield world
 
 
-async def answered(cluster: Posted, box: TestMailbox, text: str) -> str:
-    """Reply to the latest letter, and return what comes back."""
-    await box.put(reply_to(cluster.mail.letters_to(ANNA_AT)[-1], text))
-    reader = build_mailbox_poller(cluster.app, cluster.clock.now)
-    assert reader
-    await reader.poll_once()
+async def reply_to_latest(cluster: EmailWorld, inbox: ImapInbox, text: str) -> str:
+    """Reply to the latest email and return the text of the bot's response."""
+    await inbox.deliver(make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], text))
+    poller = build_mailbox_poller(cluster.app, cluster.clock.now)
+    assert poller
+    await poller.poll_once()
     await cluster.settle()
-    return text_of(cluster.mail.letters_to(ANNA_AT)[-1])
+    return email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
 
 
-async def test_a_reply_and_a_vote_in_words_bring_the_links_that_count(
-    cluster: Posted, box: TestMailbox
+async def test_typed_rsvp_or_vote_is_answered_with_action_links(
+    cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
-    await meetings.gather(cluster)
-    await write_to(cluster, MAKER)
-    await meetings.call(cluster)
-    told = await answered(cluster, box, "Буду очно\n\nС уважением,\nАнна")
-    assert f"Ответ на приглашение ещё не записан. {meetings.TITLE}" in told
-    assert "\nБуду очно: https://cluster.example/p/" in told
-    await ballots.call(cluster)
-    told = await answered(cluster, box, "За.\n\nАнна Демидова")
-    assert "Голос не принят" in told
-    assert ballots.TITLE in told
-    assert "\nЗа: https://cluster.example/p/" in told
-    assert "передано организаторам" in told
+    await meetings.set_up_members(cluster)
+    await link_email(cluster, MAKER)
+    await meetings.schedule_meeting(cluster)
+    response = await reply_to_latest(cluster, inbox, "Буду очно\n\nС уважением,\nАнна")
+    assert f"Ответ на приглашение ещё не записан. {meetings.TITLE}" in response
+    assert "\nБуду очно: https://cluster.example/p/" in response
+    await ballots.open_ballot(cluster)
+    response = await reply_to_latest(cluster, inbox, "За.\n\nАнна Демидова")
+    assert "Голос не принят" in response
+    assert ballots.TITLE in response
+    assert "\nЗа: https://cluster.example/p/" in response
+    assert "передано организаторам" in response

@@ -1,4 +1,4 @@
-"""Asking for the letter that logs in: slips are corrected, and strangers get nothing out of it."""
+"""Sign-in by email: address validation, rate limits and protection against forgery."""
 
 from __future__ import annotations
 
@@ -9,108 +9,110 @@ from pathlib import Path
 import httpx
 import pytest
 
-from tests.support.web_client import ADDRESS, Browser, Mail, Office
-from tests.support.world import World, settings_for
+from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite
+from tests.support.world import World, make_settings
 
 VERA = "vera@ministry.example"
-LINK = re.compile(r"https://\S+")
-EVIL = "/p/x\n\nВаш голос аннулирован: https://evil.example"
+LINK_PATTERN = re.compile(r"https://\S+")
+INJECTED_NEXT_PATH = "/p/x\n\nВаш голос аннулирован: https://evil.example"
 
 
 @pytest.fixture
-async def office(tmp_path: Path) -> AsyncIterator[Office]:
-    world = await World.open(settings_for(tmp_path, public_url=ADDRESS), mail=Mail())
-    yield Office(world)
+async def site(tmp_path: Path) -> AsyncIterator[WebSite]:
+    world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL), mail=FakeMailer())
+    yield WebSite(world)
     await world.app.close()
 
 
-async def asked(browser: Browser, email: str) -> str:
+async def request_login_email(browser: WebClient, email: str) -> str:
     await browser.opens("/login")
-    return await browser.sends(browser.forms[0], email=email)
+    return await browser.submits(browser.forms[0], email=email)
 
 
-async def test_a_slip_in_the_address_is_corrected_on_the_page(office: Office) -> None:
-    vera, letters = office.browser(), office.mail.letters
-    assert "Письмо отправлено" in await asked(vera, f" \u2060{VERA}\u00a0 ")
-    assert len(letters[VERA]) == 1
-    assert "Отправить ещё раз" in vera.words
+async def test_mistyped_address_gets_a_suggested_correction(site: WebSite) -> None:
+    vera, emails = site.new_client(), site.mail.emails
+    assert "Письмо отправлено" in await request_login_email(vera, f" \u2060{VERA}\u00a0 ")
+    assert len(emails[VERA]) == 1
+    assert "Отправить ещё раз" in vera.text
     cyrillic = VERA.replace("a", "а")
-    assert f"Похоже, вы имели в виду {VERA}" in await vera.sends(vera.forms[0], email=cyrillic)
-    assert f'value="{VERA}"' in vera.page
-    said = await vera.sends(vera.forms[0], email="с.иванов@example.org")
-    assert "смешаны русские и латинские буквы" in said
-    assert "Письмо отправлено" in await asked(vera, "info@пример.рф")
-    assert len(letters["info@пример.рф"]) == 1
+    assert f"Похоже, вы имели в виду {VERA}" in await vera.submits(vera.forms[0], email=cyrillic)
+    assert f'value="{VERA}"' in vera.html
+    page_text = await vera.submits(vera.forms[0], email="с.иванов@example.org")
+    assert "смешаны русские и латинские буквы" in page_text
+    assert "Письмо отправлено" in await request_login_email(vera, "info@пример.рф")
+    assert len(emails["info@пример.рф"]) == 1
 
 
-async def test_page_and_email_state_the_link_lifetime(office: Office) -> None:
-    assert "действует 20 минут. Если" in await asked(office.browser(), VERA)
-    assert "действует 20 минут и один раз" in office.mail.letters[VERA][0].text
+async def test_page_and_email_state_the_link_lifetime(site: WebSite) -> None:
+    assert "действует 20 минут. Если" in await request_login_email(site.new_client(), VERA)
+    assert "действует 20 минут и один раз" in site.mail.emails[VERA][0].text
 
 
-async def test_letters_are_few_for_an_address_and_for_a_computer(office: Office) -> None:
-    vera = office.browser()
-    await asked(vera, VERA)
-    assert "Письмо на этот адрес уже отправлено" in await asked(vera, VERA.upper())
-    said = [await asked(vera, f"{number}@ministry.example") for number in range(20)]
-    assert "Письмо отправлено" in said[-2]
-    assert "Письмо не отправлено" in said[-1]
-    assert (len(office.mail.letters[VERA]), len(office.mail.letters)) == (1, 20)
+async def test_login_emails_are_rate_limited_per_address_and_client(site: WebSite) -> None:
+    vera = site.new_client()
+    await request_login_email(vera, VERA)
+    assert "Письмо на этот адрес уже отправлено" in await request_login_email(vera, VERA.upper())
+    page_texts = [
+        await request_login_email(vera, f"{number}@ministry.example") for number in range(20)
+    ]
+    assert "Письмо отправлено" in page_texts[-2]
+    assert "Письмо не отправлено" in page_texts[-1]
+    assert (len(site.mail.emails[VERA]), len(site.mail.emails)) == (1, 20)
 
 
-async def test_nobody_writes_words_of_their_own_into_a_letter(office: Office) -> None:
-    client = office.browser().client
-    await client.post("/login", data={"email": VERA, "next": EVIL})
-    [letter] = office.mail.letters[VERA]
-    assert "evil" not in letter.text
-    assert letter.text.count("https://") == 1
+async def test_next_parameter_cannot_inject_text_into_the_email(site: WebSite) -> None:
+    client = site.new_client().client
+    await client.post("/login", data={"email": VERA, "next": INJECTED_NEXT_PATH})
+    [email] = site.mail.emails[VERA]
+    assert "evil" not in email.text
+    assert email.text.count("https://") == 1
 
 
-async def test_another_spelling_of_a_used_link_logs_nobody_in(office: Office) -> None:
-    vera = await office.browser().logs_in(VERA)
-    path, _, query = LINK.findall(office.mail.letters[VERA][-1].text)[0].partition("?")
+async def test_used_link_is_rejected_with_altered_padding(site: WebSite) -> None:
+    vera = await site.new_client().logs_in(VERA)
+    path, _, query = LINK_PATTERN.findall(site.mail.emails[VERA][-1].text)[0].partition("?")
     await vera.opens(f"{path}=?{query}")
     assert "Ссылка уже использована" in await vera.presses("Войти")
 
 
 @pytest.mark.parametrize(
-    "foreign",
+    "headers",
     [{"sec-fetch-site": "cross-site"}, {"origin": "https://evil.example"}, {"origin": "null"}],
 )
-async def test_a_form_of_another_site_logs_nobody_in(
-    office: Office, foreign: dict[str, str]
+async def test_cross_site_form_cannot_sign_in_or_request_an_email(
+    site: WebSite, headers: dict[str, str]
 ) -> None:
-    mallory, victim = office.browser(), office.browser(**foreign)
-    await asked(mallory, "mallory@evil.example")
-    [link] = LINK.findall(office.mail.letters["mallory@evil.example"][-1].text)
-    answer = await victim.client.post(link, data={"next": "/"})
-    assert "Вы входите как mallory@evil.example" in answer.text
+    mallory, victim = site.new_client(), site.new_client(**headers)
+    await request_login_email(mallory, "mallory@evil.example")
+    [link] = LINK_PATTERN.findall(site.mail.emails["mallory@evil.example"][-1].text)
+    response = await victim.client.post(link, data={"next": "/"})
+    assert "Вы входите как mallory@evil.example" in response.text
     assert not victim.client.cookies
     await victim.client.post("/login", data={"email": VERA})
-    assert not office.mail.letters[VERA]
+    assert not site.mail.emails[VERA]
 
 
-async def test_a_body_that_is_no_form_of_ours_is_not_read(office: Office) -> None:
-    client = office.browser().client
-    many = b"&".join(b"a%d=" % number + b"0" * 100_000 for number in range(5))
-    kind = {"content-type": "application/x-www-form-urlencoded"}
-    for body in ({"content": many, "headers": kind}, {"files": {"f": ("f", many)}}):
-        answer = await client.post("/login", **body)
-        assert answer.status_code == httpx.codes.REQUEST_ENTITY_TOO_LARGE
+async def test_oversized_login_request_is_rejected(site: WebSite) -> None:
+    client = site.new_client().client
+    large_body = b"&".join(b"a%d=" % number + b"0" * 100_000 for number in range(5))
+    headers = {"content-type": "application/x-www-form-urlencoded"}
+    for body in ({"content": large_body, "headers": headers}, {"files": {"f": ("f", large_body)}}):
+        response = await client.post("/login", **body)
+        assert response.status_code == httpx.codes.REQUEST_ENTITY_TOO_LARGE
 
 
-async def test_without_letters_the_page_says_where_it_opens(tmp_path: Path) -> None:
-    world = await World.open(settings_for(tmp_path, public_url=ADDRESS))
-    visitor = Office(world).browser()
+async def test_login_page_points_to_telegram_when_email_is_disabled(tmp_path: Path) -> None:
+    world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL))
+    visitor = WebSite(world).new_client()
     assert "Эту страницу открывает кнопка «Открыть страницу»" in await visitor.opens("/")
-    assert "Войти по почте" not in visitor.words
+    assert "Войти по почте" not in visitor.text
     await world.app.close()
 
 
-async def test_leaving_takes_the_cookie_away(office: Office) -> None:
-    vera = await office.browser().logs_in(VERA)
+async def test_sign_out_clears_the_session_cookie(site: WebSite) -> None:
+    vera = await site.new_client().logs_in(VERA)
     form = vera.button("Выйти")
-    answer = await vera.client.post(form.action, data=form.fields, follow_redirects=False)
-    kept = answer.headers["set-cookie"]
-    assert kept.startswith("__Host-visitor=; Max-Age=0;")
-    assert "Secure" in kept
+    response = await vera.client.post(form.action, data=form.fields, follow_redirects=False)
+    cookie = response.headers["set-cookie"]
+    assert cookie.startswith("__Host-visitor=; Max-Age=0;")
+    assert "Secure" in cookie

@@ -1,4 +1,4 @@
-"""The members' pages inside Telegram: it says who has opened them, and nobody else can."""
+"""The Telegram Mini App: sign-in with signed init data, framing and cookies."""
 
 from __future__ import annotations
 
@@ -12,116 +12,119 @@ import pytest
 from aiogram.utils.web_app import safe_parse_webapp_init_data
 from starlette.applications import Starlette
 
-from bot.sandbox.telegram.mini_app import signed_opening
+from bot.sandbox.telegram.mini_app import sign_init_data
 from bot.web_app import build_web_routes
 from tests.support import users
-from tests.support.steps.people import accepted, seat_organisers
-from tests.support.web_client import ADDRESS, Browser, Mail, Office
-from tests.support.world import World, settings_for
+from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite
+from tests.support.world import World, make_settings
 
 ANNA, TOKEN = users.APPLICANT, "4200000000:the-token-of-this-bot"
 
 
 @pytest.fixture
 async def world(tmp_path: Path) -> AsyncIterator[World]:
-    """A new cluster whose pages open inside Telegram."""
-    opened = await World.open(settings_for(tmp_path, public_url=ADDRESS), mail=Mail())
+    world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL), mail=FakeMailer())
     for account, (first, last, language) in users.NAMES.items():
-        opened.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
-    yield opened
-    await opened.app.close()
+        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    yield world
+    await world.app.close()
 
 
-def phone(world: World) -> Browser:
-    """The browser inside Telegram, with nothing kept."""
-    office = Office(world)
-    given = {"secret": "s" * 32, "public_url": ADDRESS, "send_email": None, "bot_token": TOKEN}
-    routes = build_web_routes(world.app, **given, now=world.clock.now, clock=world.clock.seconds)
-    browser = office.browser()
+def mini_app_browser(world: World) -> WebClient:
+    """Return Telegram's in-app browser, with no cookies."""
+    site = WebSite(world)
+    options = {"secret": "s" * 32, "public_url": PUBLIC_URL, "send_email": None, "bot_token": TOKEN}
+    routes = build_web_routes(
+        world.app, **options, now=world.clock.now, clock=world.clock.timestamp
+    )
+    browser = site.new_client()
     browser.client = httpx.AsyncClient(
         transport=httpx.ASGITransport(Starlette(routes=routes)),
-        base_url=ADDRESS,
+        base_url=PUBLIC_URL,
         follow_redirects=True,
         headers={"accept-language": "ru"},
     )
     return browser
 
 
-def signed(world: World, token: str = TOKEN, person: int = ANNA) -> str:
-    return signed_opening(world.telegram.person(person), token=token, now=world.clock.now())
+def make_init_data(world: World, token: str = TOKEN, person: int = ANNA) -> str:
+    return sign_init_data(world.telegram.get_person(person), token=token, now=world.clock.now())
 
 
-async def opened(browser: Browser, data: str) -> str:
-    """Open the page as Telegram does; its own script sends what Telegram has signed."""
+async def open_mini_app(browser: WebClient, data: str) -> str:
+    """Submit the init data as the page's script does, and return the page text."""
     await browser.opens("/app/login")
-    return await browser.sends(browser.forms[0], data=data)
+    return await browser.submits(browser.forms[0], data=data)
 
 
-async def test_whoever_opens_the_page_in_telegram_is_there_with_no_login(world: World) -> None:
-    await seat_organisers(world)
-    who = users.participant(2)
-    await accepted(world, who, person=ANNA)
-    browser = phone(world)
-    assert "Мои задачи" in await opened(browser, signed(world))
-    assert who.short_name in await browser.presses("Моя организация")
-    assert "/leave" not in browser.page
+async def test_mini_app_signs_the_user_in_automatically(world: World) -> None:
+    await register_organisers(world)
+    participant = users.participant(2)
+    await admit_organisation(world, participant, person=ANNA)
+    browser = mini_app_browser(world)
+    assert "Мои задачи" in await open_mini_app(browser, make_init_data(world))
+    assert participant.short_name in await browser.presses("Моя организация")
+    assert "/leave" not in browser.html
 
 
-async def test_the_button_stands_in_the_menu_of_the_chat(world: World) -> None:
-    await seat_organisers(world)
+async def test_chat_menu_has_a_mini_app_button(world: World) -> None:
+    await register_organisers(world)
     await world.says(users.ORGANISER, "/menu")
     [*_, [page]] = world.telegram.history(users.ORGANISER)[-1]["buttons"]
-    assert page == {"text": "Открыть страницу", "web_app": {"url": f"{ADDRESS}/app/login"}}
+    assert page == {"text": "Открыть страницу", "web_app": {"url": f"{PUBLIC_URL}/app/login"}}
 
 
-async def test_a_stranger_agrees_there_by_the_name_that_telegram_tells(world: World) -> None:
-    browser = phone(world)
-    assert "Коротко о согласии" in await opened(browser, signed(world))
+async def test_new_user_consents_under_their_telegram_name(world: World) -> None:
+    browser = mini_app_browser(world)
+    assert "Коротко о согласии" in await open_mini_app(browser, make_init_data(world))
     first, last, _ = users.NAMES[ANNA]
     assert f"{first} {last}" in await browser.presses("Согласен(на)")
 
 
-async def test_what_telegram_has_not_signed_lets_nobody_in(world: World) -> None:
-    data = signed(world)
+async def test_forged_init_data_is_rejected(world: World) -> None:
+    data = make_init_data(world)
     for forged in (
         "",
-        signed(world, token="4200000000:another-token"),
+        make_init_data(world, token="4200000000:another-token"),
         data.replace(str(ANNA), str(users.ORGANISER)),
         urlencode([(name, value) for name, value in parse_qsl(data) if name != "hash"]),
     ):
-        assert "Войти не получилось" in await opened(phone(world), forged)
+        assert "Войти не получилось" in await open_mini_app(mini_app_browser(world), forged)
 
 
-async def test_what_was_signed_works_once_and_not_for_long(world: World) -> None:
-    data, late = signed(world), signed(world)
-    browser = phone(world)
-    await opened(browser, data)
-    assert "Войти не получилось" in await opened(phone(world), data)
-    assert "Коротко о согласии" in await opened(browser, data), "its own browser may load it again"
+async def test_init_data_is_single_use_and_expires(world: World) -> None:
+    data, expiring_data = make_init_data(world), make_init_data(world)
+    browser = mini_app_browser(world)
+    await open_mini_app(browser, data)
+    assert "Войти не получилось" in await open_mini_app(mini_app_browser(world), data)
+    assert "Коротко о согласии" in await open_mini_app(browser, data), (
+        "its own browser may load it again"
+    )
     world.clock.tick(minutes=11)
-    assert "Войти не получилось" in await opened(phone(world), late)
+    assert "Войти не получилось" in await open_mini_app(mini_app_browser(world), expiring_data)
 
 
-async def test_only_telegram_may_frame_these_pages_and_no_others(world: World) -> None:
-    browser = phone(world)
+async def test_only_mini_app_pages_can_be_framed_and_only_by_telegram(world: World) -> None:
+    browser = mini_app_browser(world)
     framed = await browser.client.get("/app/login")
     assert "frame-ancestors https://web.telegram.org" in framed.headers["content-security-policy"]
-    own = await Office(world).browser().client.get("/login")
-    assert "frame-ancestors 'none'" in own.headers["content-security-policy"]
+    standalone = await WebSite(world).new_client().client.get("/login")
+    assert "frame-ancestors 'none'" in standalone.headers["content-security-policy"]
     browser.client.follow_redirects = False
-    entered = await browser.client.post("/app/login", data={"data": signed(world)})
-    [cookie] = entered.headers.get_list("set-cookie")
+    response = await browser.client.post("/app/login", data={"data": make_init_data(world)})
+    [cookie] = response.headers.get_list("set-cookie")
     assert re.search(
         r"^__Host-framed=.*; Path=/; HttpOnly; Secure; SameSite=None; Partitioned$", cookie
     )
-    other = await browser.client.post(
-        "/app/login", data={"data": signed(world)}, headers={"sec-fetch-site": "cross-site"}
+    cross_site = await browser.client.post(
+        "/app/login", data={"data": make_init_data(world)}, headers={"sec-fetch-site": "cross-site"}
     )
-    assert "set-cookie" not in other.headers
+    assert "set-cookie" not in cross_site.headers
 
 
-def test_the_stand_in_signs_as_telegram_does(world: World) -> None:
-    """A second library reads it: ours could be wrong in the same way on both sides."""
-    user = safe_parse_webapp_init_data(TOKEN, signed(world)).user
+def test_fake_init_data_passes_independent_validation(world: World) -> None:
+    """Our signer and our verifier could share a mistake, so another library checks it."""
+    user = safe_parse_webapp_init_data(TOKEN, make_init_data(world)).user
     assert user is not None
     assert user.id == ANNA

@@ -1,104 +1,104 @@
-"""What people keep as a document is never edited away by what they press under it."""
+"""Receipts and notices are not overwritten when their buttons are pressed."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.support import users
-from tests.support.steps.application_form import kept
-from tests.support.steps.ballots import FIRST, call, seat_voters, vote
-from tests.support.steps.people import accepted, apply, seat_organisers
+from tests.support.steps.application_form import chat_transcript
+from tests.support.steps.ballots import VOTER_BASE, add_voters, cast_vote, open_ballot
+from tests.support.steps.people import admit_organisation, register_organisers, submit_application
 from tests.support.world import World
 
-MAKER = FIRST + 2
+MAKER = VOTER_BASE + 2
 OLGA = users.ORGANISER
 
 
 @pytest.fixture
-async def voted(world: World) -> str:
-    """A ballot in which one organisation has voted; returns its receipt."""
-    await seat_voters(world, 2, 3)
-    await call(world)
-    return await vote(world, MAKER, "За")
+async def vote_receipt(world: World) -> str:
+    """Cast one organisation's vote in a new ballot and return the receipt text."""
+    await add_voters(world, 2, 3)
+    await open_ballot(world)
+    return await cast_vote(world, MAKER, "За")
 
 
-async def test_the_receipt_of_a_vote_stays_when_the_menu_is_opened(
-    world: World, voted: str
-) -> None:
-    assert "Квитанция № 1-1" in voted
+async def test_vote_receipt_remains_after_opening_the_menu(world: World, vote_receipt: str) -> None:
+    assert "Квитанция № 1-1" in vote_receipt
     assert "Квитанция" not in await world.presses(MAKER, "Меню")
-    again = await world.restart()
+    restarted = await world.restart()
     try:
-        before = len(again.messages(MAKER))
-        await again.presses(MAKER, "Голосования", "Меню")
-        assert len(again.messages(MAKER)) == before, "one navigates in one message"
-        assert voted in kept(again, MAKER)
+        before = len(restarted.messages(MAKER))
+        await restarted.presses(MAKER, "Голосования", "Меню")
+        assert len(restarted.messages(MAKER)) == before, "one navigates in one message"
+        assert vote_receipt in chat_transcript(restarted, MAKER)
     finally:
-        await again.app.close()
+        await restarted.app.close()
 
 
-async def test_the_number_of_a_receipt_is_found_again(world: World, voted: str) -> None:
-    assert "Квитанция № 1-1" in voted
+async def test_receipt_number_appears_in_the_ballot_card_and_history(
+    world: World, vote_receipt: str
+) -> None:
+    assert "Квитанция № 1-1" in vote_receipt
     card = await world.presses(MAKER, "Меню", "Голосования", "Соглашение")
     assert "«За». Квитанция № 1-1" in card
     history = await world.presses(MAKER, "Меню", "Моя организация", "История")
     assert "голос «За» в голосовании № 1 «Соглашение об участии», квитанция № 1-1" in history
 
 
-async def test_a_second_tap_changes_nothing_about_the_receipt(world: World) -> None:
-    await seat_voters(world, 2, 3)
-    await call(world)
+async def test_double_tap_on_confirm_leaves_one_receipt(world: World) -> None:
+    await add_voters(world, 2, 3)
+    await open_ballot(world)
     await world.presses(MAKER, "За")
-    newest = world.messages(MAKER)[-1]["message_id"]
+    message_id = world.messages(MAKER)[-1]["message_id"]
     for _ in range(2):
-        world.telegram.press_label(MAKER, newest, "Подтвердить голос")
+        world.telegram.press_label(MAKER, message_id, "Подтвердить голос")
     await world.settle()
     await world.presses(MAKER, "Меню")
-    assert kept(world, MAKER).count("Квитанция № 1-1") == 1
+    assert chat_transcript(world, MAKER).count("Квитанция № 1-1") == 1
 
 
-async def test_a_second_tap_below_a_document_brings_no_second_answer(
-    world: World, voted: str
+async def test_double_tap_on_a_permanent_message_gets_one_reply(
+    world: World, vote_receipt: str
 ) -> None:
-    newest = world.messages(MAKER)[-1]["message_id"]
+    message_id = world.messages(MAKER)[-1]["message_id"]
     before = len(world.messages(MAKER))
     for _ in range(2):
-        world.telegram.press_label(MAKER, newest, "Меню")
+        world.telegram.press_label(MAKER, message_id, "Меню")
     await world.settle()
     assert len(world.messages(MAKER)) == before + 1
     world.clock.tick(seconds=5)
-    world.telegram.press_label(MAKER, newest, "Меню")
+    world.telegram.press_label(MAKER, message_id, "Меню")
     await world.settle()
     assert len(world.messages(MAKER)) == before + 2, "later it is asked for again"
-    assert voted in kept(world, MAKER)
+    assert vote_receipt in chat_transcript(world, MAKER)
 
 
-async def test_a_notice_and_a_welcome_stay(world: World) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
+async def test_welcome_notice_remains_after_opening_the_menu(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
     welcome = world.screen(users.APPLICANT)
     await world.presses(users.APPLICANT, "Меню")
-    assert welcome in kept(world)
+    assert welcome in chat_transcript(world)
 
 
-async def test_the_question_comes_below_what_one_is_asked_about(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_prompt_does_not_overwrite_the_message_it_refers_to(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     card = world.screen(OLGA)
     await world.presses(OLGA, "Задать вопрос")
-    assert card in kept(world, OLGA)
+    assert card in chat_transcript(world, OLGA)
     await world.says(OLGA, "Где ваш участок?")
-    asked = world.screen(users.APPLICANT)
+    question = world.screen(users.APPLICANT)
     await world.presses(users.APPLICANT, "Ответить")
-    assert "Где ваш участок?" in asked
-    assert asked in kept(world)
+    assert "Где ваш участок?" in question
+    assert question in chat_transcript(world)
 
 
-async def test_a_card_says_what_a_colleague_decided_however_late_it_is_renewed(
+async def test_card_shows_a_colleagues_decision_after_a_late_refresh(
     world: World,
 ) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     assert "Принять" in world.labels(OLGA)
     await world.presses(users.SECOND_ORGANISER, "Принять")
     world.clock.tick(hours=3)
@@ -108,11 +108,11 @@ async def test_a_card_says_what_a_colleague_decided_however_late_it_is_renewed(
     assert "Задать вопрос" not in str(card["buttons"])
 
 
-async def test_a_decided_card_says_so_in_its_place(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_decided_application_card_is_edited_in_place(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     before = len(world.messages(OLGA))
     assert "принята" in await world.presses(OLGA, "Принять")
     assert len(world.messages(OLGA)) == before
     await world.presses(OLGA, "Все заявки")
-    assert "Итог: принята" in kept(world, OLGA)
+    assert "Итог: принята" in chat_transcript(world, OLGA)

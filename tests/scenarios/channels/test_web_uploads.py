@@ -1,4 +1,4 @@
-"""Files that come by the page: kept where one is asked for, and gone with whoever sent them."""
+"""Validation, storage and erasure of files uploaded through the web page."""
 
 from __future__ import annotations
 
@@ -10,69 +10,69 @@ import pytest
 from bot.channels.web.routes import MAX_UPLOAD_BYTES
 from bot.web_app import MAX_FORM_BYTES
 from tests.support import users
-from tests.support.steps.application_form import walk_to
-from tests.support.steps.emails import write_to
-from tests.support.steps.people import seat_organisers
-from tests.support.web_client import ADDRESS, Browser, Mail, Office
-from tests.support.world import World, settings_for
+from tests.support.steps.application_form import fill_application_until
+from tests.support.steps.emails import link_email
+from tests.support.steps.people import register_organisers
+from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite
+from tests.support.world import World, make_settings
 
 ANNA = users.APPLICANT
-FILES = "SELECT name FROM files"
+FILE_NAMES_QUERY = "SELECT name FROM files"
 
 
 @pytest.fixture
 async def world(tmp_path: Path) -> AsyncIterator[World]:
-    opened = await World.open(settings_for(tmp_path, public_url=ADDRESS), mail=Mail())
+    world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL), mail=FakeMailer())
     for account, (first, last, language) in users.NAMES.items():
-        opened.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
-    await seat_organisers(opened)
-    yield opened
-    await opened.app.close()
+        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    await register_organisers(world)
+    yield world
+    await world.app.close()
 
 
 @pytest.fixture
-async def anna(world: World) -> Browser:
-    """Анна on the page, at the question for the scan of her power of attorney."""
-    await walk_to(world, "scan")
-    await write_to(world, ANNA, "anna@x.example")
-    anna = await Office(world).browser().logs_in("anna@x.example")
+async def anna(world: World) -> WebClient:
+    """Anna's browser at the step that asks for a scan of her power of attorney."""
+    await fill_application_until(world, "scan")
+    await link_email(world, ANNA, "anna@x.example")
+    anna = await WebSite(world).new_client().logs_in("anna@x.example")
     await anna.opens("/now")
     await anna.presses("Продолжить")
     return anna
 
 
-async def test_a_scan_goes_with_its_sender(world: World, anna: Browser) -> None:
+async def test_scan_is_deleted_when_its_sender_is_erased(world: World, anna: WebClient) -> None:
     await anna.attaches("Доверенность.pdf", content=b"%PDF-1.7 secret")
-    assert await world.rows(FILES) == [("Доверенность.pdf",)]
+    assert await world.rows(FILE_NAMES_QUERY) == [("Доверенность.pdf",)]
     await world.says(ANNA, "/forget")
     await world.presses(ANNA, "Да, стереть")
-    assert await world.rows(FILES) == []
+    assert await world.rows(FILE_NAMES_QUERY) == []
     await world.app.file_fetcher.delete_unreferenced()
     assert world.app.file_store.list_paths() == []
 
 
-async def test_upload_may_exceed_the_form_limit(world: World, anna: Browser) -> None:
+async def test_upload_may_exceed_the_form_limit(world: World, anna: WebClient) -> None:
     await anna.attaches("scan.pdf", content=b"%PDF-1.7" + b" " * MAX_FORM_BYTES)
-    assert await world.rows(FILES) == [("scan.pdf",)]
+    assert await world.rows(FILE_NAMES_QUERY) == [("scan.pdf",)]
 
 
-async def test_upload_over_its_own_limit_is_rejected(anna: Browser) -> None:
+async def test_upload_over_its_own_limit_is_rejected(anna: WebClient) -> None:
     files = {"file": ("scan.pdf", b" " * MAX_UPLOAD_BYTES)}
-    answer = await anna.client.post("/say", data=anna.field.fields, files=files)
-    assert answer.status_code == 413
+    response = await anna.client.post("/say", data=anna.input_form.fields, files=files)
+    assert response.status_code == 413
 
 
-async def test_a_program_is_no_scan(world: World, anna: Browser) -> None:
+async def test_executable_named_as_a_pdf_is_rejected(world: World, anna: WebClient) -> None:
     assert "внутри не то, что обещает" in await anna.attaches(
         "Доверенность.pdf", content=b"MZ\x90\x00"
     )
-    assert await world.rows(FILES) == []
+    assert await world.rows(FILE_NAMES_QUERY) == []
 
 
-async def test_a_file_that_nobody_asked_for_is_not_kept(world: World) -> None:
-    vera = await Office(world).browser().logs_in("vera@ministry.example")
+async def test_unexpected_upload_is_not_stored(world: World) -> None:
+    vera = await WebSite(world).new_client().logs_in("vera@ministry.example")
     await vera.presses("Согласен(на)")
-    given = {"data": vera.forms[0].fields, "files": {"file": ("a.bin", b"0" * 1000)}}
-    answer = await vera.client.post("/say", **given)
-    assert "сейчас его никто не ждёт" in answer.text
-    assert await world.rows(FILES) == []
+    body = {"data": vera.forms[0].fields, "files": {"file": ("a.bin", b"0" * 1000)}}
+    response = await vera.client.post("/say", **body)
+    assert "сейчас его никто не ждёт" in response.text
+    assert await world.rows(FILE_NAMES_QUERY) == []

@@ -1,176 +1,183 @@
-"""A typo is corrected in one's own message, as everybody does in Telegram."""
+"""Correcting announcements and form answers by editing the Telegram message."""
 
 from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.announcements import (
     ANNA,
+    ANNOUNCEMENT_TEXT,
     BORIS,
-    BOSS,
-    NEWS,
-    address,
-    gather,
-    rewords,
-    write,
+    ORGANISER,
+    compose_announcement,
+    edit_own_message,
+    prepare_announcement,
+    set_up_audience,
 )
-from tests.support.steps.live_cards import pass_time
+from tests.support.steps.live_cards import advance_time
 from tests.support.world import World
 
-RIGHT = "Собрание переносится на субботу. Просим подтвердить участие."
-LATEST = "Собрание переносится на воскресенье."
+FIRST_EDIT = "Собрание переносится на субботу. Просим подтвердить участие."
+SECOND_EDIT = "Собрание переносится на воскресенье."
 
 
 @pytest.fixture
 async def cluster(world: World) -> World:
-    await gather(world)
+    await set_up_audience(world)
     return world
 
 
-async def test_before_it_is_sent_the_announcement_takes_the_correction(cluster: World) -> None:
-    await write(cluster)
-    assert await rewords(cluster, NEWS, RIGHT) == f"Объявление № 1\n\n{RIGHT}"
-    assert "Дальше: кому" in cluster.labels(BOSS)
-    await cluster.presses(BOSS, "Дальше: кому", "Все участники")
-    assert (await rewords(cluster, RIGHT, LATEST)).endswith(LATEST)
-    await cluster.presses(BOSS, "К объявлению", "Отправить сейчас")
-    assert cluster.screen(ANNA) == cluster.screen(BORIS) == f"Объявление № 1\n\n{LATEST}"
+async def test_edit_updates_an_unsent_announcement(cluster: World) -> None:
+    await compose_announcement(cluster)
+    assert (
+        await edit_own_message(cluster, ANNOUNCEMENT_TEXT, FIRST_EDIT)
+        == f"Объявление № 1\n\n{FIRST_EDIT}"
+    )
+    assert "Дальше: кому" in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, "Дальше: кому", "Все участники")
+    assert (await edit_own_message(cluster, FIRST_EDIT, SECOND_EDIT)).endswith(SECOND_EDIT)
+    await cluster.presses(ORGANISER, "К объявлению", "Отправить сейчас")
+    assert cluster.screen(ANNA) == cluster.screen(BORIS) == f"Объявление № 1\n\n{SECOND_EDIT}"
 
 
-async def test_only_the_newest_text_can_be_pressed(cluster: World) -> None:
-    await write(cluster)
-    await cluster.presses(BOSS, "Изменить текст")
-    assert await cluster.says(BOSS, RIGHT) == f"Объявление № 1\n\n{RIGHT}"
-    shown = [m for m in cluster.messages(BOSS) if m["text"].startswith("Объявление № 1")]
-    assert [bool(m["buttons"]) for m in shown] == [False, True]
-    await cluster.presses(BOSS, "Дальше: кому")
-    await rewords(cluster, RIGHT, LATEST)
-    shown = [m for m in cluster.messages(BOSS) if m["text"].startswith("Объявление № 1")]
-    assert [bool(m["buttons"]) for m in shown] == [False, False, True]
+async def test_only_the_latest_preview_has_buttons(cluster: World) -> None:
+    await compose_announcement(cluster)
+    await cluster.presses(ORGANISER, "Изменить текст")
+    assert await cluster.says(ORGANISER, FIRST_EDIT) == f"Объявление № 1\n\n{FIRST_EDIT}"
+    previews = [m for m in cluster.messages(ORGANISER) if m["text"].startswith("Объявление № 1")]
+    assert [bool(m["buttons"]) for m in previews] == [False, True]
+    await cluster.presses(ORGANISER, "Дальше: кому")
+    await edit_own_message(cluster, FIRST_EDIT, SECOND_EDIT)
+    previews = [m for m in cluster.messages(ORGANISER) if m["text"].startswith("Объявление № 1")]
+    assert [bool(m["buttons"]) for m in previews] == [False, False, True]
 
 
-async def test_the_text_of_a_planned_one_is_changed_from_its_card(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Назначить время")
-    await cluster.says(BOSS, "03.03.2026 10:00")
-    assert "Изменить текст" in cluster.labels(BOSS)
-    await cluster.presses(BOSS, "Изменить текст")
-    assert (await cluster.says(BOSS, RIGHT)).endswith(RIGHT)
-    assert "будет отправлено: 3 марта" in await cluster.presses(BOSS, "К объявлению")
-    await pass_time(cluster, days=1)
-    assert cluster.screen(ANNA).endswith(RIGHT)
+async def test_scheduled_announcement_can_be_edited_from_its_card(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Назначить время")
+    await cluster.says(ORGANISER, "03.03.2026 10:00")
+    assert "Изменить текст" in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, "Изменить текст")
+    assert (await cluster.says(ORGANISER, FIRST_EDIT)).endswith(FIRST_EDIT)
+    assert "будет отправлено: 3 марта" in await cluster.presses(ORGANISER, "К объявлению")
+    await advance_time(cluster, days=1)
+    assert cluster.screen(ANNA).endswith(FIRST_EDIT)
 
 
-async def test_what_was_looked_at_before_the_correction_is_not_sent(cluster: World) -> None:
-    await address(cluster)
-    card = cluster._with_button(BOSS, "Отправить сейчас")
-    data = str(cluster.messages(BOSS)[-1]["buttons"][0][0]["data"])
-    await rewords(cluster, NEWS, RIGHT)
-    cluster.telegram.press(BOSS, card, data)
+async def test_send_button_from_before_an_edit_is_refused(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    card_id = cluster._find_message_with_button(ORGANISER, "Отправить сейчас")
+    data = str(cluster.messages(ORGANISER)[-1]["buttons"][0][0]["data"])
+    await edit_own_message(cluster, ANNOUNCEMENT_TEXT, FIRST_EDIT)
+    cluster.telegram.press(ORGANISER, card_id, data)
     await cluster.settle()
-    assert "изменились, пока вы смотрели" in cluster.alert(BOSS)
+    assert "изменились, пока вы смотрели" in cluster.alert(ORGANISER)
     assert "Собрание" not in cluster.screen(ANNA)
 
 
-async def test_a_planned_one_goes_out_as_corrected_after_a_restart(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Назначить время")
-    await cluster.says(BOSS, "03.03.2026 10:00")
-    again = await cluster.restart()
-    assert (await rewords(again, NEWS, RIGHT)).endswith(RIGHT)
-    again.clock.tick(days=1)
-    await again.settle()
-    assert again.screen(ANNA).endswith(RIGHT)
-    await again.app.close()
+async def test_edit_updates_a_scheduled_announcement_after_a_restart(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Назначить время")
+    await cluster.says(ORGANISER, "03.03.2026 10:00")
+    restarted = await cluster.restart()
+    assert (await edit_own_message(restarted, ANNOUNCEMENT_TEXT, FIRST_EDIT)).endswith(FIRST_EDIT)
+    restarted.clock.tick(days=1)
+    await restarted.settle()
+    assert restarted.screen(ANNA).endswith(FIRST_EDIT)
+    await restarted.app.close()
 
 
-async def test_after_it_was_sent_one_press_corrects_every_copy(
+async def test_edit_after_sending_offers_to_correct_all_copies(
     cluster: World,
 ) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас")
-    offer = await rewords(cluster, NEWS, RIGHT)
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    offer = await edit_own_message(cluster, ANNOUNCEMENT_TEXT, FIRST_EDIT)
     assert "уже отправлено с прежним текстом" in offer
-    assert RIGHT in offer
-    assert cluster.screen(ANNA).endswith(NEWS)
+    assert FIRST_EDIT in offer
+    assert cluster.screen(ANNA).endswith(ANNOUNCEMENT_TEXT)
     assert "У получивших (2)" in offer
-    await cluster.presses(BOSS, "Да, исправить")
-    assert cluster.screen(ANNA).endswith(RIGHT)
+    await cluster.presses(ORGANISER, "Да, исправить")
+    assert cluster.screen(ANNA).endswith(FIRST_EDIT)
     assert "исправлено" in cluster.screen(BORIS)
 
-    assert LATEST in await rewords(cluster, RIGHT, LATEST)
-    await cluster.presses(BOSS, "Да, исправить")
-    assert cluster.screen(ANNA).endswith(LATEST)
+    assert SECOND_EDIT in await edit_own_message(cluster, FIRST_EDIT, SECOND_EDIT)
+    await cluster.presses(ORGANISER, "Да, исправить")
+    assert cluster.screen(ANNA).endswith(SECOND_EDIT)
 
 
-async def test_the_message_of_a_correction_can_be_corrected_too(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас", "Исправить текст")
-    await cluster.says(BOSS, RIGHT)
-    await rewords(cluster, RIGHT, LATEST)
-    await cluster.presses(BOSS, "Да, исправить")
-    assert cluster.screen(ANNA).endswith(LATEST)
+async def test_correction_message_can_itself_be_edited(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас", "Исправить текст")
+    await cluster.says(ORGANISER, FIRST_EDIT)
+    await edit_own_message(cluster, FIRST_EDIT, SECOND_EDIT)
+    await cluster.presses(ORGANISER, "Да, исправить")
+    assert cluster.screen(ANNA).endswith(SECOND_EDIT)
 
 
-async def test_a_correction_that_does_not_fit_leaves_everything_as_it_was(cluster: World) -> None:
-    await write(cluster)
-    said = await rewords(cluster, NEWS, "ж" * 3901)
-    assert "Сократите его на 1 знак" in said
-    assert "Объявление № 1 осталось прежним" in said
-    assert (await cluster.presses(BOSS, "К объявлению", "Показать текст")).endswith(NEWS)
+async def test_overlong_edit_changes_nothing(cluster: World) -> None:
+    await compose_announcement(cluster)
+    reply = await edit_own_message(cluster, ANNOUNCEMENT_TEXT, "ж" * 3901)
+    assert "Сократите его на 1 знак" in reply
+    assert "Объявление № 1 осталось прежним" in reply
+    assert (await cluster.presses(ORGANISER, "К объявлению", "Показать текст")).endswith(
+        ANNOUNCEMENT_TEXT
+    )
 
 
-async def test_a_change_that_nobody_sees_is_not_answered(cluster: World) -> None:
-    await write(cluster)
-    before = len(cluster.messages(BOSS))
-    await rewords(cluster, NEWS, NEWS)
-    assert len(cluster.messages(BOSS)) == before
+async def test_edit_with_identical_text_is_ignored(cluster: World) -> None:
+    await compose_announcement(cluster)
+    before = len(cluster.messages(ORGANISER))
+    await edit_own_message(cluster, ANNOUNCEMENT_TEXT, ANNOUNCEMENT_TEXT)
+    assert len(cluster.messages(ORGANISER)) == before
 
 
-async def test_a_withdrawn_one_is_not_corrected(cluster: World) -> None:
-    await address(cluster)
-    await cluster.presses(BOSS, "Отправить сейчас", "Отозвать", "Да, отозвать")
-    await pass_time(cluster, seconds=5)
-    assert "отозвано, исправлять нечего" in await rewords(cluster, NEWS, RIGHT)
+async def test_withdrawn_announcement_cannot_be_corrected(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас", "Отозвать", "Да, отозвать")
+    await advance_time(cluster, seconds=5)
+    assert "отозвано, исправлять нечего" in await edit_own_message(
+        cluster, ANNOUNCEMENT_TEXT, FIRST_EDIT
+    )
 
 
-async def test_who_is_no_organiser_any_more_changes_nothing(cluster: World) -> None:
-    await write(cluster)
-    await cluster.says(BOSS, "/organisers")
-    await cluster.presses(BOSS, "Уйти из организаторов", "Да, уйти")
-    before = len(cluster.messages(BOSS))
-    await rewords(cluster, NEWS, RIGHT)
-    assert len(cluster.messages(BOSS)) == before
-    assert await cluster.rows("SELECT html FROM announcements") == [(NEWS,)]
+async def test_edit_by_a_former_organiser_is_ignored(cluster: World) -> None:
+    await compose_announcement(cluster)
+    await cluster.says(ORGANISER, "/organisers")
+    await cluster.presses(ORGANISER, "Уйти из организаторов", "Да, уйти")
+    before = len(cluster.messages(ORGANISER))
+    await edit_own_message(cluster, ANNOUNCEMENT_TEXT, FIRST_EDIT)
+    assert len(cluster.messages(ORGANISER)) == before
+    assert await cluster.rows("SELECT html FROM announcements") == [(ANNOUNCEMENT_TEXT,)]
 
 
-async def test_a_refused_answer_is_corrected_in_its_own_message(world: World) -> None:
-    await enter(world, ANNA)
+async def test_rejected_answer_can_be_fixed_by_editing(world: World) -> None:
+    await start_and_consent(world, ANNA)
     await world.presses(ANNA, "Подать заявку")
-    wrong, right = "5499000", users.participant(2).inn
-    asked = await world.says(ANNA, wrong)
-    assert "ИНН" in asked
-    await rewords(world, wrong, right, person=ANNA)
+    invalid_inn, valid_inn = "5499000", users.participant(2).inn
+    prompt = await world.says(ANNA, invalid_inn)
+    assert "ИНН" in prompt
+    await edit_own_message(world, invalid_inn, valid_inn, person=ANNA)
     assert "ОГРН и КПП" in world.screen(ANNA)
 
 
-async def test_an_answer_given_before_is_corrected_and_the_form_goes_on(world: World) -> None:
-    await enter(world, ANNA)
+async def test_editing_an_earlier_answer_updates_the_draft(world: World) -> None:
+    await start_and_consent(world, ANNA)
     await world.presses(ANNA, "Подать заявку")
-    first, second = users.participant(2).inn, users.participant(3).inn
-    asked = await world.says(ANNA, first)
-    corrected = await rewords(world, first, second, person=ANNA)
-    assert corrected == f"Исправленный ответ принят.\n\n{asked}"
+    first_inn, second_inn = users.participant(2).inn, users.participant(3).inn
+    prompt = await world.says(ANNA, first_inn)
+    corrected = await edit_own_message(world, first_inn, second_inn, person=ANNA)
+    assert corrected == f"Исправленный ответ принят.\n\n{prompt}"
     [(answers,)] = await world.rows("SELECT answers FROM drafts")
-    assert second in str(answers)
-    assert first not in str(answers)
+    assert second_inn in str(answers)
+    assert first_inn not in str(answers)
 
 
-async def test_the_messages_of_a_writer_who_is_forgotten_go_too(cluster: World) -> None:
-    await write(cluster)
-    assert NEWS in str(await cluster.rows("SELECT written FROM announcement_messages"))
-    await cluster.says(BOSS, "/forget")
-    await cluster.presses(BOSS, "Да, стереть")
+async def test_erasure_deletes_the_authors_source_messages(cluster: World) -> None:
+    await compose_announcement(cluster)
+    assert ANNOUNCEMENT_TEXT in str(await cluster.rows("SELECT written FROM announcement_messages"))
+    await cluster.says(ORGANISER, "/forget")
+    await cluster.presses(ORGANISER, "Да, стереть")
     assert await cluster.rows("SELECT * FROM announcement_messages") == []

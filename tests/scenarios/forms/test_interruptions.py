@@ -1,109 +1,117 @@
-"""A question on the screen takes its answer, whatever else was pressed meanwhile."""
+"""An open form continues after other buttons or forms interrupt it."""
 
 from __future__ import annotations
 
 from tests.support import users
 from tests.support.steps import meetings
-from tests.support.steps.application_form import kept, walk_to, walk_to_review
-from tests.support.steps.people import seat_organisers
+from tests.support.steps.application_form import (
+    chat_transcript,
+    fill_application,
+    fill_application_until,
+)
+from tests.support.steps.people import register_organisers
 from tests.support.world import World
 
-ME = users.APPLICANT
-OLGA = users.ORGANISER
+APPLICANT = users.APPLICANT
+ORGANISER = users.ORGANISER
 
 
-async def applies_while_olga_is_busy(world: World) -> str:
-    """Bring my application to Olga in the middle of a form; returns the question she stands at."""
-    await seat_organisers(world)
-    await walk_to_review(world)
-    asked = await walk_to(world, "address", person=OLGA, who=users.participant(3))
-    await world.presses(ME, "Отправить")
-    return asked
+async def interrupt_organiser_form(world: World) -> str:
+    """Submit an application while the organiser is in a form; return that form's prompt."""
+    await register_organisers(world)
+    await fill_application(world)
+    prompt = await fill_application_until(
+        world, "address", person=ORGANISER, participant=users.participant(3)
+    )
+    await world.presses(APPLICANT, "Отправить")
+    return prompt
 
 
-async def test_a_question_takes_its_answer_after_a_button_of_another_message(world: World) -> None:
-    await applies_while_olga_is_busy(world)
-    await world.presses(OLGA, "Все заявки")
-    assert "Шаг 5 из 11" in await world.says(OLGA, "630000, г. Новосибирск")
+async def test_form_accepts_an_answer_after_an_unrelated_callback(world: World) -> None:
+    await interrupt_organiser_form(world)
+    await world.presses(ORGANISER, "Все заявки")
+    assert "Шаг 5 из 11" in await world.says(ORGANISER, "630000, г. Новосибирск")
 
 
-async def test_a_review_is_sent_after_a_look_at_something_else(world: World) -> None:
-    await seat_organisers(world)
-    await walk_to_review(world)
-    await walk_to_review(world, person=OLGA, who=users.participant(3))
-    await world.presses(ME, "Отправить")
-    await world.presses(OLGA, "Все заявки")
-    again = await world.restart()
+async def test_review_can_be_submitted_after_opening_another_screen(world: World) -> None:
+    await register_organisers(world)
+    await fill_application(world)
+    await fill_application(world, person=ORGANISER, participant=users.participant(3))
+    await world.presses(APPLICANT, "Отправить")
+    await world.presses(ORGANISER, "Все заявки")
+    restarted = await world.restart()
     try:
-        await again.presses(OLGA, "Отправить")
-        assert await again.rows("SELECT COUNT(*) FROM applications") == [(2,)]
+        await restarted.presses(ORGANISER, "Отправить")
+        assert await restarted.rows("SELECT COUNT(*) FROM applications") == [(2,)]
     finally:
-        await again.app.close()
+        await restarted.app.close()
 
 
-async def test_the_newest_question_takes_the_answer_and_then_the_older_one_goes_on(
+async def test_older_form_resumes_when_the_newer_one_ends(
     world: World,
 ) -> None:
-    await applies_while_olga_is_busy(world)
-    await world.presses(OLGA, "Отклонить")
-    await world.says(OLGA, "не по адресу")
-    assert "отклонена" in await world.presses(OLGA, "Отклонить заявку")
-    assert "К начатому" in world.labels(OLGA)
-    assert "Шаг 5 из 11" in await world.says(OLGA, "630000, г. Новосибирск")
+    await interrupt_organiser_form(world)
+    await world.presses(ORGANISER, "Отклонить")
+    await world.says(ORGANISER, "не по адресу")
+    assert "отклонена" in await world.presses(ORGANISER, "Отклонить заявку")
+    assert "К начатому" in world.labels(ORGANISER)
+    assert "Шаг 5 из 11" in await world.says(ORGANISER, "630000, г. Новосибирск")
 
 
-async def test_the_interrupted_form_is_offered_and_shown_again(world: World) -> None:
-    asked = await applies_while_olga_is_busy(world)
-    await world.presses(OLGA, "Вернуть на доработку", "Отмена")
-    assert await world.presses(OLGA, "К начатому") == asked
+async def test_interrupted_form_can_be_reopened(world: World) -> None:
+    prompt = await interrupt_organiser_form(world)
+    await world.presses(ORGANISER, "Вернуть на доработку", "Отмена")
+    assert await world.presses(ORGANISER, "К начатому") == prompt
 
 
-async def test_a_form_left_for_the_menu_is_offered_after_a_question_to_the_organisers(
+async def test_saved_draft_is_offered_after_an_inquiry(
     world: World,
 ) -> None:
-    await seat_organisers(world)
-    asked = await walk_to(world, "phone")
-    await world.says(ME, "/menu")
-    await world.presses(ME, "Спросить организаторов")
-    assert "передано организаторам" in await world.says(ME, "Нужна ли печать?")
-    assert await world.presses(ME, "К начатому") == asked
-    await world.says(ME, "/menu")
-    await world.says(ME, "И подпись?")
-    await world.presses(ME, "Передать организаторам")
-    assert await world.presses(ME, "К начатому") == asked
-    assert "почта" in await world.says(ME, "+7 (383) 000-00-01")
+    await register_organisers(world)
+    prompt = await fill_application_until(world, "phone")
+    await world.says(APPLICANT, "/menu")
+    await world.presses(APPLICANT, "Спросить организаторов")
+    assert "передано организаторам" in await world.says(APPLICANT, "Нужна ли печать?")
+    assert await world.presses(APPLICANT, "К начатому") == prompt
+    await world.says(APPLICANT, "/menu")
+    await world.says(APPLICANT, "И подпись?")
+    await world.presses(APPLICANT, "Передать организаторам")
+    assert await world.presses(APPLICANT, "К начатому") == prompt
+    assert "почта" in await world.says(APPLICANT, "+7 (383) 000-00-01")
 
 
-async def test_what_is_typed_for_cancel_is_no_answer(world: World) -> None:
-    await applies_while_olga_is_busy(world)
-    await world.presses(OLGA, "Задать вопрос")
-    await world.says(OLGA, "отмена")
-    assert "отмена" not in kept(world)
-    assert "Шаг 5 из 11" in await world.says(OLGA, "630000, г. Новосибирск")
+async def test_typed_cancel_is_not_an_answer(world: World) -> None:
+    await interrupt_organiser_form(world)
+    await world.presses(ORGANISER, "Задать вопрос")
+    await world.says(ORGANISER, "отмена")
+    assert "отмена" not in chat_transcript(world)
+    assert "Шаг 5 из 11" in await world.says(ORGANISER, "630000, г. Новосибирск")
 
 
-async def test_a_change_that_was_begun_goes_with_the_meeting(world: World) -> None:
-    await meetings.gather(world)
-    await meetings.call(world)
-    await meetings.run(world)
-    await world.presses(OLGA, "Изменить", "Место")
-    await world.says(OLGA, "Академгородок")
-    assert "изменение собрания" in await world.says(OLGA, "/desk")
-    await meetings.run(world, who=users.SECOND_ORGANISER)
+async def test_cancelling_a_meeting_discards_drafts_of_its_edits(world: World) -> None:
+    await meetings.set_up_members(world)
+    await meetings.schedule_meeting(world)
+    await meetings.open_meeting_controls(world)
+    await world.presses(ORGANISER, "Изменить", "Место")
+    await world.says(ORGANISER, "Академгородок")
+    assert "изменение собрания" in await world.says(ORGANISER, "/desk")
+    await meetings.open_meeting_controls(world, person=users.SECOND_ORGANISER)
     await world.presses(users.SECOND_ORGANISER, "Отменить собрание")
     await world.says(users.SECOND_ORGANISER, "Зал занят")
     await world.presses(users.SECOND_ORGANISER, "Отменить собрание")
-    assert "изменение собрания" not in await world.says(OLGA, "/desk")
-    assert "Продолжить" not in str(await world.says(OLGA, "/menu")) + str(world.labels(OLGA))
+    assert "изменение собрания" not in await world.says(ORGANISER, "/desk")
+    assert "Продолжить" not in str(await world.says(ORGANISER, "/menu")) + str(
+        world.labels(ORGANISER)
+    )
 
 
-async def test_an_answer_about_a_meeting_that_is_off_is_told_so(world: World) -> None:
-    await meetings.gather(world)
-    await meetings.call(world)
-    await meetings.run(world)
-    await world.presses(OLGA, "Изменить", "Место")
-    await meetings.run(world, who=users.SECOND_ORGANISER)
+async def test_answer_about_a_cancelled_meeting_shows_the_cancellation(world: World) -> None:
+    await meetings.set_up_members(world)
+    await meetings.schedule_meeting(world)
+    await meetings.open_meeting_controls(world)
+    await world.presses(ORGANISER, "Изменить", "Место")
+    await meetings.open_meeting_controls(world, person=users.SECOND_ORGANISER)
     await world.presses(users.SECOND_ORGANISER, "Отменить собрание")
     await world.says(users.SECOND_ORGANISER, "Зал занят")
     await world.presses(users.SECOND_ORGANISER, "Отменить собрание")
-    assert "Собрание отменено. Причина: Зал занят" in await world.says(OLGA, "Академгородок")
+    assert "Собрание отменено. Причина: Зал занят" in await world.says(ORGANISER, "Академгородок")

@@ -1,4 +1,4 @@
-"""An organiser and a member who chose English meet nothing in Russian but what people typed."""
+"""The English interface contains no Russian apart from user-entered data."""
 
 from __future__ import annotations
 
@@ -10,189 +10,195 @@ import pytest
 
 from tests.support import users
 from tests.support.steps import meetings
-from tests.support.steps.meetings import CERAMICS, MAKER, PEOPLE
+from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.world import World
 
-BOSS, ANNA, VERA = users.ORGANISER, PEOPLE[MAKER], PEOPLE[CERAMICS]
+ORGANISER, ANNA, VERA = users.ORGANISER, REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 POSITION = "Генеральный директор"
 CYRILLIC = re.compile(r"[а-яё]+", re.IGNORECASE)
 
 
-class Reader:
-    """Looks over the shoulder of everybody: notes each word in Russian that nobody typed."""
+class RussianTextDetector:
+    """Finds Russian words in bot output that do not come from the test data."""
 
     def __init__(self, world: World) -> None:
         self.world = world
-        self.known = set(CYRILLIC.findall(self._names().lower()))
-        self.alerts = {who: len(world.telegram.alerts(who)) for who in (BOSS, ANNA, VERA)}
+        self.allowed_words = set(CYRILLIC.findall(self._allowed_text().lower()))
+        self.initial_alert_counts = {
+            person: len(world.telegram.alerts(person)) for person in (ORGANISER, ANNA, VERA)
+        }
 
-    def _names(self) -> str:
-        people = [users.participant(number).name for number in PEOPLE]
-        organisations = [asdict(users.participant(number)) for number in PEOPLE]
+    def _allowed_text(self) -> str:
+        people = [users.participant(number).name for number in REPRESENTATIVES]
+        organisations = [asdict(users.participant(number)) for number in REPRESENTATIVES]
         settings = self.world.settings
-        place = f"{settings.cluster_name} {settings.operator_name} {settings.operator_address}"
-        return f"{users.NAMES} {people} {organisations} {place} {POSITION} Русский язык"
+        settings_text = (
+            f"{settings.cluster_name} {settings.operator_name} {settings.operator_address}"
+        )
+        return f"{users.NAMES} {people} {organisations} {settings_text} {POSITION} Русский язык"
 
-    def russian_to(self, person: int, *, since: int) -> list[str]:
-        """Return the lines in Russian among what a person has read."""
-        seen = []
+    def find_russian_lines(self, person: int, *, since: int) -> list[str]:
+        """Return Russian lines and labels from message index `since` on, and new alerts."""
+        russian_lines = []
         for message in self.world.messages(person)[since:]:
             labels = [button["text"] for row in message["buttons"] for button in row]
             lines = [*message["text"].splitlines(), *labels]
-            seen += [line for line in lines if set(CYRILLIC.findall(line.lower())) - self.known]
-        alerts = self.world.telegram.alerts(person)[self.alerts[person] :]
-        seen += [a["text"] for a in alerts if CYRILLIC.search(a["text"])]
-        return seen
+            russian_lines += [
+                line for line in lines if set(CYRILLIC.findall(line.lower())) - self.allowed_words
+            ]
+        alerts = self.world.telegram.alerts(person)[self.initial_alert_counts[person] :]
+        russian_lines += [a["text"] for a in alerts if CYRILLIC.search(a["text"])]
+        return russian_lines
 
 
 @pytest.fixture
-async def reader(world: World) -> Reader:
-    """Everybody has an organisation already; from now on they read English."""
-    await meetings.gather(world)
-    for person in (BOSS, ANNA, VERA):
+async def detector(world: World) -> RussianTextDetector:
+    """A detector for a cluster where an organiser and two members use English."""
+    await meetings.set_up_members(world)
+    for person in (ORGANISER, ANNA, VERA):
         await world.says(person, "/language")
         await world.presses(person, "English")
-    return Reader(world)
+    return RussianTextDetector(world)
 
 
-async def check(reader: Reader, since: dict[int, int]) -> None:
-    for person, first in since.items():
-        assert reader.russian_to(person, since=first) == []
+async def assert_no_russian(detector: RussianTextDetector, since: dict[int, int]) -> None:
+    for person, start_index in since.items():
+        assert detector.find_russian_lines(person, since=start_index) == []
 
 
-def counted(world: World) -> dict[int, int]:
-    return {person: len(world.messages(person)) for person in (BOSS, ANNA, VERA)}
+def message_counts(world: World) -> dict[int, int]:
+    return {person: len(world.messages(person)) for person in (ORGANISER, ANNA, VERA)}
 
 
-async def test_a_meeting_from_notice_to_minutes(reader: Reader) -> None:
-    world, since = reader.world, counted(reader.world)
-    await world.says(BOSS, "/meetings")
-    await world.presses(BOSS, "Call a meeting")
-    await world.says(BOSS, "Assembly", "today 15:00")
-    await world.presses(BOSS, "In person and online")
-    await world.says(BOSS, "Hall", meetings.LINK, "Opening — Director — 15", "today 14:00")
-    await world.presses(BOSS, "Call the meeting")
+async def test_meeting_from_notice_to_minutes(detector: RussianTextDetector) -> None:
+    world, since = detector.world, message_counts(detector.world)
+    await world.says(ORGANISER, "/meetings")
+    await world.presses(ORGANISER, "Call a meeting")
+    await world.says(ORGANISER, "Assembly", "today 15:00")
+    await world.presses(ORGANISER, "In person and online")
+    await world.says(ORGANISER, "Hall", meetings.LINK, "Opening — Director — 15", "today 14:00")
+    await world.presses(ORGANISER, "Call the meeting")
     await world.presses(ANNA, "In person", "Agenda", "Meeting card", "Who is coming")
     await world.presses(VERA, "Cannot attend")
-    await world.says(BOSS, "/meetings")
-    forecast = await world.presses(BOSS, "Assembly", "Run the meeting")
+    await world.says(ORGANISER, "/meetings")
+    forecast = await world.presses(ORGANISER, "Assembly", "Run the meeting")
     assert "1 of 2" in forecast
-    await world.presses(BOSS, "Open registration", "Open now")
+    await world.presses(ORGANISER, "Open registration", "Open now")
     await world.presses(ANNA, "I am here")
-    card = await world.presses(BOSS, "Refresh")
+    card = await world.presses(ORGANISER, "Refresh")
     assert "1 of 2 voting participants have checked in (50 %). There is a quorum." in card
-    await world.presses(BOSS, "Tick: ")
-    await world.presses(BOSS, "Close the meeting", "Yes, close the meeting")
-    await world.presses(BOSS, "Chair and secretary")
-    await world.says(BOSS, "P. Smith, director\nO. Jones")
-    await world.presses(BOSS, "Correct item by item", "Opening", "Give an assignment")
-    await world.says(BOSS, "all participants — send their data — tomorrow")
-    await world.presses(BOSS, "Draft minutes", "Approve the minutes", "Yes, approve them")
+    await world.presses(ORGANISER, "Tick: ")
+    await world.presses(ORGANISER, "Close the meeting", "Yes, close the meeting")
+    await world.presses(ORGANISER, "Chair and secretary")
+    await world.says(ORGANISER, "P. Smith, director\nO. Jones")
+    await world.presses(ORGANISER, "Correct item by item", "Opening", "Give an assignment")
+    await world.says(ORGANISER, "all participants — send their data — tomorrow")
+    await world.presses(ORGANISER, "Draft minutes", "Approve the minutes", "Yes, approve them")
     assert "MINUTES No. 1" in await world.presses(ANNA, "Minutes")
-    await check(reader, since)
+    await assert_no_russian(detector, since)
 
 
-async def test_a_ballot_from_question_to_register(reader: Reader) -> None:
-    world, since = reader.world, counted(reader.world)
-    await world.says(BOSS, "/ballots")
-    await world.presses(BOSS, "New ballot", "A proposal")
-    await world.says(BOSS, "Name", "Approve the name?")
-    await world.presses(BOSS, "Majority")
-    await world.presses(BOSS, "Immediately", "An organiser closes it", "Open now")
+async def test_ballot_from_creation_to_results(detector: RussianTextDetector) -> None:
+    world, since = detector.world, message_counts(detector.world)
+    await world.says(ORGANISER, "/ballots")
+    await world.presses(ORGANISER, "New ballot", "A proposal")
+    await world.says(ORGANISER, "Name", "Approve the name?")
+    await world.presses(ORGANISER, "Majority")
+    await world.presses(ORGANISER, "Immediately", "An organiser closes it", "Open now")
     await world.presses(ANNA, "For", "Confirm the vote")
     await world.presses(VERA, "Against", "Confirm the vote", "Change the vote", "Abstain")
     await world.presses(VERA, "Confirm the vote")
-    await world.says(BOSS, "/ballots")
-    await world.presses(BOSS, "(open)", "Close the ballot", "Yes, close it")
+    await world.says(ORGANISER, "/ballots")
+    await world.presses(ORGANISER, "(open)", "Close the ballot", "Yes, close it")
     assert "has closed: not adopted" in world.screen(ANNA)
     await world.presses(ANNA, "Votes by name")
-    await check(reader, since)
+    await assert_no_russian(detector, since)
 
 
-async def test_a_milestone_from_plan_to_postponement(reader: Reader) -> None:
-    world, since = reader.world, counted(reader.world)
-    maker = users.participant(MAKER).short_name
-    await world.says(BOSS, "/roadmap")
-    await world.presses(BOSS, "New milestone", maker)
-    await world.says(BOSS, "Catalogue", "Initiation", "01.08.2026", "A catalogue")
-    await world.presses(BOSS, "Skip", "Skip", "Add the milestone")
+async def test_milestone_from_planning_to_completion(detector: RussianTextDetector) -> None:
+    world, since = detector.world, message_counts(detector.world)
+    maker = users.participant(MANUFACTURER).short_name
+    await world.says(ORGANISER, "/roadmap")
+    await world.presses(ORGANISER, "New milestone", maker)
+    await world.says(ORGANISER, "Catalogue", "Initiation", "01.08.2026", "A catalogue")
+    await world.presses(ORGANISER, "Skip", "Skip", "Add the milestone")
     await world.presses(ANNA, "Milestone 1", "Start work", "Change due date")
     await world.says(ANNA, "1 September 2026", "No paper")
     await world.presses(ANNA, "Send")
-    await world.presses(BOSS, "Allow the new date")
+    await world.presses(ORGANISER, "Allow the new date")
     assert "1 September 2026" in world.screen(ANNA)
     await world.presses(ANNA, "Milestone 1", "Mark as done")
     await world.says(ANNA, "Printed")
     await world.presses(ANNA, "Skip", "Send")
-    await world.presses(BOSS, "Confirm")
+    await world.presses(ORGANISER, "Confirm")
     assert "was completed on 2 March 2026" in world.screen(VERA)
-    await check(reader, since)
+    await assert_no_russian(detector, since)
 
 
-async def test_the_register_of_participants_and_the_desk(reader: Reader) -> None:
-    world, since = reader.world, counted(reader.world)
+async def test_directory_tasks_and_menus(detector: RussianTextDetector) -> None:
+    world, since = detector.world, message_counts(detector.world)
     for command in ("/participants", "/desk", "/menu", "/help", "/results", "/profile"):
-        await world.says(BOSS, command)
+        await world.says(ORGANISER, command)
         await world.says(ANNA, command)
-    await world.says(BOSS, "/participants", users.participant(MAKER).short_name)
-    assert "INN" in world.screen(BOSS)
-    await check(reader, since)
+    await world.says(ORGANISER, "/participants", users.participant(MANUFACTURER).short_name)
+    assert "INN" in world.screen(ORGANISER)
+    await assert_no_russian(detector, since)
 
 
-async def test_a_meeting_that_is_changed_and_called_off(reader: Reader) -> None:
-    world, since = reader.world, counted(reader.world)
-    await world.says(BOSS, "/meetings")
-    await world.presses(BOSS, "Call a meeting")
-    await world.says(BOSS, "Assembly", "16 March 2026 10:00")
-    await world.presses(BOSS, "Online")
-    await world.says(BOSS, meetings.LINK, "Opening\nNew members", "12 March 2026 18:00")
-    await world.presses(BOSS, "Call the meeting")
+async def test_meeting_change_and_cancellation(detector: RussianTextDetector) -> None:
+    world, since = detector.world, message_counts(detector.world)
+    await world.says(ORGANISER, "/meetings")
+    await world.presses(ORGANISER, "Call a meeting")
+    await world.says(ORGANISER, "Assembly", "16 March 2026 10:00")
+    await world.presses(ORGANISER, "Online")
+    await world.says(ORGANISER, meetings.LINK, "Opening\nNew members", "12 March 2026 18:00")
+    await world.presses(ORGANISER, "Call the meeting")
     await world.presses(ANNA, "Online", "Add to calendar")
-    await world.says(BOSS, "/meetings")
-    await world.presses(BOSS, "Assembly", "Run the meeting", "Change", "Start")
-    await world.says(BOSS, "17 March 2026 11:00")
-    await world.presses(BOSS, "Change the meeting")
+    await world.says(ORGANISER, "/meetings")
+    await world.presses(ORGANISER, "Assembly", "Run the meeting", "Change", "Start")
+    await world.says(ORGANISER, "17 March 2026 11:00")
+    await world.presses(ORGANISER, "Change the meeting")
     assert "17 March 2026" in world.screen(ANNA)
     world.clock.moment = datetime(2026, 3, 12, 4, tzinfo=UTC)
     await world.settle()
-    await world.says(BOSS, "/meetings")
-    await world.presses(BOSS, "Assembly", "Run the meeting", "Cancel the meeting")
-    await world.says(BOSS, "No hall")
-    await world.presses(BOSS, "Cancel the meeting")
+    await world.says(ORGANISER, "/meetings")
+    await world.presses(ORGANISER, "Assembly", "Run the meeting", "Cancel the meeting")
+    await world.says(ORGANISER, "No hall")
+    await world.presses(ORGANISER, "Cancel the meeting")
     assert "No hall" in world.screen(ANNA)
-    await check(reader, since)
+    await assert_no_russian(detector, since)
 
 
-async def test_an_announcement_from_preview_to_withdrawal(reader: Reader) -> None:
-    world, since = reader.world, counted(reader.world)
-    await world.says(BOSS, "/announce", "Doors open at ten")
-    card = await world.presses(BOSS, "Next: recipients", "All participants")
+async def test_announcement_from_preview_to_withdrawal(detector: RussianTextDetector) -> None:
+    world, since = detector.world, message_counts(detector.world)
+    await world.says(ORGANISER, "/announce", "Doors open at ten")
+    card = await world.presses(ORGANISER, "Next: recipients", "All participants")
     assert "3 people in 3 organisations" in card
-    await world.presses(BOSS, "Send now")
+    await world.presses(ORGANISER, "Send now")
     assert world.screen(ANNA) == "Announcement No. 1\n\nDoors open at ten"
-    await world.presses(BOSS, "Refresh")
-    await world.presses(BOSS, "By organisation", "To the announcement", "Withdraw")
-    await world.presses(BOSS, "Yes, withdraw")
+    await world.presses(ORGANISER, "Refresh")
+    await world.presses(ORGANISER, "By organisation", "To the announcement", "Withdraw")
+    await world.presses(ORGANISER, "Yes, withdraw")
     assert "withdrawn" in world.screen(ANNA)
-    await check(reader, since)
+    await assert_no_russian(detector, since)
 
 
-async def test_reminders_of_a_ballot_and_of_milestones_that_are_late(reader: Reader) -> None:
-    world, since = reader.world, counted(reader.world)
-    await world.says(BOSS, "/ballots")
-    await world.presses(BOSS, "New ballot", "A proposal")
-    await world.says(BOSS, "Name", "Approve the name?")
-    await world.presses(BOSS, "Majority", "Immediately")
-    await world.says(BOSS, "6 March 2026 18:00")
-    await world.presses(BOSS, "Open now")
+async def test_ballot_and_milestone_reminders(detector: RussianTextDetector) -> None:
+    world, since = detector.world, message_counts(detector.world)
+    await world.says(ORGANISER, "/ballots")
+    await world.presses(ORGANISER, "New ballot", "A proposal")
+    await world.says(ORGANISER, "Name", "Approve the name?")
+    await world.presses(ORGANISER, "Majority", "Immediately")
+    await world.says(ORGANISER, "6 March 2026 18:00")
+    await world.presses(ORGANISER, "Open now")
     for title, due in (("Catalogue", "4 March 2026"), ("Site", "6 March 2026")):
-        await world.says(BOSS, "/roadmap")
-        await world.presses(BOSS, "New milestone", users.participant(MAKER).short_name)
-        await world.says(BOSS, title, "Initiation", due, "An outcome")
-        await world.presses(BOSS, "Skip", "Skip", "Add the milestone")
+        await world.says(ORGANISER, "/roadmap")
+        await world.presses(ORGANISER, "New milestone", users.participant(MANUFACTURER).short_name)
+        await world.says(ORGANISER, title, "Initiation", due, "An outcome")
+        await world.presses(ORGANISER, "Skip", "Skip", "Add the milestone")
     world.clock.tick(days=2, hours=9)
     await world.settle()
     world.clock.tick(days=5)
     await world.settle()
-    assert "Milestone reminders: 2" in str(meetings.texts(world, ANNA))
-    await check(reader, since)
+    assert "Milestone reminders: 2" in str(meetings.message_texts(world, ANNA))
+    await assert_no_russian(detector, since)

@@ -1,137 +1,145 @@
-"""Whatever people write reaches somebody: as a reply, or with one press."""
+"""Turning free messages and quoted replies into inquiries to the organisers."""
 
 from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter, requisites_of
+from bot.sandbox.demo.cluster import requisites_text, start_and_consent
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.steps.announcements import (
     ANNA,
+    ANNOUNCEMENT_TEXT,
     BORIS,
-    BOSS,
-    NEWS,
-    SECOND,
-    address,
-    gather,
-    rewords,
+    ORGANISER,
+    SECOND_ORGANISER,
+    edit_own_message,
+    prepare_announcement,
+    set_up_audience,
 )
-from tests.support.steps.live_cards import pass_time
-from tests.support.steps.people import apply, seat_organisers
+from tests.support.steps.live_cards import advance_time
+from tests.support.steps.people import register_organisers, submit_application
 from tests.support.world import World
 
-WHERE, READY = "А куда приходить?", "Мы готовы"
+QUESTION, STATEMENT = "А куда приходить?", "Мы готовы"
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """Анна has got an announcement."""
-    await gather(world)
-    await address(world)
-    await world.presses(BOSS, "Отправить сейчас")
+    """The members have received an announcement."""
+    await set_up_audience(world)
+    await prepare_announcement(world)
+    await world.presses(ORGANISER, "Отправить сейчас")
     return world
 
 
-async def replies(world: World, person: int, words: str, text: str) -> str:
-    """Reply to the newest message with these words, as Telegram's «Ответить» does."""
-    to = next(m for m in reversed(world.messages(person)) if words in m["text"])
-    world.telegram.say(person, text, reply_to=to["message_id"])
+async def reply_to_message(world: World, person: int, fragment: str, text: str) -> str:
+    """Reply to the latest message containing `fragment` and return the resulting screen."""
+    original = next(m for m in reversed(world.messages(person)) if fragment in m["text"])
+    world.telegram.say(person, text, reply_to=original["message_id"])
     await world.settle()
     return world.screen(person)
 
 
-async def test_what_answers_no_question_goes_to_the_organisers_with_one_press(
+async def test_free_message_is_forwarded_after_confirmation(
     cluster: World,
 ) -> None:
-    offer = await cluster.says(ANNA, WHERE)
-    assert offer == f"Передать организаторам?\n{WHERE}"
-    assert WHERE not in cluster.screen(BOSS), "nobody reads it before the press"
+    offer = await cluster.says(ANNA, QUESTION)
+    assert offer == f"Передать организаторам?\n{QUESTION}"
+    assert QUESTION not in cluster.screen(ORGANISER), "not forwarded until confirmed"
     assert "Сообщение № 1 передано" in await cluster.presses(ANNA, "Передать организаторам")
-    for organiser in (BOSS, SECOND):
-        assert WHERE in cluster.screen(organiser)
-    await cluster.presses(BOSS, "Ответить")
-    await cluster.says(BOSS, "Красный проспект, 1")
+    for organiser in (ORGANISER, SECOND_ORGANISER):
+        assert QUESTION in cluster.screen(organiser)
+    await cluster.presses(ORGANISER, "Ответить")
+    await cluster.says(ORGANISER, "Красный проспект, 1")
     assert "Красный проспект, 1" in cluster.screen(ANNA)
-    assert f"Вы писали:\n{WHERE}" in cluster.screen(ANNA)
+    assert f"Вы писали:\n{QUESTION}" in cluster.screen(ANNA)
 
 
-async def test_a_thought_in_several_messages_goes_together_and_once(cluster: World) -> None:
-    await cluster.says(ANNA, "Здравствуйте!", WHERE)
-    offer = cluster.messages(ANNA)[-1]["message_id"]
+async def test_consecutive_messages_become_one_inquiry(cluster: World) -> None:
+    await cluster.says(ANNA, "Здравствуйте!", QUESTION)
+    offer_id = cluster.messages(ANNA)[-1]["message_id"]
     for _ in range(2):
-        cluster.telegram.press(ANNA, offer, "qp:1")
+        cluster.telegram.press(ANNA, offer_id, "qp:1")
         await cluster.settle()
-    assert f"Здравствуйте!\n{WHERE}" in cluster.screen(BOSS)
+    assert f"Здравствуйте!\n{QUESTION}" in cluster.screen(ORGANISER)
     assert await cluster.rows("SELECT COUNT(*) FROM inquiries") == [(1,)]
 
 
-async def test_the_words_wait_for_the_press_through_a_restart(cluster: World) -> None:
-    await cluster.says(ANNA, WHERE)
-    again = await cluster.restart()
-    await again.presses(ANNA, "Передать организаторам")
-    assert WHERE in again.screen(BOSS)
-    await again.app.close()
+async def test_free_message_survives_a_restart(cluster: World) -> None:
+    await cluster.says(ANNA, QUESTION)
+    restarted = await cluster.restart()
+    await restarted.presses(ANNA, "Передать организаторам")
+    assert QUESTION in restarted.screen(ORGANISER)
+    await restarted.app.close()
 
 
-async def test_a_reply_to_an_announcement_reaches_the_organisers_at_once(cluster: World) -> None:
-    assert "передано организаторам" in await replies(cluster, ANNA, NEWS, READY)
-    card = cluster.screen(BOSS)
-    assert READY in card
+async def test_reply_to_an_announcement_is_forwarded_at_once(cluster: World) -> None:
+    assert "передано организаторам" in await reply_to_message(
+        cluster, ANNA, ANNOUNCEMENT_TEXT, STATEMENT
+    )
+    card = cluster.screen(ORGANISER)
+    assert STATEMENT in card
     assert "О чём: объявление № 1" in card
-    assert f"В ответ на:\n№ 1. {NEWS}" in card or NEWS in card
-    assert "Объявление № 1 отправлено" in await cluster.presses(BOSS, "К объявлению")
+    assert f"В ответ на:\n№ 1. {ANNOUNCEMENT_TEXT}" in card or ANNOUNCEMENT_TEXT in card
+    assert "Объявление № 1 отправлено" in await cluster.presses(ORGANISER, "К объявлению")
 
 
-async def test_a_message_that_needs_no_answer_is_marked_as_read(cluster: World) -> None:
-    await replies(cluster, ANNA, NEWS, READY)
-    assert "Ответ не понадобился" in await cluster.presses(BOSS, "Прочитано")
+async def test_inquiry_can_be_marked_as_read(cluster: World) -> None:
+    await reply_to_message(cluster, ANNA, ANNOUNCEMENT_TEXT, STATEMENT)
+    assert "Ответ не понадобился" in await cluster.presses(ORGANISER, "Прочитано")
     assert "прочитали ваше сообщение № 1" in cluster.screen(ANNA)
-    assert "сообщение № 1" not in await cluster.says(SECOND, "/desk")
+    assert "сообщение № 1" not in await cluster.says(SECOND_ORGANISER, "/desk")
 
 
-async def test_a_reply_is_no_answer_to_the_form_that_is_open(cluster: World) -> None:
+async def test_quoted_reply_does_not_answer_the_open_form(cluster: World) -> None:
     await cluster.says(ANNA, "/organisation")
     assert "ИНН" in await cluster.presses(ANNA, "Добавить организацию")
-    assert "передано организаторам" in await replies(cluster, ANNA, NEWS, READY)
-    assert READY in cluster.screen(BOSS)
-    assert "цифр" in await cluster.says(ANNA, "54"), "the question still takes its answer"
+    assert "передано организаторам" in await reply_to_message(
+        cluster, ANNA, ANNOUNCEMENT_TEXT, STATEMENT
+    )
+    assert STATEMENT in cluster.screen(ORGANISER)
+    assert "цифр" in await cluster.says(ANNA, "54"), "the form is still open"
 
 
-async def test_an_answer_typed_too_late_leads_back_to_its_form(cluster: World) -> None:
+async def test_free_message_offers_to_resume_a_draft(cluster: World) -> None:
     await cluster.says(ANNA, "/organisation")
     await cluster.presses(ANNA, "Добавить организацию")
-    asked = await cluster.says(ANNA, users.participant(3).inn)
+    prompt = await cluster.says(ANNA, users.participant(3).inn)
     await cluster.says(ANNA, "/menu")
     assert "Черновик ждёт: заявка организации" in await cluster.says(ANNA, "ООО «Ромашка»")
-    assert await cluster.presses(ANNA, "Продолжить") == asked
+    assert await cluster.presses(ANNA, "Продолжить") == prompt
 
 
 async def test_an_organiser_answers_by_replying(cluster: World) -> None:
-    await replies(cluster, ANNA, NEWS, WHERE)
-    assert "Ответ: Ольга Секретарёва" in await replies(cluster, BOSS, WHERE, "Вход со двора")
+    await reply_to_message(cluster, ANNA, ANNOUNCEMENT_TEXT, QUESTION)
+    assert "Ответ: Ольга Секретарёва" in await reply_to_message(
+        cluster, ORGANISER, QUESTION, "Вход со двора"
+    )
     assert "Вход со двора" in cluster.screen(ANNA)
-    assert "передано организаторам" in await replies(cluster, ANNA, "Вход со двора", "Спасибо!")
-    assert "О чём: объявление № 1" in cluster.screen(BOSS)
+    assert "передано организаторам" in await reply_to_message(
+        cluster, ANNA, "Вход со двора", "Спасибо!"
+    )
+    assert "О чём: объявление № 1" in cluster.screen(ORGANISER)
 
 
-async def test_the_questions_stand_where_people_look(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
-    for place in ("/menu", "/help", "/organisation"):
-        await world.says(ANNA, place)
+async def test_inquiry_button_is_on_the_main_screens(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
+    for command in ("/menu", "/help", "/organisation"):
+        await world.says(ANNA, command)
         assert "Спросить организаторов" in world.labels(ANNA)
     await world.presses(ANNA, "Спросить организаторов")
     await world.says(ANNA, "Когда решите?")
-    assert "О чём: заявка № 1" in world.screen(BOSS)
-    assert "Состояние: на проверке" in await world.presses(BOSS, "К заявке")
-    await world.presses(BOSS, "Принять")
+    assert "О чём: заявка № 1" in world.screen(ORGANISER)
+    assert "Состояние: на проверке" in await world.presses(ORGANISER, "К заявке")
+    await world.presses(ORGANISER, "Принять")
     welcome = next(m for m in world.messages(ANNA) if "Добро пожаловать" in m["text"])
     assert "Спросить организаторов" in str(welcome["buttons"])
 
 
-async def test_pictures_and_voice_messages_are_answered_with_what_to_do(cluster: World) -> None:
+async def test_photo_or_voice_message_prompts_for_text(cluster: World) -> None:
     cluster.telegram.send_voice(ANNA)
     await cluster.settle()
     assert "напишите текстом" in cluster.screen(ANNA)
@@ -139,133 +147,136 @@ async def test_pictures_and_voice_messages_are_answered_with_what_to_do(cluster:
     assert "напишите текстом" in cluster.screen(ANNA)
 
 
-async def test_nothing_of_a_stranger_is_kept_and_they_learn_how_to_be_heard(world: World) -> None:
-    await seat_organisers(world)
-    answer = await world.says(users.STRANGER, WHERE)
+async def test_free_message_is_not_saved_before_consent(world: World) -> None:
+    await register_organisers(world)
+    answer = await world.says(users.STRANGER, QUESTION)
     assert "как только вы согласитесь на обработку данных" in answer
     assert await world.rows("SELECT COUNT(*) FROM unaddressed") == [(0,)]
-    await enter(world, users.STRANGER)
-    await world.says(users.STRANGER, WHERE)
+    await start_and_consent(world, users.STRANGER)
+    await world.says(users.STRANGER, QUESTION)
     await world.presses(users.STRANGER, "Передать организаторам")
-    assert "Степан Прохожий, пока без организации" in world.screen(BOSS)
+    assert "Степан Прохожий, пока без организации" in world.screen(ORGANISER)
 
 
-async def test_an_organiser_makes_an_announcement_of_what_was_just_typed(cluster: World) -> None:
-    await pass_time(cluster, hours=2)
-    assert "Что сделать с этим текстом?" in await cluster.says(BOSS, READY)
-    assert cluster.labels(BOSS)[:2] == ["Сделать объявлением", "Другим организаторам"]
-    await rewords(cluster, READY, "Мы готовы начать")
+async def test_organiser_turns_a_free_message_into_an_announcement(cluster: World) -> None:
+    await advance_time(cluster, hours=2)
+    assert "Что сделать с этим текстом?" in await cluster.says(ORGANISER, STATEMENT)
+    assert cluster.labels(ORGANISER)[:2] == ["Сделать объявлением", "Другим организаторам"]
+    await edit_own_message(cluster, STATEMENT, "Мы готовы начать")
     assert (
-        await cluster.presses(BOSS, "Сделать объявлением") == "Объявление № 2\n\nМы готовы начать"
+        await cluster.presses(ORGANISER, "Сделать объявлением")
+        == "Объявление № 2\n\nМы готовы начать"
     )
-    await cluster.presses(BOSS, "Дальше: кому", "Все участники", "Отправить сейчас")
+    await cluster.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить сейчас")
     assert "Мы готовы начать" in cluster.screen(ANNA)
 
 
-async def test_an_organiser_passes_a_text_on_to_the_others(cluster: World) -> None:
-    await pass_time(cluster, hours=2)
-    await cluster.says(BOSS, READY)
-    await cluster.presses(BOSS, "Другим организаторам")
-    assert READY in cluster.screen(SECOND)
+async def test_organiser_forwards_a_message_to_other_organisers(cluster: World) -> None:
+    await advance_time(cluster, hours=2)
+    await cluster.says(ORGANISER, STATEMENT)
+    await cluster.presses(ORGANISER, "Другим организаторам")
+    assert STATEMENT in cluster.screen(SECOND_ORGANISER)
 
 
-async def test_the_only_organiser_is_not_offered_to_write_to_nobody(world: World) -> None:
-    await enter(world, BOSS)
-    await world.says(BOSS, WHERE)
-    assert world.labels(BOSS) == ["Сделать объявлением", "Меню"]
+async def test_lone_organiser_is_not_offered_forwarding(world: World) -> None:
+    await start_and_consent(world, ORGANISER)
+    await world.says(ORGANISER, QUESTION)
+    assert world.labels(ORGANISER) == ["Сделать объявлением", "Меню"]
 
 
-async def test_a_text_is_passed_on_as_it_was_corrected(cluster: World) -> None:
-    await cluster.says(ANNA, WHERE)
-    assert "А во сколько?" in await rewords(cluster, WHERE, "А во сколько?", person=ANNA)
+async def test_edited_free_message_is_forwarded_with_the_new_text(cluster: World) -> None:
+    await cluster.says(ANNA, QUESTION)
+    assert "А во сколько?" in await edit_own_message(
+        cluster, QUESTION, "А во сколько?", person=ANNA
+    )
     await cluster.presses(ANNA, "Передать организаторам")
-    assert "А во сколько?" in cluster.screen(BOSS)
-    assert WHERE not in cluster.screen(BOSS)
+    assert "А во сколько?" in cluster.screen(ORGANISER)
+    assert QUESTION not in cluster.screen(ORGANISER)
 
 
-async def test_whoever_changes_a_question_that_was_sent_learns_once_that_it_stands(
+async def test_editing_a_submitted_inquiry_warns_once(
     cluster: World,
 ) -> None:
     await cluster.presses(ANNA, "Спросить организаторов")
-    await cluster.says(ANNA, WHERE)
-    said = await rewords(cluster, WHERE, READY, person=ANNA)
-    assert "Правка не учтена: это сообщение уже отправлено (сообщение организаторам)" in said
+    await cluster.says(ANNA, QUESTION)
+    reply = await edit_own_message(cluster, QUESTION, STATEMENT, person=ANNA)
+    assert "Правка не учтена: это сообщение уже отправлено (сообщение организаторам)" in reply
     assert cluster.labels(ANNA) == ["Написать ещё", "Меню"]
-    seen = len(cluster.messages(ANNA))
-    await rewords(cluster, READY, WHERE, person=ANNA)
-    assert len(cluster.messages(ANNA)) == seen
+    count_before = len(cluster.messages(ANNA))
+    await edit_own_message(cluster, STATEMENT, QUESTION, person=ANNA)
+    assert len(cluster.messages(ANNA)) == count_before
     await cluster.presses(ANNA, "Написать ещё")
-    await cluster.says(ANNA, READY)
-    assert READY in cluster.screen(BOSS)
+    await cluster.says(ANNA, STATEMENT)
+    assert STATEMENT in cluster.screen(ORGANISER)
 
 
-async def test_whoever_changes_an_application_that_was_sent_sees_what_can_be_done(
+async def test_editing_a_submitted_application_shows_the_options(
     world: World,
 ) -> None:
-    await seat_organisers(world)
-    who = users.participant(2)
-    await apply(world, who)
-    said = await rewords(world, requisites_of(who), "г. Омск", person=ANNA)
-    assert "Правка не учтена: это сообщение уже отправлено (заявка организации)" in said
-    assert who.address in said
+    await register_organisers(world)
+    participant = users.participant(2)
+    await submit_application(world, participant)
+    reply = await edit_own_message(world, requisites_text(participant), "г. Омск", person=ANNA)
+    assert "Правка не учтена: это сообщение уже отправлено (заявка организации)" in reply
+    assert participant.address in reply
     assert {"Отозвать заявку", "Спросить организаторов"} <= set(world.labels(ANNA))
 
 
-async def test_own_questions_are_read_again_with_their_answers(cluster: World) -> None:
-    for text in (WHERE, READY):
+async def test_member_can_list_own_inquiries_with_answers(cluster: World) -> None:
+    for text in (QUESTION, STATEMENT):
         await cluster.presses(ANNA, "Спросить организаторов")
         await cluster.says(ANNA, text)
-    first = next(m for m in cluster.messages(BOSS) if WHERE in m["text"])
-    cluster.telegram.press_label(BOSS, first["message_id"], "Ответить")
+    first_card = next(m for m in cluster.messages(ORGANISER) if QUESTION in m["text"])
+    cluster.telegram.press_label(ORGANISER, first_card["message_id"], "Ответить")
     await cluster.settle()
-    await cluster.says(BOSS, "Красный проспект, 1")
+    await cluster.says(ORGANISER, "Красный проспект, 1")
     await cluster.says(ANNA, "/menu")
     await cluster.presses(ANNA, "Спросить организаторов")
-    listed = await cluster.presses(ANNA, "Мои сообщения")
-    assert listed.index(READY) < listed.index(WHERE), "the newest comes first"
-    assert f"«{WHERE}» — есть ответ" in listed
-    assert f"«{READY}» — ждёт ответа" in listed
-    card = await cluster.presses(ANNA, WHERE)
+    listing = await cluster.presses(ANNA, "Мои сообщения")
+    assert listing.index(STATEMENT) < listing.index(QUESTION), "the newest comes first"
+    assert f"«{QUESTION}» — есть ответ" in listing
+    assert f"«{STATEMENT}» — ждёт ответа" in listing
+    card = await cluster.presses(ANNA, QUESTION)
     assert "Красный проспект, 1" in card
-    assert "Секретарёва" not in card, "the answer speaks for all organisers"
+    assert "Секретарёва" not in card, "the answer is anonymous"
 
 
-async def test_nobody_reads_the_questions_of_others(cluster: World) -> None:
+async def test_member_cannot_read_another_members_inquiry(cluster: World) -> None:
     await cluster.presses(ANNA, "Спросить организаторов")
-    await cluster.says(ANNA, WHERE)
+    await cluster.says(ANNA, QUESTION)
     cluster.telegram.press(BORIS, cluster.messages(BORIS)[-1]["message_id"], "qi:1")
     await cluster.settle()
-    assert WHERE not in cluster.screen(BORIS)
+    assert QUESTION not in cluster.screen(BORIS)
 
 
-async def test_whose_consent_is_withdrawn_leaves_no_words_behind(cluster: World) -> None:
-    await cluster.says(ANNA, WHERE)
+async def test_erasure_deletes_free_messages(cluster: World) -> None:
+    await cluster.says(ANNA, QUESTION)
     await cluster.says(ANNA, "/forget")
     await cluster.presses(ANNA, "Да, стереть")
     assert await cluster.rows("SELECT COUNT(*) FROM unaddressed") == [(0,)]
 
 
-async def test_only_the_last_of_several_messages_goes_on(cluster: World) -> None:
-    await cluster.says(ANNA, "Это не вам", WHERE)
+async def test_last_message_can_be_forwarded_alone(cluster: World) -> None:
+    await cluster.says(ANNA, "Это не вам", QUESTION)
     await cluster.presses(ANNA, "Передать только последнее")
-    assert WHERE in cluster.screen(BOSS)
-    assert "Это не вам" not in cluster.screen(BOSS)
+    assert QUESTION in cluster.screen(ORGANISER)
+    assert "Это не вам" not in cluster.screen(ORGANISER)
 
 
 @pytest.mark.parametrize(
-    ("written", "opened"),
+    ("text", "command"),
     [("собрание?", "/meetings"), ("Голосования", "/ballots"), ("участники", "/participants")],
 )
-async def test_who_writes_the_name_of_a_section_is_led_there(
-    cluster: World, written: str, opened: str
+async def test_typing_a_section_name_opens_the_section(
+    cluster: World, text: str, command: str
 ) -> None:
-    by_command = await cluster.says(ANNA, opened)
-    assert await cluster.says(ANNA, written) == by_command
+    by_command = await cluster.says(ANNA, command)
+    assert await cluster.says(ANNA, text) == by_command
     assert "Передать организаторам" not in cluster.labels(ANNA)
 
 
-async def test_the_menu_leaves_what_waits_for_a_press_its_buttons(cluster: World) -> None:
-    await cluster.says(ANNA, WHERE)
+async def test_forward_button_still_works_after_opening_the_menu(cluster: World) -> None:
+    await cluster.says(ANNA, QUESTION)
     await cluster.says(ANNA, "/menu")
     await cluster.presses(ANNA, "Передать организаторам")
-    assert WHERE in cluster.screen(BOSS)
+    assert QUESTION in cluster.screen(ORGANISER)

@@ -1,68 +1,78 @@
-"""People type their reply or their vote, and press nothing: they are led to the button."""
+"""An RSVP or vote typed as text leads to the matching buttons."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.ballots import QUESTION
+from tests.support.snapshots import cached_step
+from tests.support.steps.ballots import QUESTION, open_ballot
 from tests.support.steps.ballots import TITLE as AGREEMENT
-from tests.support.steps.ballots import call as call_ballot
-from tests.support.steps.meetings import CERAMICS, MAKER, PEOPLE, TITLE, call, gather
+from tests.support.steps.meetings import (
+    CERAMICS,
+    MANUFACTURER,
+    REPRESENTATIVES,
+    TITLE,
+    schedule_meeting,
+    set_up_members,
+)
 from tests.support.world import World
 
-ONE, TWO = PEOPLE[MAKER], PEOPLE[CERAMICS]
+FIRST_MEMBER, SECOND_MEMBER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
     """Two participants and an observer are invited to one meeting."""
-    await gather(world)
-    await call(world)
+    await set_up_members(world)
+    await schedule_meeting(world)
     return world
 
 
-async def test_a_typed_reply_becomes_one_with_one_press(cluster: World) -> None:
-    asked = await cluster.says(ONE, "Добрый день, к сожалению, я не приду")
-    assert f"Это ответ на приглашение? {TITLE}, 16 марта 2026 г." in asked
-    assert cluster.labels(ONE)[:3] == [
+async def test_typed_rsvp_offers_matching_buttons(cluster: World) -> None:
+    prompt = await cluster.says(FIRST_MEMBER, "Добрый день, к сожалению, я не приду")
+    assert f"Это ответ на приглашение? {TITLE}, 16 марта 2026 г." in prompt
+    assert cluster.labels(FIRST_MEMBER)[:3] == [
         "Не смогу",
         "Придёт коллега",
         "Передать организаторам",
     ]
     assert await cluster.rows("SELECT COUNT(*) FROM meeting_replies") == [(0,)]
-    assert "ваш ответ — «Не смогу»" in await cluster.presses(ONE, "Не смогу")
+    assert "ваш ответ — «Не смогу»" in await cluster.presses(FIRST_MEMBER, "Не смогу")
 
-    await cluster.says(ONE, "Планы изменились, придём вдвоём")
-    again = await cluster.restart()
-    assert again.labels(ONE)[:3] == ["Буду очно", "Буду онлайн", "Передать организаторам"]
-    assert "ваш ответ — «Буду очно»" in await again.presses(ONE, "Буду очно")
-    await again.says(TWO, "Подключимся удалённо")
-    assert again.labels(TWO)[:2] == ["Буду онлайн", "Передать организаторам"]
-    await again.presses(TWO, "Передать организаторам")
-    assert "Подключимся удалённо" in again.screen(users.ORGANISER)
-    await again.app.close()
+    await cluster.says(FIRST_MEMBER, "Планы изменились, придём вдвоём")
+    restarted = await cluster.restart()
+    assert restarted.labels(FIRST_MEMBER)[:3] == [
+        "Буду очно",
+        "Буду онлайн",
+        "Передать организаторам",
+    ]
+    assert "ваш ответ — «Буду очно»" in await restarted.presses(FIRST_MEMBER, "Буду очно")
+    await restarted.says(SECOND_MEMBER, "Подключимся удалённо")
+    assert restarted.labels(SECOND_MEMBER)[:2] == ["Буду онлайн", "Передать организаторам"]
+    await restarted.presses(SECOND_MEMBER, "Передать организаторам")
+    assert "Подключимся удалённо" in restarted.screen(users.ORGANISER)
+    await restarted.app.close()
 
 
-async def test_other_words_and_late_ones_are_no_reply(cluster: World) -> None:
-    assert "Это ответ" not in await cluster.says(ONE, "Буду благодарен за презентацию")
+async def test_unrelated_or_late_text_is_not_treated_as_an_rsvp(cluster: World) -> None:
+    assert "Это ответ" not in await cluster.says(FIRST_MEMBER, "Буду благодарен за презентацию")
     cluster.clock.tick(days=13)
-    assert "Это ответ" not in await cluster.says(TWO, "Не приду")
-    assert cluster.labels(TWO)[0] == "Передать организаторам"
+    assert "Это ответ" not in await cluster.says(SECOND_MEMBER, "Не приду")
+    assert cluster.labels(SECOND_MEMBER)[0] == "Передать организаторам"
 
 
 async def test_a_typed_vote_opens_the_ballot_and_does_not_count(cluster: World) -> None:
-    assert "Передать организаторам?" in await cluster.says(ONE, "За")
-    await call_ballot(cluster)
-    shown = await cluster.says(ONE, "Мы за!")
-    assert shown.startswith("Голос подают кнопкой")
-    assert QUESTION in shown
-    assert cluster.labels(ONE)[:3] == ["За", "Против", "Воздержаться"]
+    assert "Передать организаторам?" in await cluster.says(FIRST_MEMBER, "За")
+    await open_ballot(cluster)
+    screen_text = await cluster.says(FIRST_MEMBER, "Мы за!")
+    assert screen_text.startswith("Голос подают кнопкой")
+    assert QUESTION in screen_text
+    assert cluster.labels(FIRST_MEMBER)[:3] == ["За", "Против", "Воздержаться"]
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
-    await cluster.presses(ONE, "За", "Подтвердить голос")
-    assert "голос «За»" in await cluster.says(ONE, "против")
-    await call_ballot(cluster, "Предложение", "Второе", "Ещё одно решение")
-    assert AGREEMENT in await cluster.says(ONE, "против")
+    await cluster.presses(FIRST_MEMBER, "За", "Подтвердить голос")
+    assert "голос «За»" in await cluster.says(FIRST_MEMBER, "против")
+    await open_ballot(cluster, "Предложение", "Второе", "Ещё одно решение")
+    assert AGREEMENT in await cluster.says(FIRST_MEMBER, "против")
     assert await cluster.rows("SELECT choice FROM votes") == [("for",)]

@@ -1,67 +1,69 @@
-"""Assignments: given by an item or a decision, awaited until done, first on the next agenda."""
+"""Action items: assigning them from minutes or decisions, reminders and completion."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.support import users
-from tests.support.steps.meeting_ballots import decide
+from tests.support.steps.meeting_ballots import adopt_motion_at_meeting
 from tests.support.steps.meetings import (
     CERAMICS,
-    MAKER,
+    MANUFACTURER,
     OBSERVER,
-    PEOPLE,
+    REPRESENTATIVES,
     TITLE,
-    approve,
-    call,
-    close,
+    approve_minutes,
+    close_meeting,
+    message_texts,
     open_minutes,
-    texts,
+    schedule_meeting,
 )
-from tests.support.steps.people import join, own_file
+from tests.support.steps.people import apply_as_representative, download_personal_data
 from tests.support.world import World
 
-BOSS, SECOND = users.ORGANISER, users.SECOND_ORGANISER
-HEAD, ENGINEER = PEOPLE[MAKER], PEOPLE[CERAMICS]
-GIVEN = """Обь-Имплант — подготовить справку о формах — 20 марта
+ORGANISER, SECOND_ORGANISER = users.ORGANISER, users.SECOND_ORGANISER
+HEAD, ENGINEER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
+ACTION_ITEM_LINES = """Обь-Имплант — подготовить справку о формах — 20 марта
 все участники — прислать данные о поставках — 25.03.2026"""
 
 
 @pytest.fixture
 async def cluster(world: World) -> World:
     """A meeting at which one decision was adopted."""
-    await decide(world, HEAD, ENGINEER)
+    await adopt_motion_at_meeting(world, HEAD, ENGINEER)
     return world
 
 
-async def give(world: World, *lines: str) -> str:
-    """Give assignments by the last item of a draft."""
+async def add_action_items(world: World, *lines: str) -> str:
+    """Add action items to the last agenda item of the draft minutes."""
     await open_minutes(world)
-    await world.presses(BOSS, "Исправить по пунктам", "Разное", "Дать поручение")
-    return await world.says(BOSS, *lines)
+    await world.presses(ORGANISER, "Исправить по пунктам", "Разное", "Дать поручение")
+    return await world.says(ORGANISER, *lines)
 
 
-async def test_an_item_becomes_assignments_that_are_awaited_until_done(cluster: World) -> None:
-    await close(cluster)
-    given = await give(cluster, GIVEN)
-    assert "Поручения записаны: 2. Ответственные узнают о них, когда утвердят протокол." in given
-    await cluster.presses(BOSS, "Исправить по пунктам", "Разное", "Решили")
-    item = await cluster.says(BOSS, "Одобрить смету.")
-    given_there = "РЕШИЛИ: Дать поручения, перечень — в приложении № 1."
-    assert f"РЕШИЛИ: Одобрить смету.\n{given_there}" in item
-    await cluster.presses(BOSS, "Решили", "Удалить")
+async def test_action_items_are_announced_on_approval_and_tracked_until_done(
+    cluster: World,
+) -> None:
+    await close_meeting(cluster)
+    receipt = await add_action_items(cluster, ACTION_ITEM_LINES)
+    assert "Поручения записаны: 2. Ответственные узнают о них, когда утвердят протокол." in receipt
+    await cluster.presses(ORGANISER, "Исправить по пунктам", "Разное", "Решили")
+    item = await cluster.says(ORGANISER, "Одобрить смету.")
+    appendix_reference = "РЕШИЛИ: Дать поручения, перечень — в приложении № 1."
+    assert f"РЕШИЛИ: Одобрить смету.\n{appendix_reference}" in item
+    await cluster.presses(ORGANISER, "Решили", "Удалить")
     draft = await open_minutes(cluster)
     assert "3. СЛУШАЛИ: Разное\nРЕШИЛИ: Дать поручения, перечень — в приложении № 1." in draft
     assert "ООО «Обь-Имплант»: подготовить справку о формах — до 20 марта 2026 г." in draft
     assert "ПОРУЧЕНИЯ" in draft
-    assert not any("поручен" in text for text in texts(cluster, HEAD))
+    assert not any("поручен" in text for text in message_texts(cluster, HEAD))
 
-    await approve(cluster)
+    await approve_minutes(cluster)
     assert "Вашей организации дано поручений: 2" in cluster.screen(HEAD)
     assert "Вашей организации дано поручение" in cluster.screen(ENGINEER)
     assert "подготовить справку" not in cluster.screen(ENGINEER)
 
-    await call(cluster, starts="30.03.2026 10:00", reply_by="26.03.2026 18:00")
+    await schedule_meeting(cluster, starts="30.03.2026 10:00", reply_by="26.03.2026 18:00")
     await cluster.says(HEAD, "/meetings")
     agenda = await cluster.presses(HEAD, "30 марта", "Повестка")
     assert agenda.index("Сначала — исполнение поручений") < agenda.index("1. Открытие")
@@ -69,120 +71,129 @@ async def test_an_item_becomes_assignments_that_are_awaited_until_done(cluster: 
 
     await cluster.says(HEAD, "/desk")
     await cluster.presses(HEAD, "Открыть поручение (1)", "Выполнено")
-    assert "Поручение выполнено" in cluster.screen(SECOND)
-    await cluster.presses(SECOND, "Открыть поручение", "Вернуть в работу")
+    assert "Поручение выполнено" in cluster.screen(SECOND_ORGANISER)
+    await cluster.presses(SECOND_ORGANISER, "Открыть поручение", "Вернуть в работу")
     assert "Поручение возвращено в работу" in cluster.screen(HEAD)
 
 
-async def test_an_assignment_in_plain_words_goes_to_one_person(cluster: World) -> None:
-    await close(cluster)
-    given = await give(cluster, "Заречному до 20 марта подготовить устав")
-    named = "Борис Заречный (ООО «Обь-Имплант»): подготовить устав — до 20 марта 2026 г."
-    assert named in given
-    assert named in await open_minutes(cluster)
-    await approve(cluster)
+async def test_action_item_in_free_text_is_assigned_to_one_person(cluster: World) -> None:
+    await close_meeting(cluster)
+    receipt = await add_action_items(cluster, "Заречному до 20 марта подготовить устав")
+    expected_line = "Борис Заречный (ООО «Обь-Имплант»): подготовить устав — до 20 марта 2026 г."
+    assert expected_line in receipt
+    assert expected_line in await open_minutes(cluster)
+    await approve_minutes(cluster)
     assert "Вам дано поручение" in cluster.screen(HEAD)
     assert "подготовить устав" not in cluster.screen(ENGINEER)
-    again = await cluster.restart()
-    assert "подготовить устав" in await again.says(HEAD, "/desk")
-    assert "Поручения, которые вам дали" in await own_file(again, HEAD)
-    await join(again, users.participant(MAKER), person=users.COLLEAGUE)
-    await again.presses(HEAD, "Принять")
-    assert "подготовить устав" not in await again.says(users.COLLEAGUE, "/desk")
-    before = len(texts(again, users.COLLEAGUE))
-    again.clock.moment = again.clock.moment.replace(day=23, hour=3, minute=0)
-    await again.settle()
-    assert "Чего ждут от вас" in texts(again, HEAD)[-1]
-    assert "подготовить устав" in texts(again, HEAD)[-1]
-    assert not any("подготовить устав" in text for text in texts(again, users.COLLEAGUE)[before:])
-    await again.app.close()
+    restarted = await cluster.restart()
+    assert "подготовить устав" in await restarted.says(HEAD, "/desk")
+    assert "Поручения, которые вам дали" in await download_personal_data(restarted, HEAD)
+    await apply_as_representative(
+        restarted, users.participant(MANUFACTURER), person=users.COLLEAGUE
+    )
+    await restarted.presses(HEAD, "Принять")
+    assert "подготовить устав" not in await restarted.says(users.COLLEAGUE, "/desk")
+    before = len(message_texts(restarted, users.COLLEAGUE))
+    restarted.clock.moment = restarted.clock.moment.replace(day=23, hour=3, minute=0)
+    await restarted.settle()
+    assert "Чего ждут от вас" in message_texts(restarted, HEAD)[-1]
+    assert "подготовить устав" in message_texts(restarted, HEAD)[-1]
+    assert not any(
+        "подготовить устав" in text for text in message_texts(restarted, users.COLLEAGUE)[before:]
+    )
+    await restarted.app.close()
 
 
-async def test_an_organiser_may_have_an_assignment_without_an_organisation(
+async def test_organiser_without_organisation_can_be_an_assignee(
     cluster: World,
 ) -> None:
-    await close(cluster)
-    given = await give(cluster, "Кластерову до 20 марта разослать протокол")
-    assert "Пётр Кластеров: разослать протокол — до 20 марта 2026 г." in given
+    await close_meeting(cluster)
+    receipt = await add_action_items(cluster, "Кластерову до 20 марта разослать протокол")
+    assert "Пётр Кластеров: разослать протокол — до 20 марта 2026 г." in receipt
     await open_minutes(cluster)
-    await approve(cluster)
-    assert not any("разослать" in text for text in texts(cluster, HEAD)[-1:])
-    await cluster.says(SECOND, "/desk")
-    assert "разослать протокол" in cluster.screen(SECOND)
+    await approve_minutes(cluster)
+    assert not any("разослать" in text for text in message_texts(cluster, HEAD)[-1:])
+    await cluster.says(SECOND_ORGANISER, "/desk")
+    assert "разослать протокол" in cluster.screen(SECOND_ORGANISER)
     cluster.clock.moment = cluster.clock.moment.replace(day=23, hour=3, minute=0)
     await cluster.settle()
-    assert any("Чего ждут" in one and "разослать" in one for one in texts(cluster, SECOND))
-    await cluster.says(BOSS, "/meetings")
-    assert "Пётр Кластеров: разослать" in await cluster.presses(BOSS, TITLE, "Поручения")
-    await cluster.says(SECOND, "/desk")
-    await cluster.presses(SECOND, "Открыть поручение", "Выполнено")
+    assert any(
+        "Чего ждут" in text and "разослать" in text
+        for text in message_texts(cluster, SECOND_ORGANISER)
+    )
+    await cluster.says(ORGANISER, "/meetings")
+    assert "Пётр Кластеров: разослать" in await cluster.presses(ORGANISER, TITLE, "Поручения")
+    await cluster.says(SECOND_ORGANISER, "/desk")
+    await cluster.presses(SECOND_ORGANISER, "Открыть поручение", "Выполнено")
     assert await cluster.rows("SELECT state FROM assignments") == [("done",)]
 
-    await cluster.says(SECOND, "/forget")
-    await cluster.presses(SECOND, "Да, стереть")
-    await cluster.says(BOSS, "/meetings")
-    assert "Организатор: разослать" in await cluster.presses(BOSS, TITLE, "Поручения")
+    await cluster.says(SECOND_ORGANISER, "/forget")
+    await cluster.presses(SECOND_ORGANISER, "Да, стереть")
+    await cluster.says(ORGANISER, "/meetings")
+    assert "Организатор: разослать" in await cluster.presses(ORGANISER, TITLE, "Поручения")
 
 
-async def test_a_line_that_is_not_clear_is_named_and_nothing_is_given(cluster: World) -> None:
-    await close(cluster)
-    assert "Строка 1: «подготовить справку»" in await give(cluster, "подготовить справку")
-    wrong = {
+async def test_invalid_line_is_reported_and_nothing_is_saved(cluster: World) -> None:
+    await close_meeting(cluster)
+    assert "Строка 1: «подготовить справку»" in await add_action_items(
+        cluster, "подготовить справку"
+    )
+    errors_by_input = {
         "Обь-Имплант — справка — потом": "Строка 1: срок «потом» непонятен",
         "Обь-Имплант — справка — 20 марта\nНеведомые — отчёт — 20 марта": "Строка 2: участника",
     }
-    for typed, said in wrong.items():
-        answer = await cluster.says(BOSS, typed)
-        assert said in answer + cluster.alert(BOSS)
+    for typed, error in errors_by_input.items():
+        answer = await cluster.says(ORGANISER, typed)
+        assert error in answer + cluster.alert(ORGANISER)
     assert await cluster.rows("SELECT COUNT(*) FROM assignments") == [(0,)]
-    assert "Поручение записано" in await cluster.says(BOSS, "Обь-Имплант — справка — 20 марта")
+    assert "Поручение записано" in await cluster.says(ORGANISER, "Обь-Имплант — справка — 20 марта")
 
 
-async def test_a_decision_of_the_register_is_given_to_somebody_at_once(cluster: World) -> None:
-    await close(cluster)
-    await approve(cluster)
-    again = await cluster.restart()
-    await again.says(BOSS, "/ballots")
-    await again.presses(BOSS, "Решения", "№ 1 / 2026", "Дать поручение")
-    told = await again.says(BOSS, "биокерамика — собрать подписи — 27 марта")
-    assert "Ответственный получил сообщение" in told
-    assert "собрать подписи" in again.screen(ENGINEER)
-    await again.presses(BOSS, "собрать подписи", "Сделать вехой")
-    asked = again.screen(BOSS)
-    assert "Этап" in asked
-    await again.app.close()
+async def test_action_item_from_a_decision_notifies_assignee_at_once(cluster: World) -> None:
+    await close_meeting(cluster)
+    await approve_minutes(cluster)
+    restarted = await cluster.restart()
+    await restarted.says(ORGANISER, "/ballots")
+    await restarted.presses(ORGANISER, "Решения", "№ 1 / 2026", "Дать поручение")
+    receipt = await restarted.says(ORGANISER, "биокерамика — собрать подписи — 27 марта")
+    assert "Ответственный получил сообщение" in receipt
+    assert "собрать подписи" in restarted.screen(ENGINEER)
+    await restarted.presses(ORGANISER, "собрать подписи", "Сделать вехой")
+    prompt = restarted.screen(ORGANISER)
+    assert "Этап" in prompt
+    await restarted.app.close()
 
 
-async def test_others_neither_give_nor_settle_assignments(cluster: World) -> None:
-    await close(cluster)
-    await give(cluster, "Обь-Имплант — справка — 20 марта")
-    await approve(cluster)
-    stranger = PEOPLE[OBSERVER]
-    newest = cluster.messages(stranger)[-1]["message_id"]
-    cluster.telegram.press(stranger, newest, "mu:1")
+async def test_others_cannot_assign_or_complete_action_items(cluster: World) -> None:
+    await close_meeting(cluster)
+    await add_action_items(cluster, "Обь-Имплант — справка — 20 марта")
+    await approve_minutes(cluster)
+    observer = REPRESENTATIVES[OBSERVER]
+    last_message_id = cluster.messages(observer)[-1]["message_id"]
+    cluster.telegram.press(observer, last_message_id, "mu:1")
     await cluster.settle()
-    assert "дано другой организации" in cluster.alert(stranger)
+    assert "дано другой организации" in cluster.alert(observer)
     for data in ("mr:1:1", "mv:1", "mw:1", "mx:1"):
-        cluster.telegram.press(stranger, newest, data)
+        cluster.telegram.press(observer, last_message_id, data)
         await cluster.settle()
-        assert "устарела" in cluster.alert(stranger), data
+        assert "устарела" in cluster.alert(observer), data
     assert await cluster.rows("SELECT state FROM assignments") == [("open",)]
 
 
-async def test_on_monday_everybody_gets_one_message_with_all_they_owe(cluster: World) -> None:
-    await close(cluster)
-    await give(cluster, GIVEN)
-    await approve(cluster)
-    await call(cluster, starts="06.04.2026 10:00", reply_by="01.04.2026 18:00")
-    before = len(texts(cluster, HEAD))
+async def test_monday_digest_lists_all_tasks_in_one_message(cluster: World) -> None:
+    await close_meeting(cluster)
+    await add_action_items(cluster, ACTION_ITEM_LINES)
+    await approve_minutes(cluster)
+    await schedule_meeting(cluster, starts="06.04.2026 10:00", reply_by="01.04.2026 18:00")
+    before = len(message_texts(cluster, HEAD))
     cluster.clock.moment = cluster.clock.moment.replace(day=23, hour=3, minute=0)
     await cluster.settle()
-    said = texts(cluster, HEAD)[before:]
-    assert len(said) == 1
-    assert "Чего ждут от вас" in said[0]
-    assert "подготовить справку о формах, срок прошёл" in said[0]
-    assert "прислать данные о поставках" in said[0]
-    assert f"ответить, придёте ли: {TITLE}" in said[0]
+    new_messages = message_texts(cluster, HEAD)[before:]
+    assert len(new_messages) == 1
+    assert "Чего ждут от вас" in new_messages[0]
+    assert "подготовить справку о формах, срок прошёл" in new_messages[0]
+    assert "прислать данные о поставках" in new_messages[0]
+    assert f"ответить, придёте ли: {TITLE}" in new_messages[0]
     cluster.clock.tick(hours=5)
     await cluster.settle()
-    assert len(texts(cluster, HEAD)[before:]) == 1
+    assert len(message_texts(cluster, HEAD)[before:]) == 1

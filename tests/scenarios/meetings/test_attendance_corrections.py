@@ -1,93 +1,102 @@
-"""Who was at a meeting is corrected in the draft of its minutes; ballots keep their results."""
+"""Correcting attendance in draft minutes, which never changes ballot results."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.meeting_ballots import decide
-from tests.support.steps.meetings import MAKER, PEOPLE, READ, approve, close, open_minutes
+from tests.support.snapshots import cached_step
+from tests.support.steps.meeting_ballots import adopt_motion_at_meeting
+from tests.support.steps.meetings import (
+    MANUFACTURER,
+    READ_DRAFT_BUTTON,
+    REPRESENTATIVES,
+    approve_minutes,
+    close_meeting,
+    open_minutes,
+)
 from tests.support.world import World
 
-BOSS, HEAD = users.ORGANISER, PEOPLE[MAKER]
-JOURNAL = "SELECT entry FROM journal ORDER BY id DESC LIMIT 1"
+ORGANISER, HEAD = users.ORGANISER, REPRESENTATIVES[MANUFACTURER]
+LAST_JOURNAL_ENTRY_SQL = "SELECT entry FROM journal ORDER BY id DESC LIMIT 1"
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """A closed meeting at which one of two participants was registered, and voted."""
-    await decide(world, HEAD)
-    await close(world)
+    """A closed meeting at which one of two participants checked in and voted."""
+    await adopt_motion_at_meeting(world, HEAD)
+    await close_meeting(world)
     world.clock.tick(minutes=20)
     return world
 
 
-async def test_who_was_there_is_corrected_in_the_draft_and_its_ballots_stay(
+async def test_correction_updates_the_draft_but_not_ballot_results(
     cluster: World,
 ) -> None:
-    asked = await cluster.presses(BOSS, "Кто был на собрании")
-    assert "Зарегистрировано 1 из 2 участников" in asked
-    shown = await cluster.presses(BOSS, "Не было: ООО «Приобская биокерамика»")
-    assert "Зарегистрировано 2 из 2 участников" in shown
-    assert "attendance corrected" in str(await cluster.rows(JOURNAL))
-    draft = await cluster.presses(BOSS, "Проект протокола", READ)
+    prompt = await cluster.presses(ORGANISER, "Кто был на собрании")
+    assert "Зарегистрировано 1 из 2 участников" in prompt
+    screen_text = await cluster.presses(ORGANISER, "Не было: ООО «Приобская биокерамика»")
+    assert "Зарегистрировано 2 из 2 участников" in screen_text
+    assert "attendance corrected" in str(await cluster.rows(LAST_JOURNAL_ENTRY_SQL))
+    draft = await cluster.presses(ORGANISER, "Проект протокола", READ_DRAFT_BUTTON)
     assert "ООО «Приобская биокерамика» — " in draft
     assert "внесено после собрания" in draft
     assert "Голосовали: «за» — 1, «против» — 0" in draft
     assert "Решение принято" in draft
 
-    await cluster.presses(BOSS, "Кто был на собрании", "ООО «Приобская биокерамика»: очно")
-    assert "внесено после собрания" not in await cluster.presses(BOSS, "Проект протокола", READ)
+    await cluster.presses(ORGANISER, "Кто был на собрании", "ООО «Приобская биокерамика»: очно")
+    assert "внесено после собрания" not in await cluster.presses(
+        ORGANISER, "Проект протокола", READ_DRAFT_BUTTON
+    )
 
 
-async def test_a_quorum_that_turns_is_said_before_the_correction_is_kept(cluster: World) -> None:
-    asked = await cluster.presses(BOSS, "Кто был на собрании", "ООО «Обь-Имплант»: очно")
-    assert "кворума не станет, и решения собрания можно будет оспорить" in asked
-    assert "Эта организация голосовала:\n«Соглашение об участии» — За" in asked
-    assert "Голос был решающим: без него итог другой — кворума нет." in asked
+async def test_correction_that_changes_quorum_needs_confirmation(cluster: World) -> None:
+    prompt = await cluster.presses(ORGANISER, "Кто был на собрании", "ООО «Обь-Имплант»: очно")
+    assert "кворума не станет, и решения собрания можно будет оспорить" in prompt
+    assert "Эта организация голосовала:\n«Соглашение об участии» — За" in prompt
+    assert "Голос был решающим: без него итог другой — кворума нет." in prompt
     assert "ООО «Обь-Имплант» — Борис Заречный" in await open_minutes(cluster)
 
-    again = await cluster.restart()
-    await again.presses(BOSS, "Кто был на собрании", "ООО «Обь-Имплант»: очно")
-    shown = await again.presses(BOSS, "Да, исправить")
-    assert "Кворума нет" in shown
-    draft = await again.presses(BOSS, "Проект протокола", READ)
+    restarted = await cluster.restart()
+    await restarted.presses(ORGANISER, "Кто был на собрании", "ООО «Обь-Имплант»: очно")
+    screen_text = await restarted.presses(ORGANISER, "Да, исправить")
+    assert "Кворума нет" in screen_text
+    draft = await restarted.presses(ORGANISER, "Проект протокола", READ_DRAFT_BUTTON)
     assert "«за» — 1" in draft, "the vote counts as it was cast"
     assert "учтены организации, зарегистрированные в тот момент: 1." in draft
     assert "не значатся среди присутствовавших: ООО «Обь-Имплант»" in draft
-    await again.presses(BOSS, "Кто был на собрании")
-    back = await again.presses(BOSS, "Не было: ООО «Обь-Имплант»")
-    assert "кворум появится" in back
-    await again.presses(BOSS, "Да, исправить")
-    restored = await open_minutes(again)
+    await restarted.presses(ORGANISER, "Кто был на собрании")
+    warning = await restarted.presses(ORGANISER, "Не было: ООО «Обь-Имплант»")
+    assert "кворум появится" in warning
+    await restarted.presses(ORGANISER, "Да, исправить")
+    restored = await open_minutes(restarted)
     assert "ООО «Обь-Имплант» — Борис Заречный, Генеральный директор; очно; устав" in restored
     assert "внесено после собрания" not in restored, "a slip leaves no trace in the minutes"
     assert "не значатся" not in restored
-    await again.app.close()
+    await restarted.app.close()
 
 
-async def test_approved_minutes_and_strangers_change_nothing(cluster: World) -> None:
-    await cluster.presses(BOSS, "Кто был на собрании")
+async def test_correction_is_refused_after_approval_and_for_members(cluster: World) -> None:
+    await cluster.presses(ORGANISER, "Кто был на собрании")
     await open_minutes(cluster, users.SECOND_ORGANISER)
-    await approve(cluster, who=users.SECOND_ORGANISER)
-    await cluster.presses(BOSS, "Не было: ООО «Приобская биокерамика»")
-    assert "уже утверждён" in cluster.alert(BOSS) + cluster.screen(BOSS)
-    newest = cluster.messages(HEAD)[-1]["message_id"]
+    await approve_minutes(cluster, person=users.SECOND_ORGANISER)
+    await cluster.presses(ORGANISER, "Не было: ООО «Приобская биокерамика»")
+    assert "уже утверждён" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)
+    last_message_id = cluster.messages(HEAD)[-1]["message_id"]
     for data in ("yh:1:0", "yi:1:1:0:away", "yj:1:1:0:away"):
-        cluster.telegram.press(HEAD, newest, data)
+        cluster.telegram.press(HEAD, last_message_id, data)
         await cluster.settle()
         assert "устарела" in cluster.alert(HEAD), data
     rows = await cluster.rows("SELECT COUNT(*) FROM attendance WHERE withdrawn_at IS NULL")
     assert rows == [(1,)]
 
 
-async def test_nobody_without_an_authority_is_entered_as_present(cluster: World) -> None:
+async def test_organisation_without_a_mandate_cannot_be_marked_present(cluster: World) -> None:
     await cluster.app.database._writer.execute_fetchall(
         "UPDATE representatives SET ended_at = 1 WHERE organisation_id = 2"
     )
-    before = await cluster.rows(JOURNAL)
-    await cluster.presses(BOSS, "Кто был на собрании", "Не было: ООО «Приобская биокерамика»")
-    assert "нет действующих полномочий" in cluster.alert(BOSS)
-    assert await cluster.rows(JOURNAL) == before
+    before = await cluster.rows(LAST_JOURNAL_ENTRY_SQL)
+    await cluster.presses(ORGANISER, "Кто был на собрании", "Не было: ООО «Приобская биокерамика»")
+    assert "нет действующих полномочий" in cluster.alert(ORGANISER)
+    assert await cluster.rows(LAST_JOURNAL_ENTRY_SQL) == before

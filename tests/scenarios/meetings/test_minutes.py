@@ -1,4 +1,4 @@
-"""Minutes: a draft that only organisers see, corrected item by item, then approved for all."""
+"""Draft minutes: contents, visibility, editing by agenda item and exported files."""
 
 from __future__ import annotations
 
@@ -8,47 +8,51 @@ import pytest
 
 from tests.support import users
 from tests.support.steps.meeting_ballots import (
-    PEOPLE_WITH_A_VOTE,
-    decide,
-    finish,
-    hold,
-    prepare,
-    put,
-    vote,
+    VOTERS,
+    adopt_motion_at_meeting,
+    close_voting,
+    draft_motion,
+    open_check_in,
+    put_to_vote,
+    vote_on_motion,
 )
 from tests.support.steps.meetings import (
     CERAMICS,
-    MAKER,
+    MANUFACTURER,
     OBSERVER,
-    PEOPLE,
-    READ,
-    SIGNING,
-    approve,
-    call,
-    close,
-    gather,
+    READ_DRAFT_BUTTON,
+    REPRESENTATIVES,
+    SIGNATORIES,
+    approve_minutes,
+    close_meeting,
+    message_texts,
     open_minutes,
-    texts,
+    schedule_meeting,
+    set_up_members,
 )
-from tests.support.steps.people import accepted
-from tests.support.steps.spreadsheets import cells, taken
+from tests.support.steps.people import admit_organisation
+from tests.support.steps.spreadsheets import latest_document, read_xlsx
 from tests.support.world import World
 
-BOSS, SECOND, HEAD = users.ORGANISER, users.SECOND_ORGANISER, PEOPLE[MAKER]
-WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
-JOURNAL = "SELECT entry FROM journal ORDER BY id DESC LIMIT 1"
+ORGANISER, SECOND_ORGANISER, HEAD = (
+    users.ORGANISER,
+    users.SECOND_ORGANISER,
+    REPRESENTATIVES[MANUFACTURER],
+)
+DOCX_MIME = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+LAST_JOURNAL_ENTRY_SQL = "SELECT entry FROM journal ORDER BY id DESC LIMIT 1"
 
 
 @pytest.fixture
 async def cluster(world: World) -> World:
-    """A meeting at which one ballot was adopted; nobody has closed it yet."""
-    await decide(world, *PEOPLE_WITH_A_VOTE)
+    """An open meeting at which one motion was adopted."""
+    await adopt_motion_at_meeting(world, *VOTERS)
     return world
 
 
-async def test_minutes_are_a_draft_until_they_are_approved(cluster: World) -> None:
-    before = len(texts(cluster, HEAD))
-    draft = await close(cluster)
+async def test_minutes_are_a_draft_until_approved(cluster: World) -> None:
+    before = len(message_texts(cluster, HEAD))
+    draft = await close_meeting(cluster)
     assert draft.startswith("ПРОЕКТ ПРОТОКОЛА № 1 от 16 марта 2026 г.")
     assert "ООО «Обь-Имплант» — Борис Заречный, Генеральный директор; очно; устав" in draft
     assert (
@@ -59,19 +63,19 @@ async def test_minutes_are_a_draft_until_they_are_approved(cluster: World) -> No
     assert "РЕШИЛИ: Согласовать проект соглашения об участии в кластере" in draft
     assert "Голосовали: «за» — 2, «против» — 0, «воздержались» — 0. Решение принято." in draft
     assert "Проверьте пункт 1: решение по нему не записано" in draft
-    files = [m["document"]["file_name"] for m in cluster.messages(BOSS) if m.get("document")]
+    files = [m["document"]["file_name"] for m in cluster.messages(ORGANISER) if m.get("document")]
     assert files == ["Протокол 16.03.2026.docx"]
-    assert len(texts(cluster, HEAD)) == before, "participants hear nothing of a draft"
-    assert "проект протокола готов" in cluster.screen(SECOND)
-    short = await cluster.presses(SECOND, "Проект протокола")
-    assert "Проверьте пункт 1" in short
-    assert "СЛУШАЛИ" not in short, "sixty lines come only when they are asked for"
+    assert len(message_texts(cluster, HEAD)) == before, "participants hear nothing of a draft"
+    assert "проект протокола готов" in cluster.screen(SECOND_ORGANISER)
+    summary = await cluster.presses(SECOND_ORGANISER, "Проект протокола")
+    assert "Проверьте пункт 1" in summary
+    assert "СЛУШАЛИ" not in summary, "sixty lines come only when they are asked for"
     await open_minutes(cluster, HEAD)
     assert "Протокол готовится" in cluster.alert(HEAD)
 
-    await approve(cluster)
-    assert any("Протокол № 1 утверждён" in text for text in texts(cluster, BOSS))
-    for person in PEOPLE.values():
+    await approve_minutes(cluster)
+    assert any("Протокол № 1 утверждён" in text for text in message_texts(cluster, ORGANISER))
+    for person in REPRESENTATIVES.values():
         assert "Утверждён протокол № 1" in cluster.screen(person)
         assert cluster.messages(person)[-1]["document"]["file_name"] == "Протокол № 1.docx"
     minutes = await cluster.presses(HEAD, "Протокол")
@@ -79,119 +83,123 @@ async def test_minutes_are_a_draft_until_they_are_approved(cluster: World) -> No
     assert "Председательствующий: Сидоров П. П., генеральный директор" in minutes
 
 
-async def test_what_is_typed_or_forwarded_during_the_meeting_goes_to_its_item(
+async def test_typed_notes_are_added_to_the_chosen_item(
     cluster: World,
 ) -> None:
-    await cluster.says(BOSS, "Иванов: предложил начать с медицинских изделий")
-    offered = await cluster.presses(BOSS, "В протокол")
-    assert "К какому пункту повестки относится этот текст?" in offered
-    noted = await cluster.presses(BOSS, "О создании кластера")
-    assert "ВЫСТУПИЛИ:\nИванов: предложил начать с медицинских изделий" in noted
-    await cluster.says(BOSS, "Провести следующее собрание в мае")
-    await cluster.presses(BOSS, "В протокол", "Разное", "Это решение")
-    draft = await close(cluster)
+    await cluster.says(ORGANISER, "Иванов: предложил начать с медицинских изделий")
+    prompt = await cluster.presses(ORGANISER, "В протокол")
+    assert "К какому пункту повестки относится этот текст?" in prompt
+    item = await cluster.presses(ORGANISER, "О создании кластера")
+    assert "ВЫСТУПИЛИ:\nИванов: предложил начать с медицинских изделий" in item
+    await cluster.says(ORGANISER, "Провести следующее собрание в мае")
+    await cluster.presses(ORGANISER, "В протокол", "Разное", "Это решение")
+    draft = await close_meeting(cluster)
     assert "ВЫСТУПИЛИ:\nИванов: предложил начать с медицинских изделий" in draft
     assert "3. СЛУШАЛИ: Разное\nРЕШИЛИ: Провести следующее собрание в мае" in draft
-    await cluster.says(BOSS, "Петров: поддержал")
-    late = await cluster.presses(BOSS, "В протокол", "О создании кластера")
-    assert "предложил начать с медицинских изделий.\nПетров: поддержал." in late
+    await cluster.says(ORGANISER, "Петров: поддержал")
+    updated_item = await cluster.presses(ORGANISER, "В протокол", "О создании кластера")
+    assert "предложил начать с медицинских изделий.\nПетров: поддержал." in updated_item
 
 
-async def test_what_is_forwarded_keeps_its_speaker(cluster: World) -> None:
-    cluster.telegram.forward(BOSS, "Предлагаю начать\nс изделий", of=HEAD)
-    cluster.telegram.forward(BOSS, "Поддерживаю", of="Пётр")
+async def test_forwarded_notes_name_their_speaker(cluster: World) -> None:
+    cluster.telegram.forward(ORGANISER, "Предлагаю начать\nс изделий", author=HEAD)
+    cluster.telegram.forward(ORGANISER, "Поддерживаю", author="Пётр")
     await cluster.settle()
-    noted = await cluster.presses(BOSS, "В протокол", "О создании кластера")
-    spoke = "Борис Заречный (ООО «Обь-Имплант»): Предлагаю начать с изделий.\nПётр: Поддерживаю."
-    assert f"ВЫСТУПИЛИ:\n{spoke}" in noted
-    assert "РЕШИЛИ: Поддерживаю.\n" in await cluster.presses(BOSS, "Это решение") + "\n"
+    item = await cluster.presses(ORGANISER, "В протокол", "О создании кластера")
+    speeches = "Борис Заречный (ООО «Обь-Имплант»): Предлагаю начать с изделий.\nПётр: Поддерживаю."
+    assert f"ВЫСТУПИЛИ:\n{speeches}" in item
+    assert "РЕШИЛИ: Поддерживаю.\n" in await cluster.presses(ORGANISER, "Это решение") + "\n"
 
 
-async def test_a_draft_is_corrected_item_by_item_also_after_a_restart(cluster: World) -> None:
-    await close(cluster)
-    await cluster.presses(BOSS, "Исправить по пунктам", "Открытие собрания", "Решили")
-    again = await cluster.restart()
-    item = await again.says(BOSS, "Избрать председателя и секретаря.")
+async def test_draft_is_edited_by_item_across_a_restart(cluster: World) -> None:
+    await close_meeting(cluster)
+    await cluster.presses(ORGANISER, "Исправить по пунктам", "Открытие собрания", "Решили")
+    restarted = await cluster.restart()
+    item = await restarted.says(ORGANISER, "Избрать председателя и секретаря.")
     assert "РЕШИЛИ: Избрать председателя и секретаря." in item
-    asked = await again.presses(BOSS, "Решили")
-    assert "Сейчас (нажмите, чтобы скопировать):\nИзбрать председателя" in asked
-    assert again.labels(BOSS) == ["Оставить как есть", "Удалить"]
-    assert "РЕШИЛИ: Избрать" in await again.presses(BOSS, "Оставить как есть")
-    cleared = await again.presses(BOSS, "Решили", "Удалить")
+    prompt = await restarted.presses(ORGANISER, "Решили")
+    assert "Сейчас (нажмите, чтобы скопировать):\nИзбрать председателя" in prompt
+    assert restarted.labels(ORGANISER) == ["Оставить как есть", "Удалить"]
+    assert "РЕШИЛИ: Избрать" in await restarted.presses(ORGANISER, "Оставить как есть")
+    cleared = await restarted.presses(ORGANISER, "Решили", "Удалить")
     assert "РЕШИЛИ" not in cleared
     assert "Решение по вопросу не принималось." in cleared
-    await again.presses(BOSS, "Другой пункт", "О создании кластера")
-    assert "Решили" not in again.labels(BOSS), "what was voted on is only worded"
-    await again.presses(BOSS, "Формулировка решения")
-    await again.says(BOSS, "Согласовать соглашение с замечаниями.")
-    draft = await again.presses(BOSS, "Протокол", READ)
+    await restarted.presses(ORGANISER, "Другой пункт", "О создании кластера")
+    assert "Решили" not in restarted.labels(ORGANISER), "what was voted on is only worded"
+    await restarted.presses(ORGANISER, "Формулировка решения")
+    await restarted.says(ORGANISER, "Согласовать соглашение с замечаниями.")
+    draft = await restarted.presses(ORGANISER, "Протокол", READ_DRAFT_BUTTON)
     assert "РЕШИЛИ: Согласовать соглашение с замечаниями." in draft
     assert "На голосование ставилось: Согласовать проект соглашения" in draft
-    await again.app.close()
+    await restarted.app.close()
 
 
-async def test_an_item_ends_without_a_resolution_by_one_press(cluster: World) -> None:
-    await cluster.says(BOSS, "Петров рассказал о выставке")
-    await cluster.presses(BOSS, "В протокол", "Разное")
-    assert "Проверьте пункты 1, 3" in await close(cluster)
-    item = await cluster.presses(BOSS, "Исправить по пунктам", "Открытие собрания", "Без решения")
+async def test_item_is_marked_as_noted_or_undecided_with_one_press(cluster: World) -> None:
+    await cluster.says(ORGANISER, "Петров рассказал о выставке")
+    await cluster.presses(ORGANISER, "В протокол", "Разное")
+    assert "Проверьте пункты 1, 3" in await close_meeting(cluster)
+    item = await cluster.presses(
+        ORGANISER, "Исправить по пунктам", "Открытие собрания", "Без решения"
+    )
     assert "Пункт 1 записан. По следующему решения тоже нет:\n\n3. СЛУШАЛИ: Разное" in item
-    assert "РЕШИЛИ: Принять" in await cluster.presses(BOSS, "Принять к сведению")
-    draft = await cluster.presses(BOSS, "Проект протокола", READ)
+    assert "РЕШИЛИ: Принять" in await cluster.presses(ORGANISER, "Принять к сведению")
+    draft = await cluster.presses(ORGANISER, "Проект протокола", READ_DRAFT_BUTTON)
     assert "Генеральный директор\nРешение по вопросу не принималось.\n\n2. СЛУШАЛИ" in draft
     assert "рассказал о выставке.\nРЕШИЛИ: Принять информацию к сведению." in draft
     assert "Проверьте пункт" not in draft
 
 
-async def test_the_approval_names_the_items_of_which_no_decision_is_written(
+async def test_approval_warns_about_items_without_a_resolution(
     cluster: World,
 ) -> None:
-    await close(cluster)
-    await cluster.presses(BOSS, "Утвердить протокол")
-    sure = await cluster.says(BOSS, SIGNING)
-    assert "Решения по этим пунктам не записаны" in sure
-    assert "1. Открытие собрания\n" in sure
-    assert "3. Разное" not in sure, "nobody raised anything"
-    await cluster.presses(BOSS, "Исправить по пунктам", "Открытие собрания", "Принять к сведению")
-    await cluster.presses(BOSS, "Проект протокола")
-    assert "не записаны" not in await cluster.presses(BOSS, "Утвердить протокол")
-    await cluster.presses(BOSS, "Да, утвердить")
+    await close_meeting(cluster)
+    await cluster.presses(ORGANISER, "Утвердить протокол")
+    confirmation = await cluster.says(ORGANISER, SIGNATORIES)
+    assert "Решения по этим пунктам не записаны" in confirmation
+    assert "1. Открытие собрания\n" in confirmation
+    assert "3. Разное" not in confirmation, "nobody raised anything"
+    await cluster.presses(
+        ORGANISER, "Исправить по пунктам", "Открытие собрания", "Принять к сведению"
+    )
+    await cluster.presses(ORGANISER, "Проект протокола")
+    assert "не записаны" not in await cluster.presses(ORGANISER, "Утвердить протокол")
+    await cluster.presses(ORGANISER, "Да, утвердить")
     minutes = await open_minutes(cluster, HEAD)
     assert minutes.count("Принять информацию к сведению") == 1
 
 
-async def test_every_paper_comes_as_a_file_with_its_facts_as_text(cluster: World) -> None:
-    await close(cluster)
-    await cluster.presses(BOSS, "Файлы")
+async def test_reports_are_sent_as_file_and_text(cluster: World) -> None:
+    await close_meeting(cluster)
+    await cluster.presses(ORGANISER, "Файлы")
     expected = {
         "Лист регистрации": "Борис Заречный, Генеральный директор",
         "Голоса поимённо": "ООО «Обь-Имплант» — за",
     }
     for label, fact in expected.items():
-        assert fact in await cluster.presses(BOSS, label)
-        name = cluster.messages(BOSS)[-1]["document"]["file_name"]
+        assert fact in await cluster.presses(ORGANISER, label)
+        name = cluster.messages(ORGANISER)[-1]["document"]["file_name"]
         assert name == f"{label} 16.03.2026.docx"
-        await cluster.presses(BOSS, "Файлы")
-    extract = await cluster.presses(BOSS, "Выписка из протокола", "О создании кластера")
+        await cluster.presses(ORGANISER, "Файлы")
+    extract = await cluster.presses(ORGANISER, "Выписка из протокола", "О создании кластера")
     assert extract.startswith("2. СЛУШАЛИ: О создании кластера — ЦКР\nРЕШИЛИ: Согласовать")
 
 
-async def test_nobody_else_reaches_a_draft(cluster: World) -> None:
-    await close(cluster)
-    newest = cluster.messages(HEAD)[-1]["message_id"]
+async def test_only_organisers_can_access_the_draft(cluster: World) -> None:
+    await close_meeting(cluster)
+    last_message_id = cluster.messages(HEAD)[-1]["message_id"]
     for data in ("up:1", "mk:1", "my:1:minutes", "lm:1", "ln:1:1"):
-        cluster.telegram.press(HEAD, newest, data)
+        cluster.telegram.press(HEAD, last_message_id, data)
         await cluster.settle()
         assert "Протокол готовится" in cluster.alert(HEAD), data
     for data in ("md:1", "me:1", "mf:1:1", "mg:1:1:resolved", "mi:1", "mj:1:1", "ls:1", "lr:1"):
-        cluster.telegram.press(HEAD, newest, data)
+        cluster.telegram.press(HEAD, last_message_id, data)
         await cluster.settle()
         assert "устарела" in cluster.alert(HEAD), data
     assert await cluster.rows("SELECT number FROM minutes") == [(None,)]
 
 
-async def test_minutes_of_an_earlier_version_say_what_they_said(cluster: World) -> None:
-    await close(cluster)
+async def test_legacy_brief_minutes_keep_their_wording(cluster: World) -> None:
+    await close_meeting(cluster)
     await cluster.app.database._writer.execute_fetchall(
         "UPDATE minutes SET is_brief = 1, year = 2026, number = 7, approved_at = 1,"
         " published_at = 1"
@@ -202,99 +210,99 @@ async def test_minutes_of_an_earlier_version_say_what_they_said(cluster: World) 
     assert "Принять информацию к сведению" not in minutes
 
 
-async def test_without_a_quorum_nothing_stands_as_resolved(world: World) -> None:
-    await gather(world)
-    await call(world)
-    await hold(world, PEOPLE[OBSERVER])
-    draft = await close(world)
+async def test_minutes_without_quorum_have_no_resolutions(world: World) -> None:
+    await set_up_members(world)
+    await schedule_meeting(world)
+    await open_check_in(world, REPRESENTATIVES[OBSERVER])
+    draft = await close_meeting(world)
     assert "1. СЛУШАЛИ: Открытие собрания" in draft
     assert "РЕШИЛИ" not in draft
     assert "Проверьте пункт" not in draft
 
 
-async def test_a_real_question_never_stands_as_a_resolution(cluster: World) -> None:
+async def test_motion_phrased_as_question_is_reworded_as_resolution(cluster: World) -> None:
     await cluster.app.database._writer.execute_fetchall(
         "UPDATE ballots SET question = 'Какую форму вы поддерживаете?'"
     )
     await cluster.app.database._writer.execute_fetchall(
         "UPDATE decisions SET text = 'Какую форму вы поддерживаете?'"
     )
-    draft = await close(cluster)
+    draft = await close_meeting(cluster)
     assert "РЕШИЛИ: Поддержать предложение «Соглашение об участии»." in draft
     await cluster.says(HEAD, "/ballots")
     assert "поддерживаете" not in await cluster.presses(HEAD, "Решения")
 
 
-async def test_whoever_was_against_stands_in_the_minutes_with_an_opinion(world: World) -> None:
-    await gather(world)
+async def test_dissent_appears_in_the_minutes(world: World) -> None:
+    await set_up_members(world)
     world.telegram.add_person("Третий", person_id=2004)
-    await accepted(world, users.participant(4), person=2004)
-    await call(world)
-    await prepare(world)
-    await hold(world, HEAD, PEOPLE[CERAMICS], 2004)
-    await put(world)
-    for person, choice in ((HEAD, "За"), (PEOPLE[CERAMICS], "Против"), (2004, "За")):
-        await vote(world, person, choice)
-    await finish(world)
-    await world.presses(PEOPLE[CERAMICS], "Особое мнение")
-    await world.says(PEOPLE[CERAMICS], "Сроки нереальны.")
-    draft = await close(world)
+    await admit_organisation(world, users.participant(4), person=2004)
+    await schedule_meeting(world)
+    await draft_motion(world)
+    await open_check_in(world, HEAD, REPRESENTATIVES[CERAMICS], 2004)
+    await put_to_vote(world)
+    for person, choice in ((HEAD, "За"), (REPRESENTATIVES[CERAMICS], "Против"), (2004, "За")):
+        await vote_on_motion(world, person, choice)
+    await close_voting(world)
+    await world.presses(REPRESENTATIVES[CERAMICS], "Особое мнение")
+    await world.says(REPRESENTATIVES[CERAMICS], "Сроки нереальны.")
+    draft = await close_meeting(world)
     assert "просили внести это в протокол: ООО «Приобская биокерамика»." in draft
     assert "Особое мнение, ООО «Приобская биокерамика»: Сроки нереальны." in draft
 
 
-async def test_the_secretary_writes_a_dissenting_opinion_down(world: World) -> None:
-    await gather(world)
+async def test_secretary_records_a_dissent(world: World) -> None:
+    await set_up_members(world)
     world.telegram.add_person("Третий", person_id=2004)
-    await accepted(world, users.participant(4), person=2004)
-    await call(world)
-    await prepare(world)
-    await hold(world, HEAD, PEOPLE[CERAMICS], 2004)
-    await put(world)
-    for person, choice in ((HEAD, "За"), (PEOPLE[CERAMICS], "Против"), (2004, "За")):
-        await vote(world, person, choice)
-    await finish(world)
-    await world.says(BOSS, "Особое мнение Полевой: сроки нереальны")
-    await world.presses(BOSS, "В протокол", "О создании кластера")
-    item = await world.presses(BOSS, "Это особое мнение")
+    await admit_organisation(world, users.participant(4), person=2004)
+    await schedule_meeting(world)
+    await draft_motion(world)
+    await open_check_in(world, HEAD, REPRESENTATIVES[CERAMICS], 2004)
+    await put_to_vote(world)
+    for person, choice in ((HEAD, "За"), (REPRESENTATIVES[CERAMICS], "Против"), (2004, "За")):
+        await vote_on_motion(world, person, choice)
+    await close_voting(world)
+    await world.says(ORGANISER, "Особое мнение Полевой: сроки нереальны")
+    await world.presses(ORGANISER, "В протокол", "О создании кластера")
+    item = await world.presses(ORGANISER, "Это особое мнение")
     assert "Особое мнение, ООО «Приобская биокерамика»: сроки нереальны" in item
     assert "ВЫСТУПИЛИ" not in item
-    assert "просит записать особое мнение" in world.screen(PEOPLE[CERAMICS])
-    asked = await world.presses(BOSS, "Особое мнение")
-    assert "сроки нереальны" in asked
-    await world.says(BOSS, "Просим рассрочку.")
-    assert "ООО «Приобская биокерамика»: Просим рассрочку." in await close(world)
+    assert "просит записать особое мнение" in world.screen(REPRESENTATIVES[CERAMICS])
+    prompt = await world.presses(ORGANISER, "Особое мнение")
+    assert "сроки нереальны" in prompt
+    await world.says(ORGANISER, "Просим рассрочку.")
+    assert "ООО «Приобская биокерамика»: Просим рассрочку." in await close_meeting(world)
 
 
-async def test_an_entrepreneur_acts_personally(world: World) -> None:
-    await gather(world)
+async def test_sole_trader_is_recorded_as_acting_personally(world: World) -> None:
+    await set_up_members(world)
     world.telegram.add_person("Образцов", person_id=2012)
-    await accepted(world, users.participant(12), person=2012)
+    await admit_organisation(world, users.participant(12), person=2012)
     await world.says(2012, "/organisation")
     assert "Лично" in await world.presses(2012, "Представители")
-    await call(world)
-    await hold(world, 2012)
-    draft = await close(world)
-    line = next(one for one in draft.splitlines() if one.startswith("ИП Образцов"))
+    await schedule_meeting(world)
+    await open_check_in(world, 2012)
+    draft = await close_meeting(world)
+    line = next(text for text in draft.splitlines() if text.startswith("ИП Образцов"))
     assert line.endswith("; очно; лично")
 
 
-async def test_what_was_resolved_without_votes_is_in_the_register_and_the_summary(
+async def test_resolution_without_ballot_is_in_register_and_briefing(
     cluster: World,
 ) -> None:
-    await close(cluster)
-    await cluster.presses(BOSS, "Исправить по пунктам", "Разное", "Решили")
-    await cluster.says(BOSS, "Одобрить смету")
-    await cluster.presses(BOSS, "Проект протокола")
-    await approve(cluster)
-    await cluster.says(BOSS, "/menu")
-    await cluster.presses(BOSS, "Таблицы Excel", "Решения")
-    _, voted, written = cells(taken(cluster))
+    await close_meeting(cluster)
+    await cluster.presses(ORGANISER, "Исправить по пунктам", "Разное", "Решили")
+    await cluster.says(ORGANISER, "Одобрить смету")
+    await cluster.presses(ORGANISER, "Проект протокола")
+    await approve_minutes(cluster)
+    await cluster.says(ORGANISER, "/menu")
+    await cluster.presses(ORGANISER, "Таблицы Excel", "Решения")
+    _, voted, written = read_xlsx(latest_document(cluster))
     day = date(2026, 3, 16)
     assert written == ["", day, "Разное", "Одобрить смету", "", "", day, "1"]
     assert voted[:3] == ["1", day, "О создании кластера"]
     assert voted[4:] == ["За", "«за» — 2, «против» — 0, «воздержались» — 0", day, "1"]
-    await cluster.says(BOSS, "/menu")
-    summary = await cluster.presses(BOSS, "Сводка для руководства")
+    await cluster.says(ORGANISER, "/menu")
+    summary = await cluster.presses(ORGANISER, "Сводка для руководства")
     assert "Протокол № 1 от 16 марта 2026 г.: Разное. Одобрить смету" in summary
     assert "№ 1 от 16 марта 2026 г. (протокол № 1): О создании кластера. Согласовать" in summary

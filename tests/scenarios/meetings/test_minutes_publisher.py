@@ -1,4 +1,4 @@
-"""Approved minutes reach everybody: after a kill between approval and file, and without a file."""
+"""Publishing approved minutes after a crash, or when the file cannot be generated."""
 
 from __future__ import annotations
 
@@ -7,57 +7,68 @@ import pytest
 from bot.core.workers import minutes_publisher
 from bot.core.workers.minutes_publisher import MinutesPublisher
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.meeting_ballots import hold
-from tests.support.steps.meetings import PEOPLE, approve, call, close, gather, texts
+from tests.support.snapshots import cached_step
+from tests.support.steps.meeting_ballots import open_check_in
+from tests.support.steps.meetings import (
+    REPRESENTATIVES,
+    approve_minutes,
+    close_meeting,
+    message_texts,
+    schedule_meeting,
+    set_up_members,
+)
 from tests.support.world import World
 
 HEAD = users.APPLICANT
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    await gather(world)
-    await call(world)
-    await hold(world, HEAD)
-    await close(world)
+    await set_up_members(world)
+    await schedule_meeting(world)
+    await open_check_in(world, HEAD)
+    await close_meeting(world)
     return world
 
 
-async def nothing(_self: MinutesPublisher) -> None:
-    """Stand for a process that was killed before it could draw."""
+async def skip_publishing(_self: MinutesPublisher) -> None:
+    """Simulate a process that is killed before it generates the file."""
 
 
-def broken(*_args: object) -> None:
+def fail_rendering(*_args: object) -> None:
     raise RuntimeError
 
 
-def told(world: World, person: int) -> int:
-    return sum("Утверждён протокол № 1" in text for text in texts(world, person))
+def count_approval_notices(world: World, person: int) -> int:
+    return sum("Утверждён протокол № 1" in text for text in message_texts(world, person))
 
 
-async def test_what_a_kill_has_interrupted_is_drawn_after_the_restart(
+async def test_interrupted_publishing_resumes_after_restart(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with monkeypatch.context() as killed:
-        killed.setattr(MinutesPublisher, "publish_pending", nothing)
-        await approve(cluster)
-        assert told(cluster, HEAD) == 0
-    again = await cluster.restart()
-    await again.settle()
-    assert [told(again, person) for person in PEOPLE.values()] == [1, 1, 1]
-    assert again.messages(HEAD)[-1]["document"]["file_name"] == "Протокол № 1.docx"
-    await again.settle()
-    assert told(again, HEAD) == 1
-    await again.app.close()
+    with monkeypatch.context() as patch:
+        patch.setattr(MinutesPublisher, "publish_pending", skip_publishing)
+        await approve_minutes(cluster)
+        assert count_approval_notices(cluster, HEAD) == 0
+    restarted = await cluster.restart()
+    await restarted.settle()
+    assert [count_approval_notices(restarted, person) for person in REPRESENTATIVES.values()] == [
+        1,
+        1,
+        1,
+    ]
+    assert restarted.messages(HEAD)[-1]["document"]["file_name"] == "Протокол № 1.docx"
+    await restarted.settle()
+    assert count_approval_notices(restarted, HEAD) == 1
+    await restarted.app.close()
 
 
-async def test_minutes_that_cannot_be_drawn_go_out_as_text(
+async def test_minutes_are_sent_as_text_when_rendering_fails(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(minutes_publisher, "build_approved_minutes_file", broken)
-    await approve(cluster)
-    assert told(cluster, HEAD) == 1
+    monkeypatch.setattr(minutes_publisher, "build_approved_minutes_file", fail_rendering)
+    await approve_minutes(cluster)
+    assert count_approval_notices(cluster, HEAD) == 1
     assert not cluster.messages(HEAD)[-1].get("document")
     assert "1. СЛУШАЛИ" in await cluster.presses(HEAD, "Протокол")

@@ -1,4 +1,4 @@
-"""Reminders of a meeting: to whom, when, never in quiet hours, once after a night without power."""
+"""Meeting reminders: recipients, timing, quiet hours and catching up after downtime."""
 
 from __future__ import annotations
 
@@ -7,133 +7,135 @@ from datetime import UTC, datetime
 import pytest
 
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.steps.meetings import (
     CERAMICS,
     LINK,
     OBSERVER,
-    PEOPLE,
     PLACE,
-    call,
-    change,
-    gather,
-    run,
-    texts,
+    REPRESENTATIVES,
+    edit_meeting,
+    message_texts,
+    open_meeting_controls,
+    schedule_meeting,
+    set_up_members,
 )
 from tests.support.world import World
 
-EVE = datetime(2026, 3, 18, 3, tzinfo=UTC)
-TWO_HOURS = datetime(2026, 3, 19, 6, tzinfo=UTC)
+DAY_BEFORE = datetime(2026, 3, 18, 3, tzinfo=UTC)
+TWO_HOURS_BEFORE = datetime(2026, 3, 19, 6, tzinfo=UTC)
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """A meeting on Thursday, 19 March at 15:00; the first comes, the second is silent."""
-    await gather(world)
-    await call(world, starts="19.03.2026 15:00", reply_by="16.03.2026 18:00")
+    """A meeting on Thursday, 19 March at 15:00; only one participant has sent an RSVP."""
+    await set_up_members(world)
+    await schedule_meeting(world, starts="19.03.2026 15:00", reply_by="16.03.2026 18:00")
     await world.presses(users.APPLICANT, "Буду очно")
     return world
 
 
-async def _at(world: World, moment: datetime) -> None:
-    world.clock.moment = moment
+async def _advance_to(world: World, when: datetime) -> None:
+    world.clock.moment = when
     await world.settle()
 
 
 def _reminders(world: World, person: int) -> list[str]:
-    return [text for text in texts(world, person) if text.startswith("Напоминаем")]
+    return [text for text in message_texts(world, person) if text.startswith("Напоминаем")]
 
 
-async def test_the_silent_are_reminded_five_days_before_and_those_who_come_twice(
+async def test_non_responders_are_reminded_once_and_attendees_twice(
     cluster: World,
 ) -> None:
-    await _at(cluster, datetime(2026, 3, 14, 7, 59, tzinfo=UTC))
-    assert not _reminders(cluster, PEOPLE[CERAMICS])
-    # five days before is a Saturday: it waits for Monday, 09:00
-    await _at(cluster, datetime(2026, 3, 16, 2, tzinfo=UTC))
-    (to_reply,) = _reminders(cluster, PEOPLE[CERAMICS])
-    assert "ответ нужен до 16 марта 2026" in to_reply
-    assert "Ещё не ответили: ООО «Приобская биокерамика»" in to_reply
-    assert len(_reminders(cluster, PEOPLE[OBSERVER])) == 1
+    await _advance_to(cluster, datetime(2026, 3, 14, 7, 59, tzinfo=UTC))
+    assert not _reminders(cluster, REPRESENTATIVES[CERAMICS])
+    # due on Saturday, so deferred to Monday, 09:00
+    await _advance_to(cluster, datetime(2026, 3, 16, 2, tzinfo=UTC))
+    (rsvp_reminder,) = _reminders(cluster, REPRESENTATIVES[CERAMICS])
+    assert "ответ нужен до 16 марта 2026" in rsvp_reminder
+    assert "Ещё не ответили: ООО «Приобская биокерамика»" in rsvp_reminder
+    assert len(_reminders(cluster, REPRESENTATIVES[OBSERVER])) == 1
     assert not _reminders(cluster, users.APPLICANT)
 
-    await cluster.presses(PEOPLE[CERAMICS], "Не смогу")
-    await _at(cluster, EVE)
+    await cluster.presses(REPRESENTATIVES[CERAMICS], "Не смогу")
+    await _advance_to(cluster, DAY_BEFORE)
     assert len(_reminders(cluster, users.APPLICANT)) == 1
-    await _at(cluster, TWO_HOURS)
+    await _advance_to(cluster, TWO_HOURS_BEFORE)
     assert len(_reminders(cluster, users.APPLICANT)) == 2
     assert "19 марта 2026 г., четверг, 15:00 (НСК)" in _reminders(cluster, users.APPLICANT)[1]
-    assert _reminders(cluster, PEOPLE[CERAMICS]) == [to_reply], "no other came"
+    assert _reminders(cluster, REPRESENTATIVES[CERAMICS]) == [rsvp_reminder], "no other came"
 
 
-async def test_after_a_day_of_silence_one_reminder_goes_not_two(cluster: World) -> None:
-    again = await cluster.restart()
-    await _at(again, TWO_HOURS)
-    assert len(_reminders(again, users.APPLICANT)) == 1
-    await _at(again, TWO_HOURS)
-    assert len(_reminders(again, users.APPLICANT)) == 1
-    assert not _reminders(again, PEOPLE[CERAMICS])  # the deadline for replies is over
-    await again.app.close()
+async def test_only_one_reminder_is_sent_after_downtime(cluster: World) -> None:
+    restarted = await cluster.restart()
+    await _advance_to(restarted, TWO_HOURS_BEFORE)
+    assert len(_reminders(restarted, users.APPLICANT)) == 1
+    await _advance_to(restarted, TWO_HOURS_BEFORE)
+    assert len(_reminders(restarted, users.APPLICANT)) == 1
+    assert not _reminders(restarted, REPRESENTATIVES[CERAMICS])  # the RSVP deadline has passed
+    await restarted.app.close()
 
 
-async def test_a_reminder_that_is_late_in_the_night_waits_for_the_morning(cluster: World) -> None:
-    await _at(cluster, datetime(2026, 3, 18, 16, tzinfo=UTC))  # 23:00
+async def test_overdue_reminder_respects_quiet_hours(cluster: World) -> None:
+    await _advance_to(cluster, datetime(2026, 3, 18, 16, tzinfo=UTC))  # 23:00
     assert not _reminders(cluster, users.APPLICANT)
-    await _at(cluster, datetime(2026, 3, 19, 2, tzinfo=UTC))
+    await _advance_to(cluster, datetime(2026, 3, 19, 2, tzinfo=UTC))
     assert len(_reminders(cluster, users.APPLICANT)) == 1
 
 
-async def test_once_the_meeting_has_begun_nobody_is_reminded(cluster: World) -> None:
-    await _at(cluster, datetime(2026, 3, 19, 8, tzinfo=UTC))
+async def test_no_reminder_is_sent_after_the_meeting_starts(cluster: World) -> None:
+    await _advance_to(cluster, datetime(2026, 3, 19, 8, tzinfo=UTC))
     assert not _reminders(cluster, users.APPLICANT)
 
 
-async def test_reminders_move_with_the_meeting(cluster: World) -> None:
-    await change(cluster, "Начало", "26.03.2026 15:00")
+async def test_reminders_are_rescheduled_with_the_meeting(cluster: World) -> None:
+    await edit_meeting(cluster, "Начало", "26.03.2026 15:00")
     await cluster.presses(users.APPLICANT, "Буду онлайн")
-    await _at(cluster, TWO_HOURS)
+    await _advance_to(cluster, TWO_HOURS_BEFORE)
     assert not [t for t in _reminders(cluster, users.APPLICANT) if "о собрании" in t]
-    await _at(cluster, datetime(2026, 3, 25, 3, tzinfo=UTC))
+    await _advance_to(cluster, datetime(2026, 3, 25, 3, tzinfo=UTC))
     assert len([t for t in _reminders(cluster, users.APPLICANT) if "о собрании" in t]) == 1
 
 
-async def test_what_a_night_without_power_kept_back_comes_in_the_morning_as_one(
+async def test_reminders_overdue_at_night_are_sent_as_one_in_the_morning(
     cluster: World,
 ) -> None:
-    await change(cluster, "Начало", "19.03.2026 09:30")
+    await edit_meeting(cluster, "Начало", "19.03.2026 09:30")
     await cluster.presses(users.APPLICANT, "Буду очно")
-    await _at(cluster, datetime(2026, 3, 18, 15, tzinfo=UTC))  # 22:00: both are late by now
+    await _advance_to(
+        cluster, datetime(2026, 3, 18, 15, tzinfo=UTC)
+    )  # 22:00; both reminders are overdue
     assert not [t for t in _reminders(cluster, users.APPLICANT) if "о собрании" in t]
-    await _at(cluster, datetime(2026, 3, 19, 2, tzinfo=UTC))
+    await _advance_to(cluster, datetime(2026, 3, 19, 2, tzinfo=UTC))
     assert len([t for t in _reminders(cluster, users.APPLICANT) if "о собрании" in t]) == 1
 
 
-async def test_an_hour_before_people_get_the_place_or_the_link(cluster: World) -> None:
-    await cluster.presses(PEOPLE[CERAMICS], "Буду онлайн")
-    await _at(cluster, TWO_HOURS)
-    await _at(cluster, datetime(2026, 3, 19, 7, tzinfo=UTC))
-    there, online = cluster.screen(users.APPLICANT), cluster.screen(PEOPLE[CERAMICS])
-    assert "четверг, 15:00 (НСК)\nМесто: " + PLACE in there
-    assert LINK not in there
+async def test_last_reminder_gives_venue_or_link_according_to_rsvp(cluster: World) -> None:
+    await cluster.presses(REPRESENTATIVES[CERAMICS], "Буду онлайн")
+    await _advance_to(cluster, TWO_HOURS_BEFORE)
+    await _advance_to(cluster, datetime(2026, 3, 19, 7, tzinfo=UTC))
+    in_person, online = cluster.screen(users.APPLICANT), cluster.screen(REPRESENTATIVES[CERAMICS])
+    assert "четверг, 15:00 (НСК)\nМесто: " + PLACE in in_person
+    assert LINK not in in_person
     assert "четверг, 15:00 (НСК)\nСсылка: " + LINK in online
     assert PLACE not in online
     assert len(_reminders(cluster, users.APPLICANT)) == 2, "two hours and one hour before"
 
 
-async def test_an_organiser_chooses_when_people_are_reminded(cluster: World) -> None:
-    await run(cluster)
-    shown = await cluster.presses(users.ORGANISER, "Напоминания")
-    assert "— за час: 19 марта 2026 г., четверг, 14:00" in shown
-    assert "— за неделю: не приходит" in shown
+async def test_organiser_chooses_reminder_times(cluster: World) -> None:
+    await open_meeting_controls(cluster)
+    screen_text = await cluster.presses(users.ORGANISER, "Напоминания")
+    assert "— за час: 19 марта 2026 г., четверг, 14:00" in screen_text
+    assert "— за неделю: не приходит" in screen_text
     await cluster.presses(users.ORGANISER, "Отключить: за два часа", "Включить: за неделю")
     await cluster.presses(users.ORGANISER, "Отключить: накануне")
-    again = await cluster.restart()
-    await _at(again, datetime(2026, 3, 12, 3, tzinfo=UTC))
-    assert len(_reminders(again, users.APPLICANT)) == 1
-    await _at(again, EVE)
-    await _at(again, TWO_HOURS)
-    assert len(_reminders(again, users.APPLICANT)) == 1
-    await _at(again, datetime(2026, 3, 19, 7, tzinfo=UTC))
-    assert len(_reminders(again, users.APPLICANT)) == 2
-    await again.app.close()
+    restarted = await cluster.restart()
+    await _advance_to(restarted, datetime(2026, 3, 12, 3, tzinfo=UTC))
+    assert len(_reminders(restarted, users.APPLICANT)) == 1
+    await _advance_to(restarted, DAY_BEFORE)
+    await _advance_to(restarted, TWO_HOURS_BEFORE)
+    assert len(_reminders(restarted, users.APPLICANT)) == 1
+    await _advance_to(restarted, datetime(2026, 3, 19, 7, tzinfo=UTC))
+    assert len(_reminders(restarted, users.APPLICANT)) == 2
+    await restarted.app.close()

@@ -1,73 +1,73 @@
-"""A meeting is called like an earlier one: all is kept but its date."""
+"""Scheduling a copy of an earlier meeting for a new date."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.meeting_ballots import prepare
+from tests.support.snapshots import cached_step
+from tests.support.steps.meeting_ballots import draft_motion
 from tests.support.steps.meetings import (
     LINK,
-    PEOPLE,
     PLACE,
+    REPRESENTATIVES,
     TITLE,
-    call,
-    describe,
-    gather,
-    run,
-    texts,
+    fill_meeting_form,
+    message_texts,
+    open_meeting_controls,
+    schedule_meeting,
+    set_up_members,
 )
 from tests.support.world import World
 
-BOSS = users.ORGANISER
+ORGANISER = users.ORGANISER
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """A meeting with a file for its second item was called off."""
-    await gather(world)
-    await describe(world)
-    await world.presses(BOSS, "Созвать собрание")
-    await run(world)
-    await world.presses(BOSS, "Изменить повестку", "О создании кластера", "Приложить файлы")
-    await world.sends_file(BOSS, "Проект.pdf", b"%PDF", mime="application/pdf")
-    await world.presses(BOSS, "Готово")
-    await run(world)
-    await world.presses(BOSS, "Отменить собрание")
-    await world.says(BOSS, "Зал занят")
-    await world.presses(BOSS, "Отменить собрание")
+    """A cancelled meeting with a file attached to its second agenda item."""
+    await set_up_members(world)
+    await fill_meeting_form(world)
+    await world.presses(ORGANISER, "Созвать собрание")
+    await open_meeting_controls(world)
+    await world.presses(ORGANISER, "Изменить повестку", "О создании кластера", "Приложить файлы")
+    await world.sends_file(ORGANISER, "Проект.pdf", b"%PDF", mime="application/pdf")
+    await world.presses(ORGANISER, "Готово")
+    await open_meeting_controls(world)
+    await world.presses(ORGANISER, "Отменить собрание")
+    await world.says(ORGANISER, "Зал занят")
+    await world.presses(ORGANISER, "Отменить собрание")
     return world
 
 
-async def test_three_presses_and_a_date_call_it_once_more(cluster: World) -> None:
-    await cluster.says(BOSS, "/meetings")
-    await cluster.presses(BOSS, TITLE, "Созвать такое же")
-    review = await cluster.says(BOSS, "23.03.2026 11:00")
+async def test_repeated_meeting_copies_agenda_venue_and_materials(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/meetings")
+    await cluster.presses(ORGANISER, TITLE, "Созвать такое же")
+    review = await cluster.says(ORGANISER, "23.03.2026 11:00")
     assert "Начало: 23 марта 2026 г., понедельник, 11:00 (НСК)" in review
     assert "Ответы до: 19 марта 2026 г., четверг, 18:00 (НСК)" in review
     assert "2. О создании кластера — ЦКР" in review
-    called = await cluster.presses(BOSS, "Созвать собрание")
-    assert "Собрание созвано" in called
+    receipt = await cluster.presses(ORGANISER, "Созвать собрание")
+    assert "Собрание созвано" in receipt
     notice = cluster.screen(users.APPLICANT)
     assert PLACE in notice
     assert LINK in notice
     assert "Проект.pdf (к вопросу 2)" in await cluster.presses(users.APPLICANT, "Материалы")
 
 
-async def test_a_near_date_has_a_deadline_that_is_still_to_come(cluster: World) -> None:
-    await cluster.says(BOSS, "/meetings")
-    await cluster.presses(BOSS, TITLE, "Созвать такое же")
-    again = await cluster.restart()
-    review = await again.says(BOSS, "завтра 10:00")
+async def test_near_date_gets_an_rsvp_deadline_in_the_future(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/meetings")
+    await cluster.presses(ORGANISER, TITLE, "Созвать такое же")
+    restarted = await cluster.restart()
+    review = await restarted.says(ORGANISER, "завтра 10:00")
     assert "Ответы до: 2 марта 2026 г., понедельник, 19:00" in review
-    assert "Собрание созвано" in await again.presses(BOSS, "Созвать собрание")
-    await again.app.close()
+    assert "Собрание созвано" in await restarted.presses(ORGANISER, "Созвать собрание")
+    await restarted.app.close()
 
 
-async def test_members_call_none(cluster: World) -> None:
-    person = PEOPLE[3]
+async def test_members_cannot_repeat_a_meeting(cluster: World) -> None:
+    person = REPRESENTATIVES[3]
     await cluster.says(person, "/meetings")
     await cluster.presses(person, TITLE)
     assert "Созвать такое же" not in cluster.labels(person)
@@ -76,23 +76,25 @@ async def test_members_call_none(cluster: World) -> None:
     assert "устарела" in cluster.alert(person)
 
 
-async def test_ballots_that_were_not_held_reminders_and_roles_come_along(world: World) -> None:
-    await gather(world)
-    await call(world)
-    await prepare(world)
-    await run(world)
-    await world.presses(BOSS, "Напоминания", "Включить: за три дня")
-    await run(world)
-    await world.presses(BOSS, "Кто ведёт собрание", "Назвать председателя", "Борис Заречный")
-    await run(world)
-    await world.presses(BOSS, "Отменить собрание")
-    await world.says(BOSS, "Зал занят")
-    await world.presses(BOSS, "Отменить собрание")
-    await world.says(BOSS, "/meetings")
-    await world.presses(BOSS, TITLE, "Созвать такое же")
-    await world.says(BOSS, "23.03.2026 11:00")
-    called = await world.presses(BOSS, "Созвать собрание")
-    assert "Вопрос 2: голосование" in called
-    assert any("вы председатель" in text.lower() for text in texts(world, PEOPLE[2])[-2:])
-    await world.presses(BOSS, "Напоминания")
-    assert "Отключить: за три дня" in world.labels(BOSS)
+async def test_unopened_ballots_reminders_and_roles_are_copied(world: World) -> None:
+    await set_up_members(world)
+    await schedule_meeting(world)
+    await draft_motion(world)
+    await open_meeting_controls(world)
+    await world.presses(ORGANISER, "Напоминания", "Включить: за три дня")
+    await open_meeting_controls(world)
+    await world.presses(ORGANISER, "Кто ведёт собрание", "Назвать председателя", "Борис Заречный")
+    await open_meeting_controls(world)
+    await world.presses(ORGANISER, "Отменить собрание")
+    await world.says(ORGANISER, "Зал занят")
+    await world.presses(ORGANISER, "Отменить собрание")
+    await world.says(ORGANISER, "/meetings")
+    await world.presses(ORGANISER, TITLE, "Созвать такое же")
+    await world.says(ORGANISER, "23.03.2026 11:00")
+    receipt = await world.presses(ORGANISER, "Созвать собрание")
+    assert "Вопрос 2: голосование" in receipt
+    assert any(
+        "вы председатель" in text.lower() for text in message_texts(world, REPRESENTATIVES[2])[-2:]
+    )
+    await world.presses(ORGANISER, "Напоминания")
+    assert "Отключить: за три дня" in world.labels(ORGANISER)

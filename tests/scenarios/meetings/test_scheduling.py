@@ -1,46 +1,46 @@
-"""An organiser calls a meeting, organisations reply, it is changed and called off."""
+"""Scheduling a meeting and collecting RSVPs."""
 
 from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.meetings import (
     AGENDA,
     CERAMICS,
     LINK,
-    MAKER,
+    MANUFACTURER,
     OBSERVER,
-    PEOPLE,
     PLACE,
+    REPRESENTATIVES,
     TITLE,
-    call,
-    card,
-    describe,
-    gather,
-    run,
-    texts,
+    fill_meeting_form,
+    message_texts,
+    open_meeting_card,
+    open_meeting_controls,
+    schedule_meeting,
+    set_up_members,
 )
-from tests.support.steps.people import accepted, join
+from tests.support.steps.people import admit_organisation, apply_as_representative
 from tests.support.world import World
 
 
 @pytest.fixture
 async def cluster(world: World) -> World:
     """Two participants and an observer."""
-    await gather(world)
+    await set_up_members(world)
     return world
 
 
-async def test_a_meeting_is_called_and_everybody_replies_from_their_card(cluster: World) -> None:
-    review = await describe(cluster)
+async def test_meeting_is_scheduled_and_participants_rsvp_from_the_notice(cluster: World) -> None:
+    review = await fill_meeting_form(cluster)
     assert "16 марта 2026 г., понедельник, 10:00 (НСК)" in review
     assert "О создании кластера — ЦКР" in review
-    called = await cluster.presses(users.ORGANISER, "Созвать собрание")
-    assert "Извещение отправляется 3 людям" in called
-    assert "Обещали участвовать: 0 из 2, для кворума нужно 1" in called
-    for person in PEOPLE.values():
+    receipt = await cluster.presses(users.ORGANISER, "Созвать собрание")
+    assert "Извещение отправляется 3 людям" in receipt
+    assert "Обещали участвовать: 0 из 2, для кворума нужно 1" in receipt
+    for person in REPRESENTATIVES.values():
         notice = cluster.screen(person)
         assert notice.startswith(f"Собрание 16 марта 2026 г.: {TITLE}")
         assert "Ответьте, пожалуйста, до 12 марта 2026" in notice
@@ -49,43 +49,45 @@ async def test_a_meeting_is_called_and_everybody_replies_from_their_card(cluster
         assert LINK in notice
     assert "Вести собрание" in cluster.labels(users.SECOND_ORGANISER)
 
-    taken = await cluster.presses(users.APPLICANT, "Буду очно")
-    assert "Ответ записан: ООО «Обь-Имплант» — «Буду очно»" in taken
-    await cluster.presses(PEOPLE[OBSERVER], "Буду онлайн")
-    console = await run(cluster)
-    assert "Обещали участвовать: 1 из 2, для кворума нужно 1" in console
-    answered = await cluster.presses(users.ORGANISER, "Кто что ответил")
-    assert "Онлайн: 1" in answered
-    assert "Ещё не ответили: 1" in answered
-    silent = await cluster.presses(users.ORGANISER, "Кто не ответил")
-    assert "1. ООО «Приобская биокерамика»" in silent
+    rsvp_receipt = await cluster.presses(users.APPLICANT, "Буду очно")
+    assert "Ответ записан: ООО «Обь-Имплант» — «Буду очно»" in rsvp_receipt
+    await cluster.presses(REPRESENTATIVES[OBSERVER], "Буду онлайн")
+    panel = await open_meeting_controls(cluster)
+    assert "Обещали участвовать: 1 из 2, для кворума нужно 1" in panel
+    rsvps = await cluster.presses(users.ORGANISER, "Кто что ответил")
+    assert "Онлайн: 1" in rsvps
+    assert "Ещё не ответили: 1" in rsvps
+    non_responders = await cluster.presses(users.ORGANISER, "Кто не ответил")
+    assert "1. ООО «Приобская биокерамика»" in non_responders
     assert "meeting answered" in str(await cluster.rows("SELECT entry FROM journal"))
 
 
-async def test_the_silent_are_named_with_their_telephones_in_pages(
+async def test_non_responders_are_paginated_with_phone_numbers(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("bot.people.non_responders.views.NON_RESPONDERS_PER_PAGE", 2)
-    await call(cluster)
-    await run(cluster)
+    await schedule_meeting(cluster)
+    await open_meeting_controls(cluster)
     first = await cluster.presses(users.ORGANISER, "Кто не ответил")
     second = await cluster.presses(users.ORGANISER, "Следующие")
     assert "Не ответили: 3" in first
     assert "Не ответили: 3" in second
-    for number in PEOPLE:
-        who = users.participant(number)
-        line = next(each for each in (first + "\n" + second).split("\n") if who.name in each)
+    for number in REPRESENTATIVES:
+        participant = users.participant(number)
+        line = next(
+            text for text in (first + "\n" + second).split("\n") if participant.name in text
+        )
         assert "+7 " in line
     assert "+7 " not in await cluster.presses(users.APPLICANT, "Кто придёт")
 
 
-async def test_a_notice_pasted_as_the_title_is_refused_and_its_heading_is_no_item(
+async def test_multiline_title_is_refused_and_agenda_heading_is_dropped(
     cluster: World,
 ) -> None:
     await cluster.says(users.ORGANISER, "/meetings")
     await cluster.presses(users.ORGANISER, "Созвать собрание")
-    refused = await cluster.says(users.ORGANISER, f"{TITLE}\nПовестка дня:\n1. Разное")
-    assert "Название должно занимать одну строку, а вы прислали 3 строки" in refused
+    refusal = await cluster.says(users.ORGANISER, f"{TITLE}\nПовестка дня:\n1. Разное")
+    assert "Название должно занимать одну строку, а вы прислали 3 строки" in refusal
     await cluster.says(users.ORGANISER, TITLE, "16.03.2026 10:00")
     await cluster.presses(users.ORGANISER, "Очно")
     agenda = "Повестка дня:\n1. О дорожной карте (Кластеров П.), 20 минут\n2. Разное"
@@ -94,99 +96,115 @@ async def test_a_notice_pasted_as_the_title_is_refused_and_its_heading_is_no_ite
     assert "1. О дорожной карте — Кластеров П., 20 мин\n2. Разное" in review
 
 
-async def test_the_agenda_and_who_comes_open_by_button(cluster: World) -> None:
-    await call(cluster)
+async def test_buttons_show_agenda_and_expected_attendees(cluster: World) -> None:
+    await schedule_meeting(cluster)
     await cluster.presses(users.APPLICANT, "Не смогу")
     agenda = await cluster.presses(users.APPLICANT, "Повестка")
     assert "1. Открытие собрания — Генеральный директор, 15 мин" in agenda
     assert "2. О создании кластера — ЦКР\n3. Разное" in agenda
     await cluster.presses(users.APPLICANT, "Карточка собрания")
     assert "никто не ответил" in await cluster.presses(users.APPLICANT, "Кто придёт")
-    await cluster.presses(PEOPLE[CERAMICS], "Придёт коллега")
+    await cluster.presses(REPRESENTATIVES[CERAMICS], "Придёт коллега")
     await cluster.presses(users.APPLICANT, "Карточка собрания")
-    comes = await cluster.presses(users.APPLICANT, "Кто придёт")
-    assert "Придёт коллега: 1\nООО «Приобская биокерамика»" in comes
-    assert "Обь-Имплант" not in comes
+    attendees = await cluster.presses(users.APPLICANT, "Кто придёт")
+    assert "Придёт коллега: 1\nООО «Приобская биокерамика»" in attendees
+    assert "Обь-Имплант" not in attendees
 
 
-async def test_a_colleague_changes_the_reply_and_the_first_is_told(cluster: World) -> None:
-    await join(cluster, users.participant(MAKER))
+async def test_colleague_changes_the_rsvp_and_both_are_notified(cluster: World) -> None:
+    await apply_as_representative(cluster, users.participant(MANUFACTURER))
     await cluster.presses(users.APPLICANT, "Принять")
-    await call(cluster)
+    await schedule_meeting(cluster)
     await cluster.presses(users.APPLICANT, "Буду очно")
     assert "— «Буду очно»" in cluster.screen(users.COLLEAGUE)
     await cluster.presses(users.COLLEAGUE, "Буду онлайн")
     assert "— «Буду онлайн»" in cluster.screen(users.APPLICANT)
-    kept = "SELECT answer, superseded_at IS NULL FROM meeting_replies ORDER BY id"
-    assert await cluster.rows(kept) == [("in_person", 0), ("online", 1)]
+    query = "SELECT answer, superseded_at IS NULL FROM meeting_replies ORDER BY id"
+    assert await cluster.rows(query) == [("in_person", 0), ("online", 1)]
 
 
-async def test_the_same_reply_twice_is_one_reply_and_nobody_is_told_again(cluster: World) -> None:
-    await join(cluster, users.participant(MAKER))
+async def test_repeated_rsvp_is_saved_and_announced_once(cluster: World) -> None:
+    await apply_as_representative(cluster, users.participant(MANUFACTURER))
     await cluster.presses(users.APPLICANT, "Принять")
-    await call(cluster)
+    await schedule_meeting(cluster)
     await cluster.presses(users.APPLICANT, "Буду очно", "Буду очно")
     assert await cluster.rows("SELECT COUNT(*) FROM meeting_replies") == [(1,)]
-    told = [text for text in texts(cluster, users.COLLEAGUE) if "Ответ записан: ООО" in text]
-    assert len(told) == 1
+    notices = [
+        text for text in message_texts(cluster, users.COLLEAGUE) if "Ответ записан: ООО" in text
+    ]
+    assert len(notices) == 1
 
 
-async def test_a_reply_counts_until_the_second_of_the_deadline(cluster: World) -> None:
-    await call(cluster)
+async def test_rsvp_is_accepted_until_the_deadline_second(cluster: World) -> None:
+    await schedule_meeting(cluster)
     cluster.clock.tick(days=10, hours=8)
     await cluster.presses(users.APPLICANT, "Буду очно")
     cluster.clock.tick(seconds=1)
-    await cluster.presses(PEOPLE[CERAMICS], "Буду очно")
-    assert "Ответы принимались до 12 марта 2026" in cluster.alert(PEOPLE[CERAMICS])
-    assert "Буду очно" not in cluster.labels(PEOPLE[CERAMICS])
+    await cluster.presses(REPRESENTATIVES[CERAMICS], "Буду очно")
+    assert "Ответы принимались до 12 марта 2026" in cluster.alert(REPRESENTATIVES[CERAMICS])
+    assert "Буду очно" not in cluster.labels(REPRESENTATIVES[CERAMICS])
     assert await cluster.rows("SELECT COUNT(*) FROM meeting_replies") == [(1,)]
 
 
-async def test_a_person_of_two_organisations_replies_for_each(cluster: World) -> None:
-    await accepted(cluster, users.participant(4), person=users.COLLEAGUE)
+async def test_representative_of_two_organisations_rsvps_separately(cluster: World) -> None:
+    await admit_organisation(cluster, users.participant(4), person=users.COLLEAGUE)
     await cluster.says(users.COLLEAGUE, "/organisation")
     await cluster.presses(users.COLLEAGUE, "Добавить организацию")
-    await cluster.says(users.COLLEAGUE, users.participant(MAKER).inn)
+    await cluster.says(users.COLLEAGUE, users.participant(MANUFACTURER).inn)
     await cluster.presses(users.COLLEAGUE, "Стать представителем")
     await cluster.says(users.COLLEAGUE, "Игорь Напарник, директор")
     await cluster.shares_contact(users.COLLEAGUE, "+7 (383) 000-00-77")
     await cluster.says(users.COLLEAGUE, "two@example.org")
     await cluster.presses(users.COLLEAGUE, "Отправить")
     await cluster.presses(users.APPLICANT, "Принять")
-    await call(cluster)
+    await schedule_meeting(cluster)
     assert (
-        len([t for t in texts(cluster, users.COLLEAGUE) if t.startswith("Собрание 16 марта")]) == 1
+        len(
+            [
+                t
+                for t in message_texts(cluster, users.COLLEAGUE)
+                if t.startswith("Собрание 16 марта")
+            ]
+        )
+        == 1
     )
     await cluster.presses(users.COLLEAGUE, "От имени: ООО «Обь-Имплант»", "Буду очно")
-    shown = await card(cluster, users.COLLEAGUE)
-    assert "ООО «Обь-Имплант»: ваш ответ — «Буду очно»" in shown
-    assert "ответа пока нет" in shown
+    screen_text = await open_meeting_card(cluster, users.COLLEAGUE)
+    assert "ООО «Обь-Имплант»: ваш ответ — «Буду очно»" in screen_text
+    assert "ответа пока нет" in screen_text
 
 
-async def test_the_draft_of_a_notice_outlives_a_restart(cluster: World) -> None:
-    await describe(cluster)
-    again = await cluster.restart()
-    called = await again.presses(users.ORGANISER, "Созвать собрание")
-    assert "Собрание созвано" in called
-    again = await again.restart()
-    await again.presses(users.APPLICANT, "Буду очно")
-    assert "Обещали участвовать: 1 из 2" in await run(again)
-    await again.app.close()
+async def test_meeting_draft_survives_restart(cluster: World) -> None:
+    await fill_meeting_form(cluster)
+    restarted = await cluster.restart()
+    receipt = await restarted.presses(users.ORGANISER, "Созвать собрание")
+    assert "Собрание созвано" in receipt
+    restarted = await restarted.restart()
+    await restarted.presses(users.APPLICANT, "Буду очно")
+    assert "Обещали участвовать: 1 из 2" in await open_meeting_controls(restarted)
+    await restarted.app.close()
 
 
-async def test_two_presses_on_send_call_one_meeting(cluster: World) -> None:
-    await describe(cluster)
-    newest = cluster.messages(users.ORGANISER)[-1]["message_id"]
-    cluster.telegram.press_label(users.ORGANISER, newest, "Созвать собрание")
-    cluster.telegram.press_label(users.ORGANISER, newest, "Созвать собрание")
+async def test_double_press_schedules_one_meeting(cluster: World) -> None:
+    await fill_meeting_form(cluster)
+    last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
+    cluster.telegram.press_label(users.ORGANISER, last_message_id, "Созвать собрание")
+    cluster.telegram.press_label(users.ORGANISER, last_message_id, "Созвать собрание")
     await cluster.settle()
     assert await cluster.rows("SELECT COUNT(*) FROM meetings") == [(1,)]
     assert (
-        len([t for t in texts(cluster, users.APPLICANT) if t.startswith("Собрание 16 марта")]) == 1
+        len(
+            [
+                t
+                for t in message_texts(cluster, users.APPLICANT)
+                if t.startswith("Собрание 16 марта")
+            ]
+        )
+        == 1
     )
 
 
-async def test_answers_that_cannot_be_are_refused_with_what_to_do(cluster: World) -> None:
+async def test_invalid_form_answers_are_refused_with_guidance(cluster: World) -> None:
     await cluster.says(users.ORGANISER, "/meetings")
     await cluster.presses(users.ORGANISER, "Созвать собрание")
     await cluster.says(users.ORGANISER, TITLE)
@@ -199,8 +217,8 @@ async def test_answers_that_cannot_be_are_refused_with_what_to_do(cluster: World
         users.ORGANISER, "Открытие\nДоклад — ЦКР — 1000"
     )
     await cluster.says(users.ORGANISER, AGENDA)
-    late = await cluster.says(users.ORGANISER, "16.03.2026 10:00")
-    assert "Ответы нужны до начала собрания" in late
+    refusal = await cluster.says(users.ORGANISER, "16.03.2026 10:00")
+    assert "Ответы нужны до начала собрания" in refusal
     review = await cluster.says(users.ORGANISER, "12.03.2026 18:00")
     assert "Место" not in review
     await cluster.presses(users.ORGANISER, "Созвать собрание")
@@ -208,87 +226,93 @@ async def test_answers_that_cannot_be_are_refused_with_what_to_do(cluster: World
     assert "Буду онлайн" in cluster.labels(users.APPLICANT)
 
 
-async def test_a_draft_whose_date_has_passed_is_not_sent(cluster: World) -> None:
-    await describe(cluster)
+async def test_draft_past_its_rsvp_deadline_is_refused(cluster: World) -> None:
+    await fill_meeting_form(cluster)
     cluster.clock.tick(days=12)
     await cluster.presses(users.ORGANISER, "Созвать собрание")
     assert "Срок ответов уже прошёл" in cluster.alert(users.ORGANISER)
     assert await cluster.rows("SELECT COUNT(*) FROM meetings") == [(0,)]
 
 
-async def test_strangers_members_and_the_excluded_do_nothing_they_must_not(
+async def test_unauthorised_meeting_callbacks_are_refused(
     cluster: World,
 ) -> None:
-    await call(cluster)
-    await enter(cluster, users.STRANGER)
+    await schedule_meeting(cluster)
+    await start_and_consent(cluster, users.STRANGER)
     assert "недоступна" in await cluster.says(users.STRANGER, "/meetings")
-    assert "Созвать собрание" not in await _labels_of_list(cluster)
+    assert "Созвать собрание" not in await _meeting_list_labels(cluster)
     forged = {
         users.STRANGER: ("tl:0", "tm:1", "tr:1:1:in_person", "tw:1", "ta:1", "tc:1", "tn", "tg:1"),
-        PEOPLE[OBSERVER]: ("tn", "tg:1", "te:1", "th:1", "tx:1", "uo:1", "ul:1:0", "uc:1"),
+        REPRESENTATIVES[OBSERVER]: ("tn", "tg:1", "te:1", "th:1", "tx:1", "uo:1", "ul:1:0", "uc:1"),
     }
-    for person, presses in forged.items():
-        newest = cluster.messages(person)[-1]["message_id"]
-        for data in presses:
-            cluster.telegram.press(person, newest, data)
+    for person, callbacks in forged.items():
+        last_message_id = cluster.messages(person)[-1]["message_id"]
+        for data in callbacks:
+            cluster.telegram.press(person, last_message_id, data)
             await cluster.settle()
             assert "устарела" in cluster.alert(person), data
-    newest = cluster.messages(PEOPLE[OBSERVER])[-1]["message_id"]
-    cluster.telegram.press(PEOPLE[OBSERVER], newest, "tr:1:1:in_person")
+    last_message_id = cluster.messages(REPRESENTATIVES[OBSERVER])[-1]["message_id"]
+    cluster.telegram.press(REPRESENTATIVES[OBSERVER], last_message_id, "tr:1:1:in_person")
     await cluster.settle()
-    assert "не представляете" in cluster.alert(PEOPLE[OBSERVER])
+    assert "не представляете" in cluster.alert(REPRESENTATIVES[OBSERVER])
     assert await cluster.rows("SELECT COUNT(*) FROM meeting_replies") == [(0,)]
 
 
-async def _labels_of_list(world: World) -> list[str]:
+async def _meeting_list_labels(world: World) -> list[str]:
     await world.says(users.APPLICANT, "/meetings")
     return world.labels(users.APPLICANT)
 
 
-async def test_an_excluded_organisation_leaves_the_forecast_and_replies_no_more(
+async def test_excluded_organisation_leaves_the_forecast_and_cannot_rsvp(
     cluster: World,
 ) -> None:
-    await call(cluster)
+    await schedule_meeting(cluster)
     await cluster.presses(users.APPLICANT, "Буду очно")
     await cluster.says(users.ORGANISER, "/participants", "ООО «Обь-Имплант»")
     await cluster.presses(users.ORGANISER, "Предложить исключить")
-    await cluster.says(users.ORGANISER, "Ликвидация", users.participant(MAKER).inn)
+    await cluster.says(users.ORGANISER, "Ликвидация", users.participant(MANUFACTURER).inn)
     await cluster.presses(users.SECOND_ORGANISER, "Подтвердить исключение")
-    assert "Обещали участвовать: 0 из 1, для кворума нужно 1" in await run(cluster)
-    old = next(m for m in cluster.messages(users.APPLICANT) if "Ответ записан: ООО" in m["text"])
-    cluster.telegram.press_label(users.APPLICANT, old["message_id"], "Не смогу")
+    assert "Обещали участвовать: 0 из 1, для кворума нужно 1" in await open_meeting_controls(
+        cluster
+    )
+    old_message = next(
+        m for m in cluster.messages(users.APPLICANT) if "Ответ записан: ООО" in m["text"]
+    )
+    cluster.telegram.press_label(users.APPLICANT, old_message["message_id"], "Не смогу")
     await cluster.settle()
     assert "устарела" in cluster.alert(users.APPLICANT)
 
 
-async def test_a_foreigner_reads_the_notice_in_english(cluster: World) -> None:
-    await cluster.says(PEOPLE[CERAMICS], "/language")
-    await cluster.presses(PEOPLE[CERAMICS], "English")
-    await call(cluster)
-    notice = cluster.screen(PEOPLE[CERAMICS])
+async def test_meeting_notice_in_english(cluster: World) -> None:
+    await cluster.says(REPRESENTATIVES[CERAMICS], "/language")
+    await cluster.presses(REPRESENTATIVES[CERAMICS], "English")
+    await schedule_meeting(cluster)
+    notice = cluster.screen(REPRESENTATIVES[CERAMICS])
     assert notice.startswith(f"Meeting on 16 March 2026: {TITLE}\n\nPlease reply by 12 March 2026")
-    taken = await cluster.presses(PEOPLE[CERAMICS], "A colleague will come")
-    assert "— “A colleague will come”" in taken
+    rsvp_receipt = await cluster.presses(REPRESENTATIVES[CERAMICS], "A colleague will come")
+    assert "— “A colleague will come”" in rsvp_receipt
 
 
-async def test_an_unanswered_meeting_waits_on_the_desk_until_any_colleague_answers(
+async def test_meeting_is_a_task_until_the_organisation_rsvps(
     cluster: World,
 ) -> None:
-    await call(cluster)
-    desk = await cluster.says(users.APPLICANT, "/desk")
-    assert f"ответить, придёте ли: {TITLE}, до 12 марта 2026" in desk
+    await schedule_meeting(cluster)
+    tasks = await cluster.says(users.APPLICANT, "/desk")
+    assert f"ответить, придёте ли: {TITLE}, до 12 марта 2026" in tasks
     await cluster.presses(users.APPLICANT, "Ответить на приглашение", "Не смогу")
     assert "Сейчас от вас ничего не нужно" in await cluster.says(users.APPLICANT, "/desk")
 
 
-async def test_the_nearest_meeting_is_first_and_one_comes_back_to_where_it_stood(
+async def test_list_is_sorted_by_date_and_back_returns_to_the_same_page(
     cluster: World,
 ) -> None:
     for day in range(9, 0, -1):
-        await call(cluster, starts=f"{10 + day}.04.2026 10:00", reply_by="31.03.2026 18:00")
-    listed = await cluster.says(users.APPLICANT, "/meetings")
-    assert listed.index("11 апреля") < listed.index("12 апреля") < listed.index("18 апреля")
-    assert "19 апреля" not in listed
+        await schedule_meeting(
+            cluster, starts=f"{10 + day}.04.2026 10:00", reply_by="31.03.2026 18:00"
+        )
+    listing = await cluster.says(users.APPLICANT, "/meetings")
+    assert listing.index("11 апреля") < listing.index("12 апреля") < listing.index("18 апреля")
+    assert "19 апреля" not in listing
     assert cluster.labels(users.APPLICANT)[:4] == ["1", "2", "3", "4"]
     await cluster.presses(users.APPLICANT, "Следующие", "9")
     assert "19 апреля" in cluster.screen(users.APPLICANT)

@@ -1,20 +1,20 @@
-"""What people answer by mistake or on purpose, and what the bot says to it."""
+"""Validation of answers in the application form."""
 
 from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.steps.application_form import walk_to, walk_to_review
-from tests.support.steps.people import accepted, apply, seat_organisers
+from tests.support.steps.application_form import fill_application, fill_application_until
+from tests.support.steps.people import admit_organisation, register_organisers, submit_application
 from tests.support.world import World
 
-ME = users.APPLICANT
+APPLICANT = users.APPLICANT
 
 
 @pytest.mark.parametrize(
-    ("question", "typed", "words"),
+    ("question", "typed", "error"),
     [
         ("inn", "5499000019", "В ИНН ошибка: контрольное число не сходится"),
         ("inn", "549900001", "Вы ввели 9 цифр. Проверьте и отправьте ещё раз"),
@@ -36,187 +36,200 @@ ME = users.APPLICANT
         ("proxy_until", "01.03.2026", "Срок доверенности (1 марта 2026 г.) истёк"),
     ],
 )
-async def test_a_wrong_answer_is_explained_above_the_same_question(
-    world: World, question: str, typed: str, words: str
+async def test_invalid_answer_repeats_the_question_with_an_error(
+    world: World, question: str, typed: str, error: str
 ) -> None:
-    asked = await walk_to(world, question)
-    answer = await world.says(ME, typed)
-    assert words in answer
-    assert answer.endswith(asked)
+    prompt = await fill_application_until(world, question)
+    answer = await world.says(APPLICANT, typed)
+    assert error in answer
+    assert answer.endswith(prompt)
 
 
-async def test_letters_typed_for_zeros_are_offered_as_digits_and_the_offer_is_pressed(
+async def test_inn_with_o_for_zero_gets_a_suggested_correction(
     world: World,
 ) -> None:
-    await walk_to(world, "inn")
-    offered = await world.says(ME, "5499OOOO18")
-    assert "Похоже, вы имели в виду 5499000018" in offered
-    assert world.labels(ME)[0] == "Да, 5499000018"
-    assert "ОГРН и КПП" in await world.presses(ME, "Да, 5499000018")
+    await fill_application_until(world, "inn")
+    suggestion = await world.says(APPLICANT, "5499OOOO18")
+    assert "Похоже, вы имели в виду 5499000018" in suggestion
+    assert world.labels(APPLICANT)[0] == "Да, 5499000018"
+    assert "ОГРН и КПП" in await world.presses(APPLICANT, "Да, 5499000018")
 
 
-async def test_the_offer_is_made_in_english_too(world: World) -> None:
+async def test_suggested_correction_in_english(world: World) -> None:
     foreigner = users.FOREIGNER
     await world.starts(foreigner)
     await world.presses(foreigner, "I agree", "Apply")
-    offered = await world.says(foreigner, "5499OOOO18")
-    assert "5499000018" in offered
+    suggestion = await world.says(foreigner, "5499OOOO18")
+    assert "5499000018" in suggestion
     assert "OGRN and KPP" in await world.presses(foreigner, "Yes, 5499000018")
 
 
-async def test_a_registered_inn_leads_to_joining_that_organisation(world: World) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
-    await walk_to(world, "inn", person=users.COLLEAGUE)
-    known = await world.says(users.COLLEAGUE, "5499000025")
-    assert "Организация с ИНН 5499000025 уже в кластере" in known
+async def test_registered_inn_offers_to_join_the_organisation(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
+    await fill_application_until(world, "inn", person=users.COLLEAGUE)
+    reply = await world.says(users.COLLEAGUE, "5499000025")
+    assert "Организация с ИНН 5499000025 уже в кластере" in reply
     assert world.labels(users.COLLEAGUE) == [
         "Стать представителем",
         "Представитель нам неизвестен",
         "Указать другой ИНН",
         "Меню",
     ]
-    asked = await world.presses(users.COLLEAGUE, "Указать другой ИНН")
-    assert "Пришлите ИНН" in asked
+    prompt = await world.presses(users.COLLEAGUE, "Указать другой ИНН")
+    assert "Пришлите ИНН" in prompt
     await world.says(users.COLLEAGUE, "5499000025")
     assert "Ваши фамилия" in await world.presses(users.COLLEAGUE, "Стать представителем")
 
 
-async def test_nobody_learns_that_somebody_else_applied_with_the_same_inn(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
-    await walk_to(world, "inn", person=users.COLLEAGUE)
+async def test_pending_application_with_the_same_inn_is_not_disclosed(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
+    await fill_application_until(world, "inn", person=users.COLLEAGUE)
     assert "ОГРН и КПП" in await world.says(users.COLLEAGUE, "5499000025")
 
 
-async def test_an_organisations_number_for_an_entrepreneur_is_refused(world: World) -> None:
-    await walk_to(world, "ogrn", who=users.participant(12))
-    answer = await world.says(ME, "1165499000017")
+async def test_company_ogrn_is_rejected_for_an_entrepreneur(world: World) -> None:
+    await fill_application_until(world, "ogrn", participant=users.participant(12))
+    answer = await world.says(APPLICANT, "1165499000017")
     assert "ОГРН из 13 цифр бывает у организации" in answer
 
 
-async def test_a_changed_inn_asks_again_for_what_no_longer_fits_it(world: World) -> None:
-    await walk_to_review(world)
-    await world.presses(ME, "Исправить", "ИНН")
-    asked = await world.says(ME, users.participant(12).inn)
-    assert "ОГРНИП: 15 цифр" in asked
-    review = await world.says(ME, users.participant(12).ogrn)
+async def test_changing_the_inn_repeats_dependent_questions(world: World) -> None:
+    await fill_application(world)
+    await world.presses(APPLICANT, "Исправить", "ИНН")
+    prompt = await world.says(APPLICANT, users.participant(12).inn)
+    assert "ОГРНИП: 15 цифр" in prompt
+    review = await world.says(APPLICANT, users.participant(12).ogrn)
     assert "Проверьте ответы" in review
     assert "КПП" not in review
     assert "Правовая форма" not in review
 
 
-@pytest.mark.parametrize("sends", ["send_sticker", "send_voice", "send_location"])
-async def test_what_is_no_text_does_not_answer_a_question(world: World, sends: str) -> None:
-    asked = await walk_to(world, "specialisation")
-    getattr(world.telegram, sends)(ME)
+@pytest.mark.parametrize("send_method", ["send_sticker", "send_voice", "send_location"])
+async def test_non_text_message_is_rejected_at_a_text_question(
+    world: World, send_method: str
+) -> None:
+    prompt = await fill_application_until(world, "specialisation")
+    getattr(world.telegram, send_method)(APPLICANT)
     await world.settle()
-    assert "Здесь нужен ответ текстом" in world.screen(ME)
-    assert world.screen(ME).endswith(asked)
+    assert "Здесь нужен ответ текстом" in world.screen(APPLICANT)
+    assert world.screen(APPLICANT).endswith(prompt)
 
 
-async def test_a_file_at_a_choice_points_to_the_buttons(world: World) -> None:
-    await walk_to(world, "cluster_role")
-    answer = await world.sends_file(ME, "card.pdf", b"%PDF", mime="application/pdf")
+async def test_file_at_a_choice_question_points_to_the_buttons(world: World) -> None:
+    await fill_application_until(world, "cluster_role")
+    answer = await world.sends_file(APPLICANT, "card.pdf", b"%PDF", mime="application/pdf")
     assert "Выберите один из ответов на кнопках" in answer
 
 
-async def test_a_text_at_the_review_points_to_the_buttons(world: World) -> None:
-    review = await walk_to_review(world)
+async def test_unexpected_input_at_review_points_to_the_buttons(world: World) -> None:
+    review = await fill_application(world)
     for answer in (
-        await world.says(ME, "всё верно"),
-        await world.sends_file(ME, "card.pdf", b"%PDF", mime="application/pdf"),
+        await world.says(APPLICANT, "всё верно"),
+        await world.sends_file(APPLICANT, "card.pdf", b"%PDF", mime="application/pdf"),
     ):
         assert "Все ответы уже есть. Нажмите первую кнопку под ними или название строки" in answer
         assert answer.endswith(review)
 
 
-async def test_what_the_client_cut_off_a_long_message_is_not_taken_for_an_answer(
+async def test_tail_of_a_split_message_is_not_taken_as_an_answer(
     world: World,
 ) -> None:
-    asked = await walk_to(world, "address")
-    before = len(world.messages(ME))
-    answer = await world.says(ME, "и" * 4097)
-    assert len(world.messages(ME)) == before + 1, "two messages came, and one answer goes"
+    prompt = await fill_application_until(world, "address")
+    before = len(world.messages(APPLICANT))
+    answer = await world.says(APPLICANT, "и" * 4097)
+    assert len(world.messages(APPLICANT)) == before + 1, "both parts get a single reply"
     assert "помещается до 300 знаков. Он занял целое сообщение Telegram" in answer
-    assert answer.endswith(asked)
+    assert answer.endswith(prompt)
     world.clock.tick(seconds=5)
-    assert "Шаг 5 из 11" in await world.says(ME, "Новосибирск")
+    assert "Шаг 5 из 11" in await world.says(APPLICANT, "Новосибирск")
 
 
-async def test_a_name_of_300_characters_stands_whole_on_the_card(world: World) -> None:
-    await seat_organisers(world)
+async def test_longest_allowed_name_is_shown_in_full(world: World) -> None:
+    await register_organisers(world)
     name = "Товарищество " + "Рожа" * 71 + "Рог"
-    review = await walk_to_review(world, full_name=name)
+    review = await fill_application(world, full_name=name)
     assert name in review
-    await world.presses(ME, "Отправить")
+    await world.presses(APPLICANT, "Отправить")
     assert name in world.screen(users.ORGANISER)
 
 
-NAUGHTY = '<b>ООО</b> & "Рога"'
+NAME_WITH_MARKUP = '<b>ООО</b> & "Рога"'
 
 
-async def test_markup_in_a_name_is_shown_as_typed_everywhere(world: World) -> None:
-    await seat_organisers(world)
-    review = await walk_to_review(
-        world, full_name=NAUGHTY, short_name=NAUGHTY, specialisation="a<b && <i>c", name=NAUGHTY
+async def test_markup_in_a_name_is_escaped_everywhere(world: World) -> None:
+    await register_organisers(world)
+    review = await fill_application(
+        world,
+        full_name=NAME_WITH_MARKUP,
+        short_name=NAME_WITH_MARKUP,
+        specialisation="a<b && <i>c",
+        name=NAME_WITH_MARKUP,
     )
-    assert f"Краткое название: {NAUGHTY}" in review
+    assert f"Краткое название: {NAME_WITH_MARKUP}" in review
     assert "Специализация: a<b && <i>c" in review
-    assert f"Заявка отправлена на проверку: {NAUGHTY}" in await world.presses(ME, "Отправить")
-    assert f"Заявка № 1: {NAUGHTY}" in world.screen(users.ORGANISER)
-    await world.says(users.ORGANISER, "/applications")
-    assert f"№ 1 · {NAUGHTY}" in world.labels(users.ORGANISER)
-    await world.presses(users.ORGANISER, "№ 1", "Задать вопрос")
-    await world.says(users.ORGANISER, NAUGHTY)
-    assert world.screen(ME).endswith(NAUGHTY)
-    await world.presses(ME, "Ответить")
-    await world.says(ME, NAUGHTY)
-    assert world.screen(users.SECOND_ORGANISER).endswith(NAUGHTY)
-    card = await world.presses(users.ORGANISER, "Карточка заявки", "Принять")
-    assert f"Ответ заявителя: {NAUGHTY}" in card
-    assert f"Организация подтверждена: {NAUGHTY}" in world.screen(ME)
-    assert f"{NAUGHTY}\n" in await world.presses(ME, "Моя организация")
-    assert f"Представители организации {NAUGHTY}\n\n{NAUGHTY}, " in await world.presses(
-        ME, "Представители"
+    assert f"Заявка отправлена на проверку: {NAME_WITH_MARKUP}" in await world.presses(
+        APPLICANT, "Отправить"
     )
-    assert f"История организации {NAUGHTY}" in await world.presses(ME, "Назад", "История")
-    assert f"{NAUGHTY}, представитель" in await world.says(ME, "/menu")
+    assert f"Заявка № 1: {NAME_WITH_MARKUP}" in world.screen(users.ORGANISER)
+    await world.says(users.ORGANISER, "/applications")
+    assert f"№ 1 · {NAME_WITH_MARKUP}" in world.labels(users.ORGANISER)
+    await world.presses(users.ORGANISER, "№ 1", "Задать вопрос")
+    await world.says(users.ORGANISER, NAME_WITH_MARKUP)
+    assert world.screen(APPLICANT).endswith(NAME_WITH_MARKUP)
+    await world.presses(APPLICANT, "Ответить")
+    await world.says(APPLICANT, NAME_WITH_MARKUP)
+    assert world.screen(users.SECOND_ORGANISER).endswith(NAME_WITH_MARKUP)
+    card = await world.presses(users.ORGANISER, "Карточка заявки", "Принять")
+    assert f"Ответ заявителя: {NAME_WITH_MARKUP}" in card
+    assert f"Организация подтверждена: {NAME_WITH_MARKUP}" in world.screen(APPLICANT)
+    assert f"{NAME_WITH_MARKUP}\n" in await world.presses(APPLICANT, "Моя организация")
+    assert (
+        f"Представители организации {NAME_WITH_MARKUP}\n\n{NAME_WITH_MARKUP}, "
+        in await world.presses(APPLICANT, "Представители")
+    )
+    assert f"История организации {NAME_WITH_MARKUP}" in await world.presses(
+        APPLICANT, "Назад", "История"
+    )
+    assert f"{NAME_WITH_MARKUP}, представитель" in await world.says(APPLICANT, "/menu")
 
 
-async def test_a_name_that_is_no_html_at_all_is_shown_too(world: World) -> None:
-    await seat_organisers(world)
-    review = await walk_to_review(world, full_name="ООО </b><a href='tg://x'>&#x41; &lt;")
+async def test_malformed_html_in_a_name_is_escaped(world: World) -> None:
+    await register_organisers(world)
+    review = await fill_application(world, full_name="ООО </b><a href='tg://x'>&#x41; &lt;")
     assert "Краткое название: ООО </b><a href='tg://x'>&#x41; &lt;" in review
 
 
 async def test_hidden_characters_are_removed_from_names(world: World) -> None:
-    await seat_organisers(world)
-    review = await walk_to_review(world, full_name="ООО \u202e«гоР\u200b\u2066а»\u200f\x07")
+    await register_organisers(world)
+    review = await fill_application(world, full_name="ООО \u202e«гоР\u200b\u2066а»\u200f\x07")
     assert "Краткое название: ООО «гоРа»\n" in review
 
 
-async def test_emoji_alone_are_no_name_but_may_stand_in_one(world: World) -> None:
-    await walk_to(world, "full_name")
-    assert "хотя бы одна буква" in await world.says(ME, "\N{GRINNING FACE}\N{ROCKET}")
-    assert "Адрес организации" in await world.says(ME, "ООО «Пуск \N{ROCKET}»")
+async def test_name_may_contain_emoji_but_not_only_emoji(world: World) -> None:
+    await fill_application_until(world, "full_name")
+    assert "хотя бы одна буква" in await world.says(APPLICANT, "\N{GRINNING FACE}\N{ROCKET}")
+    assert "Адрес организации" in await world.says(APPLICANT, "ООО «Пуск \N{ROCKET}»")
 
 
-async def test_an_account_without_a_readable_name_can_enter_and_apply(world: World) -> None:
+async def test_account_with_an_invisible_name_can_apply(world: World) -> None:
     world.telegram.add_person("\u202e\u200b", person_id=777)
-    await enter(world, 777)
+    await start_and_consent(world, 777)
     assert "пока без организации" in world.screen(777)
-    assert "КПП: 9 знаков" in await walk_to(world, "kpp", person=777)
+    assert "КПП: 9 знаков" in await fill_application_until(world, "kpp", person=777)
 
 
-async def test_the_fourth_application_of_a_day_waits_as_a_draft(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_application_over_the_daily_limit_stays_a_draft(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     for _ in range(2):
-        await world.presses(ME, "Карточка заявки", "Отозвать и исправить", "Отправить")
-    await world.presses(ME, "Карточка заявки", "Отозвать заявку", "Да, отозвать", "Исправить")
-    review = await world.presses(ME, "Отправить")
+        await world.presses(APPLICANT, "Карточка заявки", "Отозвать и исправить", "Отправить")
+    await world.presses(
+        APPLICANT, "Карточка заявки", "Отозвать заявку", "Да, отозвать", "Исправить"
+    )
+    review = await world.presses(APPLICANT, "Отправить")
     assert "Проверьте ответы" in review
-    assert "За сутки можно отправить не больше 3 заявок" in world.alert(ME)
+    assert "За сутки можно отправить не больше 3 заявок" in world.alert(APPLICANT)
     world.clock.tick(days=1, minutes=1)
-    assert "№ 4" in await world.presses(ME, "Отправить")
+    assert "№ 4" in await world.presses(APPLICANT, "Отправить")

@@ -1,21 +1,26 @@
-"""An organisation applies, is looked at, accepted, returned, refused, asked."""
+"""Submitting and reviewing membership applications."""
 
 from __future__ import annotations
 
 import re
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.steps.people import accepted, apply, many_apply, seat_organisers
+from tests.support.steps.people import (
+    admit_organisation,
+    register_organisers,
+    submit_application,
+    submit_applications,
+)
 from tests.support.world import World
 
 
-async def test_an_organisation_registers_from_start_to_its_card(world: World) -> None:
-    await seat_organisers(world)
-    who = users.participant(3)
-    sent = await apply(world, who)
-    assert "Заявка отправлена на проверку: ООО «Приобская биокерамика»" in sent
-    assert "№ 1" in sent
+async def test_organisation_registers_end_to_end(world: World) -> None:
+    await register_organisers(world)
+    participant = users.participant(3)
+    receipt = await submit_application(world, participant)
+    assert "Заявка отправлена на проверку: ООО «Приобская биокерамика»" in receipt
+    assert "№ 1" in receipt
 
     card = world.screen(users.ORGANISER)
     assert "Заявка № 1: ООО «Приобская биокерамика»" in card
@@ -30,21 +35,21 @@ async def test_an_organisation_registers_from_start_to_its_card(world: World) ->
         "Отклонить",
     ]
 
-    decided = await world.presses(users.ORGANISER, "Принять")
-    assert "Итог: принята" in decided
+    decided_card = await world.presses(users.ORGANISER, "Принять")
+    assert "Итог: принята" in decided_card
     welcome = world.screen(users.APPLICANT)
     assert "Организация подтверждена: ООО «Приобская биокерамика»" in welcome
     assert "производителей" in welcome
 
     assert "когда его подтвердит второй организатор" in welcome
-    asked = world.screen(users.SECOND_ORGANISER)
-    assert "Подтвердите право голоса новой организации" in asked
+    prompt = world.screen(users.SECOND_ORGANISER)
+    assert "Подтвердите право голоса новой организации" in prompt
     await world.presses(users.SECOND_ORGANISER, "Дать право голоса")
     assert "ООО «Приобская биокерамика» получает право голоса" in world.screen(users.APPLICANT)
 
-    mine = await world.presses(users.APPLICANT, "Моя организация")
-    assert "Состояние: подтверждена" in mine
-    assert "с правом голоса" in mine
+    organisation_card = await world.presses(users.APPLICANT, "Моя организация")
+    assert "Состояние: подтверждена" in organisation_card
+    assert "с правом голоса" in organisation_card
     people = await world.presses(users.APPLICANT, "Представители: 1")
     assert "Вера Полевая, Главный инженер" in people
     assert "доверенность № 14 от" in people
@@ -52,12 +57,12 @@ async def test_an_organisation_registers_from_start_to_its_card(world: World) ->
     assert "2 марта 2026 г., понедельник, 10:00 (НСК): получила право голоса" in history
 
 
-async def test_two_organisers_press_at_once_and_one_outcome_stands(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_concurrent_acceptance_creates_one_organisation(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
-        newest = world.messages(organiser)[-1]["message_id"]
-        world.telegram.press_label(organiser, newest, "Принять")
+        message_id = world.messages(organiser)[-1]["message_id"]
+        world.telegram.press_label(organiser, message_id, "Принять")
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(1,)]
     for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
@@ -68,43 +73,43 @@ async def test_two_organisers_press_at_once_and_one_outcome_stands(world: World)
     assert len(welcomes) == 1
 
 
-async def test_a_returned_application_is_corrected_and_sent_again(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_returned_application_is_corrected_and_resubmitted(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     await world.presses(users.ORGANISER, "Вернуть на доработку")
     await world.says(users.ORGANISER, "Укажите адрес с индексом")
     assert "Итог: возвращена на доработку" in world.screen(users.ORGANISER)
-    told = world.screen(users.APPLICANT)
-    assert "возвращена: Укажите адрес с индексом" in told
+    notice = world.screen(users.APPLICANT)
+    assert "возвращена: Укажите адрес с индексом" in notice
 
     review = await world.presses(users.APPLICANT, "Исправить")
     assert "Проверьте ответы" in review
     await world.presses(users.APPLICANT, "Исправить", "Адрес")
     review = await world.says(users.APPLICANT, "630001, г. Новосибирск, ул. Новая, д. 5")
     assert "630001" in review
-    sent = await world.presses(users.APPLICANT, "Отправить")
-    assert "№ 2" in sent
+    receipt = await world.presses(users.APPLICANT, "Отправить")
+    assert "№ 2" in receipt
     assert "630001" in world.screen(users.ORGANISER)
     assert "Итог: принята" in await world.presses(users.ORGANISER, "Принять")
 
 
-async def test_a_refused_applicant_is_told_why_and_the_next_card_says_so(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_rejection_is_explained_and_flagged_on_the_next_application(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     await world.presses(users.ORGANISER, "Отклонить")
     await world.says(users.ORGANISER, "Организация не из отрасли кластера")
     await world.presses(users.ORGANISER, "Отклонить заявку")
-    told = world.screen(users.APPLICANT)
-    assert "отклонена" in told
-    assert "Организация не из отрасли кластера" in told
+    notice = world.screen(users.APPLICANT)
+    assert "отклонена" in notice
+    assert "Организация не из отрасли кластера" in notice
     await world.says(users.APPLICANT, "/menu")
-    await apply(world, users.participant(2))
+    await submit_application(world, users.participant(2))
     assert "заявку с этим ИНН уже отклоняли" in world.screen(users.ORGANISER)
 
 
-async def test_an_organiser_asks_and_the_applicant_replies(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_organiser_asks_and_applicant_replies(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     await world.presses(users.ORGANISER, "Задать вопрос")
     await world.says(users.ORGANISER, "Есть ли у вас второй участок?")
     assert "Есть ли у вас второй участок?" in world.screen(users.APPLICANT)
@@ -117,23 +122,23 @@ async def test_an_organiser_asks_and_the_applicant_replies(world: World) -> None
     assert "Итог: принята" in await world.presses(users.SECOND_ORGANISER, "Принять")
 
 
-async def test_a_scan_that_an_organiser_asks_for_comes_with_the_reply(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(3))
+async def test_applicant_can_attach_a_scan_to_the_reply(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(3))
     await world.presses(users.ORGANISER, "Задать вопрос")
     await world.says(users.ORGANISER, "Пришлите, пожалуйста, скан доверенности")
     assert "Можно приложить скан" in await world.presses(users.APPLICANT, "Ответить")
-    asked = await world.sends_file(users.APPLICANT, "Скан.pdf", b"%PDF", mime="application/pdf")
-    assert "Ваш ответ организатору" in asked
+    prompt = await world.sends_file(users.APPLICANT, "Скан.pdf", b"%PDF", mime="application/pdf")
+    assert "Ваш ответ организатору" in prompt
     await world.says(users.APPLICANT, "Вот он")
     card = await world.presses(users.ORGANISER, "Карточка заявки")
     assert "скан доверенности не приложен" not in card
     await world.presses(users.ORGANISER, "Скан доверенности")
 
 
-async def test_an_entrepreneur_is_not_asked_for_kpp_and_legal_form(world: World) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(12))
+async def test_entrepreneur_card_has_a_legal_form_and_no_kpp(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(12))
     card = await world.presses(users.APPLICANT, "Моя организация")
     assert "549900001242" in card
     assert "Правовая форма: ИП" in card
@@ -141,19 +146,19 @@ async def test_an_entrepreneur_is_not_asked_for_kpp_and_legal_form(world: World)
 
 
 async def test_a_public_authority_becomes_an_observer(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(24))
+    await register_organisers(world)
+    await submit_application(world, users.participant(24))
     assert "станет наблюдателем" in world.screen(users.ORGANISER)
     await world.presses(users.ORGANISER, "Принять")
     assert "как наблюдатель, без голоса" in world.screen(users.APPLICANT)
     assert "представитель наблюдателя" in await world.says(users.APPLICANT, "/menu")
 
 
-async def test_a_possible_double_under_another_inn_is_shown(world: World) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
-    await enter(world, users.COLLEAGUE)
-    await apply(world, users.participant(4), person=users.COLLEAGUE)
+async def test_similar_name_under_another_inn_is_flagged(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
+    await start_and_consent(world, users.COLLEAGUE)
+    await submit_application(world, users.participant(4), person=users.COLLEAGUE)
     assert "похожая организация" not in world.screen(users.ORGANISER)
     await world.presses(users.COLLEAGUE, "Карточка заявки", "Отозвать заявку", "Да, отозвать")
     await world.presses(users.COLLEAGUE, "Новая заявка")
@@ -167,18 +172,18 @@ async def test_a_possible_double_under_another_inn_is_shown(world: World) -> Non
     assert "похожая организация уже есть: ООО «Обь-Имплант»" in world.screen(users.ORGANISER)
 
 
-async def test_the_queue_lists_what_waits_and_says_when_nothing_does(world: World) -> None:
-    await seat_organisers(world)
+async def test_queue_lists_pending_applications(world: World) -> None:
+    await register_organisers(world)
     assert "ждут решения, нет" in await world.says(users.ORGANISER, "/applications")
-    await apply(world, users.participant(2))
+    await submit_application(world, users.participant(2))
     queue = await world.says(users.ORGANISER, "/applications")
     assert "Ждёт решения 1 заявка" in queue
     assert "Заявка № 1" in await world.presses(users.ORGANISER, "№ 1 · ООО «Обь-Имплант»")
 
 
-async def test_the_queue_shows_pages(world: World) -> None:
-    await seat_organisers(world)
-    await many_apply(world, *range(1, 11))
+async def test_queue_is_paginated(world: World) -> None:
+    await register_organisers(world)
+    await submit_applications(world, *range(1, 11))
     assert "Ждут решения 10 заявок" in await world.says(users.ORGANISER, "/applications")
     assert "Следующие" in world.labels(users.ORGANISER)
     await world.presses(users.ORGANISER, "Следующие")
@@ -187,41 +192,41 @@ async def test_the_queue_shows_pages(world: World) -> None:
     assert any("№ 1 " in label for label in world.labels(users.ORGANISER))
 
 
-async def test_an_applicant_takes_the_application_back(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_applicant_withdraws_the_application(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     await world.presses(users.APPLICANT, "Карточка заявки", "Отозвать заявку")
     assert "отозвана" in await world.presses(users.APPLICANT, "Да, отозвать")
-    late = await world.presses(users.ORGANISER, "Принять")
-    assert "Итог: отозвана" in late
+    late_reply = await world.presses(users.ORGANISER, "Принять")
+    assert "Итог: отозвана" in late_reply
     assert "отозвана" in world.alert(users.ORGANISER)
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(0,)]
 
 
-async def test_every_formal_act_is_in_the_journal_without_names(world: World) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
+async def test_journal_records_each_action_without_personal_data(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
     entries = [str(row[0]) for row in await world.rows("SELECT entry FROM journal ORDER BY id")]
-    acts = [entry.split('"act":"')[1].split('"')[0] for entry in entries]
-    assert acts == [
+    actions = [entry.split('"act":"')[1].split('"')[0] for entry in entries]
+    assert actions == [
         "organiser added",
         "organiser added",
         "application sent",
         "application accepted",
         "vote given",
     ]
-    everything = "".join(entries)
+    journal_text = "".join(entries)
     for personal in ("Борис", "Заречный", "org02@example.org"):
-        assert personal not in everything
-    words = re.findall(r"\w+", everything)  # a random reference may contain the account's digits
+        assert personal not in journal_text
+    words = re.findall(r"\w+", journal_text)  # a random reference may contain the account's digits
     assert str(users.APPLICANT) not in words
 
 
-async def test_a_text_typed_after_pressing_elsewhere_refuses_nobody(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_abandoned_rejection_ignores_later_text(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     world.telegram.add_person("Чужой", person_id=777)
-    await apply(world, users.participant(4), person=777)
+    await submit_application(world, users.participant(4), person=777)
     await world.says(users.ORGANISER, "/applications")
     await world.presses(users.ORGANISER, "№ 1 ·", "Отклонить", "Все заявки", "№ 2 ·", "Принять")
     await world.says(users.ORGANISER, "спасибо, коллеги")

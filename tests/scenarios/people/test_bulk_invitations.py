@@ -1,4 +1,4 @@
-"""After a list was loaded everybody is invited at once: letters in a table, and codes to print."""
+"""Bulk invitations for imported organisations: a spreadsheet and printable QR codes."""
 
 from __future__ import annotations
 
@@ -9,64 +9,79 @@ from zipfile import ZipFile
 import pytest
 
 from tests.support import users
-from tests.support.steps.invitations import CONTACT, NAME, code_in, list_organisation
-from tests.support.steps.people import accepted, seat_organisers
-from tests.support.steps.spreadsheets import send, the_list
+from tests.support.steps.invitations import (
+    CONTACT_NAME,
+    ORGANISATION_NAME,
+    add_imported_organisation,
+    extract_invitation_code,
+)
+from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.steps.spreadsheets import participants_xlsx, upload_spreadsheet
 from tests.support.world import World
 
 
 async def test_every_organisation_without_a_representative_gets_a_link(world: World) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
-    await list_organisation(world)
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
+    await add_imported_organisation(world)
     await world.says(users.ORGANISER, "/participants")
     assert "Готова 1 ссылка" in await world.presses(users.ORGANISER, "Скачать приглашения")
-    table, sheet = (
-        world.telegram.find_file(m["document"]["file_id"]).content for m in files(world)
+    spreadsheet, qr_page = (
+        world.telegram.find_file(m["document"]["file_id"]).content
+        for m in last_two_documents(world)
     )
-    with ZipFile(BytesIO(table)) as book:
-        words = book.read("xl/sharedStrings.xml").decode()
-    for said in (NAME, CONTACT, "+7 383 000-00-01", "anna@example.org", "Удалить мои данные"):
-        assert said in words
-    page = sheet.decode()
+    with ZipFile(BytesIO(spreadsheet)) as archive:
+        cell_text = archive.read("xl/sharedStrings.xml").decode()
+    for expected in (
+        ORGANISATION_NAME,
+        CONTACT_NAME,
+        "+7 383 000-00-01",
+        "anna@example.org",
+        "Удалить мои данные",
+    ):
+        assert expected in cell_text
+    page = qr_page.decode()
     assert page.count("<svg") == 1
-    assert NAME in page
-    assert code_in(words) == code_in(page)
-    assert "Вы — Анна Демидова" in await arrives(world, code_in(page))
+    assert ORGANISATION_NAME in page
+    assert extract_invitation_code(cell_text) == extract_invitation_code(page)
+    assert "Вы — Анна Демидова" in await open_invitation(world, extract_invitation_code(page))
 
 
-def files(world: World) -> list[dict]:
+def last_two_documents(world: World) -> list[dict]:
     return [m for m in world.messages(users.ORGANISER) if m.get("document")][-2:]
 
 
-async def arrives(world: World, code: str) -> str:
+async def open_invitation(world: World, code: str) -> str:
     await world.starts(users.STRANGER, code)
     return await world.presses(users.STRANGER, "Согласен(на)")
 
 
-async def test_nobody_is_invited_where_everybody_has_come(world: World) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
+async def test_bulk_invitation_is_refused_when_everyone_has_joined(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
     await world.says(users.ORGANISER, "/participants")
     assert "Скачать приглашения" not in world.labels(users.ORGANISER)
-    newest = world.messages(users.ORGANISER)[-1]["message_id"]
-    world.telegram.press(users.ORGANISER, newest, "ja")
+    message_id = world.messages(users.ORGANISER)[-1]["message_id"]
+    world.telegram.press(users.ORGANISER, message_id, "ja")
     await world.settle()
     assert "Приглашать некого" in world.alert(users.ORGANISER)
 
 
-async def test_whoever_a_list_names_comes_and_votes_after_one_press_of_a_second_organiser(
+async def test_second_organiser_approves_invited_contacts_in_bulk(
     world: World,
 ) -> None:
-    await seat_organisers(world)
+    await register_organisers(world)
     await world.says(users.ORGANISER, "/participants")
     await world.presses(users.ORGANISER, "Загрузить из Excel")
-    await send(world, the_list(2, 3))
+    await upload_spreadsheet(world, participants_xlsx(2, 3))
     await world.presses(users.ORGANISER, "Загрузить новые (2)")
     await world.presses(users.SECOND_ORGANISER, "Дать голос всем (2)")
     assert "Готовы 2 ссылки" in await world.presses(users.ORGANISER, "Скачать приглашения")
-    _, sheet = (world.telegram.find_file(m["document"]["file_id"]).content for m in files(world))
-    first, second = re.findall(r"\?start=([\w-]{22})", sheet.decode())
+    _, qr_page = (
+        world.telegram.find_file(m["document"]["file_id"]).content
+        for m in last_two_documents(world)
+    )
+    first, second = re.findall(r"\?start=([\w-]{22})", qr_page.decode())
     for person, code in ((users.STRANGER, first), (users.COLLEAGUE, second)):
         await world.starts(person, code)
         await world.presses(person, "Согласен(на)", "Да, это я")
@@ -78,15 +93,15 @@ async def test_whoever_a_list_names_comes_and_votes_after_one_press_of_a_second_
         assert "Организация подтверждена" in world.screen(person)
 
 
-async def test_whoever_waits_for_many_codes_sees_that_a_file_is_coming(
+async def test_slow_download_shows_a_chat_action(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(
         "bot.channels.telegram.replies.UPLOAD_STATUS_DELAY_SECONDS", 0.0
-    )  # every file seems late
-    await seat_organisers(world)
-    await list_organisation(world)
+    )  # treat any file as slow
+    await register_organisers(world)
+    await add_imported_organisation(world)
     await world.says(users.ORGANISER, "/participants")
     await world.presses(users.ORGANISER, "Скачать приглашения")
-    calls = world.calls()
+    calls = world.api_calls()
     assert "sendDocument" in calls[calls.index("sendChatAction") :]

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from bot.registry import FEATURES
-from tests.scenarios.security.test_forged_callbacks import forged
+from tests.scenarios.security.test_forged_callbacks import forge_callback
 from tests.support import users
 from tests.support.steps import ballots, meetings
-from tests.support.steps.callbacks import answers_to
-from tests.support.steps.people import seat_organisers
-from tests.support.steps.spreadsheets import book, send
+from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.people import register_organisers
+from tests.support.steps.spreadsheets import make_xlsx, upload_spreadsheet
 from tests.support.world import World
 
 NAME, INN = "ООО «Лад»", "5499000018"
@@ -19,21 +19,23 @@ MEMBER = 502
 
 @pytest.fixture
 async def cluster(world: World) -> World:
-    await seat_organisers(world)
-    await send(world, book(("Название", "ИНН"), (NAME, INN)))
+    await register_organisers(world)
+    await upload_spreadsheet(world, make_xlsx(("Название", "ИНН"), (NAME, INN)))
     await world.presses(users.ORGANISER, "Загрузить")
     await world.presses(users.SECOND_ORGANISER, "Дать")
-    await ballots.seat(world, 2, MEMBER)
+    await ballots.add_representative(world, 2, MEMBER)
     return world
 
 
 async def test_no_screen_fails(cluster: World) -> None:
-    await meetings.call(cluster)
-    await ballots.call(cluster)
+    await meetings.schedule_meeting(cluster)
+    await ballots.open_ballot(cluster)
     routes = [route for feature in FEATURES for route in feature.routes if route.is_read_only]
-    presses = [forged(route.trigger, 1) for route in routes if not isinstance(route.trigger, str)]
+    callbacks = [
+        forge_callback(route.trigger, 1) for route in routes if not isinstance(route.trigger, str)
+    ]
     for person in (MEMBER, users.ORGANISER):
-        assert NAME in str(await answers_to(cluster, person, presses))
+        assert NAME in str(await dispatch_callbacks(cluster, person, callbacks))
     assert await cluster.rows("SELECT fault FROM inbox WHERE fault <> ''") == []
 
 

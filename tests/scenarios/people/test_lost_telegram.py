@@ -1,4 +1,4 @@
-"""The ways back for someone who has lost their Telegram account."""
+"""Regaining access after losing a Telegram account."""
 
 from __future__ import annotations
 
@@ -8,30 +8,35 @@ from pathlib import Path
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter, introduce_oneself
+from bot.sandbox.demo.cluster import fill_representative_details, start_and_consent
 from tests.support import users
-from tests.support.steps.ballots import call
-from tests.support.steps.concurrent_votes import ANNA, WHO, come_by_mail, open_both_doors
-from tests.support.steps.people import accepted, join
-from tests.support.web_client import Browser, Office
+from tests.support.steps.ballots import open_ballot
+from tests.support.steps.concurrent_votes import (
+    ANNA,
+    PARTICIPANT,
+    log_in_by_email,
+    open_two_channel_world,
+)
+from tests.support.steps.people import admit_organisation, apply_as_representative
+from tests.support.web_client import WebClient, WebSite
 from tests.support.world import World
 
-BOSS, SECOND = users.ORGANISER, users.SECOND_ORGANISER
-NEW, COLLEAGUE = users.STRANGER, users.COLLEAGUE
+ORGANISER, SECOND_ORGANISER = users.ORGANISER, users.SECOND_ORGANISER
+NEW_ACCOUNT, COLLEAGUE = users.STRANGER, users.COLLEAGUE
 
 
 @pytest.fixture
 async def world(tmp_path: Path) -> AsyncIterator[World]:
     """A cluster with Telegram and email, where Anna is her organisation's only representative."""
-    opened = await open_both_doors(tmp_path)
-    yield opened
-    await opened.app.close()
+    world = await open_two_channel_world(tmp_path)
+    yield world
+    await world.app.close()
 
 
-async def link_command(browser: Browser) -> str:
+async def link_command(browser: WebClient) -> str:
     await browser.opens("/c/menu")
     await browser.presses("Вход и сообщения", "Сменить Telegram")
-    code = re.findall(r"start=([\w-]+)", browser.page)[0]
+    code = re.findall(r"start=([\w-]+)", browser.html)[0]
     return f"/start {code}"
 
 
@@ -51,44 +56,48 @@ async def vote(world: World, account: int) -> str:
 
 
 async def claim_organisation(world: World) -> None:
-    await enter(world, NEW)
-    assert "прежний вход потерян" in await world.says(NEW, WHO.inn)
-    await world.presses(NEW, "Представитель нам неизвестен")
-    await world.says(NEW, WHO.ogrn, WHO.kpp, WHO.short_name, WHO.address)
-    await world.presses(NEW, "Ядро")
-    await world.says(NEW, WHO.specialisation)
-    await introduce_oneself(world, WHO, person=NEW, today=world.clock.now().date())
-    await world.presses(NEW, "Отправить")
+    await start_and_consent(world, NEW_ACCOUNT)
+    assert "прежний вход потерян" in await world.says(NEW_ACCOUNT, PARTICIPANT.inn)
+    await world.presses(NEW_ACCOUNT, "Представитель нам неизвестен")
+    await world.says(
+        NEW_ACCOUNT, PARTICIPANT.ogrn, PARTICIPANT.kpp, PARTICIPANT.short_name, PARTICIPANT.address
+    )
+    await world.presses(NEW_ACCOUNT, "Ядро")
+    await world.says(NEW_ACCOUNT, PARTICIPANT.specialisation)
+    await fill_representative_details(
+        world, PARTICIPANT, user_id=NEW_ACCOUNT, today=world.clock.now().date()
+    )
+    await world.presses(NEW_ACCOUNT, "Отправить")
 
 
 @pytest.mark.parametrize("already_started", [False, True])
 async def test_a_new_account_linked_by_email_replaces_the_old_one(
     world: World, *, already_started: bool
 ) -> None:
-    browser = await come_by_mail(world)
-    await call(world)
+    browser = await log_in_by_email(world)
+    await open_ballot(world)
     if already_started:
-        await enter(world, NEW)
+        await start_and_consent(world, NEW_ACCOUNT)
     command = await link_command(browser)
-    await world.says(NEW, command)
+    await world.says(NEW_ACCOUNT, command)
     assert await representatives(world) == [ANNA]
 
-    await world.presses(NEW, "Да, это я" if already_started else "Согласен(на)")
+    await world.presses(NEW_ACCOUNT, "Да, это я" if already_started else "Согласен(на)")
     assert "У этой учётной записи прав больше нет" in world.screen(ANNA)
-    assert "подключён Telegram" in browser.office.mail.letters[WHO.email][-1].text
+    assert "подключён Telegram" in browser.site.mail.emails[PARTICIPANT.email][-1].text
     await world.presses(ANNA, "За")
     assert "могут подтверждённые участники" in world.alert(ANNA)
-    assert "Голос принят" in await vote(world, NEW)
+    assert "Голос принят" in await vote(world, NEW_ACCOUNT)
     await browser.opens("/c/menu")
     assert "Telegram: подключено, сообщения приходят" in await browser.presses("Вход и сообщения")
 
     assert "пока без организации" in await world.says(ANNA, command)
-    assert await representatives(world) == [NEW]
+    assert await representatives(world) == [NEW_ACCOUNT]
 
 
 async def test_another_members_account_cannot_be_linked(world: World) -> None:
-    await accepted(world, users.participant(3), person=COLLEAGUE)
-    await world.says(COLLEAGUE, await link_command(await come_by_mail(world)))
+    await admit_organisation(world, users.participant(3), person=COLLEAGUE)
+    await world.says(COLLEAGUE, await link_command(await log_in_by_email(world)))
     await world.presses(COLLEAGUE, "Да, это я")
     assert "Объединить не получится" in world.alert(COLLEAGUE)
     assert await representatives(world) == [ANNA, COLLEAGUE]
@@ -105,70 +114,72 @@ async def test_a_telegram_account_cannot_make_a_link_to_replace_itself(world: Wo
 
 async def test_an_email_that_is_only_on_the_card_registers_a_new_person(world: World) -> None:
     member = users.participant(3)
-    await accepted(world, member, person=COLLEAGUE)
-    browser = await Office(world).browser().logs_in(member.email)
+    await admit_organisation(world, member, person=COLLEAGUE)
+    browser = await WebSite(world).new_client().logs_in(member.email)
     await browser.presses("Зарегистрироваться заново", "Согласен(на)")
-    assert "пока без организации" in browser.words
+    assert "пока без организации" in browser.text
     assert await representatives(world) == [ANNA, COLLEAGUE]
 
 
 async def test_a_colleague_admits_the_new_account_then_ends_the_old_mandate(world: World) -> None:
-    for account in (COLLEAGUE, NEW):
-        await join(world, WHO, person=account)
+    for account in (COLLEAGUE, NEW_ACCOUNT):
+        await apply_as_representative(world, PARTICIPANT, person=account)
         await world.presses(ANNA, "Принять")
     assert "новый представитель — Игорь Напарник" in world.screen(COLLEAGUE)
-    assert await representatives(world) == [ANNA, COLLEAGUE, NEW]
+    assert await representatives(world) == [ANNA, COLLEAGUE, NEW_ACCOUNT]
 
     await world.says(ANNA, "/organisation")
     await world.presses(ANNA, "Представители: 3", "Игорь Напарник", "Прекратить полномочия")
     await world.says(ANNA, "Потерян телефон")
     await world.presses(ANNA, "Прекратить полномочия")
     assert "Потерян телефон" in world.screen(COLLEAGUE)
-    assert await representatives(world) == [ANNA, NEW]
+    assert await representatives(world) == [ANNA, NEW_ACCOUNT]
 
 
 async def test_a_sole_representative_is_replaced_after_notice_and_second_approval(
     world: World,
 ) -> None:
-    await call(world)
+    await open_ballot(world)
     await claim_organisation(world)
-    await world.presses(BOSS, "Принять")
+    await world.presses(ORGANISER, "Принять")
     assert "Ваши полномочия закончатся" in world.screen(ANNA)
     assert await representatives(world) == [ANNA]
 
-    await world.presses(SECOND, "Принять")
+    await world.presses(SECOND_ORGANISER, "Принять")
     assert "полномочия прежних представителей закончились" in world.screen(ANNA)
-    assert await representatives(world) == [NEW]
-    assert "Голос принят" in await vote(world, NEW)
+    assert await representatives(world) == [NEW_ACCOUNT]
+    assert "Голос принят" in await vote(world, NEW_ACCOUNT)
 
 
 async def test_with_one_organiser_the_old_account_has_a_day_to_object(world: World) -> None:
-    await world.on_the_console("organisers remove", SECOND)
+    await world.run_admin_command("organisers remove", SECOND_ORGANISER)
     await claim_organisation(world)
-    await world.presses(BOSS, "Принять")
+    await world.presses(ORGANISER, "Принять")
     assert "Если вы против" in world.screen(ANNA)
-    for expected in (ANNA, NEW):
+    for expected in (ANNA, NEW_ACCOUNT):
         world.clock.tick(hours=24)
         await world.settle()
         assert await representatives(world) == [expected]
 
 
 async def test_a_lone_organiser_is_restored_on_the_console(world: World) -> None:
-    await world.on_the_console("organisers remove", SECOND)
-    await enter(world, NEW)
-    messages_before = len(world.messages(BOSS))
-    await world.on_the_console("organisers add", NEW)
-    await world.on_the_console("organisers remove", BOSS)
+    await world.run_admin_command("organisers remove", SECOND_ORGANISER)
+    await start_and_consent(world, NEW_ACCOUNT)
+    messages_before = len(world.messages(ORGANISER))
+    await world.run_admin_command("organisers add", NEW_ACCOUNT)
+    await world.run_admin_command("organisers remove", ORGANISER)
     await world.settle()
-    assert "Вы — организатор кластера" in world.screen(NEW)
-    assert len(world.messages(BOSS)) == messages_before + 1
-    assert WHO.short_name in await world.says(NEW, "/participants", WHO.short_name)
-    assert "пока без организации" in await world.says(BOSS, "/menu")
+    assert "Вы — организатор кластера" in world.screen(NEW_ACCOUNT)
+    assert len(world.messages(ORGANISER)) == messages_before + 1
+    assert PARTICIPANT.short_name in await world.says(
+        NEW_ACCOUNT, "/participants", PARTICIPANT.short_name
+    )
+    assert "пока без организации" in await world.says(ORGANISER, "/menu")
 
 
 async def test_buttons_of_account_recovery_are_out_of_date(world: World) -> None:
     for data in ("eb", "ey:1", "en:1", "eo:1", "ec:1", "er:1", "wde"):
-        await world.says(BOSS, "/menu")
-        world.telegram.press(BOSS, world.messages(BOSS)[-1]["message_id"], data)
+        await world.says(ORGANISER, "/menu")
+        world.telegram.press(ORGANISER, world.messages(ORGANISER)[-1]["message_id"], data)
         await world.settle()
-        assert "Эта кнопка устарела" in world.alert(BOSS), data
+        assert "Эта кнопка устарела" in world.alert(ORGANISER), data

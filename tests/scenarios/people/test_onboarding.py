@@ -1,26 +1,26 @@
-"""A newcomer presses Start: language, consent, and nothing kept before it."""
+"""First contact with the bot: language and consent. No data is saved before consent."""
 
 from __future__ import annotations
 
 from hashlib import sha256
 from pathlib import Path
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.steps.people import seat_organisers
-from tests.support.world import World, settings_for
+from tests.support.steps.people import register_organisers
+from tests.support.world import World, make_settings
 
 
-def whole_consent(world: World, person: int) -> str:
-    """Return what is folded under the summary."""
+def full_consent_text(world: World, person: int) -> str:
+    """Return the text of the expandable quote in the latest message."""
     message = world.messages(person)[-1]
-    [folded] = [e for e in message["entities"] if e["type"] == "expandable_blockquote"]
-    units = message["text"].encode("utf-16-le")
-    start, end = 2 * folded["offset"], 2 * (folded["offset"] + folded["length"])
-    return units[start:end].decode("utf-16-le")
+    [quote] = [e for e in message["entities"] if e["type"] == "expandable_blockquote"]
+    utf16 = message["text"].encode("utf-16-le")
+    start, end = 2 * quote["offset"], 2 * (quote["offset"] + quote["length"])
+    return utf16[start:end].decode("utf-16-le")
 
 
-async def test_a_newcomer_reads_the_consent_and_agrees(world: World) -> None:
+async def test_newcomer_reads_the_consent_and_agrees(world: World) -> None:
     greeting = await world.starts(users.STRANGER)
     assert "Медико-технологический кластер" in greeting
     assert "Согласие на обработку персональных данных" in greeting
@@ -34,19 +34,19 @@ async def test_a_newcomer_reads_the_consent_and_agrees(world: World) -> None:
     assert "Подать заявку" in world.labels(users.STRANGER)
 
 
-async def test_the_consent_is_kept_with_version_hash_of_its_text_and_time(world: World) -> None:
+async def test_consent_is_saved_with_version_hash_and_time(world: World) -> None:
     await world.starts(users.STRANGER)
-    shown = whole_consent(world, users.STRANGER)
+    consent = full_consent_text(world, users.STRANGER)
     await world.presses(users.STRANGER, "Согласен(на)")
-    [(version, language, digest, at)] = await world.rows(
+    [(version, language, digest, agreed_at)] = await world.rows(
         "SELECT version, language, sha256, agreed_at FROM consents"
     )
     assert (version, language) == ("2026-11", "ru")
-    assert digest == sha256(shown.encode()).hexdigest()
-    assert at == int(world.clock.now().timestamp() * 1_000_000)
+    assert digest == sha256(consent.encode()).hexdigest()
+    assert agreed_at == int(world.clock.now().timestamp() * 1_000_000)
 
 
-async def test_the_language_is_guessed_from_telegram_and_english_stays_english(
+async def test_language_defaults_to_telegrams_and_can_be_switched(
     world: World,
 ) -> None:
     assert "finds partners" in await world.starts(users.FOREIGNER)
@@ -57,17 +57,17 @@ async def test_the_language_is_guessed_from_telegram_and_english_stays_english(
     assert "Apply" in world.labels(users.FOREIGNER)
 
 
-async def test_refusing_stores_nothing_at_all(world: World) -> None:
+async def test_declining_consent_saves_nothing(world: World) -> None:
     await world.starts(users.STRANGER)
     answer = await world.presses(users.STRANGER, "Не согласен(на)")
     assert "ничего о вас не сохранили" in answer
     for table in ("people", "consents", "drafts", "applications", "deliveries"):
         assert await world.rows(f"SELECT COUNT(*) FROM {table}") == [(0,)]
-    again = await world.presses(users.STRANGER, "Прочитать ещё раз")
-    assert "Согласие на обработку персональных данных" in again
+    greeting = await world.presses(users.STRANGER, "Прочитать ещё раз")
+    assert "Согласие на обработку персональных данных" in greeting
 
 
-async def test_a_stranger_who_types_or_presses_without_consent_is_only_greeted(
+async def test_messages_before_consent_only_show_the_greeting(
     world: World,
 ) -> None:
     for text in ("привет", "/menu", "/applications", "/mydata", "/organisation", "/nonsense"):
@@ -75,7 +75,7 @@ async def test_a_stranger_who_types_or_presses_without_consent_is_only_greeted(
     assert await world.rows("SELECT COUNT(*) FROM people") == [(0,)]
 
 
-async def test_a_question_before_the_consent_is_answered_with_whom_to_ask(world: World) -> None:
+async def test_question_before_consent_shows_the_operators_address(world: World) -> None:
     await world.starts(users.STRANGER)
     answer = await world.says(users.STRANGER, "а куда приходить?")
     assert "Организаторам можно написать, как только вы согласитесь" in answer
@@ -85,11 +85,11 @@ async def test_a_question_before_the_consent_is_answered_with_whom_to_ask(world:
     assert "Подать заявку" in world.labels(users.STRANGER)
 
 
-async def test_help_is_open_to_everybody(world: World) -> None:
+async def test_help_is_available_before_consent(world: World) -> None:
     assert "Как здесь всё устроено" in await world.says(users.STRANGER, "/help")
 
 
-async def test_a_second_press_on_agree_makes_one_person(world: World) -> None:
+async def test_repeated_consent_creates_one_person(world: World) -> None:
     await world.starts(users.STRANGER)
     message = world.messages(users.STRANGER)[-1]
     data = message["buttons"][0][0]["data"]
@@ -100,17 +100,17 @@ async def test_a_second_press_on_agree_makes_one_person(world: World) -> None:
     assert await world.rows("SELECT COUNT(*) FROM consents") == [(1,)]
 
 
-async def test_without_an_operator_nobody_can_agree_and_is_told_whom_to_ask(tmp_path: Path) -> None:
-    world = await World.open(settings_for(tmp_path, operator_name=""))
+async def test_consent_is_refused_when_no_operator_is_configured(tmp_path: Path) -> None:
+    world = await World.open(make_settings(tmp_path, operator_name=""))
     world.telegram.add_person("Степан", person_id=users.STRANGER)
-    await enter(world, users.STRANGER)
+    await start_and_consent(world, users.STRANGER)
     assert "OPERATOR_NAME" in world.alert(users.STRANGER)
     assert await world.rows("SELECT COUNT(*) FROM people") == [(0,)]
     await world.app.close()
 
 
-async def test_an_account_of_the_settings_is_an_organiser_once_it_agrees(world: World) -> None:
-    await seat_organisers(world)
+async def test_configured_account_becomes_an_organiser_after_consent(world: World) -> None:
+    await register_organisers(world)
     assert "Вы — организатор кластера" in world.screen(users.ORGANISER)
     assert "Заявки" in world.labels(users.ORGANISER)
     await world.says(users.ORGANISER, "/menu")
@@ -120,15 +120,15 @@ async def test_an_account_of_the_settings_is_an_organiser_once_it_agrees(world: 
 
 
 async def test_the_language_can_be_changed_at_any_time(world: World) -> None:
-    await enter(world, users.STRANGER)
+    await start_and_consent(world, users.STRANGER)
     await world.says(users.STRANGER, "/language")
     assert "no organisation yet" in await world.presses(users.STRANGER, "English")
     assert "How things work" in await world.says(users.STRANGER, "/help")
 
 
-async def test_the_choice_survives_a_restart_in_the_middle(world: World) -> None:
+async def test_language_choice_survives_a_restart(world: World) -> None:
     await world.starts(users.STRANGER)
     await world.presses(users.STRANGER, "English")
-    again = await world.restart()
-    assert "no organisation yet" in await again.presses(users.STRANGER, "I agree")
-    await again.app.close()
+    restarted = await world.restart()
+    assert "no organisation yet" in await restarted.presses(users.STRANGER, "I agree")
+    await restarted.app.close()

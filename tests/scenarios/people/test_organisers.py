@@ -1,4 +1,4 @@
-"""The first organiser, those who follow, and who may not be one."""
+"""Appointing the first organiser, listing organisers and stepping down."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ from pathlib import Path
 
 from bot.admin.startup import appoint_first_organisers
 from bot.people.staff.rules import CODE_BYTES
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.steps.people import seat_organisers
-from tests.support.world import World, settings_for
+from tests.support.steps.people import register_organisers
+from tests.support.world import World, make_settings
 
 
-async def _with_code(tmp_path: Path) -> tuple[World, str]:
-    world = await World.open(settings_for(tmp_path, organisers=()))
+async def _open_with_setup_code(tmp_path: Path) -> tuple[World, str]:
+    world = await World.open(make_settings(tmp_path, organisers=()))
     for account in (users.STRANGER, users.COLLEAGUE):
         world.telegram.add_person(*users.NAMES[account][:1], person_id=account)
     code = await world.app.database.transaction(
@@ -23,56 +23,56 @@ async def _with_code(tmp_path: Path) -> tuple[World, str]:
     return world, code
 
 
-async def test_the_first_organiser_sends_the_code_of_the_console(tmp_path: Path) -> None:
-    world, code = await _with_code(tmp_path)
+async def test_setup_code_appoints_the_first_organiser(tmp_path: Path) -> None:
+    world, code = await _open_with_setup_code(tmp_path)
     await world.says(users.STRANGER, code)
     await world.presses(users.STRANGER, "Согласен(на)")
     assert "Вы — организатор кластера" in world.screen(users.STRANGER)
     await world.app.close()
 
 
-async def test_the_code_opens_by_a_deep_link_too_and_after_the_consent(tmp_path: Path) -> None:
-    world, code = await _with_code(tmp_path)
-    await enter(world, users.STRANGER)
+async def test_setup_code_works_as_a_deep_link_after_consent(tmp_path: Path) -> None:
+    world, code = await _open_with_setup_code(tmp_path)
+    await start_and_consent(world, users.STRANGER)
     assert "Вы — организатор кластера" in await world.starts(users.STRANGER, code)
     await world.app.close()
 
 
-async def test_the_code_is_dead_after_use_after_half_an_hour_and_when_wrong(tmp_path: Path) -> None:
-    world, code = await _with_code(tmp_path)
-    await enter(world, users.COLLEAGUE)
-    wrong = await world.starts(users.COLLEAGUE, "A" * 22)
-    assert "Код не подошёл" in wrong
+async def test_wrong_expired_or_used_setup_code_is_rejected(tmp_path: Path) -> None:
+    world, code = await _open_with_setup_code(tmp_path)
+    await start_and_consent(world, users.COLLEAGUE)
+    error_reply = await world.starts(users.COLLEAGUE, "A" * 22)
+    assert "Код не подошёл" in error_reply
     world.clock.tick(minutes=30)
     assert "Код не подошёл" in await world.starts(users.COLLEAGUE, code)
-    fresh = await world.app.database.transaction(
+    new_code = await world.app.database.transaction(
         lambda store: appoint_first_organisers(store, (), world.clock.now())
     )
-    await enter(world, users.STRANGER)
-    assert "Вы — организатор" in await world.starts(users.STRANGER, fresh)
-    assert "Код не подошёл" in await world.starts(users.COLLEAGUE, fresh)
+    await start_and_consent(world, users.STRANGER)
+    assert "Вы — организатор" in await world.starts(users.STRANGER, new_code)
+    assert "Код не подошёл" in await world.starts(users.COLLEAGUE, new_code)
     await world.app.close()
 
 
-async def test_whoever_comes_first_is_not_an_organiser(tmp_path: Path) -> None:
-    world, _ = await _with_code(tmp_path)
-    await enter(world, users.STRANGER)
+async def test_first_user_is_not_an_organiser_without_the_code(tmp_path: Path) -> None:
+    world, _ = await _open_with_setup_code(tmp_path)
+    await start_and_consent(world, users.STRANGER)
     assert "пока без организации" in world.screen(users.STRANGER)
     assert "недоступна" in await world.says(users.STRANGER, "/organisers")
     await world.app.close()
 
 
-async def test_organisers_see_one_another(world: World) -> None:
-    await enter(world, users.ORGANISER)
-    listed = await world.says(users.ORGANISER, "/organisers")
-    assert "Ольга Секретарёва" in listed
-    assert "Ещё 1 человек назначен" in listed
-    await enter(world, users.SECOND_ORGANISER)
+async def test_organiser_list_includes_pending_appointments(world: World) -> None:
+    await start_and_consent(world, users.ORGANISER)
+    listing = await world.says(users.ORGANISER, "/organisers")
+    assert "Ольга Секретарёва" in listing
+    assert "Ещё 1 человек назначен" in listing
+    await start_and_consent(world, users.SECOND_ORGANISER)
     assert "Пётр Кластеров" in await world.says(users.ORGANISER, "/organisers")
 
 
-async def test_an_organiser_steps_down_and_the_last_one_cannot(world: World) -> None:
-    await seat_organisers(world)
+async def test_any_organiser_but_the_last_can_step_down(world: World) -> None:
+    await register_organisers(world)
     await world.says(users.ORGANISER, "/organisers")
     await world.presses(users.ORGANISER, "Уйти из организаторов", "Да, уйти")
     assert "Ольга Секретарёва больше не организатор" in world.screen(users.SECOND_ORGANISER)
@@ -82,14 +82,14 @@ async def test_an_organiser_steps_down_and_the_last_one_cannot(world: World) -> 
     assert "Единственный организатор уйти не может" in world.alert(users.SECOND_ORGANISER)
 
 
-async def test_a_button_of_an_organiser_who_left_does_nothing(world: World) -> None:
-    await seat_organisers(world)
+async def test_former_organisers_buttons_are_refused(world: World) -> None:
+    await register_organisers(world)
     await world.says(users.ORGANISER, "/applications")
     await world.says(users.ORGANISER, "/organisers")
     await world.presses(users.ORGANISER, "Уйти из организаторов", "Да, уйти")
-    newest = world.messages(users.ORGANISER)[-1]["message_id"]
+    message_id = world.messages(users.ORGANISER)[-1]["message_id"]
     for data in ("dq:0", "da:1", "od", "oq", "ol"):
-        world.telegram.press(users.ORGANISER, newest, data)
+        world.telegram.press(users.ORGANISER, message_id, data)
         await world.settle()
         assert "устарела" in world.alert(users.ORGANISER)
     assert await world.rows("SELECT COUNT(*) FROM organisers WHERE ended_at IS NULL") == [(1,)]

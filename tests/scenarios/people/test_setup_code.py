@@ -1,4 +1,4 @@
-"""The one-time code of the first organiser: by link, by typing, and every wrong one alike."""
+"""The one-time setup code that appoints the first organiser."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.world import World, settings_for
+from tests.support.world import World, make_settings
 
 CODE = "AAAAAAAAAAAAAAAAAAAAAA"
-REFUSED = "Код не подошёл. Проверьте его или попросите новый у того, кто его дал."
-WRONG = [
+INVALID_CODE_TEXT = "Код не подошёл. Проверьте его или попросите новый у того, кто его дал."
+INVALID_CODES = [
     "BBBBBBBBBBBBBBBBBBBBBB",
     "A",
     "A" * 21,
@@ -24,96 +24,96 @@ WRONG = [
     "'; DROP TABLE people;--",
     "<b>A</b>",
 ]
-ME = users.STRANGER
+NEWCOMER = users.STRANGER
 
 
 @pytest.fixture
 async def world(tmp_path: Path) -> AsyncIterator[World]:
-    """A fresh installation: nobody is an organiser, one code waits for the first."""
-    opened = await World.open(settings_for(tmp_path, organisers=()))
+    """A fresh installation with no organisers and an unused setup code."""
+    world = await World.open(make_settings(tmp_path, organisers=()))
     for account, (first, last, language) in users.NAMES.items():
-        opened.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
-    now = opened.clock.now()
-    await opened.app.database.transaction(lambda store: store.organisers.save_setup_code(CODE, now))
-    yield opened
-    await opened.app.close()
+        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    now = world.clock.now()
+    await world.app.database.transaction(lambda store: store.organisers.save_setup_code(CODE, now))
+    yield world
+    await world.app.close()
 
 
 async def organisers(world: World) -> list[tuple[object, ...]]:
     return await world.rows("SELECT person_id FROM organisers WHERE ended_at IS NULL")
 
 
-async def test_the_link_with_the_code_makes_the_first_organiser_once(world: World) -> None:
-    await world.starts(ME, CODE)
+async def test_setup_link_works_once(world: World) -> None:
+    await world.starts(NEWCOMER, CODE)
     assert await organisers(world) == []
-    menu = await world.presses(ME, "Согласен(на)")
+    menu = await world.presses(NEWCOMER, "Согласен(на)")
     assert "Вы — организатор кластера" in menu
-    assert "Заявки" in world.labels(ME)
+    assert "Заявки" in world.labels(NEWCOMER)
     assert len(await organisers(world)) == 1
     await world.starts(users.APPLICANT, CODE)
-    assert REFUSED in await world.presses(users.APPLICANT, "Согласен(на)")
+    assert INVALID_CODE_TEXT in await world.presses(users.APPLICANT, "Согласен(на)")
     assert len(await organisers(world)) == 1
 
 
-async def test_the_code_may_be_typed_after_entering(world: World) -> None:
-    await enter(world, ME)
-    assert "Вы — организатор кластера" in await world.says(ME, f" {CODE} ")
+async def test_code_can_be_typed_after_consent(world: World) -> None:
+    await start_and_consent(world, NEWCOMER)
+    assert "Вы — организатор кластера" in await world.says(NEWCOMER, f" {CODE} ")
 
 
-async def test_the_code_may_be_typed_before_entering(world: World) -> None:
-    assert "находит партнёров" in await world.says(ME, CODE)
-    assert "Вы — организатор" in await world.presses(ME, "Согласен(на)")
+async def test_code_can_be_typed_before_consent(world: World) -> None:
+    assert "находит партнёров" in await world.says(NEWCOMER, CODE)
+    assert "Вы — организатор" in await world.presses(NEWCOMER, "Согласен(на)")
 
 
-async def test_the_code_survives_a_first_refusal_of_the_consent(world: World) -> None:
-    await world.starts(ME, CODE)
-    await world.presses(ME, "English", "I do not agree", "Read it again", "I agree")
-    assert "organiser" in world.screen(ME)
+async def test_code_survives_initially_declined_consent(world: World) -> None:
+    await world.starts(NEWCOMER, CODE)
+    await world.presses(NEWCOMER, "English", "I do not agree", "Read it again", "I agree")
+    assert "organiser" in world.screen(NEWCOMER)
     assert len(await organisers(world)) == 1
 
 
-async def test_the_code_is_dead_after_thirty_minutes(world: World) -> None:
-    await enter(world, ME)
+async def test_code_expires_after_thirty_minutes(world: World) -> None:
+    await start_and_consent(world, NEWCOMER)
     world.clock.tick(minutes=30)
-    assert REFUSED in await world.says(ME, CODE)
-    assert REFUSED in await world.starts(ME, CODE)
+    assert INVALID_CODE_TEXT in await world.says(NEWCOMER, CODE)
+    assert INVALID_CODE_TEXT in await world.starts(NEWCOMER, CODE)
     assert await organisers(world) == []
 
 
-async def test_the_code_lives_until_the_thirtieth_minute(world: World) -> None:
-    await enter(world, ME)
+async def test_code_is_valid_just_before_expiry(world: World) -> None:
+    await start_and_consent(world, NEWCOMER)
     world.clock.tick(minutes=29, seconds=59)
-    assert "Вы — организатор" in await world.says(ME, CODE)
+    assert "Вы — организатор" in await world.says(NEWCOMER, CODE)
 
 
-@pytest.mark.parametrize("code", WRONG)
-async def test_a_wrong_code_of_any_shape_gets_the_same_answer(world: World, code: str) -> None:
-    await enter(world, ME)
-    answer = await world.starts(ME, code)
-    assert answer.startswith(REFUSED)
+@pytest.mark.parametrize("code", INVALID_CODES)
+async def test_all_invalid_codes_get_the_same_reply(world: World, code: str) -> None:
+    await start_and_consent(world, NEWCOMER)
+    answer = await world.starts(NEWCOMER, code)
+    assert answer.startswith(INVALID_CODE_TEXT)
     await world.starts(users.APPLICANT, code)
-    late = await world.presses(users.APPLICANT, "Согласен(на)")
-    assert late.startswith(REFUSED)
+    after_consent = await world.presses(users.APPLICANT, "Согласен(на)")
+    assert after_consent.startswith(INVALID_CODE_TEXT)
     assert await organisers(world) == []
-    assert "Вы — организатор" in await world.says(ME, CODE), "the right one is still good"
+    assert "Вы — организатор" in await world.says(NEWCOMER, CODE), "the valid code still works"
 
 
-async def test_the_first_to_press_start_is_not_an_organiser(world: World) -> None:
-    await enter(world, ME)
-    assert "Заявки" not in world.labels(ME)
-    assert "Такой команды нет" in await world.says(ME, "/applications")
+async def test_first_user_is_not_an_organiser_without_the_code(world: World) -> None:
+    await start_and_consent(world, NEWCOMER)
+    assert "Заявки" not in world.labels(NEWCOMER)
+    assert "Такой команды нет" in await world.says(NEWCOMER, "/applications")
     assert await organisers(world) == []
 
 
-async def test_a_code_is_dead_once_an_organiser_exists(world: World) -> None:
-    await enter(world, ME)
-    await world.on_the_console("organisers add", users.APPLICANT)
-    await enter(world, users.APPLICANT)
-    assert REFUSED in await world.says(ME, CODE)
+async def test_code_is_invalid_once_an_organiser_exists(world: World) -> None:
+    await start_and_consent(world, NEWCOMER)
+    await world.run_admin_command("organisers add", users.APPLICANT)
+    await start_and_consent(world, users.APPLICANT)
+    assert INVALID_CODE_TEXT in await world.says(NEWCOMER, CODE)
     assert len(await organisers(world)) == 1
 
 
-async def test_an_organiser_is_not_told_that_a_code_was_wrong(world: World) -> None:
-    await world.starts(ME, CODE)
-    await world.presses(ME, "Согласен(на)")
-    assert REFUSED not in await world.starts(ME, CODE)
+async def test_organiser_reopening_the_link_sees_no_error(world: World) -> None:
+    await world.starts(NEWCOMER, CODE)
+    await world.presses(NEWCOMER, "Согласен(на)")
+    assert INVALID_CODE_TEXT not in await world.starts(NEWCOMER, CODE)

@@ -1,28 +1,35 @@
-"""Whoever is out of reach is named, with a telephone, wherever organisers count answers."""
+"""Organisers see unreachable members and their phone numbers next to response counts."""
 
 from __future__ import annotations
 
 from tests.support import users
-from tests.support.steps.ballots import call as call_ballot
-from tests.support.steps.meetings import CERAMICS, MAKER, PEOPLE, call, gather, run
+from tests.support.steps.ballots import open_ballot
+from tests.support.steps.meetings import (
+    CERAMICS,
+    MANUFACTURER,
+    REPRESENTATIVES,
+    open_meeting_controls,
+    schedule_meeting,
+    set_up_members,
+)
 from tests.support.world import World
 
-LOST = "ООО «Приобская биокерамика»: "
+UNREACHABLE_PREFIX = "ООО «Приобская биокерамика»: "
 
 
 async def test_organisers_see_whom_to_phone_about_a_meeting_and_a_ballot(world: World) -> None:
-    await gather(world)
-    world.telegram.block(PEOPLE[CERAMICS])
-    await call(world)
-    card = await run(world)
-    assert f"Позвоните тем, до кого не доходят сообщения: 1\n{LOST}" in card
-    assert "+7 " in card.split(LOST)[1].split("\n")[0]
-    assert LOST in await world.presses(users.ORGANISER, "Кто что ответил")
+    await set_up_members(world)
+    world.telegram.block(REPRESENTATIVES[CERAMICS])
+    await schedule_meeting(world)
+    card = await open_meeting_controls(world)
+    assert f"Позвоните тем, до кого не доходят сообщения: 1\n{UNREACHABLE_PREFIX}" in card
+    assert "+7 " in card.split(UNREACHABLE_PREFIX)[1].split("\n")[0]
+    assert UNREACHABLE_PREFIX in await world.presses(users.ORGANISER, "Кто что ответил")
 
-    await call_ballot(world)
+    await open_ballot(world)
     await world.says(users.ORGANISER, "/ballots")
-    assert LOST in await world.presses(users.ORGANISER, "(идёт)")
-    await world.says(PEOPLE[MAKER], "/ballots")
-    assert LOST not in await world.presses(PEOPLE[MAKER], "(идёт)")
-    letter = await world.presses(users.ORGANISER, "Текст для письма")
-    assert LOST not in letter
+    assert UNREACHABLE_PREFIX in await world.presses(users.ORGANISER, "(идёт)")
+    await world.says(REPRESENTATIVES[MANUFACTURER], "/ballots")
+    assert UNREACHABLE_PREFIX not in await world.presses(REPRESENTATIVES[MANUFACTURER], "(идёт)")
+    email_text = await world.presses(users.ORGANISER, "Текст для письма")
+    assert UNREACHABLE_PREFIX not in email_text

@@ -1,74 +1,85 @@
-"""The vote of an organisation passes to a colleague only when both want it."""
+"""Handing over an organisation's vote requires both representatives to agree."""
 
 from __future__ import annotations
 
 import pytest
 
-from tests.support.snapshots import played_once
-from tests.support.steps.ballots import FIRST, seat, seat_voters
+from tests.support.snapshots import cached_step
+from tests.support.steps.ballots import VOTER_BASE, add_representative, add_voters
 from tests.support.world import World
 
-GIVER, TAKER, THIRD = FIRST + 2, FIRST + 92, FIRST + 93
-VOTING = "SELECT person_id FROM representatives WHERE is_voting = 1"
+VOTE_HOLDER, RECIPIENT, OTHER_COLLEAGUE = VOTER_BASE + 2, VOTER_BASE + 92, VOTER_BASE + 93
+VOTE_HOLDER_QUERY = "SELECT person_id FROM representatives WHERE is_voting = 1"
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """An organisation with three representatives; the first one votes."""
-    await seat_voters(world, 2)
-    await seat(world, 2, TAKER)
-    await seat(world, 2, THIRD)
+    """An organisation with three representatives, the first of whom votes."""
+    await add_voters(world, 2)
+    await add_representative(world, 2, RECIPIENT)
+    await add_representative(world, 2, OTHER_COLLEAGUE)
     return world
 
 
-async def _offer(world: World, to: int = TAKER) -> str:
-    await world.says(GIVER, "/organisation")
-    asked = await world.presses(GIVER, "Представители: 3", f"Человек {to}", "Передать роль")
-    assert "Сначала нужно согласие коллеги" in asked
-    return await world.presses(GIVER, "Да, предложить роль")
+async def _offer_handover(world: World, recipient: int = RECIPIENT) -> str:
+    await world.says(VOTE_HOLDER, "/organisation")
+    prompt = await world.presses(
+        VOTE_HOLDER, "Представители: 3", f"Человек {recipient}", "Передать роль"
+    )
+    assert "Сначала нужно согласие коллеги" in prompt
+    return await world.presses(VOTE_HOLDER, "Да, предложить роль")
 
 
-async def test_the_colleague_takes_the_vote_and_everybody_is_told(cluster: World) -> None:
-    before = await cluster.rows(VOTING)
-    assert "Пока он не согласился, основной представитель — вы" in await _offer(cluster)
-    assert await cluster.rows(VOTING) == before
-    again = await cluster.restart()
-    assert "ответить, станете ли вы основным представителем" in await again.says(TAKER, "/desk")
-    await again.presses(TAKER, "Ответить о роли", "Стать основным")
-    assert await again.rows(VOTING) != before
-    for person in (GIVER, TAKER, THIRD):
-        assert f"Основной представитель теперь — Человек {TAKER}" in again.screen(person)
-    await again.app.close()
+async def test_accepted_handover_moves_the_vote_and_notifies_colleagues(cluster: World) -> None:
+    before = await cluster.rows(VOTE_HOLDER_QUERY)
+    assert "Пока он не согласился, основной представитель — вы" in await _offer_handover(cluster)
+    assert await cluster.rows(VOTE_HOLDER_QUERY) == before
+    restarted = await cluster.restart()
+    assert "ответить, станете ли вы основным представителем" in await restarted.says(
+        RECIPIENT, "/desk"
+    )
+    await restarted.presses(RECIPIENT, "Ответить о роли", "Стать основным")
+    assert await restarted.rows(VOTE_HOLDER_QUERY) != before
+    for person in (VOTE_HOLDER, RECIPIENT, OTHER_COLLEAGUE):
+        assert f"Основной представитель теперь — Человек {RECIPIENT}" in restarted.screen(person)
+    await restarted.app.close()
 
 
-async def test_a_colleague_who_declines_leaves_the_vote_where_it_was(cluster: World) -> None:
-    before = await cluster.rows(VOTING)
-    await _offer(cluster)
-    await cluster.presses(TAKER, "Отказаться")
-    assert "основной представитель остаётся прежним" in cluster.screen(GIVER)
-    assert await cluster.rows(VOTING) == before
+async def test_declined_handover_does_not_move_the_vote(cluster: World) -> None:
+    before = await cluster.rows(VOTE_HOLDER_QUERY)
+    await _offer_handover(cluster)
+    await cluster.presses(RECIPIENT, "Отказаться")
+    assert "основной представитель остаётся прежним" in cluster.screen(VOTE_HOLDER)
+    assert await cluster.rows(VOTE_HOLDER_QUERY) == before
 
 
-async def test_what_was_taken_back_cannot_be_taken_any_more(cluster: World) -> None:
-    before = await cluster.rows(VOTING)
-    await _offer(cluster)
-    await cluster.presses(GIVER, "Не передавать")
-    assert "больше не передаёт эту роль" in cluster.screen(TAKER)
-    await cluster.presses(TAKER, "Стать основным")
-    assert "больше не действует" in cluster.alert(TAKER)
-    assert await cluster.rows(VOTING) == before
+async def test_withdrawn_offer_cannot_be_accepted(cluster: World) -> None:
+    before = await cluster.rows(VOTE_HOLDER_QUERY)
+    await _offer_handover(cluster)
+    await cluster.presses(VOTE_HOLDER, "Не передавать")
+    assert "больше не передаёт эту роль" in cluster.screen(RECIPIENT)
+    await cluster.presses(RECIPIENT, "Стать основным")
+    assert "больше не действует" in cluster.alert(RECIPIENT)
+    assert await cluster.rows(VOTE_HOLDER_QUERY) == before
 
 
-async def test_one_offer_at_a_time_and_only_its_colleague_answers(cluster: World) -> None:
-    before = await cluster.rows(VOTING)
-    await _offer(cluster)
-    for person, data in ((THIRD, "gt:1"), (GIVER, "gt:1"), (THIRD, "gk:1"), (THIRD, "gw:1")):
-        newest = cluster.messages(person)[-1]["message_id"]
-        cluster.telegram.press(person, newest, data)
+async def test_only_one_offer_is_open_and_only_its_recipient_can_answer(cluster: World) -> None:
+    before = await cluster.rows(VOTE_HOLDER_QUERY)
+    await _offer_handover(cluster)
+    for person, data in (
+        (OTHER_COLLEAGUE, "gt:1"),
+        (VOTE_HOLDER, "gt:1"),
+        (OTHER_COLLEAGUE, "gk:1"),
+        (OTHER_COLLEAGUE, "gw:1"),
+    ):
+        message_id = cluster.messages(person)[-1]["message_id"]
+        cluster.telegram.press(person, message_id, data)
         await cluster.settle()
         assert "отвечает другой человек" in cluster.alert(person)
-    await cluster.says(GIVER, "/organisation")
-    shown = await cluster.presses(GIVER, "Представители: 3", f"Человек {THIRD}", "Передать роль")
-    assert f"Ответить должен ваш коллега: Человек {TAKER}" in shown
-    assert await cluster.rows(VOTING) == before
+    await cluster.says(VOTE_HOLDER, "/organisation")
+    screen_text = await cluster.presses(
+        VOTE_HOLDER, "Представители: 3", f"Человек {OTHER_COLLEAGUE}", "Передать роль"
+    )
+    assert f"Ответить должен ваш коллега: Человек {RECIPIENT}" in screen_text
+    assert await cluster.rows(VOTE_HOLDER_QUERY) == before

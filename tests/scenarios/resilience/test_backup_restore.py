@@ -1,4 +1,4 @@
-"""A copy of last night is brought back in the afternoon: nobody is told anything twice."""
+"""Restoring a backup does not resend messages unless an organiser decides to."""
 
 from __future__ import annotations
 
@@ -11,158 +11,168 @@ from bot.admin.backups import write_archive
 from bot.admin.restore import restore_backup
 from bot.sandbox.telegram.faults import Fault
 from tests.support.steps import ballots
-from tests.support.steps.announcements import ANNA, BORIS, BOSS, NEWS, SECOND, address, gather
+from tests.support.steps.announcements import (
+    ANNA,
+    ANNOUNCEMENT_TEXT,
+    BORIS,
+    ORGANISER,
+    SECOND_ORGANISER,
+    prepare_announcement,
+    set_up_audience,
+)
 from tests.support.world import World
 
-AGAIN = "Повтор: возможно, вы уже получили это сообщение."
+REPEAT_MARK = "Повтор: возможно, вы уже получили это сообщение."
 
 
 @pytest.fixture
 async def cluster(world: World) -> World:
-    await gather(world)
+    await set_up_audience(world)
     return world
 
 
-def copied(world: World) -> Path:
-    """Copy the database as it is now."""
+def take_backup(world: World) -> Path:
     target = world.settings.data_dir / f"{world.clock.now():%H%M%S}.zip"
     return write_archive(
         world.settings.database_path, world.settings.data_dir / "files", target, world.clock.now()
     ).path
 
 
-async def brought_back(world: World, copy: Path) -> World:
-    """Stop the bot, bring a copy back and start it again."""
+async def restart_from_backup(world: World, backup: Path) -> World:
     await world.app.close()
-    clock = world.settings.data_dir / "clock.txt"
-    clock.write_text(world.clock.now().isoformat())
-    settings = world.settings.model_copy(update={"test_clock_file": clock})
-    await asyncio.to_thread(restore_backup, settings, copy)
-    again = await World.open(world.settings, clock=world.clock, telegram=world.telegram)
-    await again.settle()
-    again.clock.tick(seconds=10)
-    await again.settle()
-    return again
+    clock_file = world.settings.data_dir / "clock.txt"
+    clock_file.write_text(world.clock.now().isoformat())
+    settings = world.settings.model_copy(update={"test_clock_file": clock_file})
+    await asyncio.to_thread(restore_backup, settings, backup)
+    restored = await World.open(world.settings, clock=world.clock, telegram=world.telegram)
+    await restored.settle()
+    restored.clock.tick(seconds=10)
+    await restored.settle()
+    return restored
 
 
-def got(world: World, person: int) -> list[str]:
-    """Return how each message that holds the news began."""
+def announcement_headings(world: World, person: int) -> list[str]:
+    """Return the first line of each copy of the announcement that the person received."""
     texts = [message["text"] for message in world.messages(person)]
-    return [text.splitlines()[0] for text in texts if NEWS in text]
+    return [text.splitlines()[0] for text in texts if ANNOUNCEMENT_TEXT in text]
 
 
-async def morning_sent_and_night_restored(world: World) -> World:
-    """Plan an announcement, copy, let it go out, and go back to the copy."""
-    await address(world)
-    await world.presses(BOSS, "Назначить время")
-    await world.says(BOSS, "сегодня 12:00")
-    copy = copied(world)
+async def restore_to_before_announcement(world: World) -> World:
+    """Schedule an announcement, take a backup, let it be sent, then restore the backup."""
+    await prepare_announcement(world)
+    await world.presses(ORGANISER, "Назначить время")
+    await world.says(ORGANISER, "сегодня 12:00")
+    backup = take_backup(world)
     world.clock.tick(hours=2, minutes=1)
     await world.settle()
-    assert got(world, ANNA) == ["Объявление № 1"]
+    assert announcement_headings(world, ANNA) == ["Объявление № 1"]
     world.clock.tick(hours=3)
-    return await brought_back(world, copy)
+    return await restart_from_backup(world, backup)
 
 
-async def test_this_mornings_announcement_waits_for_an_organisers_word(cluster: World) -> None:
-    world = await morning_sent_and_night_restored(cluster)
+async def test_overdue_announcement_is_held_for_an_organisers_decision(cluster: World) -> None:
+    world = await restore_to_before_announcement(cluster)
     world = await world.restart()
     world.clock.tick(hours=1)
     await world.settle()
-    assert got(world, ANNA) == ["Объявление № 1"], "nothing goes out by itself"
-    for organiser in (BOSS, SECOND):
+    assert announcement_headings(world, ANNA) == ["Объявление № 1"], "nothing goes out by itself"
+    for organiser in (ORGANISER, SECOND_ORGANISER):
         assert "База восстановлена из копии" in world.screen(organiser)
-        assert "объявления: 3" in world.screen(organiser)  # the writer hears that it is late
+        assert "объявления: 3" in world.screen(organiser)  # includes the author's delay notice
 
-    assert "Решено не отправлять" in await world.presses(BOSS, "Не отправлять")
+    assert "Решено не отправлять" in await world.presses(ORGANISER, "Не отправлять")
     world.clock.tick(hours=1)
     await world.settle()
-    assert got(world, ANNA) == got(world, BORIS) == ["Объявление № 1"]
-    await world.presses(SECOND, "Отправить")
-    assert "уже решено" in world.alert(SECOND)
-    assert got(world, ANNA) == ["Объявление № 1"]
+    assert (
+        announcement_headings(world, ANNA)
+        == announcement_headings(world, BORIS)
+        == ["Объявление № 1"]
+    )
+    await world.presses(SECOND_ORGANISER, "Отправить")
+    assert "уже решено" in world.alert(SECOND_ORGANISER)
+    assert announcement_headings(world, ANNA) == ["Объявление № 1"]
     await world.app.close()
 
 
-async def test_what_is_sent_after_all_says_that_it_may_be_a_repetition(cluster: World) -> None:
-    world = await morning_sent_and_night_restored(cluster)
-    assert "Решено отправить" in await world.presses(SECOND, "Отправить")
-    assert got(world, ANNA) == ["Объявление № 1", AGAIN]
+async def test_released_messages_are_marked_as_repeats(cluster: World) -> None:
+    world = await restore_to_before_announcement(cluster)
+    assert "Решено отправить" in await world.presses(SECOND_ORGANISER, "Отправить")
+    assert announcement_headings(world, ANNA) == ["Объявление № 1", REPEAT_MARK]
     await world.app.close()
 
 
-async def test_messages_that_were_on_their_way_in_the_copy_wait_too(cluster: World) -> None:
-    await address(cluster)
-    busy = Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60)
-    cluster.telegram.faults.add(busy)
-    await cluster.presses(BOSS, "Отправить сейчас")
-    copy = copied(cluster)
+async def test_messages_queued_in_the_backup_are_held(cluster: World) -> None:
+    await prepare_announcement(cluster)
+    rate_limit = Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60)
+    cluster.telegram.faults.add(rate_limit)
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    backup = take_backup(cluster)
     cluster = await cluster.restart()
     cluster.clock.tick(minutes=2)
     await cluster.settle()
-    assert got(cluster, BORIS) == ["Объявление № 1"]
-    world = await brought_back(cluster, copy)
-    await world.says(BOSS, "/desk")
-    assert "объявления: 1" in await world.presses(BOSS, "Сообщения из копии базы")
-    assert got(world, BORIS) == ["Объявление № 1"]
-    await world.presses(BOSS, "Отправить")
-    assert got(world, BORIS) == ["Объявление № 1", AGAIN]
-    assert got(world, ANNA) == ["Объявление № 1"], "who had it in the copy does not get it again"
+    assert announcement_headings(cluster, BORIS) == ["Объявление № 1"]
+    world = await restart_from_backup(cluster, backup)
+    await world.says(ORGANISER, "/desk")
+    assert "объявления: 1" in await world.presses(ORGANISER, "Сообщения из копии базы")
+    assert announcement_headings(world, BORIS) == ["Объявление № 1"]
+    await world.presses(ORGANISER, "Отправить")
+    assert announcement_headings(world, BORIS) == ["Объявление № 1", REPEAT_MARK]
+    assert announcement_headings(world, ANNA) == ["Объявление № 1"], "delivered before the backup"
     await world.app.close()
 
 
-async def test_a_ballot_that_was_to_close_closes_and_nobody_hears_of_it_twice(
+async def test_overdue_ballot_closes_without_notifying_twice(
     cluster: World,
 ) -> None:
-    await ballots.call(cluster)
-    copy = copied(cluster)
+    await ballots.open_ballot(cluster)
+    backup = take_backup(cluster)
     cluster.clock.tick(days=7)
     await cluster.settle()
     before = len(cluster.messages(ANNA))
-    world = await brought_back(cluster, copy)
-    assert "голосования: " in world.screen(BOSS)
+    world = await restart_from_backup(cluster, backup)
+    assert "голосования: " in world.screen(ORGANISER)
     assert await world.rows("SELECT count(*) FROM ballots WHERE closed_at IS NULL") == [(0,)]
-    await world.presses(BOSS, "Не отправлять")
+    await world.presses(ORGANISER, "Не отправлять")
     assert len(world.messages(ANNA)) == before
     await world.app.close()
 
 
-async def test_a_button_of_a_lost_ballot_is_no_vote_in_the_one_that_has_its_number_now(
+async def test_button_of_a_lost_ballot_cannot_vote_in_one_reusing_its_id(
     cluster: World,
 ) -> None:
-    copy = copied(cluster)
+    backup = take_backup(cluster)
     cluster.clock.tick(minutes=5)
-    await ballots.call(cluster)
-    lost = cluster.messages(ANNA)[-1]["message_id"]
+    await ballots.open_ballot(cluster)
+    stale_message_id = cluster.messages(ANNA)[-1]["message_id"]
     cluster.clock.tick(minutes=5)
-    world = await brought_back(cluster, copy)
-    await ballots.call(world)
+    world = await restart_from_backup(cluster, backup)
+    await ballots.open_ballot(world)
     assert await world.rows("SELECT max(id) FROM ballots") == [(1,)]
-    world.telegram.press_label(ANNA, lost, "За")
+    world.telegram.press_label(ANNA, stale_message_id, "За")
     await world.settle()
     assert "устарела" in world.alert(ANNA)
-    await ballots.vote(world, ANNA, "За")
+    await ballots.cast_vote(world, ANNA, "За")
     assert await world.rows("SELECT count(*) FROM votes") == [(1,)]
     await world.app.close()
 
 
-async def test_who_erased_their_data_after_the_copy_does_not_come_back(cluster: World) -> None:
-    copy = copied(cluster)
+async def test_person_erased_after_the_backup_stays_erased(cluster: World) -> None:
+    backup = take_backup(cluster)
     await cluster.says(ANNA, "/forget")
     await cluster.presses(ANNA, "Да, стереть")
-    world = await brought_back(cluster, copy)
+    world = await restart_from_backup(cluster, backup)
     assert await world.rows(f"SELECT * FROM identities WHERE address = '{ANNA}'") == []
     assert "Меню" not in world.labels(ANNA)
     await world.app.close()
     assert "Анна".encode() not in world.settings.database_path.read_bytes()
 
 
-async def test_nobody_but_an_organiser_decides_and_with_nothing_to_send_nobody_is_asked(
+async def test_no_decision_is_requested_when_nothing_is_held(
     cluster: World,
 ) -> None:
-    world = await brought_back(cluster, copied(cluster))
-    assert "Ничего не ждёт отправки" in world.screen(BOSS)
-    assert "Отправить" not in world.labels(BOSS)
-    assert "копии базы" not in await world.says(BOSS, "/desk")
+    world = await restart_from_backup(cluster, take_backup(cluster))
+    assert "Ничего не ждёт отправки" in world.screen(ORGANISER)
+    assert "Отправить" not in world.labels(ORGANISER)
+    assert "копии базы" not in await world.says(ORGANISER, "/desk")
     assert "копии" not in world.screen(ANNA)
     await world.app.close()

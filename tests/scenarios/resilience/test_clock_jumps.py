@@ -1,56 +1,56 @@
-"""A clock that jumps: a week ahead while the bot was away, and an hour back while it serves."""
+"""Long downtime and a system clock that jumps backwards."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.steps import ballots, meetings, roadmap
-from tests.support.steps.announcements import NEWS, address
-from tests.support.steps.meetings import CERAMICS, MAKER, PEOPLE
-from tests.support.steps.people import accepted
+from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, prepare_announcement
+from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
+from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
-BOSS, ANNA, VERA = users.ORGANISER, PEOPLE[MAKER], PEOPLE[CERAMICS]
+ORGANISER, ANNA, VERA = users.ORGANISER, REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """A meeting on Thursday, a ballot until Friday, two milestones, a notice for tomorrow."""
-    await meetings.gather(world)
-    await meetings.call(world, starts="05.03.2026 10:00", reply_by="04.03.2026 18:00")
+    """A Thursday meeting, a ballot until Friday, two milestones, a Tuesday announcement."""
+    await meetings.set_up_members(world)
+    await meetings.schedule_meeting(world, starts="05.03.2026 10:00", reply_by="04.03.2026 18:00")
     await world.presses(ANNA, "Буду очно")
-    await ballots.call(world, closes="6 марта 18:00")
-    await ballots.vote(world, ANNA, "За")
+    await ballots.open_ballot(world, closes="6 марта 18:00")
+    await ballots.cast_vote(world, ANNA, "За")
     for title, due in (("Каталог", "04.03.2026"), ("Сайт", "06.03.2026")):
-        await world.says(BOSS, "/roadmap")
-        await world.presses(BOSS, "Новая веха", users.participant(MAKER).short_name)
-        await world.says(BOSS, title, "Инициирование", due, "Итог")
-        await world.presses(BOSS, "Пропустить", "Пропустить", "Добавить веху")
-    await address(world)
-    await world.presses(BOSS, "Назначить время")
-    await world.says(BOSS, "03.03.2026 10:00")
+        await world.says(ORGANISER, "/roadmap")
+        await world.presses(ORGANISER, "Новая веха", users.participant(MANUFACTURER).short_name)
+        await world.says(ORGANISER, title, "Инициирование", due, "Итог")
+        await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
+    await prepare_announcement(world)
+    await world.presses(ORGANISER, "Назначить время")
+    await world.says(ORGANISER, "03.03.2026 10:00")
     return world
 
 
-def _new(world: World, person: int, before: dict[int, int]) -> list[str]:
+def _new_texts(world: World, person: int, before: dict[int, int]) -> list[str]:
     return [message["text"] for message in world.messages(person)[before[person] :]]
 
 
-def _counted(world: World) -> dict[int, int]:
-    return {person: len(world.messages(person)) for person in (BOSS, ANNA, VERA)}
+def _message_counts(world: World) -> dict[int, int]:
+    return {person: len(world.messages(person)) for person in (ORGANISER, ANNA, VERA)}
 
 
-async def test_after_a_week_without_the_bot_what_still_matters_is_told_once(
+async def test_after_a_week_of_downtime_only_relevant_notices_are_sent_once(
     cluster: World,
 ) -> None:
-    before = _counted(cluster)
+    before = _message_counts(cluster)
     cluster.clock.tick(days=7)
-    again = await cluster.restart()
-    await again.settle()
-    news = "\n".join(_new(again, ANNA, before))
+    restarted = await cluster.restart()
+    await restarted.settle()
+    news = "\n".join(_new_texts(restarted, ANNA, before))
     assert news.count("Голосование № 1") == 1, "the result, and no reminder of what is over"
     assert "В реестре: решение № 1 от 6 марта 2026 г." in news, (
         "dated by its end, not by the return"
@@ -58,66 +58,71 @@ async def test_after_a_week_without_the_bot_what_still_matters_is_told_once(
     assert "начнётся" not in news, "the meeting is past"
     assert news.count("Чего ждут от вас") == 1, "it is a Monday"
     assert news.count("веха № 2") == 1
-    assert NEWS not in news, "people decide anew about an announcement that is days late"
-    assert "Назначенное время прошло" in "\n".join(_new(again, BOSS, before))
+    assert ANNOUNCEMENT_TEXT not in news, (
+        "people decide anew about an announcement that is days late"
+    )
+    assert "Назначенное время прошло" in "\n".join(_new_texts(restarted, ORGANISER, before))
 
-    told = _counted(again)
-    await again.settle()
-    again.clock.tick(hours=1)
-    twice = await again.restart()
-    await twice.settle()
-    assert _counted(twice) == told
-    await twice.app.close()
+    counts = _message_counts(restarted)
+    await restarted.settle()
+    restarted.clock.tick(hours=1)
+    restarted_again = await restarted.restart()
+    await restarted_again.settle()
+    assert _message_counts(restarted_again) == counts
+    await restarted_again.app.close()
 
 
-async def test_a_night_without_the_bot_keeps_an_announcement_and_sends_it_once(
+async def test_announcement_delayed_by_hours_of_downtime_is_sent_once(
     cluster: World,
 ) -> None:
     cluster.clock.tick(days=1, hours=3)
-    again = await cluster.restart()
-    await again.settle()
-    again.clock.tick(hours=-1)
-    await again.settle()
-    twice = await again.restart()
-    twice.clock.tick(hours=2)
-    await twice.settle()
+    restarted = await cluster.restart()
+    await restarted.settle()
+    restarted.clock.tick(hours=-1)
+    await restarted.settle()
+    restarted_again = await restarted.restart()
+    restarted_again.clock.tick(hours=2)
+    await restarted_again.settle()
     for person in (ANNA, VERA):
-        assert "\n".join(meetings.texts(twice, person)).count(NEWS) == 1
-    assert "Назначенное время прошло" not in str(meetings.texts(twice, BOSS))
-    await twice.app.close()
+        assert (
+            "\n".join(meetings.message_texts(restarted_again, person)).count(ANNOUNCEMENT_TEXT) == 1
+        )
+    assert "Назначенное время прошло" not in str(meetings.message_texts(restarted_again, ORGANISER))
+    await restarted_again.app.close()
 
 
-async def test_an_hour_back_repeats_nothing_and_undoes_no_closing(cluster: World) -> None:
+async def test_clock_set_back_repeats_nothing_and_reopens_no_ballot(cluster: World) -> None:
     cluster.clock.tick(days=4, hours=8, seconds=1)  # Friday, 18:00:01
     await cluster.settle()
-    assert "В реестре: решение № 1" in str(meetings.texts(cluster, VERA))
-    told = _counted(cluster)
+    assert "В реестре: решение № 1" in str(meetings.message_texts(cluster, VERA))
+    counts = _message_counts(cluster)
     closed = await cluster.rows("SELECT closed_at, verdict FROM ballots")
 
     cluster.clock.tick(hours=-1)
     await cluster.settle()
-    again = await cluster.restart()
-    await again.settle()
-    assert _counted(again) == told
-    notice = next(m for m in again.messages(VERA) if "Открыто голосование" in m["text"])
-    again.telegram.press_label(VERA, notice["message_id"], "За")
-    await again.settle()
-    assert "завершено" in again.screen(VERA) + again.alert(VERA)
-    assert await again.rows("SELECT closed_at, verdict FROM ballots") == closed
+    restarted = await cluster.restart()
+    await restarted.settle()
+    assert _message_counts(restarted) == counts
+    notice = next(m for m in restarted.messages(VERA) if "Открыто голосование" in m["text"])
+    restarted.telegram.press_label(VERA, notice["message_id"], "За")
+    await restarted.settle()
+    assert "завершено" in restarted.screen(VERA) + restarted.alert(VERA)
+    assert await restarted.rows("SELECT closed_at, verdict FROM ballots") == closed
 
-    again.clock.tick(hours=2)
-    await again.settle()
-    assert _counted(again) == {**told, VERA: told[VERA] + 1}, "the answer to her press"
-    await again.app.close()
+    restarted.clock.tick(hours=2)
+    await restarted.settle()
+    assert _message_counts(restarted) == {**counts, VERA: counts[VERA] + 1}, (
+        "the answer to her press"
+    )
+    await restarted.app.close()
 
 
-async def test_an_hour_back_does_not_open_the_doors_of_a_form(cluster: World) -> None:
-    """What was begun before the jump goes on after it."""
-    await cluster.says(BOSS, "/announce")
+async def test_open_form_continues_after_the_clock_is_set_back(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
     cluster.clock.tick(hours=-1)
-    cluster.app.update_receiver._dispatcher._throttle._buckets.clear()  # outside it goes by a clock of its own
-    preview = await cluster.says(BOSS, "Часы переведены")
+    cluster.app.update_receiver._dispatcher._throttle._buckets.clear()  # monotonic in production
+    preview = await cluster.says(ORGANISER, "Часы переведены")
     assert "Часы переведены" in preview
-    await accepted(cluster, users.participant(7), person=users.COLLEAGUE)
+    await admit_organisation(cluster, users.participant(7), person=users.COLLEAGUE)
     assert "получает право голоса" in cluster.screen(users.COLLEAGUE)
-    assert "Каталог" in await roadmap.open_card(cluster, ANNA, 1)
+    assert "Каталог" in await roadmap.open_milestone(cluster, ANNA, 1)

@@ -1,4 +1,4 @@
-"""A thumb that presses twice before the first answer has come: one outcome, told once."""
+"""Pressing a button twice before the first reply has one effect and notifies once."""
 
 from __future__ import annotations
 
@@ -7,171 +7,178 @@ from dataclasses import dataclass, field
 import pytest
 
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.steps import ballots, meetings
-from tests.support.steps.meetings import CERAMICS, MAKER, PEOPLE
+from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.world import World
 
-BOSS, SECOND, ANNA, VERA = users.ORGANISER, users.SECOND_ORGANISER, PEOPLE[MAKER], PEOPLE[CERAMICS]
+ORGANISER, SECOND_ORGANISER, ANNA, VERA = (
+    users.ORGANISER,
+    users.SECOND_ORGANISER,
+    REPRESENTATIVES[MANUFACTURER],
+    REPRESENTATIVES[CERAMICS],
+)
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """A milestone of Анна's organisation, reported done; of a second she asks another date."""
-    await meetings.gather(world)
+    """A cluster with two milestones assigned to Anna's organisation."""
+    await meetings.set_up_members(world)
     for title in ("Каталог", "Сайт"):
-        await world.says(BOSS, "/roadmap")
-        await world.presses(BOSS, "Новая веха", users.participant(MAKER).short_name)
-        await world.says(BOSS, title, "Инициирование", "01.08.2026", "Итог")
-        await world.presses(BOSS, "Пропустить", "Пропустить", "Добавить веху")
+        await world.says(ORGANISER, "/roadmap")
+        await world.presses(ORGANISER, "Новая веха", users.participant(MANUFACTURER).short_name)
+        await world.says(ORGANISER, title, "Инициирование", "01.08.2026", "Итог")
+        await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
     return world
 
 
-async def twice(world: World, label: str, *people: int) -> None:
-    """Let each press the same button twice, all before anything is answered."""
+async def double_tap(world: World, label: str, *people: int) -> None:
+    """Have each person press the button twice before any update is processed."""
     for person in people:
-        message = world._with_button(person, label)
+        message = world._find_message_with_button(person, label)
         for _ in range(2):
             world.telegram.press_label(person, message, label)
     await world.settle()
 
 
-async def report(world: World) -> None:
-    """Answer what a report of a milestone asks, but for sending it."""
+async def fill_in_report(world: World) -> None:
     await world.says(ANNA, "/roadmap")
     await world.presses(ANNA, "Моей организации", "Веха № 1", "Отметить выполнение")
     await world.says(ANNA, "Издан")
     await world.presses(ANNA, "Пропустить")
 
 
-async def ask_for_another_date(world: World) -> None:
+async def fill_in_postponement(world: World) -> None:
     await world.says(ANNA, "/roadmap")
     await world.presses(ANNA, "Моей организации", "Веха № 2", "Перенести срок")
     await world.says(ANNA, "01.09.2026", "Нет бумаги")
 
 
-async def acts(world: World, name: str) -> int:
+async def count_journal_entries(world: World, name: str) -> int:
     return len(await world.rows(f"SELECT 1 FROM journal WHERE entry LIKE '%{name}%'"))
 
 
-def told(world: World, person: int, words: str) -> int:
-    return sum(words in text for text in meetings.texts(world, person))
+def count_messages(world: World, person: int, fragment: str) -> int:
+    return sum(fragment in text for text in meetings.message_texts(world, person))
 
 
-async def test_a_report_reaches_the_organisers_once(cluster: World) -> None:
-    await report(cluster)
-    await twice(cluster, "Отправить", ANNA)
-    assert await acts(cluster, "milestone reported done") == 1
-    assert told(cluster, SECOND, "веха № 1 выполнена. Подтвердите или верните") == 1
+async def test_milestone_report_reaches_the_organisers_once(cluster: World) -> None:
+    await fill_in_report(cluster)
+    await double_tap(cluster, "Отправить", ANNA)
+    assert await count_journal_entries(cluster, "milestone reported done") == 1
+    assert (
+        count_messages(cluster, SECOND_ORGANISER, "веха № 1 выполнена. Подтвердите или верните")
+        == 1
+    )
 
 
-async def test_a_confirmation_by_two_hasty_organisers_is_told_once(cluster: World) -> None:
-    await report(cluster)
+async def test_milestone_confirmed_by_two_organisers_notifies_once(cluster: World) -> None:
+    await fill_in_report(cluster)
     await cluster.presses(ANNA, "Отправить")
-    await twice(cluster, "Подтвердить", BOSS, SECOND)
-    assert await acts(cluster, "milestone reached") == 1
-    assert told(cluster, VERA, "Веха № 1 «Каталог» выполнена") == 1
+    await double_tap(cluster, "Подтвердить", ORGANISER, SECOND_ORGANISER)
+    assert await count_journal_entries(cluster, "milestone reached") == 1
+    assert count_messages(cluster, VERA, "Веха № 1 «Каталог» выполнена") == 1
 
 
-async def test_a_request_for_another_date_arrives_once_and_is_granted_once(cluster: World) -> None:
-    await ask_for_another_date(cluster)
-    await twice(cluster, "Отправить", ANNA)
-    assert told(cluster, SECOND, "Нет бумаги") == 1
-    await twice(cluster, "Разрешить перенос", BOSS, SECOND)
-    assert await acts(cluster, "milestone moved") == 1
-    assert told(cluster, ANNA, "1 сентября 2026 г.") >= 1
-    answers = cluster.alert(BOSS) + cluster.alert(SECOND)
-    assert "уже" in answers, "whoever came second is told so"
+async def test_postponement_is_requested_and_granted_once(cluster: World) -> None:
+    await fill_in_postponement(cluster)
+    await double_tap(cluster, "Отправить", ANNA)
+    assert count_messages(cluster, SECOND_ORGANISER, "Нет бумаги") == 1
+    await double_tap(cluster, "Разрешить перенос", ORGANISER, SECOND_ORGANISER)
+    assert await count_journal_entries(cluster, "milestone moved") == 1
+    assert count_messages(cluster, ANNA, "1 сентября 2026 г.") >= 1
+    alerts = cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
+    assert "уже" in alerts, "whoever came second is told so"
 
 
 @dataclass(frozen=True)
-class Hasty:
-    """What an organiser presses twice, and the act that is in the journal once after it."""
+class DoubleTapCase:
+    """The steps that lead to a button, and the journal entry that it must create once."""
 
-    before: tuple[str, ...]
+    setup_labels: tuple[str, ...]
     label: str
-    act: str
-    typed: tuple[str, ...] = field(default=())
+    journal_entry: str
+    setup_texts: tuple[str, ...] = field(default=())
 
 
-MEETING = {
-    "opening the registration": Hasty(
+MEETING_CASES = {
+    "opening the registration": DoubleTapCase(
         ("Открыть регистрацию",), "Открыть сейчас", "registration opened"
     ),
-    "sending a change": Hasty(
+    "sending a change": DoubleTapCase(
         ("Изменить", "Место"), "Изменить собрание", "meeting changed", ("Академгородок",)
     ),
 }
 
 
-@pytest.mark.parametrize("hasty", MEETING.values(), ids=MEETING)
-async def test_what_is_done_to_a_meeting_is_done_once(cluster: World, hasty: Hasty) -> None:
-    await meetings.call(cluster, starts="02.03.2026 15:00", reply_by="02.03.2026 14:00")
-    await meetings.run(cluster)
-    await cluster.presses(BOSS, *hasty.before)
-    await cluster.says(BOSS, *hasty.typed)
-    await twice(cluster, hasty.label, BOSS)
-    assert await acts(cluster, hasty.act) == 1
+@pytest.mark.parametrize("case", MEETING_CASES.values(), ids=MEETING_CASES)
+async def test_meeting_action_is_applied_once(cluster: World, case: DoubleTapCase) -> None:
+    await meetings.schedule_meeting(cluster, starts="02.03.2026 15:00", reply_by="02.03.2026 14:00")
+    await meetings.open_meeting_controls(cluster)
+    await cluster.presses(ORGANISER, *case.setup_labels)
+    await cluster.says(ORGANISER, *case.setup_texts)
+    await double_tap(cluster, case.label, ORGANISER)
+    assert await count_journal_entries(cluster, case.journal_entry) == 1
 
 
-async def test_a_meeting_closed_by_two_hasty_organisers_has_one_set_of_minutes(
+async def test_meeting_closed_by_two_organisers_is_closed_once(
     cluster: World,
 ) -> None:
-    await meetings.call(cluster, starts="02.03.2026 15:00", reply_by="02.03.2026 14:00")
-    await meetings.run(cluster)
-    await cluster.presses(BOSS, "Открыть регистрацию", "Открыть сейчас")
+    await meetings.schedule_meeting(cluster, starts="02.03.2026 15:00", reply_by="02.03.2026 14:00")
+    await meetings.open_meeting_controls(cluster)
+    await cluster.presses(ORGANISER, "Открыть регистрацию", "Открыть сейчас")
     await cluster.presses(ANNA, "Я на месте")
-    await meetings.run(cluster, who=SECOND)
-    await cluster.presses(SECOND, "Регистрация", "Закрыть собрание")
-    await meetings.run(cluster)
-    await cluster.presses(BOSS, "Регистрация", "Закрыть собрание")
-    await twice(cluster, "Да, закрыть собрание", BOSS, SECOND)
-    assert await acts(cluster, "meeting closed") == 1
-    assert told(cluster, ANNA, "проект протокола") == 0, "a draft is for organisers alone"
-    assert "завершено" in cluster.alert(SECOND) + cluster.alert(BOSS)
+    await meetings.open_meeting_controls(cluster, person=SECOND_ORGANISER)
+    await cluster.presses(SECOND_ORGANISER, "Регистрация", "Закрыть собрание")
+    await meetings.open_meeting_controls(cluster)
+    await cluster.presses(ORGANISER, "Регистрация", "Закрыть собрание")
+    await double_tap(cluster, "Да, закрыть собрание", ORGANISER, SECOND_ORGANISER)
+    assert await count_journal_entries(cluster, "meeting closed") == 1
+    assert count_messages(cluster, ANNA, "проект протокола") == 0, "a draft is for organisers alone"
+    assert "завершено" in cluster.alert(SECOND_ORGANISER) + cluster.alert(ORGANISER)
 
 
-async def test_a_reason_written_twice_calls_a_meeting_off_once(cluster: World) -> None:
-    await meetings.call(cluster)
-    await meetings.run(cluster)
-    await cluster.presses(BOSS, "Отменить собрание")
+async def test_reason_sent_twice_cancels_the_meeting_once(cluster: World) -> None:
+    await meetings.schedule_meeting(cluster)
+    await meetings.open_meeting_controls(cluster)
+    await cluster.presses(ORGANISER, "Отменить собрание")
     for _ in range(2):
-        cluster.telegram.say(BOSS, "Зал занят")
+        cluster.telegram.say(ORGANISER, "Зал занят")
     await cluster.settle()
-    await twice(cluster, "Отменить собрание", BOSS)
-    assert await acts(cluster, "meeting cancelled") == 1
+    await double_tap(cluster, "Отменить собрание", ORGANISER)
+    assert await count_journal_entries(cluster, "meeting cancelled") == 1
     for person in (ANNA, VERA):
-        assert told(cluster, person, "Причина: Зал занят") == 1
+        assert count_messages(cluster, person, "Причина: Зал занят") == 1
 
 
-async def test_two_organisers_call_a_meeting_off_and_the_second_is_told_so(cluster: World) -> None:
-    await meetings.call(cluster)
-    for organiser in (BOSS, SECOND):
-        await meetings.run(cluster, who=organiser)
+async def test_second_organiser_sees_that_the_meeting_is_already_cancelled(cluster: World) -> None:
+    await meetings.schedule_meeting(cluster)
+    for organiser in (ORGANISER, SECOND_ORGANISER):
+        await meetings.open_meeting_controls(cluster, person=organiser)
         await cluster.presses(organiser, "Отменить собрание")
-    cluster.telegram.say(BOSS, "Зал занят")
-    cluster.telegram.say(SECOND, "Нет докладчика")
+    cluster.telegram.say(ORGANISER, "Зал занят")
+    cluster.telegram.say(SECOND_ORGANISER, "Нет докладчика")
     await cluster.settle()
-    await twice(cluster, "Отменить собрание", BOSS, SECOND)
-    assert await acts(cluster, "meeting cancelled") == 1
-    assert told(cluster, ANNA, "Причина: ") == 1
-    assert "отменено" in cluster.screen(SECOND)
+    await double_tap(cluster, "Отменить собрание", ORGANISER, SECOND_ORGANISER)
+    assert await count_journal_entries(cluster, "meeting cancelled") == 1
+    assert count_messages(cluster, ANNA, "Причина: ") == 1
+    assert "отменено" in cluster.screen(SECOND_ORGANISER)
 
 
-async def test_a_ballot_is_opened_once_and_closed_once_by_two_hasty_organisers(
+async def test_ballot_is_opened_and_closed_once_by_two_organisers(
     cluster: World,
 ) -> None:
-    await ballots.prepare(cluster, closes="Закроет организатор")
-    await cluster.says(SECOND, "/ballots")
-    await cluster.presses(SECOND, "Готовится: ")
-    await twice(cluster, "Открыть сейчас", BOSS, SECOND)
-    assert await acts(cluster, "ballot opened") == 1
-    assert told(cluster, ANNA, "Открыто голосование № 1") == 1
-    for organiser in (BOSS, SECOND):
+    await ballots.draft_ballot(cluster, closes="Закроет организатор")
+    await cluster.says(SECOND_ORGANISER, "/ballots")
+    await cluster.presses(SECOND_ORGANISER, "Готовится: ")
+    await double_tap(cluster, "Открыть сейчас", ORGANISER, SECOND_ORGANISER)
+    assert await count_journal_entries(cluster, "ballot opened") == 1
+    assert count_messages(cluster, ANNA, "Открыто голосование № 1") == 1
+    for organiser in (ORGANISER, SECOND_ORGANISER):
         await cluster.says(organiser, "/ballots")
         await cluster.presses(organiser, "(идёт)", "Закрыть голосование")
-    await twice(cluster, "Да, закрыть", BOSS, SECOND)
-    assert await acts(cluster, "ballot closed") == 1
-    assert told(cluster, VERA, "Голосование № 1") == 1
-    assert "завершено" in cluster.alert(BOSS) + cluster.alert(SECOND)
+    await double_tap(cluster, "Да, закрыть", ORGANISER, SECOND_ORGANISER)
+    assert await count_journal_entries(cluster, "ballot closed") == 1
+    assert count_messages(cluster, VERA, "Голосование № 1") == 1
+    assert "завершено" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)

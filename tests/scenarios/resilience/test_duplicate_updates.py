@@ -1,4 +1,4 @@
-"""The same update five times, double taps, two people at once: one outcome each."""
+"""Redelivered updates, double taps and simultaneous users each have one effect."""
 
 from __future__ import annotations
 
@@ -8,14 +8,23 @@ from collections.abc import Sequence
 import pytest
 from telegram import Update
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.steps.application_form import kept, walk_to, walk_to_review
-from tests.support.steps.people import accepted, apply, join, seat_organisers
+from tests.support.steps.application_form import (
+    chat_transcript,
+    fill_application,
+    fill_application_until,
+)
+from tests.support.steps.people import (
+    admit_organisation,
+    apply_as_representative,
+    register_organisers,
+    submit_application,
+)
 from tests.support.world import World
 
-ME = users.APPLICANT
-EFFECTS = (
+APPLICANT = users.APPLICANT
+AFFECTED_TABLES = (
     "people",
     "consents",
     "organisations",
@@ -29,24 +38,22 @@ EFFECTS = (
 )
 
 
-async def effects(world: World) -> dict[str, list[tuple[object, ...]]]:
-    """Return everything that people have caused, without when a draft was last touched."""
+async def dump_tables(world: World) -> dict[str, list[tuple[object, ...]]]:
     return {
-        **{t: await world.rows(f"SELECT * FROM {t}") for t in EFFECTS},
+        **{t: await world.rows(f"SELECT * FROM {t}") for t in AFFECTED_TABLES},
         "deliveries": await world.rows("SELECT person_id, kind, about FROM deliveries"),
     }
 
 
-async def arrived(world: World) -> Sequence[Update]:
-    """Take what waits for the bot from Telegram without confirming it."""
+async def peek_updates(world: World) -> Sequence[Update]:
+    """Fetch the pending updates without acknowledging them."""
     return await world.app.telegram_sender.call_api(lambda client: client.get_updates(timeout=0))
 
 
-async def five_times(world: World, *, at_once: bool) -> None:
-    """Bring what waits five times, side by side or one after another."""
-    batch = await arrived(world)
+async def deliver_five_times(world: World, *, concurrently: bool) -> None:
+    batch = await peek_updates(world)
     assert batch
-    if at_once:
+    if concurrently:
         await asyncio.gather(*(world.app.update_receiver.accept(u) for u in list(batch) * 5))
     else:
         for update in list(batch) * 5:
@@ -54,136 +61,135 @@ async def five_times(world: World, *, at_once: bool) -> None:
     await world.app.update_receiver.shut_down()
 
 
-def forget(world: World) -> None:
-    """Let the process know no more than after a restart of which updates it took."""
+def clear_seen_updates(world: World) -> None:
+    """Clear the in-memory record of processed updates, as a restart does."""
     world.app.update_receiver._seen_updates.clear()
 
 
-def press(world: World, person: int, label: str, *, times: int = 1) -> None:
-    """Press a button of the newest message that has it, without waiting for the answer."""
-    message = world._with_button(person, label)
+def queue_callback(world: World, person: int, label: str, *, times: int = 1) -> None:
+    """Press the button on the newest message that has it, without waiting for a reply."""
+    message = world._find_message_with_button(person, label)
     for _ in range(times):
         world.telegram.press_label(person, message, label)
 
 
-@pytest.mark.parametrize("at_once", [True, False], ids=["side by side", "in a row"])
-async def test_a_sent_application_delivered_five_times_is_sent_and_answered_once(
-    world: World, at_once: bool
+@pytest.mark.parametrize("concurrently", [True, False], ids=["concurrent", "sequential"])
+async def test_redelivered_submission_creates_one_application(
+    world: World, concurrently: bool
 ) -> None:
-    await seat_organisers(world)
-    await walk_to_review(world)
-    press(world, ME, "Отправить")
-    again = await arrived(world)
-    await five_times(world, at_once=at_once)
+    await register_organisers(world)
+    await fill_application(world)
+    queue_callback(world, APPLICANT, "Отправить")
+    updates = await peek_updates(world)
+    await deliver_five_times(world, concurrently=concurrently)
     assert await world.rows("SELECT id, status FROM applications") == [(1, "sent")]
-    assert "отправлена на проверку" in world.screen(ME)
-    forget(world)
-    for update in again:
+    assert "отправлена на проверку" in world.screen(APPLICANT)
+    clear_seen_updates(world)
+    for update in updates:
         await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert "Заявка № 1: на проверке" in world.screen(ME), "a repeat shows how things are"
+    assert "Заявка № 1: на проверке" in world.screen(APPLICANT), "a repeat shows how things are"
     await world.settle()
     cards = [m for m in world.messages(users.ORGANISER) if "Заявка № 1" in m["text"]]
     assert len(cards) == 1
 
 
-@pytest.mark.parametrize("at_once", [True, False], ids=["side by side", "in a row"])
-async def test_an_answer_delivered_five_times_answers_one_question(
-    world: World, at_once: bool
+@pytest.mark.parametrize("concurrently", [True, False], ids=["concurrent", "sequential"])
+async def test_redelivered_answer_advances_the_form_one_step(
+    world: World, concurrently: bool
 ) -> None:
-    await walk_to(world, "address")
-    world.telegram.say(ME, "Новосибирск")
-    await five_times(world, at_once=at_once)
-    assert "Шаг 5 из 11" in world.screen(ME)
-    assert "Шаг 6 из 11" not in kept(world)
+    await fill_application_until(world, "address")
+    world.telegram.say(APPLICANT, "Новосибирск")
+    await deliver_five_times(world, concurrently=concurrently)
+    assert "Шаг 5 из 11" in world.screen(APPLICANT)
+    assert "Шаг 6 из 11" not in chat_transcript(world)
     await world.settle()
-    assert "Шаг 6 из 11" in await world.says(ME, "Поставщик")
+    assert "Шаг 6 из 11" in await world.says(APPLICANT, "Поставщик")
 
 
-async def test_every_step_of_a_registration_delivered_twice_has_its_effects_once(
+async def test_every_registration_step_is_idempotent(
     world: World,
 ) -> None:
-    """Walk through the whole story; after each act Telegram brings its updates once more."""
-    await seat_organisers(world)
+    await register_organisers(world)
     steps = [
-        lambda: world.telegram.start(ME),
-        lambda: press(world, ME, "Согласен(на)"),
-        lambda: press(world, ME, "Подать заявку"),
-        lambda: world.telegram.say(ME, users.participant(2).inn),
-        lambda: world.telegram.say(ME, "/cancel"),
-        lambda: press(world, ME, "Продолжить"),
-        lambda: press(world, ME, "Позже"),
-        lambda: world.telegram.say(ME, "/language"),
-        lambda: press(world, ME, "English"),
-        lambda: world.telegram.say(ME, "/language"),
-        lambda: press(world, ME, "Русский"),
+        lambda: world.telegram.start(APPLICANT),
+        lambda: queue_callback(world, APPLICANT, "Согласен(на)"),
+        lambda: queue_callback(world, APPLICANT, "Подать заявку"),
+        lambda: world.telegram.say(APPLICANT, users.participant(2).inn),
+        lambda: world.telegram.say(APPLICANT, "/cancel"),
+        lambda: queue_callback(world, APPLICANT, "Продолжить"),
+        lambda: queue_callback(world, APPLICANT, "Позже"),
+        lambda: world.telegram.say(APPLICANT, "/language"),
+        lambda: queue_callback(world, APPLICANT, "English"),
+        lambda: world.telegram.say(APPLICANT, "/language"),
+        lambda: queue_callback(world, APPLICANT, "Русский"),
     ]
     for step in steps:
-        await _twice(world, step)
-    await world.says(ME, "/menu")
-    await world.presses(ME, "Подать заявку", "Начать заново", "Да, начать заново", "Позже")
-    await world.says(ME, "/menu")
-    await walk_to_review(world)
+        await _assert_redelivery_has_no_effect(world, step)
+    await world.says(APPLICANT, "/menu")
+    await world.presses(APPLICANT, "Подать заявку", "Начать заново", "Да, начать заново", "Позже")
+    await world.says(APPLICANT, "/menu")
+    await fill_application(world)
     for step in [
-        lambda: press(world, ME, "Отправить"),
-        lambda: press(world, users.ORGANISER, "Задать вопрос"),
+        lambda: queue_callback(world, APPLICANT, "Отправить"),
+        lambda: queue_callback(world, users.ORGANISER, "Задать вопрос"),
         lambda: world.telegram.say(users.ORGANISER, "Где вы?"),
-        lambda: press(world, ME, "Ответить"),
-        lambda: world.telegram.say(ME, "В Бердске"),
-        lambda: press(world, users.ORGANISER, "Карточка заявки"),
-        lambda: press(world, users.ORGANISER, "Вернуть на доработку"),
+        lambda: queue_callback(world, APPLICANT, "Ответить"),
+        lambda: world.telegram.say(APPLICANT, "В Бердске"),
+        lambda: queue_callback(world, users.ORGANISER, "Карточка заявки"),
+        lambda: queue_callback(world, users.ORGANISER, "Вернуть на доработку"),
         lambda: world.telegram.say(users.ORGANISER, "Исправьте адрес"),
-        lambda: press(world, ME, "Исправить"),
+        lambda: queue_callback(world, APPLICANT, "Исправить"),
         lambda: world.telegram.press_label(
-            ME, world._with_button(ME, "Отправить заявку"), "Исправить"
+            APPLICANT, world._find_message_with_button(APPLICANT, "Отправить заявку"), "Исправить"
         ),
-        lambda: press(world, ME, "Адрес"),
-        lambda: world.telegram.say(ME, "633000, г. Бердск"),
-        lambda: world.telegram.say(ME, "/menu"),
-        lambda: press(world, ME, "Продолжить"),
-        lambda: press(world, ME, "Отправить"),
-        lambda: press(world, users.SECOND_ORGANISER, "Принять"),
-        lambda: world.telegram.say(ME, "/forget"),
-        lambda: press(world, ME, "Да, стереть"),
+        lambda: queue_callback(world, APPLICANT, "Адрес"),
+        lambda: world.telegram.say(APPLICANT, "633000, г. Бердск"),
+        lambda: world.telegram.say(APPLICANT, "/menu"),
+        lambda: queue_callback(world, APPLICANT, "Продолжить"),
+        lambda: queue_callback(world, APPLICANT, "Отправить"),
+        lambda: queue_callback(world, users.SECOND_ORGANISER, "Принять"),
+        lambda: world.telegram.say(APPLICANT, "/forget"),
+        lambda: queue_callback(world, APPLICANT, "Да, стереть"),
     ]:
-        await _twice(world, step)
+        await _assert_redelivery_has_no_effect(world, step)
 
 
-async def _twice(world: World, step: object) -> None:
+async def _assert_redelivery_has_no_effect(world: World, step: object) -> None:
     assert callable(step)
     step()
-    batch = await arrived(world)
+    batch = await peek_updates(world)
     await world.settle()
-    before = await effects(world)
+    before = await dump_tables(world)
     world.clock.tick(seconds=1)
-    forget(world)
+    clear_seen_updates(world)
     for update in batch:
         await world.app.update_receiver.accept(update)
     await world.settle()
-    assert await effects(world) == before
+    assert await dump_tables(world) == before
 
 
-@pytest.mark.parametrize("at_once", [True, False], ids=["side by side", "in a row"])
-async def test_a_start_delivered_five_times_gets_one_greeting(world: World, at_once: bool) -> None:
+@pytest.mark.parametrize("concurrently", [True, False], ids=["concurrent", "sequential"])
+async def test_redelivered_start_gets_one_greeting(world: World, concurrently: bool) -> None:
     world.telegram.start(users.STRANGER)
-    await five_times(world, at_once=at_once)
+    await deliver_five_times(world, concurrently=concurrently)
     assert await world.rows("SELECT value FROM counters") == [(1,)]
     [greeting] = world.messages(users.STRANGER)
     assert "находит партнёров" in greeting["text"]
 
 
-async def test_a_double_tap_on_send_sends_once_and_shows_the_application(world: World) -> None:
-    await seat_organisers(world)
-    await walk_to_review(world)
-    press(world, ME, "Отправить", times=2)
+async def test_double_tap_on_send_submits_once_and_shows_the_application(world: World) -> None:
+    await register_organisers(world)
+    await fill_application(world)
+    queue_callback(world, APPLICANT, "Отправить", times=2)
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
-    assert "Заявка № 1: на проверке" in world.screen(ME)
-    assert "Эта кнопка устарела" in world.alert(ME)
+    assert "Заявка № 1: на проверке" in world.screen(APPLICANT)
+    assert "Эта кнопка устарела" in world.alert(APPLICANT)
 
 
 @pytest.mark.parametrize(
-    ("label", "words"),
+    ("label", "expected"),
     [
         ("Принять", "Итог: принята"),
         ("Задать вопрос", "Что спросить у заявителя?"),
@@ -191,81 +197,83 @@ async def test_a_double_tap_on_send_sends_once_and_shows_the_application(world: 
         ("Отклонить", "Почему вы отклоняете заявку?"),
     ],
 )
-async def test_twenty_taps_on_a_decision_are_one(world: World, label: str, words: str) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
-    press(world, users.ORGANISER, label, times=20)
+async def test_twenty_taps_on_a_decision_apply_it_once(
+    world: World, label: str, expected: str
+) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
+    queue_callback(world, users.ORGANISER, label, times=20)
     await world.settle()
-    assert words in world.screen(users.ORGANISER)
+    assert expected in world.screen(users.ORGANISER)
     entries = await world.rows("SELECT COUNT(*) FROM journal")
     assert entries == [(4 if label == "Принять" else 3,)]
-    welcomes = kept(world).count("Организация подтверждена")
+    welcomes = chat_transcript(world).count("Организация подтверждена")
     assert welcomes == (1 if label == "Принять" else 0)
 
 
 @pytest.mark.parametrize("label", ["Согласен(на)", "Не согласен(на)"])
-async def test_a_double_tap_on_the_consent_is_one(world: World, label: str) -> None:
-    await world.starts(ME)
-    press(world, ME, label, times=2)
+async def test_double_tap_on_consent_is_applied_once(world: World, label: str) -> None:
+    await world.starts(APPLICANT)
+    queue_callback(world, APPLICANT, label, times=2)
     await world.settle()
     agreed = label == "Согласен(на)"
     assert await world.rows("SELECT COUNT(*) FROM consents") == [(int(agreed),)]
-    assert ("пока без организации" in world.screen(ME)) == agreed
+    assert ("пока без организации" in world.screen(APPLICANT)) == agreed
 
 
-async def test_double_taps_in_the_form_answer_one_question(world: World) -> None:
-    await walk_to(world, "cluster_role")
-    press(world, ME, "Поставщик", times=2)
+async def test_double_tap_in_a_form_moves_one_step(world: World) -> None:
+    await fill_application_until(world, "cluster_role")
+    queue_callback(world, APPLICANT, "Поставщик", times=2)
     await world.settle()
-    assert "Шаг 6 из 11" in world.screen(ME)
-    assert "Эта кнопка устарела" in world.alert(ME)
-    press(world, ME, "Назад", times=2)
+    assert "Шаг 6 из 11" in world.screen(APPLICANT)
+    assert "Эта кнопка устарела" in world.alert(APPLICANT)
+    queue_callback(world, APPLICANT, "Назад", times=2)
     await world.settle()
-    assert "Шаг 5 из 11" in world.screen(ME)
+    assert "Шаг 5 из 11" in world.screen(APPLICANT)
 
 
-async def test_double_taps_on_withdrawing_handing_over_and_erasing_are_one_each(
+async def test_double_taps_on_handover_and_erasure_are_applied_once(
     world: World,
 ) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
-    await join(world, users.participant(2))
-    await world.presses(ME, "Принять")
-    await world.says(ME, "/organisation")
-    await world.presses(ME, "Представители", "Игорь Напарник", "Передать роль")
-    press(world, ME, "Да, предложить роль", times=2)
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
+    await apply_as_representative(world, users.participant(2))
+    await world.presses(APPLICANT, "Принять")
+    await world.says(APPLICANT, "/organisation")
+    await world.presses(APPLICANT, "Представители", "Игорь Напарник", "Передать роль")
+    queue_callback(world, APPLICANT, "Да, предложить роль", times=2)
     await world.settle()
-    assert "Роль уже предложена" in world.alert(ME)
-    press(world, users.COLLEAGUE, "Стать основным", times=2)
+    assert "Роль уже предложена" in world.alert(APPLICANT)
+    queue_callback(world, users.COLLEAGUE, "Стать основным", times=2)
     await world.settle()
     assert "больше не действует" in world.alert(users.COLLEAGUE)
     voting = await world.rows("SELECT person_id FROM representatives WHERE is_voting = 1")
     assert len(voting) == 1
-    await world.says(ME, "/forget")
-    press(world, ME, "Да, стереть", times=2)
+    await world.says(APPLICANT, "/forget")
+    queue_callback(world, APPLICANT, "Да, стереть", times=2)
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM people WHERE erased_at IS NOT NULL") == [(1,)]
 
 
-async def test_two_people_send_the_same_inn_at_once_and_organisers_see_both(world: World) -> None:
-    await seat_organisers(world)
-    await walk_to_review(world)
-    await enter(world, users.COLLEAGUE)
-    await walk_to_review(world, person=users.COLLEAGUE)
-    for person in (ME, users.COLLEAGUE):
-        press(world, person, "Отправить")
+async def test_simultaneous_applications_with_one_inn_are_both_submitted(world: World) -> None:
+    await register_organisers(world)
+    await fill_application(world)
+    await start_and_consent(world, users.COLLEAGUE)
+    await fill_application(world, person=users.COLLEAGUE)
+    for person in (APPLICANT, users.COLLEAGUE):
+        queue_callback(world, person, "Отправить")
     await world.settle()
-    for person in (ME, users.COLLEAGUE):
+    for person in (APPLICANT, users.COLLEAGUE):
         assert "Заявка отправлена на проверку: ООО «Обь-Имплант»" in world.screen(person)
     assert "с этим ИНН ждёт ещё заявка № 1" in world.screen(users.ORGANISER)
 
 
-async def test_an_inn_that_got_registered_while_the_form_was_filled_leads_to_joining(
+async def test_inn_registered_during_the_form_offers_joining(
     world: World,
 ) -> None:
-    await seat_organisers(world)
-    await walk_to_review(world, person=users.COLLEAGUE)
-    await accepted(world, users.participant(2))
+    await register_organisers(world)
+    await fill_application(world, person=users.COLLEAGUE)
+    await admit_organisation(world, users.participant(2))
     answer = await world.presses(users.COLLEAGUE, "Отправить")
     assert "ИНН 5499000025 уже в кластере" in answer
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
@@ -274,13 +282,13 @@ async def test_an_inn_that_got_registered_while_the_form_was_filled_leads_to_joi
     assert "Проверьте ответы" in review, "nothing of the form is lost"
 
 
-async def test_updates_that_come_out_of_order_are_each_taken(world: World) -> None:
-    await enter(world, ME)
-    world.telegram.say(ME, "/help")
+async def test_out_of_order_updates_are_all_processed(world: World) -> None:
+    await start_and_consent(world, APPLICANT)
+    world.telegram.say(APPLICANT, "/help")
     world.telegram.start(users.STRANGER)
-    batch = await arrived(world)
+    batch = await peek_updates(world)
     for update in reversed(batch):
         await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert "Как здесь всё устроено" in world.screen(ME)
+    assert "Как здесь всё устроено" in world.screen(APPLICANT)
     assert "находит партнёров" in world.screen(users.STRANGER)

@@ -1,4 +1,4 @@
-"""Another program holds the database: nobody is answered, and the operator's monitor is told."""
+"""The readiness check while another program holds the database's write lock."""
 
 from __future__ import annotations
 
@@ -6,21 +6,21 @@ import asyncio
 import sqlite3
 from contextlib import closing
 
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.bot_process import until
+from tests.support.bot_process import wait_until
 from tests.support.world import World
 
-HELD = "another program holds the database"
+LOCKED_REASON = "another program holds the database"
 
 
-async def test_a_bot_that_can_answer_nobody_is_not_ready_until_it_can_again(world: World) -> None:
-    await enter(world, users.APPLICANT)
-    assert HELD not in world.app.readiness_problems()
+async def test_bot_is_not_ready_while_the_database_is_locked(world: World) -> None:
+    await start_and_consent(world, users.APPLICANT)
+    assert LOCKED_REASON not in world.app.readiness_problems()
     with closing(sqlite3.connect(world.settings.database_path, isolation_level=None)) as other:
         other.execute("BEGIN IMMEDIATE")
-        said = asyncio.create_task(world.says(users.APPLICANT, "/menu"))
-        await until(lambda: HELD in world.app.readiness_problems())
+        reply_task = asyncio.create_task(world.says(users.APPLICANT, "/menu"))
+        await wait_until(lambda: LOCKED_REASON in world.app.readiness_problems())
         other.execute("ROLLBACK")
-        assert "Анна" in await said
-    assert HELD not in world.app.readiness_problems()
+        assert "Анна" in await reply_task
+    assert LOCKED_REASON not in world.app.readiness_problems()

@@ -1,4 +1,4 @@
-"""Telegram keeps its limits here: a crowd or a campaign leaves nobody without an answer."""
+"""Everyone gets a reply under load when the fake Telegram enforces its rate limits."""
 
 from __future__ import annotations
 
@@ -12,29 +12,29 @@ from telegram.ext import ExtBot
 
 from bot.address import telegram_address
 from bot.core.delivery.rate_limit import RateLimiter
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendering import RenderedScreen
 from storage.database import Database
 from storage.outbox import Lane
 from storage.store import Store
 from tests.support import users
-from tests.support.virtual_time import Hours
-from tests.support.world import Clock, World, settings_for
+from tests.support.virtual_time import VirtualTime
+from tests.support.world import Clock, World, make_settings
 
 CROWD = range(5000, 5300)
 ANNA, BORIS, VERA = users.APPLICANT, users.COLLEAGUE, users.STRANGER
 
 
-class Hall:
-    """A cluster whose Telegram refuses what is too much, and time that passes for both."""
+class LoadSimulation:
+    """A cluster and a rate-limited fake Telegram that share a virtual clock."""
 
-    def __init__(self, world: World, hours: Hours) -> None:
+    def __init__(self, world: World, virtual_time: VirtualTime) -> None:
         self.world = world
-        self.hours = hours
+        self.virtual_time = virtual_time
 
-    async def take_in(self) -> None:
-        """Decide all that people did; the answers are on their way then."""
+    async def process_updates(self) -> None:
+        """Process all pending updates without waiting for the replies to be delivered."""
         app, offset = self.world.app, 0
         while batch := await app.telegram_sender.call_api(
             partial(ExtBot.get_updates, offset=offset, timeout=0)
@@ -43,95 +43,106 @@ class Hall:
             offset = batch[-1].update_id + 1
 
     async def settle(self) -> None:
-        await self.take_in()
-        await self.hours.pass_until(self.world.app.update_receiver.shut_down())
+        await self.process_updates()
+        await self.virtual_time.run_until_complete(self.world.app.update_receiver.shut_down())
 
-    def add(self, *people: int) -> None:
+    def add_people(self, *people: int) -> None:
         for person in people:
             self.world.telegram.add_person("Гость", person_id=person)
 
-    def refusals(self) -> int:
+    def count_429_responses(self) -> int:
         return sum(call.status == 429 for call in self.world.telegram.log)
 
-    def got_at(self, person: int) -> datetime:
-        """Return when a person got the last message."""
-        return next(a.time for a in self.world.telegram.acceptances[::-1] if a.chat_id == person)
+    def last_message_at(self, person: int) -> datetime:
+        return next(
+            a.time for a in self.world.telegram.accepted_messages[::-1] if a.chat_id == person
+        )
 
-    def called_at(self, method: str) -> datetime:
-        """Return when the bot made such a call last."""
+    def last_call_at(self, method: str) -> datetime:
         log = reversed(self.world.telegram.log)
         return next(call.time for call in log if call.method == method)
 
 
 @pytest.fixture
-async def hall(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Hall:
+async def simulation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> LoadSimulation:
     clock = Clock()
-    hours = Hours(clock.seconds, lambda seconds: clock.tick(seconds=seconds))
-    monkeypatch.setattr(Database, "transaction", hours.standing_still(Database.transaction))
-    pacing = RateLimiter(28, clock=clock.seconds, sleep=hours.sleep)
-    world = await World.open(settings_for(tmp_path), clock=clock, pacing=pacing)
-    world.telegram.pacing.on = True
-    return Hall(world, hours)
+    virtual_time = VirtualTime(clock.timestamp, lambda seconds: clock.tick(seconds=seconds))
+    monkeypatch.setattr(Database, "transaction", virtual_time.freeze_during(Database.transaction))
+    limiter = RateLimiter(28, clock=clock.timestamp, sleep=virtual_time.sleep)
+    world = await World.open(make_settings(tmp_path), clock=clock, rate_limiter=limiter)
+    world.telegram.rate_limits.enabled = True
+    return LoadSimulation(world, virtual_time)
 
 
-async def test_three_hundred_people_who_press_start_at_once_are_all_greeted(hall: Hall) -> None:
-    hall.add(*CROWD)
-    began = hall.world.clock.now()
+async def test_three_hundred_simultaneous_starts_are_all_greeted(
+    simulation: LoadSimulation,
+) -> None:
+    simulation.add_people(*CROWD)
+    started_at = simulation.world.clock.now()
     for person in CROWD:
-        hall.world.telegram.start(person)
-    await hall.settle()
-    assert all("находит партнёров" in hall.world.screen(person) for person in CROWD)
-    assert hall.refusals() == 0
-    assert max((hall.got_at(person) - began).total_seconds() for person in CROWD) < 12
+        simulation.world.telegram.start(person)
+    await simulation.settle()
+    assert all("находит партнёров" in simulation.world.screen(person) for person in CROWD)
+    assert simulation.count_429_responses() == 0
+    assert (
+        max((simulation.last_message_at(person) - started_at).total_seconds() for person in CROWD)
+        < 12
+    )
 
 
-async def test_impatient_people_in_a_crowd_get_one_greeting(hall: Hall) -> None:
-    hall.add(*CROWD)
+async def test_repeated_starts_under_load_mostly_get_one_greeting(
+    simulation: LoadSimulation,
+) -> None:
+    simulation.add_people(*CROWD)
     for _ in range(3):
         for person in CROWD:
-            hall.world.telegram.start(person)
-    await hall.settle()
-    greetings = [len(hall.world.messages(person)) for person in CROWD]
+            simulation.world.telegram.start(person)
+    await simulation.settle()
+    greetings = [len(simulation.world.messages(person)) for person in CROWD]
     assert min(greetings) == 1
     assert sum(greetings) < 1.5 * len(CROWD)
-    assert hall.refusals() == 0
+    assert simulation.count_429_responses() == 0
 
 
-async def test_two_chats_that_are_refused_keep_nobody_else_waiting(hall: Hall) -> None:
-    hall.add(ANNA, BORIS, VERA)
+async def test_two_rate_limited_chats_do_not_delay_others(simulation: LoadSimulation) -> None:
+    simulation.add_people(ANNA, BORIS, VERA)
     for refused in (ANNA, BORIS):
-        hall.world.telegram.faults.add(Fault("429", chat_id=refused, retry_after=40))
-    began = hall.world.clock.now()
+        simulation.world.telegram.faults.add(Fault("429", chat_id=refused, retry_after=40))
+    started_at = simulation.world.clock.now()
     for person in (ANNA, BORIS, VERA):
-        hall.world.telegram.start(person)
-    await hall.settle()
-    waited = [(hall.got_at(p) - began).total_seconds() for p in (ANNA, BORIS, VERA)]
+        simulation.world.telegram.start(person)
+    await simulation.settle()
+    waited = [
+        (simulation.last_message_at(p) - started_at).total_seconds() for p in (ANNA, BORIS, VERA)
+    ]
     assert [round(seconds) for seconds in waited] == [40, 40, 0]
 
 
-async def test_a_press_is_answered_at_once_while_a_campaign_goes_out(hall: Hall) -> None:
-    world = hall.world
-    hall.add(VERA, *CROWD)
+async def test_callback_is_answered_immediately_during_a_broadcast(
+    simulation: LoadSimulation,
+) -> None:
+    world = simulation.world
+    simulation.add_people(VERA, *CROWD)
     for person in CROWD:
         world.telegram.start(person)
-    world.telegram.world.updates.clear()
-    await hall.hours.pass_until(enter(world, VERA))
-    await world.app.database.transaction(lambda store: campaign(store, world.clock.now()))
+    world.telegram.data.updates.clear()
+    await simulation.virtual_time.run_until_complete(start_and_consent(world, VERA))
+    await world.app.database.transaction(lambda store: queue_broadcast(store, world.clock.now()))
     sending = asyncio.create_task(world.app.telegram_outbox.deliver_due())
-    await hall.hours.pass_until(hall.hours.sleep(2))
+    await simulation.virtual_time.run_until_complete(simulation.virtual_time.sleep(2))
     pressed_at = world.clock.now()
-    world.telegram.press_label(VERA, world._with_button(VERA, "Помощь"), "Помощь")
-    await hall.settle()
+    world.telegram.press_label(VERA, world._find_message_with_button(VERA, "Помощь"), "Помощь")
+    await simulation.settle()
     assert "Как здесь всё устроено" in world.screen(VERA)
-    assert hall.called_at("answerCallbackQuery") == pressed_at
-    assert hall.called_at("editMessageText") == pressed_at
+    assert simulation.last_call_at("answerCallbackQuery") == pressed_at
+    assert simulation.last_call_at("editMessageText") == pressed_at
     assert not sending.done()
-    await hall.hours.pass_until(sending)
+    await simulation.virtual_time.run_until_complete(sending)
     assert all("важно" in world.screen(person) for person in CROWD)
-    assert hall.refusals() == 0
+    assert simulation.count_429_responses() == 0
 
 
-def campaign(store: Store, now: datetime) -> None:
+def queue_broadcast(store: Store, now: datetime) -> None:
     for account in CROWD:
         person = store.people.add_with_identity(
             telegram_address(account), ref=f"r{account}", name="", language="ru", now=now

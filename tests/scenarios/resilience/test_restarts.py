@@ -1,4 +1,4 @@
-"""The bot ends and begins again in the middle of each thing that takes several steps."""
+"""Multi-step flows survive a restart."""
 
 from __future__ import annotations
 
@@ -10,164 +10,173 @@ from telegram import Update
 
 from tests.support import users
 from tests.support.steps import ballots, meetings
-from tests.support.steps.announcements import NEWS
-from tests.support.steps.meetings import CERAMICS, MAKER, PEOPLE
+from tests.support.steps.announcements import ANNOUNCEMENT_TEXT
+from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.world import World
 
-BOSS, ANNA, VERA = users.ORGANISER, PEOPLE[MAKER], PEOPLE[CERAMICS]
-Act = Callable[[World], Awaitable[object]]
+ORGANISER, ANNA, VERA = users.ORGANISER, REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
+FlowPart = Callable[[World], Awaitable[object]]
 
 
 @dataclass(frozen=True)
-class Story:
-    """What is begun before the restart and ended after it; how often each then read what came."""
+class Flow:
+    """A user flow in two parts, between which the bot can be restarted."""
 
-    begin: Act
-    end: Act
-    told: dict[int, str]
-
-
-async def _milestone(world: World) -> None:
-    await world.says(BOSS, "/roadmap")
-    await world.presses(BOSS, "Новая веха", users.participant(MAKER).short_name)
-    await world.says(BOSS, "Каталог", "Инициирование")
+    begin: FlowPart
+    end: FlowPart
+    expected: dict[int, str]
+    """The text that each account must receive exactly once."""
 
 
-async def _milestone_end(world: World) -> None:
-    await world.says(BOSS, "01.08.2026", "Каталог участников")
-    await world.presses(BOSS, "Пропустить", "Пропустить", "Добавить веху")
+async def _start_milestone(world: World) -> None:
+    await world.says(ORGANISER, "/roadmap")
+    await world.presses(ORGANISER, "Новая веха", users.participant(MANUFACTURER).short_name)
+    await world.says(ORGANISER, "Каталог", "Инициирование")
 
 
-async def _announcement(world: World) -> None:
-    await world.says(BOSS, "/announce", NEWS)
-    await world.presses(BOSS, "Дальше: кому")
+async def _finish_milestone(world: World) -> None:
+    await world.says(ORGANISER, "01.08.2026", "Каталог участников")
+    await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
 
 
-async def _announcement_end(world: World) -> None:
-    await world.presses(BOSS, "Все участники", "Отправить сейчас")
+async def _start_announcement(world: World) -> None:
+    await world.says(ORGANISER, "/announce", ANNOUNCEMENT_TEXT)
+    await world.presses(ORGANISER, "Дальше: кому")
 
 
-async def _change(world: World) -> None:
-    await meetings.call(world)
-    await meetings.run(world)
-    await world.presses(BOSS, "Изменить", "Место")
+async def _finish_announcement(world: World) -> None:
+    await world.presses(ORGANISER, "Все участники", "Отправить сейчас")
 
 
-async def _change_end(world: World) -> None:
-    await world.says(BOSS, "Академгородок")
-    await world.presses(BOSS, "Изменить собрание")
+async def _start_meeting_change(world: World) -> None:
+    await meetings.schedule_meeting(world)
+    await meetings.open_meeting_controls(world)
+    await world.presses(ORGANISER, "Изменить", "Место")
 
 
-async def _cancelling(world: World) -> None:
-    await meetings.call(world)
-    await meetings.run(world)
-    await world.presses(BOSS, "Отменить собрание")
+async def _finish_meeting_change(world: World) -> None:
+    await world.says(ORGANISER, "Академгородок")
+    await world.presses(ORGANISER, "Изменить собрание")
 
 
-async def _cancelling_end(world: World) -> None:
-    await world.says(BOSS, "Зал занят")
-    await world.presses(BOSS, "Отменить собрание")
+async def _start_cancellation(world: World) -> None:
+    await meetings.schedule_meeting(world)
+    await meetings.open_meeting_controls(world)
+    await world.presses(ORGANISER, "Отменить собрание")
 
 
-async def _ballot(world: World) -> None:
-    await world.says(BOSS, "/ballots")
-    await world.presses(BOSS, "Новое голосование")
-    await world.says(BOSS, "Предложение", ballots.TITLE)
+async def _finish_cancellation(world: World) -> None:
+    await world.says(ORGANISER, "Зал занят")
+    await world.presses(ORGANISER, "Отменить собрание")
 
 
-async def _ballot_end(world: World) -> None:
-    await world.says(BOSS, ballots.QUESTION, "Большинство", "Сразу", "6 марта 18:00")
-    await world.presses(BOSS, "Открыть сейчас")
+async def _start_ballot(world: World) -> None:
+    await world.says(ORGANISER, "/ballots")
+    await world.presses(ORGANISER, "Новое голосование")
+    await world.says(ORGANISER, "Предложение", ballots.TITLE)
 
 
-async def _voting(world: World) -> None:
-    await ballots.call(world)
+async def _finish_ballot(world: World) -> None:
+    await world.says(ORGANISER, ballots.QUESTION, "Большинство", "Сразу", "6 марта 18:00")
+    await world.presses(ORGANISER, "Открыть сейчас")
+
+
+async def _start_vote(world: World) -> None:
+    await ballots.open_ballot(world)
     await world.presses(ANNA, "За")
 
 
-async def _voting_end(world: World) -> None:
+async def _finish_vote(world: World) -> None:
     await world.presses(ANNA, "Подтвердить голос")
 
 
-async def _postponing(world: World) -> None:
-    await _milestone(world)
-    await _milestone_end(world)
+async def _start_postponement(world: World) -> None:
+    await _start_milestone(world)
+    await _finish_milestone(world)
     await world.says(ANNA, "/roadmap")
     await world.presses(ANNA, "Моей организации", "Веха № 1", "Перенести срок")
     await world.says(ANNA, "01.09.2026")
 
 
-async def _postponing_end(world: World) -> None:
+async def _finish_postponement(world: World) -> None:
     await world.says(ANNA, "Нет бумаги")
     await world.presses(ANNA, "Отправить")
 
 
-STORIES = {
-    "planning a milestone": Story(_milestone, _milestone_end, {ANNA: "Каталог"}),
-    "composing an announcement": Story(_announcement, _announcement_end, {ANNA: NEWS, VERA: NEWS}),
-    "changing a meeting": Story(
-        _change, _change_end, {ANNA: "Академгородок", VERA: "Академгородок"}
+FLOWS = {
+    "planning a milestone": Flow(_start_milestone, _finish_milestone, {ANNA: "Каталог"}),
+    "composing an announcement": Flow(
+        _start_announcement,
+        _finish_announcement,
+        {ANNA: ANNOUNCEMENT_TEXT, VERA: ANNOUNCEMENT_TEXT},
     ),
-    "calling a meeting off": Story(
-        _cancelling, _cancelling_end, {ANNA: "Причина: Зал занят", VERA: "Причина: Зал занят"}
+    "changing a meeting": Flow(
+        _start_meeting_change,
+        _finish_meeting_change,
+        {ANNA: "Академгородок", VERA: "Академгородок"},
     ),
-    "preparing a ballot": Story(
-        _ballot, _ballot_end, {ANNA: "Открыто голосование", VERA: "Открыто голосование"}
+    "calling a meeting off": Flow(
+        _start_cancellation,
+        _finish_cancellation,
+        {ANNA: "Причина: Зал занят", VERA: "Причина: Зал занят"},
     ),
-    "voting": Story(_voting, _voting_end, {ANNA: "— «За»."}),
-    "asking for another date": Story(_postponing, _postponing_end, {BOSS: "Нет бумаги"}),
+    "preparing a ballot": Flow(
+        _start_ballot, _finish_ballot, {ANNA: "Открыто голосование", VERA: "Открыто голосование"}
+    ),
+    "voting": Flow(_start_vote, _finish_vote, {ANNA: "— «За»."}),
+    "asking for another date": Flow(
+        _start_postponement, _finish_postponement, {ORGANISER: "Нет бумаги"}
+    ),
 }
 
 
-@pytest.mark.parametrize("story", STORIES.values(), ids=STORIES)
-async def test_what_was_begun_goes_on_after_a_restart_and_is_done_once(
-    world: World, story: Story
-) -> None:
-    await meetings.gather(world)
-    await story.begin(world)
-    again = await world.restart()
-    before = {person: len(again.messages(person)) for person in story.told}
-    await story.end(again)
-    await again.settle()
-    for person, words in story.told.items():
-        new = [m["text"] for m in again.messages(person)[before[person] - 1 :]]
-        assert sum(words in text for text in new) == 1, new
-    await again.app.close()
+@pytest.mark.parametrize("flow", FLOWS.values(), ids=FLOWS)
+async def test_flow_continues_after_a_restart_and_completes_once(world: World, flow: Flow) -> None:
+    await meetings.set_up_members(world)
+    await flow.begin(world)
+    restarted = await world.restart()
+    before = {person: len(restarted.messages(person)) for person in flow.expected}
+    await flow.end(restarted)
+    await restarted.settle()
+    for person, fragment in flow.expected.items():
+        new = [m["text"] for m in restarted.messages(person)[before[person] - 1 :]]
+        assert sum(fragment in text for text in new) == 1, new
+    await restarted.app.close()
 
 
-@pytest.mark.parametrize("story", STORIES.values(), ids=STORIES)
-async def test_a_restart_at_the_end_and_a_last_step_brought_again_do_nothing_twice(
-    world: World, story: Story
-) -> None:
-    await meetings.gather(world)
-    await story.begin(world)
-    brought: list[Update] = []
+@pytest.mark.parametrize("flow", FLOWS.values(), ids=FLOWS)
+async def test_updates_redelivered_after_a_restart_have_no_effect(world: World, flow: Flow) -> None:
+    await meetings.set_up_members(world)
+    await flow.begin(world)
+    updates: list[Update] = []
     accept = world.app.update_receiver.accept
 
-    async def noted(update: Update) -> None:
-        brought.append(update)
+    async def record_update(update: Update) -> None:
+        updates.append(update)
         await accept(update)
 
-    world.app.update_receiver.accept = noted  # type: ignore[method-assign]
-    await story.end(world)
-    told = {person: _said(world, person, words) for person, words in story.told.items()}
-    kept = await _kept(world)
-    again = await world.restart()
-    for update in brought:
-        await again.app.update_receiver.accept(update)
-    await again.app.update_receiver.shut_down()
-    await again.settle()
-    assert await _kept(again) == kept
-    for person in set(told) - {brought[-1].effective_user.id}:
-        assert _said(again, person, story.told[person]) == told[person]
-    await again.app.close()
+    world.app.update_receiver.accept = record_update  # type: ignore[method-assign]
+    await flow.end(world)
+    counts = {
+        person: _count_messages(world, person, fragment)
+        for person, fragment in flow.expected.items()
+    }
+    effects = await _journal_and_outbox_rows(world)
+    restarted = await world.restart()
+    for update in updates:
+        await restarted.app.update_receiver.accept(update)
+    await restarted.app.update_receiver.shut_down()
+    await restarted.settle()
+    assert await _journal_and_outbox_rows(restarted) == effects
+    for person in set(counts) - {updates[-1].effective_user.id}:
+        assert _count_messages(restarted, person, flow.expected[person]) == counts[person]
+    await restarted.app.close()
 
 
-def _said(world: World, person: int, words: str) -> int:
-    return sum(words in text for text in meetings.texts(world, person))
+def _count_messages(world: World, person: int, fragment: str) -> int:
+    return sum(fragment in text for text in meetings.message_texts(world, person))
 
 
-async def _kept(world: World) -> list[tuple[object, ...]]:
-    """Return every act, and everything that was ever to be told to anybody."""
-    acts = await world.rows("SELECT entry FROM journal")
-    return [*acts, *await world.rows("SELECT person_id, kind, about FROM deliveries")]
+async def _journal_and_outbox_rows(world: World) -> list[tuple[object, ...]]:
+    entries = await world.rows("SELECT entry FROM journal")
+    return [*entries, *await world.rows("SELECT person_id, kind, about FROM deliveries")]

@@ -1,4 +1,4 @@
-"""One page about the cluster for those who lead it, as a file and as text."""
+"""The one-page management briefing, as a file and as text."""
 
 from __future__ import annotations
 
@@ -6,42 +6,42 @@ import pytest
 
 from bot.reports import docx_process
 from tests.support import users
-from tests.support.steps.meetings import call, gather
-from tests.support.steps.roadmap import METHODIST, made
+from tests.support.steps.meetings import schedule_meeting, set_up_members
+from tests.support.steps.roadmap import METHODIST, create_roadmap
 from tests.support.world import World
 
-BOSS = users.ORGANISER
-LATER = "Попросите файл ещё раз через несколько минут."
+ORGANISER = users.ORGANISER
+RETRY_HINT = "Попросите файл ещё раз через несколько минут."
 
 
-async def test_an_organiser_takes_one_page_about_the_cluster(world: World) -> None:
-    await made(world)
-    await call(world, starts="20.03.2026 10:00", reply_by="16.03.2026 18:00")
+async def test_only_organisers_can_download_the_briefing(world: World) -> None:
+    await create_roadmap(world)
+    await schedule_meeting(world, starts="20.03.2026 10:00", reply_by="16.03.2026 18:00")
     world.clock.tick(days=2)
-    again = await world.restart()
-    await again.says(BOSS, "/menu")
-    said = await again.presses(BOSS, "Сводка для руководства")
-    assert "Участники (с правом голоса): 2\nУчастники (наблюдатели): 1" in said
-    assert "Ближайшее собрание: Общее собрание участников, 20 марта 2026 г." in said
-    assert "Дорожная карта\nИнициирование: выполнено" in said
-    name = again.messages(BOSS)[-1]["document"]["file_name"]
+    restarted = await world.restart()
+    await restarted.says(ORGANISER, "/menu")
+    briefing = await restarted.presses(ORGANISER, "Сводка для руководства")
+    assert "Участники (с правом голоса): 2\nУчастники (наблюдатели): 1" in briefing
+    assert "Ближайшее собрание: Общее собрание участников, 20 марта 2026 г." in briefing
+    assert "Дорожная карта\nИнициирование: выполнено" in briefing
+    name = restarted.messages(ORGANISER)[-1]["document"]["file_name"]
     assert name == "Сводка для руководства 04.03.2026.docx"
-    newest = again.messages(METHODIST)[-1]["message_id"]
-    again.telegram.press(METHODIST, newest, "lu")
-    await again.settle()
-    assert "устарела" in again.alert(METHODIST)
-    await again.app.close()
+    last_message_id = restarted.messages(METHODIST)[-1]["message_id"]
+    restarted.telegram.press(METHODIST, last_message_id, "lu")
+    await restarted.settle()
+    assert "устарела" in restarted.alert(METHODIST)
+    await restarted.app.close()
 
 
-async def test_a_new_cluster_has_a_page_too_and_it_comes_as_text_when_no_file_can_be_written(
+async def test_new_cluster_briefing_falls_back_to_text_if_the_file_fails(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await gather(world)
-    await world.says(BOSS, "/menu")
-    said = await world.presses(BOSS, "Сводка для руководства")
-    assert said.endswith("Участники (с правом голоса): 2\nУчастники (наблюдатели): 1")
+    await set_up_members(world)
+    await world.says(ORGANISER, "/menu")
+    briefing = await world.presses(ORGANISER, "Сводка для руководства")
+    assert briefing.endswith("Участники (с правом голоса): 2\nУчастники (наблюдатели): 1")
     monkeypatch.setattr(docx_process, "MAX_ATTEMPTS", 0)
-    again = await world.presses(BOSS, "Обновить")
-    instead = "Файл сделать не получилось, поэтому здесь то же самое текстом."
-    assert again == f"{instead} {LATER}\n\n{said}"
-    assert "document" not in world.messages(BOSS)[-1]
+    refreshed = await world.presses(ORGANISER, "Обновить")
+    fallback_notice = "Файл сделать не получилось, поэтому здесь то же самое текстом."
+    assert refreshed == f"{fallback_notice} {RETRY_HINT}\n\n{briefing}"
+    assert "document" not in world.messages(ORGANISER)[-1]

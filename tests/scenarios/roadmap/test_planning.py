@@ -1,185 +1,200 @@
-"""The road map of 2016: made from the template or one by one, and seen from every side."""
+"""Creating the road map from the template, adding milestones and browsing them."""
 
 from __future__ import annotations
 
 import pytest
 
 from bot.roadmap.callbacks import ApplyTemplate
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.roadmap import (
-    DAY_OF_ASSEMBLY,
+    ASSEMBLY_TIME,
     HEAD,
     METHODIST,
     OFFICIAL,
-    made,
-    open_card,
-    take_template,
-    three_organisations,
+    add_responsible_organisations,
+    create_roadmap,
+    fill_roadmap_template,
+    open_milestone,
 )
 from tests.support.world import World
 
 
 @pytest.fixture
-async def july(world: World) -> World:
-    """The world on the day of the assembly."""
-    world.clock.moment = DAY_OF_ASSEMBLY
+async def assembly_day(world: World) -> World:
+    """An empty world with the clock set to the day of the 2016 assembly."""
+    world.clock.moment = ASSEMBLY_TIME
     return world
 
 
-async def _phases(world: World, person: int, phase: str) -> str:
+async def _open_phase(world: World, person: int, phase: str) -> str:
     await world.says(person, "/roadmap")
     return await world.presses(person, "По этапам", phase)
 
 
-async def test_the_template_makes_the_road_map_of_2016_and_everybody_responsible_knows(
-    july: World,
+async def test_template_creates_roadmap_and_notifies_those_responsible(
+    assembly_day: World,
 ) -> None:
-    await three_organisations(july)
-    asked = await take_template(july)
-    assert "День собрания: 5 июля 2016 г., вторник" in asked
-    assert "последняя — 30 декабря 2016 г., пятница" in asked
-    assert "ЦКР НСО (демо): 5" in asked
-    assert "Срок 3 вех уже прошёл: они будут отмечены как выполненные" in asked
+    await add_responsible_organisations(assembly_day)
+    prompt = await fill_roadmap_template(assembly_day)
+    assert "День собрания: 5 июля 2016 г., вторник" in prompt
+    assert "последняя — 30 декабря 2016 г., пятница" in prompt
+    assert "ЦКР НСО (демо): 5" in prompt
+    assert "Срок 3 вех уже прошёл: они будут отмечены как выполненные" in prompt
 
-    shown = await july.presses(users.ORGANISER, "Составить")
-    assert "До официального оформления 178 дней: 30 декабря 2016 г." in shown
-    assert "Срок сегодня\n№ 4. Общее собрание потенциальных участников" in shown
-    assert "отвечает за 6 вех дорожной карты" in july.screen(HEAD)
-    assert "отвечает за 3 вехи" in july.screen(OFFICIAL)
-    acts = await july.rows("SELECT entry FROM journal ORDER BY id DESC LIMIT 1")
-    assert "road map made" in str(acts)
+    screen_text = await assembly_day.presses(users.ORGANISER, "Составить")
+    assert "До официального оформления 178 дней: 30 декабря 2016 г." in screen_text
+    assert "Срок сегодня\n№ 4. Общее собрание потенциальных участников" in screen_text
+    assert "отвечает за 6 вех дорожной карты" in assembly_day.screen(HEAD)
+    assert "отвечает за 3 вехи" in assembly_day.screen(OFFICIAL)
+    journal_entries = await assembly_day.rows("SELECT entry FROM journal ORDER BY id DESC LIMIT 1")
+    assert "road map made" in str(journal_entries)
 
 
-async def test_the_map_is_seen_by_phase_and_by_organisation_and_a_card_stays_in_place(
-    july: World,
+async def test_roadmap_is_browsed_by_phase_and_organisation_in_one_message(
+    assembly_day: World,
 ) -> None:
-    await made(july)
-    await july.says(OFFICIAL, "/roadmap")
-    phases = await july.presses(OFFICIAL, "По этапам")
+    await create_roadmap(assembly_day)
+    await assembly_day.says(OFFICIAL, "/roadmap")
+    phases = await assembly_day.presses(OFFICIAL, "По этапам")
     assert "Инициирование: выполнено 3 из 3" in phases
     assert "Официальное оформление: выполнено 0 из 2" in phases
-    await july.says(OFFICIAL, "/roadmap")
-    mine = await july.presses(OFFICIAL, "Моей организации")
-    assert "Вехи моей организации: 3" in mine
-    before = len(july.messages(OFFICIAL))
-    card = await july.presses(OFFICIAL, "Веха № 14")
+    await assembly_day.says(OFFICIAL, "/roadmap")
+    own_milestones = await assembly_day.presses(OFFICIAL, "Моей организации")
+    assert "Вехи моей организации: 3" in own_milestones
+    before = len(assembly_day.messages(OFFICIAL))
+    card = await assembly_day.presses(OFFICIAL, "Веха № 14")
     assert "Срок: 30 декабря 2016 г., пятница (осталось 178 дней)" in card
     assert "До неё нужны:\n№ 13." in card
-    await july.presses(OFFICIAL, "История")
-    assert "внесена в дорожную карту" in july.screen(OFFICIAL)
-    await july.presses(OFFICIAL, "К вехе")
-    assert len(july.messages(OFFICIAL)) == before
+    await assembly_day.presses(OFFICIAL, "История")
+    assert "внесена в дорожную карту" in assembly_day.screen(OFFICIAL)
+    await assembly_day.presses(OFFICIAL, "К вехе")
+    assert len(assembly_day.messages(OFFICIAL)) == before
 
 
-async def test_everybody_reads_the_map_in_their_own_language(july: World) -> None:
-    await made(july)
-    await july.says(METHODIST, "/language")
-    await july.presses(METHODIST, "English")
-    seen = await july.says(METHODIST, "/roadmap")
-    assert "178 days until the official registration of the cluster: 30 December 2016" in seen
-    assert "General assembly of potential participants" in seen
+async def test_roadmap_in_english(assembly_day: World) -> None:
+    await create_roadmap(assembly_day)
+    await assembly_day.says(METHODIST, "/language")
+    await assembly_day.presses(METHODIST, "English")
+    screen_text = await assembly_day.says(METHODIST, "/roadmap")
+    assert (
+        "178 days until the official registration of the cluster: 30 December 2016" in screen_text
+    )
+    assert "General assembly of potential participants" in screen_text
 
 
-async def test_the_template_stands_on_the_map_once_whoever_presses(july: World) -> None:
-    await three_organisations(july)
-    await take_template(july)
-    await july.presses(users.ORGANISER, "Составить")
-    message = july.messages(users.ORGANISER)[-1]["message_id"]
-    july.telegram.press(users.ORGANISER, message, _making(july))
-    await july.settle()
-    assert "уже составлена" in july.alert(users.ORGANISER)
-    assert await july.rows("SELECT COUNT(*) FROM milestones") == [(14,)]
-    assert "По образцу" not in july.labels(users.ORGANISER)
+async def test_template_can_be_applied_only_once(assembly_day: World) -> None:
+    await add_responsible_organisations(assembly_day)
+    await fill_roadmap_template(assembly_day)
+    await assembly_day.presses(users.ORGANISER, "Составить")
+    message = assembly_day.messages(users.ORGANISER)[-1]["message_id"]
+    assembly_day.telegram.press(users.ORGANISER, message, _apply_template_callback(assembly_day))
+    await assembly_day.settle()
+    assert "уже составлена" in assembly_day.alert(users.ORGANISER)
+    assert await assembly_day.rows("SELECT COUNT(*) FROM milestones") == [(14,)]
+    assert "По образцу" not in assembly_day.labels(users.ORGANISER)
 
 
-def _making(world: World, anchor: int = DAY_OF_ASSEMBLY.date().toordinal()) -> str:
+def _apply_template_callback(world: World, anchor: int = ASSEMBLY_TIME.date().toordinal()) -> str:
     return world.app.context.renderer.codec.encode(ApplyTemplate(anchor, 1, 2, 3))
 
 
-async def test_a_milestone_of_ones_own_is_asked_for_step_by_step_over_a_restart(
-    july: World,
+async def test_new_milestone_form_validates_answers_and_survives_restart(
+    assembly_day: World,
 ) -> None:
-    await made(july)
-    await july.says(users.ORGANISER, "/roadmap")
-    await july.presses(users.ORGANISER, "Новая веха", "ЦКР НСО (демо)")
-    await july.says(users.ORGANISER, "Выставка кластера")
-    await july.presses(users.ORGANISER, "Стратегические документы")
-    past = await july.says(users.ORGANISER, "04.07.2016")
-    assert "Этот день уже прошёл: 4 июля 2016 г." in past
-    again = await july.restart()
-    await again.says(users.ORGANISER, "15 августа 2016", "Каталог участников")
-    assert "Вехи № 99 нет" in await again.says(users.ORGANISER, "№ 4 и 99")
-    await again.says(users.ORGANISER, "4, 6")
-    assert "Напишите дни числами" in await again.says(users.ORGANISER, "за неделю")
-    review = await again.says(users.ORGANISER, "-14, 7")
+    await create_roadmap(assembly_day)
+    await assembly_day.says(users.ORGANISER, "/roadmap")
+    await assembly_day.presses(users.ORGANISER, "Новая веха", "ЦКР НСО (демо)")
+    await assembly_day.says(users.ORGANISER, "Выставка кластера")
+    await assembly_day.presses(users.ORGANISER, "Стратегические документы")
+    refusal = await assembly_day.says(users.ORGANISER, "04.07.2016")
+    assert "Этот день уже прошёл: 4 июля 2016 г." in refusal
+    restarted = await assembly_day.restart()
+    await restarted.says(users.ORGANISER, "15 августа 2016", "Каталог участников")
+    assert "Вехи № 99 нет" in await restarted.says(users.ORGANISER, "№ 4 и 99")
+    await restarted.says(users.ORGANISER, "4, 6")
+    assert "Напишите дни числами" in await restarted.says(users.ORGANISER, "за неделю")
+    review = await restarted.says(users.ORGANISER, "-14, 7")
     assert "Ответственный: ЦКР НСО (демо), 5499000233" in review
     assert "Срок: 15 августа 2016 г., понедельник" in review
-    card = await again.presses(users.ORGANISER, "Добавить веху")
+    card = await restarted.presses(users.ORGANISER, "Добавить веху")
     assert "№ 15. Выставка кластера" in card
     assert "Срок: 15 августа 2016 г., понедельник (остался 41 день)" in card
-    assert "теперь отвечает ЦКР НСО (демо)" in again.screen(METHODIST)
+    assert "теперь отвечает ЦКР НСО (демо)" in restarted.screen(METHODIST)
     for _ in range(27):
-        again.clock.tick(days=1)
-        await again.settle()
-    reminded = "Через 14 дней, 15 августа 2016 г., понедельник, срок вехи № 15"
-    assert reminded in str(again.messages(METHODIST))
-    await again.app.close()
+        restarted.clock.tick(days=1)
+        await restarted.settle()
+    reminder_text = "Через 14 дней, 15 августа 2016 г., понедельник, срок вехи № 15"
+    assert reminder_text in str(restarted.messages(METHODIST))
+    await restarted.app.close()
 
 
-async def test_the_responsible_of_a_new_milestone_must_be_a_participant(july: World) -> None:
-    await made(july)
-    await july.says(users.ORGANISER, "/roadmap")
-    await july.presses(users.ORGANISER, "Новая веха", "ЦКР НСО (демо)")
-    await july.says(users.ORGANISER, "Выставка")
-    await july.presses(users.ORGANISER, "Стратегические документы")
-    await july.says(users.ORGANISER, "15.08.2016", "Каталог")
-    await july.presses(users.ORGANISER, "Пропустить", "Пропустить", "Ответственный")
-    assert "Нужен ИНН" in await july.says(users.ORGANISER, "Наша организация")
-    assert "нет" in await july.says(users.ORGANISER, users.participant(2).inn)
-    review = await july.says(users.ORGANISER, users.participant(1).inn)
+async def test_responsible_organisation_must_be_a_participant(assembly_day: World) -> None:
+    await create_roadmap(assembly_day)
+    await assembly_day.says(users.ORGANISER, "/roadmap")
+    await assembly_day.presses(users.ORGANISER, "Новая веха", "ЦКР НСО (демо)")
+    await assembly_day.says(users.ORGANISER, "Выставка")
+    await assembly_day.presses(users.ORGANISER, "Стратегические документы")
+    await assembly_day.says(users.ORGANISER, "15.08.2016", "Каталог")
+    await assembly_day.presses(users.ORGANISER, "Пропустить", "Пропустить", "Ответственный")
+    assert "Нужен ИНН" in await assembly_day.says(users.ORGANISER, "Наша организация")
+    assert "нет" in await assembly_day.says(users.ORGANISER, users.participant(2).inn)
+    review = await assembly_day.says(users.ORGANISER, users.participant(1).inn)
     assert "Ответственный: 5499000018" in review
-    card = await july.presses(users.ORGANISER, "Добавить веху")
+    card = await assembly_day.presses(users.ORGANISER, "Добавить веху")
     assert "Ответственный: АО «Обской медтехнопарк»" in card
 
 
-async def test_strangers_see_no_map_and_others_plan_nothing(july: World) -> None:
-    await made(july)
-    await enter(july, users.STRANGER)
-    assert "недоступна" in await july.says(users.STRANGER, "/roadmap")
-    assert "Новая веха" not in str(await july.says(METHODIST, "/roadmap"))
-    assert "Новая веха" not in july.labels(METHODIST)
+async def test_strangers_cannot_view_and_members_cannot_plan(assembly_day: World) -> None:
+    await create_roadmap(assembly_day)
+    await start_and_consent(assembly_day, users.STRANGER)
+    assert "недоступна" in await assembly_day.says(users.STRANGER, "/roadmap")
+    assert "Новая веха" not in str(await assembly_day.says(METHODIST, "/roadmap"))
+    assert "Новая веха" not in assembly_day.labels(METHODIST)
     for person in (users.STRANGER, METHODIST, OFFICIAL):
-        newest = july.messages(person)[-1]["message_id"]
-        for data in ("rn:0", "ro:1", "ra", _making(july), "rz:5", "rv:5:1", "ri:5:1", "rr:1"):
-            july.telegram.press(person, newest, data)
-            await july.settle()
-            assert "устарела" in july.alert(person)
-    assert await july.rows("SELECT COUNT(*) FROM milestones WHERE status = 'planned'") == [(11,)]
+        last_message_id = assembly_day.messages(person)[-1]["message_id"]
+        for data in (
+            "rn:0",
+            "ro:1",
+            "ra",
+            _apply_template_callback(assembly_day),
+            "rz:5",
+            "rv:5:1",
+            "ri:5:1",
+            "rr:1",
+        ):
+            assembly_day.telegram.press(person, last_message_id, data)
+            await assembly_day.settle()
+            assert "устарела" in assembly_day.alert(person)
+    assert await assembly_day.rows("SELECT COUNT(*) FROM milestones WHERE status = 'planned'") == [
+        (11,)
+    ]
 
 
-async def test_a_forged_press_of_the_template_is_refused_in_words(july: World) -> None:
-    await three_organisations(july)
-    await july.says(users.ORGANISER, "/roadmap")
-    newest = july.messages(users.ORGANISER)[-1]["message_id"]
-    july.telegram.press(users.ORGANISER, newest, _making(july, anchor=2**60))
-    await july.settle()
-    assert "Проверьте год" in july.alert(users.ORGANISER)
-    assert await july.rows("SELECT COUNT(*) FROM milestones") == [(0,)]
+async def test_template_callback_with_invalid_date_is_refused(assembly_day: World) -> None:
+    await add_responsible_organisations(assembly_day)
+    await assembly_day.says(users.ORGANISER, "/roadmap")
+    last_message_id = assembly_day.messages(users.ORGANISER)[-1]["message_id"]
+    assembly_day.telegram.press(
+        users.ORGANISER, last_message_id, _apply_template_callback(assembly_day, anchor=2**60)
+    )
+    await assembly_day.settle()
+    assert "Проверьте год" in assembly_day.alert(users.ORGANISER)
+    assert await assembly_day.rows("SELECT COUNT(*) FROM milestones") == [(0,)]
 
 
-async def test_an_unknown_milestone_leads_home(july: World) -> None:
-    await made(july)
-    newest = july.messages(HEAD)[-1]["message_id"]
-    july.telegram.press(HEAD, newest, "rc:zz")
-    await july.settle()
-    assert "Такой вехи нет" in july.alert(HEAD)
-    assert "просроч" not in await open_card(july, HEAD, 9)
+async def test_unknown_milestone_is_refused(assembly_day: World) -> None:
+    await create_roadmap(assembly_day)
+    last_message_id = assembly_day.messages(HEAD)[-1]["message_id"]
+    assembly_day.telegram.press(HEAD, last_message_id, "rc:zz")
+    await assembly_day.settle()
+    assert "Такой вехи нет" in assembly_day.alert(HEAD)
+    assert "просроч" not in await open_milestone(assembly_day, HEAD, 9)
 
 
-async def test_without_a_map_the_organiser_is_told_how_to_begin(july: World) -> None:
-    await three_organisations(july)
-    assert "Дорожной карты пока нет" in await july.says(HEAD, "/roadmap")
-    assert "По образцу" not in july.labels(HEAD)
-    await july.says(users.ORGANISER, "/roadmap")
-    assert {"Новая веха", "По образцу"} <= set(july.labels(users.ORGANISER))
+async def test_empty_roadmap_offers_creation_to_organisers_only(assembly_day: World) -> None:
+    await add_responsible_organisations(assembly_day)
+    assert "Дорожной карты пока нет" in await assembly_day.says(HEAD, "/roadmap")
+    assert "По образцу" not in assembly_day.labels(HEAD)
+    await assembly_day.says(users.ORGANISER, "/roadmap")
+    assert {"Новая веха", "По образцу"} <= set(assembly_day.labels(users.ORGANISER))

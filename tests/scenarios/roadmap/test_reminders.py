@@ -1,167 +1,168 @@
-"""Reminders of milestones: when, to whom, and what is not sent."""
+"""Milestone reminders: timing, recipients and cancellation."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.steps.roadmap import (
+    ASSEMBLY_TIME,
     CENTRE,
-    DAY_OF_ASSEMBLY,
     HEAD,
     METHODIST,
     OFFICIAL,
-    done,
-    made,
-    open_card,
+    complete_milestone,
+    create_roadmap,
+    open_milestone,
 )
 from tests.support.world import World
 
 
 @pytest.fixture
-@played_once
-async def july(world: World) -> World:
-    """The road map of 2016, on the day of the assembly, with the assembly done."""
-    world.clock.moment = DAY_OF_ASSEMBLY
-    await made(world)
-    await done(world, HEAD, 4)
+@cached_step
+async def cluster(world: World) -> World:
+    """The 2016 road map on the day of the assembly, whose milestone is completed."""
+    world.clock.moment = ASSEMBLY_TIME
+    await create_roadmap(world)
+    await complete_milestone(world, HEAD, 4)
     return world
 
 
-async def _days(world: World, days: int) -> None:
+async def _advance_days(world: World, days: int) -> None:
     for _ in range(days):
         world.clock.tick(days=1)
         await world.settle()
 
 
-def _heads(world: World, person: int, word: str = "срок вехи") -> list[str]:
+def _reminder_headings(world: World, person: int, word: str = "срок вехи") -> list[str]:
     texts = [str(m["text"]).splitlines()[0] for m in world.messages(person)]
     return [text for text in texts if word in text.lower() and "перенесён" not in text]
 
 
-async def test_the_responsible_are_reminded_six_times_and_the_organisers_when_it_is_late(
-    july: World,
+async def test_assignee_gets_every_reminder_and_organisers_only_overdue_ones(
+    cluster: World,
 ) -> None:
-    july = await july.restart()
-    await _days(july, 28)
-    what = "срок вехи № 5 «Опрос об организационно-правовой форме»"
-    late = (
-        f"{what[0].upper()}{what[1:]} истёк: 29 июля 2016 г., пятница. Сообщите, как идёт работа."
-    )
-    assert _heads(july, METHODIST) == [
-        f"Через 7 дней, 29 июля 2016 г., пятница, {what}.",
-        f"Через 3 дня, 29 июля 2016 г., пятница, {what}.",
-        f"Через 1 день, 29 июля 2016 г., пятница, {what}.",
-        f"Сегодня, 29 июля 2016 г., пятница, {what}.",
-        late,
+    cluster = await cluster.restart()
+    await _advance_days(cluster, 28)
+    subject = "срок вехи № 5 «Опрос об организационно-правовой форме»"
+    overdue = f"{subject[0].upper()}{subject[1:]} истёк: 29 июля 2016 г., пятница. Сообщите, как идёт работа."
+    assert _reminder_headings(cluster, METHODIST) == [
+        f"Через 7 дней, 29 июля 2016 г., пятница, {subject}.",
+        f"Через 3 дня, 29 июля 2016 г., пятница, {subject}.",
+        f"Через 1 день, 29 июля 2016 г., пятница, {subject}.",
+        f"Сегодня, 29 июля 2016 г., пятница, {subject}.",
+        overdue,
     ], "on Monday, 1 August, it stands in the one message with all that is owed"
-    week = [str(m["text"]) for m in july.messages(METHODIST) if "Чего ждут" in str(m["text"])]
-    assert "срок прошёл: 29 июля 2016 г." in week[-1]
+    digests = [str(m["text"]) for m in cluster.messages(METHODIST) if "Чего ждут" in str(m["text"])]
+    assert "срок прошёл: 29 июля 2016 г." in digests[-1]
     for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
-        assert len(_heads(july, organiser, "истёк")) == 2
-        assert len(_heads(july, organiser)) == 2
-    assert _heads(july, HEAD) == _heads(july, OFFICIAL) == []
+        assert len(_reminder_headings(cluster, organiser, "истёк")) == 2
+        assert len(_reminder_headings(cluster, organiser)) == 2
+    assert _reminder_headings(cluster, HEAD) == _reminder_headings(cluster, OFFICIAL) == []
 
 
-async def test_a_reminder_comes_at_ten_also_after_the_change_of_zone(july: World) -> None:
-    await _days(july, 20)
-    july.clock.moment = july.clock.moment.replace(day=26, hour=2, minute=59)
-    await july.settle()
-    assert len(_heads(july, METHODIST)) == 1
-    july.clock.tick(minutes=1)
-    await july.settle()
-    assert _heads(july, METHODIST)[1].startswith("Через 3 дня")
+async def test_reminder_is_sent_at_ten_after_utc_offset_changes(cluster: World) -> None:
+    await _advance_days(cluster, 20)
+    cluster.clock.moment = cluster.clock.moment.replace(day=26, hour=2, minute=59)
+    await cluster.settle()
+    assert len(_reminder_headings(cluster, METHODIST)) == 1
+    cluster.clock.tick(minutes=1)
+    await cluster.settle()
+    assert _reminder_headings(cluster, METHODIST)[1].startswith("Через 3 дня")
 
 
-async def test_the_buttons_under_a_reminder_settle_it(july: World) -> None:
-    await _days(july, 17)
-    assert july.labels(METHODIST)[:4] == [
+async def test_milestone_can_be_completed_from_its_reminder(cluster: World) -> None:
+    await _advance_days(cluster, 17)
+    assert cluster.labels(METHODIST)[:4] == [
         "Взять в работу",
         "Отметить выполнение",
         "Есть проблема",
         "Перенести срок",
     ]
-    card = await july.presses(METHODIST, "Взять в работу")
+    card = await cluster.presses(METHODIST, "Взять в работу")
     assert "Состояние: в работе" in card
-    await july.presses(METHODIST, "Отметить выполнение")
-    await july.says(METHODIST, "Итоги опубликованы")
-    await july.presses(METHODIST, "Пропустить", "Отправить")
-    await july.presses(users.ORGANISER, "Подтвердить")
-    assert "Веха № 5" in july.screen(METHODIST)
+    await cluster.presses(METHODIST, "Отметить выполнение")
+    await cluster.says(METHODIST, "Итоги опубликованы")
+    await cluster.presses(METHODIST, "Пропустить", "Отправить")
+    await cluster.presses(users.ORGANISER, "Подтвердить")
+    assert "Веха № 5" in cluster.screen(METHODIST)
 
 
-async def test_nothing_is_sent_for_what_was_finished_or_moved_meanwhile(july: World) -> None:
-    await open_card(july, METHODIST, 6)
-    await july.presses(METHODIST, "Перенести срок")
-    await july.says(METHODIST, "30.12.2016", "Ждём данных")
-    await july.presses(METHODIST, "Отправить")
-    await july.presses(users.ORGANISER, "Разрешить перенос")
-    await done(july, METHODIST, 5)
-    await _days(july, 46)
-    assert _heads(july, METHODIST) == []
-    assert [h for h in _heads(july, HEAD) if "№ 7" not in h] == []
+async def test_completed_or_postponed_milestone_drops_its_reminders(cluster: World) -> None:
+    await open_milestone(cluster, METHODIST, 6)
+    await cluster.presses(METHODIST, "Перенести срок")
+    await cluster.says(METHODIST, "30.12.2016", "Ждём данных")
+    await cluster.presses(METHODIST, "Отправить")
+    await cluster.presses(users.ORGANISER, "Разрешить перенос")
+    await complete_milestone(cluster, METHODIST, 5)
+    await _advance_days(cluster, 46)
+    assert _reminder_headings(cluster, METHODIST) == []
+    assert [h for h in _reminder_headings(cluster, HEAD) if "№ 7" not in h] == []
 
 
-async def test_what_waits_for_its_confirmation_is_not_asked_for_again(july: World) -> None:
-    await open_card(july, METHODIST, 5)
-    await july.presses(METHODIST, "Отметить выполнение")
-    await july.says(METHODIST, "Итоги опубликованы")
-    await july.presses(METHODIST, "Пропустить", "Отправить")
-    await _days(july, 25)
-    assert _heads(july, METHODIST) == []
-    assert len(_heads(july, users.ORGANISER, "истёк")) == 1
+async def test_assignee_is_not_reminded_while_report_awaits_confirmation(cluster: World) -> None:
+    await open_milestone(cluster, METHODIST, 5)
+    await cluster.presses(METHODIST, "Отметить выполнение")
+    await cluster.says(METHODIST, "Итоги опубликованы")
+    await cluster.presses(METHODIST, "Пропустить", "Отправить")
+    await _advance_days(cluster, 25)
+    assert _reminder_headings(cluster, METHODIST) == []
+    assert len(_reminder_headings(cluster, users.ORGANISER, "истёк")) == 1
 
 
-async def test_after_a_pause_of_the_bot_there_is_one_summary_and_no_flood(july: World) -> None:
-    july.clock.tick(days=46)
-    again = await july.restart()
-    before = {person: len(again.messages(person)) for person in (METHODIST, HEAD, OFFICIAL)}
-    await again.settle()
-    new = again.messages(METHODIST)[before[METHODIST] :]
-    assert len(new) == 1
-    assert "Напоминаем о вехах: 2." in new[0]["text"]
-    assert "№ 5." in new[0]["text"]
-    assert "№ 6." in new[0]["text"]
-    one = again.messages(HEAD)[before[HEAD] :]
-    assert [m["text"].splitlines()[0][:13] for m in one] == ["Через 6 дней,"]
-    assert len(again.messages(OFFICIAL)) == before[OFFICIAL]
-    await again.presses(METHODIST, "Веха № 6")
-    assert "просрочена" in again.screen(METHODIST)
-    await again.settle()
-    assert len(again.messages(METHODIST)) == before[METHODIST] + 2, "the card came below"
-    await again.app.close()
+async def test_reminders_missed_during_downtime_are_sent_as_one_digest(cluster: World) -> None:
+    cluster.clock.tick(days=46)
+    restarted = await cluster.restart()
+    before = {person: len(restarted.messages(person)) for person in (METHODIST, HEAD, OFFICIAL)}
+    await restarted.settle()
+    new_messages = restarted.messages(METHODIST)[before[METHODIST] :]
+    assert len(new_messages) == 1
+    assert "Напоминаем о вехах: 2." in new_messages[0]["text"]
+    assert "№ 5." in new_messages[0]["text"]
+    assert "№ 6." in new_messages[0]["text"]
+    head_messages = restarted.messages(HEAD)[before[HEAD] :]
+    assert [m["text"].splitlines()[0][:13] for m in head_messages] == ["Через 6 дней,"]
+    assert len(restarted.messages(OFFICIAL)) == before[OFFICIAL]
+    await restarted.presses(METHODIST, "Веха № 6")
+    assert "просрочена" in restarted.screen(METHODIST)
+    await restarted.settle()
+    assert len(restarted.messages(METHODIST)) == before[METHODIST] + 2, "the card came below"
+    await restarted.app.close()
 
 
-async def test_a_kill_between_two_reminders_costs_none_and_repeats_none(july: World) -> None:
-    await _days(july, 17)
-    again = await july.restart()
-    await again.settle()
-    await _days(again, 4)
-    assert [h[:12] for h in _heads(again, METHODIST)] == ["Через 7 дней", "Через 3 дня,"]
-    await again.app.close()
+async def test_restart_neither_loses_nor_repeats_reminders(cluster: World) -> None:
+    await _advance_days(cluster, 17)
+    restarted = await cluster.restart()
+    await restarted.settle()
+    await _advance_days(restarted, 4)
+    assert [h[:12] for h in _reminder_headings(restarted, METHODIST)] == [
+        "Через 7 дней",
+        "Через 3 дня,",
+    ]
+    await restarted.app.close()
 
 
-async def test_a_milestone_whose_organisation_is_out_comes_to_the_organisers(july: World) -> None:
-    await july.says(users.ORGANISER, "/participants", "ЦКР НСО (демо)")
-    await july.presses(users.ORGANISER, "Предложить исключить")
-    await july.says(users.ORGANISER, "Реорганизация", users.participant(CENTRE).inn)
-    await july.presses(users.SECOND_ORGANISER, "Подтвердить исключение")
-    await _days(july, 17)
-    assert _heads(july, METHODIST) == []
-    assert _heads(july, users.ORGANISER)[0].startswith("Через 7 дней")
+async def test_reminders_for_excluded_organisation_go_to_organisers(cluster: World) -> None:
+    await cluster.says(users.ORGANISER, "/participants", "ЦКР НСО (демо)")
+    await cluster.presses(users.ORGANISER, "Предложить исключить")
+    await cluster.says(users.ORGANISER, "Реорганизация", users.participant(CENTRE).inn)
+    await cluster.presses(users.SECOND_ORGANISER, "Подтвердить исключение")
+    await _advance_days(cluster, 17)
+    assert _reminder_headings(cluster, METHODIST) == []
+    assert _reminder_headings(cluster, users.ORGANISER)[0].startswith("Через 7 дней")
 
 
-async def test_the_desk_shows_what_is_due_and_what_waits_for_an_organiser(july: World) -> None:
-    assert "веха № 5" not in await july.says(METHODIST, "/desk")
-    await _days(july, 10)
-    desk = await july.says(METHODIST, "/desk")
-    assert "веха № 5: Опрос об организационно-правовой форме, до 29 июля 2016 г." in desk
-    await july.presses(METHODIST, "Веха № 5", "Отметить выполнение")
-    await july.says(METHODIST, "Итоги опубликованы")
-    await july.presses(METHODIST, "Пропустить", "Отправить")
-    assert "веха № 5" not in await july.says(METHODIST, "/desk")
-    desk = await july.says(users.ORGANISER, "/desk")
-    assert "подтвердить выполнение вехи № 5" in desk
-    await july.presses(users.ORGANISER, "Веха № 5", "Подтвердить")
-    assert "подтвердить" not in await july.says(users.ORGANISER, "/desk")
+async def test_tasks_list_due_milestones_and_pending_confirmations(cluster: World) -> None:
+    assert "веха № 5" not in await cluster.says(METHODIST, "/desk")
+    await _advance_days(cluster, 10)
+    tasks = await cluster.says(METHODIST, "/desk")
+    assert "веха № 5: Опрос об организационно-правовой форме, до 29 июля 2016 г." in tasks
+    await cluster.presses(METHODIST, "Веха № 5", "Отметить выполнение")
+    await cluster.says(METHODIST, "Итоги опубликованы")
+    await cluster.presses(METHODIST, "Пропустить", "Отправить")
+    assert "веха № 5" not in await cluster.says(METHODIST, "/desk")
+    tasks = await cluster.says(users.ORGANISER, "/desk")
+    assert "подтвердить выполнение вехи № 5" in tasks
+    await cluster.presses(users.ORGANISER, "Веха № 5", "Подтвердить")
+    assert "подтвердить" not in await cluster.says(users.ORGANISER, "/desk")

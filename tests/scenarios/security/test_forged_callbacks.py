@@ -1,4 +1,4 @@
-"""Buttons nobody gave: of others, of yesterday, of no one; the one answer is that they are old."""
+"""Forged, malformed and stale callback data cannot bypass permissions."""
 
 from __future__ import annotations
 
@@ -7,16 +7,21 @@ from typing import get_type_hints
 
 from bot.home.callbacks import SwitchLanguage
 from bot.people.callbacks import EraseMyData, GiveConsent, LeaveCluster
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.callbacks import Callback
 from tests.support import users
-from tests.support.steps.application_form import walk_to
-from tests.support.steps.callbacks import answers_to
-from tests.support.steps.people import accepted, apply, join, seat_organisers
+from tests.support.steps.application_form import fill_application_until
+from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.people import (
+    admit_organisation,
+    apply_as_representative,
+    register_organisers,
+    submit_application,
+)
 from tests.support.world import World
 
-ME = users.APPLICANT
-STATE = (
+APPLICANT = users.APPLICANT
+CHECKED_TABLES = (
     "people",
     "consents",
     "organisations",
@@ -29,11 +34,11 @@ STATE = (
     "deliveries",
     "journal",
 )
-OWN_ACTS = {GiveConsent, EraseMyData, LeaveCluster, SwitchLanguage}
-"""What people may do about themselves and their own, with a real button or a forged one."""
+SELF_SERVICE_CALLBACKS = {GiveConsent, EraseMyData, LeaveCluster, SwitchLanguage}
+"""Callbacks that legitimately change the sender's own data, even when forged."""
 
-OLD = "Эта кнопка устарела. Показываем, что можно сделать сейчас."
-PRIVATE = (
+OUTDATED_ALERT = "Эта кнопка устарела. Показываем, что можно сделать сейчас."
+PRIVATE_VALUES = (
     "org02@example.org",
     "org03@example.org",
     "Игорь Напарник",
@@ -41,7 +46,7 @@ PRIVATE = (
     "+7 383 000-00-03",
     "+7 383 000-00-77",
 )
-GARBAGE = (
+MALFORMED_CALLBACKS = (
     "",
     ":",
     "x",
@@ -68,18 +73,18 @@ GARBAGE = (
 )
 
 
-async def state(world: World) -> dict[str, list[tuple[object, ...]]]:
-    return {table: await world.rows(f"SELECT * FROM {table}") for table in STATE}
+async def snapshot(world: World) -> dict[str, list[tuple[object, ...]]]:
+    return {table: await world.rows(f"SELECT * FROM {table}") for table in CHECKED_TABLES}
 
 
-def forged(kind: type[Callback], number: int) -> str:
-    """Write button data of a type with this number in every place for one."""
-    hints = get_type_hints(kind)
-    values = [_written(hints[field.name], number) for field in fields(kind)]
-    return ":".join([kind.TAG, *values])
+def forge_callback(callback_type: type[Callback], number: int) -> str:
+    """Build callback data of the given type with `number` in every integer field."""
+    hints = get_type_hints(callback_type)
+    values = [_encode_field(hints[field.name], number) for field in fields(callback_type)]
+    return ":".join([callback_type.TAG, *values])
 
 
-def _written(hint: object, number: int) -> str:
+def _encode_field(hint: object, number: int) -> str:
     digits = "0123456789abcdefghijklmnopqrstuvwxyz"
     if hint is int:
         return digits[number // 36] * (number >= 36) + digits[number % 36]
@@ -88,114 +93,116 @@ def _written(hint: object, number: int) -> str:
     return str(next(iter(hint)))  # type: ignore[call-overload]
 
 
-async def every_press(world: World) -> list[str]:
-    """Write every press with every number that names something here and one more; and garbage."""
-    tables = " UNION ".join(f"SELECT max(rowid) AS id FROM {table}" for table in STATE)
-    [(largest,)] = await world.rows(f"SELECT max(id) FROM ({tables})")
-    presses = []
-    for kind in world.app.context.renderer.codec._types.values():
-        if kind not in OWN_ACTS:
-            has_number = any(hint is int for hint in get_type_hints(kind).values())
-            presses += [forged(kind, n) for n in range(1, largest + 2 if has_number else 2)]
-    return [*presses, *GARBAGE]
+async def all_forged_callbacks(world: World) -> list[str]:
+    """Return callbacks for every existing id and one unused id, plus malformed data."""
+    tables = " UNION ".join(f"SELECT max(rowid) AS id FROM {table}" for table in CHECKED_TABLES)
+    [(max_id,)] = await world.rows(f"SELECT max(id) FROM ({tables})")
+    callbacks = []
+    for callback_type in world.app.context.renderer.codec._types.values():
+        if callback_type not in SELF_SERVICE_CALLBACKS:
+            has_number = any(hint is int for hint in get_type_hints(callback_type).values())
+            callbacks += [
+                forge_callback(callback_type, n) for n in range(1, max_id + 2 if has_number else 2)
+            ]
+    return [*callbacks, *MALFORMED_CALLBACKS]
 
 
-async def press_all(world: World, person: int, presses: list[str]) -> None:
-    """Send button data under the newest message of the bot."""
-    under = world.messages(person)[-1]["message_id"]
-    for data in presses:
-        world.telegram.press(person, under, data)
+async def send_callbacks(world: World, person: int, callbacks: list[str]) -> None:
+    """Send each callback as if it came from the bot's latest message."""
+    message_id = world.messages(person)[-1]["message_id"]
+    for data in callbacks:
+        world.telegram.press(person, message_id, data)
     await world.settle()
 
 
-async def test_a_stranger_may_press_everything_and_nothing_happens(world: World) -> None:
-    await a_busy_cluster(world)
+async def test_no_callback_from_a_stranger_changes_data(world: World) -> None:
+    await set_up_pending_applications(world)
     await world.starts(users.STRANGER)
-    before = await state(world)
-    answers = await answers_to(world, users.STRANGER, await every_press(world))
-    assert await state(world) == before
+    before = await snapshot(world)
+    answers = await dispatch_callbacks(world, users.STRANGER, await all_forged_callbacks(world))
+    assert await snapshot(world) == before
     alerts = [alert for alert, _ in answers]
     assert alerts.count("") < 10, "the language, the consent and the help are for everybody"
-    assert set(alerts) - {""} == {OLD}
+    assert set(alerts) - {""} == {OUTDATED_ALERT}
 
 
-async def test_a_person_without_an_organisation_changes_nothing_of_others(world: World) -> None:
-    await a_busy_cluster(world)
-    await enter(world, users.STRANGER)
-    before = await state(world)
-    answers = await answers_to(world, users.STRANGER, await every_press(world))
-    assert await state(world) == before
-    assert_nothing_of_others_is_told(world, users.STRANGER, answers)
+async def test_user_without_an_organisation_cannot_access_others_data(world: World) -> None:
+    await set_up_pending_applications(world)
+    await start_and_consent(world, users.STRANGER)
+    before = await snapshot(world)
+    answers = await dispatch_callbacks(world, users.STRANGER, await all_forged_callbacks(world))
+    assert await snapshot(world) == before
+    assert_no_private_data_leaked(world, users.STRANGER, answers)
 
 
-async def test_a_representative_changes_nothing_of_another_organisation(world: World) -> None:
-    await a_busy_cluster(world)
+async def test_representative_cannot_access_another_organisation(world: World) -> None:
+    await set_up_pending_applications(world)
     world.telegram.add_person("Елена", person_id=401)
-    await accepted(world, users.participant(5), person=401)
-    before = await state(world)
-    answers = await answers_to(world, 401, await every_press(world))
-    assert await state(world) == before
-    assert_nothing_of_others_is_told(world, 401, answers)
+    await admit_organisation(world, users.participant(5), person=401)
+    before = await snapshot(world)
+    answers = await dispatch_callbacks(world, 401, await all_forged_callbacks(world))
+    assert await snapshot(world) == before
+    assert_no_private_data_leaked(world, 401, answers)
 
 
-async def a_busy_cluster(world: World) -> None:
-    """Leave one organisation with two representatives, one joining and one new one waiting."""
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
-    await join(world, users.participant(2))
+async def set_up_pending_applications(world: World) -> None:
+    """Accept one organisation; leave a colleague's and a newcomer's applications pending."""
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
+    await apply_as_representative(world, users.participant(2))
     world.telegram.add_person("Ждана", person_id=402)
-    await apply(world, users.participant(3), person=402)
+    await submit_application(world, users.participant(3), person=402)
 
 
-def said(world: World, person: int) -> list[str]:
+def alert_texts(world: World, person: int) -> list[str]:
     return [alert["text"] for alert in world.telegram.alerts(person)]
 
 
-def assert_nothing_of_others_is_told(
+def assert_no_private_data_leaked(
     world: World, person: int, answers: list[tuple[str, str]]
 ) -> None:
-    everything = f"{answers} {world.messages(person)} {said(world, person)}"
-    for private in PRIVATE:
-        assert private not in everything
+    output = f"{answers} {world.messages(person)} {alert_texts(world, person)}"
+    for private in PRIVATE_VALUES:
+        assert private not in output
 
 
-async def test_a_press_without_a_message_does_nothing(world: World) -> None:
-    await a_busy_cluster(world)
-    before = await state(world)
+async def test_callback_without_a_message_is_ignored(world: World) -> None:
+    await set_up_pending_applications(world)
+    before = await snapshot(world)
     world.telegram.press(users.ORGANISER, None, "da:2")
     await world.settle()
-    assert await state(world) == before
+    assert await snapshot(world) == before
 
 
-async def test_a_press_under_a_message_that_is_gone_still_works_by_right(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_authorised_callback_from_a_missing_message_works(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     world.telegram.press(users.ORGANISER, 99_999, "da:1")
     await world.settle()
     assert "Итог: принята" in world.screen(users.ORGANISER)
 
 
-async def test_the_name_of_an_organiser_opens_nothing(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_copying_an_organisers_name_grants_no_access(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     first, last, _ = users.NAMES[users.ORGANISER]
-    world.telegram.world.people[users.ORGANISER].username = "secretary"
+    world.telegram.data.people[users.ORGANISER].username = "secretary"
     world.telegram.add_person(
         first, last_name=last, username="secretary", language_code="ru", person_id=666
     )
-    await enter(world, 666)
+    await start_and_consent(world, 666)
     assert "Такой команды нет, или она вам не доступна" not in world.screen(666)
     assert "Такой команды нет" in await world.says(666, "/applications")
     assert "Такой команды нет" in await world.says(666, "/organisers")
-    before = await state(world)
-    await press_all(world, 666, ["da:1", "dx:1", "dr:1", "dk:1", "do:1", "dq:0", "ol", "od"])
-    assert await state(world) == before
+    before = await snapshot(world)
+    await send_callbacks(world, 666, ["da:1", "dx:1", "dr:1", "dk:1", "do:1", "dq:0", "ol", "od"])
+    assert await snapshot(world) == before
     assert "Обь-Имплант" not in str(world.messages(666))
 
 
 async def test_buttons_of_a_decided_application_show_the_decision(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     card = world.messages(users.SECOND_ORGANISER)[-1]
     await world.presses(users.ORGANISER, "Принять")
     for label in ("Принять", "Задать вопрос", "Вернуть на доработку", "Отклонить"):
@@ -206,29 +213,29 @@ async def test_buttons_of_a_decided_application_show_the_decision(world: World) 
         assert "Итог: принята" in str(world.messages(users.SECOND_ORGANISER))
 
 
-async def test_an_organiser_who_has_stepped_down_decides_nothing_with_an_old_card(
+async def test_former_organiser_cannot_use_an_old_application_card(
     world: World,
 ) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     card = world.messages(users.SECOND_ORGANISER)[-1]
     await world.says(users.SECOND_ORGANISER, "/organisers")
     await world.presses(users.SECOND_ORGANISER, "Уйти из организаторов", "Да, уйти")
-    before = await state(world)
+    before = await snapshot(world)
     for row in card["buttons"]:
         for button in row:
             world.telegram.press(users.SECOND_ORGANISER, card["message_id"], button["data"])
     await world.settle()
-    assert await state(world) == before
-    assert set(said(world, users.SECOND_ORGANISER)) == {OLD}
+    assert await snapshot(world) == before
+    assert set(alert_texts(world, users.SECOND_ORGANISER)) == {OUTDATED_ALERT}
     assert "Заявка № 1" not in world.messages(users.SECOND_ORGANISER)[-2]["text"]
 
 
-async def test_an_organiser_removed_between_question_and_reason_refuses_nobody(
+async def test_organiser_removed_mid_form_cannot_reject(
     world: World,
 ) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     await world.presses(users.SECOND_ORGANISER, "Отклонить")
     await world.app.database.transaction(
         lambda store: store.organisers.remove(2, world.clock.now())
@@ -238,53 +245,55 @@ async def test_an_organiser_removed_between_question_and_reason_refuses_nobody(
     assert await world.rows("SELECT status FROM applications") == [("sent",)]
 
 
-async def test_a_voting_representative_who_left_admits_nobody(world: World) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
-    await join(world, users.participant(2))
-    card = world.messages(ME)[-1]
-    await world.says(ME, "/forget")
-    await world.presses(ME, "Да, стереть")
-    await world.starts(ME)
-    world.telegram.press(ME, card["message_id"], "da:2")
+async def test_erased_representative_cannot_admit_a_colleague(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
+    await apply_as_representative(world, users.participant(2))
+    card = world.messages(APPLICANT)[-1]
+    await world.says(APPLICANT, "/forget")
+    await world.presses(APPLICANT, "Да, стереть")
+    await world.starts(APPLICANT)
+    world.telegram.press(APPLICANT, card["message_id"], "da:2")
     await world.settle()
     assert await world.rows("SELECT status FROM applications WHERE id = 2") == [("sent",)]
-    assert "Эта кнопка устарела" in world.alert(ME)
+    assert "Эта кнопка устарела" in world.alert(APPLICANT)
 
 
-async def test_a_colleague_without_the_vote_neither_admits_nor_hands_over(world: World) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(2))
-    await join(world, users.participant(2))
-    await world.presses(ME, "Принять")
+async def test_non_voting_representative_cannot_admit_or_hand_over(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2))
+    await apply_as_representative(world, users.participant(2))
+    await world.presses(APPLICANT, "Принять")
     world.telegram.add_person("Третий", person_id=403)
-    await enter(world, 403)
+    await start_and_consent(world, 403)
     await world.presses(403, "Подать заявку")
     await world.says(403, users.participant(2).inn)
     await world.presses(403, "Стать представителем")
     await world.says(403, "Третий Коллега, директор", "+7 383 000-00-05", "third@example.org")
     await world.presses(403, "Отправить")
-    before = await state(world)
-    await press_all(world, users.COLLEAGUE, ["da:3", "dx:3", "gv:1:1", "gv:1:2", "gq:1:1"])
-    assert await state(world) == before
-    assert "Голос" not in world.screen(ME)
+    before = await snapshot(world)
+    await send_callbacks(world, users.COLLEAGUE, ["da:3", "dx:3", "gv:1:1", "gv:1:2", "gq:1:1"])
+    assert await snapshot(world) == before
+    assert "Голос" not in world.screen(APPLICANT)
 
 
-async def test_a_form_cannot_be_sent_before_its_end(world: World) -> None:
-    await seat_organisers(world)
-    asked = await walk_to(world, "address")
-    message = world.messages(ME)[-1]
+async def test_incomplete_form_cannot_be_submitted(world: World) -> None:
+    await register_organisers(world)
+    prompt = await fill_application_until(world, "address")
+    message = world.messages(APPLICANT)[-1]
     version = message["buttons"][0][0]["data"].partition(":")[2]
-    await press_all(world, ME, [f"fd:{version}:0:application", f"fd:{version}:0:joining"])
+    await send_callbacks(
+        world, APPLICANT, [f"fd:{version}:0:application", f"fd:{version}:0:joining"]
+    )
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(0,)]
-    assert world.screen(ME) == asked
+    assert world.screen(APPLICANT) == prompt
 
 
-async def test_a_form_that_belongs_to_organisers_cannot_be_opened_by_others(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
-    await enter(world, users.STRANGER)
-    await press_all(
+async def test_stranger_cannot_open_restricted_forms(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
+    await start_and_consent(world, users.STRANGER)
+    await send_callbacks(
         world,
         users.STRANGER,
         [f"{tag}:1:{form}" for tag in ("fr", "fo", "fx") for form in ("refusal_reason", "reply")],

@@ -1,4 +1,4 @@
-"""What nobody should send to the forms around meetings, ballots, milestones and announcements."""
+"""Hostile input in the meeting, ballot, milestone and announcement forms."""
 
 from __future__ import annotations
 
@@ -9,20 +9,20 @@ from typing import Any
 import pytest
 
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.steps import meetings
-from tests.support.steps.meetings import MAKER, gather
+from tests.support.steps.meetings import MANUFACTURER, set_up_members
 from tests.support.world import World
 
-BOSS, ME = users.ORGANISER, users.APPLICANT
-MINE = users.participant(MAKER).short_name
-UNSEEN = "\u200b\u202e\u2066 \u2060\ufeff\u00ad"
+ORGANISER, MEMBER = users.ORGANISER, users.APPLICANT
+ORGANISATION_NAME = users.participant(MANUFACTURER).short_name
+INVISIBLE_TEXT = "\u200b\u202e\u2066 \u2060\ufeff\u00ad"
 TOO_LONG, EMPTY = "слишком длинн", "Ответ пуст"
-TAKEN = "Файл приложен к собранию"
-TEXT, BUTTONS = "Здесь нужен ответ текстом", "Выберите один из ответов на кнопках"
-NUMBERS, DAYS = "Напишите номера вех цифрами", "Напишите дни числами"
-FILE, MORE = "Здесь нужен файл", "Здесь подойдут текст, фото и документы"
-GATHERED = "Принят 1 файл. Текста ещё нет"
+FILE_ATTACHED = "Файл приложен к собранию"
+NEEDS_TEXT, NEEDS_CHOICE = "Здесь нужен ответ текстом", "Выберите один из ответов на кнопках"
+NEEDS_NUMBERS, NEEDS_DAYS = "Напишите номера вех цифрами", "Напишите дни числами"
+NEEDS_FILE, UNSUPPORTED = "Здесь нужен файл", "Здесь подойдут текст, фото и документы"
+FILE_RECEIVED = "Принят 1 файл. Текста ещё нет"
 POLL: dict[str, Any] = {
     "poll": {
         "id": "1",
@@ -38,68 +38,77 @@ POLL: dict[str, Any] = {
     },
     "forward_origin": {"type": "hidden_user", "sender_user_name": "Чужой", "date": 1},
 }
-KINDS = {
-    "text": (TOO_LONG, EMPTY, EMPTY, TEXT, TEXT, TEXT),
-    "choice": (BUTTONS, BUTTONS, BUTTONS, BUTTONS, BUTTONS, BUTTONS),
-    "text or choice": (TOO_LONG, EMPTY, EMPTY, BUTTONS, BUTTONS, BUTTONS),
-    "text or files": (TOO_LONG, EMPTY, EMPTY, TAKEN, TEXT, TEXT),
-    "choice or files": (BUTTONS, BUTTONS, BUTTONS, TAKEN, BUTTONS, BUTTONS),
-    "numbers": (NUMBERS, NUMBERS, NUMBERS, TEXT, TEXT, TEXT),
-    "days": (DAYS, DAYS, DAYS, TEXT, TEXT, TEXT),
-    "reason": (TOO_LONG, EMPTY, EMPTY, TEXT, TEXT, TEXT),
-    "message": (TOO_LONG, EMPTY, EMPTY, GATHERED, MORE, MORE),
+EXPECTED_REPLIES = {
+    "text": (TOO_LONG, EMPTY, EMPTY, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
+    "choice": (NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE),
+    "text or choice": (TOO_LONG, EMPTY, EMPTY, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE),
+    "text or files": (TOO_LONG, EMPTY, EMPTY, FILE_ATTACHED, NEEDS_TEXT, NEEDS_TEXT),
+    "choice or files": (
+        NEEDS_CHOICE,
+        NEEDS_CHOICE,
+        NEEDS_CHOICE,
+        FILE_ATTACHED,
+        NEEDS_CHOICE,
+        NEEDS_CHOICE,
+    ),
+    "numbers": (NEEDS_NUMBERS, NEEDS_NUMBERS, NEEDS_NUMBERS, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
+    "days": (NEEDS_DAYS, NEEDS_DAYS, NEEDS_DAYS, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
+    "reason": (TOO_LONG, EMPTY, EMPTY, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
+    "message": (TOO_LONG, EMPTY, EMPTY, FILE_RECEIVED, UNSUPPORTED, UNSUPPORTED),
 }
-"""What is said to 5,000 letters, to spaces, to signs that nobody sees, to a photo, to a forwarded
-poll and to a sticker."""
+"""By question kind: replies to long, blank, invisible text, a photo, poll and sticker."""
 
 
-async def hostilities(world: World, person: int) -> AsyncIterator[str]:
-    """Send one after another what nobody should, and yield what each is answered with."""
+async def send_hostile_inputs(world: World, person: int) -> AsyncIterator[str]:
+    """Send each hostile input in turn and yield the bot's reply."""
     telegram = world.telegram
-    acts: tuple[Callable[[], object], ...] = (
+    senders: tuple[Callable[[], object], ...] = (
         lambda: telegram.say(person, "и" * 5000),
         lambda: telegram.say(person, "\u00a0 \u3000\n "),
-        lambda: telegram.say(person, UNSEEN),
+        lambda: telegram.say(person, INVISIBLE_TEXT),
         lambda: telegram.send_file(person, "a.jpg", b"x", mime="image/jpeg", as_photo=True),
-        lambda: telegram._send(person, "poll", POLL),
+        lambda: telegram._send_attachment(person, "poll", POLL),
         lambda: telegram.send_sticker(person),
     )
-    for act in acts:
+    for send_input in senders:
         world.clock.tick(seconds=10)
         before = len(world.messages(person))
-        act()
+        send_input()
         await world.settle()
-        assert len(world.messages(person)) == before + 1, "each is answered, and once"
+        assert len(world.messages(person)) == before + 1, "exactly one reply per input"
         yield world.screen(person)
 
 
 @dataclass(frozen=True)
-class Questionnaire:
-    """How a form is reached, what each question takes, what is answered, and a line of the end."""
+class FormCase:
+    """A form and the valid answers that complete it."""
 
     name: str
     path: tuple[str, ...]
+    """The command and button labels that open the form."""
     answers: tuple[tuple[str, str], ...]
-    line: str
-    person: int = BOSS
+    """(question kind, valid answer) pairs, in order."""
+    review_line: str
+    """Text expected on the final screen."""
+    person: int = ORGANISER
 
 
-QUESTIONNAIRES = (
-    Questionnaire(
+FORM_CASES = (
+    FormCase(
         "a meeting",
         ("/meetings", "Созвать собрание"),
         (
             ("text or files", meetings.TITLE),
-            ("text or files", meetings.STARTS),
+            ("text or files", meetings.STARTS_AT),
             ("choice or files", "Очно и онлайн"),
             ("text or files", meetings.PLACE),
             ("text or files", meetings.LINK),
             ("text or files", meetings.AGENDA),
-            ("text or files", meetings.REPLY_BY),
+            ("text or files", meetings.RSVP_DEADLINE),
         ),
         f"Место: {meetings.PLACE}",
     ),
-    Questionnaire(
+    FormCase(
         "a ballot",
         ("/ballots", "Новое голосование"),
         (
@@ -113,9 +122,9 @@ QUESTIONNAIRES = (
         ),
         "Бердск",
     ),
-    Questionnaire(
+    FormCase(
         "a milestone",
-        ("/roadmap", "Новая веха", MINE),
+        ("/roadmap", "Новая веха", ORGANISATION_NAME),
         (
             ("text", "Выставка кластера"),
             ("choice", "Стратегические документы"),
@@ -126,91 +135,99 @@ QUESTIONNAIRES = (
         ),
         "Название: Выставка кластера",
     ),
-    Questionnaire(
-        "another due date",
+    FormCase(
+        "a postponement",
         ("/roadmap", "По этапам", "Инициирование", "Веха № 1", "Перенести срок"),
         (("text", "15.09.2026"), ("text", "Нет данных")),
         "Новый срок: 15 сентября 2026 г.",
-        ME,
+        MEMBER,
     ),
-    Questionnaire(
-        "a report of done",
+    FormCase(
+        "a completion report",
         ("/roadmap", "По этапам", "Инициирование", "Веха № 1", "Отметить выполнение"),
         (("text", "Каталог издан"),),
         "Что сделано: Каталог издан",
-        ME,
+        MEMBER,
     ),
 )
 
 
 @pytest.fixture
-@played_once
+@cached_step
 async def cluster(world: World) -> World:
-    """A meeting is called and a milestone stands on the road map."""
-    await gather(world)
-    await meetings.call(world)
-    await _opened(world, BOSS, "/roadmap", "Новая веха", MINE)
-    await world.says(BOSS, "Каталог", "Инициирование", "01.08.2026", "Каталог участников")
-    await world.presses(BOSS, "Пропустить", "Пропустить", "Добавить веху")
+    """A cluster with a scheduled meeting and one milestone."""
+    await set_up_members(world)
+    await meetings.schedule_meeting(world)
+    await _navigate(world, ORGANISER, "/roadmap", "Новая веха", ORGANISATION_NAME)
+    await world.says(ORGANISER, "Каталог", "Инициирование", "01.08.2026", "Каталог участников")
+    await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
     return world
 
 
-async def _opened(world: World, person: int, command: str, *labels: str) -> str:
+async def _navigate(world: World, person: int, command: str, *labels: str) -> str:
     await world.says(person, command)
     return await world.presses(person, *labels)
 
 
-@pytest.mark.parametrize("form", QUESTIONNAIRES, ids=lambda form: form.name)
-async def test_every_question_explains_what_it_takes_and_no_answer_is_lost(
-    cluster: World, form: Questionnaire
+@pytest.mark.parametrize("form", FORM_CASES, ids=lambda form: form.name)
+async def test_form_survives_hostile_input_at_every_question(
+    cluster: World, form: FormCase
 ) -> None:
-    asked = await _opened(cluster, form.person, *form.path)
+    prompt = await _navigate(cluster, form.person, *form.path)
     for kind, answer in form.answers:
-        said = [each async for each in hostilities(cluster, form.person)]
-        for words, expected in zip(said, KINDS[kind], strict=True):
-            assert expected in words
-            same = asked.rpartition("\n\n")[2]  # a file may add a step
-            assert words.endswith(same), "the same question stands below the sentence"
+        replies = [text async for text in send_hostile_inputs(cluster, form.person)]
+        for reply, expected in zip(replies, EXPECTED_REPLIES[kind], strict=True):
+            assert expected in reply
+            question = prompt.rpartition("\n\n")[2]  # a file may add a step
+            assert reply.endswith(question), "the question is repeated below the error"
         cluster.clock.tick(seconds=10)
-        asked = await cluster.says(form.person, answer)
-    for whole in [each for each in cluster.labels(form.person) if "о всему собранию" in each][-1:]:
-        asked = await cluster.presses(form.person, whole)
+        prompt = await cluster.says(form.person, answer)
+    for label in [text for text in cluster.labels(form.person) if "о всему собранию" in text][-1:]:
+        prompt = await cluster.presses(form.person, label)
     if "Пропустить" in cluster.labels(form.person):
-        asked = await cluster.presses(form.person, "Пропустить")
-    assert form.line in asked
+        prompt = await cluster.presses(form.person, "Пропустить")
+    assert form.review_line in prompt
 
 
-ONE_QUESTION = {
-    "why a meeting is off": ("reason", BOSS, ("/meetings", meetings.TITLE, "Вести", "Отменить")),
-    "an announcement": ("message", BOSS, ("/announce",)),
+SHORT_FORMS = {
+    "meeting cancellation": (
+        "reason",
+        ORGANISER,
+        ("/meetings", meetings.TITLE, "Вести", "Отменить"),
+    ),
+    "an announcement": ("message", ORGANISER, ("/announce",)),
     "a problem": (
         "reason",
-        ME,
+        MEMBER,
         ("/roadmap", "По этапам", "Инициирование", "Веха № 1", "Есть проблема"),
     ),
-    "why a milestone is off": (
+    "milestone cancellation": (
         "reason",
-        BOSS,
+        ORGANISER,
         ("/roadmap", "По этапам", "Инициирование", "Веха № 1", "Отменить веху"),
     ),
-    "why one is excluded": ("text", BOSS, (f"/participants {MINE}", "Предложить исключить")),
+    "exclusion": (
+        "text",
+        ORGANISER,
+        (f"/participants {ORGANISATION_NAME}", "Предложить исключить"),
+    ),
 }
 
 
-@pytest.mark.parametrize(("kind", "person", "path"), ONE_QUESTION.values(), ids=ONE_QUESTION)
-async def test_a_reason_is_taken_from_nothing_but_words(
+@pytest.mark.parametrize(("kind", "person", "path"), SHORT_FORMS.values(), ids=SHORT_FORMS)
+async def test_hostile_input_does_not_submit_a_short_form(
     cluster: World, kind: str, person: int, path: tuple[str, ...]
 ) -> None:
-    before = await _kept(cluster)
-    asked = await _opened(cluster, person, *path)
-    said = [each async for each in hostilities(cluster, person)]
-    for words, expected in zip(said, KINDS[kind], strict=True):
-        assert expected in words
-        assert words.endswith(asked) or kind == "message"  # which says what it has so far
-    assert await _kept(cluster) == before
+    before = await _snapshot(cluster)
+    prompt = await _navigate(cluster, person, *path)
+    replies = [text async for text in send_hostile_inputs(cluster, person)]
+    for reply, expected in zip(replies, EXPECTED_REPLIES[kind], strict=True):
+        assert expected in reply
+        assert reply.endswith(prompt) or kind == "message"  # this kind lists its input so far
+    assert await _snapshot(cluster) == before
 
 
-async def _kept(world: World) -> list[tuple[object, ...]]:
+async def _snapshot(world: World) -> list[tuple[object, ...]]:
     rows = [
         await world.rows(f"SELECT * FROM {table}")
         for table in ("meetings", "milestones", "milestone_reports", "announcements", "exclusions")
@@ -218,47 +235,49 @@ async def _kept(world: World) -> list[tuple[object, ...]]:
     return [row for table in rows for row in table]
 
 
-async def test_a_photo_is_a_document_of_a_milestone_and_what_is_none_is_explained(
+async def test_milestone_attachment_accepts_a_photo_and_rejects_bad_input(
     cluster: World,
 ) -> None:
-    await _opened(cluster, ME, "/roadmap", "По этапам", "Инициирование", "Веха № 1")
-    await cluster.presses(ME, "Отметить выполнение")
-    asked = await cluster.says(ME, "Каталог издан")
-    for name, words in (("a.exe", "Такой файл не подходит"), ("a.pdf", "Файл пуст")):
-        content = b"" if "пуст" in words else b"MZ"
-        said = await cluster.sends_file(ME, name, content, mime="application/pdf")
-        assert words in said
-        assert said.endswith(asked)
-    for act in (
-        lambda: cluster.telegram._send(ME, "poll", POLL),
-        lambda: cluster.telegram.say(ME, "и" * 5000),
-        lambda: cluster.telegram.say(ME, UNSEEN),
+    await _navigate(cluster, MEMBER, "/roadmap", "По этапам", "Инициирование", "Веха № 1")
+    await cluster.presses(MEMBER, "Отметить выполнение")
+    prompt = await cluster.says(MEMBER, "Каталог издан")
+    for name, error in (("a.exe", "Такой файл не подходит"), ("a.pdf", "Файл пуст")):
+        content = b"" if "пуст" in error else b"MZ"
+        reply = await cluster.sends_file(MEMBER, name, content, mime="application/pdf")
+        assert error in reply
+        assert reply.endswith(prompt)
+    for send_input in (
+        lambda: cluster.telegram._send_attachment(MEMBER, "poll", POLL),
+        lambda: cluster.telegram.say(MEMBER, "и" * 5000),
+        lambda: cluster.telegram.say(MEMBER, INVISIBLE_TEXT),
     ):
-        act()
+        send_input()
         await cluster.settle()
-        assert FILE in cluster.screen(ME)
+        assert NEEDS_FILE in cluster.screen(MEMBER)
         cluster.clock.tick(seconds=10)
-    photo = await cluster.sends_file(ME, "a.jpg", b"x", mime="image/jpeg", as_photo=True)
+    photo = await cluster.sends_file(MEMBER, "a.jpg", b"x", mime="image/jpeg", as_photo=True)
     assert "Документ: файл приложен" in photo
 
 
-async def test_a_button_of_one_form_answers_no_question_of_another(cluster: World) -> None:
-    await _opened(cluster, BOSS, "/meetings", "Созвать собрание")
-    await cluster.says(BOSS, meetings.TITLE, meetings.STARTS)
-    old, asked = cluster.messages(BOSS)[-1], cluster.screen(BOSS)
-    data = next(b["data"] for row in old["buttons"] for b in row if b["text"] == "Онлайн")
+async def test_button_of_one_form_does_not_answer_another(cluster: World) -> None:
+    await _navigate(cluster, ORGANISER, "/meetings", "Созвать собрание")
+    await cluster.says(ORGANISER, meetings.TITLE, meetings.STARTS_AT)
+    old_message, prompt = cluster.messages(ORGANISER)[-1], cluster.screen(ORGANISER)
+    data = next(b["data"] for row in old_message["buttons"] for b in row if b["text"] == "Онлайн")
     cluster.clock.tick(seconds=1)
-    await _opened(cluster, BOSS, "/ballots", "Новое голосование")
-    cluster.telegram.press(BOSS, old["message_id"], data)
+    await _navigate(cluster, ORGANISER, "/ballots", "Новое голосование")
+    cluster.telegram.press(ORGANISER, old_message["message_id"], data)
     await cluster.settle()
-    assert "Ссылка для участия онлайн" in cluster.screen(BOSS), "its own form goes on, below"
+    assert "Ссылка для участия онлайн" in cluster.screen(ORGANISER), "the meeting form continues"
     for _ in range(2):
-        cluster.telegram.press(BOSS, old["message_id"], data)
+        cluster.telegram.press(ORGANISER, old_message["message_id"], data)
         await cluster.settle()
-        assert "Эта кнопка устарела" in cluster.alert(BOSS)
-    await _opened(cluster, BOSS, "/ballots", "Новое голосование")
-    await cluster.says(BOSS, "Предложение", "Соглашение", "Согласовать соглашение", "Большинство")
-    await cluster.says(BOSS, "Сразу", "6 марта 18:00")
-    assert "Согласовать соглашение" in cluster.screen(BOSS)
-    assert asked not in cluster.screen(BOSS)
-    assert "Ссылка" in await _opened(cluster, BOSS, "/meetings", "Созвать", "Продолжить")
+        assert "Эта кнопка устарела" in cluster.alert(ORGANISER)
+    await _navigate(cluster, ORGANISER, "/ballots", "Новое голосование")
+    await cluster.says(
+        ORGANISER, "Предложение", "Соглашение", "Согласовать соглашение", "Большинство"
+    )
+    await cluster.says(ORGANISER, "Сразу", "6 марта 18:00")
+    assert "Согласовать соглашение" in cluster.screen(ORGANISER)
+    assert prompt not in cluster.screen(ORGANISER)
+    assert "Ссылка" in await _navigate(cluster, ORGANISER, "/meetings", "Созвать", "Продолжить")

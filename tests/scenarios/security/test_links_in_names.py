@@ -1,31 +1,33 @@
-"""A name may hold an address: in the bot's own cards nobody can tap it."""
+"""URLs, mentions and commands in user-supplied names are not clickable."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
 from tests.support import users
-from tests.support.steps.people import apply, seat_organisers
+from tests.support.steps.people import register_organisers, submit_application
 from tests.support.world import World
 
-LURES = "ООО «Приз evil.com @durov /forget»"
+NAME_WITH_LINKS = "ООО «Приз evil.com @durov /forget»"
 
 
-async def test_nothing_in_the_name_of_a_stranger_can_be_tapped_by_an_organiser(
+async def test_links_in_an_applicants_name_are_not_clickable(
     world: World,
 ) -> None:
-    await seat_organisers(world)
-    await apply(world, replace(users.participant(2), short_name=LURES, full_name=LURES))
+    await register_organisers(world)
+    await submit_application(
+        world, replace(users.participant(2), short_name=NAME_WITH_LINKS, full_name=NAME_WITH_LINKS)
+    )
     card = world.messages(users.ORGANISER)[-1]
-    assert LURES in card["text"]
-    told = {entity["type"] for entity in card["entities"]}
-    assert told.isdisjoint({"url", "mention", "bot_command"})
+    assert NAME_WITH_LINKS in card["text"]
+    entity_types = {entity["type"] for entity in card["entities"]}
+    assert entity_types.isdisjoint({"url", "mention", "bot_command"})
 
 
-async def test_an_organiser_s_answer_keeps_its_links(world: World) -> None:
-    await seat_organisers(world)
-    await apply(world, users.participant(2))
+async def test_links_in_an_organisers_question_stay_clickable(world: World) -> None:
+    await register_organisers(world)
+    await submit_application(world, users.participant(2))
     await world.presses(users.ORGANISER, "Задать вопрос")
     await world.says(users.ORGANISER, "Заполнили https://example.org/form?")
-    asked = world.messages(users.APPLICANT)[-1]
-    assert "url" in {entity["type"] for entity in asked["entities"]}
+    question = world.messages(users.APPLICANT)[-1]
+    assert "url" in {entity["type"] for entity in question["entities"]}

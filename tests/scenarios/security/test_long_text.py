@@ -9,14 +9,14 @@ from imap_tools import MailMessage
 from bot.address import telegram_address
 from bot.channels.email.parser import MAX_SUBJECT_CHARS, parse_email
 from bot.core.inbound.events import FileMessage, IncomingUpdate, MessageEdit, TextMessage
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.feature import Command
 from bot.ui.request import Sender
 from tests.support import users
-from tests.support.steps.concurrent_votes import open_both_doors
-from tests.support.steps.people import seat_organisers
-from tests.support.steps.spreadsheets import book, send
-from tests.support.web_client import Office
+from tests.support.steps.concurrent_votes import open_two_channel_world
+from tests.support.steps.people import register_organisers
+from tests.support.steps.spreadsheets import make_xlsx, upload_spreadsheet
+from tests.support.web_client import WebSite
 from tests.support.world import World
 
 TOO_LONG = "Текст слишком длинный"
@@ -26,25 +26,25 @@ LONG_TEXT = "a" * 4097
 async def test_the_page_refuses_long_text_in_any_field_and_the_form_continues(
     tmp_path: Path,
 ) -> None:
-    world = await open_both_doors(tmp_path)
+    world = await open_two_channel_world(tmp_path)
     try:
-        browser = await Office(world).browser().logs_in("vera@ministry.example")
+        browser = await WebSite(world).new_client().logs_in("vera@ministry.example")
         await browser.presses("Согласен(на)", "Подать заявку")
         for text in (LONG_TEXT, "a" * 1_000_000, "я" * 100_000):
             assert TOO_LONG in await browser.writes(text)
-        assert TOO_LONG in await browser.sends(browser.field, text="1", draft="1" * 5000)
+        assert TOO_LONG in await browser.submits(browser.input_form, text="1", draft="1" * 5000)
         assert TOO_LONG in await browser.attaches("scan.pdf", text=LONG_TEXT)
         assert TOO_LONG in await browser.opens(f"/c/start/{LONG_TEXT}")
         assert TOO_LONG in await browser.opens(f"/table/participants?q={LONG_TEXT}")
         assert TOO_LONG not in await browser.writes("a" * 4094 + "\r\na")
-        world.clock.tick(minutes=1)  # text right after a full-length message counts as its rest
+        world.clock.tick(minutes=1)  # otherwise the next text counts as a continuation
         assert "ОГРН и КПП" in await browser.writes(users.participant(9).inn)
     finally:
         await world.app.close()
 
 
 async def test_the_dispatcher_refuses_long_text_in_any_message(world: World) -> None:
-    await enter(world, users.STRANGER)
+    await start_and_consent(world, users.STRANGER)
     sender = Sender(telegram_address(users.STRANGER), "Степан")
     for message in (
         TextMessage(LONG_TEXT),
@@ -52,15 +52,17 @@ async def test_the_dispatcher_refuses_long_text_in_any_message(world: World) -> 
         Command("start", LONG_TEXT),
         FileMessage("document:1", "scan.pdf", 1, caption=LONG_TEXT),
     ):
-        update = IncomingUpdate(world.telegram.count("update"), users.STRANGER, sender, message)
+        update = IncomingUpdate(world.telegram.next_id("update"), users.STRANGER, sender, message)
         reply = await world.app.update_receiver._dispatcher.handle(update)
         assert TOO_LONG in reply.rendered.html
 
 
 async def test_a_long_spreadsheet_cell_is_reported(world: World) -> None:
-    await seat_organisers(world)
+    await register_organisers(world)
     row = ("ООО «Лад»", "5499000018", "a," * 3000 + "lad@example.org")
-    assert "строка 2" in await send(world, book(("Название", "ИНН", "E-mail"), row))
+    assert "строка 2" in await upload_spreadsheet(
+        world, make_xlsx(("Название", "ИНН", "E-mail"), row)
+    )
 
 
 def test_a_long_email_subject_is_truncated() -> None:

@@ -1,141 +1,141 @@
-"""Too much at once: one warning, silence, and the bucket fills again; forms are never silenced."""
+"""Per-user throttling: one warning, then no replies until the token bucket refills."""
 
 from __future__ import annotations
 
 from bot.core.inbound.events import IncomingUpdate
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.steps.application_form import kept, walk_to_review
-from tests.support.steps.people import many_apply, seat_organisers
+from tests.support.steps.application_form import chat_transcript, fill_application
+from tests.support.steps.people import register_organisers, submit_applications
 from tests.support.world import World
 
 WARNING = "Слишком много действий подряд. Подождите минуту: до тех пор ответа не будет."
-ME = users.STRANGER
+USER = users.STRANGER
 
 
-async def test_twenty_commands_are_answered_then_one_warning_then_silence(world: World) -> None:
-    await enter(world, ME)
+async def test_commands_over_the_limit_get_one_warning_and_no_replies(world: World) -> None:
+    await start_and_consent(world, USER)
     world.clock.tick(minutes=2)
-    before = len(world.messages(ME))
+    before = len(world.messages(USER))
     for _ in range(30):
-        await world.says(ME, "/help")
-    answers = [m["text"] for m in world.messages(ME)[before:]]
+        await world.says(USER, "/help")
+    answers = [m["text"] for m in world.messages(USER)[before:]]
     assert len(answers) == 21
     assert answers.count(WARNING) == 1
     assert answers[-1] == WARNING
 
 
-async def test_the_bucket_fills_with_time(world: World) -> None:
-    await enter(world, ME)
+async def test_bucket_refills_over_time(world: World) -> None:
+    await start_and_consent(world, USER)
     for _ in range(30):
-        await world.says(ME, "/help")
+        await world.says(USER, "/help")
     world.clock.tick(seconds=4)
-    assert "Как здесь всё устроено" in await world.says(ME, "/help")
-    before = len(world.messages(ME))
-    await world.says(ME, "/help")
-    assert len(world.messages(ME)) == before, "one action has come back, not two"
+    assert "Как здесь всё устроено" in await world.says(USER, "/help")
+    before = len(world.messages(USER))
+    await world.says(USER, "/help")
+    assert len(world.messages(USER)) == before, "only one token was refilled"
     world.clock.tick(minutes=1)
     for _ in range(20):
-        assert "Как здесь всё устроено" in await world.says(ME, "/help")
-    assert await world.says(ME, "/help") == WARNING, "a new minute, a new warning"
+        assert "Как здесь всё устроено" in await world.says(USER, "/help")
+    assert await world.says(USER, "/help") == WARNING, "a new minute, a new warning"
 
 
-async def test_commands_all_at_once_get_one_warning_too(world: World) -> None:
-    await enter(world, ME)
+async def test_burst_of_commands_gets_one_warning(world: World) -> None:
+    await start_and_consent(world, USER)
     world.clock.tick(minutes=2)
-    before = len(world.messages(ME))
+    before = len(world.messages(USER))
     for _ in range(40):
-        world.telegram.say(ME, "/menu")
+        world.telegram.say(USER, "/menu")
     await world.settle()
-    menu, *more, last = [m["text"] for m in world.messages(ME)[before:]]
+    menu, *other_menus, last = [m["text"] for m in world.messages(USER)[before:]]
     assert "Степан Прохожий" in menu
     assert last == WARNING
-    assert len(more) < 20, "a menu that still waits gives way to the next"
+    assert len(other_menus) < 20, "a newer menu replaces an unsent one"
 
 
-async def test_a_form_answered_quickly_is_never_silenced(world: World) -> None:
-    await seat_organisers(world)
-    await walk_to_review(world)
+async def test_valid_form_answers_are_not_throttled(world: World) -> None:
+    await register_organisers(world)
+    await fill_application(world)
     await world.presses(users.APPLICANT, "Исправить", "Адрес")
     await world.says(users.APPLICANT, "Бердск")
     assert "отправлена" in await world.presses(users.APPLICANT, "Отправить")
-    assert WARNING not in kept(world)
+    assert WARNING not in chat_transcript(world)
 
 
-async def test_an_empty_bucket_still_lets_the_form_be_answered(world: World) -> None:
-    await enter(world, ME)
-    await world.presses(ME, "Подать заявку")
-    asked = await world.says(ME, users.participant(2).inn)
+async def test_form_can_be_answered_with_an_empty_bucket(world: World) -> None:
+    await start_and_consent(world, USER)
+    await world.presses(USER, "Подать заявку")
+    prompt = await world.says(USER, users.participant(2).inn)
     for _ in range(25):
-        await world.says(ME, "/help")
+        await world.says(USER, "/help")
     world.clock.tick(seconds=4)
-    await world.says(ME, "/menu")
-    assert await world.presses(ME, "Продолжить") == asked, "the first press on a fresh screen"
-    assert "КПП" in await world.says(ME, users.participant(2).ogrn)
+    await world.says(USER, "/menu")
+    assert await world.presses(USER, "Продолжить") == prompt, "the first press on a fresh screen"
+    assert "КПП" in await world.says(USER, users.participant(2).ogrn)
 
 
-async def test_wrong_answers_without_end_are_silenced(world: World) -> None:
-    await enter(world, ME)
-    await world.presses(ME, "Подать заявку")
-    before = len(world.messages(ME))
+async def test_repeated_invalid_answers_are_throttled(world: World) -> None:
+    await start_and_consent(world, USER)
+    await world.presses(USER, "Подать заявку")
+    before = len(world.messages(USER))
     for _ in range(60):
-        await world.says(ME, "не знаю")
-    answers = [m["text"] for m in world.messages(ME)[before:]]
+        await world.says(USER, "не знаю")
+    answers = [m["text"] for m in world.messages(USER)[before:]]
     assert answers.count(WARNING) == 1
     assert len(answers) < 45
 
 
-async def test_old_buttons_pressed_without_end_are_warned_on_the_button(world: World) -> None:
-    await enter(world, ME)
+async def test_repeated_stale_callbacks_get_one_warning_alert(world: World) -> None:
+    await start_and_consent(world, USER)
     world.clock.tick(minutes=2)
-    old = world.messages(ME)[-1]["message_id"]
-    await world.says(ME, "/help")
-    queries = [world.telegram.press(ME, old, "x") for _ in range(60)]
+    old_message_id = world.messages(USER)[-1]["message_id"]
+    await world.says(USER, "/help")
+    queries = [world.telegram.press(USER, old_message_id, "x") for _ in range(60)]
     await world.settle()
     answers = [world.telegram.callback_answer(query) for query in queries]
     assert answers.count(None) >= 19, "twenty are answered, twenty more where the screen was fresh"
     assert [a["text"] for a in answers if a].count(WARNING) == 1
 
 
-async def test_walking_through_the_menu_quickly_costs_nothing(world: World) -> None:
-    await enter(world, ME)
+async def test_menu_navigation_is_not_throttled(world: World) -> None:
+    await start_and_consent(world, USER)
     for _ in range(25):
-        await world.presses(ME, "Помощь", "Меню")
-    assert WARNING not in kept(world, ME) + world.alert(ME)
+        await world.presses(USER, "Помощь", "Меню")
+    assert WARNING not in chat_transcript(world, USER) + world.alert(USER)
 
 
-async def test_one_who_floods_takes_nothing_from_the_others(world: World) -> None:
-    await enter(world, ME)
+async def test_flooding_does_not_affect_other_users(world: World) -> None:
+    await start_and_consent(world, USER)
     for _ in range(30):
-        world.telegram.say(ME, "/menu")
+        world.telegram.say(USER, "/menu")
     world.telegram.start(users.APPLICANT)
     await world.settle()
     assert "находит партнёров" in world.screen(users.APPLICANT)
 
 
-async def test_strangers_leave_nothing_but_a_count(world: World) -> None:
+async def test_only_a_counter_is_stored_for_strangers(world: World) -> None:
     for text in ("/start", "/help", "привет", "/start КОД", "/menu"):
-        await world.says(ME, text)
-    world.telegram.send_sticker(ME)
+        await world.says(USER, text)
+    world.telegram.send_sticker(USER)
     await world.settle()
-    await world.presses(ME, "Не согласен(на)")
+    await world.presses(USER, "Не согласен(на)")
     for table in ("people", "consents", "drafts", "applications", "deliveries", "journal"):
         assert await world.rows(f"SELECT * FROM {table}") == []
     assert await world.rows("SELECT name, value FROM counters") == [("strangers", 2)]
     inbox = await world.rows("SELECT * FROM inbox")
-    assert str(ME) not in str([row[2:] for row in inbox])
+    assert str(USER) not in str([row[2:] for row in inbox])
     assert IncomingUpdate.__dataclass_fields__.keys() == {
         *("update_id", "chat_id", "sender", "said", "by_page")
     }
 
 
-async def test_an_organiser_may_clear_thirty_cards_in_a_minute(world: World) -> None:
-    await seat_organisers(world)
-    await many_apply(world, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 13)
+async def test_organiser_can_accept_many_applications_quickly(world: World) -> None:
+    await register_organisers(world)
+    await submit_applications(world, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 13)
     await world.says(users.ORGANISER, *["/help"] * 15)
     for message in world.messages(users.ORGANISER):
         if "Новая организация" in message["text"]:
             world.telegram.press_label(users.ORGANISER, message["message_id"], "Принять")
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(12,)]
-    assert WARNING not in kept(world, users.ORGANISER)
+    assert WARNING not in chat_transcript(world, users.ORGANISER)

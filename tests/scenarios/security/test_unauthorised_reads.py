@@ -3,44 +3,50 @@
 from __future__ import annotations
 
 from bot.ballots.dissents.rules import Dissenter
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.callbacks import CallbackCodec
 from bot.ui.forms.callbacks import SubmitForm
 from tests.support import users
-from tests.support.steps.announcements import ANNA, BORIS, BOSS, NEWS, gather
-from tests.support.steps.ballots import (
-    FIRST,
-    TITLE,
-    call,
-    everybody_votes,
-    prepare,
-    seat,
-    seat_voters,
+from tests.support.steps.announcements import (
+    ANNA,
+    ANNOUNCEMENT_TEXT,
+    BORIS,
+    ORGANISER,
+    set_up_audience,
 )
-from tests.support.steps.callbacks import answers_to
-from tests.support.steps.live_cards import pass_time, send_with_trouble
+from tests.support.steps.ballots import (
+    TITLE,
+    VOTER_BASE,
+    add_representative,
+    add_voters,
+    cast_votes,
+    draft_ballot,
+    open_ballot,
+)
+from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.live_cards import advance_time, send_delayed_announcement
 from tests.support.world import World
 
-MEMBER = FIRST + 2
+MEMBER = VOTER_BASE + 2
 SEND_DISSENT = CallbackCodec([SubmitForm]).encode(SubmitForm(0, Dissenter(1, 1).subject, "dissent"))
 
 
 async def response(world: World, person: int, data: str) -> str:
     """Press a button and return the alert and the screen as one text."""
-    [(alert, html)] = await answers_to(world, person, [data])
+    [(alert, html)] = await dispatch_callbacks(world, person, [data])
     assert await world.rows("SELECT fault FROM inbox WHERE fault <> ''") == [], data
     return f"{alert} {html}"
 
 
 async def test_a_stranger_reads_neither_ballot_rules_nor_dissents(world: World) -> None:
-    await seat_voters(world, 2, 3, 4)
-    await call(world)
-    await everybody_votes(world, {2: "За", 3: "За", 4: "Против"})
-    await pass_time(world, days=5)
-    await world.presses(FIRST + 4, "Особое мнение")
+    await add_voters(world, 2, 3, 4)
+    await open_ballot(world)
+    await cast_votes(world, {2: "За", 3: "За", 4: "Против"})
+    await advance_time(world, days=5)
+    await world.presses(VOTER_BASE + 4, "Особое мнение")
     opinion = "Считаем срок нереальным"
-    await world.says(FIRST + 4, opinion)
-    await enter(world, users.STRANGER)
+    await world.says(VOTER_BASE + 4, opinion)
+    await start_and_consent(world, users.STRANGER)
     restricted = {"bh:1:1": opinion, SEND_DISSENT: opinion, "bd:1": TITLE, "bc:1": "не изменилось"}
     for data, text in restricted.items():
         assert text in await response(world, MEMBER, data)
@@ -48,55 +54,55 @@ async def test_a_stranger_reads_neither_ballot_rules_nor_dissents(world: World) 
 
 
 async def test_a_member_does_not_see_a_ballot_in_preparation(world: World) -> None:
-    await seat_voters(world, 2, 3)
-    await prepare(world)
+    await add_voters(world, 2, 3)
+    await draft_ballot(world)
     for data in ("bh:1:1", SEND_DISSENT, "bd:1"):
         assert TITLE not in await response(world, MEMBER, data)
 
 
 async def test_staff_do_not_see_who_is_against_in_an_open_ballot(world: World) -> None:
-    await seat_voters(world, 2, 3, 4)
-    await call(world)
-    await everybody_votes(world, {2: "Против", 3: "Против"})
-    world.telegram.press(BOSS, world.messages(BOSS)[-1]["message_id"], "xf:1:0")
+    await add_voters(world, 2, 3, 4)
+    await open_ballot(world)
+    await cast_votes(world, {2: "Против", 3: "Против"})
+    world.telegram.press(ORGANISER, world.messages(ORGANISER)[-1]["message_id"], "xf:1:0")
     await world.settle()
-    assert world.alert(BOSS)
-    assert "Обь-Имплант" not in str(world.messages(BOSS)[-1])
+    assert world.alert(ORGANISER)
+    assert "Обь-Имплант" not in str(world.messages(ORGANISER)[-1])
 
 
-async def test_a_member_does_not_read_why_another_organisation_ended_a_mandate(
+async def test_member_cannot_read_why_another_organisation_ended_a_mandate(
     world: World,
 ) -> None:
-    await seat_voters(world, 2, 3)
-    await seat(world, 2, 777)
-    await seat(world, 2, 778)
-    await world.says(BOSS, "/participants", users.participant(2).short_name)
-    await world.presses(BOSS, "Человек 777", "Прекратить полномочия")
-    await world.says(BOSS, "Уволен 2 марта")
-    await world.presses(BOSS, "Прекратить полномочия")
+    await add_voters(world, 2, 3)
+    await add_representative(world, 2, 777)
+    await add_representative(world, 2, 778)
+    await world.says(ORGANISER, "/participants", users.participant(2).short_name)
+    await world.presses(ORGANISER, "Человек 777", "Прекратить полномочия")
+    await world.says(ORGANISER, "Уволен 2 марта")
+    await world.presses(ORGANISER, "Прекратить полномочия")
     assert "Уволен" in await response(world, 778, "gb:1")
-    assert "Уволен" not in await response(world, FIRST + 3, "gb:1")
+    assert "Уволен" not in await response(world, VOTER_BASE + 3, "gb:1")
 
 
 async def test_a_stopped_announcement_is_shown_only_to_those_who_got_it(world: World) -> None:
-    await gather(world)
-    await send_with_trouble(world)
-    await world.presses(BOSS, "Остановить", "Да, остановить")
-    await pass_time(world, hours=1)
-    opening_words = NEWS[:20]
+    await set_up_audience(world)
+    await send_delayed_announcement(world)
+    await world.presses(ORGANISER, "Остановить", "Да, остановить")
+    await advance_time(world, hours=1)
+    opening_words = ANNOUNCEMENT_TEXT[:20]
     for data in ("wo:1", "wd:1", "wk:1", "wc:1", "qa:1"):
         assert opening_words not in await response(world, BORIS, data)
     assert opening_words not in str(world.messages(BORIS))
     await response(world, ANNA, "wo:1")
-    assert sum(NEWS in message["text"] for message in world.messages(ANNA)) == 2
+    assert sum(ANNOUNCEMENT_TEXT in message["text"] for message in world.messages(ANNA)) == 2
 
 
 async def test_values_that_no_button_offers_are_refused(world: World) -> None:
-    await seat_voters(world, 2, 3)
-    await call(world)
-    await world.says(BOSS, "/participants ООО")
+    await add_voters(world, 2, 3)
+    await open_ballot(world)
+    await world.says(ORGANISER, "/participants ООО")
     forged = ["kj:1:1:joining", "kl:1:0:1:joining", "kr:1:1:hand:joining", "kr:1:1:hand:for"]
     forged += ["ki:1:0:hand", "km:1:1:hand", "po:1:joining"]
-    assert all(alert for alert, _ in await answers_to(world, BOSS, forged))
+    assert all(alert for alert, _ in await dispatch_callbacks(world, ORGANISER, forged))
     assert await world.rows("SELECT fault FROM inbox WHERE fault <> ''") == []
     assert await world.rows("SELECT * FROM votes") == []

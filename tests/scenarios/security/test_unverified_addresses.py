@@ -1,4 +1,4 @@
-"""An address on a card is a claim: it takes nothing from whoever reads the mailbox."""
+"""An unverified email address on a card grants no access; linking sign-in methods."""
 
 from __future__ import annotations
 
@@ -9,125 +9,131 @@ from pathlib import Path
 import pytest
 
 from bot.address import email_address
-from bot.sandbox.demo.cluster import enter
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps import meetings
-from tests.support.steps.concurrent_votes import ANNA, WHO, come_by_mail, open_both_doors
-from tests.support.steps.invitations import invites_organiser
-from tests.support.steps.people import accepted, seat_organisers
-from tests.support.web_client import ADDRESS, Mail, Office
-from tests.support.world import World, settings_for
+from tests.support.steps.concurrent_votes import (
+    ANNA,
+    PARTICIPANT,
+    log_in_by_email,
+    open_two_channel_world,
+)
+from tests.support.steps.invitations import create_organiser_invitation
+from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.web_client import PUBLIC_URL, FakeMailer, WebSite
+from tests.support.world import World, make_settings
 
-BOSS = users.ORGANISER
+ORGANISER = users.ORGANISER
 
 
 @pytest.fixture
 async def world(tmp_path: Path) -> AsyncIterator[World]:
-    """A cluster in which Анна takes part by Telegram, with an address on her card."""
-    opened = await World.open(settings_for(tmp_path, public_url=ADDRESS), mail=Mail())
+    """Anna uses Telegram and has an unverified email address on her card."""
+    world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL), mail=FakeMailer())
     for account, (first, last, language) in users.NAMES.items():
-        opened.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
-    await seat_organisers(opened)
-    await accepted(opened, WHO, person=ANNA)
-    yield opened
-    await opened.app.close()
+        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    await register_organisers(world)
+    await admit_organisation(world, PARTICIPANT, person=ANNA)
+    yield world
+    await world.app.close()
 
 
-async def appoint(world: World, email: str) -> None:
+async def appoint_organiser(world: World, email: str) -> None:
     now = world.clock.now()
-    await world.app.database.transaction(lambda s: s.organisers.appoint(email_address(email), now))
+    await world.app.database.transaction(
+        lambda store: store.organisers.appoint(email_address(email), now)
+    )
 
 
-async def test_nobody_claims_the_address_of_an_appointed_organiser(world: World) -> None:
-    await appoint(world, WHO.email)
+async def test_appointed_organisers_address_cannot_be_claimed(world: World) -> None:
+    await appoint_organiser(world, PARTICIPANT.email)
     await world.says(ANNA, "/menu")
     await world.presses(ANNA, "Вход и сообщения", "Входить и по почте")
     assert "С этой почтой уже связан другой вход" in world.alert(ANNA)
 
 
-async def test_whoever_reads_a_claimed_mailbox_is_nobody_else(world: World) -> None:
+async def test_mailbox_owner_can_deny_a_claim_and_register_separately(world: World) -> None:
     await world.says(ANNA, "/menu")
     await world.presses(ANNA, "Вход и сообщения", "Входить и по почте")
-    vera = await Office(world).browser().logs_in(WHO.email)
+    vera = await WebSite(world).new_client().logs_in(PARTICIPANT.email)
     assert await world.rows("SELECT verified_at FROM identities WHERE channel = 'email'") == [
         (None,)
     ]
-    [label] = re.findall(r"Я не [^<]+", vera.page)
+    [label] = re.findall(r"Я не [^<]+", vera.html)
     await vera.presses(label, "Согласен(на)")
-    assert "пока без организации" in vera.words
-    assert WHO.short_name in await world.says(ANNA, "/organisation")
+    assert "пока без организации" in vera.text
+    assert PARTICIPANT.short_name in await world.says(ANNA, "/organisation")
 
 
-async def test_an_appointment_is_for_the_reader_of_the_mailbox(world: World) -> None:
-    """Анна has said before that the address is hers; nobody has ever come by it."""
+async def test_appointment_goes_to_the_mailbox_owner_not_the_claimant(world: World) -> None:
     await world.says(ANNA, "/menu")
     await world.presses(ANNA, "Вход и сообщения", "Входить и по почте")
-    await appoint(world, WHO.email)
-    vera = await Office(world).browser().logs_in(WHO.email)
-    [label] = re.findall(r"Я не [^<]+", vera.page)
+    await appoint_organiser(world, PARTICIPANT.email)
+    vera = await WebSite(world).new_client().logs_in(PARTICIPANT.email)
+    [label] = re.findall(r"Я не [^<]+", vera.html)
     await vera.presses(label, "Согласен(на)")
-    assert "Вы — организатор кластера" in vera.words
+    assert "Вы — организатор кластера" in vera.text
     assert "организатор" not in await world.says(ANNA, "/menu")
 
 
-async def test_whoever_confirmed_in_the_chat_finds_everything_at_once(world: World) -> None:
-    anna = await Office(world).browser().logs_in(WHO.email)
+async def test_confirming_in_telegram_links_the_email_sign_in(world: World) -> None:
+    anna = await WebSite(world).new_client().logs_in(PARTICIPANT.email)
     await anna.presses("Подтвердить в Telegram")
     await world.settle()
     await world.presses(ANNA, "Да, это я")
-    said = await anna.presses("Продолжить", "Согласен(на)")
-    assert "пока без организации" not in said
+    reply = await anna.presses("Продолжить", "Согласен(на)")
+    assert "пока без организации" not in reply
     assert "хотят войти" in await anna.opens("/notices")
-    assert "Нет, не я" not in anna.words
+    assert "Нет, не я" not in anna.text
 
 
-async def test_whoever_registered_by_both_doors_becomes_one_person(world: World) -> None:
-    """By the page she only agreed; in Telegram she acts for her organisation."""
-    page = await Office(world).browser().logs_in("vera@ministry.example")
-    await page.presses("Согласен(на)")
-    await page.presses("Вход и сообщения", "Подключить Telegram")
-    [code] = re.findall(r"start=([\w-]+)", page.page)[:1]
+async def test_email_and_telegram_accounts_are_merged(world: World) -> None:
+    """The email account has only consented; the Telegram account is a representative."""
+    browser = await WebSite(world).new_client().logs_in("vera@ministry.example")
+    await browser.presses("Согласен(на)")
+    await browser.presses("Вход и сообщения", "Подключить Telegram")
+    [code] = re.findall(r"start=([\w-]+)", browser.html)[:1]
     assert "vera@ministry.example" in await world.says(ANNA, f"/start {code}")
     assert "Теперь вы входите и через Telegram, и по почте" in await world.presses(
         ANNA, "Да, это я"
     )
-    assert WHO.short_name in await page.opens("/c/organisation")
-    assert WHO.short_name in await world.says(ANNA, "/organisation")
+    assert PARTICIPANT.short_name in await browser.opens("/c/organisation")
+    assert PARTICIPANT.short_name in await world.says(ANNA, "/organisation")
     assert await world.rows("SELECT COUNT(DISTINCT person_id) FROM identities") == [(3,)]
 
 
-async def test_a_part_by_the_page_stays_when_telegram_joins_it(world: World) -> None:
-    await appoint(world, "vera@ministry.example")
-    page = await Office(world).browser().logs_in("vera@ministry.example")
-    await page.presses("Согласен(на)")
-    await page.opens("/c/menu")
-    await page.presses("Вход и сообщения", "Подключить Telegram")
-    [code] = re.findall(r"start=([\w-]+)", page.page)[:1]
-    await enter(world, users.STRANGER)
+async def test_email_accounts_role_survives_a_merge(world: World) -> None:
+    await appoint_organiser(world, "vera@ministry.example")
+    browser = await WebSite(world).new_client().logs_in("vera@ministry.example")
+    await browser.presses("Согласен(на)")
+    await browser.opens("/c/menu")
+    await browser.presses("Вход и сообщения", "Подключить Telegram")
+    [code] = re.findall(r"start=([\w-]+)", browser.html)[:1]
+    await start_and_consent(world, users.STRANGER)
     await world.says(users.STRANGER, f"/start {code}")
     assert "Теперь вы входите" in await world.presses(users.STRANGER, "Да, это я")
     assert "Вера" not in await world.says(users.STRANGER, "/organisers")
     assert "vera" in world.screen(users.STRANGER)
 
 
-async def test_a_file_opens_only_for_whom_the_page_was(tmp_path: Path) -> None:
-    world = await open_both_doors(tmp_path)
-    await appoint(world, "vera@ministry.example")
-    anna = await come_by_mail(world)
-    vera = await anna.office.browser().logs_in("vera@ministry.example")
+async def test_file_link_works_only_for_its_recipient(tmp_path: Path) -> None:
+    world = await open_two_channel_world(tmp_path)
+    await appoint_organiser(world, "vera@ministry.example")
+    anna = await log_in_by_email(world)
+    vera = await anna.site.new_client().logs_in("vera@ministry.example")
     await vera.presses("Согласен(на)")
     await vera.writes("/announce")
     await vera.attaches("Повестка.pdf", content=b"%PDF-1.7 agenda", text="К собранию")
-    [link] = re.findall(r'href="(/file/[^"]+)"', vera.page)
+    [link] = re.findall(r'href="(/file/[^"]+)"', vera.html)
     assert (await vera.client.get(link)).content == b"%PDF-1.7 agenda"
     assert b"agenda" not in (await anna.client.get(link)).content
     await world.app.close()
 
 
-async def test_a_colleague_is_invited_by_letter_from_the_page(tmp_path: Path) -> None:
-    world = await open_both_doors(tmp_path)
-    await meetings.call(world)
-    anna = await come_by_mail(world)
+async def test_web_meeting_page_invites_a_colleague_by_email(tmp_path: Path) -> None:
+    world = await open_two_channel_world(tmp_path)
+    await meetings.schedule_meeting(world)
+    anna = await log_in_by_email(world)
     await anna.presses("Придёт коллега")
     invite = anna.button("Пригласить коллегу")
     assert invite.action.startswith("mailto:")
@@ -135,34 +141,34 @@ async def test_a_colleague_is_invited_by_letter_from_the_page(tmp_path: Path) ->
     await world.app.close()
 
 
-async def test_an_invitation_from_the_page_is_a_letter(tmp_path: Path) -> None:
-    world = await open_both_doors(tmp_path)
-    anna = await come_by_mail(world)
+async def test_web_invitation_uses_a_mailto_link(tmp_path: Path) -> None:
+    world = await open_two_channel_world(tmp_path)
+    anna = await log_in_by_email(world)
     await anna.presses("Меню", "Моя организация", "Пригласить", "Новая ссылка")
-    letter = anna.button("Отправить письмом")
-    assert letter.action.startswith("mailto:")
-    assert "https%3A%2F%2Fcluster.example%2Fc%2Fstart%2F" in letter.action
-    assert "t.me" not in anna.words
+    email_button = anna.button("Отправить письмом")
+    assert email_button.action.startswith("mailto:")
+    assert "https%3A%2F%2Fcluster.example%2Fc%2Fstart%2F" in email_button.action
+    assert "t.me" not in anna.text
     await world.app.close()
 
 
-async def test_an_organiser_who_was_invited_by_mail_says_their_name(world: World) -> None:
-    link = await invites_organiser(world)
-    vera = await Office(world).browser().logs_in("vera@ministry.example", f"/c/start/{link}")
+async def test_organiser_invited_by_email_is_asked_for_a_name(world: World) -> None:
+    link = await create_organiser_invitation(world)
+    vera = await WebSite(world).new_client().logs_in("vera@ministry.example", f"/c/start/{link}")
     await vera.presses("Согласен(на)", "Стать организатором")
-    assert "Как вас зовут?" in vera.words
+    assert "Как вас зовут?" in vera.text
     await vera.writes("Вера Полевая")
     await world.settle()
-    await world.presses(BOSS, "Подтвердить")
-    assert "Вера Полевая" in await world.says(BOSS, "/organisers")
+    await world.presses(ORGANISER, "Подтвердить")
+    assert "Вера Полевая" in await world.says(ORGANISER, "/organisers")
 
 
-async def test_logging_out_everywhere_is_said(tmp_path: Path) -> None:
-    world = await open_both_doors(tmp_path)
-    anna = await come_by_mail(world)
-    assert "Мои данные" in anna.words
+async def test_signing_out_everywhere_is_confirmed_in_both_channels(tmp_path: Path) -> None:
+    world = await open_two_channel_world(tmp_path)
+    anna = await log_in_by_email(world)
+    assert "Мои данные" in anna.text
     await world.says(ANNA, "/menu")
-    said = await world.presses(ANNA, "Вход и сообщения", "Выйти на всех устройствах")
-    assert "Вы вышли на всех устройствах" in said
+    reply = await world.presses(ANNA, "Вход и сообщения", "Выйти на всех устройствах")
+    assert "Вы вышли на всех устройствах" in reply
     assert "Вы вышли" in await anna.opens("/c/menu")
     await world.app.close()

@@ -1,4 +1,4 @@
-"""What strangers may try with letters, links and pages, and what comes of it: nothing."""
+"""Attacks on emailed links, web sign-in and sessions."""
 
 from __future__ import annotations
 
@@ -11,157 +11,162 @@ import pytest
 
 from bot.ballots.callbacks import CastVote
 from bot.ui.callbacks import CallbackCodec
-from tests.support.steps.ballots import call
-from tests.support.steps.concurrent_votes import ANNA, WHO, come_by_mail, open_both_doors
-from tests.support.web_client import Browser, Office
+from tests.support.steps.ballots import open_ballot
+from tests.support.steps.concurrent_votes import (
+    ANNA,
+    PARTICIPANT,
+    log_in_by_email,
+    open_two_channel_world,
+)
+from tests.support.web_client import WebClient, WebSite
 from tests.support.world import World
 
-VERA = "vera@ministry.example"
-LINK = re.compile(r"https://\S+")
-FOR = CallbackCodec([CastVote]).encode(CastVote(1, 1, 0, "for"))
+VERA_EMAIL = "vera@ministry.example"
+LINK_PATTERN = re.compile(r"https://\S+")
+VOTE_FOR_CALLBACK = CallbackCodec([CastVote]).encode(CastVote(1, 1, 0, "for"))
 
 
 @pytest.fixture
 async def world(tmp_path: Path) -> AsyncIterator[World]:
-    opened = await open_both_doors(tmp_path)
-    yield opened
-    await opened.app.close()
+    world = await open_two_channel_world(tmp_path)
+    yield world
+    await world.app.close()
 
 
 @pytest.fixture
-async def anna(world: World) -> Browser:
-    return await come_by_mail(world)
+async def anna(world: World) -> WebClient:
+    return await log_in_by_email(world)
 
 
 @pytest.fixture
-async def ballot(world: World, anna: Browser) -> str:
-    """The letter that calls Анна to vote."""
+async def ballot_email(world: World, anna: WebClient) -> str:
+    """The text of the email that invites Anna to vote."""
     await anna.presses("Вход и сообщения", "Сообщения — на почту")
-    await call(world)
-    return anna.office.mail.letters[WHO.email][-1].text
+    await open_ballot(world)
+    return anna.site.mail.emails[PARTICIPANT.email][-1].text
 
 
-async def facts(world: World) -> list[object]:
-    """Return everything that a visit could have changed."""
+async def snapshot(world: World) -> list[object]:
+    """Return the rows of the tables that a web request could change."""
     tables = ("votes", "journal", "sessions", "spent_links", "identities", "consents", "drafts")
     return [await world.rows(f"SELECT * FROM {table}") for table in tables]
 
 
-async def test_whoever_gets_a_forwarded_letter_cannot_vote(
-    world: World, anna: Browser, ballot: str
+async def test_forwarded_email_does_not_allow_voting(
+    world: World, anna: WebClient, ballot_email: str
 ) -> None:
-    stranger = anna.office.browser()
-    for link in LINK.findall(ballot):
+    stranger = anna.site.new_client()
+    for link in LINK_PATTERN.findall(ballot_email):
         assert "Получить письмо" in await stranger.opens(link)
-    await stranger.client.post("/press", data={"data": FOR, "page": "1.1"})
-    vera = await anna.office.browser().logs_in(VERA)
+    await stranger.client.post("/press", data={"data": VOTE_FOR_CALLBACK, "page": "1.1"})
+    vera = await anna.site.new_client().logs_in(VERA_EMAIL)
     await vera.presses("Согласен(на)")
     form = vera.button("Подать заявку")
-    form.fields["data"] = FOR
-    await vera.sends(form)
+    form.fields["data"] = VOTE_FOR_CALLBACK
+    await vera.submits(form)
     assert await world.rows("SELECT * FROM votes") == []
 
 
-async def test_a_program_that_opens_every_link_changes_nothing(
-    world: World, anna: Browser, ballot: str
+async def test_link_scanner_changes_nothing(
+    world: World, anna: WebClient, ballot_email: str
 ) -> None:
-    office, asks = anna.office, anna.office.browser()
-    await asks.opens("/login")
-    await asks.sends(asks.forms[0], email=VERA)
-    [login] = LINK.findall(office.mail.letters[VERA][-1].text)
-    before = await facts(world)
-    for visitor in (office.browser(), anna):
-        for link in [*LINK.findall(ballot), login]:
+    site, requester = anna.site, anna.site.new_client()
+    await requester.opens("/login")
+    await requester.submits(requester.forms[0], email=VERA_EMAIL)
+    [login_link] = LINK_PATTERN.findall(site.mail.emails[VERA_EMAIL][-1].text)
+    before = await snapshot(world)
+    for visitor in (site.new_client(), anna):
+        for link in [*LINK_PATTERN.findall(ballot_email), login_link]:
             await visitor.client.head(link)
             await visitor.opens(link)
-    assert await facts(world) == before
-    await asks.opens(login)
-    assert "Согласен(на)" in await asks.presses("Войти")
+    assert await snapshot(world) == before
+    await requester.opens(login_link)
+    assert "Согласен(на)" in await requester.presses("Войти")
 
 
-async def test_a_link_logs_in_one_browser_once(world: World) -> None:
-    office = Office(world)
-    asks, reads = office.browser(), office.browser()
-    await asks.opens("/")
-    await asks.sends(asks.forms[0], email=VERA)
-    [login] = LINK.findall(office.mail.letters[VERA][-1].text)
-    await reads.opens(login)
-    assert f"Вы входите как {VERA}" in reads.words
-    await reads.presses("Войти")
-    assert "Получить письмо" in await asks.opens("/")
-    await asks.opens(login)
-    assert "Ссылка уже использована" in await asks.presses("Войти")
+async def test_login_link_signs_in_one_browser_once(world: World) -> None:
+    site = WebSite(world)
+    requester, recipient = site.new_client(), site.new_client()
+    await requester.opens("/")
+    await requester.submits(requester.forms[0], email=VERA_EMAIL)
+    [login_link] = LINK_PATTERN.findall(site.mail.emails[VERA_EMAIL][-1].text)
+    await recipient.opens(login_link)
+    assert f"Вы входите как {VERA_EMAIL}" in recipient.text
+    await recipient.presses("Войти")
+    assert "Получить письмо" in await requester.opens("/")
+    await requester.opens(login_link)
+    assert "Ссылка уже использована" in await requester.presses("Войти")
 
 
-async def test_an_old_link_logs_nobody_in(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
-    office = Office(world)
-    vera, now = office.browser(), time.time()
-    await vera.opens("/")
-    await vera.sends(vera.forms[0], email=VERA)
-    [login] = LINK.findall(office.mail.letters[VERA][-1].text)
-    monkeypatch.setattr("itsdangerous.timed.time.time", lambda: now + 21 * 60)
-    assert "Ссылка уже использована или устарела" in await vera.opens(login)
-
-
-async def test_a_press_counts_only_from_a_page_of_its_own_browser(
-    world: World, anna: Browser, ballot: str
+async def test_expired_login_link_is_rejected(
+    world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert "Согласовать проект" in ballot
-    vera = await anna.office.browser().logs_in(VERA)
+    site = WebSite(world)
+    vera, now = site.new_client(), time.time()
+    await vera.opens("/")
+    await vera.submits(vera.forms[0], email=VERA_EMAIL)
+    [login_link] = LINK_PATTERN.findall(site.mail.emails[VERA_EMAIL][-1].text)
+    monkeypatch.setattr("itsdangerous.timed.time.time", lambda: now + 21 * 60)
+    assert "Ссылка уже использована или устарела" in await vera.opens(login_link)
+
+
+async def test_csrf_attempts_are_rejected(world: World, anna: WebClient, ballot_email: str) -> None:
+    assert "Согласовать проект" in ballot_email
+    vera = await anna.site.new_client().logs_in(VERA_EMAIL)
     await anna.opens("/c/help")
     form = anna.button("Спросить организаторов")
-    mine, form.fields["data"] = form.fields["page"], FOR
+    own_token, form.fields["data"] = form.fields["page"], VOTE_FOR_CALLBACK
     for token in ("1.forged", vera.forms[0].fields["page"]):
         form.fields["page"] = token
-        assert "Страница устарела" in await anna.sends(form)
-    form.fields["page"] = mine
-    for foreign in ({"sec-fetch-site": "cross-site"}, {"sec-fetch-site": "same-site"}):
-        anna.client.headers.update(foreign)
-        assert "Страница устарела" in await anna.sends(form)
+        assert "Страница устарела" in await anna.submits(form)
+    form.fields["page"] = own_token
+    for headers in ({"sec-fetch-site": "cross-site"}, {"sec-fetch-site": "same-site"}):
+        anna.client.headers.update(headers)
+        assert "Страница устарела" in await anna.submits(form)
     assert await world.rows("SELECT * FROM votes") == []
 
 
-async def test_nobody_learns_who_is_a_member(
-    world: World, anna: Browser, monkeypatch: pytest.MonkeyPatch
+async def test_login_does_not_reveal_membership(
+    world: World, anna: WebClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Neither answer needs a look at the database, so both take the same time as well."""
-    seen = []
+    """Neither reply reads the database, so timing does not reveal membership either."""
+    replies = []
     world.clock.tick(minutes=2)
-    with monkeypatch.context() as blind:
+    with monkeypatch.context() as patch:
         for name in ("read", "transaction"):
-            blind.delattr(f"storage.database.Database.{name}")
-        for email in (WHO.email, VERA):
-            asks = anna.office.browser()
-            await asks.opens("/login")
-            said = await asks.sends(asks.forms[0], email=email)
-            seen.append(said.replace(email, "…"))
-    assert seen[0] == seen[1]
-    assert "Письмо отправлено" in seen[0]
+            patch.delattr(f"storage.database.Database.{name}")
+        for email in (PARTICIPANT.email, VERA_EMAIL):
+            requester = anna.site.new_client()
+            await requester.opens("/login")
+            reply = await requester.submits(requester.forms[0], email=email)
+            replies.append(reply.replace(email, "…"))
+    assert replies[0] == replies[1]
+    assert "Письмо отправлено" in replies[0]
 
 
-async def test_a_cookie_is_for_these_pages_alone(world: World) -> None:
-    vera = Office(world).browser()
+async def test_session_cookie_has_security_attributes(world: World) -> None:
+    vera = WebSite(world).new_client()
     await vera.opens("/")
-    await vera.sends(vera.forms[0], email=VERA)
-    await vera.opens(LINK.findall(vera.office.mail.letters[VERA][-1].text)[0])
+    await vera.submits(vera.forms[0], email=VERA_EMAIL)
+    await vera.opens(LINK_PATTERN.findall(vera.site.mail.emails[VERA_EMAIL][-1].text)[0])
     form = vera.button("Войти")
-    answer = await vera.client.post(form.action, data=form.fields, follow_redirects=False)
-    kept = answer.headers["set-cookie"]
-    assert kept.startswith("__Host-")
-    assert {"HttpOnly", "Secure", "SameSite=lax", "Path=/"} <= set(kept.split("; "))
+    response = await vera.client.post(form.action, data=form.fields, follow_redirects=False)
+    cookie = response.headers["set-cookie"]
+    assert cookie.startswith("__Host-")
+    assert {"HttpOnly", "Secure", "SameSite=lax", "Path=/"} <= set(cookie.split("; "))
 
 
-@pytest.mark.parametrize("way", ["everywhere", "forgotten", "here"])
-async def test_a_browser_that_was_logged_out_opens_nothing(
-    world: World, anna: Browser, way: str
+@pytest.mark.parametrize("method", ["everywhere", "forgotten", "here"])
+async def test_ended_session_invalidates_a_stolen_cookie(
+    world: World, anna: WebClient, method: str
 ) -> None:
-    stolen = anna.office.browser()
+    stolen = anna.site.new_client()
     stolen.client.cookies.update(anna.client.cookies)
-    assert WHO.short_name in await stolen.opens("/c/organisation")
-    if way == "everywhere":
+    assert PARTICIPANT.short_name in await stolen.opens("/c/organisation")
+    if method == "everywhere":
         await world.says(ANNA, "/menu")
         await world.presses(ANNA, "Вход и сообщения", "Выйти на всех устройствах")
-    elif way == "forgotten":
+    elif method == "forgotten":
         await world.says(ANNA, "/forget")
         await world.presses(ANNA, "Да, стереть")
     else:
@@ -169,9 +174,9 @@ async def test_a_browser_that_was_logged_out_opens_nothing(
     assert "Получить письмо" in await stolen.opens("/c/organisation")
 
 
-async def test_a_stranger_who_left_is_out(world: World) -> None:
-    vera = await Office(world).browser().logs_in(VERA)
-    stolen = vera.office.browser()
+async def test_sign_out_before_consent_invalidates_the_cookie(world: World) -> None:
+    vera = await WebSite(world).new_client().logs_in(VERA_EMAIL)
+    stolen = vera.site.new_client()
     stolen.client.cookies.update(vera.client.cookies)
     await vera.presses("Выйти")
     assert "Получить письмо" in await stolen.opens("/")

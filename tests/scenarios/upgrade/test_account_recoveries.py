@@ -35,10 +35,10 @@ def edit_database(settings: Settings, script: str) -> None:
         connection.executescript(script)
 
 
-def record_act_of_owner(settings: Settings, act: str) -> None:
+def add_owner_journal_entry(settings: Settings, action: str) -> None:
     with closing(sqlite3.connect(settings.database_path)) as connection, connection:
         [(ref,)] = connection.execute("SELECT ref FROM people WHERE id = ?", (OWNER_ID,))
-        entry = canonical_json({"act": act, "about": {"person": ref}})
+        entry = canonical_json({"act": action, "about": {"person": ref}})
         connection.execute(
             "INSERT INTO journal SELECT MAX(id) + 1, ?, '', '' FROM journal", [entry]
         )
@@ -49,7 +49,7 @@ async def addresses(world: World, person_id: int) -> set[object]:
     return {address for person, address in rows if person == person_id}
 
 
-async def test_unsettled_recoveries_are_undone_and_everyone_is_told(legacy: Settings) -> None:
+async def test_unsettled_recoveries_are_undone_with_notice(legacy: Settings) -> None:
     async with upgraded_world(legacy) as world:
         await world.settle()
         for owner in (OWNER, UNANSWERED_OWNER):
@@ -78,10 +78,10 @@ async def test_pending_work_of_recoveries_is_discarded(legacy: Settings) -> None
         assert "Эта кнопка устарела" in world.alert(UNANSWERED_OWNER)
 
 
-@pytest.mark.parametrize("act", ["door opened", "people joined"])
-async def test_a_mailbox_added_during_a_recovery_is_removed(legacy: Settings, act: str) -> None:
+@pytest.mark.parametrize("action", ["door opened", "people joined"])
+async def test_a_mailbox_added_during_a_recovery_is_removed(legacy: Settings, action: str) -> None:
     edit_database(legacy, ADD_MAILBOX)
-    record_act_of_owner(legacy, act)
+    add_owner_journal_entry(legacy, action)
     async with upgraded_world(legacy) as world:
         assert await addresses(world, OWNER_ID) == {str(OWNER)}
         assert await world.rows("SELECT id FROM sessions") == []

@@ -9,9 +9,9 @@ import pytest
 
 from storage.migrations.migrate import list_migrations
 from tests.support.legacy_data import restore_backup, unpack_data_folder, upgraded_world
-from tests.support.steps.live_cards import pass_time
-from tests.support.steps.meetings import open_minutes, texts
-from tests.support.steps.spreadsheets import taken
+from tests.support.steps.live_cards import advance_time
+from tests.support.steps.meetings import message_texts, open_minutes
+from tests.support.steps.spreadsheets import latest_document
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.world import World
 
@@ -26,7 +26,7 @@ async def upgraded(request: pytest.FixtureRequest, tmp_path: Path) -> AsyncItera
     settings = await restore_backup(tmp_path) if is_backup else unpack_data_folder(tmp_path)
     async with upgraded_world(settings) as world:
         await world.settle()
-        await pass_time(world, seconds=10)
+        await advance_time(world, seconds=10)
         if is_backup:
             await world.presses(ORGANISER, "Отправить")  # release the messages on hold
         yield world
@@ -34,7 +34,7 @@ async def upgraded(request: pytest.FixtureRequest, tmp_path: Path) -> AsyncItera
 
 
 def count_received(world: World, person: int, fragment: str) -> int:
-    return sum(fragment in text for text in texts(world, person))
+    return sum(fragment in text for text in message_texts(world, person))
 
 
 async def test_the_database_is_current_and_the_journal_verifies(upgraded: World):
@@ -47,25 +47,27 @@ async def test_the_database_is_current_and_the_journal_verifies(upgraded: World)
 
 async def test_queued_messages_go_out_once_with_their_files(upgraded: World):
     assert count_received(upgraded, MEMBER, QUEUED_TEXT) == 1
-    assert taken(upgraded, MEMBER) == b"%PDF-1.7 leaflet"
-    emails = upgraded.app.mailer.letters["member@example.org"]
+    assert latest_document(upgraded, MEMBER) == b"%PDF-1.7 leaflet"
+    emails = upgraded.app.mailer.emails["member@example.org"]
     [email] = [email for email in emails if QUEUED_TEXT in email.text]
     assert [file.content for file in email.attachments] == [b"%PDF-1.7 leaflet"]
 
 
 async def test_a_live_card_is_still_refreshed(upgraded: World):
-    await pass_time(upgraded, seconds=30)
-    [card] = [text for text in texts(upgraded, ORGANISER) if "Объявление № 4 отправлено" in text]
+    await advance_time(upgraded, seconds=30)
+    [card] = [
+        text for text in message_texts(upgraded, ORGANISER) if "Объявление № 4 отправлено" in text
+    ]
     assert "Доставлено: 6 из" in card
 
 
 async def test_pending_jobs_run(upgraded: World):
-    await pass_time(upgraded, hours=6)
+    await advance_time(upgraded, hours=6)
     assert count_received(upgraded, MEMBER, "Принято: Провести выставку") == 1
     assert count_received(upgraded, MEMBER, "О взносах") == 1
     assert count_received(upgraded, MEMBER, "Завтра семинар по экспорту.") == 1
 
-    await pass_time(upgraded, days=14)
+    await advance_time(upgraded, days=14)
     assert count_received(upgraded, MEMBER, "«Место собрания» завершено") == 1
     assert await upgraded.rows("SELECT kind FROM due_work WHERE tries > 0") == []
 
@@ -80,7 +82,7 @@ async def test_drafts_continue(upgraded: World):
     assert "20 апреля 2026 г.: Пятое собрание" in upgraded.screen(MEMBER)
 
     assert "Материалы семинара" in await upgraded.presses(ANNOUNCEMENT_AUTHOR, "Готово")
-    assert taken(upgraded, ANNOUNCEMENT_AUTHOR) == b"%PDF-1.7 2"
+    assert latest_document(upgraded, ANNOUNCEMENT_AUTHOR) == b"%PDF-1.7 2"
 
 
 async def test_old_buttons_work(upgraded: World):
@@ -94,13 +96,13 @@ async def test_old_buttons_work(upgraded: World):
     assert ("ООО «СтериУпак»",) in await upgraded.rows("SELECT short_name FROM organisations")
 
 
-async def test_a_forwarded_text_keeps_its_speaker(upgraded: World):
+async def test_forwarded_text_keeps_its_author(upgraded: World):
     await upgraded.presses(SECOND_ORGANISER, "В протокол", "О создании кластера")
     [(text,)] = await upgraded.rows("SELECT text FROM minutes_texts")
     assert "Борис Заречный (ООО «Обь-Имплант»): Предлагаю начать с изделий" in text
 
 
-async def test_uploaded_lists_can_be_imported(upgraded: World):
+async def test_uploaded_spreadsheets_can_be_imported(upgraded: World):
     await upgraded.presses(IMPORTER, "Загрузить новые (2)")
     assert count_received(upgraded, IMPORTER, "Новых участников: 2") == 1
 

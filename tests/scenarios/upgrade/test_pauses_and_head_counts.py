@@ -10,14 +10,14 @@ from pathlib import Path
 import pytest
 
 from tests.support.legacy_data import restore_backup, unpack_data_folder, upgraded_world
-from tests.support.steps.live_cards import newest, pass_time
+from tests.support.steps.live_cards import advance_time, latest_message
 from tests.support.world import World
 
 SENDER, REASON_AUTHOR, COUNT_AUTHOR, VOTER, OBSERVER = 101, 103, 104, 201, 2024
 PAUSED_TEXT = "Собрание переносится на пятницу"
 STOP_NOTICE = "Рассылка объявления № 3 остановлена. Она была приостановлена"
-OBSERVER_COPY = "SELECT state FROM deliveries WHERE campaign_id = 3 AND person_id = 5"
-STOPPED = "SELECT id FROM announcements WHERE stopped_at IS NOT NULL"
+OBSERVER_DELIVERY_QUERY = "SELECT state FROM deliveries WHERE campaign_id = 3 AND person_id = 5"
+STOPPED_IDS_QUERY = "SELECT id FROM announcements WHERE stopped_at IS NOT NULL"
 
 
 @pytest.fixture
@@ -38,15 +38,15 @@ def edit_old_database(folder: Path, script: str) -> None:
 
 async def press(world: World, person: int, callback: str) -> str:
     await world.says(person, "/menu")
-    world.telegram.press(person, newest(world, person)["message_id"], callback)
+    world.telegram.press(person, latest_message(world, person)["message_id"], callback)
     await world.settle()
     return world.screen(person)
 
 
-async def test_paused_announcement_is_stopped_and_its_sender_is_told_once(upgraded: World) -> None:
-    await pass_time(upgraded, hours=1)
-    assert await upgraded.rows(STOPPED) == [(3,)]
-    assert await upgraded.rows(OBSERVER_COPY) == [("cancelled",)]
+async def test_paused_announcement_is_stopped_and_its_sender_notified_once(upgraded: World) -> None:
+    await advance_time(upgraded, hours=1)
+    assert await upgraded.rows(STOPPED_IDS_QUERY) == [(3,)]
+    assert await upgraded.rows(OBSERVER_DELIVERY_QUERY) == [("cancelled",)]
     assert count_messages(upgraded, SENDER, STOP_NOTICE) == 1
     assert count_messages(upgraded, VOTER, PAUSED_TEXT) == 1
     assert count_messages(upgraded, OBSERVER, PAUSED_TEXT) == 0
@@ -59,8 +59,8 @@ async def test_paused_announcement_is_stopped_and_its_sender_is_told_once(upgrad
 async def test_paused_announcement_in_a_backup_is_stopped(tmp_path: Path) -> None:
     async with upgraded_world(await restore_backup(tmp_path)) as world:
         await world.settle()
-        assert await world.rows(STOPPED) == [(3,)]
-        assert await world.rows(OBSERVER_COPY) == [("cancelled",)]
+        assert await world.rows(STOPPED_IDS_QUERY) == [(3,)]
+        assert await world.rows(OBSERVER_DELIVERY_QUERY) == [("cancelled",)]
         notices = "SELECT person_id FROM deliveries WHERE kind = 'paused announcement stopped'"
         assert await world.rows(notices) == [(1,)]
 
@@ -70,7 +70,7 @@ async def test_paused_announcement_with_nothing_unsent_is_not_stopped(tmp_path: 
     edit_old_database(tmp_path, "DELETE FROM deliveries WHERE campaign_id = 3 AND state = 'ready'")
     async with upgraded_world(settings) as world:
         await world.settle()
-        assert await world.rows(STOPPED) == []
+        assert await world.rows(STOPPED_IDS_QUERY) == []
         assert count_messages(world, SENDER, STOP_NOTICE) == 0
 
 

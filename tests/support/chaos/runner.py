@@ -1,4 +1,4 @@
-"""A prepared outbox, a stand-in full of trouble, and a worker that is killed again and again."""
+"""Fills an outbox, then repeatedly kills the bot as it delivers to unreliable servers."""
 
 from __future__ import annotations
 
@@ -27,10 +27,10 @@ from tests.support.chaos.telegram_server import FIRST_ACCOUNT, POISON
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import TOKEN
 
-RUNS_AHEAD = 10
-CAMPAIGNS = 2
-OPEN = "('ready', 'sending')"
-TABLES = {
+CLOCK_SPEEDUP = 10
+ANNOUNCEMENT_COUNT = 2
+PENDING_STATES_SQL = "('ready', 'sending')"
+TABLE_QUERIES = {
     "deliveries": "SELECT id, person_id, kind, about, state, maybe, tries, message_id,"
     " settled_at, why, lane, channel, campaign_id, not_before FROM deliveries ORDER BY id",
     "attempts": "SELECT id, delivery_id, started_at, ended_at, outcome FROM attempts ORDER BY id",
@@ -40,36 +40,38 @@ TABLES = {
 
 
 @dataclass(frozen=True)
-class Life:
-    """One process: when it began and was killed (`time.monotonic`), and the rows it left."""
+class ProcessRecord:
+    """One killed bot process. Times come from `time.monotonic`."""
 
-    began: float
-    ended: float
-    left: dict[str, list[dict[str, Any]]]
+    started_at: float
+    ended_at: float
+    tables: dict[str, list[dict[str, Any]]]
+    """The results of `TABLE_QUERIES` just after the kill."""
 
 
 @dataclass
-class Trial:
-    """What happened, as the checker wants it."""
+class ChaosRun:
+    """The parameters, files and history of one chaos test."""
 
     seed: int
     folder: Path
-    people: int
-    lives: list[Life] = field(default_factory=list)
-    taken_back: dict[int, float] = field(default_factory=dict)
+    recipient_count: int
+    processes: list[ProcessRecord] = field(default_factory=list)
+    cancelled_at: dict[int, float] = field(default_factory=dict)
+    """Delivery id -> the monotonic time at which the test cancelled it."""
     mail_port: int = field(default_factory=free_port)
-    began: datetime = field(default_factory=lambda: datetime.now(UTC))
+    started_at: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     @property
-    def database(self) -> Path:
+    def database_path(self) -> Path:
         return self.folder / "data" / "veche.db"
 
     @property
-    def log(self) -> Path:
+    def call_log(self) -> Path:
         return self.folder / "calls.jsonl"
 
     @property
-    def clock(self) -> Path:
+    def clock_file(self) -> Path:
         return self.folder / "clock.txt"
 
     @property
@@ -78,91 +80,96 @@ class Trial:
 
     @property
     def kills(self) -> int:
-        return len(self.lives)
+        return len(self.processes)
 
-    def calls(self, after: int = 0) -> list[dict[str, Any]]:
-        """Return the whole lines of the stand-in's log, from a place in it."""
-        with self.log.open("rb") as log:
-            log.seek(after)
-            written = log.read()
-        return [json.loads(line) for line in written[: written.rfind(b"\n") + 1].splitlines()]
+    def read_calls(self, offset: int = 0) -> list[dict[str, Any]]:
+        """Return the complete records of the call log, starting at a byte offset."""
+        with self.call_log.open("rb") as log:
+            log.seek(offset)
+            content = log.read()
+        return [json.loads(line) for line in content[: content.rfind(b"\n") + 1].splitlines()]
 
-    def rows(self) -> dict[str, list[dict[str, Any]]]:
-        """Return the tables as they are now."""
-        with closing(sqlite3.connect(f"file:{self.database}?mode=ro", uri=True)) as connection:
+    def read_tables(self) -> dict[str, list[dict[str, Any]]]:
+        with closing(sqlite3.connect(f"file:{self.database_path}?mode=ro", uri=True)) as connection:
             connection.row_factory = sqlite3.Row
             return {
-                name: [dict(row) for row in connection.execute(sql)] for name, sql in TABLES.items()
+                name: [dict(row) for row in connection.execute(sql)]
+                for name, sql in TABLE_QUERIES.items()
             }
 
     def now(self) -> datetime:
-        """Return the time of the workers, for whom a pause before another try is soon over."""
-        return self.began + RUNS_AHEAD * (datetime.now(UTC) - self.began)
+        """Return the bot's time, which is accelerated to shorten retry delays."""
+        return self.started_at + CLOCK_SPEEDUP * (datetime.now(UTC) - self.started_at)
 
-    def tell_the_time(self) -> None:
-        unfinished = self.clock.with_suffix(".new")
-        unfinished.write_text(self.now().isoformat())
-        unfinished.replace(self.clock)
+    def write_clock_file(self) -> None:
+        temporary_file = self.clock_file.with_suffix(".new")
+        temporary_file.write_text(self.now().isoformat())
+        temporary_file.replace(self.clock_file)
 
     def is_settled(self) -> bool:
-        with closing(sqlite3.connect(f"file:{self.database}?mode=ro", uri=True)) as connection:
-            sql = f"SELECT 1 FROM deliveries WHERE state IN {OPEN} LIMIT 1"
+        with closing(sqlite3.connect(f"file:{self.database_path}?mode=ro", uri=True)) as connection:
+            sql = f"SELECT 1 FROM deliveries WHERE state IN {PENDING_STATES_SQL} LIMIT 1"
             return connection.execute(sql).fetchone() is None
 
 
-async def prepare(trial: Trial, *, reminders: int, notices: int) -> None:
-    """Put two campaigns, reminders, notices, an expired one and a poisonous one into the outbox."""
-    trial.database.parent.mkdir(mode=0o700)
-    random = Random(trial.seed)
-    database = await open_database(trial.database)
+async def fill_outbox(run: ChaosRun, *, reminders: int, notices: int) -> None:
+    """Create the recipients and queue their announcements, reminders and notices.
 
-    def unit(store: Store) -> None:
-        now = trial.now()
-        by_letter = trial.people * (1 - smtp_server.SHARE)
-        accounts = [FIRST_ACCOUNT + n for n in range(trial.people)]
+    Also queues one expired message and one poison message.
+    """
+    run.database_path.parent.mkdir(mode=0o700)
+    random = Random(run.seed)
+    database = await open_database(run.database_path)
+
+    def work(store: Store) -> None:
+        now = run.now()
+        first_email_index = run.recipient_count * (1 - smtp_server.EMAIL_ONLY_SHARE)
+        accounts = [FIRST_ACCOUNT + n for n in range(run.recipient_count)]
         addresses = [
-            smtp_server.address_of(account) if n >= by_letter else telegram_address(account)
+            smtp_server.email_address(account)
+            if n >= first_email_index
+            else telegram_address(account)
             for n, account in enumerate(accounts)
         ]
-        people = [_enter(store, address, now) for address in addresses]
-        _announce(store, people[0], now)
-        for number in range(1, CAMPAIGNS + 1):
+        people = [_add_person(store, address, now) for address in addresses]
+        _add_announcements(store, people[0], now)
+        for number in range(1, ANNOUNCEMENT_COUNT + 1):
             for person in people:
-                _plan(store, person, f"a{number}", now, lane=Lane.BROADCAST)
+                _enqueue(store, person, f"a{number}", now, lane=Lane.BROADCAST)
         for number in range(reminders):
-            _plan(store, random.choice(people), f"r{number}", now)
+            _enqueue(store, random.choice(people), f"r{number}", now)
         for number in range(notices):
-            _plan(store, random.choice(people), f"n{number}", now)
-        _plan(store, people[-1], "late", now, expires_at=now - timedelta(seconds=1))
-        _plan(store, people[len(people) // 2], POISON, now)
+            _enqueue(store, random.choice(people), f"n{number}", now)
+        _enqueue(store, people[-1], "late", now, expires_at=now - timedelta(seconds=1))
+        _enqueue(store, people[len(people) // 2], POISON, now)
 
-    await database.transaction(unit)
+    await database.transaction(work)
     await database.close()
-    _join_campaigns(trial.database)
+    _link_announcements(run.database_path)
 
 
-def _enter(store: Store, address: Address, now: datetime) -> int:
-    entered = store.people.add_with_identity(
+def _add_person(store: Store, address: Address, now: datetime) -> int:
+    person = store.people.add_with_identity(
         address, ref=f"r{address.value}", name="", language="ru", now=now
     )
-    if entered is None:
+    if person is None:
         raise LookupError(address)
-    return int(entered.id)
+    return int(person.id)
 
 
-def _announce(store: Store, by: int, now: datetime) -> None:
-    for _ in range(CAMPAIGNS):
-        store.announcements.add("важно", file="", actor_id=by, now=now)
+def _add_announcements(store: Store, author_id: int, now: datetime) -> None:
+    for _ in range(ANNOUNCEMENT_COUNT):
+        store.announcements.add("важно", file="", actor_id=author_id, now=now)
 
 
-def _plan(store: Store, person: int, about: str, now: datetime, **more: Any) -> None:
-    body = RenderedScreen(f"Сообщение {about} для {person};").to_json()
-    known = {"kind": "announcement" if about[0] == "a" else "notice"}
-    store.deliveries.enqueue(person, key=about, body=body, now=now, **(known | more))
+def _enqueue(store: Store, person_id: int, key: str, now: datetime, **overrides: Any) -> None:
+    body = RenderedScreen(f"Сообщение {key} для {person_id};").to_json()
+    defaults = {"kind": "announcement" if key[0] == "a" else "notice"}
+    store.deliveries.enqueue(person_id, key=key, body=body, now=now, **(defaults | overrides))
 
 
-def _join_campaigns(path: Path) -> None:
-    """Make the announcements as sent as a start of a campaign makes them."""
+def _link_announcements(path: Path) -> None:
+    """Mark the announcements as sent and link the queued deliveries to them."""
     with closing(sqlite3.connect(path)) as connection, connection:
         connection.execute(
             "UPDATE announcements SET audience = 'everybody', state = 'sent', sent_at = 0"
@@ -174,23 +181,22 @@ def _join_campaigns(path: Path) -> None:
 
 
 @contextmanager
-def troubled(trial: Trial) -> Iterator[str]:
-    """Run the stand-in as a process of its own and yield its address."""
+def flaky_servers(run: ChaosRun) -> Iterator[str]:
+    """Run the unreliable Telegram and SMTP servers in a subprocess; yield the API URL."""
     port = free_port()
-    told = (trial.seed, trial.people, trial.log, port, trial.mail_port)
-    with _running(trial, {}, telegram_server.serve, *told):
-        address = f"http://127.0.0.1:{port}"
-        _wait(lambda: _answers(f"{address}/bot{TOKEN}/getMe"))
-        yield address
+    arguments = (run.seed, run.recipient_count, run.call_log, port, run.mail_port)
+    with _run_process(run, {}, telegram_server.serve, *arguments):
+        api_url = f"http://127.0.0.1:{port}"
+        _wait_until(lambda: _is_responding(f"{api_url}/bot{TOKEN}/getMe"))
+        yield api_url
 
 
 @contextmanager
-def _running(
-    trial: Trial, settings: dict[str, str], work: Callable[..., object], *arguments: object
+def _run_process(
+    run: ChaosRun, settings: dict[str, str], target: Callable[..., object], *arguments: object
 ) -> Iterator[None]:
-    """Let a process work until the block ends, and kill it then."""
     process = fork_server.start(
-        work, *arguments, folder=trial.folder, environment=settings, output=trial.output
+        target, *arguments, folder=run.folder, environment=settings, output=run.output
     )
     try:
         yield
@@ -199,80 +205,88 @@ def _running(
         process.join()
 
 
-def _answers(url: str) -> bool:
+def _is_responding(url: str) -> bool:
     try:
         return httpx.get(url, trust_env=False, timeout=HANG_TIMEOUT_SECONDS).is_success
     except httpx.TransportError:
         return False
 
 
-def _wait(holds: Any) -> None:
-    until = time.monotonic() + HANG_TIMEOUT_SECONDS
-    while not holds():
-        if time.monotonic() > until:
-            raise TimeoutError(holds)
+def _wait_until(condition: Any) -> None:
+    deadline = time.monotonic() + HANG_TIMEOUT_SECONDS
+    while not condition():
+        if time.monotonic() > deadline:
+            raise TimeoutError(condition)
         time.sleep(0.005)
 
 
-def torment(trial: Trial, api: str, *, kills: int, pace: int, calls_of_a_life: int) -> None:
-    """Kill workers at random moments, then let one finish; what is poisonous kills at once."""
-    random = Random(trial.seed)
-    settings = _settings(trial, api, pace)
-    while trial.kills < kills or not trial.is_settled():
-        is_last = trial.kills >= kills
-        _live(trial, settings, until=None if is_last else random.randrange(calls_of_a_life))
-        if trial.kills == kills // 2:
-            _take_some_back(trial, random)
+def deliver_with_kills(
+    run: ChaosRun, api_url: str, *, kills: int, messages_per_second: int, max_calls_per_process: int
+) -> None:
+    """Kill the bot `kills` times at random points, then let it empty the outbox.
+
+    Sending the poison message always causes a kill. Halfway through, a few pending deliveries are
+    cancelled.
+    """
+    random = Random(run.seed)
+    settings = _bot_environment(run, api_url, messages_per_second)
+    while run.kills < kills or not run.is_settled():
+        is_last = run.kills >= kills
+        _run_and_kill_bot(
+            run, settings, max_calls=None if is_last else random.randrange(max_calls_per_process)
+        )
+        if run.kills == kills // 2:
+            _cancel_some_deliveries(run, random)
 
 
-def _settings(trial: Trial, api: str, pace: int) -> dict[str, str]:
+def _bot_environment(run: ChaosRun, api_url: str, messages_per_second: int) -> dict[str, str]:
     return {
         "VECHE_ENV": "test",
-        "TEST_CLOCK_FILE": str(trial.clock),
+        "TEST_CLOCK_FILE": str(run.clock_file),
         "BOT_TOKEN": TOKEN,
-        "TELEGRAM_API_URL": api,
-        "DATA_DIR": str(trial.database.parent),
+        "TELEGRAM_API_URL": api_url,
+        "DATA_DIR": str(run.database_path.parent),
         "OPERATOR_NAME": "Оператор",
         "HTTP_PORT": str(free_port()),
         "PUBLIC_URL": "https://cluster.example.org",
-        "MAIL_URL": f"smtp://127.0.0.1:{trial.mail_port}",
+        "MAIL_URL": f"smtp://127.0.0.1:{run.mail_port}",
         "MAIL_FROM": "cluster@example.org",
-        "MESSAGES_PER_SECOND": str(pace),
+        "MESSAGES_PER_SECOND": str(messages_per_second),
         "LOG_LEVEL": "DEBUG",
     }
 
 
-def _live(trial: Trial, settings: dict[str, str], *, until: int | None) -> None:
-    """Let a worker make so many calls, or settle everything, or call with poison: then kill it."""
-    before = trial.log.stat().st_size
+def _run_and_kill_bot(run: ChaosRun, settings: dict[str, str], *, max_calls: int | None) -> None:
+    """Kill a new bot once it exceeds `max_calls`, sends the poison or empties the outbox."""
+    log_offset = run.call_log.stat().st_size
 
-    def is_to_die() -> bool:
-        trial.tell_the_time()
-        if trial.is_settled():
+    def should_kill() -> bool:
+        run.write_clock_file()
+        if run.is_settled():
             return True
-        made = trial.calls(before)
-        return any(POISON in call["text"] for call in made) or (
-            until is not None and len(made) > until
+        calls = run.read_calls(log_offset)
+        return any(POISON in call["text"] for call in calls) or (
+            max_calls is not None and len(calls) > max_calls
         )
 
-    trial.tell_the_time()
-    began = time.monotonic()
-    with _running(trial, settings, fork_server.veche, "run"):
-        _wait(is_to_die)
-        time.sleep(Random(f"{trial.seed} {trial.kills}").random() * 0.05)
+    run.write_clock_file()
+    started_at = time.monotonic()
+    with _run_process(run, settings, fork_server.run_cli, "run"):
+        _wait_until(should_kill)
+        time.sleep(Random(f"{run.seed} {run.kills}").random() * 0.05)
     # One round trip lets the fake Telegram log the calls that the killed process had already sent.
-    _wait(lambda: _answers(f"{settings['TELEGRAM_API_URL']}/bot{TOKEN}/getMe"))
-    trial.lives.append(Life(began, time.monotonic(), trial.rows()))
+    _wait_until(lambda: _is_responding(f"{settings['TELEGRAM_API_URL']}/bot{TOKEN}/getMe"))
+    run.processes.append(ProcessRecord(started_at, time.monotonic(), run.read_tables()))
 
 
-def _take_some_back(trial: Trial, random: Random) -> None:
-    """Cancel what waits for a few people, as a withdrawal does."""
-    with closing(sqlite3.connect(trial.database)) as connection, connection:
+def _cancel_some_deliveries(run: ChaosRun, random: Random) -> None:
+    with closing(sqlite3.connect(run.database_path)) as connection, connection:
         waiting = connection.execute(
             "SELECT id FROM deliveries WHERE state = 'ready' AND kind = 'announcement'"
         ).fetchall()
-        for (row,) in random.sample(waiting, min(5, len(waiting))):
+        for (delivery_id,) in random.sample(waiting, min(5, len(waiting))):
             connection.execute(
-                "UPDATE deliveries SET state = 'cancelled', settled_at = 1 WHERE id = ?", (row,)
+                "UPDATE deliveries SET state = 'cancelled', settled_at = 1 WHERE id = ?",
+                (delivery_id,),
             )
-            trial.taken_back[row] = time.monotonic()
+            run.cancelled_at[delivery_id] = time.monotonic()

@@ -1,4 +1,4 @@
-"""A mail server full of trouble beside the stand-in; it writes its letters into the same log."""
+"""An SMTP server that fails at random and appends to the chaos run's call log."""
 
 from __future__ import annotations
 
@@ -15,68 +15,70 @@ from aiosmtpd.controller import Controller
 from bot.address import EMAIL, Address
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
-HOST = "letters.example.org"
-SHARE = 0.15
-"""How many people get letters and have no Telegram."""
+EMAIL_DOMAIN = "mail.example.org"
+EMAIL_ONLY_SHARE = 0.15
+"""The fraction of recipients who have an email address instead of Telegram."""
 
-TROUBLE = (
+FAILURE_RATES = (
     ("451 4.3.0 try later", 0.05),
-    ("", 0.05),  # hangs up before it takes the letter
-    ("+", 0.05),  # takes it, and nobody hears of that
+    ("", 0.05),  # disconnect without accepting the email
+    ("+", 0.05),  # accept the email, then disconnect without confirming
 )
-LONGEST_WAY = 0.1
+MAX_DELAY_SECONDS = 0.1
 
 
-def address_of(account: int) -> Address:
-    return Address(EMAIL, f"{account}@{HOST}")
+def email_address(account: int) -> Address:
+    return Address(EMAIL, f"{account}@{EMAIL_DOMAIN}")
 
 
-class Letters:
-    """Takes letters after a while, refuses some, hangs up on others, knows nobody who is gone."""
+class FlakySmtpHandler:
+    """Delays, defers or drops emails at random, and always rejects `unknown_accounts`."""
 
-    def __init__(self, seed: int, gone: set[int], log: Path) -> None:
+    def __init__(self, seed: int, unknown_accounts: set[int], log: Path) -> None:
         self._random = Random(seed)
-        self._gone = gone
-        self._lines = log.open("a", encoding="utf-8", buffering=1)
-        self._taken = 0
+        self._unknown_accounts = unknown_accounts
+        self._log_file = log.open("a", encoding="utf-8", buffering=1)
+        self._accepted_count = 0
 
     async def handle_DATA(self, server: Any, _session, envelope) -> str:  # noqa: N802
         account = int(envelope.rcpt_tos[0].partition("@")[0])
-        said = "550 5.1.1 no such user" if account in self._gone else self._said()
-        self._taken += said[:1] in {"2", "+"}
-        self._write_down(account, envelope.content, said)
-        await asyncio.sleep(self._random.random() * LONGEST_WAY)
-        if said in {"", "+"}:
+        response = (
+            "550 5.1.1 no such user" if account in self._unknown_accounts else self._pick_response()
+        )
+        self._accepted_count += response[:1] in {"2", "+"}
+        self._log_email(account, envelope.content, response)
+        await asyncio.sleep(self._random.random() * MAX_DELAY_SECONDS)
+        if response in {"", "+"}:
             server.transport.abort()
-        return said or "421 gone"
+        return response or "421 gone"
 
-    def _said(self) -> str:
+    def _pick_response(self) -> str:
         chance = self._random.random()
-        for said, share in TROUBLE:
-            chance -= share
+        for response, probability in FAILURE_RATES:
+            chance -= probability
             if chance < 0:
-                return said
+                return response
         return "250 2.0.0 taken"
 
-    def _write_down(self, account: int, content: bytes, said: str) -> None:
-        letter = message_from_bytes(content, policy=policy.default)
-        line = {
+    def _log_email(self, account: int, content: bytes, response: str) -> None:
+        message = message_from_bytes(content, policy=policy.default)
+        record = {
             "time": time.monotonic(),
-            "door": EMAIL,
+            "channel": EMAIL,
             "chat": account,
-            "text": letter.get_body(("plain",)).get_content(),
-            "trouble": said,
-            "status": int(said[:3]) if said[:1].isdecimal() else 0,
+            "text": message.get_body(("plain",)).get_content(),
+            "failure": response,
+            "status": int(response[:3]) if response[:1].isdecimal() else 0,
             "pause": 0.0,
-            "message_id": self._taken if said[:1] in {"2", "+"} else None,
+            "message_id": self._accepted_count if response[:1] in {"2", "+"} else None,
         }
-        self._lines.write(json.dumps(line, ensure_ascii=False) + "\n")
+        self._log_file.write(json.dumps(record, ensure_ascii=False) + "\n")
 
 
-def open_mail(seed: int, gone: set[int], log: Path, port: int) -> None:
-    """Take letters on a thread of its own, as long as the process lives."""
+def start_smtp_server(seed: int, unknown_accounts: set[int], log: Path, port: int) -> None:
+    """Start the server in a thread that runs until the process exits."""
     Controller(
-        Letters(seed, gone, log),
+        FlakySmtpHandler(seed, unknown_accounts, log),
         hostname="127.0.0.1",
         port=port,
         ready_timeout=HANG_TIMEOUT_SECONDS,

@@ -1,4 +1,4 @@
-"""One announcement in each state it can be in, for the rules of all that is done with it."""
+"""A sample announcement in each of its states."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ COMPOSED = Announcement(
     state=AnnouncementState.DRAFT,
     sender_id=1,
 )
-PLANNED = replace(COMPOSED, state=AnnouncementState.SCHEDULED, due_at=NOON)
+SCHEDULED = replace(COMPOSED, state=AnnouncementState.SCHEDULED, due_at=NOON)
 SENT = replace(COMPOSED, state=AnnouncementState.SENT, sent_at=NOON)
 WITHDRAWN = replace(SENT, state=AnnouncementState.WITHDRAWN, withdrawn_at=NOON)
-DROPPED = replace(COMPOSED, state=AnnouncementState.DISCARDED)
+DISCARDED = replace(COMPOSED, state=AnnouncementState.DISCARDED)

@@ -1,4 +1,4 @@
-"""What people answer in the questionnaires of applications, and walks through them."""
+"""Sample answers to the application forms, for unit tests."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ TODAY = date(2026, 11, 25)
 TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
 ONE_QUESTION_FORMS = [RETURN_REASON_FORM, REFUSAL_REASON_FORM, QUESTION_FORM, REPLY_FORM]
 QUESTIONS = {question.key: question for question in APPLICATION_FORM.questions}
-LIMITS = {
+MAX_ANSWER_CHARS = {
     "full_name": 300,
     "short_name": 100,
     "specialisation": 200,
@@ -30,7 +30,7 @@ LIMITS = {
     "proxy_number": 50,
 }
 
-ORGANISATION = [
+ORGANISATION_STEPS = [
     ("inn", "5499 000 018", "5499000018"),
     ("ogrn", "1165499000017", "1165499000017"),
     ("kpp", "5499 01 001", "549901001"),
@@ -39,12 +39,15 @@ ORGANISATION = [
     ("cluster_role", "infrastructure", "infrastructure"),
     ("specialisation", "Управление медицинским технопарком", None),
 ]
-CONTACTS = [
+CONTACT_STEPS = [
     ("phone", "8 (383) 000-00-01 доб. 12", "+73830000001;ext=12"),
     ("email", "org01@Example.org", "org01@example.org"),
 ]
-HEAD = [("name", "Образцова Ольга Олеговна", None), ("position", "Генеральный директор", None)]
-PROXY = [
+HEAD_STEPS = [
+    ("name", "Образцова Ольга Олеговна", None),
+    ("position", "Генеральный директор", None),
+]
+PROXY_STEPS = [
     ("name", "Образцова Ольга Олеговна", None),
     ("position", "Главный инженер", None),
     ("proxy_number", "3/16", "3/16"),
@@ -52,7 +55,7 @@ PROXY = [
     ("proxy_until", "31.12.2026", "2026-12-31"),
     ("scan", "document:BQACAgIAAxkBAAI-_x", "document:BQACAgIAAxkBAAI-_x"),
 ]
-ENTREPRENEUR = [
+ENTREPRENEUR_STEPS = [
     ("inn", "549900001242", "549900001242"),
     ("ogrn", "316549900000122", "316549900000122"),
     ("address", "630000, г. Новосибирск, ул. Примерная, д. 1", None),
@@ -62,20 +65,23 @@ ENTREPRENEUR = [
 ]
 
 
-def noon(day: date) -> datetime:
+def noon_on(day: date) -> datetime:
     return datetime.combine(day, time(12), tzinfo=ZoneInfo("Asia/Novosibirsk"))
 
 
-NOW = noon(TODAY)
+NOW = noon_on(TODAY)
 
 
-def walked(
+def fill_form(
     form: Form, steps: list[tuple[str, str, str | None]], draft: Draft | None = None
 ) -> Draft:
-    """Answer the questions in order, each being the one that is asked."""
+    """Answer a form, asserting the order of the questions and the stored values.
+
+    Each step is (question key, typed text, stored value or None if it equals the text).
+    """
     draft = draft or new_draft(form)
-    for key, typed, kept in steps:
+    for key, typed, stored in steps:
         assert draft.step == key
         draft = apply_answer(form, draft, typed, now=NOW)
-        assert draft.answers[key] == (typed if kept is None else kept)
+        assert draft.answers[key] == (typed if stored is None else stored)
     return draft

@@ -1,4 +1,4 @@
-"""The papers of the assembly of July 2016: agenda, replies, ballots with what people counted."""
+"""Reference data of the assembly of July 2016: agenda, RSVPs, ballots and minutes."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from bot.sandbox.demo.cluster import Participant, participants
+from bot.sandbox.demo.cluster import DemoParticipant, load_participants
 from tests.support.paths import FIXTURES
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
@@ -24,13 +24,14 @@ AGENDA = """Открытие собрания. Избрание председа
 О разработке стратегических документов — Руководитель центра кластерного развития — 15
 Разное. Подведение итогов и поручения — Председательствующий — 10"""
 ONLINE = {5, 9, 17, 22}
-CANNOT = {8, 16}
-SILENT = {12, 21}
-ABSENT = CANNOT | SILENT
-BALLOTS = FIXTURES / "ballots_of_2016.json"
-ANSWERS = {"in_person": "Буду очно", "online": "Буду онлайн", "declined": "Не смогу"}
-RULES = {"participating": "Большинство", "eligible": "Две трети от всех"}
-LABELS = {
+"""Numbers of demo organisations, as in the next three sets."""
+DECLINED = {8, 16}
+NON_RESPONDERS = {12, 21}
+ABSENT = DECLINED | NON_RESPONDERS
+BALLOTS_FILE = FIXTURES / "ballots_of_2016.json"
+RSVP_LABELS = {"in_person": "Буду очно", "online": "Буду онлайн", "declined": "Не смогу"}
+THRESHOLD_LABELS = {"participating": "Большинство", "eligible": "Две трети от всех"}
+CHOICE_LABELS = {
     "for": "За",
     "against": "Против",
     "abstain": "Воздержаться",
@@ -41,17 +42,18 @@ LABELS = {
 }
 
 
-def at(text: str) -> datetime:
-    """Return a moment of Novosibirsk, whose zone changed on 24 July 2016."""
+def novosibirsk_time(text: str) -> datetime:
+    """Parse an ISO time as local to Novosibirsk, whose offset changed on 24 July 2016."""
     return datetime.fromisoformat(text).replace(tzinfo=ZONE)
 
 
 @dataclass(frozen=True)
-class Paper:
-    """A ballot as people counted it; `item` is that of the agenda, 0 for one without a meeting."""
+class ReferenceBallot:
+    """A ballot from the fixture file, with its votes and expected result."""
 
     record: dict[str, Any]
     item: int
+    """The number of the agenda item, or 0 for a ballot outside the meeting."""
 
     @property
     def title(self) -> str:
@@ -62,76 +64,79 @@ class Paper:
         return self.record["question"]["ru"]
 
     @property
-    def rule(self) -> str:
-        return RULES[self.record["threshold"]["base"]]
+    def threshold_label(self) -> str:
+        return THRESHOLD_LABELS[self.record["threshold"]["base"]]
 
     @property
-    def opens(self) -> datetime:
+    def opens_at(self) -> datetime:
         return datetime.fromisoformat(self.record["opens_at"])
 
     @property
-    def closes(self) -> datetime:
+    def closes_at(self) -> datetime:
         return datetime.fromisoformat(self.record["closes_at"])
 
     @property
     def expected(self) -> dict[str, Any]:
+        """The expected result of the first round."""
         return self.record["rounds"][0]["expected"]
 
     def votes(self, round_: int = 1) -> dict[int, str]:
-        """Return the choices by the number of the organisation."""
+        """Return organisation number -> choice for a round, counted from 1."""
         votes = self.record["rounds"][round_ - 1]["votes"]
         return {int(v["org"].removeprefix("org-")): v["option"] for v in votes}
 
     @property
     def vote_line(self) -> str:
-        """Return the votes as the minutes have them."""
-        counted = self.expected["tallies"]
-        votes = f"«за» — {counted['for']}, «против» — {counted['against']}"
-        return f"Голосовали: {votes}, «воздержались» — {counted['abstain']}. Решение принято."
+        """The line that reports the adopted result in the minutes."""
+        tallies = self.expected["tallies"]
+        votes = f"«за» — {tallies['for']}, «против» — {tallies['against']}"
+        return f"Голосовали: {votes}, «воздержались» — {tallies['abstain']}. Решение принято."
 
 
-def paper(name: str, *, item: int = 0) -> Paper:
-    """Return a ballot of the assembly's papers."""
-    [found] = [b for b in json.loads(BALLOTS.read_text("utf-8"))["ballots"] if b["id"] == name]
-    return Paper(found, item)
+def load_ballot(name: str, *, item: int = 0) -> ReferenceBallot:
+    """Load a ballot by its id in the fixture file, such as "ballot-01"."""
+    [record] = [
+        b for b in json.loads(BALLOTS_FILE.read_text("utf-8"))["ballots"] if b["id"] == name
+    ]
+    return ReferenceBallot(record, item)
 
 
-MINUTES = json.loads((FIXTURES / "minutes_of_2016.json").read_text("utf-8"))
-"""What the secretary wrote on paper: number, presence, each item, assignments and annexes."""
+REFERENCE_MINUTES = json.loads((FIXTURES / "minutes_of_2016.json").read_text("utf-8"))
+"""The expected number, attendance, sections, action items and annexes."""
 
 
-def resolved_on_paper() -> dict[int, tuple[str, str]]:
-    """Return what was resolved at each item that has a resolution, and its votes, "" for none."""
-    found = {}
-    for section in MINUTES["sections"]:
-        number, _, course = section.partition(". СЛУШАЛИ: ")
-        text, _, votes = course.partition("\nРЕШИЛИ: ")[2].partition(" Голосовали: ")
+def reference_resolutions() -> dict[int, tuple[str, str]]:
+    """Return agenda item number -> (resolution, vote counts or "" without a vote)."""
+    resolutions = {}
+    for section in REFERENCE_MINUTES["sections"]:
+        number, _, body = section.partition(". СЛУШАЛИ: ")
+        text, _, votes = body.partition("\nРЕШИЛИ: ")[2].partition(" Голосовали: ")
         if text:
-            found[int(number)] = (f"{text[0].upper()}{text[1:]}", votes)
-    return found
+            resolutions[int(number)] = (f"{text[0].upper()}{text[1:]}", votes)
+    return resolutions
 
 
-def assignments_on_paper() -> list[tuple[str, str, str]]:
-    """Return who does what by when; the paper names organisations by their numbers."""
-    names = {f"org-{p.number:02}": p.short_name for p in participants()}
-    given = MINUTES["assignments"]
-    return [(names.get(a["who"], "Все участники"), a["text"], a["due"]) for a in given]
+def reference_action_items() -> list[tuple[str, str, str]]:
+    """Return (assignee's name, text, ISO due date) for each action item."""
+    names = {f"org-{p.number:02}": p.short_name for p in load_participants()}
+    action_items = REFERENCE_MINUTES["assignments"]
+    return [(names.get(a["who"], "Все участники"), a["text"], a["due"]) for a in action_items]
 
 
-ITEMS = {"ballot-01": 1, "ballot-04": 5, "ballot-02": 6}
-AT_MEETING = [paper(name, item=item) for name, item in ITEMS.items()]
-LEGAL_FORM = paper("ballot-03")
+AGENDA_ITEM_BY_BALLOT = {"ballot-01": 1, "ballot-04": 5, "ballot-02": 6}
+MEETING_BALLOTS = [load_ballot(name, item=item) for name, item in AGENDA_ITEM_BY_BALLOT.items()]
+LEGAL_FORM_BALLOT = load_ballot("ballot-03")
 
 
-def members() -> list[Participant]:
-    """Return the twenty who vote and the three who observe."""
-    return [p for p in participants() if p.status == "confirmed"]
+def members() -> list[DemoParticipant]:
+    """Return the confirmed demo organisations: 20 voting members and 3 observers."""
+    return [p for p in load_participants() if p.status == "confirmed"]
 
 
-def reply_of(who: Participant) -> str | None:
-    """Return how an organisation replied to the invitation."""
-    if who.number in SILENT:
+def rsvp_of(participant: DemoParticipant) -> str | None:
+    """Return an organisation's RSVP as a key of `RSVP_LABELS`, or None if it gave none."""
+    if participant.number in NON_RESPONDERS:
         return None
-    if who.number in CANNOT:
+    if participant.number in DECLINED:
         return "declined"
-    return "online" if who.number in ONLINE else "in_person"
+    return "online" if participant.number in ONLINE else "in_person"

@@ -1,4 +1,4 @@
-"""A ballot, its voters and their votes, from which the tests of ballots start."""
+"""Sample ballots, voters and votes for unit tests."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ from bot.people.organisations.rules import (
 )
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
-OPENING = datetime(2016, 10, 10, 9, 0, tzinfo=ZONE)
-CLOSING = datetime(2016, 10, 14, 18, 0, tzinfo=ZONE)
+OPENS_AT = datetime(2016, 10, 10, 9, 0, tzinfo=ZONE)
+CLOSES_AT = datetime(2016, 10, 14, 18, 0, tzinfo=ZONE)
 NOON = datetime(2016, 10, 11, 12, 0, tzinfo=ZONE)
 TODAY = NOON.date()
-MOMENT = timedelta(microseconds=1)
+MICROSECOND = timedelta(microseconds=1)
 
-PROPOSAL = Ballot(
+FOR_AGAINST_BALLOT = Ballot(
     id=11,
     number=7,
     title="Соглашение об участии",
@@ -42,17 +42,23 @@ PROPOSAL = Ballot(
     terms=VotingTerms(
         QuorumRule.GTE_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
     ),
-    opens_at=OPENING,
-    closes_at=CLOSING,
+    opens_at=OPENS_AT,
+    closes_at=CLOSES_AT,
     may_change=True,
 )
-FORMS = (Option("association", "Ассоциация"), Option("ano", "АНО"), Option("ooo", "ООО"))
-WHICH_FORM = replace(PROPOSAL, kind=BallotKind.SINGLE_CHOICE, options=FORMS)
-AT_MEETING = replace(PROPOSAL, meeting_id=3, opens_at=None, closes_at=None)
+LEGAL_FORM_OPTIONS = (
+    Option("association", "Ассоциация"),
+    Option("ano", "АНО"),
+    Option("ooo", "ООО"),
+)
+SINGLE_CHOICE_BALLOT = replace(
+    FOR_AGAINST_BALLOT, kind=BallotKind.SINGLE_CHOICE, options=LEGAL_FORM_OPTIONS
+)
+MEETING_BALLOT = replace(FOR_AGAINST_BALLOT, meeting_id=3, opens_at=None, closes_at=None)
 
 
-def organisation(id_: int = 5, **changes: object) -> Organisation:
-    particulars = OrganisationDetails(
+def make_organisation(id_: int = 5, **overrides: object) -> Organisation:
+    details = OrganisationDetails(
         inn="5499000018",
         ogrn="1165499000017",
         kpp="549901001",
@@ -65,21 +71,23 @@ def organisation(id_: int = 5, **changes: object) -> Organisation:
         needs="",
         address="Новосибирск",
     )
-    known = {
+    defaults = {
         "id": id_,
-        "details": particulars,
+        "details": details,
         "votes": True,
         "status": OrganisationStatus.CONFIRMED,
     }
-    return Organisation(**(known | changes))
+    return Organisation(**(defaults | overrides))
 
 
-def proxy(until: date, number: str = "7") -> Authority:
+def make_power_of_attorney(until: date, number: str = "7") -> Authority:
     return Authority(Basis.PROXY, number=number, issued=date(2016, 6, 27), valid_until=until)
 
 
-VOTER = Voter(organisation(), Authority(Basis.HEAD), on_roll=True)
+VOTER = Voter(make_organisation(), Authority(Basis.HEAD), on_roll=True)
 
 
-def vote(id_: int, choice: str, *, of: int = 5, at: datetime = NOON, ref: str = "p-chair") -> Vote:
-    return Vote(id_, of, choice, ref, at)
+def make_vote(
+    id_: int, choice: str, *, organisation_id: int = 5, at: datetime = NOON, ref: str = "p-chair"
+) -> Vote:
+    return Vote(id_, organisation_id, choice, ref, at)

@@ -1,4 +1,4 @@
-"""The assembly of 5 July 2016 as its papers tell it, and `say` for both languages."""
+"""Sample report models based on the assembly of 5 July 2016."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from bot.reports.models import (
     RollCallVote,
     Signatory,
 )
-from bot.sandbox.demo.cluster import Participant
+from bot.sandbox.demo.cluster import DemoParticipant
 from bot.ui.i18n import Language, Translator
 from tests.support.samples.assembly_of_2016 import (
     ABSENT,
@@ -28,51 +28,61 @@ from tests.support.samples.assembly_of_2016 import (
     ONLINE,
     PLACE,
     TITLE,
+    load_ballot,
     members,
-    paper,
 )
 
 CLUSTER = "Медико-технологический кластер Новосибирской области"
 DAY = date(2016, 7, 5)
 TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
-CHOICES = {"for": "за", "against": "против", "abstain": "воздержались"}
+CHOICE_LABELS = {"for": "за", "against": "против", "abstain": "воздержались"}
 
 
 RUSSIAN, ENGLISH = TEXTS.for_language(Language.RU), TEXTS.for_language(Language.EN)
 
 
-def present(who: Participant) -> Attendee:
-    issued = date.fromisoformat(who.proxy_date or "2016-06-01")
-    proxy = f"доверенность № {who.proxy_number} от {issued:%d.%m.%Y}"
+def make_attendee(participant: DemoParticipant) -> Attendee:
+    issued = date.fromisoformat(participant.proxy_date or "2016-06-01")
+    proxy = f"доверенность № {participant.proxy_number} от {issued:%d.%m.%Y}"
     return Attendee(
-        organisation=who.short_name,
-        person=who.name,
-        position=who.position,
-        authority=proxy if who.proxy_number else "устав",
-        has_vote=who.voting,
-        is_online=who.number in ONLINE,
+        organisation=participant.short_name,
+        person=participant.name,
+        position=participant.position,
+        authority=proxy if participant.proxy_number else "устав",
+        has_vote=participant.voting,
+        is_online=participant.number in ONLINE,
     )
 
 
-def voted(name: str, text: str) -> Resolution:
-    """Return a ballot of the assembly as it was counted."""
-    counted, votes = paper(name).expected["tallies"], paper(name).votes()
-    voting = [who for who in members() if who.voting]
+def make_voted_resolution(name: str, text: str) -> Resolution:
+    """Return an adopted resolution with the votes of the reference ballot `name`."""
+    tallies, votes = load_ballot(name).expected["tallies"], load_ballot(name).votes()
+    voting = [participant for participant in members() if participant.voting]
     return Resolution(
         text,
-        tallies=tuple((word, counted[choice]) for choice, word in CHOICES.items()),
+        tallies=tuple((label, tallies[choice]) for choice, label in CHOICE_LABELS.items()),
         outcome="Решение принято.",
-        against=tuple(who.short_name for who in voting if votes.get(who.number) == "against"),
+        against=tuple(
+            participant.short_name
+            for participant in voting
+            if votes.get(participant.number) == "against"
+        ),
         roll_call=tuple(
-            RollCallVote(who.short_name, CHOICES.get(votes.get(who.number, ""), ""))
-            for who in voting
+            RollCallVote(
+                participant.short_name, CHOICE_LABELS.get(votes.get(participant.number, ""), "")
+            )
+            for participant in voting
         ),
     )
 
 
 NOTED = Resolution("Принять информацию к сведению.")
-COURSE: dict[int, dict[str, object]] = {
-    1: {"resolutions": (voted("ballot-01", "Избрать председательствующего и секретаря."),)},
+NOTES_BY_ITEM: dict[int, dict[str, object]] = {
+    1: {
+        "resolutions": (
+            make_voted_resolution("ballot-01", "Избрать председательствующего и секретаря."),
+        )
+    },
     2: {
         "report": "Медицинские изделия разрабатывают и выпускают двадцать организаций области.",
         "discussion": ("Демидова А.: кластеру нужен общий испытательный центр.",),
@@ -80,27 +90,29 @@ COURSE: dict[int, dict[str, object]] = {
     },
     3: {"resolutions": (NOTED,)},
     5: {
-        "resolutions": (voted("ballot-04", "Утвердить «дорожную карту»."),),
+        "resolutions": (make_voted_resolution("ballot-04", "Утвердить «дорожную карту»."),),
         "dissents": (DissentingOpinion("ООО «Лазер-Мед»", "сроки второго этапа не обеспечены."),),
     },
     6: {
         "resolutions": (
-            voted("ballot-02", "Сформировать специализированную организацию и выбрать её форму."),
+            make_voted_resolution(
+                "ballot-02", "Сформировать специализированную организацию и выбрать её форму."
+            ),
         )
     },
     8: {"is_added": True, "change_reason": "просьба министерства экономического развития"},
 }
 
 
-def items() -> tuple[MinutesItem, ...]:
+def make_agenda_items() -> tuple[MinutesItem, ...]:
     lines = (line.rsplit(" — ", 2) for line in AGENDA.splitlines())
     return tuple(
-        MinutesItem(number, title, speaker, **COURSE.get(number, {}))
+        MinutesItem(number, title, speaker, **NOTES_BY_ITEM.get(number, {}))
         for number, (title, speaker, _) in enumerate(lines, start=1)
     )
 
 
-TASKS = (
+ACTION_ITEMS = (
     ReportTask("Провести опрос о форме организации", "Центр кластерного развития", DAY),
     ReportTask("Направить данные о кооперационных связях", "Все участники", date(2016, 7, 22)),
     ReportTask("Подготовить проект устава", "АО «Медицинский технопарк»"),
@@ -116,10 +128,12 @@ MINUTES = MinutesReport(
     chair=Signatory("Демидова А. П.", "генеральный директор технопарка"),
     secretary=Signatory("Садовая М. И."),
     vote_counters=(Signatory("Лугов Е. В."), Signatory("Полевая В. С.", "инженер")),
-    attendees=tuple(present(who) for who in members() if who.number not in ABSENT),
+    attendees=tuple(
+        make_attendee(participant) for participant in members() if participant.number not in ABSENT
+    ),
     quorum=Quorum(16, 20, is_met=True),
-    items=items(),
-    action_items=TASKS,
+    items=make_agenda_items(),
+    action_items=ACTION_ITEMS,
     annexes=(Annex.ACTION_ITEMS, Annex.ATTENDANCE, Annex.VOTES),
     remarks=("Решения носят рекомендательный характер.",),
 )
@@ -137,8 +151,8 @@ SUMMARY = Briefing(
     next_meeting="Учредительное собрание, 18 октября 2016 г., 10:00 (НСК), Медицинский технопарк",
     phases=(
         PhaseProgress("Инициирование", 3, 3),
-        PhaseProgress("Общее собрание", 1, 2, TASKS[0]),
-        PhaseProgress("Стратегические документы", 0, 4, TASKS[1]),
+        PhaseProgress("Общее собрание", 1, 2, ACTION_ITEMS[0]),
+        PhaseProgress("Стратегические документы", 0, 4, ACTION_ITEMS[1]),
     ),
-    overdue_milestones=TASKS[:1],
+    overdue_milestones=ACTION_ITEMS[:1],
 )

@@ -1,49 +1,56 @@
-"""What organisers do again and again to tell something to many."""
+"""Scenario steps for announcements."""
 
 from __future__ import annotations
 
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.people import accepted, seat_organisers
+from tests.support.snapshots import cached_step
+from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World
 
-BOSS, SECOND, ANNA, BORIS = (
+ORGANISER, SECOND_ORGANISER, ANNA, BORIS = (
     users.ORGANISER,
     users.SECOND_ORGANISER,
     users.APPLICANT,
     users.COLLEAGUE,
 )
 SUPPLIER = 7
-NEWS = "Собрание переносится на пятницу. Просим подтвердить участие."
+ANNOUNCEMENT_TEXT = "Собрание переносится на пятницу. Просим подтвердить участие."
 
 
-@played_once
-async def gather(world: World) -> None:
-    """Two organisers, a manufacturer (Анна) and a supplier of services (Борис)."""
-    await seat_organisers(world)
-    await accepted(world, users.participant(2), person=ANNA)
-    await accepted(world, users.participant(SUPPLIER), person=BORIS)
+@cached_step
+async def set_up_audience(world: World) -> None:
+    """Register both organisers, a manufacturer (`ANNA`) and a supplier (`BORIS`)."""
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2), person=ANNA)
+    await admit_organisation(world, users.participant(SUPPLIER), person=BORIS)
 
 
-async def write(world: World, text: str = NEWS, person: int = BOSS) -> str:
-    """Write an announcement and return its preview."""
+async def compose_announcement(
+    world: World, text: str = ANNOUNCEMENT_TEXT, person: int = ORGANISER
+) -> str:
+    """Write an announcement and return the text of its preview."""
     await world.says(person, "/announce")
     return await world.says(person, text)
 
 
-async def address(world: World, *labels: str, person: int = BOSS) -> str:
-    """Write one and say whom it is for; return the card that offers to send it."""
-    await write(world, person=person)
+async def prepare_announcement(world: World, *labels: str, person: int = ORGANISER) -> str:
+    """Write an announcement and choose its audience; return the screen before sending.
+
+    `labels` are the audience buttons to press; by default it goes to all participants.
+    """
+    await compose_announcement(world, person=person)
     return await world.presses(person, "Дальше: кому", *(labels or ("Все участники",)))
 
 
-async def rewords(world: World, before: str, after: str, person: int = BOSS) -> str:
-    """Change the newest message of one's own that reads so, as everybody does in Telegram."""
+async def edit_own_message(
+    world: World, old_text: str, new_text: str, person: int = ORGANISER
+) -> str:
+    """Edit the person's newest message that reads `old_text`; return their latest screen."""
     [message, *_] = [
         m
         for m in world.telegram.newest_first(person)
-        if not m["from"]["is_bot"] and m["text"] == before
+        if not m["from"]["is_bot"] and m["text"] == old_text
     ]
-    world.telegram.edit(person, message["message_id"], after)
+    world.telegram.edit(person, message["message_id"], new_text)
     await world.settle()
     return world.screen(person)

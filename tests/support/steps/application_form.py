@@ -1,66 +1,81 @@
-"""Brings a person to any question of a questionnaire, as one who types every answer."""
+"""Scenario steps that fill in the application form."""
 
 from __future__ import annotations
 
 from bot.address import telegram_address
-from bot.sandbox.demo.cluster import Participant, enter
+from bot.sandbox.demo.cluster import DemoParticipant, start_and_consent
 from storage.store import Store
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.world import World
 
-OF_PROXY = ("proxy_number", "proxy_date", "proxy_until", "scan")
-PROXY = {"proxy_number": "3/16", "proxy_date": "01.02.2026", "proxy_until": "31.12.2026"}
+PROXY_QUESTIONS = ("proxy_number", "proxy_date", "proxy_until", "scan")
+PROXY_ANSWERS = {"proxy_number": "3/16", "proxy_date": "01.02.2026", "proxy_until": "31.12.2026"}
 REVIEW = "review"
 
 
-def answers_of(who: Participant) -> dict[str, str]:
-    """Return what the head of an organisation types, question by question."""
-    return {**vars(who), "name": who.name, "position": who.head_position, **PROXY}
+def application_answers(participant: DemoParticipant) -> dict[str, str]:
+    """Return question key -> the answer that the organisation's head would type."""
+    return {
+        **vars(participant),
+        "name": participant.name,
+        "position": participant.head_position,
+        **PROXY_ANSWERS,
+    }
 
 
-@played_once
-async def walk_to(
+@cached_step
+async def fill_application_until(
     world: World,
     question: str,
     *,
     person: int = users.APPLICANT,
-    who: Participant | None = None,
-    **changed: str,
+    participant: DemoParticipant | None = None,
+    **overrides: str,
 ) -> str:
-    """Enter, begin an application and answer up to this question; returns what asks it."""
-    answers = answers_of(who or users.participant(2)) | changed
-    if question in OF_PROXY and "position" not in changed:
+    """Start an application, answer everything before `question` and return its prompt.
+
+    Answers come from `participant` (by default demo organisation 2); `overrides` replaces them by
+    question key.
+    """
+    answers = application_answers(participant or users.participant(2)) | overrides
+    if question in PROXY_QUESTIONS and "position" not in overrides:
         answers["position"] = "Главный инженер"
     if not world.messages(person):
-        await enter(world, person)
+        await start_and_consent(world, person)
     await world.presses(person, "Подать заявку")
-    while (asked := await step_of(world, person)) != question:
-        assert asked != REVIEW, f"nobody asks for {question}"
-        said = await world.says(person, answers[asked])
-        assert await step_of(world, person) != asked, said
+    while (current := await current_question(world, person)) != question:
+        assert current != REVIEW, f"the form never asked for {question}"
+        reply = await world.says(person, answers[current])
+        assert await current_question(world, person) != current, reply
     return world.screen(person)
 
 
-async def step_of(world: World, person: int) -> str:
-    """Return what a person is asked now."""
+async def current_question(world: World, person: int) -> str:
+    """Return the key of the question in the person's open form; fail if none is open."""
 
-    def unit(store: Store) -> str:
+    def work(store: Store) -> str:
         standing = store.people.find_standing(telegram_address(person))
         draft = store.drafts.find_open(standing.person.id) if standing else None
         assert draft is not None, "no form is open"
         return draft.step
 
-    return await world.app.database.read(unit)
+    return await world.app.database.read(work)
 
 
-async def walk_to_review(
-    world: World, *, person: int = users.APPLICANT, who: Participant | None = None, **changed: str
+async def fill_application(
+    world: World,
+    *,
+    person: int = users.APPLICANT,
+    participant: DemoParticipant | None = None,
+    **overrides: str,
 ) -> str:
-    """Answer everything as the head of an organisation; returns the card to be checked."""
-    return await walk_to(world, REVIEW, person=person, who=who, **changed)
+    """Answer all questions without submitting, and return the review screen."""
+    return await fill_application_until(
+        world, REVIEW, person=person, participant=participant, **overrides
+    )
 
 
-def kept(world: World, person: int = users.APPLICANT) -> str:
-    """Return everything that the bot has written to a person, as it reads now."""
+def chat_transcript(world: World, person: int = users.APPLICANT) -> str:
+    """Return the current text of all the bot's messages to a person, joined by newlines."""
     return "\n".join(message["text"] for message in world.messages(person))

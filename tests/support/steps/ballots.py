@@ -1,4 +1,4 @@
-"""What organisers and voters do around a ballot, in one line each."""
+"""Scenario steps for ballots outside meetings."""
 
 from __future__ import annotations
 
@@ -9,36 +9,44 @@ from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
 from bot.people.privacy.rules import Consent
 from storage.store import Store
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.people import seat_organisers
+from tests.support.snapshots import cached_step
+from tests.support.steps.people import register_organisers
 from tests.support.world import World
 
 QUESTION = "Согласовать проект соглашения об участии в кластере"
 TITLE = "Соглашение об участии"
-FIRST = 500
+VOTER_BASE = 500
+"""The representative of demo organisation N has the Telegram account `VOTER_BASE + N`."""
 
 
-@played_once
-async def seat_voters(world: World, *numbers: int, until: date | None = None) -> None:
-    """Let organisations of the demo cluster take part; org-02 is acted for by person 502.
+@cached_step
+async def add_voters(world: World, *numbers: int, until: date | None = None) -> None:
+    """Register both organisers and insert these demo organisations, without applications.
 
-    They are entered past the questionnaire, which has stories of its own. `until` is the last day
-    of their powers of attorney; without it the heads act.
+    Each gets one representative with the account `VOTER_BASE + number`: its head or, if `until` is
+    given, a proxy whose power of attorney ends on that day.
     """
-    await seat_organisers(world)
+    await register_organisers(world)
     for number in numbers:
-        await seat(world, number, FIRST + number, until=until)
+        await add_representative(world, number, VOTER_BASE + number, until=until)
 
 
-async def seat(world: World, number: int, person: int, *, until: date | None = None) -> None:
-    """Let somebody act for an organisation, which enters as well if it is not there."""
-    if person not in world.telegram.world.people:
+async def add_representative(
+    world: World, number: int, person: int, *, until: date | None = None
+) -> None:
+    """Insert `person` as a representative of a demo organisation and start their chat.
+
+    The organisation and the Telegram account are created if needed. `until` is as in `add_voters`.
+    """
+    if person not in world.telegram.data.people:
         world.telegram.add_person(f"Человек {person}", person_id=person)
 
-    def unit(store: Store) -> None:
-        _admit(store, number, person, authority=_authority(until), now=world.clock.now())
+    def work(store: Store) -> None:
+        _insert_representative(
+            store, number, person, authority=_authority(until), now=world.clock.now()
+        )
 
-    await world.app.database.transaction(unit)
+    await world.app.database.transaction(work)
     await world.starts(person)
 
 
@@ -48,14 +56,18 @@ def _authority(until: date | None) -> Authority:
     return Authority(Basis.PROXY, number="7", issued=date(2026, 1, 12), valid_until=until)
 
 
-def _admit(store: Store, number: int, person: int, *, authority: Authority, now: datetime) -> None:
-    who = users.participant(number)
-    known = store.organisations.find_by_inn(who.inn)
-    particulars = OrganisationDetails(
-        **{name: getattr(who, name) for name in OrganisationDetails.__dataclass_fields__}
+def _insert_representative(
+    store: Store, number: int, person: int, *, authority: Authority, now: datetime
+) -> None:
+    participant = users.participant(number)
+    existing = store.organisations.find_by_inn(participant.inn)
+    details = OrganisationDetails(
+        **{name: getattr(participant, name) for name in OrganisationDetails.__dataclass_fields__}
     )
-    organisation = known.id if known else store.organisations.add(particulars, votes=who.voting)
-    somebody = store.people.find_by_address(
+    organisation_id = (
+        existing.id if existing else store.organisations.add(details, votes=participant.voting)
+    )
+    representative = store.people.find_by_address(
         telegram_address(person)
     ) or store.people.add_with_identity(
         telegram_address(person),
@@ -64,10 +76,10 @@ def _admit(store: Store, number: int, person: int, *, authority: Authority, now:
         language="ru",
         now=now,
     )
-    store.people.record_consent(somebody.id, Consent("2026-11", "ru", "ab" * 32, now))
+    store.people.record_consent(representative.id, Consent("2026-11", "ru", "ab" * 32, now))
     store.organisations.add_representative(
-        organisation,
-        somebody.id,
+        organisation_id,
+        representative.id,
         position="Директор",
         phone="+73830000001",
         email="org@example.org",
@@ -76,14 +88,17 @@ def _admit(store: Store, number: int, person: int, *, authority: Authority, now:
     )
 
 
-async def prepare(
+async def draft_ballot(
     world: World,
     *answers: str,
     closes: str = "6 марта 18:00",
     opens: str = "Сразу",
     rule: str = "Большинство",
 ) -> str:
-    """Let an organiser prepare a ballot; without answers, a proposal."""
+    """Fill in the ballot form as the organiser and return the resulting screen.
+
+    `answers` are the kind, title, question and any options; the default is a for/against ballot.
+    """
     await world.says(users.ORGANISER, "/ballots")
     await world.presses(users.ORGANISER, "Новое голосование")
     for answer in answers or ("Предложение", TITLE, QUESTION):
@@ -91,21 +106,21 @@ async def prepare(
     return await world.says(users.ORGANISER, rule, opens, closes)
 
 
-async def call(
+async def open_ballot(
     world: World, *answers: str, closes: str = "6 марта 18:00", rule: str = "Большинство"
 ) -> str:
-    """Let an organiser call a ballot that opens at once."""
-    await prepare(world, *answers, closes=closes, rule=rule)
+    """Create a ballot as in `draft_ballot`, open it and return the organiser's screen."""
+    await draft_ballot(world, *answers, closes=closes, rule=rule)
     return await world.presses(users.ORGANISER, "Открыть сейчас")
 
 
-async def vote(world: World, person: int, choice: str) -> str:
-    """Let somebody vote from the latest notice."""
+async def cast_vote(world: World, person: int, choice: str) -> str:
+    """Press the button `choice`, confirm the vote and return the receipt."""
     await world.presses(person, choice)
     return await world.presses(person, "Подтвердить голос")
 
 
-async def everybody_votes(world: World, choices: dict[int, str]) -> None:
-    """Let organisations vote, by their numbers in the demo cluster."""
+async def cast_votes(world: World, choices: dict[int, str]) -> None:
+    """Cast votes given as demo organisation number -> button label."""
     for number, choice in choices.items():
-        await vote(world, FIRST + number, choice)
+        await cast_vote(world, VOTER_BASE + number, choice)

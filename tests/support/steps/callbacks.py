@@ -1,4 +1,4 @@
-"""Buttons by the thousand, pressed by somebody who was not given them."""
+"""Sends raw callback data in bulk, for tests of forged and outdated buttons."""
 
 from __future__ import annotations
 
@@ -8,23 +8,25 @@ from bot.ui.request import Sender
 from tests.support.world import World
 
 
-async def answers_to(world: World, person: int, presses: list[str]) -> list[tuple[str, str]]:
-    """Press each under the newest message; return the alert and the screen that answer it.
+async def dispatch_callbacks(
+    world: World, person: int, payloads: list[str]
+) -> list[tuple[str, str]]:
+    """Dispatch each payload as a button press; return (alert, screen HTML) for each.
 
-    Each is decided and committed like a press that Telegram brings, by somebody who waits long
-    enough between two; only the way there and back is left out.
+    Each is handled and committed as if it came from the newest message in the chat. The fake
+    Telegram and flood control are bypassed.
     """
-    dispatch, account = world.app.update_receiver._dispatcher, world.telegram.person(person)
-    under = world.messages(person)[-1]["message_id"]
+    dispatch, account = world.app.update_receiver._dispatcher, world.telegram.get_person(person)
+    message_id = world.messages(person)[-1]["message_id"]
     sender = Sender(telegram_address(person), account.name, account.language_code)
-    answers = []
-    for data in presses:
-        pressed = ButtonPress(data, query_id="", message_id=under)
+    replies = []
+    for data in payloads:
+        event = ButtonPress(data, query_id="", message_id=message_id)
         dispatch._throttle._buckets.clear()
         reply = await dispatch.handle(
-            IncomingUpdate(world.telegram.count("update"), person, sender, pressed)
+            IncomingUpdate(world.telegram.next_id("update"), person, sender, event)
         )
         assert reply is not None
-        answers.append((reply.rendered.alert, reply.rendered.html))
+        replies.append((reply.rendered.alert, reply.rendered.html))
     await world.settle()
-    return answers
+    return replies

@@ -1,4 +1,4 @@
-"""A member who comes by Telegram and by a page, and votes by both doors at the same time."""
+"""Scenario steps in which one member votes in Telegram and on the web at the same time."""
 
 from __future__ import annotations
 
@@ -9,62 +9,70 @@ from typing import TYPE_CHECKING
 from bot.ballots.callbacks import CastVote
 from bot.ui.callbacks import CallbackCodec
 from tests.support import users
-from tests.support.steps.people import accepted, seat_organisers
-from tests.support.web_client import ADDRESS, Browser, Mail, Office
-from tests.support.world import World, settings_for
+from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite
+from tests.support.world import World, make_settings
 
 if TYPE_CHECKING:
     from pathlib import Path
 
-ANNA, WHO = users.APPLICANT, users.participant(2)
-AT_ONCE = 20
+ANNA, PARTICIPANT = users.APPLICANT, users.participant(2)
+PRESSES_PER_ROUND = 20
 _CODEC = CallbackCodec([CastVote])
-_STANDING = "SELECT id, choice FROM votes WHERE superseded_at IS NULL"
+_CURRENT_VOTE_SQL = "SELECT id, choice FROM votes WHERE superseded_at IS NULL"
 
 
-async def open_both_doors(folder: Path) -> World:
-    """Open a cluster in which Анна may come by e-mail too; nobody there presses too much."""
-    patient = count(0, 60).__next__
-    settings = settings_for(folder, public_url=ADDRESS)
-    world = await World.open(settings, mail=Mail(), flood_clock=patient)
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
-    await seat_organisers(world)
-    await accepted(world, WHO, person=ANNA)
+async def open_two_channel_world(folder: Path) -> World:
+    """Open a world in which `ANNA` has enabled email sign-in and nobody is throttled."""
+    fast_clock = count(0, 60).__next__
+    settings = make_settings(folder, public_url=PUBLIC_URL)
+    world = await World.open(settings, mail=FakeMailer(), flood_clock=fast_clock)
+    for account, (first_name, last_name, language) in users.NAMES.items():
+        world.telegram.add_person(
+            first_name, last_name=last_name, language_code=language, person_id=account
+        )
+    await register_organisers(world)
+    await admit_organisation(world, PARTICIPANT, person=ANNA)
     await world.says(ANNA, "/menu")
     await world.presses(ANNA, "Вход и сообщения", "Входить и по почте")
     return world
 
 
-async def come_by_mail(world: World) -> Browser:
-    """Let Анна log in by a letter, and agree to this door."""
-    browser = await Office(world).browser().logs_in(WHO.email)
-    await browser.presses("Согласен(на)")
-    return browser
+async def log_in_by_email(world: World) -> WebClient:
+    """Sign `ANNA` in on the web, give consent and return her client."""
+    client = await WebSite(world).new_client().logs_in(PARTICIPANT.email)
+    await client.presses("Согласен(на)")
+    return client
 
 
-async def race(world: World, browser: Browser, *, presses: int) -> None:
-    """Confirm votes by both doors, many at a time.
+async def vote_concurrently(world: World, client: WebClient, *, presses: int) -> None:
+    """Confirm votes in ballot 1 in concurrent rounds, half in Telegram, half on the web.
 
-    Each of a round replaces the vote that all of them have seen, so one at most may count.
+    All presses of a round replace the same earlier vote, so at most one may succeed.
     """
-    for _ in range(presses // AT_ONCE):
-        [(seen, before)] = await world.rows(_STANDING) or [(0, "")]
-        wanted = [choice for choice in ("for", "against", "abstain") if choice != before]
-        pressed = [_CODEC.encode(CastVote(1, 1, int(str(seen)), choice)) for choice in wanted]
-        newest = world.messages(ANNA)[-1]["message_id"]
-        for data in islice(cycle(pressed), AT_ONCE // 2):
-            world.telegram.press(ANNA, newest, data)
+    for _ in range(presses // PRESSES_PER_ROUND):
+        [(vote_id, current_choice)] = await world.rows(_CURRENT_VOTE_SQL) or [(0, "")]
+        other_choices = [
+            choice for choice in ("for", "against", "abstain") if choice != current_choice
+        ]
+        payloads = [
+            _CODEC.encode(CastVote(1, 1, int(str(vote_id)), choice)) for choice in other_choices
+        ]
+        message_id = world.messages(ANNA)[-1]["message_id"]
+        for data in islice(cycle(payloads), PRESSES_PER_ROUND // 2):
+            world.telegram.press(ANNA, message_id, data)
         await asyncio.gather(
             world.settle(),
-            *(_press(browser, data) for data in islice(cycle(pressed), AT_ONCE // 2)),
+            *(
+                _press_in_new_tab(client, data)
+                for data in islice(cycle(payloads), PRESSES_PER_ROUND // 2)
+            ),
         )
 
 
-async def _press(browser: Browser, data: str) -> None:
-    """Press on a page of its own, as in another tab."""
-    tab = Browser(browser.office, {})
-    tab.client.cookies = browser.client.cookies
+async def _press_in_new_tab(client: WebClient, data: str) -> None:
+    tab = WebClient(client.site, {})
+    tab.client.cookies = client.client.cookies
     await tab.opens("/c/help")
     form = tab.button("Меню")
     await tab.client.post(form.action, data={**form.fields, "data": data}, follow_redirects=False)

@@ -1,4 +1,4 @@
-"""People who get letters from a real mail server, and how their letters read."""
+"""Scenario steps for email, and helpers that build and read messages."""
 
 from __future__ import annotations
 
@@ -12,80 +12,92 @@ from bot.address import EMAIL, Address, telegram_address
 from bot.people.privacy.rules import CONSENT_VERSIONS, Consent, hash_consent_text
 from storage.store import Store
 from tests.support import users
-from tests.support.smtp_server import MailServer, mail_server, post_office
-from tests.support.web_client import ADDRESS
-from tests.support.world import Clock, World, settings_for
+from tests.support.smtp_server import FakeSmtpServer, open_smtp_client, serve_smtp
+from tests.support.web_client import PUBLIC_URL
+from tests.support.world import Clock, World, make_settings
 
-ANNA_AT = "anna@example.org"
-_NUMBERS = count(1)
+ANNA_EMAIL = "anna@example.org"
+_MESSAGE_IDS = count(1)
 
 
-class Posted(World):
-    """A world whose letters go to a mail server."""
+class EmailWorld(World):
+    """A world that sends email to a fake SMTP server."""
 
-    mail: MailServer
+    mail: FakeSmtpServer
 
 
 @asynccontextmanager
-async def cluster_with_mail(folder: Path, **settings: object) -> AsyncIterator[Posted]:
+async def open_email_world(folder: Path, **settings: object) -> AsyncIterator[EmailWorld]:
+    """Yield an empty cluster with the standard test users and its own SMTP server."""
     clock = Clock()
-    async with mail_server() as mail, post_office(mail, clock.now) as office:
-        known = settings_for(folder, public_url=ADDRESS, **settings)
-        world = await Posted.open(known, clock=clock, mail=office)
+    async with serve_smtp() as mail, open_smtp_client(mail, clock.now) as smtp_client:
+        world_settings = make_settings(folder, public_url=PUBLIC_URL, **settings)
+        world = await EmailWorld.open(world_settings, clock=clock, mail=smtp_client)
         world.mail = mail
-        for account, (first, last, language) in users.NAMES.items():
-            told = {"last_name": last, "language_code": language, "person_id": account}
-            world.telegram.add_person(first, **told)
+        for account, (first_name, last_name, language) in users.NAMES.items():
+            profile = {"last_name": last_name, "language_code": language, "person_id": account}
+            world.telegram.add_person(first_name, **profile)
         yield world
         await world.app.close()
-        assert world.undeclared() == set()
+        assert world.undeclared_message_kinds() == set()
 
 
-async def write_to(
-    world: World, account: int, email: str = ANNA_AT, *, is_preferred: bool = True
+async def link_email(
+    world: World, account: int, email: str = ANNA_EMAIL, *, is_preferred: bool = True
 ) -> None:
-    """Let a person get letters from now on."""
+    """Give a registered Telegram user an email address and consent, in the database.
+
+    With `is_preferred`, their notices go by email from now on.
+    """
     now = world.clock.now()
 
-    def unit(store: Store) -> None:
+    def work(store: Store) -> None:
         person = store.people.find_by_address(telegram_address(account))
         assert person
         assert store.people.add_verified_identity(person.id, Address(EMAIL, email), now)
-        agreed = Consent(CONSENT_VERSIONS[EMAIL], "ru", hash_consent_text(""), now, EMAIL)
-        store.people.record_consent(person.id, agreed)
+        consent = Consent(CONSENT_VERSIONS[EMAIL], "ru", hash_consent_text(""), now, EMAIL)
+        store.people.record_consent(person.id, consent)
         if is_preferred:
             store.people.set_preferred_channel(person.id, EMAIL)
 
-    await world.app.database.transaction(unit)
+    await world.app.database.transaction(work)
 
 
-def text_of(letter: EmailMessage) -> str:
-    body = letter.get_body(("plain",))
+def email_text(message: EmailMessage) -> str:
+    body = message.get_body(("plain",))
     assert body
     return str(body.get_content())
 
 
-def files_of(letter: EmailMessage) -> dict[str, bytes]:
-    return {str(each.get_filename()): each.get_payload(decode=True) for each in _files(letter)}
+def email_attachments(message: EmailMessage) -> dict[str, bytes]:
+    """Return file name -> content for each attachment."""
+    return {
+        str(part.get_filename()): part.get_payload(decode=True)
+        for part in _attachment_parts(message)
+    }
 
 
-def _files(letter: EmailMessage) -> list[EmailMessage]:
-    return [each for each in letter.iter_attachments() if isinstance(each, EmailMessage)]
+def _attachment_parts(message: EmailMessage) -> list[EmailMessage]:
+    return [part for part in message.iter_attachments() if isinstance(part, EmailMessage)]
 
 
-def letter_of(text: str, *, subject: str = "Вопрос", sender: str = ANNA_AT) -> EmailMessage:
-    """Write a letter to the cluster."""
-    made = EmailMessage()
-    made["From"], made["To"], made["Subject"] = f"Анна <{sender}>", "cluster@example.org", subject
-    made["Message-ID"] = f"<{next(_NUMBERS)}@example.org>"
-    made.set_content(text)
-    return made
+def make_email(text: str, *, subject: str = "Вопрос", sender: str = ANNA_EMAIL) -> EmailMessage:
+    """Build an email to the cluster with a unique Message-ID."""
+    message = EmailMessage()
+    message["From"], message["To"], message["Subject"] = (
+        f"Анна <{sender}>",
+        "cluster@example.org",
+        subject,
+    )
+    message["Message-ID"] = f"<{next(_MESSAGE_IDS)}@example.org>"
+    message.set_content(text)
+    return message
 
 
-def reply_to(letter: EmailMessage, text: str) -> EmailMessage:
-    """Write an answer as a mail program does, with the letter quoted below."""
-    quoted = text_of(letter).replace("\r\n", "\n> ")
-    said = f"{text}\n\n2 марта 2026 г., в 10:00, Кластер написал(а):\n> {quoted}"
-    made = letter_of(said, subject=f"Re: {letter['Subject']}")
-    made["In-Reply-To"] = made["References"] = letter["Message-ID"]
-    return made
+def make_reply(original: EmailMessage, text: str) -> EmailMessage:
+    """Build a reply from `ANNA_EMAIL` with threading headers and the original quoted."""
+    quoted = email_text(original).replace("\r\n", "\n> ")
+    body = f"{text}\n\n2 марта 2026 г., в 10:00, Кластер написал(а):\n> {quoted}"
+    reply = make_email(body, subject=f"Re: {original['Subject']}")
+    reply["In-Reply-To"] = reply["References"] = original["Message-ID"]
+    return reply

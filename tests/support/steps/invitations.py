@@ -1,4 +1,4 @@
-"""Links of invitations, and the people for whom they are made."""
+"""Scenario steps for invitation links."""
 
 from __future__ import annotations
 
@@ -10,46 +10,52 @@ from tests.support import users
 from tests.support.database import TECHNOPARK
 from tests.support.world import World
 
-CONTACT = "Анна Демидова"
-SOURCE = "из списка, загруженного 2 марта 2026 г., Ольга Секретарёва"
-NAME = TECHNOPARK.short_name
+CONTACT_NAME = "Анна Демидова"
+CONTACT_SOURCE = "из списка, загруженного 2 марта 2026 г., Ольга Секретарёва"
+ORGANISATION_NAME = TECHNOPARK.short_name
 
 
-def code_in(text: str) -> str:
-    """Return what a link brings along when it is opened."""
-    found = re.search(r"https://t\.me/\w+\?start=([\w-]{22})(?![\w-])", text)
-    assert found, text
-    return found[1]
+def extract_invitation_code(text: str) -> str:
+    """Return the start parameter of the invitation link in a text, or fail the test."""
+    match = re.search(r"https://t\.me/\w+\?start=([\w-]{22})(?![\w-])", text)
+    assert match, text
+    return match[1]
 
 
-async def list_organisation(world: World, *, position: str = "Директор") -> None:
-    """Put an organisation on the list whose contact has never come, as somebody's table does."""
+async def add_imported_organisation(world: World, *, position: str = "Директор") -> None:
+    """Insert a non-voting organisation whose contact has no account, as an import does."""
     now = world.clock.now()
 
-    def unit(store: Store) -> None:
-        where = store.organisations.add(TECHNOPARK, votes=False)
-        person = store.people.add(ref="ref-contact", name=CONTACT, language="ru", now=now)
+    def work(store: Store) -> None:
+        organisation_id = store.organisations.add(TECHNOPARK, votes=False)
+        person = store.people.add(ref="ref-contact", name=CONTACT_NAME, language="ru", now=now)
         store.organisations.add_representative(
-            where or 0,
+            organisation_id or 0,
             person.id,
             position=position,
             phone="+73830000001",
             email="anna@example.org",
             authority=Authority(Basis.CONTACT),
             now=now,
-            source=SOURCE,
+            source=CONTACT_SOURCE,
         )
 
-    await world.app.database.transaction(unit)
+    await world.app.database.transaction(work)
 
 
-async def invites(world: World, whom: str = "Новая ссылка", *, to: str = NAME) -> str:
-    """Let an organiser make a link from the card of an organisation; return its code."""
+async def create_invitation(
+    world: World, button: str = "Новая ссылка", *, organisation: str = ORGANISATION_NAME
+) -> str:
+    """Create an invitation from an organisation's card and return its code.
+
+    `button` selects the invitee: a contact's name or, by default, a new link.
+    """
     await world.says(users.ORGANISER, "/participants")
-    await world.presses(users.ORGANISER, to, "Пригласить")
-    return code_in(await world.presses(users.ORGANISER, whom))
+    await world.presses(users.ORGANISER, organisation, "Пригласить")
+    return extract_invitation_code(await world.presses(users.ORGANISER, button))
 
 
-async def invites_organiser(world: World) -> str:
+async def create_organiser_invitation(world: World) -> str:
+    """Create an invitation for a new organiser and return its code."""
     await world.says(users.ORGANISER, "/organisers")
-    return code_in(await world.presses(users.ORGANISER, "Пригласить организатора"))
+    return extract_invitation_code(await world.presses(users.ORGANISER, "Пригласить организатора"))

@@ -1,36 +1,36 @@
-"""What organisers look at while it changes, in one line each."""
+"""Scenario steps for live cards, which the bot edits as their data changes."""
 
 from __future__ import annotations
 
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.models import Json
 from tests.support import users
-from tests.support.steps.announcements import BORIS, BOSS, address
+from tests.support.steps.announcements import BORIS, ORGANISER, prepare_announcement
 from tests.support.world import World
 
 
-async def pass_time(world: World, **delta: float) -> None:
-    """Let time pass, and everything happen that is due with it."""
+async def advance_time(world: World, **delta: float) -> None:
+    """Advance the clock by `timedelta(**delta)` and run everything that becomes due."""
     world.clock.tick(**delta)
     await world.settle()
 
 
-async def send_with_trouble(world: World, *, seconds: int = 60) -> str:
-    """Send an announcement that reaches Борис only later; return the card of its progress."""
-    await address(world)
+async def send_delayed_announcement(world: World, *, seconds: int = 60) -> str:
+    """Send an announcement that a 429 delays for `BORIS`; return its progress card."""
+    await prepare_announcement(world)
     world.telegram.faults.add(
         Fault("429", method="sendmessage", chat_id=BORIS, retry_after=seconds)
     )
-    return await world.presses(BOSS, "Отправить сейчас")
+    return await world.presses(ORGANISER, "Отправить сейчас")
 
 
-def newest(world: World, person: int = users.ORGANISER) -> Json:
-    """Return the newest message to a person, as it reads now."""
+def latest_message(world: World, person: int = users.ORGANISER) -> Json:
+    """Return the bot's newest message to a person, with any edits applied."""
     return world.messages(person)[-1]
 
 
-def edits(world: World, person: int) -> int:
-    """Return how often a message to a person was edited so far."""
+def count_edits(world: World, person: int) -> int:
+    """Count the editMessageText calls in a person's chat."""
     return sum(
         call.method.lower() == "editmessagetext" and call.params["chat_id"] == str(person)
         for call in world.telegram.log

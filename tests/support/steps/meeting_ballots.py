@@ -1,71 +1,81 @@
-"""How a ballot is prepared for an item of a meeting, put to the vote and closed, a line each."""
+"""Scenario steps for ballots at a meeting."""
 
 from __future__ import annotations
 
 from datetime import UTC, datetime
 
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import QUESTION, TITLE
-from tests.support.steps.meetings import CERAMICS, MAKER, PEOPLE, call, gather, run
+from tests.support.steps.meetings import (
+    CERAMICS,
+    MANUFACTURER,
+    REPRESENTATIVES,
+    open_meeting_controls,
+    schedule_meeting,
+    set_up_members,
+)
 from tests.support.world import World
 
-MORNING = datetime(2026, 3, 16, 2, 30, tzinfo=UTC)  # 09:30, half an hour before
+CHECK_IN_TIME = datetime(2026, 3, 16, 2, 30, tzinfo=UTC)  # 09:30 local; it starts at 10:00
 
-PEOPLE_WITH_A_VOTE = (PEOPLE[MAKER], PEOPLE[CERAMICS])
-
-
-@played_once
-async def decide(world: World, *present: int) -> None:
-    """Hold a meeting at which those who are present adopt one decision."""
-    await gather(world)
-    await call(world)
-    await prepare(world)
-    await hold(world, *present)
-    await put(world)
-    for person in present:
-        await vote(world, person, "За")
-    await finish(world)
+VOTERS = (REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS])
 
 
-async def begin(world: World) -> str:
-    """Answer the questions about a ballot up to where it opens at the meeting."""
+@cached_step
+async def adopt_motion_at_meeting(world: World, *attendees: int) -> None:
+    """Set up a cluster and a meeting at which all attendees vote for one motion.
+
+    The ballot is closed; the meeting stays open.
+    """
+    await set_up_members(world)
+    await schedule_meeting(world)
+    await draft_motion(world)
+    await open_check_in(world, *attendees)
+    await put_to_vote(world)
+    for person in attendees:
+        await vote_on_motion(world, person, "За")
+    await close_voting(world)
+
+
+async def start_motion_form(world: World) -> str:
+    """Fill in the ballot form up to «На собрании» and return the next screen."""
     await world.says(users.ORGANISER, "/ballots")
     await world.presses(users.ORGANISER, "Новое голосование")
     await world.says(users.ORGANISER, "Предложение", TITLE, QUESTION, "Большинство")
     return await world.presses(users.ORGANISER, "На собрании")
 
 
-async def prepare(world: World, *, lasts: str = "Закроет организатор") -> str:
-    """Prepare a ballot for the second item; returns its card."""
-    await begin(world)
+async def draft_motion(world: World, *, duration: str = "Закроет организатор") -> str:
+    """Draft a ballot for the second agenda item and return its card."""
+    await start_motion_form(world)
     await world.presses(users.ORGANISER, "2. О создании кластера")
-    return await world.says(users.ORGANISER, lasts)
+    return await world.says(users.ORGANISER, duration)
 
 
-async def hold(world: World, *present: int) -> None:
-    """Open the registration on the morning of the meeting; these people check in."""
-    world.clock.moment = MORNING
-    await run(world)
+async def open_check_in(world: World, *attendees: int) -> None:
+    """Set the clock to `CHECK_IN_TIME`, open check-in and let the attendees check in."""
+    world.clock.moment = CHECK_IN_TIME
+    await open_meeting_controls(world)
     await world.presses(users.ORGANISER, "Открыть регистрацию")
-    for person in present:
+    for person in attendees:
         await world.presses(person, "Я на месте")
 
 
-async def put(world: World, *, title: str = TITLE) -> str:
-    """Let the organiser put a ballot to the vote; returns the card of the meeting."""
-    await run(world)
+async def put_to_vote(world: World, *, title: str = TITLE) -> str:
+    """Open the ballot of the second agenda item and return the meeting controls."""
+    await open_meeting_controls(world)
     await world.presses(users.ORGANISER, f"Открыть голосование 2: {title}")
-    return await run(world)
+    return await open_meeting_controls(world)
 
 
-async def vote(world: World, person: int, choice: str) -> str:
-    """Vote from the notice."""
+async def vote_on_motion(world: World, person: int, choice: str) -> str:
+    """Press the button `choice`, confirm the vote and return the receipt."""
     return await world.presses(person, choice, "Подтвердить голос")
 
 
-async def finish(world: World) -> str:
-    """Close the ballot; returns the card of the meeting."""
-    await run(world)
+async def close_voting(world: World) -> str:
+    """Close the open ballot and return the meeting controls."""
+    await open_meeting_controls(world)
     await world.presses(users.ORGANISER, "Закрыть голосование", "Да, закрыть")
-    return await run(world)
+    return await open_meeting_controls(world)

@@ -1,37 +1,42 @@
-"""How meetings are called and replied to in stories, in one line each."""
+"""Scenario steps for meetings and minutes."""
 
 from __future__ import annotations
 
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.people import accepted, seat_organisers
+from tests.support.snapshots import cached_step
+from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World
 
 TITLE = "Общее собрание участников"
 PLACE = "Медицинский технопарк, конференц-зал"
 LINK = "https://meet.example.org/assembly"
 AGENDA = "Открытие собрания — Генеральный директор — 15\n2. О создании кластера - ЦКР\nРазное"
-STARTS = "16.03.2026 10:00"  # a Monday, two weeks after the beginning
-REPLY_BY = "12.03.2026 18:00"
-MAKER, CERAMICS, OBSERVER = 2, 3, 24
-PEOPLE = {MAKER: users.APPLICANT, CERAMICS: 2003, OBSERVER: 2024}
+STARTS_AT = "16.03.2026 10:00"  # a Monday, two weeks after the world's start time
+RSVP_DEADLINE = "12.03.2026 18:00"
+MANUFACTURER, CERAMICS, OBSERVER = 2, 3, 24
+REPRESENTATIVES = {MANUFACTURER: users.APPLICANT, CERAMICS: 2003, OBSERVER: 2024}
+"""Demo organisation number -> its representative's Telegram account."""
 
 
-@played_once
-async def gather(world: World) -> None:
-    """Two organisers, two participants and an observer."""
-    await seat_organisers(world)
-    for number, person in PEOPLE.items():
-        who = users.participant(number)
+@cached_step
+async def set_up_members(world: World) -> None:
+    """Register both organisers, two voting organisations and an observer."""
+    await register_organisers(world)
+    for number, person in REPRESENTATIVES.items():
+        participant = users.participant(number)
         if person != users.APPLICANT:
-            world.telegram.add_person(who.name, person_id=person)
-        await accepted(world, who, person=person)
+            world.telegram.add_person(participant.name, person_id=person)
+        await admit_organisation(world, participant, person=person)
 
 
-async def describe(
-    world: World, *, starts: str = STARTS, reply_by: str = REPLY_BY, form: str = "Очно и онлайн"
+async def fill_meeting_form(
+    world: World,
+    *,
+    starts: str = STARTS_AT,
+    reply_by: str = RSVP_DEADLINE,
+    form: str = "Очно и онлайн",
 ) -> str:
-    """Answer the questions about a meeting up to the review."""
+    """Fill in the meeting form as the organiser and return the review screen."""
     await world.says(users.ORGANISER, "/meetings")
     await world.presses(users.ORGANISER, "Созвать собрание")
     await world.says(users.ORGANISER, TITLE, starts)
@@ -43,55 +48,64 @@ async def describe(
     return await world.says(users.ORGANISER, AGENDA, reply_by)
 
 
-async def call(world: World, **how: str) -> str:
-    """Call a meeting; returns what the organiser sees."""
-    await describe(world, **how)
+async def schedule_meeting(world: World, **answers: str) -> str:
+    """Submit the result of `fill_meeting_form` and return the organiser's screen."""
+    await fill_meeting_form(world, **answers)
     return await world.presses(users.ORGANISER, "Созвать собрание")
 
 
-async def change(world: World, line: str, *answers: str, who: int = users.ORGANISER) -> str:
-    """Change one line of the meeting."""
-    await run(world, who=who)
-    await world.presses(who, "Изменить", line)
-    await world.says(who, *answers)
-    return await world.presses(who, "Изменить собрание")
+async def edit_meeting(
+    world: World, field_label: str, *answers: str, person: int = users.ORGANISER
+) -> str:
+    """Change one field of the meeting, confirm and return the resulting screen."""
+    await open_meeting_controls(world, person=person)
+    await world.presses(person, "Изменить", field_label)
+    await world.says(person, *answers)
+    return await world.presses(person, "Изменить собрание")
 
 
-async def run(world: World, *, who: int = users.ORGANISER, day: str = TITLE) -> str:
-    """Open what an organiser may do about the nearest meeting, or that of another day."""
-    await world.says(who, "/meetings")
-    return await world.presses(who, day, "Вести собрание")
+async def open_meeting_controls(
+    world: World, *, person: int = users.ORGANISER, label: str = TITLE
+) -> str:
+    """Return the screen «Вести собрание» of the meeting whose list entry matches `label`."""
+    await world.says(person, "/meetings")
+    return await world.presses(person, label, "Вести собрание")
 
 
-async def card(world: World, person: int) -> str:
-    """Open the card of the nearest meeting."""
+async def open_meeting_card(world: World, person: int) -> str:
+    """Open the meeting named `TITLE` and return the text of its card."""
     await world.says(person, "/meetings")
     return await world.presses(person, TITLE)
 
 
-def texts(world: World, person: int) -> list[str]:
-    """Return everything that the bot wrote to a person."""
+def message_texts(world: World, person: int) -> list[str]:
+    """Return the texts of the bot's messages to a person, oldest first."""
     return [message["text"] for message in world.messages(person)]
 
 
-READ = "Прочитать проект"
-SIGNING = "Сидоров П. П., генеральный директор\nСекретарёва О. И."
+READ_DRAFT_BUTTON = "Прочитать проект"
+SIGNATORIES = "Сидоров П. П., генеральный директор\nСекретарёва О. И."
 
 
-async def close(world: World, *, who: int = users.ORGANISER) -> str:
-    """Close the nearest meeting; returns the draft of its minutes."""
-    await run(world, who=who)
-    return await world.presses(who, "Закрыть собрание", "Да, закрыть собрание")
+async def close_meeting(world: World, *, person: int = users.ORGANISER) -> str:
+    """Close the meeting and return the screen of its draft minutes."""
+    await open_meeting_controls(world, person=person)
+    return await world.presses(person, "Закрыть собрание", "Да, закрыть собрание")
 
 
-async def approve(world: World, *, who: int = users.ORGANISER) -> str:
-    """Approve the draft that was opened last; name who signs, unless the last minutes say it."""
-    if "Кто подписывает" in await world.presses(who, "Утвердить протокол"):
-        await world.says(who, SIGNING)
-    return await world.presses(who, "Да, утвердить")
+async def approve_minutes(world: World, *, person: int = users.ORGANISER) -> str:
+    """Approve the draft on screen, naming the signatories if asked; return the reply."""
+    if "Кто подписывает" in await world.presses(person, "Утвердить протокол"):
+        await world.says(person, SIGNATORIES)
+    return await world.presses(person, "Да, утвердить")
 
 
 async def open_minutes(world: World, person: int = users.ORGANISER) -> str:
+    """Open the meeting's minutes, or their draft, and return the text."""
     await world.says(person, "/meetings")
-    shown = await world.presses(person, TITLE, "Протокол")
-    return await world.presses(person, READ) if READ in world.labels(person) else shown
+    screen = await world.presses(person, TITLE, "Протокол")
+    return (
+        await world.presses(person, READ_DRAFT_BUTTON)
+        if READ_DRAFT_BUTTON in world.labels(person)
+        else screen
+    )

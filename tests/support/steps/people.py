@@ -1,4 +1,4 @@
-"""What the cast does again and again, in one line each."""
+"""Scenario steps that register organisers, organisations and representatives."""
 
 from __future__ import annotations
 
@@ -6,62 +6,67 @@ import html
 import re
 
 from bot.sandbox.demo.cluster import (
-    Participant,
+    DemoParticipant,
     apply_for,
-    describe_organisation,
-    enter,
-    introduce_oneself,
+    start_and_consent,
 )
 from tests.support import users
-from tests.support.snapshots import played_once
+from tests.support.snapshots import cached_step
 from tests.support.world import World
 
-__all__ = ["apply_for", "describe_organisation", "enter", "introduce_oneself"]
+
+@cached_step
+async def register_organisers(world: World) -> None:
+    """Have both configured organisers start the bot and give consent."""
+    await start_and_consent(world, users.ORGANISER)
+    await start_and_consent(world, users.SECOND_ORGANISER)
 
 
-@played_once
-async def seat_organisers(world: World) -> None:
-    """Let both appointed organisers press Start and agree."""
-    await enter(world, users.ORGANISER)
-    await enter(world, users.SECOND_ORGANISER)
-
-
-@played_once
-async def apply(world: World, who: Participant, *, person: int = users.APPLICANT) -> str:
-    """Let a newcomer enter and send the application of an organisation; returns what they see."""
+@cached_step
+async def submit_application(
+    world: World, participant: DemoParticipant, *, person: int = users.APPLICANT
+) -> str:
+    """Submit an organisation's application as `person` and return their screen."""
     if "Подать заявку" not in str([m["buttons"] for m in world.messages(person)]):
-        await enter(world, person)
-    await apply_for(world, who, person=person, today=world.clock.now().date())
+        await start_and_consent(world, person)
+    await apply_for(world, participant, user_id=person, today=world.clock.now().date())
     return world.screen(person)
 
 
-async def many_apply(world: World, *numbers: int) -> None:
-    """Let organisations apply one after another, before the eyes of the product of the test.
+async def submit_applications(world: World, *numbers: int) -> None:
+    """Submit an application for each demo organisation, from the account 500 + number.
 
-    For org-07 person 507 acts.
+    This step is not cached, so the application under test handles every update.
     """
     for number in numbers:
         person, today = 500 + number, world.clock.now().date()
         world.telegram.add_person(f"Человек {number}", person_id=person)
-        await enter(world, person)
-        await apply_for(world, users.participant(number), person=person, today=today)
+        await start_and_consent(world, person)
+        await apply_for(world, users.participant(number), user_id=person, today=today)
 
 
-@played_once
-async def accepted(world: World, who: Participant, *, person: int = users.APPLICANT) -> None:
-    """Let an organisation apply, an organiser accept it, and the other one confirm its vote."""
-    await apply(world, who, person=person)
+@cached_step
+async def admit_organisation(
+    world: World, participant: DemoParticipant, *, person: int = users.APPLICANT
+) -> None:
+    """Submit an application and have the organiser accept it.
+
+    The second organiser approves the voting right, except for a public authority.
+    """
+    await submit_application(world, participant, person=person)
     await world.presses(users.ORGANISER, "Принять")
-    if who.cluster_role != "authority":
+    if participant.cluster_role != "authority":
         await world.presses(users.SECOND_ORGANISER, "Дать право голоса")
 
 
-@played_once
-async def join(world: World, who: Participant, *, person: int = users.COLLEAGUE) -> str:
-    """Let a colleague apply to act for a known organisation."""
-    await enter(world, person)
+@cached_step
+async def apply_as_representative(
+    world: World, participant: DemoParticipant, *, person: int = users.COLLEAGUE
+) -> str:
+    """Apply to represent an existing organisation and return the applicant's screen."""
+    await start_and_consent(world, person)
     await world.presses(person, "Подать заявку")
-    await world.says(person, who.inn)
+    await world.says(person, participant.inn)
     await world.presses(person, "Стать представителем")
     await world.says(person, "Игорь Напарник, главный инженер")
     await world.presses(person, "Я руководитель")
@@ -71,8 +76,8 @@ async def join(world: World, who: Participant, *, person: int = users.COLLEAGUE)
     return world.screen(person)
 
 
-async def own_file(world: World, person: int) -> str:
-    """Ask for the file of what is kept, and read it as a browser shows it."""
+async def download_personal_data(world: World, person: int) -> str:
+    """Request /mydata and return the text of the HTML file without markup."""
     await world.says(person, "/mydata")
     document = world.messages(person)[-1]["document"]
     assert document["file_name"] == "my-data.html"

@@ -1,58 +1,58 @@
-"""The road map of the assembly of 2016, made again and again by the stories about it."""
+"""Scenario steps for the roadmap, based on the assembly of 2016."""
 
 from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from bot.sandbox.demo.assembly import choose
+from bot.sandbox.demo.buttons import press_in_paged_list
 from tests.support import users
-from tests.support.snapshots import played_once
-from tests.support.steps.people import accepted, seat_organisers
+from tests.support.snapshots import cached_step
+from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World
 
 HOST, CENTRE, AUTHORITY = 1, 23, 25
 HEAD, METHODIST, OFFICIAL = 2001, 2023, 2025
-DAY_OF_ASSEMBLY = datetime(2016, 7, 5, 5, 0, tzinfo=UTC)  # 11:00 in Novosibirsk
-BUTTONS = ("АО «Обской медтехнопарк»", "ЦКР НСО (демо)", "Минэкономразвития НСО (демо)")
+ASSEMBLY_TIME = datetime(2016, 7, 5, 5, 0, tzinfo=UTC)  # 11:00 in Novosibirsk
+RESPONSIBLE_NAMES = ("АО «Обской медтехнопарк»", "ЦКР НСО (демо)", "Минэкономразвития НСО (демо)")
 
 
-@played_once
-async def three_organisations(world: World) -> None:
-    """Let the three responsible organisations be participants; each has one representative."""
-    await seat_organisers(world)
+@cached_step
+async def add_responsible_organisations(world: World) -> None:
+    """Register both organisers and the three organisations that the template needs."""
+    await register_organisers(world)
     for number, person in ((HOST, HEAD), (CENTRE, METHODIST), (AUTHORITY, OFFICIAL)):
         world.telegram.add_person(f"Человек {number}", person_id=person)
-        await accepted(world, users.participant(number), person=person)
+        await admit_organisation(world, users.participant(number), person=person)
 
 
-async def take_template(world: World, *, day: str = "05.07.2016") -> str:
-    """Let the organiser take the template; returns what is asked before it is made."""
+async def fill_roadmap_template(world: World, *, day: str = "05.07.2016") -> str:
+    """Fill in the template as the organiser and return the confirmation screen."""
     await world.says(users.ORGANISER, "/roadmap")
     await world.presses(users.ORGANISER, "По образцу")
     await world.says(users.ORGANISER, day)
-    for organisation in BUTTONS:
-        await choose(world, users.ORGANISER, organisation)
+    for organisation in RESPONSIBLE_NAMES:
+        await press_in_paged_list(world, users.ORGANISER, organisation)
     return world.screen(users.ORGANISER)
 
 
-async def made(world: World) -> str:
-    """Make the road map of 2016 on the day of the assembly; returns what the organiser sees."""
-    await three_organisations(world)
-    await take_template(world)
+async def create_roadmap(world: World) -> str:
+    """Add the organisations, create the 2016 roadmap and return the organiser's screen."""
+    await add_responsible_organisations(world)
+    await fill_roadmap_template(world)
     return await world.presses(users.ORGANISER, "Составить")
 
 
-async def done(world: World, person: int, number: int) -> None:
-    """Report a milestone as done and let the organiser confirm it."""
-    await open_card(world, person, number)
+async def complete_milestone(world: World, person: int, number: int) -> None:
+    """Report milestone `number` as done and have the organiser confirm it."""
+    await open_milestone(world, person, number)
     await world.presses(person, "Отметить выполнение")
     await world.says(person, "Сделано, протокол подписан")
     await world.presses(person, "Пропустить", "Отправить")
     await world.presses(users.ORGANISER, "Подтвердить")
 
 
-async def open_card(world: World, person: int, number: int) -> str:
-    """Open the card of a milestone by way of its phase."""
+async def open_milestone(world: World, person: int, number: int) -> str:
+    """Find milestone `number` in the phases and return its card, or raise LookupError."""
     await world.says(person, "/roadmap")
     await world.presses(person, "По этапам")
     for phase in [label for label in world.labels(person) if label != "Дорожная карта"]:

@@ -1,4 +1,4 @@
-"""Spreadsheets of participants, as a secretary sends them and takes them away."""
+"""Helpers that build, upload and read spreadsheets of participants."""
 
 from __future__ import annotations
 
@@ -8,47 +8,73 @@ from typing import Any
 from python_calamine import CalamineWorkbook
 from xlsxwriter import Workbook
 
-from bot.sandbox.demo.cluster import Participant
+from bot.sandbox.demo.cluster import DemoParticipant
 from tests.support import users
 from tests.support.world import World
 
-XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-HEAD = ("№", "Наименование", "ИНН\nорганизации", "Контакт", "тел.", "E-mail", "Адрес", "Примечание")
+XLSX_MIME = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+HEADER_ROW = (
+    "№",
+    "Наименование",
+    "ИНН\nорганизации",
+    "Контакт",
+    "тел.",
+    "E-mail",
+    "Адрес",
+    "Примечание",
+)
 
 
-def row(who: Participant, **other: str) -> tuple[Any, ...]:
-    """Return a row as offices write it: the ИНН is a number for Excel."""
-    said = {"inn": who.inn, "phone": who.phone, "address": who.address} | other
-    contact = f"Иванова Анна, {who.inn[-4:]}"
-    return (1, who.short_name, int(said["inn"]), contact, said["phone"], who.email, said["address"])
+def participant_row(participant: DemoParticipant, **overrides: str) -> tuple[Any, ...]:
+    """Return a row with the INN as a number, the way Excel stores it.
+
+    `overrides` may set `inn`, `phone` and `address`.
+    """
+    values = {
+        "inn": participant.inn,
+        "phone": participant.phone,
+        "address": participant.address,
+    } | overrides
+    contact = f"Иванова Анна, {participant.inn[-4:]}"
+    return (
+        1,
+        participant.short_name,
+        int(values["inn"]),
+        contact,
+        values["phone"],
+        participant.email,
+        values["address"],
+    )
 
 
-def book(*rows: tuple[Any, ...]) -> bytes:
-    drawn = BytesIO()
-    with Workbook(drawn, {"in_memory": True, "strings_to_formulas": False}) as made:
-        sheet = made.add_worksheet("Лист1")
+def make_xlsx(*rows: tuple[Any, ...]) -> bytes:
+    buffer = BytesIO()
+    with Workbook(buffer, {"in_memory": True, "strings_to_formulas": False}) as workbook:
+        sheet = workbook.add_worksheet("Лист1")
         for number, cells in enumerate(rows):
             sheet.write_row(number, 0, cells)
-    return drawn.getvalue()
+    return buffer.getvalue()
 
 
-def the_list(*numbers: int) -> bytes:
-    """Return a list of participants of the cast below a title."""
-    rows = [row(users.participant(number)) for number in numbers]
-    return book(("Участники кластера",), HEAD, *rows)
+def participants_xlsx(*numbers: int) -> bytes:
+    """Return a workbook with a title, a header and these demo organisations."""
+    rows = [participant_row(users.participant(number)) for number in numbers]
+    return make_xlsx(("Участники кластера",), HEADER_ROW, *rows)
 
 
-async def send(
+async def upload_spreadsheet(
     world: World, content: bytes, *, person: int = users.ORGANISER, name: str = "Список.XLSX"
 ) -> str:
-    return await world.sends_file(person, name, content, mime=XLSX)
+    """Send a workbook to the bot and return the reply."""
+    return await world.sends_file(person, name, content, mime=XLSX_MIME)
 
 
-def taken(world: World, person: int = users.ORGANISER) -> bytes:
-    """Return the file that came last."""
-    held = next(m["document"] for m in world.messages(person)[::-1] if m.get("document"))
-    return world.telegram.find_file(held["file_id"]).content
+def latest_document(world: World, person: int = users.ORGANISER) -> bytes:
+    """Return the content of the last file that the bot sent to a person."""
+    document = next(m["document"] for m in world.messages(person)[::-1] if m.get("document"))
+    return world.telegram.find_file(document["file_id"]).content
 
 
-def cells(content: bytes) -> list[list[Any]]:
+def read_xlsx(content: bytes) -> list[list[Any]]:
+    """Return the rows of the first sheet."""
     return CalamineWorkbook.from_filelike(BytesIO(content)).get_sheet_by_index(0).to_python()

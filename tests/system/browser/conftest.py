@@ -11,21 +11,21 @@ from playwright.async_api import Browser, BrowserContext, Page, async_playwright
 
 from tests.support.programs import require_program
 from tests.support.sandbox_page import Visit
-from tests.support.scripted_bot import IVAN, Demo, ScriptedBot, served
+from tests.support.scripted_bot import IVAN, SandboxHarness, ScriptedBot, serve_sandbox
 from tests.support.timeouts import HANG_TIMEOUT_MS
 
 
 @pytest.fixture
-def demo() -> Demo:
-    """A demo with a bot that answers."""
-    demo = Demo()
+def demo() -> SandboxHarness:
+    """A sandbox with the scripted bot attached."""
+    demo = SandboxHarness()
     demo.bot = ScriptedBot(demo.telegram)
     return demo
 
 
 @pytest_asyncio.fixture(loop_scope="session", scope="session")
 async def browser() -> AsyncIterator[Browser]:
-    """One browser for all tests of the page."""
+    """A Chromium instance shared by all browser tests."""
     expect.set_options(timeout=HANG_TIMEOUT_MS)
     arguments = ["--no-sandbox"] if os.geteuid() == 0 else []
     async with async_playwright() as playwright:
@@ -38,7 +38,7 @@ async def browser() -> AsyncIterator[Browser]:
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def context(browser: Browser) -> AsyncIterator[BrowserContext]:
-    """A fresh profile of a Russian speaker, whose tabs know of each other."""
+    """A fresh browser profile with the Russian locale."""
     context = await browser.new_context(
         locale="ru-RU", viewport={"width": 1200, "height": 800}, reduced_motion="reduce"
     )
@@ -48,21 +48,26 @@ async def context(browser: Browser) -> AsyncIterator[BrowserContext]:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def visit(context: BrowserContext, demo: Demo) -> AsyncIterator[Visit]:
-    """Opens the page at an address; a complaint of the browser fails the test."""
-    complaints: list[str] = []
-    async with served(demo) as address:
+async def visit(context: BrowserContext, demo: SandboxHarness) -> AsyncIterator[Visit]:
+    """A function that opens a person's sandbox chat in a new tab.
 
-        async def visit(person: int | None = IVAN, rest: str = "", **size: int) -> Page:
+    Any page error or console message fails the test.
+    """
+    console_messages: list[str] = []
+    async with serve_sandbox(demo) as url:
+
+        async def visit(person: int | None = IVAN, extra_query: str = "", **viewport: int) -> Page:
             page = await context.new_page()
-            page.on("pageerror", lambda error: complaints.append(str(error)))
-            page.on("console", lambda said: complaints.append(said.text))
-            if size:
-                await page.set_viewport_size({"width": size["width"], "height": size["height"]})
-            await page.goto(f"{address}/" + (f"?person={person}{rest}" if person else ""))
+            page.on("pageerror", lambda error: console_messages.append(str(error)))
+            page.on("console", lambda message: console_messages.append(message.text))
+            if viewport:
+                await page.set_viewport_size(
+                    {"width": viewport["width"], "height": viewport["height"]}
+                )
+            await page.goto(f"{url}/" + (f"?person={person}{extra_query}" if person else ""))
             await expect(page.locator("#title")).not_to_be_empty()
             return page
 
         yield visit
         await context.close()
-    assert complaints == []
+    assert console_messages == []

@@ -1,6 +1,6 @@
-"""The members' pages as people use them: in a real browser, on a telephone and at a desk.
+"""The members' web pages in a real browser, at phone and desktop widths.
 
-One cluster and one server are there for all; each test has people of its own in it.
+The tests share one cluster and one server.
 """
 
 from __future__ import annotations
@@ -12,36 +12,36 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser, BrowserContext, Page, expect
 
-from bot.sandbox.demo.cluster import requisites_of
+from bot.sandbox.demo.cluster import requisites_text
 from tests.support import users
-from tests.support.http_server import serving
-from tests.support.sandbox_page import UNLABELLED, USES_BROWSER_LOOP, button
+from tests.support.http_server import serve_asgi
+from tests.support.sandbox_page import FIND_UNLABELLED_JS, USES_BROWSER_LOOP, button
 from tests.support.steps import ballots, meetings
 from tests.support.timeouts import HANG_TIMEOUT_MS
-from tests.support.web_client import Mail, Office, logged_in
-from tests.support.world import World, settings_for
+from tests.support.web_client import FakeMailer, WebSite, create_session_cookie
+from tests.support.world import World, make_settings
 
 pytestmark = USES_BROWSER_LOOP
 
-VERA, HEAVIEST = "vera@ministry.example", 50_000
-PHONE, DESK = 390, 1280
-POLL = 11_000
-"""Milliseconds in which an open page looks for news."""
+VERA, MAX_PAGE_BYTES = "vera@ministry.example", 50_000
+PHONE_WIDTH, DESKTOP_WIDTH = 390, 1280
+POLL_WAIT_MS = 11_000
+"""Long enough for an open page to poll for changes once."""
 
-MEETS, REPORTS = ballots.FIRST + 8, ballots.FIRST + 9
-Enter = Callable[..., Awaitable[Page]]
+INVITEE, MILESTONE_OWNER = ballots.VOTER_BASE + 8, ballots.VOTER_BASE + 9
+OpenPage = Callable[..., Awaitable[Page]]
 
 
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
 async def cluster(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[World]:
-    """A cluster with a ballot, a meeting and a milestone, that people enter by page and by mail."""
-    settings = settings_for(tmp_path_factory.mktemp("own"), public_url="https://cluster.example")
-    world = await World.open(settings, mail=Mail())
+    """A cluster with a ballot, a meeting and a milestone, and with email enabled."""
+    settings = make_settings(tmp_path_factory.mktemp("own"), public_url="https://cluster.example")
+    world = await World.open(settings, mail=FakeMailer())
     for account, (first, last, language) in users.NAMES.items():
         world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
-    await ballots.seat_voters(world, 2, 3, 4, 5, 8, 9)
-    await ballots.call(world)
-    await meetings.call(world)
+    await ballots.add_voters(world, 2, 3, 4, 5, 8, 9)
+    await ballots.open_ballot(world)
+    await meetings.schedule_meeting(world)
     await world.says(users.ORGANISER, "/roadmap")
     await world.presses(users.ORGANISER, "Новая веха", users.participant(9).short_name)
     await world.says(users.ORGANISER, "Каталог", "Инициирование", "04.03.2026", "Список")
@@ -51,57 +51,66 @@ async def cluster(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Wor
 
 
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
-async def address(cluster: World) -> AsyncIterator[str]:
-    """The address of the pages."""
-    async with serving(Office(cluster, "http://127.0.0.1").site) as where:
-        yield where
+async def site_url(cluster: World) -> AsyncIterator[str]:
+    async with serve_asgi(WebSite(cluster, "http://127.0.0.1").asgi_app) as url:
+        yield url
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def enter(browser: Browser, cluster: World, address: str) -> AsyncIterator[Enter]:
-    """Opens the page of somebody who is logged in; a complaint of the browser fails the test."""
-    complaints: list[str] = []
-    opened: list[BrowserContext] = []
+async def open_page(browser: Browser, cluster: World, site_url: str) -> AsyncIterator[OpenPage]:
+    """Yield a function that opens the home page as an account (None: signed out).
 
-    async def enter(who: int | None, *, width: int = PHONE, scripts: bool = True) -> Page:
+    Any page error or console message fails the test.
+    """
+    browser_errors: list[str] = []
+    contexts: list[BrowserContext] = []
+
+    async def open_as(
+        account: int | None, *, width: int = PHONE_WIDTH, scripts: bool = True
+    ) -> Page:
         context = await browser.new_context(
             locale="ru-RU",
             viewport={"width": width, "height": 800},
             java_script_enabled=scripts,
         )
-        opened.append(context)
+        contexts.append(context)
         context.set_default_timeout(HANG_TIMEOUT_MS)
-        if who is not None:
-            await context.add_cookies([await logged_in(cluster, who, address)])
+        if account is not None:
+            await context.add_cookies([await create_session_cookie(cluster, account, site_url)])
         page = await context.new_page()
-        page.on("pageerror", lambda error: complaints.append(str(error)))
-        page.on("console", lambda said: complaints.append(said.text))
-        await page.goto(address)
+        page.on("pageerror", lambda error: browser_errors.append(str(error)))
+        page.on("console", lambda message: browser_errors.append(message.text))
+        await page.goto(site_url)
         return page
 
-    yield enter
-    for context in opened:
+    yield open_as
+    for context in contexts:
         await context.close()
-    assert complaints == []
+    assert browser_errors == []
 
 
-async def answer(page: Page, *texts: str) -> None:
-    """Write into the field of the question, and go on when the next one is there."""
+async def submit_answers(page: Page, *texts: str) -> None:
+    """Submit each text and wait for the next question."""
     for text in texts:
-        asked = await page.locator("h1").inner_text()
+        heading = await page.locator("h1").inner_text()
         await page.locator("#text").fill(text)
         await button(page, "Дальше").click()
-        await expect(page.locator("h1")).not_to_have_text(asked)
+        await expect(page.locator("h1")).not_to_have_text(heading)
 
 
 @pytest.mark.parametrize(
     ("number", "width", "scripts"),
-    [(2, PHONE, True), (3, PHONE, False), (4, DESK, True), (5, DESK, False)],
+    [
+        (2, PHONE_WIDTH, True),
+        (3, PHONE_WIDTH, False),
+        (4, DESKTOP_WIDTH, True),
+        (5, DESKTOP_WIDTH, False),
+    ],
 )
 async def test_an_organisation_votes(
-    enter: Enter, cluster: World, *, number: int, width: int, scripts: bool
+    open_page: OpenPage, cluster: World, *, number: int, width: int, scripts: bool
 ) -> None:
-    page = await enter(ballots.FIRST + number, width=width, scripts=scripts)
+    page = await open_page(ballots.VOTER_BASE + number, width=width, scripts=scripts)
     await page.locator("main .task").get_by_role("link").first.click()
     await button(page, "За").first.click()
     await button(page, "Подтвердить голос").click()
@@ -118,30 +127,32 @@ async def test_an_organisation_votes(
     assert votes == [("for",)]
 
 
-async def test_a_count_changes_by_itself_but_not_while_somebody_writes(
-    enter: Enter, cluster: World
+async def test_turnout_refreshes_except_while_the_user_is_typing(
+    open_page: OpenPage, cluster: World
 ) -> None:
-    page = await enter(MEETS)
+    page = await open_page(INVITEE)
     await page.clock.install()
     await page.reload()
     await page.locator("main .task").get_by_role("link", name="Голосование № 1").click()
-    counted = page.get_by_text("Проголосовало").first
-    before = await counted.inner_text()
-    await ballots.vote(cluster, REPORTS, "За")
+    turnout = page.get_by_text("Проголосовало").first
+    before = await turnout.inner_text()
+    await ballots.cast_vote(cluster, MILESTONE_OWNER, "За")
     await page.locator("#search").fill("Обь")
-    await page.clock.run_for(POLL)
-    assert await counted.inner_text() == before
+    await page.clock.run_for(POLL_WAIT_MS)
+    assert await turnout.inner_text() == before
     await page.locator("#search").fill("")
-    await page.clock.run_for(POLL)
-    await expect(counted).not_to_have_text(before)
+    await page.clock.run_for(POLL_WAIT_MS)
+    await expect(turnout).not_to_have_text(before)
     await page.goto(f"{page.url.partition('/p/')[0]}/mistyped")
-    await page.clock.run_for(POLL)
+    await page.clock.run_for(POLL_WAIT_MS)
     await page.wait_for_load_state("networkidle")
     await expect(page.get_by_role("alert")).to_contain_text("Такой страницы нет")
 
 
-async def test_a_newcomer_registers_by_mail_and_page_alone(enter: Enter, cluster: World) -> None:
-    page, who = await enter(None), users.participant(6)
+async def test_newcomer_registers_by_email_and_web_only(
+    open_page: OpenPage, cluster: World
+) -> None:
+    page, participant = await open_page(None), users.participant(6)
     await page.get_by_label("Электронная почта").fill("вера")
     await button(page, "Получить письмо").click()
     await expect(page.get_by_role("alert")).to_contain_text("нет знака «@»")
@@ -150,29 +161,29 @@ async def test_a_newcomer_registers_by_mail_and_page_alone(enter: Enter, cluster
     await button(page, "Получить письмо").click()
     await expect(page.get_by_role("status")).to_contain_text("Письмо отправлено")
     mail = cluster.app.mailer
-    assert isinstance(mail, Mail)
-    [link] = re.findall(r"/login/\S+", mail.letters[VERA][-1].text)
+    assert isinstance(mail, FakeMailer)
+    [link] = re.findall(r"/login/\S+", mail.emails[VERA][-1].text)
     await page.goto(page.url.partition("/login")[0] + link)
     for label in ("Войти", "Согласен(на)"):
         await button(page, label).click()
     await page.locator("main").get_by_role("button", name="Подать заявку").click()
-    await answer(page, requisites_of(who))
+    await submit_answers(page, requisites_text(participant))
     await button(page, "Всё верно").click()
     await button(page, "Поставщик").click()
     await expect(page.get_by_text("Шаг 3 из 8")).to_be_visible()
-    await answer(page, "Перевязочные материалы", "Вера Полевая, директор")
+    await submit_answers(page, "Перевязочные материалы", "Вера Полевая, директор")
     await page.locator("#text").fill("123")
     await button(page, "Дальше").click()
     await expect(page.get_by_role("alert")).to_contain_text("Номер телефона слишком короткий")
     await expect(page.locator("#text")).to_have_value("123")
     await expect(page.locator("#text")).to_be_focused()
-    await answer(page, "+7 913 000-00-01", VERA)
+    await submit_answers(page, "+7 913 000-00-01", VERA)
     await button(page, "Отправить заявку").click()
     await expect(page.locator("h1")).to_contain_text("Заявка отправлена на проверку")
 
 
-async def test_an_official_replies_to_an_invitation(enter: Enter) -> None:
-    page = await enter(MEETS)
+async def test_invitee_sends_an_rsvp(open_page: OpenPage) -> None:
+    page = await open_page(INVITEE)
     notice = page.locator("aside details", has_text="Ответьте, пожалуйста, до")
     await notice.get_by_role("button", name="Буду онлайн").click()
     await expect(page.locator("main")).to_contain_text("Буду онлайн")
@@ -183,8 +194,8 @@ async def test_an_official_replies_to_an_invitation(enter: Enter) -> None:
     await expect(page.locator("main")).to_contain_text("Буду онлайн")
 
 
-async def test_a_milestone_is_reported_by_the_keyboard_alone(enter: Enter) -> None:
-    page = await enter(REPORTS, width=DESK)
+async def test_milestone_can_be_reported_with_the_keyboard_only(open_page: OpenPage) -> None:
+    page = await open_page(MILESTONE_OWNER, width=DESKTOP_WIDTH)
     await page.keyboard.press("Tab")
     await expect(page.get_by_role("link", name="К содержанию")).to_be_focused()
     await page.keyboard.press("Enter")
@@ -201,13 +212,18 @@ async def test_a_milestone_is_reported_by_the_keyboard_alone(enter: Enter) -> No
     await expect(page.locator("main")).to_contain_text("Каталог готов")
 
 
-async def test_an_organiser_spends_a_day_at_the_desk(enter: Enter) -> None:
-    page = await enter(users.ORGANISER, width=DESK)
-    sent: list[int] = []
-    page.on("response", lambda answer: sent.append(int(answer.headers.get("content-length", 0))))
+async def test_organiser_uses_tables_meetings_and_announcements_on_desktop(
+    open_page: OpenPage,
+) -> None:
+    page = await open_page(users.ORGANISER, width=DESKTOP_WIDTH)
+    response_sizes: list[int] = []
+    page.on(
+        "response",
+        lambda response: response_sizes.append(int(response.headers.get("content-length", 0))),
+    )
     await page.reload()
-    assert 0 < sum(sent) < HEAVIEST
-    assert await page.evaluate(UNLABELLED) == []
+    assert 0 < sum(response_sizes) < MAX_PAGE_BYTES
+    assert await page.evaluate(FIND_UNLABELLED_JS) == []
     menu = page.get_by_role("navigation")
     await menu.get_by_role("link", name="Таблицы Excel").click()
     await page.get_by_label("Показать строки со словами").fill(users.participant(3).inn)

@@ -1,4 +1,4 @@
-"""The chat page in a real Chromium: what a person sees and presses."""
+"""The sandbox's chat in Chromium: messages, buttons, files and links."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from pathlib import Path
 import pytest
 from playwright.async_api import expect
 
-from tests.support.sandbox_page import USES_BROWSER_LOOP, button, started, write
-from tests.support.scripted_bot import ANNA, IVAN, MARIA, keys, picture
+from tests.support.sandbox_page import USES_BROWSER_LOOP, button, send_text, start_chat
+from tests.support.scripted_bot import ANNA, IVAN, MARIA, inline_keyboard, make_png
 
 pytestmark = USES_BROWSER_LOOP
 
 
-async def test_a_newcomer_starts_presses_and_sees_the_message_change_in_place(visit, demo):
-    page = await started(visit)
+async def test_button_press_edits_the_message_in_place(visit, demo):
+    page = await start_chat(visit)
     await expect(page.locator(".theirs b")).to_have_text("Здравствуйте!")
     await button(page, "Голосовать").click()
     await expect(page.locator("#toast")).to_have_text("Принято")
@@ -26,8 +26,8 @@ async def test_a_newcomer_starts_presses_and_sees_the_message_change_in_place(vi
     await expect(page.locator(".rows")).to_have_count(0)
 
 
-async def test_an_alert_waits_for_the_person_and_an_unanswered_press_keeps_waiting(visit):
-    page = await started(visit)
+async def test_alert_needs_dismissing_and_unanswered_button_stays_busy(visit):
+    page = await start_chat(visit)
     await button(page, "Помощь").click()
     dialog = page.get_by_role("dialog", name="Вече")
     await expect(dialog).to_contain_text("Обратитесь к организатору.")
@@ -37,7 +37,7 @@ async def test_an_alert_waits_for_the_person_and_an_unanswered_press_keeps_waiti
     await expect(button(page, "Молчать")).to_have_attribute("aria-busy", "true")
 
 
-async def test_two_tabs_are_two_people_and_one_sees_that_the_other_has_news(visit, demo):
+async def test_tabs_show_different_people_with_unread_counts(visit, demo):
     ivan, maria = await visit(IVAN), await visit(MARIA)
     await expect(maria.get_by_text("вы — Мария Ким")).to_be_visible()
     await maria.get_by_role("button", name="Начать", exact=True).click()
@@ -54,7 +54,7 @@ async def test_two_tabs_are_two_people_and_one_sees_that_the_other_has_news(visi
     await expect(ivan.get_by_text("вы — Иван Ким")).to_be_visible()
 
 
-async def test_the_news_go_on_when_the_tab_that_listened_is_closed(visit, demo):
+async def test_updates_continue_after_the_listening_tab_is_closed(visit, demo):
     first, second = await visit(IVAN), await visit(MARIA)
     await first.close()
     await expect(second.get_by_text("Нет связи")).to_be_hidden()
@@ -62,8 +62,8 @@ async def test_the_news_go_on_when_the_tab_that_listened_is_closed(visit, demo):
     await expect(second.get_by_text("Здравствуйте!")).to_be_visible()
 
 
-async def test_the_contact_is_shared_only_after_a_yes(visit):
-    page = await started(visit)
+async def test_contact_is_shared_only_after_confirmation(visit):
+    page = await start_chat(visit)
     await button(page, "Телефон").click()
     share = page.get_by_role("button", name="Отправить номер")
     await share.click()
@@ -78,8 +78,8 @@ async def test_the_contact_is_shared_only_after_a_yes(visit):
     await expect(share).to_be_hidden()
 
 
-async def test_a_reply_keyboard_says_its_words_and_can_be_put_away(visit):
-    page = await started(visit)
+async def test_reply_keyboard_sends_its_label_and_can_be_hidden(visit):
+    page = await start_chat(visit)
     await button(page, "Телефон").click()
     await expect(page.get_by_placeholder("Ваш телефон")).to_be_visible()
     await button(page, "Клавиатура бота").click()
@@ -89,8 +89,8 @@ async def test_a_reply_keyboard_says_its_words_and_can_be_put_away(visit):
     await expect(page.get_by_text("Эхо: Назад")).to_be_visible()
 
 
-async def test_photos_are_shown_and_documents_travel_both_ways(visit, tmp_path: Path):
-    page = await started(visit)
+async def test_photos_and_documents_can_be_sent_and_received(visit, tmp_path: Path):
+    page = await start_chat(visit)
     await button(page, "Файлы").click()
     photo = page.get_by_role("img", name="Фотография")
     await expect(photo).to_be_visible()
@@ -101,7 +101,7 @@ async def test_photos_are_shown_and_documents_travel_both_ways(visit, tmp_path: 
     assert saved.suggested_filename == "Повестка.txt"
     assert Path(await saved.path()).read_text(encoding="utf-8") == "пункт 1"
     for kind, name, answer in (("Файл", "скан.pdf", "document"), ("Фотография", "я.png", "photo")):
-        (tmp_path / name).write_bytes(picture())
+        (tmp_path / name).write_bytes(make_png())
         await button(page, "Прикрепить").click()
         async with page.expect_file_chooser() as chooser:
             await page.get_by_role("menuitem", name=kind).click()
@@ -112,12 +112,12 @@ async def test_photos_are_shown_and_documents_travel_both_ways(visit, tmp_path: 
         await expect(page.get_by_text(f"Эхо: получено: {answer}")).to_be_visible()
 
 
-async def test_what_a_person_or_the_bot_types_never_becomes_markup(visit, demo):
-    page = await started(visit)
-    evil = '<img src=x onerror="document.title=1"><b>ООО</b> & "Рога" \u202eтекст'
-    await write(page, evil)
+async def test_user_and_bot_text_is_escaped(visit, demo):
+    page = await start_chat(visit)
+    injection = '<img src=x onerror="document.title=1"><b>ООО</b> & "Рога" \u202eтекст'
+    await send_text(page, injection)
     await expect(page.get_by_text("Эхо: <img src=x").first).to_be_visible()
-    buttons = keys([[("<i>кнопка</i>", "yes"), ("сайт", "https://example.org/")]])
+    buttons = inline_keyboard([[("<i>кнопка</i>", "yes"), ("сайт", "https://example.org/")]])
     demo.bot.call("sendMessage", chat_id=IVAN, text="<b>и бот</b>", reply_markup=buttons)
     await expect(button(page, "<i>кнопка</i>")).to_be_visible()
     site = page.get_by_role("link", name="сайт")
@@ -126,17 +126,17 @@ async def test_what_a_person_or_the_bot_types_never_becomes_markup(visit, demo):
     await expect(page).to_have_title("Иван Ким · Вече")
 
 
-async def test_only_safe_links_are_links(visit, demo):
-    page = await started(visit)
+async def test_unsafe_link_schemes_are_rejected(visit, demo):
+    page = await start_chat(visit)
     module = 'import("/sandbox/page/text.js").then((text) => text.safeUrl(url))'
-    for url, leads in (
+    for url, expected in (
         ("javascript:alert(1)", None),
         ("data:text/html,x", None),
         ("file:///etc/passwd", None),
         ("example.org/a", "https://example.org/a"),
         ("tel:+73830000000", "tel:+73830000000"),
     ):
-        assert await page.evaluate(f"(url) => {module}", url) == leads
+        assert await page.evaluate(f"(url) => {module}", url) == expected
 
 
 @pytest.mark.parametrize(
@@ -146,10 +146,13 @@ async def test_only_safe_links_are_links(visit, demo):
         "tg://resolve?domain=veche_sandbox_bot&start=org42",
     ],
 )
-async def test_a_link_to_the_bot_opens_its_chat_with_the_payload(visit, demo, link):
-    page = await started(visit)
+async def test_deep_link_opens_the_chat_with_its_payload(visit, demo, link):
+    page = await start_chat(visit)
     demo.bot.call(
-        "sendMessage", chat_id=IVAN, text="Вход", reply_markup=keys([[("Открыть", link)]])
+        "sendMessage",
+        chat_id=IVAN,
+        text="Вход",
+        reply_markup=inline_keyboard([[("Открыть", link)]]),
     )
     await page.get_by_role("link", name="Открыть").click()
     await button(page, "Начать по ссылке").click()
@@ -157,38 +160,38 @@ async def test_a_link_to_the_bot_opens_its_chat_with_the_payload(visit, demo, li
     await expect(page.get_by_role("textbox", name="Сообщение")).to_be_focused()
 
 
-async def test_an_address_with_a_payload_opens_the_right_chat(visit):
+async def test_start_parameter_in_the_url_opens_the_right_chat(visit):
     page = await visit(MARIA, "&start=qr7")
     await button(page, "Начать по ссылке").click()
     await expect(page.get_by_text("Пароль: qr7")).to_be_visible()
 
 
-async def test_a_person_edits_the_last_message_and_replies_to_another(visit):
-    page = await started(visit)
-    await write(page, "превет")
+async def test_user_can_edit_and_reply_to_messages(visit):
+    page = await start_chat(visit)
+    await send_text(page, "превет")
     await expect(page.get_by_text("Эхо: превет")).to_be_visible()
     await page.keyboard.press("ArrowUp")
     await expect(page.get_by_role("textbox", name="Сообщение")).to_have_value("превет")
-    await write(page, "привет")
-    own = page.locator(".own", has_text="привет")
-    await expect(own).to_contain_text("изменено")
+    await send_text(page, "привет")
+    own_message = page.locator(".own", has_text="привет")
+    await expect(own_message).to_contain_text("изменено")
     await page.get_by_text("Эхо: превет").hover()
     await page.locator(".theirs", has_text="Эхо").get_by_role("button", name="Ответить").click()
-    await write(page, "понял")
+    await send_text(page, "понял")
     await expect(page.locator(".own", has_text="понял").locator(".quote")).to_contain_text("Эхо")
 
 
 @pytest.mark.parametrize("markup", ["inline", "below"])
-async def test_a_label_that_does_not_fit_is_cut_at_one_line_as_on_a_phone(visit, demo, markup):
+async def test_long_button_label_is_truncated_to_one_line(visit, demo, markup):
     page = await visit(width=390, height=800)
     await page.get_by_role("button", name="Начать", exact=True).click()
     long = "Придёт коллега организации"
     rows = [[(long, "a"), ("Нет", "b"), ("Не знаю", "c")], [("Да", "d")]]
-    below = {"keyboard": [[text for text, _ in row] for row in rows]}
-    reply_markup = keys(rows) if markup == "inline" else below
+    reply_keyboard = {"keyboard": [[text for text, _ in row] for row in rows]}
+    reply_markup = inline_keyboard(rows) if markup == "inline" else reply_keyboard
     demo.bot.call("sendMessage", chat_id=IVAN, text="Будете?", reply_markup=reply_markup)
-    cut, whole = button(page, long), button(page, "Да")
-    await expect(cut).to_be_visible()
-    assert (await cut.bounding_box())["height"] == (await whole.bounding_box())["height"]
-    is_cut = "e => e.firstChild.scrollWidth > e.firstChild.clientWidth"
-    assert [await one.evaluate(is_cut) for one in (cut, whole)] == [True, False]
+    truncated, short = button(page, long), button(page, "Да")
+    await expect(truncated).to_be_visible()
+    assert (await truncated.bounding_box())["height"] == (await short.bounding_box())["height"]
+    is_truncated = "e => e.firstChild.scrollWidth > e.firstChild.clientWidth"
+    assert [await locator.evaluate(is_truncated) for locator in (truncated, short)] == [True, False]

@@ -1,4 +1,4 @@
-"""What lies around the chat: people, menus, the drawer, small screens and the keyboard."""
+"""The sandbox page around the chat: people, menus, control drawer and accessibility."""
 
 from __future__ import annotations
 
@@ -7,17 +7,23 @@ from pathlib import Path
 
 from playwright.async_api import expect
 
-from bot.sandbox.event_stream import Streams
-from tests.support.sandbox_page import UNLABELLED, USES_BROWSER_LOOP, button, started, write
-from tests.support.scripted_bot import IVAN, MARIA, keys, served
+from bot.sandbox.event_stream import EventStreams
+from tests.support.sandbox_page import (
+    FIND_UNLABELLED_JS,
+    USES_BROWSER_LOOP,
+    button,
+    send_text,
+    start_chat,
+)
+from tests.support.scripted_bot import IVAN, MARIA, inline_keyboard, serve_sandbox
 
 pytestmark = USES_BROWSER_LOOP
 
 
-async def test_the_command_menu_offers_what_the_bot_has_named(visit, demo):
+async def test_command_menu_lists_the_bots_commands(visit, demo):
     commands = [{"command": "menu", "description": "Главное меню"}]
     demo.bot.call("setMyCommands", commands=commands)
-    page = await started(visit)
+    page = await start_chat(visit)
     await button(page, "Команды бота").click()
     await page.get_by_role("menuitem", name="/menu Главное меню").click()
     await expect(page.get_by_text("Эхо: /menu")).to_be_visible()
@@ -26,8 +32,8 @@ async def test_the_command_menu_offers_what_the_bot_has_named(visit, demo):
     await expect(page.get_by_text("Эхо: /menu")).to_have_count(2)
 
 
-async def test_the_bot_is_seen_typing_and_what_it_deletes_stays_marked(visit, demo):
-    page = await started(visit)
+async def test_typing_and_deleted_messages_are_indicated(visit, demo):
+    page = await start_chat(visit)
     demo.bot.call("sendChatAction", chat_id=IVAN, action="typing")
     await expect(page.locator("#status")).to_have_text("печатает…")
     sent = demo.bot.call("sendMessage", chat_id=IVAN, text="ошибка")
@@ -36,7 +42,7 @@ async def test_the_bot_is_seen_typing_and_what_it_deletes_stays_marked(visit, de
     await expect(page.locator(".deleted")).to_contain_text("удалено")
 
 
-async def test_a_group_is_made_and_lies_under_its_member(visit):
+async def test_new_group_is_listed_for_its_members(visit):
     page = await visit()
     await button(page, "Новая группа").click()
     dialog = page.get_by_role("dialog", name="Новая группа")
@@ -45,13 +51,13 @@ async def test_a_group_is_made_and_lies_under_its_member(visit):
     await dialog.get_by_role("button", name="Создать").click()
     await expect(page.get_by_role("heading", name="Правление")).to_be_visible()
     await expect(page.locator("#status")).to_have_text("участники: Иван Ким, Мария Ким, Вече")
-    await write(page, "добрый день")
+    await send_text(page, "добрый день")
     maria = await visit(MARIA)
     await maria.get_by_role("link", name="Правление").click()
     await expect(maria.locator(".theirs .sender")).to_have_text("Иван Ким")
 
 
-async def test_a_new_person_comes_in_and_is_found_by_search(visit):
+async def test_new_person_can_be_added_and_searched_for(visit):
     page = await visit()
     await button(page, "Новый человек").click()
     dialog = page.get_by_role("dialog", name="Новый человек")
@@ -65,7 +71,7 @@ async def test_a_new_person_comes_in_and_is_found_by_search(visit):
 
 
 async def test_the_drawer_moves_the_clock_and_blocks_the_bot(visit, demo):
-    page = await started(visit)
+    page = await start_chat(visit)
     await button(page, "Пульт демонстрации").click()
     drawer = page.get_by_role("complementary", name="Пульт демонстрации")
     await expect(drawer.locator("#now")).to_contain_text("5 июля 2026 г., 10:00:")
@@ -76,36 +82,36 @@ async def test_the_drawer_moves_the_clock_and_blocks_the_bot(visit, demo):
     await button(page, "Разблокировать бота").last.wait_for()
     await page.locator("#start").click()
     await expect(page.locator("#messages b")).to_have_count(2)
-    assert demo.telegram.person(IVAN).blocked is False
+    assert demo.telegram.get_person(IVAN).blocked is False
     async with page.expect_download() as download:
         await drawer.get_by_role("link", name="Переписка текстом").click()
     text = Path(await (await download.value).path()).read_text(encoding="utf-8")
     assert "Иван Ким: /start" in text
 
 
-async def test_the_drawer_orders_faults_shows_calls_and_starts_over(visit, demo):
-    page = await started(visit)
+async def test_drawer_injects_failures_lists_calls_and_resets(visit, demo):
+    page = await start_chat(visit)
     await button(page, "Пульт демонстрации").click()
     drawer = page.get_by_role("complementary", name="Пульт демонстрации")
     await drawer.get_by_label("Чат", exact=True).select_option("только этот")
     await drawer.get_by_role("button", name="Добавить").click()
     await expect(drawer.get_by_text(f"429: слишком часто · {IVAN} · × 1")).to_be_visible()
-    await write(page, "слышно?")
+    await send_text(page, "слышно?")
     await expect(drawer.get_by_text("Сбоев нет")).to_be_visible()
     await expect(drawer.locator("#calls li").first).to_contain_text("sendMessage 429")
     await expect(page.get_by_text("Эхо: слышно?")).to_be_hidden()
     await drawer.get_by_role("button", name="Начать заново").click()
     await page.get_by_role("dialog").get_by_role("button", name="Отмена").click()
-    assert demo.resets == 0
+    assert demo.reset_count == 0
     await drawer.get_by_role("button", name="Начать заново").click()
     await page.get_by_role("dialog").get_by_role("button", name="Начать заново").click()
     await expect(page.locator("#messages > li")).to_have_count(0)
     await expect(drawer.get_by_text("Вызовов ещё не было")).to_be_visible()
     await expect(button(page, "Начать")).to_be_visible()
-    assert demo.resets == 1
+    assert demo.reset_count == 1
 
 
-async def test_everything_can_be_done_with_the_keyboard_alone(visit):
+async def test_page_works_with_the_keyboard_only(visit):
     page = await visit(None)
     await page.keyboard.press("Tab")
     await expect(page.get_by_role("link", name="К полю сообщения")).to_be_focused()
@@ -130,40 +136,42 @@ async def test_everything_can_be_done_with_the_keyboard_alone(visit):
 
 
 async def test_every_control_has_a_name_in_both_languages(visit, demo):
-    page = await started(visit)
+    page = await start_chat(visit)
     await button(page, "Файлы").click()
     await button(page, "Телефон").click()
     await button(page, "Пульт демонстрации").click()
     await expect(page.get_by_role("button", name="Отправить номер")).to_be_visible()
-    assert await page.evaluate(UNLABELLED) == []
+    assert await page.evaluate(FIND_UNLABELLED_JS) == []
     await button(page, "English").click()
     await expect(page.get_by_role("heading", name="Sandbox")).to_be_visible()
     await expect(page.get_by_text("Organiser")).to_be_visible()
-    assert await page.evaluate(UNLABELLED) == []
+    assert await page.evaluate(FIND_UNLABELLED_JS) == []
     assert not re.search("[а-яё]", await page.locator("#drawer, #composer .row").first.inner_text())
     await page.reload()
     await expect(page.get_by_role("heading", name="Sandbox")).to_be_visible()
 
 
-async def test_a_phone_shows_the_list_and_the_chat_in_turn_and_nothing_sticks_out(visit, demo):
+async def test_phone_layout_switches_panes_without_overflow(visit, demo):
     page = await visit(IVAN, width=380, height=740)
     await button(page, "Начать").click()
     await expect(page.get_by_text("Здравствуйте!")).to_be_visible()
     long = "Свидетельствопредставительства" * 10
-    demo.bot.call("sendMessage", chat_id=IVAN, text=long, reply_markup=keys([[(long, "yes")]]))
+    demo.bot.call(
+        "sendMessage", chat_id=IVAN, text=long, reply_markup=inline_keyboard([[(long, "yes")]])
+    )
     await expect(page.get_by_text(long).first).to_be_visible()
-    wide = "document.documentElement.scrollWidth"
-    assert await page.evaluate(wide) == 380
+    width_script = "document.documentElement.scrollWidth"
+    assert await page.evaluate(width_script) == 380
     demo.telegram.start(MARIA)
     await expect(page.locator("#elsewhere")).to_have_text("1")
     await page.locator("#to-people").click()
     await page.get_by_role("link", name="Мария").click()
     await expect(page.get_by_text("Здравствуйте!")).to_be_visible()
     await button(page, "Пульт демонстрации").click()
-    assert await page.evaluate(wide) == 380
+    assert await page.evaluate(width_script) == 380
 
 
-async def test_earlier_messages_come_on_request(visit, demo):
+async def test_earlier_messages_load_on_request(visit, demo):
     for number in range(60):
         demo.telegram.say(IVAN, f"сообщение {number}.")
     page = await visit()
@@ -176,14 +184,14 @@ async def test_earlier_messages_come_on_request(visit, demo):
     await expect(page.get_by_text("Эхо: сообщение 59.")).to_be_in_viewport()
 
 
-async def test_a_lost_connection_is_said_and_heals_by_itself(context, demo):
+async def test_lost_connection_is_shown_and_restored_automatically(context, demo):
     page = await context.new_page()
-    async with served(demo) as address:
+    async with serve_sandbox(demo) as address:
         await page.goto(f"{address}/?person={IVAN}")
         await expect(button(page, "Начать")).to_be_visible()
     await expect(page.get_by_text("Нет связи с песочницей")).to_be_visible()
-    demo.streams = Streams(demo.telegram)
-    async with served(demo, port=int(address.rpartition(":")[2])):
+    demo.streams = EventStreams(demo.telegram)
+    async with serve_sandbox(demo, port=int(address.rpartition(":")[2])):
         demo.telegram.start(IVAN)
         await expect(page.get_by_text("Нет связи с песочницей")).to_be_hidden()
         await expect(page.get_by_text("Здравствуйте!")).to_be_visible()

@@ -1,4 +1,4 @@
-"""Every count of votes that a cluster of sixty can produce, against an independent oracle."""
+"""Vote counting for up to 60 organisations, checked against an independent oracle."""
 
 from __future__ import annotations
 
@@ -19,20 +19,20 @@ from bot.ballots.overview.rules import (
 )
 from tests.support import counting_oracle
 
-# Counting each line of a million decisions would take most of the time of the whole suite.
+# Measuring coverage of a million decisions would dominate the run time of the suite.
 pytestmark = pytest.mark.no_cover
 
-MOST = 60
+MAX_ROLL = 60
 TERMS = [
-    VotingTerms(quorum, threshold, whole, DecisionClass.ADVISORY)
-    for quorum, threshold, whole in product(QuorumRule, Threshold, ThresholdBase)
+    VotingTerms(quorum, threshold, base, DecisionClass.ADVISORY)
+    for quorum, threshold, base in product(QuorumRule, Threshold, ThresholdBase)
 ]
 OPTIONS = ("a", "b", "c", "d", "e")
 
 
 @cache
 def splits(total: int, parts: int) -> tuple[tuple[int, ...], ...]:
-    """Every way to give `total` votes to `parts` choices."""
+    """Return every distribution of `total` votes over `parts` choices."""
     if parts == 1:
         return ((total,),)
     return tuple(
@@ -41,95 +41,100 @@ def splits(total: int, parts: int) -> tuple[tuple[int, ...], ...]:
 
 
 @pytest.mark.parametrize("rule", QuorumRule)
-def test_a_quorum_is_what_the_oracle_says_for_every_roll_and_turnout(rule: QuorumRule):
-    for roll in range(MOST + 1):
-        for part in range(roll + 1):
-            assert (part >= quorum_needed(rule, roll)) == counting_oracle.QUORUM[rule](part, roll)
+def test_quorum_matches_the_oracle_for_every_roll_and_turnout(rule: QuorumRule):
+    for roll in range(MAX_ROLL + 1):
+        for turnout in range(roll + 1):
+            assert (turnout >= quorum_needed(rule, roll)) == counting_oracle.HAS_QUORUM[rule](
+                turnout, roll
+            )
 
 
 @pytest.mark.parametrize("threshold", Threshold)
-def test_the_votes_needed_are_the_fewest_that_the_oracle_accepts(threshold: Threshold):
-    for whole, rival in product(range(MOST + 1), repeat=2):
-        expected = counting_oracle.fewest(threshold, whole, rival)
-        assert votes_needed(threshold, whole, rival=rival) == expected
+def test_votes_needed_match_the_oracle(threshold: Threshold):
+    for base, rival in product(range(MAX_ROLL + 1), repeat=2):
+        expected = counting_oracle.min_votes_needed(threshold, base, rival)
+        assert votes_needed(threshold, base, rival=rival) == expected
 
 
 @cache
-def rolls(took_part: int) -> tuple[int, ...]:
-    """Rolls on both sides of each quorum's edge, and the smallest and the largest there are."""
-    edges = {took_part, 2 * took_part - 1, 2 * took_part, 2 * took_part + 1, MOST}
-    return tuple(sorted(roll for roll in edges if took_part <= roll <= MOST))
+def boundary_rolls(turnout: int) -> tuple[int, ...]:
+    """Return the roll sizes around each quorum boundary, plus the smallest and largest."""
+    edges = {turnout, 2 * turnout - 1, 2 * turnout, 2 * turnout + 1, MAX_ROLL}
+    return tuple(sorted(roll for roll in edges if turnout <= roll <= MAX_ROLL))
 
 
-def counts() -> Iterator[tuple[int, int, dict[str, int]]]:
-    """All (for, against, abstain) of up to 60, each beside one of its rolls in turn.
+def vote_cases() -> Iterator[tuple[int, int, dict[str, int]]]:
+    """Yield (turnout, roll size, tallies) for every split of up to 60 votes.
 
-    A small meeting is counted with every roll and rule below.
+    Each split gets one boundary roll size, in rotation. A separate test covers every roll size and
+    rule for small meetings.
     """
-    for took_part in range(MOST + 1):
-        edges = rolls(took_part)
-        for turn, votes in enumerate(splits(took_part, 3)):
+    for turnout in range(MAX_ROLL + 1):
+        edges = boundary_rolls(turnout)
+        for index, votes in enumerate(splits(turnout, 3)):
             tallies = dict(zip(("for", "against", "abstain"), votes, strict=True))
-            yield took_part, edges[turn % len(edges)], tallies
+            yield turnout, edges[index % len(edges)], tallies
 
 
 @pytest.mark.parametrize("threshold", Threshold)
-def test_a_proposal_is_decided_as_the_oracle_says_for_every_split_of_up_to_60(threshold):
-    is_enough = cache(counting_oracle.ENOUGH[threshold])
-    own_terms = cycle(terms for terms in TERMS if terms.threshold is threshold)
-    for (took_part, roll, tallies), terms in zip(counts(), own_terms, strict=False):
-        whole = took_part if terms.whole is ThresholdBase.PARTICIPATING else roll
+def test_for_against_verdict_matches_the_oracle_for_every_split(threshold):
+    is_enough = cache(counting_oracle.MEETS_THRESHOLD[threshold])
+    matching_terms = cycle(terms for terms in TERMS if terms.threshold is threshold)
+    for (turnout, roll, tallies), terms in zip(vote_cases(), matching_terms, strict=False):
+        base = turnout if terms.whole is ThresholdBase.PARTICIPATING else roll
         expected = Verdict.NOT_ADOPTED
-        if not counting_oracle.QUORUM[terms.quorum](took_part, roll):
+        if not counting_oracle.HAS_QUORUM[terms.quorum](turnout, roll):
             expected = Verdict.NO_QUORUM
-        elif is_enough(tallies["for"], whole, tallies["against"]):
+        elif is_enough(tallies["for"], base, tallies["against"]):
             expected = Verdict.ADOPTED
-        ours = outcome_from_tallies(
-            BallotKind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=took_part
+        outcome = outcome_from_tallies(
+            BallotKind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=turnout
         )
-        assert ours.verdict is expected, (terms, tallies, roll)
+        assert outcome.verdict is expected, (terms, tallies, roll)
 
 
 @pytest.mark.parametrize("terms", TERMS, ids=lambda t: f"{t.quorum}-{t.threshold}-{t.whole}")
-def test_a_small_meeting_is_decided_as_the_oracle_says_with_every_roll_and_attendance(terms):
-    """Whoever is present without a vote stays in the whole: all rolls and splits of up to 10."""
+def test_small_meeting_matches_the_oracle_for_every_roll_and_turnout(terms):
+    """Organisations that attend without voting still count towards the base."""
     for roll in range(11):
-        for took_part in range(roll + 1):
-            for for_, against, abstain, _silent in splits(took_part, 4):
+        for turnout in range(roll + 1):
+            for for_, against, abstain, _not_voting in splits(turnout, 4):
                 tallies = {"for": for_, "against": against, "abstain": abstain}
                 outcome = outcome_from_tallies(
-                    BallotKind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=took_part
+                    BallotKind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=turnout
                 )
-                whole = took_part if terms.whole is ThresholdBase.PARTICIPATING else roll
-                has_quorum = counting_oracle.QUORUM[terms.quorum](took_part, roll)
-                is_enough = counting_oracle.ENOUGH[terms.threshold](for_, whole, against)
+                base = turnout if terms.whole is ThresholdBase.PARTICIPATING else roll
+                has_quorum = counting_oracle.HAS_QUORUM[terms.quorum](turnout, roll)
+                is_enough = counting_oracle.MEETS_THRESHOLD[terms.threshold](for_, base, against)
                 assert outcome.has_quorum == has_quorum
                 assert (outcome.verdict is Verdict.NO_QUORUM) == (not has_quorum)
                 assert (outcome.verdict is Verdict.ADOPTED) == (has_quorum and is_enough)
                 assert outcome.winner == ("for" if has_quorum and is_enough else "")
 
 
-@pytest.mark.parametrize(("count", "most"), [(2, 16), (3, 12), (4, 9), (5, 7)])
+@pytest.mark.parametrize(("count", "roll"), [(2, 16), (3, 12), (4, 9), (5, 7)])
 @pytest.mark.parametrize("threshold", Threshold)
-def test_a_choice_is_decided_as_the_oracle_says_for_every_split(threshold, count, most):
+def test_single_choice_outcome_matches_the_oracle_for_every_split(threshold, count, roll):
     options = OPTIONS[:count]
-    for whole in ThresholdBase:
-        terms = VotingTerms(QuorumRule.NONE, threshold, whole, DecisionClass.ADVISORY)
-        for took_part in range(most + 1):
-            for *votes, abstain in splits(took_part, count + 1):
+    for base in ThresholdBase:
+        terms = VotingTerms(QuorumRule.NONE, threshold, base, DecisionClass.ADVISORY)
+        for turnout in range(roll + 1):
+            for *votes, abstain in splits(turnout, count + 1):
                 tallies = dict(zip(options, votes, strict=True))
                 outcome = outcome_from_tallies(
                     BallotKind.SINGLE_CHOICE,
                     terms,
                     {**tallies, "abstain": abstain},
-                    eligible=most,
-                    took_part=took_part,
+                    eligible=roll,
+                    took_part=turnout,
                 )
-                of = took_part if whole is ThresholdBase.PARTICIPATING else most
-                told = (
+                base_size = turnout if base is ThresholdBase.PARTICIPATING else roll
+                actual = (
                     outcome.verdict,
                     {outcome.winner} - {""},
                     set(outcome.leaders),
                     set(outcome.tied),
                 )
-                assert told == counting_oracle.of_options(threshold, tallies, of), (terms, tallies)
+                assert actual == counting_oracle.decide_single_choice(
+                    threshold, tallies, base_size
+                ), (terms, tallies)

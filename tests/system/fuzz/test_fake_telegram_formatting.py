@@ -1,4 +1,4 @@
-"""Formatted text: Telegram's own library must read every text as the stand-in does."""
+"""The fake Telegram parses formatted text exactly as Telegram's own library does."""
 
 from __future__ import annotations
 
@@ -6,20 +6,20 @@ import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
-from bot.sandbox.telegram.formatting.autodetect import found_entities
+from bot.sandbox.telegram.formatting.autodetect import detect_entities
 from bot.sandbox.telegram.formatting.html_parser import parse_html
-from bot.sandbox.telegram.formatting.links import checked_link, mentioned_user
-from bot.sandbox.telegram.formatting.merging import cleaned_and_merged
-from bot.sandbox.telegram.formatting.parse import formatted
-from bot.sandbox.telegram.models import RefusedError
+from bot.sandbox.telegram.formatting.links import normalise_link, parse_user_link
+from bot.sandbox.telegram.formatting.merging import clean_and_merge
+from bot.sandbox.telegram.formatting.parse import parse_formatted_text
+from bot.sandbox.telegram.models import BotApiError
 from tests.support.telegram_oracles import (
     Entity,
-    found_by_telegram,
-    kept_by_telegram,
-    parsed_by_telegram,
+    tdlib_detect_entities,
+    tdlib_normalise_html,
+    tdlib_parse_html,
 )
 
-GOOD = [
+VALID_HTML = [
     "<b>Карточка</b> организации",
     "<b>жир<i>ный</i></b> \N{GRINNING FACE}<u>п</u>",
     '&lt;b&gt;ООО&lt;/b&gt; &amp; "Рога"',
@@ -36,7 +36,7 @@ GOOD = [
     "<b >x</b ><i>y</>",
     "<tg-emoji emoji-id='5'>\N{GRINNING FACE}</tg-emoji>",
 ]
-BAD = [
+INVALID_HTML = [
     "<b>ООО",
     "ООО</b>",
     "<b>ООО</i>",
@@ -78,7 +78,7 @@ TAGS = [
     "<span",
     "</span>",
 ]
-WITH_ARGUMENTS = [
+TAGS_WITH_ATTRIBUTES = [
     "<a href='ya.ru'>",
     '<a href="tg://user?id=5">',
     "<code class='language-py'>",
@@ -87,28 +87,28 @@ WITH_ARGUMENTS = [
     "<tg-emoji emoji-id='77'>",
     "</tg-emoji>",
 ]
-SCRAPS = ["&lt;", "&amp", "&#x41;", "&#xd800;", "&", "<", ">", "/", "=", "'", '"', "ya.ru"]
-LETTERS = ["x", "я", "\N{GRINNING FACE}", " ", "\n", "\t", "\r", "\u202e", "\0"]
-anything = st.spreadsheet_importer(
-    st.sampled_from(TAGS + WITH_ARGUMENTS + SCRAPS + LETTERS), max_size=12
+FRAGMENTS = ["&lt;", "&amp", "&#x41;", "&#xd800;", "&", "<", ">", "/", "=", "'", '"', "ya.ru"]
+CHARACTERS = ["x", "я", "\N{GRINNING FACE}", " ", "\n", "\t", "\r", "\u202e", "\0"]
+arbitrary_html = st.spreadsheet_importer(
+    st.sampled_from(TAGS + TAGS_WITH_ATTRIBUTES + FRAGMENTS + CHARACTERS), max_size=12
 ).map("".join)
-OPENING = [
+OPENING_TAGS = [
     tag
-    for tag in TAGS + WITH_ARGUMENTS
+    for tag in TAGS + TAGS_WITH_ATTRIBUTES
     if tag.endswith(">") and not tag.startswith(("</", "<tg-emoji"))
 ]
 
 
-def wrapped(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
+def nest_in_tags(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     def wrap(tag: str, text: str) -> str:
         return f"{tag}{text}</{tag.strip('<>').split()[0]}>"
 
-    return st.builds(wrap, st.sampled_from(OPENING), inner) | st.spreadsheet_importer(
+    return st.builds(wrap, st.sampled_from(OPENING_TAGS), inner) | st.spreadsheet_importer(
         inner, max_size=4
     ).map("".join)
 
 
-well_formed = st.recursive(st.sampled_from(LETTERS), wrapped, max_leaves=12)
+well_formed = st.recursive(st.sampled_from(CHARACTERS), nest_in_tags, max_leaves=12)
 LINK_PARTS = [
     "http://",
     "https://",
@@ -152,50 +152,51 @@ links = st.spreadsheet_importer(
 )
 
 
-def parsed_here(source: str) -> tuple[str, list[Entity]] | str:
+def parse_with_fake(source: str) -> tuple[str, list[Entity]] | str:
+    """Return the text and its entities, or the error description."""
     try:
         return parse_html(source)
-    except RefusedError as refused:
-        return refused.description
+    except BotApiError as error:
+        return error.description
 
 
-@pytest.mark.parametrize("source", GOOD)
-def test_a_well_formed_text_reads_as_telegram_reads_it(source: str) -> None:
-    assert not isinstance(parsed_here(source), str)
-    assert parsed_here(source) == parsed_by_telegram(source)
-    assert cleaned_and_merged(*parse_html(source)) == kept_by_telegram(source)
+@pytest.mark.parametrize("source", VALID_HTML)
+def test_valid_html_is_parsed_like_telegram(source: str) -> None:
+    assert not isinstance(parse_with_fake(source), str)
+    assert parse_with_fake(source) == tdlib_parse_html(source)
+    assert clean_and_merge(*parse_html(source)) == tdlib_normalise_html(source)
 
 
-@pytest.mark.parametrize("source", BAD)
-def test_a_broken_text_is_refused_in_telegrams_own_words(source: str) -> None:
-    assert str(parsed_here(source)).startswith("Bad Request: can't parse entities: ")
-    assert parsed_here(source) == parsed_by_telegram(source)
+@pytest.mark.parametrize("source", INVALID_HTML)
+def test_invalid_html_gets_telegrams_error_message(source: str) -> None:
+    assert str(parse_with_fake(source)).startswith("Bad Request: can't parse entities: ")
+    assert parse_with_fake(source) == tdlib_parse_html(source)
 
 
 @settings(max_examples=500, deadline=None)
-@given(anything)
-def test_any_heap_of_tags_is_read_or_refused_as_telegram_does(source: str) -> None:
-    assert parsed_here(source) == parsed_by_telegram(source)
+@given(arbitrary_html)
+def test_arbitrary_html_is_parsed_or_rejected_like_telegram(source: str) -> None:
+    assert parse_with_fake(source) == tdlib_parse_html(source)
 
 
 @settings(max_examples=500, deadline=None)
 @given(well_formed)
 def test_nested_entities_are_merged_and_split_as_telegram_does(source: str) -> None:
-    theirs = kept_by_telegram(source)
-    assume(theirs[0] != "")
-    assert cleaned_and_merged(*parse_html(source)) == theirs
+    expected = tdlib_normalise_html(source)
+    assume(expected[0] != "")
+    assert clean_and_merge(*parse_html(source)) == expected
 
 
 @settings(max_examples=500, deadline=None)
 @given(links.map("".join))
-def test_a_link_is_kept_or_dropped_as_telegram_does(link: str) -> None:
+def test_link_is_accepted_or_dropped_like_telegram(link: str) -> None:
     source = '<a href="{}">x</a>'.format(link.replace("&", "&amp;"))
-    parsed = parsed_by_telegram(source)
-    theirs = [(e.get("url"), e.get("user_id")) for e in parsed[1] if not isinstance(e, str)]
-    user = mentioned_user(link)
-    url = checked_link(link)
-    ours = [(None, user)] if user else [(url, None)] if url else []
-    assert ours == theirs
+    parsed = tdlib_parse_html(source)
+    expected = [(e.get("url"), e.get("user_id")) for e in parsed[1] if not isinstance(e, str)]
+    user = parse_user_link(link)
+    url = normalise_link(link)
+    actual = [(None, user)] if user else [(url, None)] if url else []
+    assert actual == expected
 
 
 @pytest.mark.parametrize(
@@ -214,34 +215,34 @@ def test_a_link_is_kept_or_dropped_as_telegram_does(link: str) -> None:
         "ИНН 7707083893",
     ],
 )
-def test_commands_links_and_addresses_are_found_where_telegram_finds_them(text: str) -> None:
-    assert found_entities(text) == found_by_telegram(text)
+def test_commands_links_and_addresses_are_detected_like_telegram(text: str) -> None:
+    assert detect_entities(text) == tdlib_detect_entities(text)
 
 
-def test_spaces_around_a_text_are_cut_but_not_those_under_an_entity() -> None:
-    text, entities = formatted("  \n<b> ООО </b>\n ", mode="HTML", given=None)
+def test_outer_whitespace_is_trimmed_except_at_an_entity_start() -> None:
+    text, entities = parse_formatted_text("  \n<b> ООО </b>\n ", mode="HTML", raw_entities=None)
     assert text == " ООО"
     assert entities == [{"type": "bold", "offset": 0, "length": 4}]
 
 
-def test_entities_given_by_the_bot_are_checked() -> None:
+def test_explicit_entities_are_validated() -> None:
     bold = {"type": "bold", "offset": 0, "length": 3}
-    text, entities = formatted("ООО", mode="", given=[bold])
+    text, entities = parse_formatted_text("ООО", mode="", raw_entities=[bold])
     assert (text, entities) == ("ООО", [bold])
-    with pytest.raises(RefusedError, match="Unsupported type"):
-        formatted("ООО", mode="", given=[{**bold, "type": "huge"}])
+    with pytest.raises(BotApiError, match="Unsupported type"):
+        parse_formatted_text("ООО", mode="", raw_entities=[{**bold, "type": "huge"}])
 
 
-def test_only_the_first_hundred_entities_are_kept() -> None:
-    _, entities = formatted("<b>x</b> " * 101, mode="HTML", given=None)
+def test_entities_are_limited_to_one_hundred() -> None:
+    _, entities = parse_formatted_text("<b>x</b> " * 101, mode="HTML", raw_entities=None)
     assert len(entities) == 100
 
 
-def test_a_parse_mode_that_does_not_exist_is_refused() -> None:
-    with pytest.raises(RefusedError, match="unsupported parse_mode"):
-        formatted("x", mode="BBCode", given=None)
+def test_unknown_parse_mode_is_rejected() -> None:
+    with pytest.raises(BotApiError, match="unsupported parse_mode"):
+        parse_formatted_text("x", mode="BBCode", raw_entities=None)
 
 
-def test_markdown_is_refused_aloud_because_the_product_does_not_use_it() -> None:
-    with pytest.raises(RefusedError, match="Not Implemented"):
-        formatted("*x*", mode="MarkdownV2", given=None)
+def test_markdown_is_rejected_as_not_implemented() -> None:
+    with pytest.raises(BotApiError, match="Not Implemented"):
+        parse_formatted_text("*x*", mode="MarkdownV2", raw_entities=None)

@@ -1,4 +1,4 @@
-"""Nonsense in a call is refused as a bad request; it never breaks the stand-in."""
+"""Malformed Bot API calls never crash the fake Telegram."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.methods import METHODS
 from tests.support.fake_telegram import TOKEN
 
@@ -20,7 +20,7 @@ scalars = st.one_of(
     st.text(max_size=5),
     st.sampled_from(["chat", "default", "bold", "text_link", "text_mention", "pre", "commands"]),
 )
-NAMES = [
+FIELD_NAMES = [
     "type",
     "offset",
     "length",
@@ -43,7 +43,7 @@ values = st.recursive(
     scalars,
     lambda inner: (
         st.spreadsheet_importer(inner, max_size=3)
-        | st.dictionaries(st.sampled_from(NAMES), inner, max_size=4)
+        | st.dictionaries(st.sampled_from(FIELD_NAMES), inner, max_size=4)
     ),
     max_leaves=8,
 )
@@ -87,13 +87,15 @@ PARAMS = [
     st.dictionaries(st.sampled_from(PARAMS), values | st.just("x"), max_size=5),
     st.booleans(),
 )
-def test_any_call_gets_an_answer(method: str, params: dict[str, Any], to_somebody: bool) -> None:
-    telegram = Telegram(now=lambda: datetime(2026, 11, 25, tzinfo=UTC), token=TOKEN)
+def test_any_call_gets_a_well_formed_response(
+    method: str, params: dict[str, Any], to_somebody: bool
+) -> None:
+    telegram = FakeTelegram(now=lambda: datetime(2026, 11, 25, tzinfo=UTC), token=TOKEN)
     anna = telegram.add_person("Анна")
     telegram.start(anna.id)
     telegram.call("sendMessage", {"chat_id": anna.id, "text": "x"})
     chat = {"chat_id": anna.id} if to_somebody else {}
-    answer = telegram.call(method, chat | params)
-    assert answer.status in {200, 400, 404, 501}, answer.body
-    assert answer.body["ok"] is (answer.status == 200)
+    response = telegram.call(method, chat | params)
+    assert response.status in {200, 400, 404, 501}, response.body
+    assert response.body["ok"] is (response.status == 200)
     assert telegram.history(anna.id)

@@ -1,4 +1,4 @@
-"""The data folder looks after itself: a copy a day, few old ones, nothing of who was erased."""
+"""Daily backups, their retention, and removal of erased data from the data folder."""
 
 from __future__ import annotations
 
@@ -12,58 +12,64 @@ from hypothesis import strategies as st
 from bot.admin.backup_worker import BackupWorker
 from bot.admin.backups import days_to_retain, list_backups
 from tests.support import users
-from tests.support.steps.people import accepted, seat_organisers
+from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World
 
 TODAY = date(2026, 12, 17)
 
 
 @pytest.fixture
-def keeper(world: World) -> BackupWorker:
+def worker(world: World) -> BackupWorker:
     return BackupWorker(world.settings, world.app.database, now=world.clock.now)
 
 
-async def test_each_day_gets_one_copy_and_old_ones_go(world: World, keeper: BackupWorker) -> None:
-    left = [world.settings.data_dir / f"veche.db.{end}" for end in ("before-0017", "replaced-1")]
-    for path in left:
+async def test_one_backup_is_made_per_day_and_old_files_are_deleted(
+    world: World, worker: BackupWorker
+) -> None:
+    leftovers = [
+        world.settings.data_dir / f"veche.db.{suffix}" for suffix in ("before-0017", "replaced-1")
+    ]
+    for path in leftovers:
         path.touch()
-        os.utime(path, (world.clock.seconds(), world.clock.seconds()))
+        os.utime(path, (world.clock.timestamp(), world.clock.timestamp()))
     for _ in range(3):
-        await keeper._run_once()
+        await worker._run_once()
         world.clock.tick(hours=2)
-        await keeper._run_once()
+        await worker._run_once()
     assert len(list_backups(world.settings)) == 1
-    assert all(path.exists() for path in left)
+    assert all(path.exists() for path in leftovers)
     for _ in range(40):
         world.clock.tick(days=1)
-        await keeper._run_once()
+        await worker._run_once()
     assert 7 < len(list_backups(world.settings)) <= 10
-    assert not any(path.exists() for path in left)
+    assert not any(path.exists() for path in leftovers)
 
 
-async def test_what_was_erased_is_in_no_file_of_the_bot(world: World, keeper: BackupWorker) -> None:
-    await seat_organisers(world)
-    await accepted(world, users.participant(3))
-    await keeper._log_erasures()
+async def test_erased_data_is_removed_from_the_database_files(
+    world: World, worker: BackupWorker
+) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(3))
+    await worker._log_erasures()
     await world.says(users.APPLICANT, "/forget")
     await world.presses(users.APPLICANT, "Да, стереть")
-    await keeper._log_erasures()
-    kept = b"".join(path.read_bytes() for path in world.settings.data_dir.iterdir())
-    assert b"org03@example.org" not in kept
+    await worker._log_erasures()
+    contents = b"".join(path.read_bytes() for path in world.settings.data_dir.iterdir())
+    assert b"org03@example.org" not in contents
 
 
 @given(st.sets(st.integers(0, 400)))
-def test_no_copy_is_older_than_thirty_days_and_ten_are_enough(ages: set[int]) -> None:
-    stay = days_to_retain([TODAY - timedelta(days=age) for age in ages], TODAY)
-    assert all(TODAY - day <= timedelta(days=30) for day in stay)
-    assert len(stay) <= 10
-    assert not ages or min(ages) > 30 or TODAY - timedelta(days=min(ages)) in stay
+def test_at_most_ten_backups_are_retained_for_thirty_days(ages: set[int]) -> None:
+    retained = days_to_retain([TODAY - timedelta(days=age) for age in ages], TODAY)
+    assert all(TODAY - day <= timedelta(days=30) for day in retained)
+    assert len(retained) <= 10
+    assert not ages or min(ages) > 30 or TODAY - timedelta(days=min(ages)) in retained
 
 
-def test_with_a_copy_a_day_there_are_always_seven_new_ones_and_three_weeks_before() -> None:
-    kept: set[date] = set()
-    for passed in range(60):
-        today = TODAY + timedelta(days=passed)
-        kept = days_to_retain({*kept, today}, today)
-    assert len(kept) == 10
-    assert today - min(kept) >= timedelta(days=21)
+def test_daily_backups_retain_ten_that_span_three_weeks() -> None:
+    retained: set[date] = set()
+    for day_offset in range(60):
+        today = TODAY + timedelta(days=day_offset)
+        retained = days_to_retain({*retained, today}, today)
+    assert len(retained) == 10
+    assert today - min(retained) >= timedelta(days=21)

@@ -1,4 +1,4 @@
-"""Copies: made beside the working bot, proved when they are made and when they come back."""
+"""Creating, verifying and restoring backups."""
 
 from __future__ import annotations
 
@@ -19,89 +19,90 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import open_database
 from storage.migrations.migrate import migrate
-from tests.support.world import BEGINNING, settings_for
+from tests.support.world import START_TIME, make_settings
 
 
 @pytest.fixture
 def settings(tmp_path: Path) -> Settings:
-    """Settings of a stopped bot with an account that is to be an organiser."""
+    """Settings with an empty data folder."""
     folder = tmp_path / "data"
     folder.mkdir(mode=0o700)
-    return settings_for(folder)
+    return make_settings(folder)
 
 
 def appoint(settings: Settings, account: int) -> None:
     run_organiser_command(settings, "organisers add", telegram_address(account))
 
 
-def appointed(settings: Settings) -> list[object]:
+def organiser_telegram_ids(settings: Settings) -> list[object]:
     return [row["telegram_id"] for row in list_organisers(settings)]
 
 
-async def test_a_copy_made_beside_the_bot_has_what_was_committed_last(
+async def test_online_backup_has_a_manifest_and_is_never_overwritten(
     settings: Settings, tmp_path: Path
 ) -> None:
     database = await open_database(settings.database_path)
     await database.transaction(
-        lambda store: store.organisers.appoint(telegram_address(7), BEGINNING)
+        lambda store: store.organisers.appoint(telegram_address(7), START_TIME)
     )
     archive = create_backup(settings, tmp_path)
     await database.transaction(
-        lambda store: store.organisers.appoint(telegram_address(8), BEGINNING)
+        lambda store: store.organisers.appoint(telegram_address(8), START_TIME)
     )
     await database.close()
 
     assert archive.path.parent == tmp_path
     with pytest.raises(FatalError, match="already"):
         create_backup(settings, archive.path)
-    with ZipFile(archive.path) as packed:
-        assert set(packed.namelist()) == {"veche.db", "manifest.json"}
-        assert len(json.loads(packed.read("manifest.json"))["sha256"]["veche.db"]) == 64
+    with ZipFile(archive.path) as zip_file:
+        assert set(zip_file.namelist()) == {"veche.db", "manifest.json"}
+        assert len(json.loads(zip_file.read("manifest.json"))["sha256"]["veche.db"]) == 64
 
 
-def test_there_is_nothing_to_copy_before_the_first_start(settings: Settings) -> None:
+def test_backup_fails_before_the_first_start(settings: Settings) -> None:
     with pytest.raises(FatalError, match="nothing to copy"):
         create_backup(settings, None)
 
 
-def test_a_copy_comes_back_and_what_it_replaces_is_kept(settings: Settings) -> None:
+def test_restore_saves_the_database_that_it_replaces(settings: Settings) -> None:
     appoint(settings, 7)
-    copy = create_backup(settings, None)
+    backup = create_backup(settings, None)
     appoint(settings, 8)
-    done = restore_backup(settings, copy.path)
-    assert appointed(settings) == [7]
-    assert all(found.is_well for found in diagnose_database(settings)[:2])
-    restore_backup(settings, done.kept)
-    assert appointed(settings) == [7, 8]
+    result = restore_backup(settings, backup.path)
+    assert organiser_telegram_ids(settings) == [7]
+    assert all(finding.is_well for finding in diagnose_database(settings)[:2])
+    restore_backup(settings, result.kept)
+    assert organiser_telegram_ids(settings) == [7, 8]
 
 
-def test_a_copy_comes_to_a_new_machine_and_in_place_of_a_broken_database(
-    settings: Settings, tmp_path: Path
-) -> None:
+def test_restore_replaces_a_missing_or_corrupt_database(settings: Settings, tmp_path: Path) -> None:
     appoint(settings, 7)
-    copy = create_backup(settings, tmp_path).path
-    for wound in (settings.database_path.unlink, lambda: settings.database_path.write_bytes(b"?")):
-        wound()
-        restore_backup(settings, copy)
-        assert appointed(settings) == [7]
+    backup = create_backup(settings, tmp_path).path
+    for destroy_database in (
+        settings.database_path.unlink,
+        lambda: settings.database_path.write_bytes(b"?"),
+    ):
+        destroy_database()
+        restore_backup(settings, backup)
+        assert organiser_telegram_ids(settings) == [7]
 
 
-def flipped(path: Path) -> None:
+def flip_bit(path: Path) -> None:
     content = bytearray(path.read_bytes())
     content[len(content) // 2] ^= 1
     path.write_bytes(content)
 
 
-def cut(path: Path) -> None:
+def truncate(path: Path) -> None:
     path.write_bytes(path.read_bytes()[:-100])
 
 
-def another_file(path: Path) -> None:
+def overwrite_with_text(path: Path) -> None:
     path.write_text("Протокол собрания")
 
 
-def forged(path: Path) -> None:
-    """Put another database under the manifest of this one."""
+def swap_database(path: Path) -> None:
+    """Replace the database in the archive without updating the manifest."""
     migrate(path.with_suffix(".db"))
     with ZipFile(path) as archive:
         manifest = archive.read("manifest.json")
@@ -110,30 +111,30 @@ def forged(path: Path) -> None:
         archive.writestr("manifest.json", manifest)
 
 
-@pytest.mark.parametrize("happened", [flipped, cut, another_file, forged])
-def test_a_copy_that_is_not_what_was_made_changes_nothing(
-    settings: Settings, tmp_path: Path, happened
+@pytest.mark.parametrize("corrupt", [flip_bit, truncate, overwrite_with_text, swap_database])
+def test_corrupt_backup_is_refused_and_changes_nothing(
+    settings: Settings, tmp_path: Path, corrupt
 ) -> None:
     appoint(settings, 7)
-    copy = write_archive(
-        settings.database_path, settings.data_dir / "files", tmp_path / "copy.zip", BEGINNING
+    backup = write_archive(
+        settings.database_path, settings.data_dir / "files", tmp_path / "copy.zip", START_TIME
     ).path
     appoint(settings, 8)
-    happened(copy)
+    corrupt(backup)
     with pytest.raises(FatalError, match="take another copy"):
-        restore_backup(settings, copy)
-    assert appointed(settings) == [7, 8]
+        restore_backup(settings, backup)
+    assert organiser_telegram_ids(settings) == [7, 8]
     assert {path.name for path in settings.data_dir.iterdir()} <= {"veche.db", "lock", "erased"}
 
 
-def test_beside_a_working_bot_nothing_is_replaced_and_the_next_command_is_said(
+def test_restore_is_refused_with_instructions_while_the_bot_runs(
     settings: Settings, tmp_path: Path
 ) -> None:
     appoint(settings, 7)
-    copy = create_backup(settings, tmp_path).path
+    backup = create_backup(settings, tmp_path).path
     with (
         data_dir.exclusive_lock(settings.data_dir),
-        pytest.raises(FatalError, match="systemctl stop") as told,
+        pytest.raises(FatalError, match="systemctl stop") as raised,
     ):
-        restore_backup(settings, copy)
-    assert f"python -m bot restore {copy}" in str(told.value)
+        restore_backup(settings, backup)
+    assert f"python -m bot restore {backup}" in str(raised.value)

@@ -1,4 +1,4 @@
-"""Commands that look: they find what is wrong, say the way out, and change nothing."""
+"""Read-only database checks report each problem with its remedy."""
 
 from __future__ import annotations
 
@@ -16,59 +16,59 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import open_database
 from storage.migrations.migrate import BASELINE_VERSION, list_migrations, migrate
-from tests.support.world import BEGINNING, settings_for
+from tests.support.world import START_TIME, make_settings
 
 
 @pytest.fixture
 def settings(tmp_path: Path) -> Settings:
-    """Settings of a bot that has worked and was stopped."""
-    settings = settings_for(tmp_path)
+    """Settings with a migrated database."""
+    settings = make_settings(tmp_path)
     migrate(settings.database_path)
     return settings
 
 
-def everything_in(folder: Path) -> dict[str, bytes]:
+def file_contents(folder: Path) -> dict[str, bytes]:
     return {path.name: path.read_bytes() for path in folder.iterdir()}
 
 
-def older_than_the_baseline(path: Path) -> None:
+def set_version_below_baseline(path: Path) -> None:
     with closing(sqlite3.connect(path)) as connection:
         connection.execute(f"PRAGMA user_version = {BASELINE_VERSION - 1}")
 
 
-def as_of_a_newer_version(path: Path) -> None:
+def set_future_version(path: Path) -> None:
     with closing(sqlite3.connect(path)) as connection:
         connection.execute(f"PRAGMA user_version = {list_migrations()[-1][0] + 1}")
 
 
-def emptied(path: Path) -> None:
+def truncate(path: Path) -> None:
     path.write_bytes(b"")
 
 
-def damaged(path: Path) -> None:
-    whole = path.read_bytes()
-    path.write_bytes(whole[:4096] + bytes(16384) + whole[20480:])
+def zero_out_pages(path: Path) -> None:
+    content = path.read_bytes()
+    path.write_bytes(content[:4096] + bytes(16384) + content[20480:])
 
 
-def overwritten(path: Path) -> None:
+def overwrite_with_text(path: Path) -> None:
     path.write_bytes(b"nothing that SQLite knows" * 400)
 
 
 @pytest.mark.parametrize(
-    ("happened", "way_out"),
+    ("break_database", "remedy"),
     [
-        (older_than_the_baseline, "commit 1d91b8a0"),
-        (as_of_a_newer_version, "install that version"),
-        (emptied, "restore FILE"),
-        (damaged, "restore FILE"),
-        (overwritten, "restore FILE"),
+        (set_version_below_baseline, "commit 1d91b8a0"),
+        (set_future_version, "install that version"),
+        (truncate, "restore FILE"),
+        (zero_out_pages, "restore FILE"),
+        (overwrite_with_text, "restore FILE"),
     ],
 )
-def test_what_is_wrong_with_the_database_is_said_with_the_way_out_and_left_as_it_is(
-    settings: Settings, happened: Callable[[Path], None], way_out: str
+def test_unusable_database_is_reported_with_a_remedy_and_unchanged(
+    settings: Settings, break_database: Callable[[Path], None], remedy: str
 ) -> None:
-    happened(settings.database_path)
-    assert_reported_and_unchanged(settings, way_out)
+    break_database(settings.database_path)
+    assert_reported_and_unchanged(settings, remedy)
 
 
 def test_a_pending_migration_is_reported_and_not_applied(
@@ -81,40 +81,40 @@ def test_a_pending_migration_is_reported_and_not_applied(
     assert_reported_and_unchanged(settings, "start the bot")
 
 
-def assert_reported_and_unchanged(settings: Settings, way_out: str) -> None:
-    before = everything_in(settings.data_dir)
+def assert_reported_and_unchanged(settings: Settings, remedy: str) -> None:
+    before = file_contents(settings.data_dir)
 
-    for examined in (diagnose_database, verify_journal):
-        [found] = examined(settings)
-        assert not found.is_well
-        assert way_out in found.words
-    with pytest.raises(FatalError, match=way_out):
+    for check in (diagnose_database, verify_journal):
+        [finding] = check(settings)
+        assert not finding.is_well
+        assert remedy in finding.words
+    with pytest.raises(FatalError, match=remedy):
         list_organisers(settings)
-    assert everything_in(settings.data_dir) == before
+    assert file_contents(settings.data_dir) == before
 
 
-def test_a_whole_database_is_looked_at_without_leaving_a_trace(settings: Settings) -> None:
-    before = everything_in(settings.data_dir)
-    found = {finding.name: finding for finding in diagnose_database(settings)}
-    assert found["database"].words == "whole"
-    assert found["journal"].is_well
-    assert "organisers code" in found["organisers"].words
+def test_checking_a_healthy_database_changes_no_files(settings: Settings) -> None:
+    before = file_contents(settings.data_dir)
+    findings = {finding.name: finding for finding in diagnose_database(settings)}
+    assert findings["database"].words == "whole"
+    assert findings["journal"].is_well
+    assert "organisers code" in findings["organisers"].words
     assert list_organisers(settings) == []
-    assert everything_in(settings.data_dir) == before
+    assert file_contents(settings.data_dir) == before
 
 
-def test_before_the_first_start_there_is_nothing_and_nothing_is_made(tmp_path: Path) -> None:
-    settings = settings_for(tmp_path / "new")
+def test_check_before_the_first_start_creates_nothing(tmp_path: Path) -> None:
+    settings = make_settings(tmp_path / "new")
     assert [finding.is_well for finding in diagnose_database(settings)] == [True]
     with pytest.raises(FatalError, match="first start makes it"):
         list_organisers(settings)
     assert not settings.data_dir.exists()
 
 
-async def test_beside_a_working_bot_what_it_has_just_written_is_seen(settings: Settings) -> None:
+async def test_check_sees_the_latest_writes_of_a_running_bot(settings: Settings) -> None:
     database = await open_database(settings.database_path)
     await database.transaction(
-        lambda store: store.organisers.appoint(telegram_address(42), BEGINNING)
+        lambda store: store.organisers.appoint(telegram_address(42), START_TIME)
     )
     assert [row["telegram_id"] for row in list_organisers(settings)] == [42]
     await database.close()

@@ -1,4 +1,4 @@
-"""When an announcement goes that is to go now: quiet hours, weekends, another zone."""
+"""Composing announcements: quiet hours and limits on text and files."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def at(day: int, hour: int, minute: int = 0, month: int = 11) -> datetime:
 
 
 @pytest.mark.parametrize(
-    ("moment", "expected"),
+    ("now", "expected"),
     [
         (at(27, 19, 59), None),  # a Friday
         (at(27, 20), at(30, 9)),
@@ -35,50 +35,50 @@ def at(day: int, hour: int, minute: int = 0, month: int = 11) -> datetime:
         (at(30, 20), at(1, 9, month=12)),
     ],
 )
-def test_a_normal_one_waits_for_the_end_of_quiet_hours(moment, expected):
-    assert held_until(Importance.NORMAL, moment, NSK) == expected
-    assert held_until(Importance.NORMAL, moment.astimezone(UTC), NSK) == expected
+def test_normal_announcement_waits_for_the_end_of_quiet_hours(now, expected):
+    assert held_until(Importance.NORMAL, now, NSK) == expected
+    assert held_until(Importance.NORMAL, now.astimezone(UTC), NSK) == expected
 
 
-@pytest.mark.parametrize("moment", [at(27, 20), at(28, 12), at(30, 3)])
-def test_an_urgent_one_waits_for_nothing(moment):
-    assert held_until(Importance.URGENT, moment, NSK) is None
+@pytest.mark.parametrize("now", [at(27, 20), at(28, 12), at(30, 3)])
+def test_urgent_announcement_ignores_quiet_hours(now):
+    assert held_until(Importance.URGENT, now, NSK) is None
 
 
-def test_the_hours_are_those_of_the_zone_in_which_the_cluster_lives():
+def test_quiet_hours_use_the_cluster_time_zone():
     noon = at(26, 12)
     assert held_until(Importance.NORMAL, noon, NSK) is None
     assert held_until(Importance.NORMAL, noon, BERLIN) == datetime(2026, 11, 26, 9, tzinfo=BERLIN)
 
 
-def test_the_hour_stays_nine_when_clocks_were_changed_over_the_weekend():
+def test_quiet_hours_end_at_nine_after_a_clock_change():
     friday = datetime(2026, 10, 23, 21, tzinfo=BERLIN)
     monday = held_until(Importance.NORMAL, friday, BERLIN)
     assert monday == datetime(2026, 10, 26, 8, tzinfo=UTC)
 
 
 @pytest.mark.parametrize(("is_caption", "limit"), [(False, 3900), (True, 900)])
-def test_a_text_fits_up_to_its_last_character(is_caption: bool, limit: int):
+def test_length_limit_is_inclusive_and_the_excess_is_reported(is_caption: bool, limit: int):
     check_text_length(limit, is_caption=is_caption)
-    with pytest.raises(Refusal) as refused:
+    with pytest.raises(Refusal) as exc_info:
         check_text_length(limit + 7, is_caption=is_caption)
-    assert refused.value.details == {"limit": limit, "excess": 7}
+    assert exc_info.value.details == {"limit": limit, "excess": 7}
 
 
-def test_of_a_text_that_telegram_may_have_cut_nobody_says_by_how_many():
+def test_excess_is_not_reported_if_telegram_may_have_split_the_text():
     with pytest.raises(Refusal, match="writing-too-long"):
         check_text_length(4095)
-    with pytest.raises(Refusal, match="writing-cut") as refused:
+    with pytest.raises(Refusal, match="writing-cut") as exc_info:
         check_text_length(4096)
-    assert refused.value.details == {"limit": 3900}
+    assert exc_info.value.details == {"limit": 3900}
 
 
-def test_a_message_without_words_is_none():
+def test_empty_text_is_refused():
     with pytest.raises(Refusal, match="answers-empty"):
         check_text_length(0)
 
 
-def test_up_to_ten_files_go_along() -> None:
+def test_at_most_ten_files_can_be_attached() -> None:
     check_file_count(10)
     with pytest.raises(Refusal, match="too-many-files"):
         check_file_count(11)

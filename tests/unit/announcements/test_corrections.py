@@ -1,4 +1,4 @@
-"""Rules of corrections: what may be corrected, and which correction is made."""
+"""Rules for correcting and withdrawing announcements."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from bot.announcements.corrections.rules import (
 )
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.refusal import Refusal
-from tests.support.samples.announcements import COMPOSED, NOON, PLANNED, SENT, WITHDRAWN
+from tests.support.samples.announcements import COMPOSED, NOON, SCHEDULED, SENT, WITHDRAWN
 
-WRITTEN = Correction(id=7, announcement_id=1, based_on=3, html="Другой")
+CORRECTION = Correction(id=7, announcement_id=1, based_on=3, html="Другой")
 
 
-def test_what_is_out_is_corrected():
+def test_sent_announcement_can_be_corrected():
     check_may_be_corrected(SENT)
 
 
@@ -32,33 +32,33 @@ def test_what_is_out_is_corrected():
         (AnnouncementState.WITHDRAWN, "withdrawn"),
     ],
 )
-def test_what_nobody_has_or_is_to_rely_on_is_not_corrected(state: AnnouncementState, key: str):
+def test_unsent_or_withdrawn_announcement_cannot_be_corrected(state: AnnouncementState, key: str):
     announcement = replace(SENT, state=state)
     with pytest.raises(Refusal, match=key):
         check_may_be_corrected(announcement)
     with pytest.raises(Refusal, match=key):
-        check_may_be_applied(announcement, WRITTEN)
+        check_may_be_applied(announcement, CORRECTION)
 
 
-def test_another_text_says_something_else():
+def test_correction_must_change_the_text():
     check_text_differs(SENT, "Другой")
     with pytest.raises(Refusal, match="same"):
         check_text_differs(SENT, "Текст")
 
 
-def test_what_was_written_for_the_present_text_is_made_once():
-    check_may_be_applied(SENT, WRITTEN)
+def test_correction_applies_once_and_only_to_the_current_version():
+    check_may_be_applied(SENT, CORRECTION)
     with pytest.raises(Refusal, match="made-already"):
-        check_may_be_applied(replace(SENT, version=4), replace(WRITTEN, made_at=NOON))
+        check_may_be_applied(replace(SENT, version=4), replace(CORRECTION, made_at=NOON))
     with pytest.raises(Refusal, match="overtaken"):
-        check_may_be_applied(replace(SENT, version=4), WRITTEN)
+        check_may_be_applied(replace(SENT, version=4), CORRECTION)
 
 
 @pytest.mark.parametrize(
     ("announcement", "key"),
-    [(COMPOSED, "not-sent"), (PLANNED, "not-sent"), (WITHDRAWN, "already-withdrawn")],
+    [(COMPOSED, "not-sent"), (SCHEDULED, "not-sent"), (WITHDRAWN, "already-withdrawn")],
 )
-def test_only_what_was_sent_is_taken_back_and_once(announcement: Announcement, key: str):
+def test_only_a_sent_announcement_can_be_withdrawn(announcement: Announcement, key: str):
     check_may_be_withdrawn(SENT)
     with pytest.raises(Refusal, match=key):
         check_may_be_withdrawn(announcement)

@@ -1,4 +1,4 @@
-"""Which announcements can be acknowledged."""
+"""Acknowledgements and delivery reports of announcements."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from bot.announcements.delivery_status.rules import (
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.people.staff.rules import Organiser
 from bot.refusal import Refusal
-from tests.support.samples.announcements import COMPOSED as ONE
+from tests.support.samples.announcements import COMPOSED as UNSENT
 from tests.support.samples.announcements import NOON
-from tests.support.samples.announcements import SENT as UNASKED
+from tests.support.samples.announcements import SENT as WITHOUT_ACKNOWLEDGEMENT
 
-SENT = replace(UNASKED, asks_acknowledgement=True)
+SENT = replace(WITHOUT_ACKNOWLEDGEMENT, asks_acknowledgement=True)
 WITHDRAWN = replace(SENT, state=AnnouncementState.WITHDRAWN, withdrawn_at=NOON)
 
 
@@ -30,16 +30,18 @@ def test_a_sent_announcement_can_be_acknowledged():
 
 @pytest.mark.parametrize(
     ("announcement", "key"),
-    [(UNASKED, "out-of-date"), (WITHDRAWN, "withdrawn")],
+    [(WITHOUT_ACKNOWLEDGEMENT, "out-of-date"), (WITHDRAWN, "withdrawn")],
 )
-def test_acknowledging_is_refused(announcement: Announcement, key: str):
-    with pytest.raises(Refusal) as refused:
+def test_acknowledgement_is_refused_if_not_requested_or_withdrawn(
+    announcement: Announcement, key: str
+):
+    with pytest.raises(Refusal) as exc_info:
         check_may_acknowledge(announcement)
-    assert refused.value.key.endswith(key)
+    assert exc_info.value.key.endswith(key)
 
 
 @pytest.mark.parametrize(
-    ("state", "why", "maybe", "became"),
+    ("state", "reason", "uncertain_attempts", "expected"),
     [
         ("sent", "", 0, DeliveryStatus.DELIVERED),
         ("sent", "", 1, DeliveryStatus.MAYBE_DUPLICATED),
@@ -53,17 +55,19 @@ def test_acknowledging_is_refused(announcement: Announcement, key: str):
         ("quarantined", "deaths", 3, DeliveryStatus.FAILED),
     ],
 )
-def test_every_state_has_a_word(state: str, why: str, maybe: int, became: DeliveryStatus):
-    assert classify_delivery(state, why, uncertain_attempts=maybe) is became
+def test_outbox_state_maps_to_a_delivery_status(
+    state: str, reason: str, uncertain_attempts: int, expected: DeliveryStatus
+):
+    assert classify_delivery(state, reason, uncertain_attempts=uncertain_attempts) is expected
 
 
-def test_only_what_was_sent_has_a_report():
-    check_was_sent(replace(ONE, state=AnnouncementState.SENT, sent_at=NOON))
+def test_only_a_sent_announcement_has_a_report():
+    check_was_sent(replace(UNSENT, state=AnnouncementState.SENT, sent_at=NOON))
     with pytest.raises(Refusal, match="not-sent"):
-        check_was_sent(ONE)
+        check_was_sent(UNSENT)
 
 
-def test_who_sent_it_hears_or_all_when_they_are_no_organiser_any_more():
+def test_report_goes_to_the_sender_or_to_all_if_the_sender_left():
     first, second = (Organiser(i, f"ref-{i}", "Имя", "ru", NOON) for i in (1, 2))
-    assert sender_or_all_staff(ONE, [first, second]) == [first]
-    assert sender_or_all_staff(replace(ONE, sender_id=3), [first, second]) == [first, second]
+    assert sender_or_all_staff(UNSENT, [first, second]) == [first]
+    assert sender_or_all_staff(replace(UNSENT, sender_id=3), [first, second]) == [first, second]

@@ -1,4 +1,4 @@
-"""The ballots of the cluster's first half year, each with the outcome that people counted."""
+"""The recorded ballots of 2016, checked against their expected outcomes."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from bot.ballots.voting.rules import Vote, VoteChange, Voter, check_choice, chec
 from bot.people.organisations.rules import Authority, Basis
 from bot.refusal import Refusal
 from tests.support.paths import FIXTURES
-from tests.support.samples.ballots import ZONE, organisation, proxy
+from tests.support.samples.ballots import ZONE, make_organisation, make_power_of_attorney
 
 VERDICTS = {
     "adopted": Verdict.ADOPTED,
@@ -42,38 +42,40 @@ VERDICTS = {
 
 
 @cache
-def records() -> dict[str, dict]:
+def load_ballot_records() -> dict[str, dict]:
     text = (FIXTURES / "ballots_of_2016.json").read_text(encoding="utf-8")
     return {record["id"]: record for record in json.loads(text)["ballots"]}
 
 
-def rounds() -> list[tuple[str, int]]:
+def list_recorded_rounds() -> list[tuple[str, int]]:
     return [
-        (name, part["round"])
-        for name, record in records().items()
-        for part in record["rounds"]
-        if "votes" in part
+        (name, round_record["round"])
+        for name, record in load_ballot_records().items()
+        for round_record in record["rounds"]
+        if "votes" in round_record
     ]
 
 
-def number_of(org: str) -> int:
+def parse_org_id(org: str) -> int:
     return int(org.removeprefix("org-"))
 
 
-def numbers_of(orgs: list[str]) -> list[int]:
-    return [number_of(org) for org in orgs]
+def parse_org_ids(orgs: list[str]) -> list[int]:
+    return [parse_org_id(org) for org in orgs]
 
 
-def ballot_of(record: dict, part: dict | None = None) -> Ballot:
-    source = {**record, **(part or {})}
-    options = [one for one in source["options"] if one["id"] not in {"for", "against", "abstain"}]
+def ballot_from_record(record: dict, round_record: dict | None = None) -> Ballot:
+    source = {**record, **(round_record or {})}
+    options = [
+        option for option in source["options"] if option["id"] not in {"for", "against", "abstain"}
+    ]
     return Ballot(
         id=1,
         number=1,
         title=record["title"]["ru"],
         question=record["question"]["ru"],
         kind=BallotKind(record["mode"]),
-        options=tuple(Option(one["id"], one["label"]["ru"]) for one in options),
+        options=tuple(Option(option["id"], option["label"]["ru"]) for option in options),
         terms=VotingTerms(
             QuorumRule(record["quorum_rule"]),
             Threshold(record["threshold"]["kind"]),
@@ -86,62 +88,68 @@ def ballot_of(record: dict, part: dict | None = None) -> Ballot:
     )
 
 
-def result_of(name: str, round_: int) -> tuple[Outcome, dict]:
-    record = records()[name]
-    part = record["rounds"][round_ - 1]
-    ballot = ballot_of(record, part)
-    cast = [
-        Vote(row, number_of(one["org"]), one["option"], "p-one", ballot.opens_at)
-        for row, one in enumerate(part["votes"])
+def count_recorded_round(name: str, round_number: int) -> tuple[Outcome, dict]:
+    record = load_ballot_records()[name]
+    round_record = record["rounds"][round_number - 1]
+    ballot = ballot_from_record(record, round_record)
+    votes = [
+        Vote(
+            vote_id,
+            parse_org_id(recorded_vote["org"]),
+            recorded_vote["option"],
+            "p-one",
+            ballot.opens_at,
+        )
+        for vote_id, recorded_vote in enumerate(round_record["votes"])
     ]
-    roll = build_roll(ballot, numbers_of(record["eligible"]))
-    present = numbers_of(part.get("present", []))
-    return outcome_from_votes(ballot, roll, cast, present=present), part["expected"]
+    roll = build_roll(ballot, parse_org_ids(record["eligible"]))
+    present = parse_org_ids(round_record.get("present", []))
+    return outcome_from_votes(ballot, roll, votes, present=present), round_record["expected"]
 
 
-def test_every_ballot_of_the_two_kinds_is_here():
-    assert len(records()) == 10
-    assert len(rounds()) == 10
+def test_fixture_has_ten_ballots_and_ten_counted_rounds():
+    assert len(load_ballot_records()) == 10
+    assert len(list_recorded_rounds()) == 10
 
 
-@pytest.mark.parametrize(("name", "round_"), rounds())
-def test_a_ballot_has_the_outcome_that_was_counted(name: str, round_: int):
-    found, expected = result_of(name, round_)
+@pytest.mark.parametrize(("name", "round_number"), list_recorded_rounds())
+def test_outcome_matches_the_recorded_result(name: str, round_number: int):
+    result, expected = count_recorded_round(name, round_number)
 
-    assert found.eligible == expected["eligible"]
-    assert found.took_part == expected["participated"]
-    assert sum(found.tallies.values()) == expected["votes_cast"]
-    assert found.has_quorum == expected["quorum_met"]
-    assert found.tallies == expected["tallies"]
-    assert found.whole == expected["threshold_base"]
-    assert found.needed == expected["votes_needed"]
-    assert found.verdict is VERDICTS[expected["outcome"]]
-    assert [found.winner] * bool(found.winner) == expected["winners"]
-    assert list(found.leaders) == expected.get("runoff_options", [])
+    assert result.eligible == expected["eligible"]
+    assert result.took_part == expected["participated"]
+    assert sum(result.tallies.values()) == expected["votes_cast"]
+    assert result.has_quorum == expected["quorum_met"]
+    assert result.tallies == expected["tallies"]
+    assert result.whole == expected["threshold_base"]
+    assert result.needed == expected["votes_needed"]
+    assert result.verdict is VERDICTS[expected["outcome"]]
+    assert [result.winner] * bool(result.winner) == expected["winners"]
+    assert list(result.leaders) == expected.get("runoff_options", [])
 
 
-def test_the_run_off_on_the_legal_form_is_between_the_two_leaders_and_decides():
-    record = records()["ballot-03"]
-    first, _ = result_of("ballot-03", 1)
-    again = run_off_options(ballot_of(record), first.leaders)
-    second, _ = result_of("ballot-03", 2)
+def test_legal_form_is_decided_by_a_run_off_between_the_two_leaders():
+    record = load_ballot_records()["ballot-03"]
+    first, _ = count_recorded_round("ballot-03", 1)
+    options = run_off_options(ballot_from_record(record), first.leaders)
+    second, _ = count_recorded_round("ballot-03", 2)
 
-    assert again == ballot_of(record, record["rounds"][1]).options
-    assert [option.title for option in again] == ["Ассоциация", "АНО"]
+    assert options == ballot_from_record(record, record["rounds"][1]).options
+    assert [option.title for option in options] == ["Ассоциация", "АНО"]
     assert (second.winner, second.votes, second.needed) == ("association", 11, 10)
 
 
-def test_the_votes_needed_on_the_road_map_are_known_before_anybody_votes():
-    terms = ballot_of(records()["ballot-04"]).terms
+def test_votes_needed_for_the_roadmap_are_known_in_advance():
+    terms = ballot_from_record(load_ballot_records()["ballot-04"]).terms
     _, values = describe_adoption_rule(
         BallotKind.FOR_AGAINST, terms, eligible=20, options=0, at_meeting=True
     )
 
-    assert "14 из 20" in records()["ballot-04"]["rule_text"]["ru"]
+    assert "14 из 20" in load_ballot_records()["ballot-04"]["rule_text"]["ru"]
     assert (values["of"], values["needed"], values["eligible"]) == ("eligible", 14, 20)
 
 
-# The log of ballot-11: a change, a colleague, a repeat, four who may not vote, the last second
+# The log of ballot-11 has changed, repeated, refused and last-second votes.
 
 ACCEPTED = {
     None: VoteChange.FIRST,
@@ -156,67 +164,70 @@ REFUSED = {
     "power_of_attorney_expired": "ballot-authority-expired",
     "closed": "ballot-closed",
 }
-LOG = records()["ballot-11"]
+LOG = load_ballot_records()["ballot-11"]
 WAITING_FOR_CONFIRMATION = "org-11"
 OBSERVER = "org-24"
 
 
-def voter_of(org: str) -> Voter | None:
-    """Who waits for confirmation is no organisation yet; org-05's power of attorney ran out."""
+def make_voter(org: str) -> Voter | None:
+    """Return None for the unconfirmed applicant; org-05's power of attorney has expired."""
     if org == WAITING_FOR_CONFIRMATION:
         return None
-    expired = {one["org"]: one["override"] for one in LOG["setup"] if "override" in one}
+    expired = {entry["org"]: entry["override"] for entry in LOG["setup"] if "override" in entry}
     until = expired.get(org, {}).get("representative.proxy_valid_until")
     return Voter(
-        organisation(number_of(org), votes=org != OBSERVER),
-        proxy(date.fromisoformat(until)) if until else Authority(Basis.HEAD),
+        make_organisation(parse_org_id(org), votes=org != OBSERVER),
+        make_power_of_attorney(date.fromisoformat(until)) if until else Authority(Basis.HEAD),
         on_roll=org in LOG["eligible"],
     )
 
 
-def replayed() -> tuple[list[Vote], list[tuple[bool, VoteChange | str]]]:
-    ballot, rows, answers = ballot_of(LOG), [], []
+def replay_vote_log() -> tuple[list[Vote], list[tuple[bool, VoteChange | str]]]:
+    ballot, votes, results = ballot_from_record(LOG), [], []
     for event in LOG["events"]:
-        at, of, ref = (
+        at, organisation_id, ref = (
             datetime.fromisoformat(event["at"]),
-            number_of(event["org"]),
+            parse_org_id(event["org"]),
             f"{event['org']}-{event['representative']}",
         )
         try:
             today = at.astimezone(ZONE).date()
-            check_may_vote(ballot, voter_of(event["org"]), now=at, today=today)
-            earlier = effective_votes(ballot, rows).get(of)
+            check_may_vote(ballot, make_voter(event["org"]), now=at, today=today)
+            earlier = effective_votes(ballot, votes).get(organisation_id)
             change = check_choice(ballot, event["option"], previous=earlier, ref=ref)
         except Refusal as refusal:
-            answers.append((False, refusal.key))
+            results.append((False, refusal.key))
             continue
-        answers.append((True, change))
+        results.append((True, change))
         if change is not VoteChange.REPEATED:
-            rows.append(Vote(len(rows), of, event["option"], ref, at))
-    return rows, answers
+            votes.append(Vote(len(votes), organisation_id, event["option"], ref, at))
+    return votes, results
 
 
-def test_the_log_accepts_and_refuses_each_vote_for_its_reason():
-    _, answers = replayed()
+def test_replayed_votes_are_accepted_or_refused_as_recorded():
+    _, results = replay_vote_log()
     expected = [
         (event["accepted"], (ACCEPTED if event["accepted"] else REFUSED)[event["reason"]])
         for event in LOG["events"]
     ]
 
-    assert answers == expected
+    assert results == expected
 
 
-def test_the_log_ends_with_the_votes_and_the_outcome_that_were_counted():
-    rows, _ = replayed()
-    ballot = ballot_of(LOG)
-    final = {f"org-{of:02}": one.choice for of, one in effective_votes(ballot, rows).items()}
-    found = outcome_from_votes(ballot, build_roll(ballot, numbers_of(LOG["eligible"])), rows)
+def test_replayed_log_gives_the_recorded_votes_and_outcome():
+    votes, _ = replay_vote_log()
+    ballot = ballot_from_record(LOG)
+    final = {
+        f"org-{organisation_id:02}": vote.choice
+        for organisation_id, vote in effective_votes(ballot, votes).items()
+    }
+    result = outcome_from_votes(ballot, build_roll(ballot, parse_org_ids(LOG["eligible"])), votes)
     expected = LOG["rounds"][0]["expected"]
 
     assert final == LOG["expected_final_votes"]
-    assert len(rows) == 6
-    assert (found.eligible, found.took_part) == (expected["eligible"], expected["participated"])
-    assert found.tallies == expected["tallies"]
-    assert found.has_quorum is expected["quorum_met"] is False
-    assert found.verdict is VERDICTS[expected["outcome"]]
-    assert found.winner == ""
+    assert len(votes) == 6
+    assert (result.eligible, result.took_part) == (expected["eligible"], expected["participated"])
+    assert result.tallies == expected["tallies"]
+    assert result.has_quorum is expected["quorum_met"] is False
+    assert result.verdict is VERDICTS[expected["outcome"]]
+    assert result.winner == ""

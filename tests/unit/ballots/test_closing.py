@@ -1,4 +1,4 @@
-"""Ballots without a quorum: which are extended, and which are held again."""
+"""Extending a ballot that lacks a quorum, and repeating an undecided one."""
 
 from __future__ import annotations
 
@@ -14,45 +14,45 @@ from bot.ballots.closing.rules import (
 )
 from bot.ballots.opening.rules import definition_hash
 from bot.refusal import Refusal
-from tests.support.samples.ballots import CLOSING, NOON, PROPOSAL, WHICH_FORM
+from tests.support.samples.ballots import CLOSES_AT, FOR_AGAINST_BALLOT, NOON, SINGLE_CHOICE_BALLOT
 
-LACKING = replace(PROPOSAL, eligible=10, took_part=4, roll_hash="1")
+BELOW_QUORUM = replace(FOR_AGAINST_BALLOT, eligible=10, took_part=4, roll_hash="1")
 
 
-def test_half_of_the_roll_is_enough():
-    assert quorum_shortfall(LACKING) == 1
-    assert quorum_shortfall(replace(LACKING, took_part=7)) == 0
+def test_votes_missing_for_quorum_are_counted_up_to_half_the_roll():
+    assert quorum_shortfall(BELOW_QUORUM) == 1
+    assert quorum_shortfall(replace(BELOW_QUORUM, took_part=7)) == 0
 
 
 @pytest.mark.parametrize(
     ("ballot", "key"),
     [
-        (replace(LACKING, took_part=5), "ballot-has-quorum"),
-        (replace(LACKING, first_closes_at=CLOSING), "ballot-extended-before"),
-        (replace(LACKING, meeting_id=3), "ballot-has-quorum"),
-        (replace(LACKING, closes_at=None), "ballot-has-quorum"),
-        (replace(LACKING, closed_at=NOON), "ballot-closed"),
+        (replace(BELOW_QUORUM, took_part=5), "ballot-has-quorum"),
+        (replace(BELOW_QUORUM, first_closes_at=CLOSES_AT), "ballot-extended-before"),
+        (replace(BELOW_QUORUM, meeting_id=3), "ballot-has-quorum"),
+        (replace(BELOW_QUORUM, closes_at=None), "ballot-has-quorum"),
+        (replace(BELOW_QUORUM, closed_at=NOON), "ballot-closed"),
     ],
 )
-def test_others_are_not_extended(ballot, key):
+def test_extension_is_refused_with_a_reason(ballot, key):
     with pytest.raises(Refusal) as refusal:
         check_may_extend(ballot, NOON)
     assert refusal.value.key == key
 
 
-def test_a_ballot_that_lacks_votes_is_extended():
-    check_may_extend(LACKING, NOON)
-    assert is_extendable(LACKING)
+def test_ballot_below_quorum_can_be_extended():
+    check_may_extend(BELOW_QUORUM, NOON)
+    assert is_extendable(BELOW_QUORUM)
 
 
-def test_an_extension_does_not_change_what_was_defined_at_the_opening():
-    later = replace(LACKING, closes_at=CLOSING.replace(day=17), first_closes_at=CLOSING)
-    assert definition_hash(later, {1, 2}) == definition_hash(LACKING, {1, 2})
+def test_extension_does_not_change_the_definition_hash():
+    extended = replace(BELOW_QUORUM, closes_at=CLOSES_AT.replace(day=17), first_closes_at=CLOSES_AT)
+    assert definition_hash(extended, {1, 2}) == definition_hash(BELOW_QUORUM, {1, 2})
 
 
-def test_a_ballot_without_a_decision_is_held_again():
+def test_only_a_ballot_without_a_decision_can_be_repeated():
     for verdict in ("no_quorum", "not_adopted", "tie"):
-        check_may_repeat(replace(WHICH_FORM, verdict=verdict))
+        check_may_repeat(replace(SINGLE_CHOICE_BALLOT, verdict=verdict))
     for verdict in ("adopted", "run_off", ""):
         with pytest.raises(Refusal):
-            check_may_repeat(replace(PROPOSAL, verdict=verdict))
+            check_may_repeat(replace(FOR_AGAINST_BALLOT, verdict=verdict))

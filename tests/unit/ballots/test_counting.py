@@ -1,4 +1,4 @@
-"""Rules of decisions: the edges that people argue about, and what holds for any votes at all."""
+"""Counting votes: quorum, thresholds, ties, and properties of all outcomes."""
 
 from __future__ import annotations
 
@@ -30,17 +30,24 @@ from bot.ballots.overview.rules import (
     ThresholdBase,
     VotingTerms,
 )
-from tests.support.samples.ballots import AT_MEETING, CLOSING, MOMENT, NOON, PROPOSAL, vote
+from tests.support.samples.ballots import (
+    CLOSES_AT,
+    FOR_AGAINST_BALLOT,
+    MEETING_BALLOT,
+    MICROSECOND,
+    NOON,
+    make_vote,
+)
 
-ORDINARY = VotingTerms(
+DEFAULT_TERMS = VotingTerms(
     QuorumRule.GTE_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
 )
 
 
-# What holds for any votes
+# Hypothesis strategies
 
 
-some_votes = st.integers(0, 200)
+vote_counts = st.integers(0, 200)
 any_terms = st.builds(
     VotingTerms,
     st.sampled_from(QuorumRule),
@@ -49,40 +56,46 @@ any_terms = st.builds(
     st.sampled_from(DecisionClass),
 )
 
-A_SECOND = timedelta(seconds=1)
-OF_ALL = replace(ORDINARY, whole=ThresholdBase.ELIGIBLE)
-UNANIMOUS = replace(ORDINARY, threshold=Threshold.UNANIMOUS)
-MORE_THAN_ANY = replace(ORDINARY, threshold=Threshold.PLURALITY)
-WITHOUT_QUORUM = replace(ORDINARY, quorum=QuorumRule.NONE)
+ONE_SECOND = timedelta(seconds=1)
+MAJORITY_OF_ROLL = replace(DEFAULT_TERMS, whole=ThresholdBase.ELIGIBLE)
+UNANIMOUS = replace(DEFAULT_TERMS, threshold=Threshold.UNANIMOUS)
+PLURALITY = replace(DEFAULT_TERMS, threshold=Threshold.PLURALITY)
+WITHOUT_QUORUM = replace(DEFAULT_TERMS, quorum=QuorumRule.NONE)
 
 
-def proposal(
-    votes: tuple[int, int, int], terms: VotingTerms = ORDINARY, *, roll: int = 20, silent: int = 0
+def motion_outcome(
+    votes: tuple[int, int, int],
+    terms: VotingTerms = DEFAULT_TERMS,
+    *,
+    roll_size: int = 20,
+    non_voters: int = 0,
 ) -> Outcome:
-    """Decide on (for, against, abstain); `silent` were at the meeting and gave no vote."""
+    """Count (for, against, abstain); `non_voters` were present but did not vote."""
     tallies = dict(zip(tuple(Choice), votes, strict=True))
-    took_part = sum(votes) + silent
+    took_part = sum(votes) + non_voters
     return outcome_from_tallies(
-        BallotKind.FOR_AGAINST, terms, tallies, eligible=roll, took_part=took_part
+        BallotKind.FOR_AGAINST, terms, tallies, eligible=roll_size, took_part=took_part
     )
 
 
-def choice(
-    terms: VotingTerms = ORDINARY, *, roll: int = 20, abstain: int = 0, **votes: int
+def single_choice_outcome(
+    terms: VotingTerms = DEFAULT_TERMS, *, roll_size: int = 20, abstain: int = 0, **votes: int
 ) -> Outcome:
     tallies = {**votes, "abstain": abstain}
     took_part = sum(tallies.values())
     return outcome_from_tallies(
-        BallotKind.SINGLE_CHOICE, terms, tallies, eligible=roll, took_part=took_part
+        BallotKind.SINGLE_CHOICE, terms, tallies, eligible=roll_size, took_part=took_part
     )
 
 
 # Quorum
 
 
-def test_exactly_ten_of_twenty_are_a_quorum_of_at_least_half_and_none_of_more_than_half():
-    assert proposal((6, 4, 0)).has_quorum
-    assert not proposal((6, 4, 0), replace(ORDINARY, quorum=QuorumRule.GT_HALF)).has_quorum
+def test_exactly_half_meets_only_the_at_least_half_quorum():
+    assert motion_outcome((6, 4, 0)).has_quorum
+    assert not motion_outcome(
+        (6, 4, 0), replace(DEFAULT_TERMS, quorum=QuorumRule.GT_HALF)
+    ).has_quorum
 
 
 @pytest.mark.parametrize(
@@ -93,56 +106,56 @@ def test_half_of_an_odd_roll_is_rounded_up(roll: int, at_least_half: int, more_t
     assert quorum_needed(QuorumRule.GT_HALF, roll) == more_than_half
 
 
-def test_without_a_quorum_nothing_is_decided_whatever_the_votes():
-    outcome = proposal((9, 0, 0))
+def test_nothing_is_decided_without_a_quorum():
+    outcome = motion_outcome((9, 0, 0))
 
     assert outcome.verdict is Verdict.NO_QUORUM
     assert (outcome.quorum, outcome.took_part, outcome.winner) == (10, 9, "")
     assert outcome.needed == 5
 
 
-def test_who_is_present_without_a_vote_makes_the_quorum_and_raises_the_votes_needed():
-    assert proposal((8, 0, 0), silent=7).needed == 8
-    assert proposal((8, 0, 0), silent=7).verdict is Verdict.ADOPTED
-    assert proposal((8, 0, 0), silent=8).verdict is Verdict.NOT_ADOPTED
+def test_present_non_voters_count_towards_quorum_and_votes_needed():
+    assert motion_outcome((8, 0, 0), non_voters=7).needed == 8
+    assert motion_outcome((8, 0, 0), non_voters=7).verdict is Verdict.ADOPTED
+    assert motion_outcome((8, 0, 0), non_voters=8).verdict is Verdict.NOT_ADOPTED
 
 
 # Votes needed
 
 
-@pytest.mark.parametrize(("whole", "needed"), [(3, 2), (4, 3), (6, 4), (9, 6), (60, 40)])
-def test_two_thirds_are_exact(whole: int, needed: int):
-    assert votes_needed(Threshold.TWO_THIRDS, whole) == needed
+@pytest.mark.parametrize(("base", "needed"), [(3, 2), (4, 3), (6, 4), (9, 6), (60, 40)])
+def test_two_thirds_are_exact(base: int, needed: int):
+    assert votes_needed(Threshold.TWO_THIRDS, base) == needed
 
 
-@pytest.mark.parametrize(("whole", "needed"), [(3, 3), (4, 3), (8, 6), (9, 7), (60, 45)])
-def test_three_quarters_are_exact(whole: int, needed: int):
-    assert votes_needed(Threshold.THREE_QUARTERS, whole) == needed
+@pytest.mark.parametrize(("base", "needed"), [(3, 3), (4, 3), (8, 6), (9, 7), (60, 45)])
+def test_three_quarters_are_exact(base: int, needed: int):
+    assert votes_needed(Threshold.THREE_QUARTERS, base) == needed
 
 
 def test_exactly_half_is_not_a_majority():
-    assert proposal((8, 6, 2)).verdict is Verdict.NOT_ADOPTED
-    assert proposal((9, 6, 1)).verdict is Verdict.ADOPTED
+    assert motion_outcome((8, 6, 2)).verdict is Verdict.NOT_ADOPTED
+    assert motion_outcome((9, 6, 1)).verdict is Verdict.ADOPTED
 
 
-def test_who_abstains_takes_part_and_is_not_for():
-    assert proposal((8, 0, 8)).verdict is Verdict.NOT_ADOPTED
-    assert proposal((8, 0, 7)).verdict is Verdict.ADOPTED
+def test_abstentions_count_in_the_base_but_not_in_favour():
+    assert motion_outcome((8, 0, 8)).verdict is Verdict.NOT_ADOPTED
+    assert motion_outcome((8, 0, 7)).verdict is Verdict.ADOPTED
 
 
-def test_of_all_means_of_the_roll_and_not_of_those_who_came():
-    assert proposal((10, 0, 0), OF_ALL).verdict is Verdict.NOT_ADOPTED
-    assert proposal((11, 9, 0), OF_ALL).verdict is Verdict.ADOPTED
+def test_majority_of_all_is_based_on_the_whole_roll():
+    assert motion_outcome((10, 0, 0), MAJORITY_OF_ROLL).verdict is Verdict.NOT_ADOPTED
+    assert motion_outcome((11, 9, 0), MAJORITY_OF_ROLL).verdict is Verdict.ADOPTED
 
 
-def test_one_abstention_is_enough_against_unanimity():
-    assert proposal((16, 0, 0), UNANIMOUS).verdict is Verdict.ADOPTED
-    assert proposal((15, 0, 1), UNANIMOUS).verdict is Verdict.NOT_ADOPTED
+def test_one_abstention_prevents_unanimity():
+    assert motion_outcome((16, 0, 0), UNANIMOUS).verdict is Verdict.ADOPTED
+    assert motion_outcome((15, 0, 1), UNANIMOUS).verdict is Verdict.NOT_ADOPTED
 
 
 @pytest.mark.parametrize("threshold", Threshold)
 @pytest.mark.parametrize("kind", BallotKind)
-def test_nothing_is_adopted_by_no_votes(threshold: Threshold, kind: BallotKind):
+def test_nothing_is_adopted_with_zero_votes(threshold: Threshold, kind: BallotKind):
     terms = replace(WITHOUT_QUORUM, threshold=threshold)
     tallies = {"for": 0, "against": 0, "abstain": 0}
     outcome = outcome_from_tallies(kind, terms, tallies, eligible=0, took_part=0)
@@ -154,118 +167,121 @@ def test_nothing_is_adopted_by_no_votes(threshold: Threshold, kind: BallotKind):
 # Ties
 
 
-def test_a_tie_is_not_adopted_and_the_reason_is_the_tie():
-    outcome = proposal((8, 8, 0))
+def test_tied_motion_is_not_adopted():
+    outcome = motion_outcome((8, 8, 0))
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
     assert outcome.explanation_key == "decision-why-equal"
-    assert proposal((8, 8, 0), MORE_THAN_ANY).verdict is Verdict.NOT_ADOPTED
-    assert proposal((0, 0, 16)).explanation_key == "decision-why-too-few"
+    assert motion_outcome((8, 8, 0), PLURALITY).verdict is Verdict.NOT_ADOPTED
+    assert motion_outcome((0, 0, 16)).explanation_key == "decision-why-too-few"
 
 
-# One option out of several
+# Single choice
 
 
-def test_the_option_of_more_than_half_wins():
-    outcome = choice(a=9, b=4, c=4)
+def test_option_with_more_than_half_wins():
+    outcome = single_choice_outcome(a=9, b=4, c=4)
 
     assert (outcome.verdict, outcome.winner, outcome.needed) == (Verdict.ADOPTED, "a", 9)
 
 
-def test_the_two_leaders_go_to_a_run_off_where_nobody_has_more_than_half():
-    outcome = choice(c=2, a=8, b=6, d=2)
+def test_two_leaders_go_to_a_run_off_without_a_majority():
+    outcome = single_choice_outcome(c=2, a=8, b=6, d=2)
 
     assert outcome.verdict is Verdict.RUN_OFF
     assert outcome.leaders == ("a", "b")
     assert outcome.winner == ""
 
 
-def test_two_who_share_the_first_place_are_the_two_leaders():
-    assert choice(a=6, b=4, c=6).leaders == ("a", "c")
-    assert choice(a=6, b=4, c=6).verdict is Verdict.RUN_OFF
+def test_two_options_tied_for_first_go_to_a_run_off():
+    assert single_choice_outcome(a=6, b=4, c=6).leaders == ("a", "c")
+    assert single_choice_outcome(a=6, b=4, c=6).verdict is Verdict.RUN_OFF
 
 
-def test_a_tie_for_second_place_asks_for_a_repeat_vote_between_the_tied():
-    outcome = choice(a=8, b=4, c=4, d=2)
+def test_tie_for_second_place_needs_a_repeat_vote():
+    outcome = single_choice_outcome(a=8, b=4, c=4, d=2)
 
     assert outcome.verdict is Verdict.TIE
     assert outcome.explanation_key == "decision-why-second-place-tied"
     assert (outcome.leaders, outcome.tied) == (("a",), ("b", "c"))
 
 
-def test_three_who_share_the_first_place_are_tied_and_nobody_leads():
-    outcome = choice(a=5, b=5, c=5, d=1)
+def test_three_way_tie_for_first_has_no_leader():
+    outcome = single_choice_outcome(a=5, b=5, c=5, d=1)
 
     assert outcome.verdict is Verdict.TIE
     assert outcome.explanation_key == "decision-why-first-place-tied"
     assert (outcome.leaders, outcome.tied) == ((), ("a", "b", "c"))
 
 
-def test_two_options_never_meet_again_in_a_run_off():
-    assert choice(a=9, b=8, abstain=2).explanation_key == "decision-why-pair"
-    assert choice(a=9, b=9).explanation_key == "decision-why-pair-equal"
-    assert choice(a=9, b=9).verdict is choice(a=9, b=8, abstain=2).verdict is Verdict.NOT_ADOPTED
+def test_ballot_with_two_options_has_no_run_off():
+    assert single_choice_outcome(a=9, b=8, abstain=2).explanation_key == "decision-why-pair"
+    assert single_choice_outcome(a=9, b=9).explanation_key == "decision-why-pair-equal"
+    assert (
+        single_choice_outcome(a=9, b=9).verdict
+        is single_choice_outcome(a=9, b=8, abstain=2).verdict
+        is Verdict.NOT_ADOPTED
+    )
 
 
-def test_an_option_without_a_vote_is_nobodys_rival():
-    outcome = choice(a=8, b=0, c=0, abstain=10)
+def test_option_without_votes_does_not_enter_a_run_off():
+    outcome = single_choice_outcome(a=8, b=0, c=0, abstain=10)
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
     assert outcome.explanation_key == "decision-why-lone-option"
 
 
-def test_where_all_abstain_nothing_is_chosen():
-    outcome = choice(a=0, b=0, c=0, abstain=16)
+def test_nothing_is_chosen_if_all_abstain():
+    outcome = single_choice_outcome(a=0, b=0, c=0, abstain=16)
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
     assert outcome.explanation_key == "decision-why-nothing-chosen"
 
 
-def test_plurality_takes_the_strongest_and_leaves_a_tie_to_a_repeat_vote():
-    assert choice(MORE_THAN_ANY, a=4, b=6, c=5).winner == "b"
-    assert choice(MORE_THAN_ANY, a=4, b=6, c=5).needed == 6
-    assert choice(MORE_THAN_ANY, a=4, b=6, c=6).tied == ("b", "c")
-    assert choice(MORE_THAN_ANY, a=6, b=6).verdict is Verdict.TIE
+def test_plurality_picks_the_top_option_or_reports_a_tie():
+    assert single_choice_outcome(PLURALITY, a=4, b=6, c=5).winner == "b"
+    assert single_choice_outcome(PLURALITY, a=4, b=6, c=5).needed == 6
+    assert single_choice_outcome(PLURALITY, a=4, b=6, c=6).tied == ("b", "c")
+    assert single_choice_outcome(PLURALITY, a=6, b=6).verdict is Verdict.TIE
 
 
-three = st.tuples(some_votes, some_votes, some_votes)
+motion_tallies = st.tuples(vote_counts, vote_counts, vote_counts)
 
 
-@given(three, any_terms, some_votes, some_votes)
-def test_one_more_vote_for_of_who_was_silent_never_undoes_an_adoption(votes, terms, silent, absent):
-    """The voter was present without a vote, so nothing but the vote changes."""
+@given(motion_tallies, any_terms, vote_counts, vote_counts)
+def test_present_non_voter_voting_for_never_undoes_an_adoption(votes, terms, silent, absent):
     for_, against, abstain = votes
     roll = sum(votes) + silent + 1 + absent
-    before = proposal(votes, terms, roll=roll, silent=silent + 1)
-    after = proposal((for_ + 1, against, abstain), terms, roll=roll, silent=silent)
+    before = motion_outcome(votes, terms, roll_size=roll, non_voters=silent + 1)
+    after = motion_outcome((for_ + 1, against, abstain), terms, roll_size=roll, non_voters=silent)
 
     assert not (before.verdict is Verdict.ADOPTED and after.verdict is not Verdict.ADOPTED)
 
 
-@given(three, any_terms, some_votes)
-def test_one_more_voter_for_never_undoes_an_adoption(votes, terms, absent):
-    """The voter had stayed away; with them the whole grows, too, and may pass them a quorum."""
+@given(motion_tallies, any_terms, vote_counts)
+def test_absent_voter_voting_for_never_undoes_an_adoption(votes, terms, absent):
+    """The extra voter also raises the turnout, and possibly the votes needed."""
     roll = sum(votes) + 1 + absent
-    before = proposal(votes, terms, roll=roll)
-    after = proposal((votes[0] + 1, *votes[1:]), terms, roll=roll)
+    before = motion_outcome(votes, terms, roll_size=roll)
+    after = motion_outcome((votes[0] + 1, *votes[1:]), terms, roll_size=roll)
 
     assert not (before.verdict is Verdict.ADOPTED and after.verdict is not Verdict.ADOPTED)
 
 
-@given(three, any_terms, some_votes)
-def test_a_vote_turned_from_for_to_against_never_adopts(votes, terms, absent):
+@given(motion_tallies, any_terms, vote_counts)
+def test_changing_a_vote_to_against_never_causes_an_adoption(votes, terms, absent):
     for_, against, abstain = votes
     roll = sum(votes) + 1 + absent
-    before = proposal((for_ + 1, against, abstain), terms, roll=roll)
-    after = proposal((for_, against + 1, abstain), terms, roll=roll)
+    before = motion_outcome((for_ + 1, against, abstain), terms, roll_size=roll)
+    after = motion_outcome((for_, against + 1, abstain), terms, roll_size=roll)
 
     assert not (after.verdict is Verdict.ADOPTED and before.verdict is not Verdict.ADOPTED)
 
 
-@given(three, any_terms, some_votes)
-def test_exactly_the_votes_needed_adopt_and_one_fewer_does_not(votes, terms, absent):
+@given(motion_tallies, any_terms, vote_counts)
+def test_motion_is_adopted_exactly_when_it_has_the_votes_needed(votes, terms, absent):
     roll = sum(votes) + absent
-    outcome = proposal(votes, terms, roll=roll)
+    outcome = motion_outcome(votes, terms, roll_size=roll)
 
     if outcome.has_quorum:
         assert (outcome.verdict is Verdict.ADOPTED) == (votes[0] >= outcome.needed)
@@ -277,13 +293,19 @@ def test_exactly_the_votes_needed_adopt_and_one_fewer_does_not(votes, terms, abs
     st.integers(0, 12),
     any_terms,
 )
-def test_the_order_of_the_options_does_not_matter(votes, abstain, terms):
+def test_option_order_does_not_affect_the_outcome(votes, abstain, terms):
     options = list(zip("abcd", votes, strict=False))
     roll = sum(votes) + abstain
     seen = {
-        (one.verdict, one.explanation_key, one.winner, frozenset(one.leaders), frozenset(one.tied))
-        for one in (
-            choice(terms, roll=roll, abstain=abstain, **dict(order))
+        (
+            result.verdict,
+            result.explanation_key,
+            result.winner,
+            frozenset(result.leaders),
+            frozenset(result.tied),
+        )
+        for result in (
+            single_choice_outcome(terms, roll_size=roll, abstain=abstain, **dict(order))
             for order in permutations(options)
         )
     }
@@ -292,76 +314,93 @@ def test_the_order_of_the_options_does_not_matter(votes, abstain, terms):
 
 
 @given(
-    st.spreadsheet_importer(some_votes, min_size=2, max_size=6), some_votes, any_terms, some_votes
+    st.spreadsheet_importer(vote_counts, min_size=2, max_size=6),
+    vote_counts,
+    any_terms,
+    vote_counts,
 )
-def test_what_follows_is_always_said_in_full(votes, abstain, terms, absent):
-    """A winner, two leaders, or at least two who are tied: whatever the verdict needs."""
+def test_winner_leaders_and_ties_are_consistent_with_the_verdict(votes, abstain, terms, absent):
     tallies = dict(zip("abcdef", votes, strict=False))
     roll = sum(votes) + abstain + absent
-    outcome = choice(terms, roll=roll, abstain=abstain, **tallies)
+    outcome = single_choice_outcome(terms, roll_size=roll, abstain=abstain, **tallies)
 
     assert bool(outcome.winner) == (outcome.verdict is Verdict.ADOPTED)
     assert (len(outcome.leaders) == 2) == (outcome.verdict is Verdict.RUN_OFF)
     assert (len(outcome.tied) >= 2) == (outcome.verdict is Verdict.TIE)
-    weakest = min((tallies[one] for one in (*outcome.leaders, *outcome.tied)), default=0)
+    weakest = min((tallies[option] for option in (*outcome.leaders, *outcome.tied)), default=0)
     others = set(tallies) - {outcome.winner, *outcome.leaders, *outcome.tied}
     if outcome.verdict in {Verdict.RUN_OFF, Verdict.TIE}:
-        assert weakest > max((tallies[one] for one in others), default=0)
+        assert weakest > max((tallies[option] for option in others), default=0)
 
 
-@given(three, any_terms)
-def test_a_thousand_times_the_same_split_has_the_same_verdict(votes, terms):
-    outcome = proposal(votes, terms, roll=sum(votes))
-    larger = proposal(tuple(1000 * one for one in votes), terms, roll=1000 * sum(votes))
+@given(motion_tallies, any_terms)
+def test_scaling_all_counts_does_not_change_the_verdict(votes, terms):
+    outcome = motion_outcome(votes, terms, roll_size=sum(votes))
+    larger = motion_outcome(
+        tuple(1000 * count for count in votes), terms, roll_size=1000 * sum(votes)
+    )
 
     assert larger.verdict is outcome.verdict
 
 
-def test_the_last_vote_of_an_organisation_counts_whoever_gave_it():
-    rows = [vote(1, "against"), vote(2, "for", of=6), vote(3, "for", ref="p-colleague")]
+def test_last_vote_of_an_organisation_counts_whoever_cast_it():
+    votes = [
+        make_vote(1, "against"),
+        make_vote(2, "for", organisation_id=6),
+        make_vote(3, "for", ref="p-colleague"),
+    ]
 
-    assert {of: one.choice for of, one in effective_votes(PROPOSAL, rows).items()} == {
+    assert {
+        organisation_id: last_vote.choice
+        for organisation_id, last_vote in effective_votes(FOR_AGAINST_BALLOT, votes).items()
+    } == {
         5: "for",
         6: "for",
     }
-    assert tally_votes(PROPOSAL, rows) == {"for": 2, "against": 0, "abstain": 0}
+    assert tally_votes(FOR_AGAINST_BALLOT, votes) == {"for": 2, "against": 0, "abstain": 0}
 
 
-def test_rows_are_counted_in_the_order_of_their_numbers_even_if_the_clock_went_back():
-    rows = [vote(1, "against"), vote(2, "for", at=NOON - timedelta(hours=1))]
+def test_votes_are_ordered_by_id_even_if_the_clock_went_back():
+    votes = [make_vote(1, "against"), make_vote(2, "for", at=NOON - timedelta(hours=1))]
 
-    assert all(tally_votes(PROPOSAL, order)["for"] == 1 for order in permutations(rows))
+    assert all(tally_votes(FOR_AGAINST_BALLOT, order)["for"] == 1 for order in permutations(votes))
 
 
-def test_a_vote_of_the_closing_second_counts_and_a_later_one_leaves_the_earlier_standing():
-    rows = [
-        vote(1, "for"),
-        vote(2, "against", at=CLOSING + A_SECOND - MOMENT),
-        vote(3, "abstain", at=CLOSING + A_SECOND),
+def test_vote_in_the_closing_second_counts_and_a_later_one_does_not():
+    votes = [
+        make_vote(1, "for"),
+        make_vote(2, "against", at=CLOSES_AT + ONE_SECOND - MICROSECOND),
+        make_vote(3, "abstain", at=CLOSES_AT + ONE_SECOND),
     ]
 
-    assert effective_votes(PROPOSAL, rows)[5].choice == "against"
+    assert effective_votes(FOR_AGAINST_BALLOT, votes)[5].choice == "against"
 
 
 @given(
     st.spreadsheet_importer(
-        st.tuples(st.integers(1, 6), st.sampled_from(PROPOSAL.choices)), max_size=30
+        st.tuples(st.integers(1, 6), st.sampled_from(FOR_AGAINST_BALLOT.choices)), max_size=30
     )
 )
-def test_every_organisation_counts_once_however_often_it_votes(cast):
-    rows = [vote(number, choice, of=of) for number, (of, choice) in enumerate(cast)]
+def test_each_organisation_counts_once(cast):
+    votes = [
+        make_vote(number, choice, organisation_id=organisation_id)
+        for number, (organisation_id, choice) in enumerate(cast)
+    ]
     expected = dict(cast)
 
-    assert sum(tally_votes(PROPOSAL, rows).values()) == len(expected)
-    assert {of: one.choice for of, one in effective_votes(PROPOSAL, rows[::-1]).items()} == expected
+    assert sum(tally_votes(FOR_AGAINST_BALLOT, votes).values()) == len(expected)
+    assert {
+        organisation_id: last_vote.choice
+        for organisation_id, last_vote in effective_votes(FOR_AGAINST_BALLOT, votes[::-1]).items()
+    } == expected
 
 
-def test_at_a_meeting_those_of_the_roll_take_part_who_are_present_or_voted():
-    """Observers in the room and a check-in that was taken back after the vote change nothing."""
-    opened = replace(AT_MEETING, opens_at=NOON)
+def test_meeting_turnout_is_roll_members_who_are_present_or_voted():
+    """Present observers and a check-in undone after voting do not affect the turnout."""
+    opened = replace(MEETING_BALLOT, opens_at=NOON)
     roll = build_roll(opened, range(1, 21))
-    rows = [vote(number, "for", of=number) for number in range(1, 7)]
-    found = outcome_from_votes(opened, roll, rows, present={*range(2, 13), 50, 51})
+    votes = [make_vote(number, "for", organisation_id=number) for number in range(1, 7)]
+    result = outcome_from_votes(opened, roll, votes, present={*range(2, 13), 50, 51})
 
-    assert (found.eligible, found.took_part, found.needed) == (20, 12, 7)
-    assert found.verdict is Verdict.NOT_ADOPTED
+    assert (result.eligible, result.took_part, result.needed) == (20, 12, 7)
+    assert result.verdict is Verdict.NOT_ADOPTED

@@ -1,4 +1,4 @@
-"""Dissenting opinions: whose are recorded, and until when."""
+"""Who may record a dissenting opinion, and until when."""
 
 from __future__ import annotations
 
@@ -10,38 +10,38 @@ import pytest
 from bot.ballots.counting.rules import Headcount
 from bot.ballots.dissents.rules import DISSENT_PERIOD, Dissenter, VotingPosition, check_may_dissent
 from bot.refusal import Refusal
-from tests.support.samples.ballots import CLOSING, PROPOSAL, vote
+from tests.support.samples.ballots import CLOSES_AT, FOR_AGAINST_BALLOT, make_vote
 
-OVER = replace(PROPOSAL, closed_at=CLOSING, verdict="adopted")
-AGAINST = VotingPosition(vote(1, "against"))
+CLOSED_BALLOT = replace(FOR_AGAINST_BALLOT, closed_at=CLOSES_AT, verdict="adopted")
+AGAINST = VotingPosition(make_vote(1, "against"))
 
 
-def test_an_objector_is_kept_as_one_number():
-    objector = Dissenter(ballot_id=17, organisation_id=305)
-    assert Dissenter.from_subject(objector.subject) == objector
+def test_dissenter_round_trips_through_an_integer():
+    dissenter = Dissenter(ballot_id=17, organisation_id=305)
+    assert Dissenter.from_subject(dissenter.subject) == dissenter
 
 
 @pytest.mark.parametrize(
-    ("ballot", "stand", "late", "key"),
+    ("ballot", "position", "delay", "key"),
     [
-        (PROPOSAL, AGAINST, timedelta(), "dissent-after-the-end"),
-        (OVER, VotingPosition(vote(1, "for")), timedelta(), "dissent-only-against"),
-        (OVER, VotingPosition(None), timedelta(), "dissent-only-against"),
-        (OVER, AGAINST, DISSENT_PERIOD + timedelta(seconds=1), "dissent-too-late"),
+        (FOR_AGAINST_BALLOT, AGAINST, timedelta(), "dissent-after-the-end"),
+        (CLOSED_BALLOT, VotingPosition(make_vote(1, "for")), timedelta(), "dissent-only-against"),
+        (CLOSED_BALLOT, VotingPosition(None), timedelta(), "dissent-only-against"),
+        (CLOSED_BALLOT, AGAINST, DISSENT_PERIOD + timedelta(seconds=1), "dissent-too-late"),
     ],
 )
-def test_others_are_told_why_not(ballot, stand, late, key):
+def test_dissent_is_refused_if_early_late_or_without_a_vote_against(ballot, position, delay, key):
     with pytest.raises(Refusal) as refusal:
-        check_may_dissent(ballot, stand, None, now=CLOSING + late)
+        check_may_dissent(ballot, position, None, now=CLOSES_AT + delay)
     assert refusal.value.key == key
 
 
-def test_whoever_voted_against_has_three_days():
-    check_may_dissent(OVER, AGAINST, None, now=CLOSING + DISSENT_PERIOD)
+def test_vote_against_allows_a_dissent_for_three_days():
+    check_may_dissent(CLOSED_BALLOT, AGAINST, None, now=CLOSES_AT + DISSENT_PERIOD)
 
 
-def test_after_a_show_of_hands_as_many_object_as_were_against():
-    hands = Headcount(10, 2, 0, present=14)
-    assert VotingPosition(None, hands, was_present=True, other_dissents=1).is_against
-    assert not VotingPosition(None, hands, was_present=True, other_dissents=2).is_against
-    assert not VotingPosition(None, hands, was_present=False).is_against
+def test_head_count_allows_as_many_dissents_as_votes_against():
+    headcount = Headcount(10, 2, 0, present=14)
+    assert VotingPosition(None, headcount, was_present=True, other_dissents=1).is_against
+    assert not VotingPosition(None, headcount, was_present=True, other_dissents=2).is_against
+    assert not VotingPosition(None, headcount, was_present=False).is_against

@@ -1,4 +1,4 @@
-"""Votes that an organiser enters: for whom, and for whom not."""
+"""Votes that an organiser enters on behalf of organisations."""
 
 from __future__ import annotations
 
@@ -17,53 +17,59 @@ from bot.ballots.manual_votes.rules import (
     tally_manual_votes,
 )
 from bot.refusal import Refusal
-from tests.support.samples.ballots import PROPOSAL, vote
+from tests.support.samples.ballots import FOR_AGAINST_BALLOT, make_vote
 
-BY_THEMSELVES = RollEntry(1, "ООО «Луч»", vote(1, "for"))
-RAISED = RollEntry(
-    2, "ООО «Заря»", replace(vote(2, "against"), ground="hand"), needs_manual_entry=True
+VOTED_ITSELF = RollEntry(1, "ООО «Луч»", make_vote(1, "for"))
+ENTERED_MANUALLY = RollEntry(
+    2, "ООО «Заря»", replace(make_vote(2, "against"), ground="hand"), needs_manual_entry=True
 )
-IN_THE_HALL = RollEntry(3, "ООО «Восход»", needs_manual_entry=True)
-ONLINE = RollEntry(4, "ООО «Закат»")
+PRESENT_NON_VOTER = RollEntry(3, "ООО «Восход»", needs_manual_entry=True)
+ONLINE_NON_VOTER = RollEntry(4, "ООО «Закат»")
 
-OPEN = replace(PROPOSAL, eligible=20)
-ALL = [BY_THEMSELVES, RAISED, IN_THE_HALL, ONLINE]
-
-
-def test_whoever_has_no_vote_is_silent_and_is_missed_in_the_hall_alone():
-    assert non_voter_ids(ALL) == {3, 4}
-    assert awaiting_manual_entry(ALL) == [IN_THE_HALL]
-    assert tally_manual_votes(ALL) == {"against": 1}
+OPEN_BALLOT = replace(FOR_AGAINST_BALLOT, eligible=20)
+ATTENDEES = [VOTED_ITSELF, ENTERED_MANUALLY, PRESENT_NON_VOTER, ONLINE_NON_VOTER]
 
 
-def test_a_hand_is_entered_and_corrected():
-    assert check_may_enter_vote(PROPOSAL, ALL, 3, "for") == IN_THE_HALL
-    assert check_may_enter_vote(PROPOSAL, ALL, 2, "for") == RAISED
+def test_only_non_voters_in_the_room_are_reported_as_missing():
+    assert non_voter_ids(ATTENDEES) == {3, 4}
+    assert awaiting_manual_entry(ATTENDEES) == [PRESENT_NON_VOTER]
+    assert tally_manual_votes(ATTENDEES) == {"against": 1}
+
+
+def test_manual_vote_can_be_entered_and_corrected():
+    assert check_may_enter_vote(FOR_AGAINST_BALLOT, ATTENDEES, 3, "for") == PRESENT_NON_VOTER
+    assert check_may_enter_vote(FOR_AGAINST_BALLOT, ATTENDEES, 2, "for") == ENTERED_MANUALLY
 
 
 @pytest.mark.parametrize(
-    ("organisation", "choice", "key"),
+    ("organisation_id", "choice", "key"),
     [
         (1, "for", "hands-voted-itself"),
         (5, "for", "hands-not-there"),
         (3, "perhaps", "ballot-no-such-choice"),
     ],
 )
-def test_nobody_votes_over_the_head_of_an_organisation(organisation, choice, key):
+def test_entry_is_refused_for_own_vote_absence_or_unknown_choice(organisation_id, choice, key):
     with pytest.raises(Refusal, match=key):
-        check_may_enter_vote(PROPOSAL, ALL, organisation, choice)
+        check_may_enter_vote(FOR_AGAINST_BALLOT, ATTENDEES, organisation_id, choice)
 
 
 def test_votes_for_all_the_others_are_entered_only_at_a_meeting():
-    checksum = attendance_checksum(ALL)
-    check_may_enter_remaining(replace(PROPOSAL, meeting_id=1), ALL, checksum)
+    checksum = attendance_checksum(ATTENDEES)
+    check_may_enter_remaining(replace(FOR_AGAINST_BALLOT, meeting_id=1), ATTENDEES, checksum)
     with pytest.raises(Refusal, match="hands-not-there"):
-        check_may_enter_remaining(replace(PROPOSAL, meeting_id=None), ALL, checksum)
+        check_may_enter_remaining(replace(FOR_AGAINST_BALLOT, meeting_id=None), ATTENDEES, checksum)
 
 
-def test_whoever_is_there_and_raises_no_hand_takes_part():
-    came = outcome_from_headcount(OPEN, Headcount(8, 0, 0, present=16))
-    assert (came.verdict, came.needed, came.took_part) == (Verdict.NOT_ADOPTED, 9, 16)
-    assert came.is_headcount
-    assert outcome_from_headcount(OPEN, Headcount(9, 0, 0, present=16)).verdict is Verdict.ADOPTED
-    assert outcome_from_headcount(OPEN, Headcount(9, 0, 0, present=9)).verdict is Verdict.NO_QUORUM
+def test_head_count_includes_present_non_voters_in_the_turnout():
+    result = outcome_from_headcount(OPEN_BALLOT, Headcount(8, 0, 0, present=16))
+    assert (result.verdict, result.needed, result.took_part) == (Verdict.NOT_ADOPTED, 9, 16)
+    assert result.is_headcount
+    assert (
+        outcome_from_headcount(OPEN_BALLOT, Headcount(9, 0, 0, present=16)).verdict
+        is Verdict.ADOPTED
+    )
+    assert (
+        outcome_from_headcount(OPEN_BALLOT, Headcount(9, 0, 0, present=9)).verdict
+        is Verdict.NO_QUORUM
+    )

@@ -1,4 +1,4 @@
-"""Which items are decided for a reason alone."""
+"""Creating and opening ballots: validation, definition hash, agenda items, titles."""
 
 from __future__ import annotations
 
@@ -38,68 +38,85 @@ from bot.ballots.overview.rules import (
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingPlan, MeetingStatus
 from bot.refusal import Refusal
 from tests.support.samples.ballots import (
-    AT_MEETING,
-    CLOSING,
-    FORMS,
-    MOMENT,
-    OPENING,
-    PROPOSAL,
-    WHICH_FORM,
+    CLOSES_AT,
+    FOR_AGAINST_BALLOT,
+    LEGAL_FORM_OPTIONS,
+    MEETING_BALLOT,
+    MICROSECOND,
+    OPENS_AT,
+    SINGLE_CHOICE_BALLOT,
     ZONE,
 )
 
-LATE = AgendaItem(AT_MEETING.item, "О бюджете", is_added=True)
+LATE_ITEM = AgendaItem(MEETING_BALLOT.item, "О бюджете", is_added=True)
 
 HOUR = timedelta(hours=1)
 MEETING = Meeting(
     id=3,
     ref="ref",
     title="Собрание",
-    plan=MeetingPlan(OPENING, "Технопарк", "", OPENING - timedelta(days=5)),
+    plan=MeetingPlan(OPENS_AT, "Технопарк", "", OPENS_AT - timedelta(days=5)),
     status=MeetingStatus.ANNOUNCED,
     edition=0,
-    called_at=OPENING - timedelta(days=14),
+    called_at=OPENS_AT - timedelta(days=14),
 )
 ITEMS = (AgendaItem(1, "Открытие"), AgendaItem(2, "О дорожной карте"))
-SLOT = AgendaSlot(3, 2, OPENING)
+SLOT = AgendaSlot(3, 2, OPENS_AT)
 
 
-def test_an_item_that_came_after_the_notice_wants_a_reason():
-    assert find_late_item_without_reason(AT_MEETING.item, [LATE]) == LATE
+def test_item_added_after_the_notice_requires_a_reason():
+    assert find_late_item_without_reason(MEETING_BALLOT.item, [LATE_ITEM]) == LATE_ITEM
     assert (
-        find_late_item_without_reason(AT_MEETING.item, [replace(LATE, reason="Все согласны")])
+        find_late_item_without_reason(
+            MEETING_BALLOT.item, [replace(LATE_ITEM, reason="Все согласны")]
+        )
         is None
     )
-    assert find_late_item_without_reason(AT_MEETING.item, [replace(LATE, is_added=False)]) is None
-    assert find_late_item_without_reason(7, [LATE]) is None
+    assert (
+        find_late_item_without_reason(MEETING_BALLOT.item, [replace(LATE_ITEM, is_added=False)])
+        is None
+    )
+    assert find_late_item_without_reason(7, [LATE_ITEM]) is None
 
 
-def opening_refused(ballot, *, eligible: int = 20, now=OPENING) -> str:
+def opening_refusal_key(ballot, *, eligible: int = 20, now=OPENS_AT) -> str:
     with pytest.raises(Refusal) as refusal:
         check_may_open(ballot, eligible=eligible, now=now)
     return refusal.value.key
 
 
-def test_a_sound_ballot_may_open_and_one_without_voters_may_not():
-    for ballot in (PROPOSAL, WHICH_FORM, AT_MEETING):
-        check_may_open(ballot, eligible=1, now=OPENING)
-        assert opening_refused(ballot, eligible=0) == "ballot-roll-empty"
+def test_valid_ballot_opens_unless_its_roll_is_empty():
+    for ballot in (FOR_AGAINST_BALLOT, SINGLE_CHOICE_BALLOT, MEETING_BALLOT):
+        check_may_open(ballot, eligible=1, now=OPENS_AT)
+        assert opening_refusal_key(ballot, eligible=0) == "ballot-roll-empty"
 
 
-def test_a_ballot_closes_after_it_opens_and_after_now():
-    assert opening_refused(replace(PROPOSAL, closes_at=OPENING)) == "ballot-closes-too-early"
-    assert opening_refused(PROPOSAL, now=CLOSING) == "ballot-closes-too-early"
+def test_closing_time_must_be_after_the_opening_and_in_the_future():
+    assert (
+        opening_refusal_key(replace(FOR_AGAINST_BALLOT, closes_at=OPENS_AT))
+        == "ballot-closes-too-early"
+    )
+    assert opening_refusal_key(FOR_AGAINST_BALLOT, now=CLOSES_AT) == "ballot-closes-too-early"
 
 
-def test_a_choice_has_two_options_at_least_and_all_different():
-    one, twice = FORMS[:1], (FORMS[0], Option("other", " ассоциация "))
+def test_single_choice_needs_two_or_more_distinct_options():
+    single, duplicated = (
+        LEGAL_FORM_OPTIONS[:1],
+        (LEGAL_FORM_OPTIONS[0], Option("other", " ассоциация ")),
+    )
 
-    assert opening_refused(replace(WHICH_FORM, options=one)) == "ballot-too-few-options"
-    assert opening_refused(replace(WHICH_FORM, options=twice)) == "ballot-same-options"
+    assert (
+        opening_refusal_key(replace(SINGLE_CHOICE_BALLOT, options=single))
+        == "ballot-too-few-options"
+    )
+    assert (
+        opening_refusal_key(replace(SINGLE_CHOICE_BALLOT, options=duplicated))
+        == "ballot-same-options"
+    )
 
 
-def test_anybody_can_take_the_hash_again_of_the_definition_and_the_roll():
-    """Neither the order of the roll nor the zone of the times matters."""
+def test_definition_hash_is_the_sha256_of_canonical_json():
+    """The hash does not depend on the order of the roll or on the time zone."""
     canonical = (
         '{"closes_at":"2016-10-14T11:00:00+00:00","kind":"single_choice","may_change":true,'
         '"meeting":null,"number":7,"opens_at":"2016-10-10T02:00:00+00:00",'
@@ -108,17 +125,17 @@ def test_anybody_can_take_the_hash_again_of_the_definition_and_the_roll():
         '"run_off_of":null,"terms":["gte_half","majority","participating","advisory"],'
         '"title":"Соглашение об участии"}'
     )
-    in_utc = replace(WHICH_FORM, closes_at=CLOSING.astimezone(UTC))
+    in_utc = replace(SINGLE_CHOICE_BALLOT, closes_at=CLOSES_AT.astimezone(UTC))
     expected = sha256(canonical.encode()).hexdigest()
 
-    assert build_roll(WHICH_FORM, [3, 1, 2]).hash == expected
+    assert build_roll(SINGLE_CHOICE_BALLOT, [3, 1, 2]).hash == expected
     assert definition_hash(in_utc, [2, 3, 1]) == expected
 
 
 def test_closing_does_not_change_the_hash():
-    closed = replace(PROPOSAL, closed_at=CLOSING)
+    closed = replace(FOR_AGAINST_BALLOT, closed_at=CLOSES_AT)
 
-    assert definition_hash(closed, [1]) == definition_hash(PROPOSAL, [1])
+    assert definition_hash(closed, [1]) == definition_hash(FOR_AGAINST_BALLOT, [1])
 
 
 @pytest.mark.parametrize(
@@ -128,77 +145,81 @@ def test_closing_does_not_change_the_hash():
         {"title": "Соглашение"},
         {"question": "Согласовать?"},
         {"kind": BallotKind.SINGLE_CHOICE},
-        {"options": FORMS},
-        {"terms": replace(PROPOSAL.terms, quorum=QuorumRule.NONE)},
-        {"terms": replace(PROPOSAL.terms, threshold=Threshold.UNANIMOUS)},
-        {"terms": replace(PROPOSAL.terms, whole=ThresholdBase.ELIGIBLE)},
-        {"terms": replace(PROPOSAL.terms, decision_class=DecisionClass.STATUTORY)},
-        {"opens_at": OPENING - MOMENT},
+        {"options": LEGAL_FORM_OPTIONS},
+        {"terms": replace(FOR_AGAINST_BALLOT.terms, quorum=QuorumRule.NONE)},
+        {"terms": replace(FOR_AGAINST_BALLOT.terms, threshold=Threshold.UNANIMOUS)},
+        {"terms": replace(FOR_AGAINST_BALLOT.terms, whole=ThresholdBase.ELIGIBLE)},
+        {"terms": replace(FOR_AGAINST_BALLOT.terms, decision_class=DecisionClass.STATUTORY)},
+        {"opens_at": OPENS_AT - MICROSECOND},
         {"opens_at": None},
-        {"closes_at": CLOSING + MOMENT},
+        {"closes_at": CLOSES_AT + MICROSECOND},
         {"closes_at": None},
         {"meeting_id": 3},
         {"run_off_of": 10},
         {"may_change": False},
     ],
 )
-def test_whatever_is_changed_in_a_definition_changes_its_hash(change):
-    assert definition_hash(replace(PROPOSAL, **change), [1]) != definition_hash(PROPOSAL, [1])
+def test_any_change_to_the_definition_changes_the_hash(change):
+    assert definition_hash(replace(FOR_AGAINST_BALLOT, **change), [1]) != definition_hash(
+        FOR_AGAINST_BALLOT, [1]
+    )
 
 
-def test_another_roll_is_another_hash():
-    assert definition_hash(PROPOSAL, [1, 23]) != definition_hash(PROPOSAL, [12, 3])
+def test_different_roll_changes_the_hash():
+    assert definition_hash(FOR_AGAINST_BALLOT, [1, 23]) != definition_hash(
+        FOR_AGAINST_BALLOT, [12, 3]
+    )
 
 
-def test_options_get_keys_of_their_own_in_their_order():
+def test_options_get_sequential_keys():
     assert [(o.key, o.title) for o in build_options(["Бердск", "Кольцово"])] == [
         ("1", "Бердск"),
         ("2", "Кольцово"),
     ]
 
 
-def test_what_is_called_or_gone_cannot_be_changed():
-    assert check_is_unpublished(PROPOSAL) is PROPOSAL
+def test_announced_or_discarded_ballot_cannot_be_edited():
+    assert check_is_unpublished(FOR_AGAINST_BALLOT) is FOR_AGAINST_BALLOT
     with pytest.raises(Refusal, match="ballot-discarded"):
         check_is_unpublished(None)
     with pytest.raises(Refusal, match="ballot-called-already"):
-        check_is_unpublished(replace(PROPOSAL, called_at=OPENING))
+        check_is_unpublished(replace(FOR_AGAINST_BALLOT, called_at=OPENS_AT))
 
 
 @pytest.mark.parametrize(
     "ballot",
     [
-        PROPOSAL,
-        replace(PROPOSAL, opens_at=None, closes_at=None),
-        replace(AT_MEETING, item=2),
-        replace(AT_MEETING, item=2, minutes=15),
-        replace(WHICH_FORM, options=build_options(o.title for o in FORMS)),
+        FOR_AGAINST_BALLOT,
+        replace(FOR_AGAINST_BALLOT, opens_at=None, closes_at=None),
+        replace(MEETING_BALLOT, item=2),
+        replace(MEETING_BALLOT, item=2, minutes=15),
+        replace(SINGLE_CHOICE_BALLOT, options=build_options(o.title for o in LEGAL_FORM_OPTIONS)),
     ],
 )
-def test_the_answers_of_a_ballot_make_the_same_ballot_again(ballot):
-    again = ballot_from_answers(
+def test_ballot_round_trips_through_form_answers(ballot):
+    restored = ballot_from_answers(
         answers_from_ballot(ballot, MEETING if ballot.meeting_id else None, ZONE), str
     )
 
-    assert again == replace(ballot, id=0, number=0)
+    assert restored == replace(ballot, id=0, number=0)
 
 
-def test_a_place_at_a_meeting_is_one_short_word_that_is_read_back():
+def test_agenda_slot_round_trips_through_a_short_string():
     slot = parse_agenda_slot(SLOT.answer)
 
-    assert (slot.meeting_id, slot.item, slot.starts) == (3, 2, OPENING)
-    assert len(AgendaSlot(999_999, 30, OPENING).answer) < 46
+    assert (slot.meeting_id, slot.item, slot.starts) == (3, 2, OPENS_AT)
+    assert len(AgendaSlot(999_999, 30, OPENS_AT).answer) < 46
     assert parse_agenda_slot("at_meeting:3") is None
     assert parse_meeting_id("at_meeting:3") == 3
     assert parse_meeting_id(SLOT.answer) is None
     assert parse_agenda_slot("at_meeting:9999999999:1:1") is None
 
 
-def test_the_item_that_was_chosen_must_be_there_as_it_was():
+def test_agenda_slot_is_refused_if_the_meeting_changed_or_ended():
     for status in (MeetingStatus.ANNOUNCED, MeetingStatus.REGISTRATION):
         check_agenda_slot(SLOT, replace(MEETING, status=status), ITEMS)
-    moved = replace(MEETING, plan=replace(MEETING.plan, starts=OPENING + HOUR))
-    refused = {
+    moved = replace(MEETING, plan=replace(MEETING.plan, starts=OPENS_AT + HOUR))
+    cases_by_key = {
         "ballot-meeting-over": [
             (SLOT, None),
             (SLOT, replace(MEETING, status=MeetingStatus.CLOSED)),
@@ -206,53 +227,57 @@ def test_the_item_that_was_chosen_must_be_there_as_it_was():
         ],
         "ballot-meeting-changed": [(SLOT, moved), (replace(SLOT, item=3), MEETING)],
     }
-    for key, cases in refused.items():
+    for key, cases in cases_by_key.items():
         for slot, meeting in cases:
             with pytest.raises(Refusal, match=key):
                 check_agenda_slot(slot, meeting, ITEMS)
 
 
-def test_a_ballot_of_a_meeting_opens_while_the_meeting_goes_on():
+def test_meeting_ballot_opens_only_during_the_meeting():
     check_may_put_to_vote(replace(MEETING, status=MeetingStatus.REGISTRATION))
-    refused = {
+    key_by_status = {
         MeetingStatus.ANNOUNCED: "ballot-meeting-not-begun",
         MeetingStatus.CLOSED: "ballot-meeting-over",
         MeetingStatus.CANCELLED: "ballot-meeting-over",
     }
-    for status, key in refused.items():
+    for status, key in key_by_status.items():
         with pytest.raises(Refusal, match=key):
             check_may_put_to_vote(replace(MEETING, status=status))
     with pytest.raises(Refusal, match="ballot-meeting-over"):
         check_may_put_to_vote(None)
 
 
-def test_a_button_opens_a_ballot_only_where_it_waits():
-    check_belongs_to_meeting(PROPOSAL, meeting_id=None)
-    check_belongs_to_meeting(AT_MEETING, meeting_id=AT_MEETING.meeting_id)
-    for ballot, meeting in ((PROPOSAL, 3), (AT_MEETING, None), (AT_MEETING, 4)):
+def test_ballot_opens_only_from_its_own_meeting():
+    check_belongs_to_meeting(FOR_AGAINST_BALLOT, meeting_id=None)
+    check_belongs_to_meeting(MEETING_BALLOT, meeting_id=MEETING_BALLOT.meeting_id)
+    for ballot, meeting_id in (
+        (FOR_AGAINST_BALLOT, 3),
+        (MEETING_BALLOT, None),
+        (MEETING_BALLOT, 4),
+    ):
         with pytest.raises(Refusal, match="ballot-waits-elsewhere"):
-            check_belongs_to_meeting(ballot, meeting_id=meeting)
+            check_belongs_to_meeting(ballot, meeting_id=meeting_id)
 
 
-def test_minutes_count_from_the_opening():
-    timed = replace(AT_MEETING, minutes=10)
+def test_duration_counts_from_the_opening():
+    timed = replace(MEETING_BALLOT, minutes=10)
 
-    assert closing_time(timed, OPENING) == OPENING + timedelta(minutes=10)
-    assert closing_time(AT_MEETING, OPENING) is None
-    assert closing_time(PROPOSAL, OPENING) == CLOSING
-
-
-def test_a_place_is_kept_as_one_number():
-    place = AgendaItemRef(meeting_id=17, item=30)
-    assert AgendaItemRef.from_subject(place.subject) == place
+    assert closing_time(timed, OPENS_AT) == OPENS_AT + timedelta(minutes=10)
+    assert closing_time(MEETING_BALLOT, OPENS_AT) is None
+    assert closing_time(FOR_AGAINST_BALLOT, OPENS_AT) == CLOSES_AT
 
 
-def test_a_ballot_is_named_after_its_item():
+def test_agenda_item_reference_round_trips_through_an_integer():
+    reference = AgendaItemRef(meeting_id=17, item=30)
+    assert AgendaItemRef.from_subject(reference.subject) == reference
+
+
+def test_ballot_gets_the_item_title_with_a_number_if_taken():
     assert unique_motion_title("Разное", ()) == "Разное"
     assert unique_motion_title("Разное", {"Разное", "Разное (2)"}) == "Разное (3)"
 
 
-def test_a_long_name_is_cut_between_words_and_keeps_its_number():
+def test_long_title_is_cut_between_words_and_keeps_its_number():
     item = "О создании " + "специализированной организации " * 5
     first = unique_motion_title(item, ())
     second = unique_motion_title(item, {first})

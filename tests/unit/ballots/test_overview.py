@@ -1,31 +1,37 @@
-"""Rules of a ballot: from when until when it is open, and what it offers."""
+"""The voting period and the choices of a ballot."""
 
 from __future__ import annotations
 
 from datetime import UTC, timedelta
 
 from bot.ballots.overview.rules import is_open_at
-from tests.support.samples.ballots import CLOSING, MOMENT, OPENING, PROPOSAL, WHICH_FORM
+from tests.support.samples.ballots import (
+    CLOSES_AT,
+    FOR_AGAINST_BALLOT,
+    MICROSECOND,
+    OPENS_AT,
+    SINGLE_CHOICE_BALLOT,
+)
 
-A_SECOND = timedelta(seconds=1)
-
-
-def test_the_closing_second_still_belongs_to_the_ballot():
-    assert is_open_at(PROPOSAL, CLOSING)
-    assert is_open_at(PROPOSAL, CLOSING + A_SECOND - MOMENT)
-    assert not is_open_at(PROPOSAL, CLOSING + A_SECOND)
-
-
-def test_a_ballot_opens_at_its_moment():
-    assert is_open_at(PROPOSAL, OPENING)
-    assert not is_open_at(PROPOSAL, OPENING - MOMENT)
+ONE_SECOND = timedelta(seconds=1)
 
 
-def test_the_hour_of_the_closing_is_the_same_in_every_zone():
-    assert is_open_at(PROPOSAL, CLOSING.astimezone(UTC))
-    assert not is_open_at(PROPOSAL, (CLOSING + A_SECOND).astimezone(UTC))
+def test_ballot_is_open_throughout_the_closing_second():
+    assert is_open_at(FOR_AGAINST_BALLOT, CLOSES_AT)
+    assert is_open_at(FOR_AGAINST_BALLOT, CLOSES_AT + ONE_SECOND - MICROSECOND)
+    assert not is_open_at(FOR_AGAINST_BALLOT, CLOSES_AT + ONE_SECOND)
 
 
-def test_a_proposal_offers_three_choices_and_a_choice_its_options_and_abstention():
-    assert PROPOSAL.choices == ("for", "against", "abstain")
-    assert WHICH_FORM.choices == ("association", "ano", "ooo", "abstain")
+def test_ballot_opens_exactly_at_its_opening_time():
+    assert is_open_at(FOR_AGAINST_BALLOT, OPENS_AT)
+    assert not is_open_at(FOR_AGAINST_BALLOT, OPENS_AT - MICROSECOND)
+
+
+def test_closing_time_does_not_depend_on_the_time_zone():
+    assert is_open_at(FOR_AGAINST_BALLOT, CLOSES_AT.astimezone(UTC))
+    assert not is_open_at(FOR_AGAINST_BALLOT, (CLOSES_AT + ONE_SECOND).astimezone(UTC))
+
+
+def test_both_ballot_kinds_offer_their_choices_and_abstention():
+    assert FOR_AGAINST_BALLOT.choices == ("for", "against", "abstain")
+    assert SINGLE_CHOICE_BALLOT.choices == ("association", "ano", "ooo", "abstain")

@@ -1,4 +1,4 @@
-"""Rules of results: how an adopted question reads, and between whom and when a run-off is."""
+"""Wording of resolutions, and the options and dates of run-offs."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from bot.ballots.results.rules import (
     strip_round_suffix,
 )
 from bot.working_days import list_weekday_holidays
-from tests.support.samples.ballots import FORMS, WHICH_FORM, ZONE
+from tests.support.samples.ballots import LEGAL_FORM_OPTIONS, SINGLE_CHOICE_BALLOT, ZONE
 
 
 @pytest.mark.parametrize(
-    ("asked", "resolved"),
+    ("question", "expected"),
     [
         ("Признать нужным?", "Признать нужным."),
         ("Признать нужным ??", "Признать нужным."),
@@ -32,22 +32,25 @@ from tests.support.samples.ballots import FORMS, WHICH_FORM, ZONE
         ("Which form do you support?", ""),
     ],
 )
-def test_what_was_asked_stands_among_what_was_resolved_without_its_mark(asked: str, resolved: str):
-    assert resolution_from_question(asked) == resolved
+def test_only_a_question_worded_as_a_motion_becomes_a_resolution(question: str, expected: str):
+    assert resolution_from_question(question) == expected
 
 
-def test_a_resolution_does_not_say_which_round_it_was():
+def test_round_suffix_is_removed_from_the_title():
     assert strip_round_suffix("Место встречи (повторное 2)") == "Место встречи"
     assert strip_round_suffix("Which form (run-off) (repeated)") == "Which form"
     assert strip_round_suffix("Планы (2026)") == "Планы (2026)"
 
 
-def test_the_leaders_stand_again_in_the_order_they_had():
-    assert run_off_options(WHICH_FORM, ("ooo", "association")) == (FORMS[0], FORMS[2])
+def test_run_off_keeps_the_original_option_order():
+    assert run_off_options(SINGLE_CHOICE_BALLOT, ("ooo", "association")) == (
+        LEGAL_FORM_OPTIONS[0],
+        LEGAL_FORM_OPTIONS[2],
+    )
 
 
-def test_the_run_off_of_july_2016_crosses_the_change_of_the_clocks():
-    """The first round closed at UTC+6; the second is at nine by the new clock, UTC+7."""
+def test_run_off_times_follow_a_change_of_utc_offset():
+    """Novosibirsk moved from UTC+6 to UTC+7 between the two rounds."""
     opens, closes = run_off_times(datetime(2016, 7, 22, 18, 0, tzinfo=ZONE), list_weekday_holidays)
 
     assert opens.isoformat() == "2016-07-25T09:00:00+07:00"
@@ -55,14 +58,14 @@ def test_the_run_off_of_july_2016_crosses_the_change_of_the_clocks():
 
 
 @pytest.mark.parametrize("day", range(4, 11))
-def test_a_run_off_opens_on_the_monday_after_whatever_the_day(day):
+def test_run_off_opens_on_the_next_monday(day):
     opens, _ = run_off_times(datetime(2016, 7, day, 23, 59, tzinfo=ZONE), list_weekday_holidays)
 
     assert opens.date() == date(2016, 7, 11)
 
 
 @pytest.mark.parametrize(
-    ("on", "opened"),
+    ("closed_on", "opens_on"),
     [
         (date(2026, 12, 22), date(2027, 1, 11)),  # New Year and Christmas
         (date(2026, 10, 30), date(2026, 11, 9)),  # Unity Day is a Wednesday
@@ -70,14 +73,14 @@ def test_a_run_off_opens_on_the_monday_after_whatever_the_day(day):
         (date(2026, 5, 6), date(2026, 5, 18)),  # Victory Day is moved to a Monday
     ],
 )
-def test_no_run_off_is_held_in_a_week_with_a_day_off(on: date, opened: date):
-    closed = datetime.combine(on, time(18), ZONE)
+def test_run_off_skips_weeks_with_a_holiday(closed_on: date, opens_on: date):
+    closed = datetime.combine(closed_on, time(18), ZONE)
     opens, closes = run_off_times(closed, list_weekday_holidays)
 
-    assert (opens.date(), (closes - opens).days) == (opened, 4)
+    assert (opens.date(), (closes - opens).days) == (opens_on, 4)
     assert is_run_off_delayed(closed, opens)
 
 
-def test_a_run_off_on_the_next_monday_is_not_put_off():
+def test_run_off_on_the_next_monday_is_not_postponed():
     for closed in (datetime(2026, 3, 2, tzinfo=ZONE), datetime(2026, 3, 8, 23, 59, tzinfo=ZONE)):
         assert not is_run_off_delayed(closed, run_off_times(closed, lambda *_: ())[0])

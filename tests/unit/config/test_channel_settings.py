@@ -1,4 +1,4 @@
-"""By which doors people come, as an operator writes it."""
+"""Settings for organisers' addresses and for enabling the email channel."""
 
 from __future__ import annotations
 
@@ -9,40 +9,40 @@ from bot.config.settings import allowed_env_names, read_settings
 
 
 @pytest.fixture(autouse=True)
-def no_settings_from_outside(monkeypatch, tmp_path):
+def isolated_environment(monkeypatch, tmp_path):
     for name in allowed_env_names():
         monkeypatch.delenv(name, raising=False)
     monkeypatch.chdir(tmp_path)
 
 
 @pytest.mark.parametrize(
-    ("written", "addresses"),
+    ("value", "addresses"),
     [
         ("1", ["telegram:1"]),
         (" 1, 2 ,1,", ["telegram:1", "telegram:2"]),
         ("5000000000; Olga@Cluster.example", ["telegram:5000000000", "email:olga@cluster.example"]),
     ],
 )
-def test_organisers_are_numbers_and_addresses_with_commas(monkeypatch, written, addresses):
-    monkeypatch.setenv("ORGANISERS", written)
-    assert [":".join(each) for each in read_settings().organisers] == addresses
+def test_organisers_are_parsed_as_telegram_ids_and_emails(monkeypatch, value, addresses):
+    monkeypatch.setenv("ORGANISERS", value)
+    assert [":".join(address) for address in read_settings().organisers] == addresses
 
 
-LETTERS = {
+EMAIL_ENV = {
     "MAIL_URL": "smtps://cluster:hunter2@mail.example:465",
     "MAIL_FROM": "Кластер <cluster@cluster.example>",
     "PUBLIC_URL": "https://cluster.example",
 }
 
 
-@pytest.mark.parametrize("missing", LETTERS)
-def test_letters_need_all_three_settings(monkeypatch, missing):
-    for name, value in LETTERS.items():
+@pytest.mark.parametrize("missing", EMAIL_ENV)
+def test_email_requires_all_three_settings(monkeypatch, missing):
+    for name, value in EMAIL_ENV.items():
         monkeypatch.setenv(name, "" if name == missing else value)
-    with pytest.raises(SettingsError) as refused:
+    with pytest.raises(SettingsError) as raised:
         read_settings()
-    said = str(refused.value)
-    assert said.startswith(f"{missing}: it is empty, and e-mail needs it")
-    assert "hunter2" not in said
-    monkeypatch.setenv(missing, LETTERS[missing])
+    message = str(raised.value)
+    assert message.startswith(f"{missing}: it is empty, and e-mail needs it")
+    assert "hunter2" not in message
+    monkeypatch.setenv(missing, EMAIL_ENV[missing])
     assert read_settings().channels == ("email",)

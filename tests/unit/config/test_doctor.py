@@ -1,4 +1,4 @@
-"""The doctor's look at the place: folder, disk, and what an operator has still to say."""
+"""Environment checks: data folder, disk, SQLite version and operator details."""
 
 from __future__ import annotations
 
@@ -20,33 +20,35 @@ def folder(tmp_path):
     return folder
 
 
-def wrong(settings: Settings) -> dict[str, str]:
+def failed_checks(settings: Settings) -> dict[str, str]:
     return {
-        found.name: found.words for found in diagnose_environment(settings) if not found.is_well
+        finding.name: finding.words
+        for finding in diagnose_environment(settings)
+        if not finding.is_well
     }
 
 
-def test_a_place_in_order_is_well(folder):
-    assert wrong(Settings(data_dir=folder, bot_token="")) == {}
+def test_healthy_environment_passes(folder):
+    assert failed_checks(Settings(data_dir=folder, bot_token="")) == {}
 
 
-def test_before_the_first_start_nothing_is_made(tmp_path):
-    assert wrong(Settings(data_dir=tmp_path / "nowhere", bot_token="")) == {}
+def test_check_does_not_create_the_data_folder(tmp_path):
+    assert failed_checks(Settings(data_dir=tmp_path / "nowhere", bot_token="")) == {}
     assert not (tmp_path / "nowhere").exists()
 
 
-def test_a_folder_that_others_can_look_into_is_said_with_the_cure(folder):
+def test_readable_folder_is_reported_with_a_chmod_command(folder):
     folder.chmod(0o755)
-    assert f"chmod 700 {folder}" in wrong(Settings(data_dir=folder, bot_token=""))["folder"]
+    assert f"chmod 700 {folder}" in failed_checks(Settings(data_dir=folder, bot_token=""))["folder"]
 
 
-def test_a_network_disk_and_little_room_are_said(folder, monkeypatch):
+def test_network_disk_and_low_space_are_reported(folder, monkeypatch):
     monkeypatch.setattr(data_dir, "filesystem_type", lambda _: "nfs4")
     monkeypatch.setattr(data_dir, "has_free_space", lambda _: False)
-    assert wrong(Settings(data_dir=folder, bot_token="")).keys() == {"disk", "room"}
+    assert failed_checks(Settings(data_dir=folder, bot_token="")).keys() == {"disk", "room"}
 
 
-VERSIONS = {
+IS_SAFE_BY_SQLITE_VERSION = {
     (3, 40, 1): False,
     (3, 44, 5): False,
     (3, 44, 6): True,
@@ -58,24 +60,25 @@ VERSIONS = {
 }
 
 
-@pytest.mark.parametrize(("version", "is_safe"), VERSIONS.items())
-def test_the_version_of_sqlite_is_named_with_its_fault(folder, monkeypatch, version, is_safe):
+@pytest.mark.parametrize(("version", "is_safe"), IS_SAFE_BY_SQLITE_VERSION.items())
+def test_sqlite_version_is_reported_with_a_warning_if_unsafe(folder, monkeypatch, version, is_safe):
     monkeypatch.setattr(sqlite3, "sqlite_version_info", version)
-    found = {
-        found.name: found for found in diagnose_environment(Settings(data_dir=folder, bot_token=""))
+    finding = {
+        finding.name: finding
+        for finding in diagnose_environment(Settings(data_dir=folder, bot_token=""))
     }
-    assert found["sqlite"].is_well
-    assert sqlite3.sqlite_version in found["sqlite"].words
-    assert ("two programs" in found["sqlite"].words) is not is_safe
+    assert finding["sqlite"].is_well
+    assert sqlite3.sqlite_version in finding["sqlite"].words
+    assert ("two programs" in finding["sqlite"].words) is not is_safe
 
 
-def test_a_real_bot_without_an_operator_registers_nobody(folder):
+def test_real_bot_requires_operator_name_and_address(folder):
     settings = Settings(data_dir=folder, bot_token=TOKEN, operator_name="АНО «Кластер»")
-    assert "OPERATOR_ADDRESS" in wrong(settings)["operator"]
+    assert "OPERATOR_ADDRESS" in failed_checks(settings)["operator"]
     complete = Settings(
         data_dir=folder,
         bot_token=TOKEN,
         operator_name="АНО «Кластер»",
         operator_address="Новосибирск",
     )
-    assert wrong(complete) == {}
+    assert failed_checks(complete) == {}

@@ -1,4 +1,4 @@
-"""Settings of letters: what is missing or cannot be read is named, and no password is shown."""
+"""Error messages for invalid email settings."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pytest
 from bot.config.errors import SettingsError
 from bot.config.settings import allowed_env_names, read_settings
 
-LETTERS = {
+EMAIL_ENV = {
     "PUBLIC_URL": "https://cluster.example",
     "MAIL_URL": "smtps://a:hunter2@mail.example",
     "MAIL_FROM": "cluster@example.org",
@@ -17,7 +17,7 @@ LETTERS = {
 
 
 @pytest.mark.parametrize(
-    ("given", "said"),
+    ("overrides", "expected"),
     [
         ({"MAIL_URL": "hunter2.example:465"}, "MAIL_URL: this is not the address of a mail server"),
         ({"MAIL_URL": "smtps://a:hunter2#7@mail.example"}, "# is written as %23"),
@@ -29,15 +29,15 @@ LETTERS = {
         ),
     ],
 )
-def test_what_is_wrong_is_said_without_the_value(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, given: dict[str, str], said: str
+def test_invalid_setting_is_reported_without_its_value(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, overrides: dict[str, str], expected: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
     for name in allowed_env_names():
         monkeypatch.delenv(name, raising=False)
-    for name, value in (LETTERS | given).items():
+    for name, value in (EMAIL_ENV | overrides).items():
         monkeypatch.setenv(name, value)
-    with pytest.raises(SettingsError) as refused:
+    with pytest.raises(SettingsError) as raised:
         read_settings()
-    assert said in str(refused.value)
-    assert "hunter2" not in str(refused.value)
+    assert expected in str(raised.value)
+    assert "hunter2" not in str(raised.value)

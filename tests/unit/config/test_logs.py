@@ -1,4 +1,4 @@
-"""The log: what is written, and that no secret ever is."""
+"""Log output and the redaction of secrets."""
 
 from __future__ import annotations
 
@@ -17,18 +17,24 @@ from bot.config.logs import configure_logging, log_uncaught
 from bot.config.settings import Settings
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
-SHORT_TOKEN = "42:stand-in"
+SHORT_TOKEN = "42:fake-token"
 SECRET = "webhook-secret-of-ours"
-TALKATIVE = ["telegram.ext.Updater", "httpx", "httpcore.http11", "aiohttp.client", "uvicorn.error"]
+VERBOSE_LOGGERS = [
+    "telegram.ext.Updater",
+    "httpx",
+    "httpcore.http11",
+    "aiohttp.client",
+    "uvicorn.error",
+]
 
 
 @pytest.fixture(params=["console", "json"])
-def written(request, monkeypatch):
-    """The text that the log has written so far, in either form."""
+def read_log(request, monkeypatch):
+    """A function that returns the log so far; tests run once per log format."""
     monkeypatch.setattr(logging.root, "handlers", list(logging.root.handlers))
     monkeypatch.setattr(logging.root, "level", logging.root.level)
-    for place, name in [(sys, "excepthook"), (sys, "unraisablehook"), (threading, "excepthook")]:
-        monkeypatch.setattr(place, name, getattr(place, name))
+    for module, name in [(sys, "excepthook"), (sys, "unraisablehook"), (threading, "excepthook")]:
+        monkeypatch.setattr(module, name, getattr(module, name))
     settings = Settings(
         bot_token=SHORT_TOKEN,
         webhook_secret=SECRET,
@@ -47,11 +53,11 @@ def written(request, monkeypatch):
     structlog.reset_defaults()
 
 
-def test_a_line_says_when_who_what_and_with_which_numbers(written):
-    structlog.get_logger("veche.postman").warning("письмо не ушло", person=7)
-    line = written()
+def test_line_has_the_event_logger_level_and_fields(read_log):
+    structlog.get_logger("veche.outbox").warning("письмо не ушло", person=7)
+    line = read_log()
     assert "письмо не ушло" in line
-    assert "veche.postman" in line
+    assert "veche.outbox" in line
     assert "warning" in line
     assert '"person": 7' in line or "person=7" in line
 
@@ -72,31 +78,31 @@ def test_a_line_says_when_who_what_and_with_which_numbers(written):
         "made later",
     ],
 )
-def test_a_secret_is_hidden_wherever_it_stands(written, secret):
+def test_secret_is_redacted_everywhere(read_log, secret):
     log = structlog.get_logger("veche")
-    log.info("https://api.telegram.org/bot" + secret + "/getMe")  # noqa: G003 - as others do
+    log.info("https://api.telegram.org/bot" + secret + "/getMe")  # noqa: G003 - as libraries do
     log.info("called", address=f"/bot{secret}/getMe", args=[{"deep": secret}])
     logging.getLogger("anybody").error("%s and %r", secret, {"a": secret})
     try:
-        raise ValueError(secret)  # noqa: TRY301 - the message is what is tested
+        raise ValueError(secret)  # noqa: TRY301 - the test needs a real traceback
     except ValueError:
         log.exception("failed")
         logging.getLogger("anybody").exception("failed")
-    assert written().count("«hidden»") >= 7
-    assert secret not in written()
+    assert read_log().count("«hidden»") >= 7
+    assert secret not in read_log()
 
 
-def test_an_exception_that_nobody_caught_is_written_without_its_secret(written):
+def test_uncaught_exception_is_logged_and_redacted(read_log):
     log_uncaught(RuntimeError, RuntimeError(TOKEN), None)
     thread = threading.Thread(target=lambda: int(TOKEN))
     thread.start()
     thread.join()
-    assert "RuntimeError" in written()
-    assert "ValueError" in written()
-    assert TOKEN not in written()
+    assert "RuntimeError" in read_log()
+    assert "ValueError" in read_log()
+    assert TOKEN not in read_log()
 
 
-async def test_a_task_that_failed_unseen_is_written_without_its_secret(written):
+async def test_unretrieved_task_exception_is_logged_and_redacted(read_log):
     async def fail() -> None:
         raise RuntimeError(TOKEN)
 
@@ -104,23 +110,23 @@ async def test_a_task_that_failed_unseen_is_written_without_its_secret(written):
     await asyncio.wait([task])
     del task
     gc.collect()
-    assert "never retrieved" in written()
-    assert TOKEN not in written()
+    assert "never retrieved" in read_log()
+    assert TOKEN not in read_log()
 
 
-@pytest.mark.parametrize("name", TALKATIVE)
-def test_libraries_that_print_addresses_are_quiet_even_at_debug(written, name):
-    logging.getLogger(name).setLevel(logging.NOTSET)  # as no server before has set it
+@pytest.mark.parametrize("name", VERBOSE_LOGGERS)
+def test_verbose_libraries_log_only_warnings_at_debug_level(read_log, name):
+    logging.getLogger(name).setLevel(logging.NOTSET)  # an earlier test may have set it
     logging.getLogger(name).debug("request to %s", "somewhere")
     logging.getLogger(name).info("request to %s", "somewhere")
-    assert written() == ""
+    assert read_log() == ""
     logging.getLogger(name).warning("out of order")
-    assert "out of order" in written()
+    assert "out of order" in read_log()
 
 
-@pytest.mark.parametrize("written", ["json"], indirect=True)
-def test_every_line_of_the_json_form_is_json(written):
+@pytest.mark.parametrize("read_log", ["json"], indirect=True)
+def test_json_format_writes_one_object_per_line(read_log):
     structlog.get_logger("veche").info("one\nline", odd={1, 2})
     logging.getLogger("anybody").info("another")
-    lines = [json.loads(line) for line in written().splitlines()]
+    lines = [json.loads(line) for line in read_log().splitlines()]
     assert [line["event"] for line in lines] == ["one\nline", "another"]

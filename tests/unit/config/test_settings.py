@@ -1,4 +1,4 @@
-"""Settings: what may be written, what is said about a mistake, and that no value is ever shown."""
+"""Loading and validating settings without revealing their values in errors."""
 
 from __future__ import annotations
 
@@ -13,24 +13,25 @@ from bot.config.settings import Settings, allowed_env_names, read_settings, sand
 from tests.support.paths import ROOT
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
-EXAMPLE = ROOT / ".env.example"
+ENV_EXAMPLE = ROOT / ".env.example"
 
 
 @pytest.fixture(autouse=True)
-def no_settings_from_outside(monkeypatch, tmp_path):
+def isolated_environment(monkeypatch, tmp_path):
     for name in allowed_env_names():
         monkeypatch.delenv(name, raising=False)
     monkeypatch.chdir(tmp_path)
-    before = os.umask(0o077)
+    previous_umask = os.umask(0o077)
     yield
-    os.umask(before)
+    os.umask(previous_umask)
 
 
-def complaint() -> str:
-    with pytest.raises(SettingsError) as refused:
+def settings_error() -> str:
+    """Load the settings, expect a failure and return its message."""
+    with pytest.raises(SettingsError) as raised:
         read_settings()
-    assert refused.value.exit_code == 2
-    return str(refused.value)
+    assert raised.value.exit_code == 2
+    return str(raised.value)
 
 
 def write_env(text: str, *, mode: int = 0o600) -> Path:
@@ -41,26 +42,26 @@ def write_env(text: str, *, mode: int = 0o600) -> Path:
 
 
 @pytest.mark.parametrize("name", ["CLUSTER_NAME", "OPERATOR_NAME", "OPERATOR_ADDRESS"])
-def test_an_address_is_not_cut_at_its_number(name):
+def test_unquoted_hash_in_a_name_or_address_is_refused(name):
     write_env(f"HTTP_PORT=9000 # the page\n{name}=ул. Примерная, 1 # 5\n")
-    said = complaint()
-    assert said.startswith(f".env, line 2: {name} would end before the #")
+    message = settings_error()
+    assert message.startswith(f".env, line 2: {name} would end before the #")
     write_env(f'HTTP_PORT=9000 # the page\n{name}="ул. Примерная, 1 # 5"\n')
     assert getattr(read_settings(), name.lower()) == "ул. Примерная, 1 # 5"
 
 
-def test_a_file_with_a_secret_that_everybody_can_read_is_refused(monkeypatch):
+def test_world_readable_secret_file_is_refused(monkeypatch):
     path = Path("token")
     path.write_text(TOKEN)
     path.chmod(0o644)
     monkeypatch.setenv("BOT_TOKEN_FILE", "token")
-    said = complaint()
-    assert said.startswith("BOT_TOKEN_FILE: everybody can read the file; type chmod 600")
+    message = settings_error()
+    assert message.startswith("BOT_TOKEN_FILE: everybody can read the file; type chmod 600")
     path.chmod(0o440)
     assert read_settings().has_bot_token
 
 
-def test_with_nothing_set_the_sandbox_is_meant():
+def test_defaults_select_the_sandbox():
     settings = read_settings()
     assert not settings.has_bot_token
     assert settings.database_path == Path("data/veche.db")
@@ -68,7 +69,7 @@ def test_with_nothing_set_the_sandbox_is_meant():
     assert settings.time_zone.key == "Asia/Novosibirsk"
 
 
-def test_the_env_file_is_read_and_the_environment_goes_before_it(monkeypatch):
+def test_environment_overrides_the_env_file(monkeypatch):
     write_env(f"BOT_TOKEN={TOKEN}\nHTTP_PORT=9000\nCLUSTER_NAME=Кластер Сибири\n")
     monkeypatch.setenv("HTTP_PORT", "9001")
     settings = read_settings()
@@ -77,7 +78,7 @@ def test_the_env_file_is_read_and_the_environment_goes_before_it(monkeypatch):
     assert settings.cluster_name == "Кластер Сибири"
 
 
-def test_an_empty_value_means_the_default_and_hides_what_env_file_says(monkeypatch):
+def test_empty_value_selects_the_default_over_the_env_file(monkeypatch):
     write_env(f"BOT_TOKEN={TOKEN}\nHTTP_PORT=\nORGANISERS=\nTIME_ZONE=\n")
     monkeypatch.setenv("BOT_TOKEN", "")
     settings = read_settings()
@@ -118,144 +119,147 @@ def test_an_empty_value_means_the_default_and_hides_what_env_file_says(monkeypat
         ("TEST_CLOCK_FILE", "hunter2", "VECHE_ENV=test"),
     ],
 )
-def test_a_wrong_value_is_one_line_with_the_name_and_what_is_allowed(
+def test_invalid_value_error_names_the_setting_and_allowed_values(
     monkeypatch, name, value, allowed
 ):
     monkeypatch.setenv(name, value)
-    said = complaint()
-    assert said.startswith(f"{name}: ")
-    assert allowed in said
-    assert "\n" not in said
-    assert value not in said
-    assert "hunter2" not in said
+    message = settings_error()
+    assert message.startswith(f"{name}: ")
+    assert allowed in message
+    assert "\n" not in message
+    assert value not in message
+    assert "hunter2" not in message
 
 
-def test_two_wrong_values_are_two_lines(monkeypatch):
+def test_each_invalid_value_gets_its_own_error_line(monkeypatch):
     monkeypatch.setenv("HTTP_PORT", "x")
     monkeypatch.setenv("LOG_FORMAT", "y")
-    assert [line.split(":")[0] for line in complaint().splitlines()] == ["HTTP_PORT", "LOG_FORMAT"]
+    assert [line.split(":")[0] for line in settings_error().splitlines()] == [
+        "HTTP_PORT",
+        "LOG_FORMAT",
+    ]
 
 
-def test_postgresql_is_refused_until_it_is_served(monkeypatch):
+def test_postgresql_is_refused_as_unsupported(monkeypatch):
     monkeypatch.setenv("DATABASE_URL", "postgresql://veche:hunter2@db/veche")
-    said = complaint()
-    assert "PostgreSQL is not yet served" in said
-    assert "hunter2" not in said
+    message = settings_error()
+    assert "PostgreSQL is not yet served" in message
+    assert "hunter2" not in message
 
 
 @pytest.mark.parametrize(
-    ("written", "path"),
+    ("url", "path"),
     [
         ("", "data/veche.db"),
         ("sqlite:///elsewhere/v.db", "elsewhere/v.db"),
         ("sqlite:////srv/v.db", "/srv/v.db"),
     ],
 )
-def test_the_database_is_a_file(monkeypatch, written, path):
-    monkeypatch.setenv("DATABASE_URL", written)
+def test_database_path_is_derived_from_the_url(monkeypatch, url, path):
+    monkeypatch.setenv("DATABASE_URL", url)
     assert read_settings().database_path == Path(path)
 
 
 @pytest.mark.parametrize(
-    ("written", "path"),
+    ("url", "path"),
     [
         ("https://bot.example/hook/7", "/hook/7"),
         ("https://bot.example", "/"),
         ("http://127.0.0.1:9000/hook", "/hook"),
     ],
 )
-def test_the_webhook_has_a_path(monkeypatch, written, path):
-    monkeypatch.setenv("WEBHOOK_URL", written)
+def test_webhook_path_is_derived_from_the_url(monkeypatch, url, path):
+    monkeypatch.setenv("WEBHOOK_URL", url)
     assert read_settings().webhook_path == path
 
 
-def test_a_misspelt_name_in_the_env_file_is_noticed_and_its_value_kept_quiet():
+def test_misspelt_name_gets_a_suggestion_without_its_value():
     write_env("BOT_TOKKEN=hunter2\n")
-    assert complaint() == ".env, line 1: BOT_TOKKEN is not a setting; did you mean BOT_TOKEN?"
+    assert settings_error() == ".env, line 1: BOT_TOKKEN is not a setting; did you mean BOT_TOKEN?"
 
 
-def test_a_foreign_name_in_the_env_file_points_at_the_list():
+def test_unknown_name_error_points_to_the_example_file():
     write_env("HTTP_PORT=1\nPASSWORD=hunter2\n")
-    said = complaint()
-    assert ".env, line 2" in said
-    assert ".env.example" in said
-    assert "hunter2" not in said
+    message = settings_error()
+    assert ".env, line 2" in message
+    assert ".env.example" in message
+    assert "hunter2" not in message
 
 
 @pytest.mark.parametrize("line", [TOKEN, "BOT_TOKEN", f"BOT_TOKEN: {TOKEN}", f"'{TOKEN}"])
-def test_a_line_that_is_no_setting_is_named_by_its_number_only(line, caplog):
+def test_malformed_line_is_reported_only_by_number(line, caplog):
     write_env(f"# a comment\n\n{line}\n")
-    said = complaint()
-    assert ".env, line 3" in said
-    assert "AAExample" not in said + caplog.text
+    message = settings_error()
+    assert ".env, line 3" in message
+    assert "AAExample" not in message + caplog.text
 
 
-def test_an_env_file_from_a_windows_editor_is_read():
+def test_env_file_with_bom_and_crlf_is_read():
     Path(".env").write_bytes(b"\xef\xbb\xbfHTTP_PORT=9000\r\nLOG_FORMAT=json\r\n")
     settings = read_settings()
     assert (settings.http_port, settings.log_format) == (9000, "json")
 
 
-def test_an_env_file_in_another_encoding_is_refused_in_words():
+def test_non_utf8_env_file_is_refused():
     Path(".env").write_bytes("CLUSTER_NAME=Кластер".encode("cp1251"))
-    assert "UTF-8" in complaint()
+    assert "UTF-8" in settings_error()
 
 
 @pytest.mark.parametrize("mode", [0o644, 0o640, 0o604])
-def test_a_token_that_others_can_read_is_refused(mode):
+def test_env_file_with_a_token_must_be_private(mode):
     write_env(f"BOT_TOKEN={TOKEN}\n", mode=mode)
-    said = complaint()
-    assert "chmod 600 .env" in said
-    assert "BOT_TOKEN_FILE" in said
-    assert TOKEN not in said
+    message = settings_error()
+    assert "chmod 600 .env" in message
+    assert "BOT_TOKEN_FILE" in message
+    assert TOKEN not in message
 
 
-def test_an_env_file_without_a_token_may_lie_open():
+def test_env_file_without_a_token_may_be_world_readable():
     write_env("BOT_TOKEN=\nHTTP_PORT=9000\n", mode=0o644)
     assert read_settings().http_port == 9000
 
 
 @pytest.mark.parametrize("name", ["BOT_TOKEN", "WEBHOOK_SECRET"])
-def test_a_secret_may_come_from_a_file_of_its_own(monkeypatch, name):
+def test_secret_can_be_read_from_a_file(monkeypatch, name):
     Path("secret").write_text(f"{TOKEN.replace(':', '0') if 'HOOK' in name else TOKEN}\n")
     monkeypatch.setenv(f"{name}_FILE", "secret")
     secret = getattr(read_settings(), name.lower()).get_secret_value()
     assert secret == Path("secret").read_text().strip()
 
 
-def test_the_env_file_may_name_the_file_of_a_secret():
+def test_env_file_can_point_to_a_secret_file():
     Path("token").write_text(TOKEN)
     write_env("BOT_TOKEN_FILE=token\n", mode=0o644)
     assert read_settings().bot_token.get_secret_value() == TOKEN
 
 
-@pytest.mark.parametrize("place", ["nowhere", ".", TOKEN])
-def test_a_secrets_file_that_is_not_there_is_refused_without_its_name(monkeypatch, place):
-    monkeypatch.setenv("BOT_TOKEN_FILE", place)
-    said = complaint()
-    assert said.startswith("BOT_TOKEN_FILE: ")
-    assert TOKEN not in said
+@pytest.mark.parametrize("path", ["nowhere", ".", TOKEN])
+def test_unreadable_secret_file_is_refused_without_its_path(monkeypatch, path):
+    monkeypatch.setenv("BOT_TOKEN_FILE", path)
+    message = settings_error()
+    assert message.startswith("BOT_TOKEN_FILE: ")
+    assert TOKEN not in message
 
 
-def test_an_empty_secrets_file_is_refused(monkeypatch):
+def test_empty_secret_file_is_refused(monkeypatch):
     Path("token").touch()
     monkeypatch.setenv("BOT_TOKEN_FILE", "token")
-    assert "empty" in complaint()
+    assert "empty" in settings_error()
 
 
-def test_a_secret_given_twice_is_refused(monkeypatch):
+def test_secret_set_both_directly_and_by_file_is_refused(monkeypatch):
     Path("token").write_text(TOKEN)
     monkeypatch.setenv("BOT_TOKEN_FILE", "token")
     monkeypatch.setenv("BOT_TOKEN", TOKEN)
-    assert "one of the two" in complaint()
+    assert "one of the two" in settings_error()
 
 
-def test_a_file_for_what_is_no_secret_is_an_unknown_name():
+def test_file_suffix_is_accepted_only_for_secrets():
     write_env("HTTP_PORT_FILE=port\n")
-    assert "did you mean HTTP_PORT?" in complaint()
+    assert "did you mean HTTP_PORT?" in settings_error()
 
 
-def test_settings_never_show_a_secret_and_never_change(monkeypatch):
+def test_settings_hide_secrets_and_are_immutable(monkeypatch):
     monkeypatch.setenv("BOT_TOKEN", TOKEN)
     settings = read_settings()
     assert TOKEN not in repr(settings) + str(settings.model_dump())
@@ -263,7 +267,7 @@ def test_settings_never_show_a_secret_and_never_change(monkeypatch):
         settings.http_port = 1
 
 
-def test_the_sandbox_keeps_away_from_real_data(monkeypatch):
+def test_sandbox_ignores_the_real_token_database_and_webhook(monkeypatch):
     monkeypatch.setenv("BOT_TOKEN", TOKEN)
     monkeypatch.setenv("DATABASE_URL", "sqlite:////srv/real.db")
     monkeypatch.setenv("WEBHOOK_URL", "https://bot.example/hook")
@@ -274,19 +278,19 @@ def test_the_sandbox_keeps_away_from_real_data(monkeypatch):
     assert settings.http_port == 8081
 
 
-def test_the_sandbox_page_is_not_shown_to_other_computers(monkeypatch):
+def test_sandbox_refuses_a_non_loopback_host(monkeypatch):
     monkeypatch.setenv("HTTP_HOST", "0.0.0.0")
     with pytest.raises(SettingsError, match=r"HTTP_HOST.*127\.0\.0\.1"):
         sandbox_settings(read_settings())
 
 
-def test_the_example_holds_every_setting_with_its_default(monkeypatch):
-    written = dotenv_values(EXAMPLE)
-    assert list(written) == [name.upper() for name in Settings.model_fields]
-    assert read_settings(EXAMPLE) == Settings()
+def test_example_file_lists_every_setting_with_its_default(monkeypatch):
+    values = dotenv_values(ENV_EXAMPLE)
+    assert list(values) == [name.upper() for name in Settings.model_fields]
+    assert read_settings(ENV_EXAMPLE) == Settings()
 
 
-def test_every_setting_of_the_example_has_one_comment_line():
-    lines = EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2].splitlines()
+def test_example_file_has_one_comment_line_per_setting():
+    lines = ENV_EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2].splitlines()
     assert all(line.startswith("# ") for line in lines[::2])
     assert all("=" in line for line in lines[1::2])

@@ -1,4 +1,4 @@
-"""The clock of tests: a file that is read at every look, even while somebody writes it."""
+"""The test clock, which reads the current time from a file."""
 
 from __future__ import annotations
 
@@ -14,29 +14,29 @@ NOON = datetime(2026, 3, 2, 12, 0, tzinfo=UTC)
 
 
 @pytest.fixture
-def file(tmp_path: Path) -> Path:
+def clock_file(tmp_path: Path) -> Path:
     file = tmp_path / "clock"
     file.write_text("2026-03-02T19:00:00+07:00\n")
     return file
 
 
-def test_the_file_is_read_at_every_look(file: Path) -> None:
-    now = make_clock(file)
+def test_file_is_read_on_every_call(clock_file: Path) -> None:
+    now = make_clock(clock_file)
     assert now() == NOON
-    file.write_text("2025-01-01T00:00:00")
+    clock_file.write_text("2025-01-01T00:00:00")
     assert now() == datetime(2025, 1, 1, tzinfo=UTC)
 
 
-@pytest.mark.parametrize("half", ["", "2026-0", "\udcff"])
-def test_a_file_that_is_being_written_tells_what_it_told_before(file: Path, half: str) -> None:
-    now = make_clock(file)
+@pytest.mark.parametrize("partial_content", ["", "2026-0", "\udcff"])
+def test_unreadable_file_returns_the_previous_time(clock_file: Path, partial_content: str) -> None:
+    now = make_clock(clock_file)
     now()
-    file.write_text(half, errors="surrogateescape")
+    clock_file.write_text(partial_content, errors="surrogateescape")
     assert now() == NOON
-    file.unlink()
+    clock_file.unlink()
     assert now() == NOON
 
 
-def test_a_file_that_never_told_a_time_is_said_to_be_wrong(tmp_path: Path) -> None:
+def test_file_missing_from_the_start_is_a_settings_error(tmp_path: Path) -> None:
     with pytest.raises(SettingsError, match=r"TEST_CLOCK_FILE.*allowed"):
         make_clock(tmp_path / "nowhere")()

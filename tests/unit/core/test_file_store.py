@@ -1,4 +1,4 @@
-"""What a file is, by its first bytes."""
+"""Checking a file's first bytes against its extension."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from bot.core.file_store import content_matches_extension
 
 
 @pytest.mark.parametrize(
-    ("name", "begins", "fits"),
+    ("name", "first_bytes", "expected"),
     [
         ("Устав.pdf", b"%PDF-1.7", True),
         ("Устав.PDF", b"\r\n%PDF-1.4", True),
@@ -26,5 +26,7 @@ from bot.core.file_store import content_matches_extension
         ("Страница.html", b"<!doctype html>", True),
     ],
 )
-def test_a_file_is_what_its_name_says(name: str, begins: bytes, fits: bool) -> None:
-    assert content_matches_extension(name, begins) is fits
+def test_content_must_match_the_file_extension(
+    name: str, first_bytes: bytes, expected: bool
+) -> None:
+    assert content_matches_extension(name, first_bytes) is expected

@@ -1,4 +1,4 @@
-"""The web server answers whoever asks, however many connections say nothing."""
+"""Idle and slow connections cannot exhaust the HTTP server."""
 
 from __future__ import annotations
 
@@ -25,30 +25,29 @@ async def server():
 
 async def is_ready(server: http_server.Server) -> bool:
     async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
-        answer = await client.get(f"http://127.0.0.1:{server.port}/readyz")
-    return answer.status_code == httpx.codes.OK
+        response = await client.get(f"http://127.0.0.1:{server.port}/readyz")
+    return response.status_code == httpx.codes.OK
 
 
-async def closed(reader: asyncio.StreamReader) -> None:
-    """Wait until the other side has closed."""
+async def wait_until_closed(reader: asyncio.StreamReader) -> None:
     with suppress(ConnectionResetError):
         await reader.read()
 
 
-async def test_the_readiness_is_told_beside_hundreds_of_silent_connections(server) -> None:
-    opened = []
+async def test_server_responds_despite_hundreds_of_idle_connections(server) -> None:
+    connections = []
     for number in range(3 * http_server.MAX_IDLE_CONNECTIONS):
         reader, writer = await asyncio.open_connection("127.0.0.1", server.port)
         writer.write(b"GET /readyz HTTP/1.1\r\n" if number % 2 else b"")
-        opened.append((reader, writer))
+        connections.append((reader, writer))
     assert await is_ready(server)
-    await closed(opened[0][0])
+    await wait_until_closed(connections[0][0])
     assert len(server.server_state.connections) <= http_server.MAX_IDLE_CONNECTIONS + 1
-    for _, writer in opened:
+    for _, writer in connections:
         writer.transport.abort()
 
 
-async def test_headers_that_do_not_come_are_not_awaited_for_ever(server, monkeypatch) -> None:
+async def test_incomplete_headers_time_out(server, monkeypatch) -> None:
     monkeypatch.setattr(http_server, "HEADERS_TIMEOUT_SECONDS", 0.05)
     # Sent without yielding to the server, so that the first request cannot miss the short limit.
     connection = socket.create_connection(("127.0.0.1", server.port))
@@ -56,5 +55,5 @@ async def test_headers_that_do_not_come_are_not_awaited_for_ever(server, monkeyp
     reader, writer = await asyncio.open_connection(sock=connection)
     assert (await reader.readline()).startswith(b"HTTP/1.1 200")
     writer.write(b"GET /readyz HTTP/1.1\r\n")
-    await closed(reader)
+    await wait_until_closed(reader)
     writer.transport.abort()

@@ -1,4 +1,4 @@
-"""What a message to the organisers may be about."""
+"""Topics and limits of inquiries to the organisers."""
 
 from __future__ import annotations
 
@@ -12,20 +12,20 @@ from bot.registry import ALL_FEATURES
 
 
 @given(st.builds(Topic, st.sampled_from(list(TopicKind)[1:]), st.integers(1, 2**39)))
-def test_a_draft_keeps_what_it_is_about_in_one_number(subject: Topic) -> None:
+def test_topic_round_trips_through_an_integer(subject: Topic) -> None:
     assert Topic.from_draft_subject(subject.draft_subject) == subject
 
 
-def test_drafts_of_earlier_versions_are_about_announcements() -> None:
+def test_topic_numbers_of_older_versions_refer_to_announcements() -> None:
     assert Topic.from_draft_subject(7) == Topic(TopicKind.ANNOUNCEMENT, 7)
     assert Topic.from_draft_subject(0) == Topic()
 
 
-def test_every_kind_has_a_story_that_can_name_it() -> None:
+def test_every_topic_kind_is_registered_by_a_feature() -> None:
     assert set(ALL_FEATURES.inquiry_topics) == set(TopicKind) - {TopicKind.GENERAL}
 
 
-def test_nobody_writes_without_end_or_to_nobody() -> None:
+def test_inquiry_is_refused_over_the_limit_or_without_recipients() -> None:
     check_can_send_inquiry(unanswered_count=4, has_readers=True)
     with pytest.raises(Refusal, match="questions-enough"):
         check_can_send_inquiry(unanswered_count=5, has_readers=True)

@@ -1,4 +1,4 @@
-"""Rules of the week: it begins on Monday at ten, on the clocks of the cluster."""
+"""The weekly schedule: Mondays at 10:00 in the cluster's time zone."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ ZONE = ZoneInfo("Asia/Novosibirsk")
 
 
 @pytest.mark.parametrize(
-    ("now", "monday", "is_now"),
+    ("now", "monday", "is_due"),
     [
         ("2026-03-02T09:59", "2026-03-02T10:00", False),
         ("2026-03-02T10:00", "2026-03-09T10:00", True),
@@ -21,7 +21,7 @@ ZONE = ZoneInfo("Asia/Novosibirsk")
         ("2016-07-22T18:00", "2016-07-25T10:00", False),
     ],
 )
-def test_the_next_monday_at_ten(now: str, monday: str, is_now: bool):
+def test_next_weekly_run_is_on_monday_at_ten(now: str, monday: str, is_due: bool):
     at = datetime.fromisoformat(now).replace(tzinfo=ZONE)
     assert next_weekly_digest_at(at) == datetime.fromisoformat(monday).replace(tzinfo=ZONE)
-    assert is_weekly_digest_time(at) is is_now
+    assert is_weekly_digest_time(at) is is_due

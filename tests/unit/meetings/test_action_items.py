@@ -1,10 +1,10 @@
-"""Assignments as people type them: what is read in a line."""
+"""Parsing typed action items and matching their assignees."""
 
 from __future__ import annotations
 
 import pytest
 from hypothesis import given
-from hypothesis import strategies as some
+from hypothesis import strategies as st
 
 from bot.meetings.action_items.forms import ActionItemLine, parse_action_item_lines
 from bot.meetings.action_items.rules import (
@@ -14,13 +14,13 @@ from bot.meetings.action_items.rules import (
 )
 from bot.refusal import Refusal
 
-PLAIN = ActionItemLine("Иванову", "подготовить устав", "15 января")
+DRAFT_CHARTER = ActionItemLine("Иванову", "подготовить устав", "15 января")
 
 NAMES = ["ООО «Обь-Имплант»", "ООО «Обь-Сервис»"]
 
 
 @pytest.mark.parametrize(
-    ("typed", "read"),
+    ("text", "expected"),
     [
         ("ЦКР — справка — 11 июля", ActionItemLine("ЦКР", "справка", "11 июля")),
         (
@@ -28,10 +28,10 @@ NAMES = ["ООО «Обь-Имплант»", "ООО «Обь-Сервис»"]
             ActionItemLine("ЦКР", "собрать — и сверить", "завтра"),
         ),
         ("Обь-Имплант; отчёт; 11.07.2016", ActionItemLine("Обь-Имплант", "отчёт", "11.07.2016")),
-        ("Иванову до 15 января подготовить устав", PLAIN),
-        ("Иванову подготовить устав до 15 января.", PLAIN),
-        ("Иванову — подготовить устав до 15 января", PLAIN),
-        ("Иванову, к 15 января, подготовить устав", PLAIN),
+        ("Иванову до 15 января подготовить устав", DRAFT_CHARTER),
+        ("Иванову подготовить устав до 15 января.", DRAFT_CHARTER),
+        ("Иванову — подготовить устав до 15 января", DRAFT_CHARTER),
+        ("Иванову, к 15 января, подготовить устав", DRAFT_CHARTER),
         (
             "Всем участникам прислать данные до 25.03.2026",
             ActionItemLine("Всем участникам", "прислать данные", "25.03.2026"),
@@ -43,14 +43,14 @@ NAMES = ["ООО «Обь-Имплант»", "ООО «Обь-Сервис»"]
         ("Ivanov to draft it by 15 January", ActionItemLine("Ivanov", "draft it", "15 January")),
     ],
 )
-def test_a_line_says_who_what_and_by_when(typed: str, read: ActionItemLine):
-    assert parse_action_item_lines(f"\n{typed}\n") == [read]
+def test_line_is_split_into_assignee_task_and_deadline(text: str, expected: ActionItemLine):
+    assert parse_action_item_lines(f"\n{text}\n") == [expected]
 
 
-@pytest.mark.parametrize("typed", ["справка", "ЦКР — справка", "ЦКР — — завтра", "ЦКР-справка-11"])
-def test_a_line_that_lacks_something_is_refused(typed: str):
+@pytest.mark.parametrize("text", ["справка", "ЦКР — справка", "ЦКР — — завтра", "ЦКР-справка-11"])
+def test_incomplete_line_is_refused(text: str):
     with pytest.raises(Refusal, match="duties-line-shape"):
-        parse_action_item_lines(typed)
+        parse_action_item_lines(text)
 
 
 def test_too_many_lines_are_refused():
@@ -59,20 +59,20 @@ def test_too_many_lines_are_refused():
 
 
 @pytest.mark.parametrize(
-    ("who", "at"),
+    ("assignee", "expected_index"),
     [("ООО Обь-Имплант", 0), ("ооо «обь-сервис»", 1), ("Обь", None)],
 )
-def test_of_several_names_the_very_one_is_meant(who: str, at: int | None):
-    assert find_name_index(who, NAMES) == at
+def test_several_candidates_require_an_exact_name(assignee: str, expected_index: int | None):
+    assert find_name_index(assignee, NAMES) == expected_index
 
 
-def test_a_name_that_is_alone_is_meant():
+def test_single_candidate_matches_a_partial_name():
     assert find_name_index("Имплант", NAMES[:1]) == 0
     assert find_name_index("Имплант", []) is None
     assert means_all_participants("Все участники.")
 
 
-@given(some.integers(0, 10**6), some.integers(0, 999), some.integers(1, 10**6))
-def test_a_source_comes_back_from_its_number(meeting: int, item: int, ballot: int):
+@given(st.integers(0, 10**6), st.integers(0, 999), st.integers(1, 10**6))
+def test_source_round_trips_through_an_integer(meeting: int, item: int, ballot: int):
     for source in (ActionItemSource(meeting, item), ActionItemSource(ballot_id=ballot)):
         assert ActionItemSource.from_form_subject(source.form_subject) == source

@@ -1,4 +1,4 @@
-"""The agenda of a meeting as it is typed."""
+"""Parsing a typed or pasted agenda."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bot.refusal import Refusal
 
 
 @pytest.mark.parametrize(
-    ("typed", "item"),
+    ("text", "item"),
     [
         ("Разное", AgendaItem(1, "Разное")),
         ("Разное — 15", AgendaItem(1, "Разное", "", 15)),
@@ -59,21 +59,21 @@ from bot.refusal import Refusal
         ("О карте. Докладывает Демидова А. А.", AgendaItem(1, "О карте", "Демидова А. А.")),
     ],
 )
-def test_a_line_of_the_agenda_is_read_as_it_is_meant(typed: str, item: AgendaItem):
-    assert parse_agenda(typed) == (item,)
+def test_line_is_split_into_title_speaker_and_duration(text: str, item: AgendaItem):
+    assert parse_agenda(text) == (item,)
 
 
-def test_an_agenda_has_an_item_a_line_numbered_in_order():
-    read = parse_agenda("Открытие\n\n 5. Доклад — ЦКР \nРазное")
-    assert [(item.number, item.title) for item in read] == [
+def test_items_are_numbered_in_line_order():
+    items = parse_agenda("Открытие\n\n 5. Доклад — ЦКР \nРазное")
+    assert [(item.number, item.title) for item in items] == [
         (1, "Открытие"),
         (2, "Доклад"),
         (3, "Разное"),
     ]
 
 
-def test_the_agenda_of_a_letter_stands_between_its_heading_and_its_signature():
-    letter = """Уважаемые коллеги!
+def test_agenda_is_extracted_from_a_pasted_invitation():
+    invitation = """Уважаемые коллеги!
 Приглашаем вас 5 июля 2016 г. в 10:00 на общее собрание.
 
 ПОВЕСТКА ДНЯ:
@@ -84,14 +84,14 @@ def test_the_agenda_of_a_letter_stands_between_its_heading_and_its_signature():
 С уважением,
 Секретарёва Ольга
 +7 383 200-00-00"""
-    assert parse_agenda(letter) == (
+    assert parse_agenda(invitation) == (
         AgendaItem(1, "Открытие собрания", "Генеральный директор", 15),
         AgendaItem(2, "О дорожной карте", "Секретарёва О. И."),
     )
 
 
 @pytest.mark.parametrize(
-    ("typed", "key"),
+    ("text", "key"),
     [
         ("Открытие\n123", "agenda-no-title"),
         ("1. — 15", "agenda-no-title"),
@@ -103,18 +103,22 @@ def test_the_agenda_of_a_letter_stands_between_its_heading_and_its_signature():
         ("О\n" * 31, "agenda-too-many"),
     ],
 )
-def test_an_agenda_that_cannot_be_is_refused(typed: str, key: str):
+def test_invalid_agenda_is_refused(text: str, key: str):
     with pytest.raises(Refusal, match=key):
-        parse_agenda(typed)
+        parse_agenda(text)
 
 
-_words = st.from_regex(r"[А-Яа-я][А-Яа-я ]{0,20}[а-я]", fullmatch=True)
+_phrases = st.from_regex(r"[А-Яа-я][А-Яа-я ]{0,20}[а-я]", fullmatch=True)
 
 
 @given(
-    st.spreadsheet_importer(st.tuples(_words, _words, st.integers(1, 600)), min_size=1, max_size=30)
+    st.spreadsheet_importer(
+        st.tuples(_phrases, _phrases, st.integers(1, 600)), min_size=1, max_size=30
+    )
 )
-def test_an_agenda_that_was_read_is_read_again_the_same(rows):
-    read = parse_agenda("\n".join(f"{title} — {who} — {minutes}" for title, who, minutes in rows))
-    assert parse_agenda(format_agenda(read)) == read
-    assert [item.minutes for item in read] == [minutes for *_, minutes in rows]
+def test_agenda_round_trips_through_text(rows):
+    items = parse_agenda(
+        "\n".join(f"{title} — {speaker} — {minutes}" for title, speaker, minutes in rows)
+    )
+    assert parse_agenda(format_agenda(items)) == items
+    assert [item.minutes for item in items] == [minutes for *_, minutes in rows]

@@ -1,4 +1,4 @@
-"""Rules of attendance: the quorum and its boundaries, authority, the day and the way."""
+"""Attendance: quorum, check-in period, authority and check-in codes."""
 
 from __future__ import annotations
 
@@ -58,25 +58,27 @@ MEETING = Meeting(
     called_at=datetime(2016, 6, 21, tzinfo=UTC),
     reason="Зал занят",
 )
-LAST_DAY = replace(EXPIRED, valid_until=DAY)
-HERE = CheckInRecord(AttendanceMode.IN_PERSON, HEAD, STARTS)
+EXPIRES_TODAY = replace(EXPIRED, valid_until=DAY)
+PRESENCE = CheckInRecord(AttendanceMode.IN_PERSON, HEAD, STARTS)
 
 
-def roll(*, voting: int, came: int, observers: int = 0) -> list[RollEntry]:
-    """Make a roll on which so many came; observers all came."""
-    voters = [RollEntry(Seat(n, "", votes=True), HERE if n < came else None) for n in range(voting)]
-    return voters + [RollEntry(Seat(100 + n, "", votes=False), HERE) for n in range(observers)]
+def make_roll(*, voting: int, present: int, observers: int = 0) -> list[RollEntry]:
+    """Build a roll on which `present` voters and all observers are checked in."""
+    voters = [
+        RollEntry(Seat(n, "", votes=True), PRESENCE if n < present else None) for n in range(voting)
+    ]
+    return voters + [RollEntry(Seat(100 + n, "", votes=False), PRESENCE) for n in range(observers)]
 
 
 @pytest.mark.parametrize(
     ("eligible", "needed"), [(0, 1), (1, 1), (2, 1), (3, 2), (19, 10), (20, 10), (21, 11)]
 )
-def test_a_quorum_is_at_least_half(eligible: int, needed: int):
+def test_number_needed_for_quorum_is_half_rounded_up(eligible: int, needed: int):
     assert meeting_quorum(eligible) == needed
 
 
 @pytest.mark.parametrize(
-    ("eligible", "came", "percent", "is_there"),
+    ("eligible", "present", "percent", "is_met"),
     [
         (20, 16, 80, True),
         (20, 10, 50, True),
@@ -89,13 +91,15 @@ def test_a_quorum_is_at_least_half(eligible: int, needed: int):
         (0, 0, 0, False),
     ],
 )
-def test_at_least_half_is_a_quorum(eligible: int, came: int, percent: int, *, is_there: bool):
-    found = count_quorum(roll(voting=eligible, came=came))
-    assert (found.registered, found.eligible) == (came, eligible)
-    assert (found.percent, found.is_reached) == (percent, is_there)
+def test_quorum_reports_counts_percentage_and_whether_it_is_met(
+    eligible: int, present: int, percent: int, *, is_met: bool
+):
+    result = count_quorum(make_roll(voting=eligible, present=present))
+    assert (result.registered, result.eligible) == (present, eligible)
+    assert (result.percent, result.is_reached) == (percent, is_met)
 
 
-def test_for_every_size_a_quorum_begins_with_the_first_that_makes_half():
+def test_quorum_and_percentage_agree_for_every_roll_size():
     for eligible in range(1, 200):
         reached = [n for n in range(eligible + 1) if Quorum(n, eligible).is_reached]
         assert reached == [n for n in range(eligible + 1) if 2 * n >= eligible]
@@ -103,15 +107,15 @@ def test_for_every_size_a_quorum_begins_with_the_first_that_makes_half():
 
 
 def test_the_assembly_of_2016_had_its_quorum():
-    found = count_quorum(roll(voting=20, came=16, observers=3))
-    assert (found, found.percent, found.is_reached) == (Quorum(16, 20), 80, True)
+    result = count_quorum(make_roll(voting=20, present=16, observers=3))
+    assert (result, result.percent, result.is_reached) == (Quorum(16, 20), 80, True)
 
 
-def test_observers_never_enter_the_quorum():
-    assert count_quorum(roll(voting=20, came=9, observers=5)) == Quorum(9, 20)
+def test_observers_do_not_count_towards_the_quorum():
+    assert count_quorum(make_roll(voting=20, present=9, observers=5)) == Quorum(9, 20)
 
 
-def test_registration_opens_once_on_the_day_or_afterwards():
+def test_check_in_opens_once_from_the_meeting_day_to_30_days_later():
     for today in (DAY, date(2016, 7, 6), date(2016, 8, 4)):
         check_can_open_check_in(MEETING, today=today, held_on=DAY)
     with pytest.raises(Refusal, match="attendance-too-late"):
@@ -136,13 +140,13 @@ def test_registration_opens_once_on_the_day_or_afterwards():
         (MeetingStatus.CANCELLED, "meeting-is-cancelled"),
     ],
 )
-def test_one_registers_only_between_opening_and_closing(status: MeetingStatus, key: str):
+def test_check_in_is_refused_unless_open(status: MeetingStatus, key: str):
     check_meeting_in_progress(replace(MEETING, status=MeetingStatus.REGISTRATION))
     with pytest.raises(Refusal, match=key):
         check_meeting_in_progress(replace(MEETING, status=status))
 
 
-def test_people_register_themselves_until_twelve_hours_after_the_beginning():
+def test_self_check_in_ends_twelve_hours_after_the_start():
     opened = replace(MEETING, status=MeetingStatus.REGISTRATION)
     check_can_self_check_in(opened, STARTS + timedelta(hours=11, minutes=59))
     with pytest.raises(Refusal, match="attendance-entered-by-organisers"):
@@ -151,7 +155,7 @@ def test_people_register_themselves_until_twelve_hours_after_the_beginning():
     assert replace(opened, opened_at=STARTS + timedelta(days=1)).is_recorded_retroactively
 
 
-def test_one_takes_part_in_the_ways_that_the_meeting_has():
+def test_attendance_mode_must_be_offered_by_the_meeting():
     check_attendance_mode(PLAN, AttendanceMode.ONLINE)
     check_attendance_mode(PLAN, AttendanceMode.IN_PERSON)
     with pytest.raises(Refusal, match="attendance-mode-impossible"):
@@ -160,9 +164,9 @@ def test_one_takes_part_in_the_ways_that_the_meeting_has():
         check_attendance_mode(replace(PLAN, place=""), AttendanceMode.IN_PERSON)
 
 
-def test_a_power_of_attorney_holds_through_its_last_day():
+def test_power_of_attorney_is_valid_through_its_last_day():
     check_authority(HEAD, DAY)
-    check_authority(LAST_DAY, DAY)
+    check_authority(EXPIRES_TODAY, DAY)
     with pytest.raises(Refusal, match="attendance-authority-expired"):
         check_authority(EXPIRED, DAY)
 
@@ -183,7 +187,7 @@ def _representative(number: int, authority: Authority) -> Representative:
     )
 
 
-def test_an_organiser_ticks_by_whoever_has_an_authority_in_force():
+def test_representatives_with_expired_authority_are_filtered_out():
     first, second = _representative(1, EXPIRED), _representative(2, HEAD)
     assert filter_authorised([first, second], DAY) == [second]
     assert not filter_authorised([first], DAY)
@@ -199,20 +203,22 @@ def test_an_organiser_ticks_by_whoever_has_an_authority_in_force():
         (replace(PLAN, place=""), RsvpAnswer.DEPUTY, AttendanceMode.ONLINE),
     ],
 )
-def test_who_is_ticked_takes_part_as_they_replied(
+def test_default_attendance_mode_follows_the_rsvp(
     plan: MeetingPlan, answer: RsvpAnswer | None, mode: AttendanceMode
 ):
     assert default_attendance_mode(plan, promised_online=answer is RsvpAnswer.ONLINE) is mode
 
 
-THERE = CheckInRecord(AttendanceMode.IN_PERSON, HEAD, datetime(2026, 3, 16, 10, tzinfo=UTC))
+PRESENCE_IN_2026 = CheckInRecord(
+    AttendanceMode.IN_PERSON, HEAD, datetime(2026, 3, 16, 10, tzinfo=UTC)
+)
 ROLL = [
-    RollEntry(Seat(number, f"{number}", votes=True), THERE if number == 3 else None)
+    RollEntry(Seat(number, f"{number}", votes=True), PRESENCE_IN_2026 if number == 3 else None)
     for number in (1, 2, 3, 4)
 ]
 
 
-def test_those_who_promised_stand_first_and_are_awaited_until_they_come():
+def test_those_who_accepted_are_listed_first_and_expected_until_check_in():
     coming = attending_organisation_ids(
         {1: RsvpAnswer.DECLINED, 3: RsvpAnswer.ONLINE, 4: RsvpAnswer.DEPUTY}
     )
@@ -220,7 +226,7 @@ def test_those_who_promised_stand_first_and_are_awaited_until_they_come():
     assert [seat.organisation_id for seat in seats_still_expected(ROLL, coming)] == [4]
 
 
-def test_whoever_promised_has_come_else_the_main_representative():
+def test_attendee_is_the_rsvp_author_or_else_the_voting_representative():
     main = Representative(1, 1, 1, "", "", "ru", "", "", "", HEAD, is_voting=True)
     other = replace(main, id=2, person_id=2, is_voting=False)
     assert pick_representative([main, other], 2) == other
@@ -229,25 +235,25 @@ def test_whoever_promised_has_come_else_the_main_representative():
 
 
 @pytest.mark.parametrize(
-    ("typed", "code"),
+    ("text", "code"),
     [("0417", "0417"), (" 04 17 ", "0417"), ("0 4 1 7", "0417"), ("04-17", "0417")]
     + [(other, "") for other in ("417", "04171", "в 1000", "", "0417!", "0  4  1  7")],
 )
-def test_four_digits_are_a_code_and_nothing_else(typed, code):
-    assert parse_check_in_code(typed) == code
+def test_check_in_code_is_exactly_four_digits(text, code):
+    assert parse_check_in_code(text) == code
 
 
-def test_two_meetings_of_one_moment_have_different_codes():
+def test_concurrent_meetings_get_different_codes():
     first = generate_check_in_code(1, "00000000000026ff", ())
     second = generate_check_in_code(2, "00000000000026ff", {first.code, "0000"})
     assert (first.code, second.code) == ("9983", "9984")
     assert generate_check_in_code(3, "000000000000270f", {"9999"}).code == "0000"
 
 
-def test_the_link_travels_as_every_code_does():
-    made = generate_check_in_code(1, "0123456789abcdef", ())
-    assert looks_like_link_code(made.link)
-    assert is_check_in_link(made.link)
+def test_check_in_link_is_recognised_as_a_deep_link_code():
+    code = generate_check_in_code(1, "0123456789abcdef", ())
+    assert looks_like_link_code(code.link)
+    assert is_check_in_link(code.link)
 
 
 def test_each_wrong_code_after_the_third_doubles_the_wait():
@@ -260,9 +266,9 @@ def test_each_wrong_code_after_the_third_doubles_the_wait():
     assert [wait // timedelta(minutes=1) for wait in waits] == [1, 2, 4, 8, 16, 32, 32, 32]
 
 
-def test_whoever_must_wait_is_told_how_long():
-    wrong = FailedCodeAttempts(CODE_ATTEMPTS_BEFORE_DELAY + 1, NOW)
-    check_can_try_code(wrong, NOW + timedelta(minutes=2))
+def test_throttled_attempt_reports_the_remaining_wait():
+    failures = FailedCodeAttempts(CODE_ATTEMPTS_BEFORE_DELAY + 1, NOW)
+    check_can_try_code(failures, NOW + timedelta(minutes=2))
     with pytest.raises(Refusal) as refusal:
-        check_can_try_code(wrong, NOW + timedelta(seconds=30))
+        check_can_try_code(failures, NOW + timedelta(seconds=30))
     assert refusal.value.details == {"minutes": 2}

@@ -1,10 +1,10 @@
-"""Rules of minutes: whose they are, and the place of a text as the subject of a form."""
+"""Minutes: the body that met, and references to editable sections."""
 
 from __future__ import annotations
 
 import pytest
 from hypothesis import given
-from hypothesis import strategies as some
+from hypothesis import strategies as st
 
 from bot.meetings.minutes.rules import (
     GoverningBody,
@@ -27,18 +27,20 @@ from bot.meetings.minutes.rules import (
         ("Cluster council", GoverningBody.COUNCIL),
     ],
 )
-def test_the_title_says_whose_meeting_it_is(title: str, body: GoverningBody):
+def test_meeting_body_is_inferred_from_the_title(title: str, body: GoverningBody):
     assert guess_governing_body(title) is body
 
 
-def test_a_button_goes_through_all_bodies():
+def test_switching_the_body_cycles_through_all_values():
     seen = [GoverningBody.ASSEMBLY]
     while (following := next_governing_body(seen[-1])) not in seen:
         seen.append(following)
     assert set(seen) == set(GoverningBody)
 
 
-@given(some.integers(1, 10**6), some.integers(0, 999), some.sampled_from(NotesSection))
-def test_a_place_comes_back_from_its_number(meeting: int, item: int, part: NotesSection):
-    place = NotesLocation(meeting, item, part)
-    assert NotesLocation.from_form_subject(place.form_subject) == place
+@given(st.integers(1, 10**6), st.integers(0, 999), st.sampled_from(NotesSection))
+def test_section_reference_round_trips_through_an_integer(
+    meeting: int, item: int, part: NotesSection
+):
+    reference = NotesLocation(meeting, item, part)
+    assert NotesLocation.from_form_subject(reference.form_subject) == reference

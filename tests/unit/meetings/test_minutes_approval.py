@@ -1,4 +1,4 @@
-"""Who signs minutes, as people write it."""
+"""Parsing the signatories of minutes and the names of uploaded files."""
 
 from __future__ import annotations
 
@@ -13,23 +13,23 @@ from bot.meetings.minutes_approval.rules import (
 
 def test_lines_without_labels_are_chair_secretary_and_tellers():
     assert parse_signatories("Сидоров П. П.") == {"chair": ["Сидоров П. П."]}
-    said = "Сидоров П. П., директор\n\nСекретарёва О. И.\nПетров\nИванов"
-    assert parse_signatories(said) == {
+    text = "Сидоров П. П., директор\n\nСекретарёва О. И.\nПетров\nИванов"
+    assert parse_signatories(text) == {
         "chair": ["Сидоров П. П., директор"],
         "secretary": ["Секретарёва О. И."],
         "counted": ["Петров", "Иванов"],
     }
 
 
-def test_copied_labels_say_it_all():
-    said = "Председательствующий: Сидоров\nСекретарь: Секретарёва\nСчётная комиссия: Петров\nИванов"
-    whole = {"chair": ["Сидоров"], "secretary": ["Секретарёва"], "counted": ["Петров", "Иванов"]}
-    assert parse_signatories(said) == whole
+def test_labelled_lines_are_assigned_by_label():
+    text = "Председательствующий: Сидоров\nСекретарь: Секретарёва\nСчётная комиссия: Петров\nИванов"
+    expected = {"chair": ["Сидоров"], "secretary": ["Секретарёва"], "counted": ["Петров", "Иванов"]}
+    assert parse_signatories(text) == expected
     assert parse_signatories("Chair: Sidorov\nSecretary: Orlova")["counted"] == []
     assert parse_signatories("Секретарь: Орлова") == {"secretary": ["Орлова"], "counted": []}
 
 
-def test_a_file_tells_by_its_name_whose_minutes_it_has():
+def test_minutes_and_their_date_are_recognised_in_a_file_name():
     assert parse_date_in_file_name("Протокол 05.07.2016 (правка).docx") == date(2016, 7, 5)
     assert parse_date_in_file_name("minutes_5-7-2016.odt") == date(2016, 7, 5)
     assert parse_date_in_file_name("Смета 2016.xlsx") is None

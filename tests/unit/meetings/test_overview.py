@@ -1,4 +1,4 @@
-"""Rules of meetings: when one is likely to end, and for whom a person acts."""
+"""The estimated end of a meeting, and grouping seats by person."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ PLAN = MeetingPlan(STARTS, "Технопарк", "https://meet.example.org", REP
 SEATS = [Seat(1, "А", votes=True), Seat(2, "Б", votes=True), Seat(3, "Н", votes=False)]
 
 
-def test_a_meeting_ends_when_its_items_do_or_after_two_hours():
+def test_end_is_estimated_from_item_durations_or_two_hours():
     assert estimate_end_time(PLAN, parse_agenda("А — 15\nБ — Кто — 25")) == STARTS + timedelta(
         minutes=40
     )
@@ -28,7 +28,7 @@ def test_a_meeting_ends_when_its_items_do_or_after_two_hours():
     assert estimate_end_time(PLAN, parse_agenda("А — 150\nБ")) == STARTS + timedelta(minutes=150)
 
 
-def test_a_person_of_two_organisations_is_met_once():
+def test_seats_are_grouped_by_person():
     first, second = Invitee(7, "ru", SEATS[0]), Invitee(7, "ru", SEATS[1])
     other = Invitee(8, "en", SEATS[0])
     assert group_seats_by_person([first, second, other]) == {

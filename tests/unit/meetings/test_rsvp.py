@@ -1,4 +1,4 @@
-"""Rules of replies: in time, as people can take part, and how many promise to come."""
+"""RSVP rules, the attendance forecast and free-text answers."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ SECOND = timedelta(seconds=1)
 SEATS = [Seat(1, "А", votes=True), Seat(2, "Б", votes=True), Seat(3, "Н", votes=False)]
 
 
-def test_one_replies_only_as_one_can_take_part():
+def test_rsvp_options_depend_on_venue_and_link():
     rest = (RsvpAnswer.DEPUTY, RsvpAnswer.DECLINED)
     assert possible_answers(PLAN) == (RsvpAnswer.IN_PERSON, RsvpAnswer.ONLINE, *rest)
     assert possible_answers(replace(PLAN, link="")) == (RsvpAnswer.IN_PERSON, *rest)
@@ -50,7 +50,7 @@ def test_one_replies_only_as_one_can_take_part():
         check_can_rsvp(online_only, RsvpAnswer.IN_PERSON, now=REPLY_BY)
 
 
-def test_the_deadline_is_the_last_moment_for_a_reply():
+def test_rsvp_deadline_is_inclusive():
     check_can_rsvp(MEETING, RsvpAnswer.ONLINE, now=REPLY_BY)
     assert is_rsvp_open(MEETING, REPLY_BY)
     with pytest.raises(Refusal, match="meeting-replies-closed"):
@@ -65,17 +65,17 @@ def test_the_deadline_is_the_last_moment_for_a_reply():
         (MeetingStatus.CLOSED, "meeting-replies-closed"),
     ],
 )
-def test_a_meeting_that_is_not_simply_announced_takes_no_reply(status: MeetingStatus, key: str):
+def test_only_an_announced_meeting_accepts_rsvps(status: MeetingStatus, key: str):
     with pytest.raises(Refusal, match=key):
         check_can_rsvp(replace(MEETING, status=status), RsvpAnswer.ONLINE, now=REPLY_BY)
 
 
-def test_observers_are_not_in_the_forecast_and_a_deputy_is():
+def test_forecast_counts_deputies_but_not_observers():
     replies = {1: RsvpAnswer.DEPUTY, 2: RsvpAnswer.DECLINED, 3: RsvpAnswer.IN_PERSON}
     assert forecast_quorum(SEATS, replies) == QuorumForecast(promised=1, eligible=2, needed=1)
 
 
-def test_the_assembly_of_2016_promised_sixteen_of_twenty():
+def test_forecast_for_the_2016_assembly_is_sixteen_of_twenty():
     answers = [RsvpAnswer.IN_PERSON] * 12 + [RsvpAnswer.ONLINE] * 4 + [RsvpAnswer.DECLINED] * 2
     seats = [Seat(n, "", votes=n < 20) for n in range(23)]
     replies = dict(enumerate(answers)) | dict.fromkeys((20, 21, 22), RsvpAnswer.IN_PERSON)
@@ -83,12 +83,12 @@ def test_the_assembly_of_2016_promised_sixteen_of_twenty():
     assert count_answers(seats[:20], replies)[None] == 2
 
 
-def test_silence_is_counted_and_named():
+def test_non_responders_are_listed_and_counted():
     assert seats_without_rsvp(SEATS, {2: RsvpAnswer.ONLINE}) == (SEATS[0], SEATS[2])
     assert count_answers(SEATS, {2: RsvpAnswer.ONLINE}) == {RsvpAnswer.ONLINE: 1, None: 2}
 
 
-def test_an_organiser_enters_replies_until_the_meeting_begins():
+def test_organiser_can_enter_rsvps_until_the_start():
     check_can_rsvp_on_behalf(MEETING, RsvpAnswer.DECLINED, now=REPLY_BY + SECOND)
     with pytest.raises(Refusal, match="nothing-to-enter"):
         check_can_rsvp_on_behalf(MEETING, RsvpAnswer.DECLINED, now=STARTS)
@@ -97,10 +97,10 @@ def test_an_organiser_enters_replies_until_the_meeting_begins():
         check_can_rsvp_on_behalf(in_person, RsvpAnswer.ONLINE, now=REPLY_BY)
 
 
-def test_who_has_replied_is_listed_by_the_answer_with_its_source():
+def test_rsvps_are_listed_by_answer_with_their_source():
     answers = {1: RsvpAnswer.DECLINED, 3: RsvpAnswer.ONLINE}
-    found = list_rsvps(SEATS, answers, {1: "phone"})
-    assert found == [
+    result = list_rsvps(SEATS, answers, {1: "phone"})
+    assert result == [
         Rsvp(SEATS[2], RsvpAnswer.ONLINE),
         Rsvp(SEATS[0], RsvpAnswer.DECLINED, "phone"),
     ]
@@ -128,5 +128,5 @@ def test_who_has_replied_is_listed_by_the_answer_with_its_source():
         ("Куда приходить?", ()),
     ],
 )
-def test_loose_words_may_mean_a_reply(text, answers):
+def test_free_text_maps_to_possible_rsvps(text, answers):
     assert guess_rsvp_answers(text) == answers

@@ -1,4 +1,4 @@
-"""Rules of convening: what may be called and changed, and who is asked again."""
+"""Scheduling, changing and repeating meetings, and assigning meeting roles."""
 
 from __future__ import annotations
 
@@ -31,11 +31,11 @@ CHAIR, TELLER = (
 
 
 def at(day: int, hour: int, minute: int = 0, *, month: int = 7) -> datetime:
-    """Return a moment of summer 2016 in Novosibirsk; 5 July is a Tuesday."""
+    """Return a datetime in 2016 in Novosibirsk; 5 July is a Tuesday."""
     return datetime(2016, month, day, hour, minute, tzinfo=NSK)
 
 
-CALLED = at(21, 10, month=6)
+ANNOUNCED_AT = at(21, 10, month=6)
 PLAN = MeetingPlan(at(5, 10), "Технопарк", "https://meet.example.org", at(30, 18, month=6))
 MEETING = Meeting(
     id=1,
@@ -44,16 +44,16 @@ MEETING = Meeting(
     plan=PLAN,
     status=MeetingStatus.ANNOUNCED,
     edition=0,
-    called_at=CALLED,
+    called_at=ANNOUNCED_AT,
 )
 
 
-def test_a_meeting_is_called_for_the_future_with_a_deadline_before_it():
-    check_plan(PLAN, CALLED)
+def test_rsvp_deadline_must_be_between_now_and_the_start():
+    check_plan(PLAN, ANNOUNCED_AT)
     for now, plan, key in (
         (PLAN.starts, PLAN, "meeting-starts-past"),
         (PLAN.reply_by, PLAN, "meeting-reply-by-past"),
-        (CALLED, replace(PLAN, reply_by=PLAN.starts), "meeting-reply-by-late"),
+        (ANNOUNCED_AT, replace(PLAN, reply_by=PLAN.starts), "meeting-reply-by-late"),
     ):
         with pytest.raises(Refusal, match=key):
             check_plan(plan, now)
@@ -67,7 +67,7 @@ def test_a_meeting_is_called_for_the_future_with_a_deadline_before_it():
         (MeetingStatus.CLOSED, "meeting-began"),
     ],
 )
-def test_only_an_announced_meeting_is_changed(status: MeetingStatus, key: str):
+def test_only_an_announced_meeting_can_be_changed(status: MeetingStatus, key: str):
     check_can_change_meeting(MEETING)
     with pytest.raises(Refusal, match=key):
         check_can_change_meeting(replace(MEETING, status=status))
@@ -83,14 +83,12 @@ def test_only_an_announced_meeting_is_changed(status: MeetingStatus, key: str):
         (replace(PLAN, reply_by=at(1, 18)), set()),
     ],
 )
-def test_only_those_whom_a_change_concerns_are_asked_again(
-    new: MeetingPlan, answers: set[RsvpAnswer]
-):
-    check_plan_change(PLAN, new, CALLED)
+def test_change_invalidates_only_the_affected_rsvps(new: MeetingPlan, answers: set[RsvpAnswer]):
+    check_plan_change(PLAN, new, ANNOUNCED_AT)
     assert invalidated_answers(PLAN, new) == answers
 
 
-def test_an_old_deadline_may_stand_only_where_nobody_is_asked_again():
+def test_past_deadline_is_allowed_only_if_no_rsvp_is_invalidated():
     later = at(1, 12)
     check_plan_change(PLAN, replace(PLAN, link="https://other.example.org"), later)
     with pytest.raises(Refusal, match="meeting-reply-by-past"):
@@ -101,12 +99,12 @@ def test_an_old_deadline_may_stand_only_where_nobody_is_asked_again():
         check_plan_change(PLAN, replace(PLAN, starts=at(1, 11)), later)
 
 
-def test_each_role_has_its_people():
+def test_officers_are_filtered_by_role():
     assert filter_by_role([CHAIR, TELLER], "teller") == [TELLER]
     assert filter_by_role([CHAIR], "teller") == []
 
 
-def test_roles_are_given_until_the_minutes_are_written():
+def test_roles_cannot_be_assigned_after_closing_or_cancellation():
     check_can_change_roles(test_rsvp.MEETING)
     check_can_change_roles(replace(test_rsvp.MEETING, status=MeetingStatus.REGISTRATION))
     for status in (MeetingStatus.CLOSED, MeetingStatus.CANCELLED):
@@ -114,20 +112,20 @@ def test_roles_are_given_until_the_minutes_are_written():
             check_can_change_roles(replace(test_rsvp.MEETING, status=status))
 
 
-def at_repeating(day: int, hour: int) -> datetime:
+def in_july(day: int, hour: int) -> datetime:
     return datetime(2016, 7, day, hour, tzinfo=NSK)
 
 
-PLAN_REPEATING = MeetingPlan(at_repeating(5, 10), "Технопарк", "", at_repeating(1, 18))
+PREVIOUS_PLAN = MeetingPlan(in_july(5, 10), "Технопарк", "", in_july(1, 18))
 
 
-def test_the_deadline_is_as_many_days_before_at_the_same_hour():
-    assert suggest_rsvp_deadline(
-        PLAN_REPEATING, at_repeating(20, 15), at_repeating(6, 9), NSK
-    ) == at_repeating(16, 18)
+def test_repeated_meeting_keeps_the_deadline_offset_and_hour():
+    assert suggest_rsvp_deadline(PREVIOUS_PLAN, in_july(20, 15), in_july(6, 9), NSK) == in_july(
+        16, 18
+    )
 
 
-def test_where_that_has_passed_it_is_half_way():
-    assert suggest_rsvp_deadline(
-        PLAN_REPEATING, at_repeating(8, 12), at_repeating(6, 12), NSK
-    ) == at_repeating(7, 12)
+def test_repeated_deadline_moves_halfway_if_it_would_be_past():
+    assert suggest_rsvp_deadline(PREVIOUS_PLAN, in_july(8, 12), in_july(6, 12), NSK) == in_july(
+        7, 12
+    )

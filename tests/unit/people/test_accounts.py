@@ -1,4 +1,4 @@
-"""Where messages go, and which two people may become one."""
+"""Preferred channels and merging of accounts."""
 
 from __future__ import annotations
 
@@ -18,47 +18,47 @@ from bot.people.accounts.rules import (
 from bot.refusal import Refusal
 
 NOW = datetime(2026, 12, 24, tzinfo=UTC)
-CHAT = Identity(TELEGRAM, "201", NOW, None)
-MAIL = Identity(EMAIL, "anna@example.org", NOW, None)
-CHOSEN = Identity(EMAIL, "anna@example.org", NOW, None, is_preferred=True)
-CLOSED = Identity(EMAIL, "anna@example.org", None, None)
-DEAF = Identity(TELEGRAM, "201", NOW, NOW, is_preferred=True)
+BY_TELEGRAM = Identity(TELEGRAM, "201", NOW, None)
+BY_EMAIL = Identity(EMAIL, "anna@example.org", NOW, None)
+PREFERRED_EMAIL = Identity(EMAIL, "anna@example.org", NOW, None, is_preferred=True)
+UNUSED_EMAIL = Identity(EMAIL, "anna@example.org", None, None)
+BLOCKED_TELEGRAM = Identity(TELEGRAM, "201", NOW, NOW, is_preferred=True)
 
 
 @pytest.mark.parametrize(
-    ("doors", "where"),
+    ("identities", "expected"),
     [
         ([], ""),
-        ([CLOSED], ""),
-        ([CHAT, MAIL], TELEGRAM),
-        ([CHAT, CHOSEN], EMAIL),
-        ([DEAF, MAIL], EMAIL),
-        ([DEAF], TELEGRAM),
+        ([UNUSED_EMAIL], ""),
+        ([BY_TELEGRAM, BY_EMAIL], TELEGRAM),
+        ([BY_TELEGRAM, PREFERRED_EMAIL], EMAIL),
+        ([BLOCKED_TELEGRAM, BY_EMAIL], EMAIL),
+        ([BLOCKED_TELEGRAM], TELEGRAM),
     ],
 )
-def test_messages_go_to_the_chosen_door_as_long_as_it_takes_them(doors, where):
-    assert notification_channel(doors) == where
+def test_messages_use_the_preferred_channel_while_it_is_reachable(identities, expected):
+    assert notification_channel(identities) == expected
 
 
-def test_only_a_door_by_which_somebody_has_come_is_chosen():
-    check_channel_verified([CHAT, MAIL], EMAIL)
+def test_unused_channel_cannot_be_preferred():
+    check_channel_verified([BY_TELEGRAM, BY_EMAIL], EMAIL)
     with pytest.raises(Refusal, match="door-not-open"):
-        check_channel_verified([CHAT, CLOSED], EMAIL)
+        check_channel_verified([BY_TELEGRAM, UNUSED_EMAIL], EMAIL)
 
 
-def test_two_become_one_where_one_of_them_has_less_and_another_door():
-    check_can_merge([CHAT], [MAIL], priorities=[2, 0])
-    check_can_merge([CHAT], [MAIL], priorities=[0, 0])
-    for other, parts in (([MAIL], [1, 1]), ([CHAT], [1, 0])):
+def test_merging_requires_different_channels_and_no_equal_roles():
+    check_can_merge([BY_TELEGRAM], [BY_EMAIL], priorities=[2, 0])
+    check_can_merge([BY_TELEGRAM], [BY_EMAIL], priorities=[0, 0])
+    for other, ranks in (([BY_EMAIL], [1, 1]), ([BY_TELEGRAM], [1, 0])):
         with pytest.raises(Refusal, match="door-two-people"):
-            check_can_merge([CHAT], other, priorities=parts)
+            check_can_merge([BY_TELEGRAM], other, priorities=ranks)
 
 
-def test_a_door_that_the_cluster_has_is_missing_until_it_is_known():
-    assert unlinked_channels([CHAT], [TELEGRAM, EMAIL]) == [EMAIL]
-    assert unlinked_channels([CHAT], [TELEGRAM]) == []
+def test_missing_channels_are_those_enabled_but_not_linked():
+    assert unlinked_channels([BY_TELEGRAM], [TELEGRAM, EMAIL]) == [EMAIL]
+    assert unlinked_channels([BY_TELEGRAM], [TELEGRAM]) == []
 
 
-def test_somebody_of_whom_an_address_alone_is_known_has_no_name():
+def test_local_part_of_the_email_does_not_count_as_a_name():
     assert is_placeholder_name("anna", Address(EMAIL, "anna@example.org"))
     assert not is_placeholder_name("Анна Демидова", Address(EMAIL, "anna@example.org"))

@@ -1,4 +1,4 @@
-"""Rules of applications: who may send, correct, see and decide, and what looks wrong."""
+"""Who may submit, see and decide applications, and the warnings for reviewers."""
 
 from __future__ import annotations
 
@@ -78,20 +78,20 @@ VOTING = Representative(
 COLLEAGUE = replace(VOTING, id=2, person_id=21, ref="p-colleague", is_voting=False)
 TEAM = (VOTING, COLLEAGUE)
 APPLICANT, STRANGER = 10, 99
-NOTHING_KNOWN = RelatedRecords(earlier=(), duplicate_names=())
+EMPTY_BACKGROUND = RelatedRecords(earlier=(), duplicate_names=())
 
 
-def answering(**answers: str) -> Application:
+def application_with(**answers: str) -> Application:
     return replace(SENT, answers={**ANSWERS, **answers})
 
 
 @pytest.mark.parametrize("status", sorted(PENDING_STATUSES))
-def test_an_application_that_waits_may_be_decided(status: ApplicationStatus):
+def test_pending_application_can_be_decided(status: ApplicationStatus):
     check_application_pending(replace(SENT, status=status))
 
 
 @pytest.mark.parametrize("status", sorted(set(ApplicationStatus) - PENDING_STATUSES))
-def test_a_second_decision_is_refused_by_what_the_first_one_was(status: ApplicationStatus):
+def test_second_decision_is_refused_with_the_current_status(status: ApplicationStatus):
     with pytest.raises(Refusal, match=f"^application-is-{status}$"):
         check_application_pending(replace(SENT, status=status))
 
@@ -103,7 +103,7 @@ def test_the_fourth_application_of_a_day_is_refused():
     assert refusal.value.details == {"limit": 3}
 
 
-def test_the_applicant_may_correct_what_has_come_back():
+def test_applicant_can_correct_a_returned_application():
     check_can_correct(replace(SENT, status=ApplicationStatus.RETURNED), 10)
 
 
@@ -112,131 +112,129 @@ def test_the_applicant_may_correct_what_has_come_back():
     [(ApplicationStatus.RETURNED, 11)]
     + [(s, 10) for s in ApplicationStatus if s not in {"returned", "withdrawn"}],
 )
-def test_nobody_else_may_correct_and_nothing_that_has_not_come_back(
+def test_correction_is_refused_for_other_people_and_statuses(
     status: ApplicationStatus, person_id: int
 ):
     with pytest.raises(Refusal, match="application-not-returned"):
         check_can_correct(replace(SENT, status=status), person_id)
 
 
-def case(application: Application, *team: Representative) -> ApplicationReview:
-    return ApplicationReview(application, NOTHING_KNOWN, representatives=team)
+def make_case(application: Application, *team: Representative) -> ApplicationReview:
+    return ApplicationReview(application, EMPTY_BACKGROUND, representatives=team)
 
 
 @pytest.mark.parametrize("application", [SENT, JOINING])
 def test_an_application_is_shown_to_its_sender_and_to_organisers(application: Application):
-    assert case(application).is_visible_to(APPLICANT, is_organiser=False)
-    assert case(application, *TEAM).is_visible_to(STRANGER, is_organiser=True)
+    assert make_case(application).is_visible_to(APPLICANT, is_organiser=False)
+    assert make_case(application, *TEAM).is_visible_to(STRANGER, is_organiser=True)
 
 
 @pytest.mark.parametrize("application", [SENT, JOINING])
-def test_a_stranger_learns_nothing_of_an_application(application: Application):
-    assert not case(application).is_visible_to(STRANGER, is_organiser=False)
-    assert not case(application, *TEAM).is_visible_to(STRANGER, is_organiser=False)
+def test_application_is_hidden_from_strangers(application: Application):
+    assert not make_case(application).is_visible_to(STRANGER, is_organiser=False)
+    assert not make_case(application, *TEAM).is_visible_to(STRANGER, is_organiser=False)
 
 
-def test_who_joins_is_shown_to_the_voting_colleague_alone():
-    assert case(JOINING, *TEAM).is_visible_to(VOTING.person_id, is_organiser=False)
-    assert not case(JOINING, *TEAM).is_visible_to(COLLEAGUE.person_id, is_organiser=False)
+def test_only_the_voting_colleague_sees_a_request_to_join():
+    assert make_case(JOINING, *TEAM).is_visible_to(VOTING.person_id, is_organiser=False)
+    assert not make_case(JOINING, *TEAM).is_visible_to(COLLEAGUE.person_id, is_organiser=False)
 
 
-def test_whoever_represents_a_claimed_organisation_is_not_shown_who_claims_it():
-    assert not case(SENT, *TEAM).is_visible_to(VOTING.person_id, is_organiser=False)
+def test_claim_to_an_organisation_is_hidden_from_its_representatives():
+    assert not make_case(SENT, *TEAM).is_visible_to(VOTING.person_id, is_organiser=False)
 
 
 @pytest.mark.parametrize(
-    ("considered", "person_id", "is_organiser"),
+    ("case", "person_id", "is_organiser"),
     [
-        (case(SENT), STRANGER, True),
-        (case(SENT, *TEAM), STRANGER, True),
-        (case(JOINING), STRANGER, True),  # nobody is left to admit a colleague
-        (case(JOINING, *TEAM), VOTING.person_id, False),
-        (case(JOINING, *TEAM), VOTING.person_id, True),
+        (make_case(SENT), STRANGER, True),
+        (make_case(SENT, *TEAM), STRANGER, True),
+        (make_case(JOINING), STRANGER, True),  # nobody is left to admit a colleague
+        (make_case(JOINING, *TEAM), VOTING.person_id, False),
+        (make_case(JOINING, *TEAM), VOTING.person_id, True),
     ],
 )
-def test_organisers_decide_and_the_voting_representative_on_who_joins(
-    considered: ApplicationReview, person_id: int, *, is_organiser: bool
+def test_organiser_or_voting_representative_can_decide(
+    case: ApplicationReview, person_id: int, *, is_organiser: bool
 ):
-    considered.check_can_be_decided_by(person_id, is_organiser=is_organiser)
+    case.check_can_be_decided_by(person_id, is_organiser=is_organiser)
 
 
-@pytest.mark.parametrize("considered", [case(SENT), case(JOINING), case(JOINING, *TEAM)])
-def test_nobody_decides_on_their_own_application(considered: ApplicationReview):
+@pytest.mark.parametrize("case", [make_case(SENT), make_case(JOINING), make_case(JOINING, *TEAM)])
+def test_nobody_decides_on_their_own_application(case: ApplicationReview):
     for is_organiser in (True, False):
         with pytest.raises(Refusal, match=r"^application-is-yours$"):
-            considered.check_can_be_decided_by(APPLICANT, is_organiser=is_organiser)
+            case.check_can_be_decided_by(APPLICANT, is_organiser=is_organiser)
 
 
 @pytest.mark.parametrize(
-    ("considered", "person_id"),
+    ("case", "person_id"),
     [
-        (case(JOINING, *TEAM), STRANGER),  # the main representative decides
-        (case(SENT, *TEAM), VOTING.person_id),  # their own place is claimed
-        (case(SENT, *TEAM), COLLEAGUE.person_id),
+        (make_case(JOINING, *TEAM), STRANGER),  # the voting representative decides
+        (make_case(SENT, *TEAM), VOTING.person_id),  # the application is for their own organisation
+        (make_case(SENT, *TEAM), COLLEAGUE.person_id),
     ],
 )
-def test_an_organiser_does_not_decide_for_others_nor_about_their_own_place(
-    considered: ApplicationReview, person_id: int
+def test_organiser_cannot_decide_for_a_team_or_their_own_organisation(
+    case: ApplicationReview, person_id: int
 ):
     with pytest.raises(Refusal, match=r"^application-for-others$"):
-        considered.check_can_be_decided_by(person_id, is_organiser=True)
+        case.check_can_be_decided_by(person_id, is_organiser=True)
 
 
 @pytest.mark.parametrize(
-    ("considered", "person_id"),
+    ("case", "person_id"),
     [
-        (case(SENT, *TEAM), VOTING.person_id),
-        (case(SENT), STRANGER),
-        (case(JOINING, *TEAM), COLLEAGUE.person_id),
-        (case(JOINING, *TEAM), STRANGER),
+        (make_case(SENT, *TEAM), VOTING.person_id),
+        (make_case(SENT), STRANGER),
+        (make_case(JOINING, *TEAM), COLLEAGUE.person_id),
+        (make_case(JOINING, *TEAM), STRANGER),
     ],
 )
-def test_nobody_else_decides_and_nobody_learns_that_there_is_something_to_decide(
-    considered: ApplicationReview, person_id: int
-):
+def test_unauthorised_decision_is_refused_as_not_found(case: ApplicationReview, person_id: int):
     with pytest.raises(Refusal, match=r"^application-none$"):
-        considered.check_can_be_decided_by(person_id, is_organiser=False)
+        case.check_can_be_decided_by(person_id, is_organiser=False)
 
 
 @pytest.mark.parametrize("status", sorted(set(ApplicationStatus) - PENDING_STATUSES))
-def test_what_is_settled_is_not_decided_again(status: ApplicationStatus):
-    settled = case(replace(SENT, status=status))
+def test_decided_application_cannot_be_decided_again(status: ApplicationStatus):
+    settled = make_case(replace(SENT, status=status))
     with pytest.raises(Refusal, match=f"^application-is-{status}$"):
         settled.check_can_be_decided_by(STRANGER, is_organiser=True)
     with pytest.raises(Refusal, match=r"^application-none$"):
         settled.check_can_be_decided_by(STRANGER, is_organiser=False)
 
 
-def test_an_answer_is_promised_until_the_evening_of_the_second_working_day():
+def test_decision_is_due_on_the_evening_of_the_second_working_day():
     zone = ZoneInfo("Asia/Novosibirsk")
-    thursday = replace(SENT, sent_at=datetime(2026, 11, 26, 18, 0, tzinfo=UTC))  # Friday there
+    thursday = replace(SENT, sent_at=datetime(2026, 11, 26, 18, 0, tzinfo=UTC))  # Friday locally
     promised = decision_deadline(thursday, zone, add_working_days)
     assert promised == datetime(2026, 12, 1, 18, 0, tzinfo=zone)
 
 
-def test_nobody_is_promised_an_answer_in_the_holidays():
+def test_decision_deadline_skips_holidays():
     zone = ZoneInfo("Asia/Novosibirsk")
     sent = replace(SENT, sent_at=datetime(2026, 4, 30, 5, 0, tzinfo=UTC))  # Thursday; 1 May is off
     promised = decision_deadline(sent, zone, add_working_days)
     assert promised == datetime(2026, 5, 5, 18, 0, tzinfo=zone)
 
 
-def test_each_kind_has_a_questionnaire_of_its_own():
+def test_each_application_kind_has_its_own_form():
     assert [FORMS_BY_KIND[kind].name for kind in ApplicationKind] == ["application", "joining"]
 
 
-def test_an_entrepreneur_is_known_by_twelve_digits():
+def test_entrepreneur_is_recognised_by_a_twelve_digit_inn():
     assert is_entrepreneur({"inn": "549900001242"})
     assert not is_entrepreneur({"inn": "5499000018"})
     assert not is_entrepreneur({})
 
 
-def test_an_application_in_order_gives_nothing_to_look_at():
-    assert list_findings(SENT, NOTHING_KNOWN) == ()
+def test_complete_application_has_no_findings():
+    assert list_findings(SENT, EMPTY_BACKGROUND) == ()
 
 
 @pytest.mark.parametrize(
-    ("answers", "found"),
+    ("answers", "expected"),
     [
         ({"kpp": ""}, (Finding.KPP_MISSING,)),
         ({"kpp": "", "inn": "549900001242"}, ()),
@@ -246,48 +244,48 @@ def test_an_application_in_order_gives_nothing_to_look_at():
         ({"cluster_role": "authority"}, (Finding.AUTHORITY_OBSERVES,)),
     ],
 )
-def test_an_organiser_is_shown_what_looks_wrong(
-    answers: dict[str, str], found: tuple[Finding, ...]
-):
-    assert list_findings(answering(**answers), NOTHING_KNOWN) == found
+def test_findings_depend_on_the_answers(answers: dict[str, str], expected: tuple[Finding, ...]):
+    assert list_findings(application_with(**answers), EMPTY_BACKGROUND) == expected
 
 
-def test_a_colleague_who_joins_is_not_asked_for_the_kpp():
+def test_missing_kpp_is_not_a_finding_when_joining():
     joining = replace(JOINING, answers={"basis": "proxy"})
-    assert list_findings(joining, NOTHING_KNOWN) == (Finding.SCAN_MISSING,)
+    assert list_findings(joining, EMPTY_BACKGROUND) == (Finding.SCAN_MISSING,)
 
 
-def test_an_earlier_refusal_stands_first_and_an_earlier_return_is_nothing():
-    refused = replace(SENT, id=2, status=ApplicationStatus.REFUSED)
+def test_earlier_refusal_is_the_first_finding_and_returns_are_ignored():
+    rejected = replace(SENT, id=2, status=ApplicationStatus.REFUSED)
     returned = replace(SENT, id=3, status=ApplicationStatus.RETURNED)
 
     assert list_findings(SENT, RelatedRecords((returned,), ())) == ()
-    found = list_findings(answering(kpp="", basis="proxy"), RelatedRecords((returned, refused), ()))
-    assert found == (Finding.REFUSED_BEFORE, Finding.SCAN_MISSING, Finding.KPP_MISSING)
+    result = list_findings(
+        application_with(kpp="", basis="proxy"), RelatedRecords((returned, rejected), ())
+    )
+    assert result == (Finding.REFUSED_BEFORE, Finding.SCAN_MISSING, Finding.KPP_MISSING)
 
 
-def test_its_own_refusal_is_no_earlier_one():
-    assert list_findings(replace(SENT, status=ApplicationStatus.REFUSED), NOTHING_KNOWN) == ()
+def test_own_refusal_is_not_reported_as_an_earlier_one():
+    assert list_findings(replace(SENT, status=ApplicationStatus.REFUSED), EMPTY_BACKGROUND) == ()
 
 
-def test_a_possible_double_is_named_on_the_card_and_is_no_finding():
+def test_possible_duplicate_is_not_a_finding():
     assert list_findings(SENT, RelatedRecords((), ("ООО «Обь-Имплант»",))) == ()
 
 
-def test_what_was_skipped_is_empty_and_what_is_said_of_a_person_stays_out():
+def test_organisation_details_default_to_empty_and_omit_personal_data():
     answers = {"inn": "5499000018", "short_name": "АО «Ёж»", "phone": "+73830000001"}
-    nothing = dict.fromkeys(OrganisationDetails.__dataclass_fields__, "")
+    blank = dict.fromkeys(OrganisationDetails.__dataclass_fields__, "")
 
-    said = OrganisationDetails(**(nothing | {"inn": "5499000018", "short_name": "АО «Ёж»"}))
-    assert details_from_answers(answers) == said
+    expected = OrganisationDetails(**(blank | {"inn": "5499000018", "short_name": "АО «Ёж»"}))
+    assert details_from_answers(answers) == expected
 
 
-def test_a_head_acts_by_the_charter_whatever_was_answered_of_a_proxy_before():
+def test_authority_of_a_head_ignores_power_of_attorney_answers():
     answers = {"basis": "head", "proxy_number": "14", "proxy_date": "2026-06-20", "scan": "photo:A"}
     assert authority_from_answers(answers) == Authority(Basis.HEAD)
 
 
-def test_a_proxy_acts_between_two_days_with_or_without_a_number_and_a_scan():
+def test_power_of_attorney_number_and_scan_are_optional():
     dates = {"basis": "proxy", "proxy_date": "2026-06-20", "proxy_until": "2026-12-31"}
     issued, until = date(2026, 6, 20), date(2026, 12, 31)
 
@@ -298,7 +296,7 @@ def test_a_proxy_acts_between_two_days_with_or_without_a_number_and_a_scan():
     )
 
 
-@pytest.mark.parametrize("said", ["б/н", "Б/Н.", "без номера", "none"])
-def test_a_power_of_attorney_said_to_have_no_number_has_none(said):
+@pytest.mark.parametrize("text", ["б/н", "Б/Н.", "без номера", "none"])
+def test_no_number_placeholder_becomes_an_empty_number(text):
     answers = {"basis": "proxy", "proxy_date": "2026-01-01", "proxy_until": "2026-12-31"}
-    assert authority_from_answers(answers | {"proxy_number": said}).number == ""
+    assert authority_from_answers(answers | {"proxy_number": text}).number == ""

@@ -1,4 +1,4 @@
-"""When one organisation may ask another to get in touch, and who may still answer."""
+"""Directory search and contact requests."""
 
 from __future__ import annotations
 
@@ -34,8 +34,8 @@ NOW = datetime(2026, 3, 2, 3, 0, tzinfo=UTC)
 
 
 WORDS = st.text("абвгдежз", min_size=5, max_size=12)
-PLACES = st.integers(min_value=0, max_value=4)
-ASKED = ContactRequest(
+POSITIONS = st.integers(min_value=0, max_value=4)
+CONTACT_REQUEST = ContactRequest(
     id=1,
     asker_id=5,
     name="Анна Демидова",
@@ -54,36 +54,38 @@ ASKED = ContactRequest(
 )
 
 
-def test_the_same_organisation_is_asked_once_in_thirty_days() -> None:
+def test_contact_request_can_be_repeated_after_thirty_days() -> None:
     check_can_request_contact(None, NOW)
-    with pytest.raises(Refusal) as refused:
-        check_can_request_contact(ASKED, NOW + CONTACT_REQUEST_COOLDOWN - timedelta(seconds=1))
-    assert refused.value.details["at"] == NOW
-    check_can_request_contact(ASKED, NOW + CONTACT_REQUEST_COOLDOWN)
+    with pytest.raises(Refusal) as exc_info:
+        check_can_request_contact(
+            CONTACT_REQUEST, NOW + CONTACT_REQUEST_COOLDOWN - timedelta(seconds=1)
+        )
+    assert exc_info.value.details["at"] == NOW
+    check_can_request_contact(CONTACT_REQUEST, NOW + CONTACT_REQUEST_COOLDOWN)
 
 
-def test_whoever_said_not_now_may_still_give_a_contact() -> None:
-    declined = replace(ASKED, answered_at=NOW, answered_by=7)
-    assert ASKED.is_pending
+def test_declined_request_can_still_be_answered() -> None:
+    declined = replace(CONTACT_REQUEST, answered_at=NOW, answered_by=7)
+    assert CONTACT_REQUEST.is_pending
     assert not declined.is_pending
     check_can_answer_request(declined)
 
 
-@pytest.mark.parametrize("over", [{"is_accepted": True}, {"is_valid": False}])
-def test_nobody_answers_what_is_over(over: dict[str, bool]) -> None:
+@pytest.mark.parametrize("changes", [{"is_accepted": True}, {"is_valid": False}])
+def test_accepted_or_lapsed_request_cannot_be_answered(changes: dict[str, bool]) -> None:
     with pytest.raises(Refusal):
-        check_can_answer_request(replace(ASKED, **over))
+        check_can_answer_request(replace(CONTACT_REQUEST, **changes))
 
 
-def test_the_answer_goes_to_whoever_asked() -> None:
-    assert ASKED.person_id == 5
+def test_answer_is_addressed_to_the_requester() -> None:
+    assert CONTACT_REQUEST.person_id == 5
 
 
 SEARCH = Search(1, "лазер", "", SearchField.ANY, 0, NOW)
 
 
 @pytest.mark.parametrize(
-    ("one", "other"),
+    ("first", "second"),
     [
         ("Стерилизация", "стерилизации"),
         ("Тренажёры", "тренажеров"),
@@ -94,29 +96,31 @@ SEARCH = Search(1, "лазер", "", SearchField.ANY, 0, NOW)
         ("услуги для клиник", "услуга клиники"),
     ],
 )
-def test_case_endings_and_small_words_do_not_matter(one: str, other: str) -> None:
-    assert extract_stems(one) == extract_stems(other)
+def test_stemming_ignores_case_endings_and_stop_words(first: str, second: str) -> None:
+    assert extract_stems(first) == extract_stems(second)
 
 
 def test_a_short_word_keeps_its_ending() -> None:
     assert extract_stems("Обь") == ["обь"]
 
 
-@given(WORDS, PLACES, st.sampled_from("абвгдежз"))
-def test_one_typing_error_leaves_something_in_common(word: str, at: int, letter: str) -> None:
+@given(WORDS, POSITIONS, st.sampled_from("абвгдежз"))
+def test_word_with_one_typo_shares_a_variant_with_the_original(
+    word: str, at: int, letter: str
+) -> None:
     missing = word[:at] + word[at + 1 :]
     wrong = word[:at] + letter + word[at + 1 :]
     too_many = word[:at] + letter + word[at:]
     swapped = word[:at] + word[at : at + 2][::-1] + word[at + 2 :]
-    for typed in (missing, wrong, too_many, swapped):
-        assert typo_variants(typed) & typo_variants(word)
+    for text in (missing, wrong, too_many, swapped):
+        assert typo_variants(text) & typo_variants(word)
 
 
-def test_short_words_are_taken_as_they_are() -> None:
+def test_short_words_have_no_typo_variants() -> None:
     assert typo_variants("обь") == {"обь"}
 
 
-def test_a_list_takes_words_until_something_else_is_opened() -> None:
+def test_search_stays_active_until_another_callback_or_a_time_out() -> None:
     assert is_search_active(SEARCH, pressed_at=NOW, now=NOW)
     assert is_search_active(SEARCH, pressed_at=None, now=NOW + ACTIVE_SEARCH_TTL)
     assert not is_search_active(
@@ -128,7 +132,7 @@ def test_a_list_takes_words_until_something_else_is_opened() -> None:
     assert not is_search_active(None, pressed_at=None, now=NOW)
 
 
-def test_a_question_is_no_name() -> None:
+def test_search_queries_are_distinguished_from_other_messages() -> None:
     assert can_be_query("лазеры и световоды")
     assert not looks_like_search("А куда приходить?")
     assert looks_like_search("Кто делает лазеры и световоды?")
@@ -137,7 +141,7 @@ def test_a_question_is_no_name() -> None:
     assert not looks_like_search("мы придём к десяти часам")
 
 
-def test_an_excerpt_is_the_line_that_was_looked_for() -> None:
+def test_excerpt_is_the_matching_line() -> None:
     offers = "Пакеты, рулоны и блистеры\nГазовая и радиационная стерилизация"
     assert best_matching_excerpt(offers, "стерилизации") == "Газовая и радиационная стерилизация"
     assert best_matching_excerpt(offers, "") == "Пакеты, рулоны и блистеры"
@@ -147,19 +151,19 @@ def test_an_excerpt_is_the_line_that_was_looked_for() -> None:
     assert len(long) < 100
 
 
-def test_partners_are_looked_for_among_the_others() -> None:
+def test_partner_search_excludes_own_organisation() -> None:
     matches = SearchResults([SearchMatch(1, SearchField.NEEDS), SearchMatch(2, SearchField.NEEDS)])
     assert exclude_own_organisations(matches, {1}).matches == [SearchMatch(2, SearchField.NEEDS)]
 
 
-def test_ones_own_organisation_is_found_by_its_name() -> None:
+def test_own_organisation_is_still_found_by_name() -> None:
     matches = SearchResults(
         [SearchMatch(1, SearchField.NAME), SearchMatch(2, SearchField.SPECIALISATION)]
     )
     assert exclude_own_organisations(matches, {1, 2}).matches == [SearchMatch(1, SearchField.NAME)]
 
 
-def test_a_general_word_finds_no_partner_beside_one_that_tells_more() -> None:
+def test_generic_words_are_ignored_next_to_specific_ones() -> None:
     assert extract_distinctive_stems("Стерилизация, медицинское оборудование") == extract_stems(
         "Стерилизация"
     )

@@ -1,4 +1,4 @@
-"""Which participants can be excluded."""
+"""Suspension, exclusion, withdrawal and readmission of organisations."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ TECHNOPARK = Organisation(
 
 TODAY = date(2026, 3, 2)
 CARD = OrganisationDetails(**{name: name for name in OrganisationDetails.__dataclass_fields__})
-SAID = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")
+BLANK_PERSON_FIELDS = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")
 
 
 @pytest.mark.parametrize("status", [OrganisationStatus.CONFIRMED, OrganisationStatus.SUSPENDED])
@@ -55,13 +55,15 @@ def test_a_participant_may_be_excluded(status: OrganisationStatus):
 
 
 @pytest.mark.parametrize("status", [OrganisationStatus.EXCLUDED, OrganisationStatus.WITHDRAWN])
-def test_who_is_out_is_not_excluded_again(status: OrganisationStatus):
+def test_former_participant_cannot_be_excluded(status: OrganisationStatus):
     with pytest.raises(Refusal, match="exclusion-already-out"):
         check_can_exclude(replace(TECHNOPARK, status=status))
 
 
-MAKER = Organisation(1, CARD, votes=True, status=OrganisationStatus.CONFIRMED)
-VOTING = Representative(1, 1, 1, **SAID, authority=Authority(Basis.HEAD), is_voting=True)
+MANUFACTURER = Organisation(1, CARD, votes=True, status=OrganisationStatus.CONFIRMED)
+VOTING = Representative(
+    1, 1, 1, **BLANK_PERSON_FIELDS, authority=Authority(Basis.HEAD), is_voting=True
+)
 
 
 @pytest.mark.parametrize(
@@ -72,9 +74,9 @@ VOTING = Representative(1, 1, 1, **SAID, authority=Authority(Basis.HEAD), is_vot
         (check_can_readmit, {"excluded", "withdrawn"}),
     ],
 )
-def test_each_step_begins_where_it_makes_sense(check, allowed):
+def test_each_transition_is_allowed_only_from_its_source_statuses(check, allowed):
     for status in OrganisationStatus:
-        organisation = replace(MAKER, status=status)
+        organisation = replace(MANUFACTURER, status=status)
         if status in allowed:
             check(organisation)
         else:
@@ -82,19 +84,19 @@ def test_each_step_begins_where_it_makes_sense(check, allowed):
                 check(organisation)
 
 
-def test_only_the_voting_representative_takes_an_organisation_out():
-    check_can_leave_cluster(MAKER, [VOTING], 1, TODAY)
+def test_only_the_voting_representative_can_withdraw_an_organisation():
+    check_can_leave_cluster(MANUFACTURER, [VOTING], 1, TODAY)
     expired = Authority(Basis.PROXY, "", date(2026, 1, 1), date(2026, 3, 1))
-    for team, person, why in (
+    for team, person_id, key in (
         ([VOTING], 2, "membership-voting-leaves"),
         ([], 1, "membership-voting-leaves"),
         ([replace(VOTING, authority=expired)], 1, "membership-authority-over"),
     ):
-        with pytest.raises(Refusal, match=why):
-            check_can_leave_cluster(MAKER, team, person, TODAY)
+        with pytest.raises(Refusal, match=key):
+            check_can_leave_cluster(MANUFACTURER, team, person_id, TODAY)
     with pytest.raises(Refusal, match="membership-not-now"):
         check_can_leave_cluster(
-            replace(MAKER, status=OrganisationStatus.WITHDRAWN), [VOTING], 1, TODAY
+            replace(MANUFACTURER, status=OrganisationStatus.WITHDRAWN), [VOTING], 1, TODAY
         )
 
 

@@ -1,4 +1,4 @@
-"""Rules of the one list of the silent: how often they are reminded."""
+"""Limits on reminding non-responders."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from bot.refusal import Refusal
 NOON = datetime(2026, 3, 2, 12, tzinfo=UTC)
 
 
-def test_an_hour_lies_between_two_reminders():
+def test_reminders_are_limited_to_one_per_hour():
     check_can_remind(2, None, NOON)
     check_can_remind(2, NOON, NOON + MANUAL_REMINDER_COOLDOWN)
-    with pytest.raises(Refusal) as refused:
+    with pytest.raises(Refusal) as exc_info:
         check_can_remind(2, NOON, NOON + MANUAL_REMINDER_COOLDOWN - timedelta(seconds=1))
-    assert refused.value.details == {"at": NOON, "next": NOON + MANUAL_REMINDER_COOLDOWN}
+    assert exc_info.value.details == {"at": NOON, "next": NOON + MANUAL_REMINDER_COOLDOWN}
 
 
-def test_a_reminder_to_nobody_is_none():
+def test_reminder_without_recipients_is_refused():
     with pytest.raises(Refusal, match="nobody-to-remind"):
         check_can_remind(0, None, NOON)

@@ -1,4 +1,4 @@
-"""Whoever comes by a link must be meant by it, and is asked only for what is not known."""
+"""Validity of invitations and prefilled answers for invited people."""
 
 from __future__ import annotations
 
@@ -30,41 +30,51 @@ CONTACT = replace(
 )
 
 NOON = datetime(2026, 3, 2, 12, 0, tzinfo=UTC)
-MAKER, GUEST, ANOTHER = 1, 2, 3
-HOUSE = Organisation(5, TECHNOPARK, votes=True, status=OrganisationStatus.CONFIRMED)
-OPEN = Invitation(7, 5, None, MAKER, NOON, NOON + INVITATION_TTL, None, None, None, None, None)
-TO_ORGANISE = replace(OPEN, organisation_id=None)
+INVITER_ID, INVITEE_ID, OTHER_ID = 1, 2, 3
+ORGANISATION = Organisation(5, TECHNOPARK, votes=True, status=OrganisationStatus.CONFIRMED)
+OPEN = Invitation(7, 5, None, INVITER_ID, NOON, NOON + INVITATION_TTL, None, None, None, None, None)
+ORGANISER_INVITATION = replace(OPEN, organisation_id=None)
 
 
-def test_the_link_of_an_organiser_or_of_the_voting_representative_is_good():
-    check_invitation_applicable(OPEN, HOUSE, (), [MAKER], visitor_id=GUEST)
+def test_invitation_by_an_organiser_or_voting_representative_is_valid():
+    check_invitation_applicable(OPEN, ORGANISATION, (), [INVITER_ID], visitor_id=INVITEE_ID)
     by_director = replace(OPEN, made_by=DIRECTOR.person_id)
-    check_invitation_applicable(by_director, HOUSE, (DIRECTOR,), [], visitor_id=None)
-    check_invitation_applicable(TO_ORGANISE, None, (), [MAKER], visitor_id=GUEST)
+    check_invitation_applicable(by_director, ORGANISATION, (DIRECTOR,), [], visitor_id=None)
+    check_invitation_applicable(ORGANISER_INVITATION, None, (), [INVITER_ID], visitor_id=INVITEE_ID)
 
 
 @pytest.mark.parametrize(
-    ("given", "comes", "said"),
+    ("arguments", "person_id", "key"),
     [
-        ((OPEN, HOUSE, (), [ANOTHER]), GUEST, "invitation-is-revoked"),
+        ((OPEN, ORGANISATION, (), [OTHER_ID]), INVITEE_ID, "invitation-is-revoked"),
         (
-            (OPEN, replace(HOUSE, status=OrganisationStatus.EXCLUDED), (), [MAKER]),
-            GUEST,
+            (OPEN, replace(ORGANISATION, status=OrganisationStatus.EXCLUDED), (), [INVITER_ID]),
+            INVITEE_ID,
             "invitation-is-revoked",
         ),
-        ((OPEN, HOUSE, (DIRECTOR, DEPUTY), [MAKER]), DEPUTY.person_id, "application-already-acts"),
-        ((TO_ORGANISE, None, (), [MAKER, ANOTHER]), ANOTHER, "arrival-is-organiser"),
+        (
+            (OPEN, ORGANISATION, (DIRECTOR, DEPUTY), [INVITER_ID]),
+            DEPUTY.person_id,
+            "application-already-acts",
+        ),
+        (
+            (ORGANISER_INVITATION, None, (), [INVITER_ID, OTHER_ID]),
+            OTHER_ID,
+            "arrival-is-organiser",
+        ),
     ],
 )
-def test_a_link_does_not_outlive_its_reason(given: tuple, comes: int, said: str):
-    with pytest.raises(Refusal) as refused:
-        check_invitation_applicable(*given, visitor_id=comes)
-    assert refused.value.key == said
+def test_invitation_is_refused_if_no_longer_authorised_or_needed(
+    arguments: tuple, person_id: int, key: str
+):
+    with pytest.raises(Refusal) as exc_info:
+        check_invitation_applicable(*arguments, visitor_id=person_id)
+    assert exc_info.value.key == key
 
 
-def test_what_a_card_says_of_a_contact_is_not_asked():
-    known = answers_from_contact(CONTACT)
-    assert known == {
+def test_answers_are_prefilled_from_the_contact():
+    answers = answers_from_contact(CONTACT)
+    assert answers == {
         "name": "Анна Демидова",
         "position": "Директор",
         "phone": "+73830000001",
@@ -73,72 +83,78 @@ def test_what_a_card_says_of_a_contact_is_not_asked():
     assert "basis" not in answers_from_contact(replace(CONTACT, position=""))
 
 
-def test_whoever_acts_for_others_has_told_their_name_and_telephone():
+def test_name_phone_and_email_are_prefilled_for_a_representative():
     assert answers_from_other_mandate(DIRECTOR).keys() == {"name", "phone", "email"}
 
 
-TAKEN = replace(OPEN, taken_by=GUEST, taken_at=NOON)
-DONE = replace(TAKEN, settled_at=NOON, is_confirmed=True)
+CLAIMED = replace(OPEN, taken_by=INVITEE_ID, taken_at=NOON)
+CONFIRMED = replace(CLAIMED, settled_at=NOON, is_confirmed=True)
 
 
 @pytest.mark.parametrize(
-    ("invitation", "later", "state"),
+    ("invitation", "elapsed", "state"),
     [
         (OPEN, timedelta(), InvitationState.OPEN),
         (OPEN, INVITATION_TTL, InvitationState.EXPIRED),
         (replace(OPEN, revoked_at=NOON), timedelta(), InvitationState.REVOKED),
-        (TAKEN, INVITATION_TTL, InvitationState.TAKEN),
-        (DONE, INVITATION_TTL, InvitationState.CONFIRMED),
-        (replace(DONE, is_confirmed=False), timedelta(), InvitationState.DECLINED),
+        (CLAIMED, INVITATION_TTL, InvitationState.TAKEN),
+        (CONFIRMED, INVITATION_TTL, InvitationState.CONFIRMED),
+        (replace(CONFIRMED, is_confirmed=False), timedelta(), InvitationState.DECLINED),
     ],
 )
-def test_an_invitation_knows_what_has_become_of_it(
-    invitation: Invitation, later: timedelta, state: InvitationState
+def test_invitation_state_is_derived_from_its_fields(
+    invitation: Invitation, elapsed: timedelta, state: InvitationState
 ):
-    assert invitation.state(NOON + later) is state
+    assert invitation.state(NOON + elapsed) is state
 
 
 @pytest.mark.parametrize(
-    ("invitation", "by", "said"),
+    ("invitation", "person_id", "key"),
     [
-        (OPEN, MAKER, "invitation-own"),
-        (TAKEN, ANOTHER, "invitation-used"),
-        (TAKEN, None, "invitation-used"),
-        (DONE, ANOTHER, "invitation-used"),
-        (DONE, GUEST, "invitation-is-done"),
-        (replace(OPEN, revoked_at=NOON), GUEST, "invitation-is-revoked"),
-        (replace(TAKEN, revoked_at=NOON), GUEST, "invitation-is-revoked"),
+        (OPEN, INVITER_ID, "invitation-own"),
+        (CLAIMED, OTHER_ID, "invitation-used"),
+        (CLAIMED, None, "invitation-used"),
+        (CONFIRMED, OTHER_ID, "invitation-used"),
+        (CONFIRMED, INVITEE_ID, "invitation-is-done"),
+        (replace(OPEN, revoked_at=NOON), INVITEE_ID, "invitation-is-revoked"),
+        (replace(CLAIMED, revoked_at=NOON), INVITEE_ID, "invitation-is-revoked"),
         (replace(OPEN, expires_at=NOON), None, "invitation-is-expired"),
     ],
 )
-def test_a_link_says_why_it_does_not_open(invitation: Invitation, by: int | None, said: str):
-    with pytest.raises(Refusal) as refused:
-        check_invitation_available(invitation, NOON, visitor_id=by)
-    assert refused.value.key == said
+def test_unusable_invitation_is_refused_with_a_reason(
+    invitation: Invitation, person_id: int | None, key: str
+):
+    with pytest.raises(Refusal) as exc_info:
+        check_invitation_available(invitation, NOON, visitor_id=person_id)
+    assert exc_info.value.key == key
 
 
-@pytest.mark.parametrize(("invitation", "by"), [(OPEN, None), (OPEN, GUEST), (TAKEN, GUEST)])
-def test_a_good_link_opens_again_for_whoever_took_it(invitation: Invitation, by: int | None):
-    check_invitation_available(invitation, NOON, visitor_id=by)
+@pytest.mark.parametrize(
+    ("invitation", "person_id"), [(OPEN, None), (OPEN, INVITEE_ID), (CLAIMED, INVITEE_ID)]
+)
+def test_invitation_is_usable_if_open_or_claimed_by_the_same_person(
+    invitation: Invitation, person_id: int | None
+):
+    check_invitation_available(invitation, NOON, visitor_id=person_id)
 
 
-def test_organisers_and_whoever_votes_may_invite():
+def test_organisers_and_the_voting_representative_can_invite():
     team = (DIRECTOR, DEPUTY)
-    check_can_invite(HOUSE, team, DIRECTOR.person_id, is_organiser=False)
-    check_can_invite(HOUSE, team, ANOTHER, is_organiser=True)
+    check_can_invite(ORGANISATION, team, DIRECTOR.person_id, is_organiser=False)
+    check_can_invite(ORGANISATION, team, OTHER_ID, is_organiser=True)
     with pytest.raises(Refusal, match="invitation-not-yours"):
-        check_can_invite(HOUSE, team, DEPUTY.person_id, is_organiser=False)
-    gone = replace(HOUSE, status=OrganisationStatus.EXCLUDED)
+        check_can_invite(ORGANISATION, team, DEPUTY.person_id, is_organiser=False)
+    excluded = replace(ORGANISATION, status=OrganisationStatus.EXCLUDED)
     with pytest.raises(Refusal, match="participants-none-such"):
-        check_can_invite(gone, team, ANOTHER, is_organiser=True)
+        check_can_invite(excluded, team, OTHER_ID, is_organiser=True)
 
 
-def test_only_so_many_links_wait():
+def test_number_of_open_invitations_is_limited():
     check_open_invitation_limit(MAX_OPEN_INVITATIONS - 1)
     with pytest.raises(Refusal, match="invitation-too-many"):
         check_open_invitation_limit(MAX_OPEN_INVITATIONS)
 
 
-def test_a_contact_is_whoever_has_not_come():
+def test_contact_list_excludes_authorised_representatives():
     contact = replace(DEPUTY, authority=Authority(Basis.CONTACT))
     assert filter_contacts((DIRECTOR, contact)) == [contact]

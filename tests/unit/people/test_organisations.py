@@ -1,4 +1,4 @@
-"""Rules of corrections: who may make them, and that no other line is touched."""
+"""Organisation cards: amendments, authority, vote handover and history."""
 
 from __future__ import annotations
 
@@ -47,41 +47,43 @@ CHAIR = Representative(
     authority=Authority(Basis.HEAD),
     is_voting=True,
 )
-ASKED = Amendment(1, 1, OrganisationField.INN, "inn", "new", 7, "Анна", NOW, "", None, None, "")
+AMENDMENT = Amendment(1, 1, OrganisationField.INN, "inn", "new", 7, "Анна", NOW, "", None, None, "")
 
 
-def person(number: int, basis: Basis = Basis.HEAD) -> Representative:
-    said = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")
-    return Representative(number, 1, number, **said, authority=Authority(basis), is_voting=False)
+def make_representative(number: int, basis: Basis = Basis.HEAD) -> Representative:
+    blank_fields = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")
+    return Representative(
+        number, 1, number, **blank_fields, authority=Authority(basis), is_voting=False
+    )
 
 
-def test_the_own_people_and_organisers_correct_a_card():
-    assert authorise_editor([person(1)], 1, is_organiser=False) is False
-    assert authorise_editor([person(1)], 1, is_organiser=True) is False
-    assert authorise_editor([person(1)], 2, is_organiser=True) is True
+def test_representatives_and_organisers_can_edit_a_card():
+    assert authorise_editor([make_representative(1)], 1, is_organiser=False) is False
+    assert authorise_editor([make_representative(1)], 1, is_organiser=True) is False
+    assert authorise_editor([make_representative(1)], 2, is_organiser=True) is True
 
 
-def test_strangers_and_contacts_do_not():
+def test_strangers_and_contacts_cannot_edit_a_card():
     with pytest.raises(Refusal, match="organisation-none"):
-        authorise_editor([person(1)], 2, is_organiser=False)
+        authorise_editor([make_representative(1)], 2, is_organiser=False)
     with pytest.raises(Refusal, match="organisation-contact-only"):
-        authorise_editor([person(1, Basis.CONTACT)], 1, is_organiser=False)
+        authorise_editor([make_representative(1, Basis.CONTACT)], 1, is_organiser=False)
 
 
 @pytest.mark.parametrize("field", OrganisationField)
-def test_one_line_changes_and_every_other_stays(field: OrganisationField):
+def test_editing_a_field_leaves_the_others_unchanged(field: OrganisationField):
     after = with_field_value(CARD, field, "new")
     assert get_field_value(after, field) == "new"
     assert asdict(after) == {**asdict(CARD), str(field): "new"}
 
 
-def test_what_is_settled_or_was_overtaken_is_not_accepted():
-    check_amendment_pending(ASKED)
-    check_amendment_current(ASKED, CARD)
+def test_decided_or_outdated_amendment_is_refused():
+    check_amendment_pending(AMENDMENT)
+    check_amendment_current(AMENDMENT, CARD)
     with pytest.raises(Refusal, match="amendment-settled"):
-        check_amendment_pending(replace(ASKED, settled_at=NOW))
+        check_amendment_pending(replace(AMENDMENT, settled_at=NOW))
     with pytest.raises(Refusal, match="amendment-overtaken"):
-        check_amendment_current(ASKED, with_field_value(CARD, OrganisationField.INN, "other"))
+        check_amendment_current(AMENDMENT, with_field_value(CARD, OrganisationField.INN, "other"))
 
 
 COLLEAGUE = replace(CHAIR, id=2, person_id=11, ref="p-colleague", is_voting=False)
@@ -92,19 +94,19 @@ def test_authorities_observe_and_all_others_vote():
     assert [role for role in CLUSTER_ROLES if not has_vote_by_default(role)] == ["authority"]
 
 
-def test_each_role_and_legal_form_is_named_once():
+def test_cluster_roles_and_legal_forms_are_unique():
     assert len(set(CLUSTER_ROLES)) == len(CLUSTER_ROLES)
     assert len(set(LEGAL_FORMS)) == len(LEGAL_FORMS)
 
 
-def test_a_power_of_attorney_holds_to_the_end_of_its_last_day():
+def test_power_of_attorney_is_valid_through_its_last_day():
     proxy = Authority(Basis.PROXY, "14", date(2016, 6, 20), date(2016, 12, 31))
 
     assert is_authority_valid(proxy, date(2016, 12, 31))
     assert not is_authority_valid(proxy, date(2017, 1, 1))
 
 
-def test_a_head_acts_without_term():
+def test_authority_of_a_head_does_not_expire():
     assert is_authority_valid(Authority(Basis.HEAD), date(2099, 1, 1))
 
 
@@ -113,19 +115,19 @@ def test_the_vote_is_handed_to_a_colleague():
 
 
 @pytest.mark.parametrize("person_id", [11, 99])
-def test_only_who_holds_the_vote_may_hand_it_over(person_id: int):
+def test_only_the_voting_representative_can_hand_over_the_vote(person_id: int):
     with pytest.raises(Refusal, match="organisation-vote-not-yours"):
         check_can_hand_over(TEAM, from_person_id=person_id, to_representative_id=2)
 
 
-@pytest.mark.parametrize("to", [1, 99])
-def test_the_vote_goes_neither_to_oneself_nor_to_a_stranger(to: int):
+@pytest.mark.parametrize("recipient_id", [1, 99])
+def test_vote_cannot_be_handed_to_oneself_or_a_stranger(recipient_id: int):
     with pytest.raises(Refusal, match="organisation-no-such-colleague"):
-        check_can_hand_over(TEAM, from_person_id=10, to_representative_id=to)
+        check_can_hand_over(TEAM, from_person_id=10, to_representative_id=recipient_id)
 
 
 @pytest.mark.parametrize(
-    ("name", "known_as"),
+    ("name", "expected"),
     [
         ("ООО «Ромашка»", "ромашка"),
         ('ооо "РОМАШКА"', "ромашка"),
@@ -138,15 +140,15 @@ def test_the_vote_goes_neither_to_oneself_nor_to_a_stranger(to: int):
         ("—", ""),
     ],
 )
-def test_names_are_compared_without_quotes_case_and_legal_form(name: str, known_as: str):
-    assert normalise_name(name) == known_as
+def test_names_are_compared_without_quotes_case_and_legal_form(name: str, expected: str):
+    assert normalise_name(name) == expected
 
 
-def test_the_history_tells_a_first_coming_from_a_return():
-    happened = ["confirmed", "votes", "suspended", "confirmed", "excluded", "votes", "confirmed"]
+def test_history_distinguishes_joining_from_readmission():
+    events = ["confirmed", "votes", "suspended", "confirmed", "excluded", "votes", "confirmed"]
     at = datetime(2026, 3, 2, tzinfo=UTC)
-    changes = [MembershipChange(at, MembershipEvent(each), "") for each in happened]
-    assert [turn for _, turn in classify_changes(changes, has_vote=True)] == [
+    changes = [MembershipChange(at, MembershipEvent(event), "") for event in events]
+    assert [label for _, label in classify_changes(changes, has_vote=True)] == [
         "observes",
         "votes",
         "suspended",
@@ -155,5 +157,5 @@ def test_the_history_tells_a_first_coming_from_a_return():
         "votes",
         "readmitted",
     ]
-    assert [turn for _, turn in classify_changes(changes[:1], has_vote=True)] == ["came"]
-    assert [turn for _, turn in classify_changes(changes[:1], has_vote=False)] == ["observes"]
+    assert [label for _, label in classify_changes(changes[:1], has_vote=True)] == ["came"]
+    assert [label for _, label in classify_changes(changes[:1], has_vote=False)] == ["observes"]

@@ -1,4 +1,4 @@
-"""Rules of authority: from when it holds, who checks it, and when people are warned."""
+"""Powers of attorney: effective date, verification and expiry warnings."""
 
 from __future__ import annotations
 
@@ -27,21 +27,25 @@ ZONE = ZoneInfo("Asia/Novosibirsk")
 HEAD, CONTACT = Authority(Basis.HEAD), Authority(Basis.CONTACT)
 
 
-def person(number: int, authority: Authority = HEAD, *, is_voting: bool = False) -> Representative:
-    said = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")
-    return Representative(number, 1, number, **said, authority=authority, is_voting=is_voting)
+def make_representative(
+    number: int, authority: Authority = HEAD, *, is_voting: bool = False
+) -> Representative:
+    blank_fields = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")
+    return Representative(
+        number, 1, number, **blank_fields, authority=authority, is_voting=is_voting
+    )
 
 
-def test_whoever_acts_goes_on_at_once_and_a_contact_waits_for_a_check():
-    expired = person(1, Authority(Basis.PROXY, "", TODAY, TODAY - timedelta(days=1)))
+def test_renewal_applies_at_once_but_a_contact_awaits_verification():
+    expired = make_representative(1, Authority(Basis.PROXY, "", TODAY, TODAY - timedelta(days=1)))
     assert unreviewed_effective_at(expired, [expired], NOW) == NOW
-    contact = person(1, CONTACT)
+    contact = make_representative(1, CONTACT)
     assert unreviewed_effective_at(contact, [contact], NOW) == NOW + UNREVIEWED_CLAIM_DELAY
-    assert unreviewed_effective_at(contact, [contact, person(2)], NOW) is None
+    assert unreviewed_effective_at(contact, [contact, make_representative(2)], NOW) is None
 
 
-def test_nobody_checks_their_own_authority():
-    team = [person(1, is_voting=True), person(2)]
+def test_nobody_can_verify_their_own_authority():
+    team = [make_representative(1, is_voting=True), make_representative(2)]
     assert can_review_claim(team, 2, 1, is_organiser=False)
     assert can_review_claim(team, 2, 9, is_organiser=True)
     assert not can_review_claim(team, 1, 1, is_organiser=True)
@@ -49,8 +53,8 @@ def test_nobody_checks_their_own_authority():
     assert not can_review_claim(team, 2, 9, is_organiser=False)
 
 
-def test_whoever_named_a_contact_does_not_check_their_authority():
-    contact = replace(person(1, CONTACT), named_by=9)
+def test_person_who_added_a_contact_cannot_verify_their_authority():
+    contact = replace(make_representative(1, CONTACT), named_by=9)
     assert not can_review_claim([contact], 1, 9, is_organiser=True)
     assert can_review_claim([contact], 1, 8, is_organiser=True)
     assert can_review_claim([replace(contact, authority=HEAD)], 1, 9, is_organiser=True)
@@ -67,14 +71,14 @@ def test_people_are_warned_two_weeks_before_and_on_the_last_working_day():
     assert is_last_warning(until, last.date())
 
 
-@pytest.mark.parametrize(("days", "ends"), [(-1, True), (14, True), (15, False)])
-def test_what_ends_within_two_weeks_is_ending(days: int, ends: bool):
+@pytest.mark.parametrize(("days", "expected"), [(-1, True), (14, True), (15, False)])
+def test_authority_counts_as_expiring_from_two_weeks_before(days: int, expected: bool):
     until = TODAY + timedelta(days=days)
-    assert is_expiring(Authority(Basis.PROXY, "", TODAY, until), TODAY) is ends
+    assert is_expiring(Authority(Basis.PROXY, "", TODAY, until), TODAY) is expected
     assert not is_expiring(HEAD, TODAY)
 
 
-def test_what_was_checked_is_not_checked_again():
+def test_power_of_attorney_is_verified_only_once():
     power = AuthorityClaim(1, 1, HEAD, CONTACT, NOW, NOW, None, "", None, None, "")
     check_claim_pending(power)
     with pytest.raises(Refusal, match="power-settled"):

@@ -1,4 +1,4 @@
-"""Who corrects what a card says of a person."""
+"""Who may edit a representative, answer a handover or change a mandate."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ from bot.people.representatives.rules import (
 )
 from bot.refusal import Refusal
 
-SAID = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")
+BLANK_PERSON_FIELDS = dict.fromkeys(("ref", "name", "language", "position", "phone", "email"), "")
 
 NOW = datetime(2026, 3, 2, 3, tzinfo=UTC)
-OFFER = Handover(1, 1, 2, 10, "Анна", 20, "Игорь", None, None)
+HANDOVER = Handover(1, 1, 2, 10, "Анна", 20, "Игорь", None, None)
 
 DIRECTOR = Representative(
     id=1,
@@ -37,67 +37,71 @@ DIRECTOR = Representative(
     authority=Authority(Basis.HEAD),
     is_voting=True,
 )
-ORGANISER = 99
+ORGANISER_ID = 99
 ANNA, VERA = (
-    Representative(n, 1, n, **SAID, authority=Authority(Basis.HEAD), is_voting=False)
+    Representative(n, 1, n, **BLANK_PERSON_FIELDS, authority=Authority(Basis.HEAD), is_voting=False)
     for n in (1, 2)
 )
-TEAM, BOSS = [ANNA, VERA], 9
+TEAM, OUTSIDER_ID = [ANNA, VERA], 9
 
 
-def test_people_correct_their_own_and_organisers_the_name_too():
+def test_people_edit_their_details_and_organisers_also_the_name():
     assert get_editable_details(TEAM, ANNA, 1, is_organiser=False) == SELF_EDITABLE_DETAILS
-    assert get_editable_details(TEAM, ANNA, BOSS, is_organiser=True) == (
+    assert get_editable_details(TEAM, ANNA, OUTSIDER_ID, is_organiser=True) == (
         RepresentativeField.NAME,
         *SELF_EDITABLE_DETAILS,
     )
 
 
-@pytest.mark.parametrize(("who", "is_organiser"), [(2, False), (2, True), (BOSS, False)])
-def test_colleagues_correct_nothing_of_each_other(who, is_organiser):
+@pytest.mark.parametrize(
+    ("actor_id", "is_organiser"), [(2, False), (2, True), (OUTSIDER_ID, False)]
+)
+def test_colleagues_and_outsiders_cannot_edit_details(actor_id, is_organiser):
     with pytest.raises(Refusal, match="amendment-not-you"):
-        get_editable_details(TEAM, ANNA, who, is_organiser=is_organiser)
+        get_editable_details(TEAM, ANNA, actor_id, is_organiser=is_organiser)
 
 
-def test_a_name_under_which_somebody_was_accepted_is_not_theirs_to_change():
+def test_representative_cannot_change_their_own_name():
     check_detail_editable(RepresentativeField.PHONE, SELF_EDITABLE_DETAILS)
     with pytest.raises(Refusal, match="amendment-not-you"):
         check_detail_editable(RepresentativeField.NAME, SELF_EDITABLE_DETAILS)
 
 
 @pytest.mark.parametrize(
-    ("check", "own", "foreign"),
+    ("check", "allowed_id", "other_id"),
     [(check_can_answer_handover, 20, 10), (check_can_withdraw_handover, 10, 20)],
 )
-def test_each_answers_for_themselves(check, own, foreign):
-    check(OFFER, own)
+def test_handover_is_accepted_by_recipient_and_withdrawn_by_sender(check, allowed_id, other_id):
+    check(HANDOVER, allowed_id)
     with pytest.raises(Refusal, match="handover-not-yours"):
-        check(OFFER, foreign)
+        check(HANDOVER, other_id)
     with pytest.raises(Refusal, match="handover-over"):
-        check(replace(OFFER, settled_at=NOW), own)
+        check(replace(HANDOVER, settled_at=NOW), allowed_id)
 
 
 DEPUTY = replace(DIRECTOR, id=2, person_id=21, ref="p-deputy", is_voting=False)
-TEAM_MANDATES = (DIRECTOR, DEPUTY)
+DIRECTOR_AND_DEPUTY = (DIRECTOR, DEPUTY)
 
 
 @pytest.mark.parametrize(
-    ("holder", "person", "is_organiser", "may"),
+    ("holder", "actor_id", "is_organiser", "expected"),
     [
         (DEPUTY, DIRECTOR.person_id, False, True),
         (DIRECTOR, DEPUTY.person_id, False, False),
         (DEPUTY, DEPUTY.person_id, False, False),
         (DIRECTOR, DIRECTOR.person_id, True, False),
-        (DEPUTY, ORGANISER, True, True),
-        (DIRECTOR, ORGANISER, True, True),
+        (DEPUTY, ORGANISER_ID, True, True),
+        (DIRECTOR, ORGANISER_ID, True, True),
         (DIRECTOR, DEPUTY.person_id, True, False),  # would get the vote
-        (DEPUTY, ORGANISER, False, False),
+        (DEPUTY, ORGANISER_ID, False, False),
     ],
 )
-def test_the_voting_representative_and_organisers_from_outside_may(
-    holder: Representative, person: int, is_organiser: bool, may: bool
+def test_voting_representative_or_outside_organiser_can_change_mandates(
+    holder: Representative, actor_id: int, is_organiser: bool, expected: bool
 ):
     assert (
-        can_change_mandate(TEAM_MANDATES, holder.person_id, person, is_organiser=is_organiser)
-        is may
+        can_change_mandate(
+            DIRECTOR_AND_DEPUTY, holder.person_id, actor_id, is_organiser=is_organiser
+        )
+        is expected
     )

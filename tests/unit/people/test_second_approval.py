@@ -1,4 +1,4 @@
-"""Rules of what takes two organisers: another one agrees, or everybody has known for a day."""
+"""Proposals take effect after a second approval or a day after a public notice."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from bot.refusal import Refusal
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 WEDNESDAY = datetime(2026, 11, 25, 10, 0, tzinfo=ZONE)
-PROPOSER, COLLEAGUE, CONCERNED, STRANGER = 10, 11, 12, 13
+PROPOSER, COLLEAGUE, AFFECTED, STRANGER = 10, 11, 12, 13
 PROPOSED = Proposal(
     id=1,
     act=ProposalKind.VOTE,
@@ -34,47 +34,47 @@ PROPOSED = Proposal(
     takes_effect_at=None,
     settled_at=None,
 )
-SETTLED = replace(PROPOSED, settled_at=WEDNESDAY)
+DECIDED = replace(PROPOSED, settled_at=WEDNESDAY)
 
 
-def proposed(at: datetime) -> Proposal:
+def make_proposal_at(at: datetime) -> Proposal:
     return replace(PROPOSED, proposed_at=at)
 
 
-def test_neither_the_proposer_nor_whoever_is_concerned_confirms():
-    organisers = [PROPOSER, COLLEAGUE, CONCERNED]
-    assert eligible_approver_ids(PROPOSED, organisers, conflicted_ids=[CONCERNED]) == [COLLEAGUE]
+def test_approvers_exclude_the_proposer_and_affected_people():
+    organisers = [PROPOSER, COLLEAGUE, AFFECTED]
+    assert eligible_approver_ids(PROPOSED, organisers, conflicted_ids=[AFFECTED]) == [COLLEAGUE]
 
 
-def test_another_organiser_confirms_or_drops():
+def test_another_organiser_can_approve_or_reject():
     check_can_confirm_proposal(PROPOSED, COLLEAGUE, approver_ids=[COLLEAGUE])
     check_can_drop_proposal(PROPOSED, COLLEAGUE, approver_ids=[COLLEAGUE])
 
 
-def test_the_proposer_may_think_better_of_it_and_not_confirm_it():
+def test_proposer_can_withdraw_but_not_approve():
     check_can_drop_proposal(PROPOSED, PROPOSER, approver_ids=[COLLEAGUE])
     with pytest.raises(Refusal, match="proposal-needs-another"):
         check_can_confirm_proposal(PROPOSED, PROPOSER, approver_ids=[COLLEAGUE])
 
 
 @pytest.mark.parametrize("check", [check_can_confirm_proposal, check_can_drop_proposal])
-def test_whoever_is_concerned_is_told_so(check):
+def test_affected_organiser_cannot_approve_or_reject(check):
     with pytest.raises(Refusal, match="proposal-concerns-you"):
-        check(PROPOSED, CONCERNED, seconds=[COLLEAGUE])
+        check(PROPOSED, AFFECTED, seconds=[COLLEAGUE])
 
 
 @pytest.mark.parametrize("check", [check_can_confirm_proposal, check_can_drop_proposal])
-def test_what_is_settled_is_neither_confirmed_nor_dropped(check):
+def test_decided_proposal_cannot_be_approved_or_rejected(check):
     with pytest.raises(Refusal, match="proposal-settled"):
-        check(SETTLED, COLLEAGUE, seconds=[COLLEAGUE])
+        check(DECIDED, COLLEAGUE, seconds=[COLLEAGUE])
 
 
-def test_an_open_proposal_is_open():
+def test_undecided_proposal_passes_the_open_check():
     check_proposal_open(PROPOSED)
 
 
 @pytest.mark.parametrize(
-    ("at", "noticed"),
+    ("at", "notice_time"),
     [
         ("2026-11-25 10:00", "2026-11-25 17:00"),
         ("2026-11-25 17:00", "2026-11-26 17:00"),
@@ -82,9 +82,13 @@ def test_an_open_proposal_is_open():
         ("2026-11-28 09:00", "2026-11-30 17:00"),
     ],
 )
-def test_without_another_organiser_everybody_is_told_the_same_working_day(at: str, noticed: str):
-    moment, expected = (datetime.fromisoformat(one).replace(tzinfo=ZONE) for one in (at, noticed))
-    assert announcement_time(proposed(moment), has_approver=False, zone=ZONE) == expected
+def test_without_an_approver_notice_goes_out_at_17_on_a_working_day(at: str, notice_time: str):
+    proposed_at, expected = (
+        datetime.fromisoformat(value).replace(tzinfo=ZONE) for value in (at, notice_time)
+    )
+    assert (
+        announcement_time(make_proposal_at(proposed_at), has_approver=False, zone=ZONE) == expected
+    )
 
 
 def test_another_organiser_has_three_days_to_answer():
@@ -92,8 +96,10 @@ def test_another_organiser_has_three_days_to_answer():
     assert announcement_time(PROPOSED, has_approver=True, zone=ZONE) == expected
 
 
-def test_it_takes_effect_a_day_after_the_notice():
+def test_proposal_takes_effect_a_day_after_the_notice():
     expected = datetime(2026, 11, 26, 17, 0, tzinfo=ZONE)
     assert auto_approval_time(PROPOSED, has_approver=False, zone=ZONE) == expected
-    told = replace(PROPOSED, takes_effect_at=WEDNESDAY + timedelta(days=7))
-    assert auto_approval_time(told, has_approver=False, zone=ZONE) == WEDNESDAY + timedelta(days=7)
+    announced = replace(PROPOSED, takes_effect_at=WEDNESDAY + timedelta(days=7))
+    assert auto_approval_time(announced, has_approver=False, zone=ZONE) == WEDNESDAY + timedelta(
+        days=7
+    )

@@ -1,4 +1,4 @@
-"""Lists as secretaries keep them: whatever the columns are called, and in any order."""
+"""Parsing participant spreadsheets with varied headings and cell formats."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from bot.ui.i18n import Language, Translator
 from bot.ui.screen import Text
 
 INN = "5499000018"
-OTHER = "5499000025"
+OTHER_INN = "5499000025"
 
 
 @cache
@@ -29,33 +29,35 @@ def texts() -> Translator:
     return Translator(ZoneInfo("UTC"))
 
 
-def read(*rows: tuple[str, ...]) -> ParsedSheet:
+def parse_test_rows(*rows: tuple[str, ...]) -> ParsedSheet:
     sheet = [(number, row) for number, row in enumerate(rows, start=1) if any(row)]
-    return parse_participants([sheet], texts(), datetime.now(UTC), lambda _done, _many: None)
+    return parse_participants([sheet], texts(), datetime.now(UTC), lambda _done, _total: None)
 
 
-def read_one(**cells: str) -> Entry:
-    """Read a list of one row whose columns are called as we call them."""
-    told = {"short_name": "ООО «Ромашка»", "inn": INN} | cells
-    listing = read(tuple(HEADING_SYNONYMS[key][0] for key in told), tuple(told.values()))
+def parse_valid_row(**cells: str) -> Entry:
+    """Parse a single row under the standard headings."""
+    row = {"short_name": "ООО «Ромашка»", "inn": INN} | cells
+    listing = parse_test_rows(tuple(HEADING_SYNONYMS[key][0] for key in row), tuple(row.values()))
     assert listing.flaws == ()
     return listing.entries[0]
 
 
-def why(**cells: str) -> tuple[str, str, dict[str, object]]:
-    """Read such a row that has one mistake; return its column and what belongs there."""
-    told = {"short_name": "ООО «Ромашка»", "inn": INN} | cells
-    [flaw] = read(tuple(HEADING_SYNONYMS[key][0] for key in told), tuple(told.values())).flaws
-    return flaw.column, flaw.why, dict(flaw.details)
+def parse_invalid_row(**cells: str) -> tuple[str, str, dict[str, object]]:
+    """Parse a row with exactly one error; return its (column, message key, details)."""
+    row = {"short_name": "ООО «Ромашка»", "inn": INN} | cells
+    [error] = parse_test_rows(
+        tuple(HEADING_SYNONYMS[key][0] for key in row), tuple(row.values())
+    ).flaws
+    return error.column, error.why, dict(error.details)
 
 
 @pytest.mark.parametrize("language", Language)
 @pytest.mark.parametrize("key", COLUMNS)
-def test_our_own_headings_are_known_in_both_languages(key: str, language: Language):
+def test_template_headings_are_recognised_in_both_languages(key: str, language: Language):
     heading = texts().to_plain_text(Text(f"list-heading-{key}"), language)
-    must = {"short_name": "название", "inn": "инн"}
-    head = (heading, *(word for other, word in must.items() if other != key))
-    listing = read(head, *[("x",) * len(head)])
+    required = {"short_name": "название", "inn": "инн"}
+    header = (heading, *(word for other, word in required.items() if other != key))
+    listing = parse_test_rows(header, *[("x",) * len(header)])
     assert listing.unknown == ()
 
 
@@ -76,14 +78,14 @@ def test_our_own_headings_are_known_in_both_languages(key: str, language: Langua
         ("Роль в кластере*", "cluster_role"),
     ],
 )
-def test_a_heading_is_known_by_its_usual_words(heading: str, key: str):
-    usual = {"short_name": "Название", "inn": "ИНН"}
-    head = (heading, *(word for other, word in usual.items() if other != key))
-    assert read(head, ("x",) * len(head)).unknown == ()
+def test_common_heading_variants_are_recognised(heading: str, key: str):
+    required = {"short_name": "Название", "inn": "ИНН"}
+    header = (heading, *(word for other, word in required.items() if other != key))
+    assert parse_test_rows(header, ("x",) * len(header)).unknown == ()
 
 
-def test_headings_may_stand_anywhere_below_a_title():
-    listing = read(
+def test_header_row_is_found_below_a_title():
+    listing = parse_test_rows(
         ("Участники кластера на 17.12.2026",),
         (),
         ("№ п/п", "ИНН", "E-mail", "Организация", "Примечание"),
@@ -96,24 +98,24 @@ def test_headings_may_stand_anywhere_below_a_title():
 
 
 @pytest.mark.parametrize("rows", [[], [("Название", "ИНН")], [("Название", "ИНН"), ("", "-")]])
-def test_a_list_without_organisations_says_so(rows: list[tuple[str, ...]]):
-    assert read(*rows).fault == "empty"
+def test_sheet_without_organisations_is_reported_as_empty(rows: list[tuple[str, ...]]):
+    assert parse_test_rows(*rows).fault == "empty"
 
 
 @pytest.mark.parametrize(
-    "head", [("Название", "Телефон"), ("ИНН", "Телефон"), ("=cmd|' /C calc'!A0",)]
+    "header", [("Название", "Телефон"), ("ИНН", "Телефон"), ("=cmd|' /C calc'!A0",)]
 )
-def test_a_table_that_lists_no_participants_says_so(head: tuple[str, ...]):
-    assert read(head, ("x", "y")).fault == "no_columns"
+def test_sheet_without_the_required_columns_is_reported(header: tuple[str, ...]):
+    assert parse_test_rows(header, ("x", "y")).fault == "no_columns"
 
 
-def test_the_example_of_the_template_is_no_participant():
-    assert read(("Название", "ИНН"), ("ООО «Пример»", EXAMPLE_INN)).fault == "empty"
-    assert read(("Название", "ИНН"), ("ООО «Пример»", EXAMPLE_INN.lstrip("0"))).flaws
+def test_example_row_of_the_template_is_skipped():
+    assert parse_test_rows(("Название", "ИНН"), ("ООО «Пример»", EXAMPLE_INN)).fault == "empty"
+    assert parse_test_rows(("Название", "ИНН"), ("ООО «Пример»", EXAMPLE_INN.lstrip("0"))).flaws
 
 
 @pytest.mark.parametrize(
-    ("column", "typed", "kept"),
+    ("column", "text", "expected"),
     [
         ("inn", "100000004", "0100000004"),  # Excel has dropped the zero
         ("inn", "ИНН 5499 000 018", INN),
@@ -136,12 +138,12 @@ def test_the_example_of_the_template_is_no_participant():
         ("specialisation", "=cmd|' /C calc'!A0", "=cmd|' /C calc'!A0"),
     ],
 )
-def test_a_cell_means_what_it_means_to_people(column: str, typed: str, kept: str):
-    assert read_one(**{column: typed}).answers.get(column, "") == kept
+def test_cell_values_are_normalised(column: str, text: str, expected: str):
+    assert parse_valid_row(**{column: text}).answers.get(column, "") == expected
 
 
 @pytest.mark.parametrize(
-    ("column", "typed", "reason", "details"),
+    ("column", "text", "reason", "details"),
     [
         ("inn", "12", "list-needs-inn", {}),
         ("inn", "5499000019", "list-wrong-checksum", {}),
@@ -158,30 +160,30 @@ def test_a_cell_means_what_it_means_to_people(column: str, typed: str, kept: str
         ("specialisation", "ж" * 201, "list-wrong-long", {"limit": 200}),
     ],
 )
-def test_a_mistake_is_named_with_what_belongs_there(
-    column: str, typed: str, reason: str, details: dict[str, object]
+def test_invalid_cell_is_reported_with_its_column_and_reason(
+    column: str, text: str, reason: str, details: dict[str, object]
 ):
-    assert why(**{column: typed}) == (column, reason, details)
+    assert parse_invalid_row(**{column: text}) == (column, reason, details)
 
 
-def test_a_row_may_end_early_and_a_line_of_totals_is_nobody():
-    head = ("Название", "ИНН / КПП", "Адрес", "Почта")
-    listing = read(
-        head, ("ООО «Ромашка»", f"{INN} / 549901001"), ("Итого: 1",), ("", "", "Всего 1")
+def test_short_rows_are_accepted_and_total_rows_are_skipped():
+    header = ("Название", "ИНН / КПП", "Адрес", "Почта")
+    listing = parse_test_rows(
+        header, ("ООО «Ромашка»", f"{INN} / 549901001"), ("Итого: 1",), ("", "", "Всего 1")
     )
     [entry] = listing.entries
     assert entry.answers == {"short_name": "ООО «Ромашка»", "inn": INN, "kpp": "549901001"}
 
 
-def test_every_mistake_of_every_row_is_named_and_nothing_is_taken():
-    listing = read(
+def test_all_errors_are_reported_and_no_row_is_accepted():
+    listing = parse_test_rows(
         ("Название", "ИНН", "Почта"),
         ("ООО «Ромашка»", INN, "x"),
         ("", "", "b@example.org"),
         ("ООО «Василёк»", "", "y"),
     )
     assert listing.entries == ()
-    assert [(flaw.row, flaw.column) for flaw in listing.flaws] == [
+    assert [(error.row, error.column) for error in listing.flaws] == [
         (2, "email"),
         (3, "short_name"),
         (3, "inn"),
@@ -190,41 +192,43 @@ def test_every_mistake_of_every_row_is_named_and_nothing_is_taken():
     ]
 
 
-def test_a_second_row_about_an_organisation_adds_a_contact_or_contradicts():
-    head = ("Название", "ИНН", "Контакт")
+def test_repeated_inn_adds_a_contact_or_is_a_conflict():
+    header = ("Название", "ИНН", "Контакт")
     first, second = ("ООО «Ромашка»", INN, "Анна"), ("ООО «Ромашка»", INN, "Борис")
-    [entry] = read(head, first, second).entries
+    [entry] = parse_test_rows(header, first, second).entries
     assert entry.contacts == ({"name": "Анна"}, {"name": "Борис"})
-    [flaw] = read(head, first, ("ООО «Василёк»", INN, "Борис")).flaws
-    assert (flaw.row, flaw.why, flaw.details) == (3, "list-wrong-repeated", {"row": 2})
+    [error] = parse_test_rows(header, first, ("ООО «Василёк»", INN, "Борис")).flaws
+    assert (error.row, error.why, error.details) == (3, "list-wrong-repeated", {"row": 2})
 
 
 @pytest.mark.parametrize(
-    ("heading", "typed", "short"),
+    ("heading", "text", "short"),
     [
         ("Наименование", "Общество с ограниченной ответственностью «Ромашка»", "ООО «Ромашка»"),
         ("Полное название", "Акционерное общество «Ромашка»", "АО «Ромашка»"),
         ("Наименование", "Институт " + "очень " * 20 + "важный", "Институт" + " очень" * 15 + "…"),
     ],
 )
-def test_one_column_serves_for_both_names(heading: str, typed: str, short: str):
-    [entry] = read((heading, "ИНН"), (typed, INN)).entries
-    assert (entry.name, entry.answers["full_name"]) == (short, typed)
+def test_single_name_column_gives_both_full_and_short_name(heading: str, text: str, short: str):
+    [entry] = parse_test_rows((heading, "ИНН"), (text, INN)).entries
+    assert (entry.name, entry.answers["full_name"]) == (short, text)
     assert entry.is_guessed
 
 
-def test_a_list_is_the_same_after_it_was_kept():
-    listing = read(("Название", "ИНН", "Контакт"), ("Р", INN, "Анна"), ("Р", INN, "Борис"))
+def test_parsed_spreadsheet_round_trips_through_json():
+    listing = parse_test_rows(
+        ("Название", "ИНН", "Контакт"), ("Р", INN, "Анна"), ("Р", INN, "Борис")
+    )
     assert ParsedSheet.from_json(listing.to_json()) == listing
-    flawed = read(("Название", "ИНН"), ("Р", "12"))
-    assert ParsedSheet.from_json(flawed.to_json()) == flawed
+    invalid = parse_test_rows(("Название", "ИНН"), ("Р", "12"))
+    assert ParsedSheet.from_json(invalid.to_json()) == invalid
 
 
-def test_every_value_of_the_template_is_understood():
+def test_every_template_choice_is_recognised():
     for key, values in COLUMN_CHOICES.items():
         for value in values:
             for language in Language:
                 label = texts().to_plain_text(
                     Text(f"{CHOICE_LABEL_PREFIXES[key]}-{value}"), language
                 )
-                assert read_one(**{key: label}).answers[key] == value
+                assert parse_valid_row(**{key: label}).answers[key] == value

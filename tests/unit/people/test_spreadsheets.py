@@ -1,4 +1,4 @@
-"""A list beside the register: what is new, what differs, and what stays as it is."""
+"""Comparing an imported spreadsheet with the registered organisations."""
 
 from __future__ import annotations
 
@@ -31,113 +31,126 @@ PARTICIPANT = Organisation(
 )
 
 
-def person(name: str, basis: Basis = Basis.CONTACT, **told: str) -> Representative:
+def make_representative(
+    name: str, basis: Basis = Basis.CONTACT, **overrides: str
+) -> Representative:
     source = "" if basis is Basis.HEAD else "из списка"
-    said = {"position": "", "phone": "", "email": "", "source": source} | told
+    values = {"position": "", "phone": "", "email": "", "source": source} | overrides
     return Representative(
-        1, 7, 3, "ref", name, "ru", **said, authority=Authority(basis), is_voting=False
+        1, 7, 3, "ref", name, "ru", **values, authority=Authority(basis), is_voting=False
     )
 
 
-def plan(entry: Entry, *people: Representative, of: Organisation = PARTICIPANT) -> ImportPlan:
-    return build_import_plan([entry], {INN: (of, people)})
+def plan_for_entry(
+    entry: Entry, *people: Representative, organisation: Organisation = PARTICIPANT
+) -> ImportPlan:
+    return build_import_plan([entry], {INN: (organisation, people)})
 
 
-def differences(entry: Entry, *people: Representative) -> tuple[FieldChange, ...]:
-    found = plan(entry, *people)
-    return found.updates[0].changes if found.updates else ()
+def differences_for(entry: Entry, *people: Representative) -> tuple[FieldChange, ...]:
+    result = plan_for_entry(entry, *people)
+    return result.updates[0].changes if result.updates else ()
 
 
-def saying(**answers: str) -> Entry:
+def entry_with(**answers: str) -> Entry:
     return replace(ENTRY, answers={**ENTRY.answers, **answers})
 
 
-def test_an_organisation_is_new_once():
+def test_organisation_is_new_only_if_its_inn_is_unknown():
     assert build_import_plan([ENTRY], {}) == ImportPlan(new=(ENTRY,))
-    assert plan(ENTRY) == ImportPlan(unchanged_count=1)
+    assert plan_for_entry(ENTRY) == ImportPlan(unchanged_count=1)
 
 
-def test_quotes_and_spaces_make_no_difference_and_words_do():
-    assert differences(saying(short_name='ООО "Елка"', address="  омск ")) == ()
-    assert differences(saying(address="Томск")) == (FieldChange("address", "Омск", "Томск"),)
+def test_comparison_ignores_quotes_case_and_spaces():
+    assert differences_for(entry_with(short_name='ООО "Елка"', address="  омск ")) == ()
+    assert differences_for(entry_with(address="Томск")) == (
+        FieldChange("address", "Омск", "Томск"),
+    )
 
 
-def test_what_a_list_leaves_out_is_no_difference():
-    assert differences(Entry(2, {"short_name": "ООО «Ёлка»", "inn": INN})) == ()
+def test_omitted_field_is_not_a_difference():
+    assert differences_for(Entry(2, {"short_name": "ООО «Ёлка»", "inn": INN})) == ()
 
 
-def test_a_short_name_that_was_made_of_the_full_one_changes_nothing():
-    assert differences(replace(saying(short_name="Другое"), is_guessed=True)) == ()
+def test_inferred_short_name_is_not_a_difference():
+    assert differences_for(replace(entry_with(short_name="Другое"), is_guessed=True)) == ()
 
 
-def test_only_what_differs_changes_on_the_card():
-    [renewal] = plan(saying(address="Томск")).updates
-    assert updated_details(renewal) == replace(PARTICIPANT.details, address="Томск")
+def test_only_differing_fields_are_updated():
+    [update] = plan_for_entry(entry_with(address="Томск")).updates
+    assert updated_details(update) == replace(PARTICIPANT.details, address="Томск")
 
 
-def test_who_takes_no_part_any_more_is_not_brought_back():
-    out = replace(PARTICIPANT, status=OrganisationStatus.EXCLUDED)
-    assert plan(saying(address="Томск"), of=out) == ImportPlan(inactive_names=("ООО «Ёлка»",))
+def test_import_does_not_readmit_a_former_participant():
+    excluded = replace(PARTICIPANT, status=OrganisationStatus.EXCLUDED)
+    assert plan_for_entry(entry_with(address="Томск"), organisation=excluded) == ImportPlan(
+        inactive_names=("ООО «Ёлка»",)
+    )
 
 
 def test_a_contact_is_added_or_corrected():
-    anna = saying(name="Анна", phone="+73830000001")
-    assert differences(anna) == (FieldChange("name", "", "Анна"),)
+    anna = entry_with(name="Анна", phone="+73830000001")
+    assert differences_for(anna) == (FieldChange("name", "", "Анна"),)
     renamed = (FieldChange("name", "Ана", "Анна"),)
-    assert differences(anna, person("Ана", phone="+73830000001")) == renamed
-    assert differences(anna, person("анна", phone="+73830000001")) == ()
+    assert differences_for(anna, make_representative("Ана", phone="+73830000001")) == renamed
+    assert differences_for(anna, make_representative("анна", phone="+73830000001")) == ()
     corrected = (FieldChange("phone", "+73830000002", "+73830000001"),)
-    assert differences(anna, person("Анна", phone="+73830000002")) == corrected
+    assert differences_for(anna, make_representative("Анна", phone="+73830000002")) == corrected
 
 
-def test_whoever_came_by_themselves_keeps_their_name():
-    anna = saying(name="Анна")
-    assert differences(anna, person("Борис", source="")) == (FieldChange("name", "", "Анна"),)
+def test_self_registered_person_is_not_renamed():
+    anna = entry_with(name="Анна")
+    assert differences_for(anna, make_representative("Борис", source="")) == (
+        FieldChange("name", "", "Анна"),
+    )
 
 
-def test_several_contacts_rename_nobody():
-    both = replace(saying(name="Анна"), more=({"name": "Борис"},))
-    assert differences(both, person("Вера")) == (
+def test_several_contacts_are_added_without_renaming_anyone():
+    both = replace(entry_with(name="Анна"), more=({"name": "Борис"},))
+    assert differences_for(both, make_representative("Вера")) == (
         FieldChange("name", "", "Анна"),
         FieldChange("name", "", "Борис"),
     )
 
 
-def test_a_telephone_of_a_representative_differs_too_and_says_whose_it_is():
-    anna = saying(name="Анна", phone="+73830000001")
-    differs = (FieldChange("phone", "+73830000002", "+73830000001", representative_name="Анна"),)
-    assert differences(anna, person("Анна", Basis.HEAD, phone="+73830000002")) == differs
+def test_changed_phone_of_a_representative_names_its_owner():
+    anna = entry_with(name="Анна", phone="+73830000001")
+    expected = (FieldChange("phone", "+73830000002", "+73830000001", representative_name="Анна"),)
+    assert (
+        differences_for(anna, make_representative("Анна", Basis.HEAD, phone="+73830000002"))
+        == expected
+    )
 
 
-def test_a_telephone_without_a_name_is_of_whoever_stands_on_the_card():
-    phone = saying(phone="+73830000001")
+def test_phone_without_a_name_applies_to_the_person_on_the_card():
+    phone = entry_with(phone="+73830000001")
     added = (FieldChange("phone", "", "+73830000001"),)
-    assert differences(phone) == added
-    assert differences(phone, person("Анна")) == added
-    assert differences(phone, person("Анна", Basis.HEAD)) == (
+    assert differences_for(phone) == added
+    assert differences_for(phone, make_representative("Анна")) == added
+    assert differences_for(phone, make_representative("Анна", Basis.HEAD)) == (
         FieldChange("phone", "", "+73830000001", representative_name="Анна"),
     )
 
 
-def test_another_plan_has_another_mark():
-    marks = {
-        plan(ENTRY).fingerprint,
-        plan(saying(address="Томск")).fingerprint,
+def test_different_import_plans_have_different_checksums():
+    checksums = {
+        plan_for_entry(ENTRY).fingerprint,
+        plan_for_entry(entry_with(address="Томск")).fingerprint,
         build_import_plan([ENTRY], {}).fingerprint,
     }
-    assert len(marks) == 3
+    assert len(checksums) == 3
     assert build_import_plan([ENTRY], {}).fingerprint == build_import_plan([ENTRY], {}).fingerprint
 
 
-def entry(**answers: str) -> Entry:
+def make_entry(**answers: str) -> Entry:
     return Entry(2, {"short_name": "ООО «Ромашка»", "inn": INN} | answers)
 
 
-def test_what_a_list_leaves_out_is_guessed_from_the_name_or_empty():
-    card = details_from_entry(entry())
+def test_omitted_fields_are_inferred_or_left_empty():
+    card = details_from_entry(make_entry())
     assert (card.full_name, card.legal_form, card.cluster_role) == ("ООО «Ромашка»", "ooo", "")
-    assert details_from_entry(entry(short_name="Ромашка")).legal_form == "other"
-    assert details_from_entry(entry(inn="549900000018")).legal_form == "ip"
+    assert details_from_entry(make_entry(short_name="Ромашка")).legal_form == "other"
+    assert details_from_entry(make_entry(inn="549900000018")).legal_form == "ip"
 
 
 @pytest.mark.parametrize(
@@ -149,20 +162,20 @@ def test_what_a_list_leaves_out_is_guessed_from_the_name_or_empty():
         ("Ромашка", ""),
     ],
 )
-def test_a_name_tells_the_legal_form(name: str, form: str):
+def test_legal_form_is_inferred_from_the_name(name: str, form: str):
     assert find_legal_form(name) == form
 
 
-def test_an_authority_observes_unless_the_list_says_otherwise():
-    ministry = entry(short_name="Министерство здравоохранения")
+def test_public_authority_is_an_observer_by_default():
+    ministry = make_entry(short_name="Министерство здравоохранения")
     assert ministry.is_observer
-    assert not entry(short_name="Министерство здравоохранения", votes="votes").is_observer
-    assert not entry().is_observer
-    assert entry(votes="observes").is_observer
+    assert not make_entry(short_name="Министерство здравоохранения", votes="votes").is_observer
+    assert not make_entry().is_observer
+    assert make_entry(votes="observes").is_observer
 
 
 def test_a_second_row_may_add_people_and_must_not_contradict():
-    first = entry(name="Анна", phone="+73830000001")
+    first = make_entry(name="Анна", phone="+73830000001")
     second = merge_entries(first, Entry(3, {"inn": INN, "name": "Борис"}))
     assert second is not None
     assert [person["name"] for person in second.contacts] == ["Анна", "Борис"]

@@ -1,4 +1,4 @@
-"""Rules of organisers: a code that nobody guesses, and always at least one of them."""
+"""Invitation codes, removing organisers and finding people for staff roles."""
 
 from __future__ import annotations
 
@@ -32,20 +32,20 @@ PETER = RoleCandidate(2, "Пётр Кластеров", "ru", "", has_account=Fa
 SECOND = replace(FIRST, person_id=2, ref="p-second")
 
 
-def test_a_code_fits_a_deep_link_and_is_never_the_same():
+def test_codes_are_unique_and_fit_a_deep_link():
     codes = {generate_link_code() for _ in range(100)}
 
     assert len(codes) == 100
     assert all(re.fullmatch("[A-Za-z0-9_-]{22,64}", code) for code in codes)
 
 
-def test_of_a_code_only_its_hash_is_kept():
+def test_code_is_hashed_with_sha256():
     assert (
         hash_link_code("abc") == "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
     )
 
 
-def test_the_last_organiser_stays():
+def test_last_organiser_cannot_leave():
     check_not_last_organiser([FIRST, SECOND], 1)
     check_not_last_organiser([FIRST], 2)
     with pytest.raises(Refusal, match="organisers-last"):
@@ -53,7 +53,7 @@ def test_the_last_organiser_stays():
 
 
 @pytest.mark.parametrize(
-    ("text", "found"),
+    ("text", "expected"),
     [
         ("демидова", [ANNA]),
         ("имплант анна", [ANNA]),
@@ -62,11 +62,13 @@ def test_the_last_organiser_stays():
         (" ", [ANNA, PETER]),
     ],
 )
-def test_a_part_of_the_name_or_the_organisation_is_enough(text: str, found: list[RoleCandidate]):
-    assert search_candidates([ANNA, PETER], text, actor_id=2) == found
+def test_people_are_found_by_part_of_their_name_or_organisation(
+    text: str, expected: list[RoleCandidate]
+):
+    assert search_candidates([ANNA, PETER], text, actor_id=2) == expected
 
 
-def test_who_was_forgotten_meanwhile_gets_nothing():
+def test_erased_person_cannot_be_selected():
     assert get_candidate([ANNA, PETER], 2) is PETER
     with pytest.raises(Refusal, match="roles-nobody"):
         get_candidate([ANNA], 2)

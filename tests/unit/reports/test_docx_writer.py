@@ -1,4 +1,4 @@
-"""A Word file as another program reads it: python-docx stands in for the secretary's Word."""
+"""DOCX output, read back with python-docx."""
 
 from __future__ import annotations
 
@@ -13,97 +13,103 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.reports.docx_model import Block, Column, Strong, Style, paragraph, table
-from bot.reports.docx_model import Document as Told
+from bot.reports.docx_model import Document as DocumentModel
 from bot.reports.docx_writer import build_docx
 
 DAY = date(2026, 12, 17)
 
 
-def opened(*parts: Block, title: str = "Протокол") -> Document:
-    return docx.Document(BytesIO(written(*parts, title=title)))
+def build_and_parse(*parts: Block, title: str = "Протокол") -> Document:
+    return docx.Document(BytesIO(build_bytes(*parts, title=title)))
 
 
-def written(*parts: Block, title: str = "Протокол") -> bytes:
-    return build_docx(Told(parts, title, "Кластер", "ru-RU", DAY))
+def build_bytes(*parts: Block, title: str = "Протокол") -> bytes:
+    return build_docx(DocumentModel(parts, title, "Кластер", "ru-RU", DAY))
 
 
-def as_read(text: str) -> str:
-    """Return a text without the characters for which XML has no place, whatever its spaces are."""
+def normalise(text: str) -> str:
+    """Normalise line breaks and spaces, and drop characters that XML forbids."""
     lines = text.replace("\r\n", "\n").replace("\r", "\n").replace("\xa0", " ")
     return "".join(c for c in lines if c in "\n\t" or (c >= " " and c not in "\ufffe\uffff"))
 
 
 @given(st.text(st.characters(exclude_categories=["Cs"]), max_size=300))
-def test_whatever_people_type_comes_out_as_text(typed):
+def test_arbitrary_text_round_trip(typed):
     rows = [(typed, "1"), ("", "2")]
-    read = opened(paragraph(typed), table([Column(typed, 1), Column("№", 1)], rows), title=typed)
-    assert as_read(read.paragraphs[0].text) == as_read(typed)
-    assert as_read(read.core_properties.title) == as_read(typed)[:255]
+    document = build_and_parse(
+        paragraph(typed), table([Column(typed, 1), Column("№", 1)], rows), title=typed
+    )
+    assert normalise(document.paragraphs[0].text) == normalise(typed)
+    assert normalise(document.core_properties.title) == normalise(typed)[:255]
     if typed:
-        cells = [as_read(cell.text) for cell in read.tables[0].columns[0].cells]
-        assert cells == [as_read(typed), as_read(typed), ""]
+        cells = [normalise(cell.text) for cell in document.tables[0].columns[0].cells]
+        assert cells == [normalise(typed), normalise(typed), ""]
 
 
-def test_marks_of_other_languages_are_text():
-    typed = "{{ cluster }} <w:p> %s LANGUAGE &amp; 🩺 \x00\x08 конец"
-    assert opened(paragraph(typed)).paragraphs[0].text == typed.replace("\x00\x08", "")
+def test_markup_and_template_syntax_are_written_as_text():
+    text = "{{ cluster }} <w:p> %s LANGUAGE &amp; 🩺 \x00\x08 конец"
+    assert build_and_parse(paragraph(text)).paragraphs[0].text == text.replace("\x00\x08", "")
 
 
-def test_the_same_words_make_the_same_bytes_on_any_day():
-    made = written(paragraph("Протокол"))
-    assert made == written(paragraph("Протокол"))
-    with ZipFile(BytesIO(made)) as package:
+def test_output_is_reproducible():
+    content = build_bytes(paragraph("Протокол"))
+    assert content == build_bytes(paragraph("Протокол"))
+    with ZipFile(BytesIO(content)) as package:
         assert {part.date_time for part in package.infolist()} == {(1980, 1, 1, 0, 0, 0)}
 
 
-def test_the_file_is_russian_on_a4_and_says_whose_it_is():
-    read = opened(paragraph("Протокол"))
-    page, about = read.sections[0], read.core_properties
-    assert (page.page_width.mm, page.page_height.mm) == (
+def test_document_has_a4_size_language_and_author():
+    document = build_and_parse(paragraph("Протокол"))
+    section, properties = document.sections[0], document.core_properties
+    assert (section.page_width.mm, section.page_height.mm) == (
         pytest.approx(210, abs=1),
         pytest.approx(297, abs=1),
     )
-    assert (about.author, about.language) == ("Кластер", "ru-RU")
-    assert about.created.date() == DAY
-    assert 'w:lang w:val="ru-RU"' in read.styles.element.xml
+    assert (properties.author, properties.language) == ("Кластер", "ru-RU")
+    assert properties.created.date() == DAY
+    assert 'w:lang w:val="ru-RU"' in document.styles.element.xml
 
 
-def test_pages_are_numbered_from_the_second():
-    page = opened(paragraph("Протокол")).sections[0]
-    assert page.different_first_page_header_footer
-    assert "PAGE" in page.header._element.xml
+def test_page_numbers_start_on_the_second_page():
+    section = build_and_parse(paragraph("Протокол")).sections[0]
+    assert section.different_first_page_header_footer
+    assert "PAGE" in section.header._element.xml
 
 
-def test_a_long_table_repeats_its_head_and_breaks_no_row():
-    long = "Медтехника " * 100
-    [read] = opened(table([Column("Кто", 1)], [("Анна",), (long,), ("Борис",)])).tables
-    marks = [row._tr.xml for row in read.rows]
-    assert ["w:tblHeader" in mark for mark in marks] == [True, False, False, False]
-    assert ["w:cantSplit" in mark for mark in marks] == [True, True, False, True]
+def test_table_repeats_its_header_and_splits_only_long_rows():
+    long_text = "Медтехника " * 100
+    [parsed_table] = build_and_parse(
+        table([Column("Кто", 1)], [("Анна",), (long_text,), ("Борис",)])
+    ).tables
+    rows_xml = [row._tr.xml for row in parsed_table.rows]
+    assert ["w:tblHeader" in xml for xml in rows_xml] == [True, False, False, False]
+    assert ["w:cantSplit" in xml for xml in rows_xml] == [True, True, False, True]
 
 
-def test_nobody_signs_on_a_page_without_the_end_of_what_is_signed():
-    sign = paragraph("Секретарь", style=Style.SIGNATURE)
-    read = opened(
-        paragraph("Итого"), sign, table([Column("Кто", 1)], [("Анна",), ("Борис",)]), sign
+def test_signature_stays_on_the_page_of_the_preceding_content():
+    signature = paragraph("Секретарь", style=Style.SIGNATURE)
+    document = build_and_parse(
+        paragraph("Итого"), signature, table([Column("Кто", 1)], [("Анна",), ("Борис",)]), signature
     )
-    bound = [one.paragraph_format.keep_with_next for one in read.paragraphs]
-    assert bound == [True, None, True, None]
-    rows = [row.cells[0].paragraphs[0].paragraph_format for row in read.tables[0].rows]
+    keep_with_next = [block.paragraph_format.keep_with_next for block in document.paragraphs]
+    assert keep_with_next == [True, None, True, None]
+    rows = [row.cells[0].paragraphs[0].paragraph_format for row in document.tables[0].rows]
     assert [row.keep_with_next for row in rows] == [True, None, True]
 
 
-def test_a_line_ends_neither_before_a_dash_nor_inside_a_date():
-    read = opened(paragraph("Протокол № 4 от 9 декабря 2016 г. — 80 % за")).paragraphs[0].text
-    assert read.replace("\xa0", "~") == "Протокол №~4 от 9~декабря 2016~г.~— 80~% за"
+def test_non_breaking_spaces_protect_dashes_dates_and_numbers():
+    text = (
+        build_and_parse(paragraph("Протокол № 4 от 9 декабря 2016 г. — 80 % за")).paragraphs[0].text
+    )
+    assert text.replace("\xa0", "~") == "Протокол №~4 от 9~декабря 2016~г.~— 80~% за"
 
 
-def test_every_style_is_one_of_the_blank_file():
-    read = opened(*(paragraph(Strong("Слово"), style=style) for style in Style))
-    assert [one.style.style_id for one in read.paragraphs] == list(Style)
+def test_every_style_exists_in_the_template():
+    document = build_and_parse(*(paragraph(Strong("Слово"), style=style) for style in Style))
+    assert [block.style.style_id for block in document.paragraphs] == list(Style)
 
 
-def test_a_column_without_words_is_left_out_unless_people_fill_it():
+def test_empty_column_is_omitted_unless_filled_by_hand():
     columns = (Column("Кто", 5), Column("Почта", 3), Column("Подпись", 2, is_filled_by_hand=True))
-    [read] = opened(table(columns, [("Анна", "", "")])).tables
-    assert [cell.text for cell in read.rows[0].cells] == ["Кто", "Подпись"]
+    [parsed_table] = build_and_parse(table(columns, [("Анна", "", "")])).tables
+    assert [cell.text for cell in parsed_table.rows[0].cells] == ["Кто", "Подпись"]

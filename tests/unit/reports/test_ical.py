@@ -1,4 +1,4 @@
-"""The calendar file: what RFC 5545 asks of lines, values and editions."""
+"""Calendar files follow RFC 5545."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from bot.reports.ical import CalendarEvent, render_ical
 
 OCTETS_PER_LINE = 75  # RFC 5545, 3.1
 NSK = ZoneInfo("Asia/Novosibirsk")
-STARTS = datetime(2016, 7, 5, 10, tzinfo=NSK)
+STARTS_AT = datetime(2016, 7, 5, 10, tzinfo=NSK)
 EVENT = CalendarEvent(
     uid="0123456789abcdef@veche",
     version=0,
-    starts_at=STARTS,
-    ends_at=STARTS + timedelta(minutes=150),
+    starts_at=STARTS_AT,
+    ends_at=STARTS_AT + timedelta(minutes=150),
     created_at=datetime(2016, 6, 21, 10, tzinfo=NSK),
     title="Общее собрание потенциальных участников медико-технологического кластера",
     place="Технопарк, зал 2; вход со двора",
@@ -30,13 +30,12 @@ EVENT = CalendarEvent(
 )
 
 
-def lines(event: CalendarEvent) -> list[str]:
-    """Unfold the file as a reader does."""
+def unfolded_lines(event: CalendarEvent) -> list[str]:
     return render_ical(event).replace("\r\n ", "").split("\r\n")
 
 
-def test_an_event_has_all_that_calendars_ask_for():
-    assert lines(EVENT) == [
+def test_event_has_all_expected_properties():
+    assert unfolded_lines(EVENT) == [
         "BEGIN:VCALENDAR",
         "VERSION:2.0",
         "PRODID:-//Veche//Meetings//RU",
@@ -59,28 +58,31 @@ def test_an_event_has_all_that_calendars_ask_for():
     ]
 
 
-def test_a_cancellation_is_a_later_edition_of_the_same_event():
-    cancelled = lines(replace(EVENT, version=3, is_cancelled=True))
+def test_cancellation_has_the_same_uid_and_a_later_sequence():
+    cancelled = unfolded_lines(replace(EVENT, version=3, is_cancelled=True))
     assert {"METHOD:CANCEL", "STATUS:CANCELLED", "SEQUENCE:3"} <= set(cancelled)
     assert "UID:0123456789abcdef@veche" in cancelled
 
 
-def test_the_zone_of_the_day_counts_novosibirsk_moved_its_clock_in_2016():
+def test_utc_offset_depends_on_the_event_date():
+    """Novosibirsk moved from UTC+6 to UTC+7 on 24 July 2016."""
     later = datetime(2016, 7, 25, 10, tzinfo=NSK)
-    assert "DTSTART:20160725T030000Z" in lines(replace(EVENT, starts_at=later))
+    assert "DTSTART:20160725T030000Z" in unfolded_lines(replace(EVENT, starts_at=later))
 
 
-def test_without_a_place_the_link_is_where_it_is_held():
-    assert "LOCATION:https://meet.example.org/cluster-2016" in lines(replace(EVENT, place=""))
+def test_location_falls_back_to_the_link():
+    assert "LOCATION:https://meet.example.org/cluster-2016" in unfolded_lines(
+        replace(EVENT, place="")
+    )
 
 
-def test_a_backslash_is_escaped_before_the_marks_that_it_escapes():
-    assert r"SUMMARY:a\\\;b\,c" in lines(replace(EVENT, title=r"a\;b,c"))
+def test_backslash_is_escaped_before_other_characters():
+    assert r"SUMMARY:a\\\;b\,c" in unfolded_lines(replace(EVENT, title=r"a\;b,c"))
 
 
-def test_a_name_in_quotes_cannot_end_its_parameter():
-    said = lines(replace(EVENT, organiser_name='A "B"\r\nC:D'))
-    assert "ORGANIZER;CN=\"A 'B'C:D\":https://t.me/veche_bot" in said
+def test_organiser_name_cannot_break_out_of_its_parameter():
+    lines = unfolded_lines(replace(EVENT, organiser_name='A "B"\r\nC:D'))
+    assert "ORGANIZER;CN=\"A 'B'C:D\":https://t.me/veche_bot" in lines
 
 
 @given(
@@ -92,19 +94,19 @@ def test_a_name_in_quotes_cannot_end_its_parameter():
         max_size=300,
     )
 )
-def test_no_line_is_longer_than_75_octets_and_none_is_cut_inside_a_character(title: str):
+def test_lines_are_folded_at_75_octets_between_characters(title: str):
     assume("\\N" not in title)  # icalendar treats this sequence as a line break
-    written = render_ical(replace(EVENT, title=title))
-    pieces = written.encode().split(b"\r\n")
-    assert max(len(piece) for piece in pieces) <= OCTETS_PER_LINE
-    for piece in pieces:
-        piece.decode()
+    content = render_ical(replace(EVENT, title=title))
+    raw_lines = content.encode().split(b"\r\n")
+    assert max(len(raw_line) for raw_line in raw_lines) <= OCTETS_PER_LINE
+    for raw_line in raw_lines:
+        raw_line.decode()
     escaped = title.replace("\\", "\\\\").replace(";", "\\;").replace(",", "\\,")
-    assert f"\r\nSUMMARY:{escaped}\r\n" in written.replace("\r\n ", "")
+    assert f"\r\nSUMMARY:{escaped}\r\n" in content.replace("\r\n ", "")
 
 
 @pytest.mark.parametrize("size", [66, 67, 68, 140, 141, 142])
-def test_lines_at_the_edge_are_folded_right(size: int):
-    written = render_ical(replace(EVENT, title="x" * size))
-    assert f"\r\nSUMMARY:{'x' * size}\r\n" in written.replace("\r\n ", "")
-    assert (f"\r\nSUMMARY:{'x' * size}\r\n" in written) == (size < OCTETS_PER_LINE - 8)
+def test_folding_at_boundary_lengths(size: int):
+    content = render_ical(replace(EVENT, title="x" * size))
+    assert f"\r\nSUMMARY:{'x' * size}\r\n" in content.replace("\r\n ", "")
+    assert (f"\r\nSUMMARY:{'x' * size}\r\n" in content) == (size < OCTETS_PER_LINE - 8)

@@ -1,19 +1,19 @@
-"""QR codes: a picture that Telegram takes as a photo, and a sheet that says whose each is."""
+"""QR codes as an image and as a printable page of invitations."""
 
 from __future__ import annotations
 
 from bot.reports.qr import QrCard, render_qr_png, render_qr_sheet
-from bot.sandbox.telegram.files import dimensions
+from bot.sandbox.telegram.attachments import image_size
 
 LINK = "https://t.me/veche_bot?start=yfxyRhjKFYXPj2w2JTi2Kg"
 
 
-def test_a_picture_is_square_and_large_enough_for_a_camera():
-    width, height = dimensions(render_qr_png(LINK))
+def test_image_is_square_and_large_enough_to_scan():
+    width, height = image_size(render_qr_png(LINK))
     assert width == height >= 300
 
 
-def test_a_sheet_names_everybody_and_takes_no_markup_from_names():
+def test_page_has_one_code_per_invitation_and_escapes_names():
     tickets = [QrCard(LINK, "ООО «<b>Обь</b>»", "Анна & Ко"), QrCard(LINK, "ИП Сидоров", "")]
     page = render_qr_sheet("Приглашения", tickets, language="ru").decode()
     assert page.count("<svg") == len(tickets)

@@ -1,4 +1,4 @@
-"""Spreadsheets as offices write them, read as rows of text."""
+"""Reading XLSX and CSV files as rows of text."""
 
 from __future__ import annotations
 
@@ -22,61 +22,65 @@ from bot.reports.spreadsheet_writer import Table, render_csv, render_xlsx
 NOON = datetime(2026, 12, 17, 12, tzinfo=UTC)
 
 
-def book(*rows: tuple[Any, ...], hidden: bool = False) -> bytes:
-    drawn = BytesIO()
-    with Workbook(drawn, {"in_memory": True}) as made:
-        first, second = made.add_worksheet("Первый"), made.add_worksheet("Второй")
+def make_xlsx(*rows: tuple[Any, ...], hidden: bool = False) -> bytes:
+    buffer = BytesIO()
+    with Workbook(buffer, {"in_memory": True}) as xlsx:
+        first, second = xlsx.add_worksheet("Первый"), xlsx.add_worksheet("Второй")
         second.write(0, 0, "второй")
         if hidden:
             second.add_secret()
-        day = made.add_format({"num_format": "dd.mm.yyyy"})
+        date_format = xlsx.add_format({"num_format": "dd.mm.yyyy"})
         for number, cells in enumerate(rows):
             for column, cell in enumerate(cells):
-                first.write(number, column, cell, *([day] if isinstance(cell, date) else []))
-    return drawn.getvalue()
+                first.write(
+                    number, column, cell, *([date_format] if isinstance(cell, date) else [])
+                )
+    return buffer.getvalue()
 
 
-def first(content: bytes) -> list[Row]:
+def read_first_sheet(content: bytes) -> list[Row]:
     return next(read_sheets(content))
 
 
-def test_numbers_and_days_read_as_people_see_them_and_rows_keep_their_numbers():
-    rows = first(book((), ("ИНН", 7707083893, 0.5), (), (date(2016, 7, 5), True, "")))
+def test_numbers_and_dates_become_text_and_row_numbers_are_preserved():
+    rows = read_first_sheet(
+        make_xlsx((), ("ИНН", 7707083893, 0.5), (), (date(2016, 7, 5), True, ""))
+    )
     assert rows == [(2, ("ИНН", "7707083893", "0.5")), (4, ("05.07.2016", "True", ""))]
 
 
-def test_every_visible_sheet_is_read_and_no_hidden_one():
-    assert len(list(read_sheets(book(("а",))))) == 2
-    assert len(list(read_sheets(book(("а",), hidden=True)))) == 1
+def test_hidden_sheets_are_skipped():
+    assert len(list(read_sheets(make_xlsx(("а",))))) == 2
+    assert len(list(read_sheets(make_xlsx(("а",), hidden=True)))) == 1
 
 
 @pytest.mark.parametrize("encoding", ["cp1251", "utf-8", "utf-8-sig", "utf-16"])
 @pytest.mark.parametrize("separator", [";", "\t", ","])
-def test_text_is_read_however_it_was_saved(encoding: str, separator: str):
+def test_csv_encoding_and_separator_are_detected(encoding: str, separator: str):
     text = f'Название{separator}ИНН\r\n"ООО ""Ёлка""\nи сын"{separator}0012345673\r\n'
-    assert first(text.encode(encoding)) == [
+    assert read_first_sheet(text.encode(encoding)) == [
         (1, ("Название", "ИНН")),
         (2, ('ООО "Ёлка"\nи сын', "0012345673")),
     ]
 
 
-def test_the_line_by_which_excel_names_the_separator_is_no_row():
-    assert first(b"sep=|\r\na|b;c\r\n") == [(2, ("a", "b;c"))]
+def test_excel_separator_line_is_not_a_row():
+    assert read_first_sheet(b"sep=|\r\na|b;c\r\n") == [(2, ("a", "b;c"))]
 
 
-def test_what_we_write_as_text_is_read_as_it_was():
+def test_exported_text_cells_round_trip():
     cells = ("=1+1", "+7 383 000-00-01", "-", "@x", "0012345673", "1165499000017", "5499000018")
     table = Table("Т", tuple("абвгдеж"), (cells,), NOON)
-    written = render_csv(table)
-    assert written.startswith(b"\xef\xbb\xbf")
-    for begun in (b";=", b";+", b"\n=", b";-", b";@", b";0"):
-        assert begun not in written
-    assert tuple(cell.strip() for cell in first(written)[1][1]) == cells
-    assert first(render_xlsx(table))[1][1] == cells
+    content = render_csv(table)
+    assert content.startswith(b"\xef\xbb\xbf")
+    for unsafe_prefix in (b";=", b";+", b"\n=", b";-", b";@", b";0"):
+        assert unsafe_prefix not in content
+    assert tuple(cell.strip() for cell in read_first_sheet(content)[1][1]) == cells
+    assert read_first_sheet(render_xlsx(table))[1][1] == cells
 
 
 @pytest.mark.parametrize(
-    ("content", "fault"),
+    ("content", "reason"),
     [
         (b"PK\x03\x04 is no book", UnreadableReason.BROKEN),
         (b"\xd0\xcf\x11\xe0" + b"x" * 600, UnreadableReason.BROKEN),
@@ -85,25 +89,25 @@ def test_what_we_write_as_text_is_read_as_it_was():
         (b'"' + b"x" * 200_000, UnreadableReason.BROKEN),
     ],
 )
-def test_a_file_that_is_no_table_says_what_is_wrong(content: bytes, fault: UnreadableReason):
-    with pytest.raises(UnreadableSpreadsheetError) as refused:
+def test_unreadable_file_reports_the_reason(content: bytes, reason: UnreadableReason):
+    with pytest.raises(UnreadableSpreadsheetError) as raised:
         list(read_sheets(content))
-    assert refused.value.reason is fault
+    assert raised.value.reason is reason
 
 
-def test_a_book_that_would_burst_is_not_unpacked():
-    packed = BytesIO()
+def test_zip_bomb_is_rejected():
+    buffer = BytesIO()
     with (
-        zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as parts,
-        parts.open("xl/worksheets/sheet1.xml", "w") as part,
+        zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive,
+        archive.open("xl/worksheets/sheet1.xml", "w") as part,
     ):
         for _ in range(MAX_UNPACKED_BYTES // 2**20 + 1):
             part.write(bytes(2**20))
-    with pytest.raises(UnreadableSpreadsheetError) as refused:
-        list(read_sheets(packed.getvalue()))
-    assert refused.value.reason is UnreadableReason.TOO_LARGE
+    with pytest.raises(UnreadableSpreadsheetError) as raised:
+        list(read_sheets(buffer.getvalue()))
+    assert raised.value.reason is UnreadableReason.TOO_LARGE
 
 
-def test_an_empty_file_has_no_rows():
-    assert first(b"") == []
-    assert first(b"\r\n;;\r\n") == []
+def test_empty_file_has_no_rows():
+    assert read_first_sheet(b"") == []
+    assert read_first_sheet(b"\r\n;;\r\n") == []

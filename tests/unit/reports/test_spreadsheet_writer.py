@@ -1,4 +1,4 @@
-"""The workbook as the program that opens it reads it: cells, their kinds, and the frozen head."""
+"""XLSX output: cell types, layout and print settings."""
 
 from __future__ import annotations
 
@@ -18,53 +18,60 @@ TABLE = Table(
 )
 
 
-def part(table: Table, name: str) -> str:
-    with ZipFile(BytesIO(render_xlsx(table))) as book:
-        return book.read(name).decode()
+def read_xlsx_part(table: Table, name: str) -> str:
+    with ZipFile(BytesIO(render_xlsx(table))) as archive:
+        return archive.read(name).decode()
 
 
-def test_words_stay_words_whatever_they_begin_with():
-    sheet, words = part(TABLE, "xl/worksheets/sheet1.xml"), part(TABLE, "xl/sharedStrings.xml")
+def test_text_is_never_written_as_a_formula():
+    sheet, shared_strings = (
+        read_xlsx_part(TABLE, "xl/worksheets/sheet1.xml"),
+        read_xlsx_part(TABLE, "xl/sharedStrings.xml"),
+    )
     assert "<f>" not in sheet
-    assert "<t>=1+1</t>" in words
-    assert "по почте" in words
+    assert "<t>=1+1</t>" in shared_strings
+    assert "по почте" in shared_strings
 
 
-def test_a_moment_is_a_number_that_reads_as_the_clock_on_the_wall():
-    assert "<v>46351.5</v>" in part(TABLE, "xl/worksheets/sheet1.xml")
-    assert "dd.mm.yyyy hh:mm" in part(TABLE, "xl/styles.xml")
+def test_datetime_is_written_as_a_number_in_local_time():
+    assert "<v>46351.5</v>" in read_xlsx_part(TABLE, "xl/worksheets/sheet1.xml")
+    assert "dd.mm.yyyy hh:mm" in read_xlsx_part(TABLE, "xl/styles.xml")
 
 
-def test_the_head_stays_in_sight_and_no_column_is_endless():
-    sheet = part(TABLE, "xl/worksheets/sheet1.xml")
+def test_header_is_frozen_and_column_width_is_capped():
+    sheet = read_xlsx_part(TABLE, "xl/worksheets/sheet1.xml")
     assert 'ySplit="1"' in sheet
     assert 'state="frozen"' in sheet
     assert 'width="60.7' in sheet
 
 
-def test_a_long_text_is_read_as_a_whole():
-    long = Table("Решения", ("Решение",), (("Утвердить " * 30,), ("Да",)), NOON)
-    assert '<row r="2" spans="1:1" ht="75" customHeight="1">' in part(
-        long, "xl/worksheets/sheet1.xml"
+def test_row_height_grows_for_long_text():
+    table = Table("Решения", ("Решение",), (("Утвердить " * 30,), ("Да",)), NOON)
+    assert '<row r="2" spans="1:1" ht="75" customHeight="1">' in read_xlsx_part(
+        table, "xl/worksheets/sheet1.xml"
     )
-    assert '<row r="3" spans="1:1">' in part(long, "xl/worksheets/sheet1.xml")
+    assert '<row r="3" spans="1:1">' in read_xlsx_part(table, "xl/worksheets/sheet1.xml")
 
 
-def test_it_is_printed_on_a4_with_its_head_on_every_page():
-    assert 'fitToHeight="0" orientation="landscape"' in part(TABLE, "xl/worksheets/sheet1.xml")
-    assert "$1:$1</definedName>" in part(TABLE, "xl/workbook.xml")
+def test_print_layout_is_landscape_with_a_repeated_header():
+    assert 'fitToHeight="0" orientation="landscape"' in read_xlsx_part(
+        TABLE, "xl/worksheets/sheet1.xml"
+    )
+    assert "$1:$1</definedName>" in read_xlsx_part(TABLE, "xl/workbook.xml")
 
 
-def test_the_same_rows_make_the_same_bytes():
+def test_output_is_reproducible():
     assert render_xlsx(TABLE) == render_xlsx(TABLE)
-    with ZipFile(BytesIO(render_xlsx(TABLE))) as book:
-        assert {part.date_time[0] for part in book.infolist()} == {1980}
+    with ZipFile(BytesIO(render_xlsx(TABLE))) as archive:
+        assert {part.date_time[0] for part in archive.infolist()} == {1980}
 
 
-def test_a_table_without_rows_has_its_head():
-    assert "Организация" in part(Table("Пусто", TABLE.header, (), NOON), "xl/sharedStrings.xml")
+def test_empty_table_has_a_header():
+    assert "Организация" in read_xlsx_part(
+        Table("Пусто", TABLE.header, (), NOON), "xl/sharedStrings.xml"
+    )
 
 
-def test_a_title_that_excel_would_refuse_is_cut():
-    long = Table("О" * 40, TABLE.header, (), NOON)
-    assert f'name="{"О" * 31}"' in part(long, "xl/workbook.xml")
+def test_sheet_title_is_truncated_to_31_characters():
+    table = Table("О" * 40, TABLE.header, (), NOON)
+    assert f'name="{"О" * 31}"' in read_xlsx_part(table, "xl/workbook.xml")

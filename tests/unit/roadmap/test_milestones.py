@@ -1,4 +1,4 @@
-"""Rules of milestones: where one stands, what it opens, who may do what."""
+"""Milestone status, dependencies, permissions and reports."""
 
 from __future__ import annotations
 
@@ -37,85 +37,89 @@ def test_a_milestone_is_overdue_from_the_day_after_its_due_date(status: Mileston
 @pytest.mark.parametrize(
     "status", [MilestoneStatus.REPORTED, MilestoneStatus.DONE, MilestoneStatus.CANCELLED]
 )
-def test_what_was_reported_or_is_over_is_not_overdue(status: MilestoneStatus):
+def test_reported_or_finished_milestone_is_not_overdue(status: MilestoneStatus):
     assert rules.display_status(replace(MILESTONE, status=status), DUE + DAY) == status
 
 
-def test_a_milestone_opens_what_needs_nothing_else():
+def test_completion_unblocks_milestones_with_no_other_dependency():
     four = replace(MILESTONE, id=4, status=MilestoneStatus.DONE, needs=())
     five = MILESTONE
     eight = replace(MILESTONE, id=8, needs=(4, 5))
-    over = replace(MILESTONE, id=9, status=MilestoneStatus.CANCELLED)
+    cancelled = replace(MILESTONE, id=9, status=MilestoneStatus.CANCELLED)
     other = replace(MILESTONE, id=10, needs=(3,))
-    assert rules.milestones_unblocked_by(4, [four, five, eight, over, other]) == [five]
+    assert rules.milestones_unblocked_by(4, [four, five, eight, cancelled, other]) == [five]
     done = replace(five, status=MilestoneStatus.DONE)
     assert rules.milestones_unblocked_by(5, [four, done, eight]) == [eight]
 
 
-def refused(check: Callable[[], object]) -> str:
+def catch_refusal_key(check: Callable[[], object]) -> str:
     with pytest.raises(Refusal) as caught:
         check()
     return caught.value.key
 
 
-def standing(status: MilestoneStatus) -> Milestone:
+def milestone_with_status(status: MilestoneStatus) -> Milestone:
     return replace(MILESTONE, status=status)
 
 
-def test_only_those_responsible_speak_of_a_milestone():
+def test_only_the_responsible_organisation_can_report():
     rules.check_is_owner(MILESTONE, {1, 23})
-    assert refused(lambda: rules.check_is_owner(MILESTONE, {1})) == "milestone-not-yours"
+    assert catch_refusal_key(lambda: rules.check_is_owner(MILESTONE, {1})) == "milestone-not-yours"
 
 
-def test_what_is_finished_takes_no_more_reports():
-    rules.check_is_unfinished(standing(MilestoneStatus.REPORTED))
+def test_finished_milestone_accepts_no_reports():
+    rules.check_is_unfinished(milestone_with_status(MilestoneStatus.REPORTED))
     assert (
-        refused(lambda: rules.check_is_unfinished(standing(MilestoneStatus.DONE)))
+        catch_refusal_key(
+            lambda: rules.check_is_unfinished(milestone_with_status(MilestoneStatus.DONE))
+        )
         == "milestone-is-done"
     )
-    cancelled = standing(MilestoneStatus.CANCELLED)
-    assert refused(lambda: rules.check_is_open(cancelled)) == "milestone-is-cancelled"
-    reported = standing(MilestoneStatus.REPORTED)
-    assert refused(lambda: rules.check_is_open(reported)) == "milestone-is-reported"
+    cancelled = milestone_with_status(MilestoneStatus.CANCELLED)
+    assert catch_refusal_key(lambda: rules.check_is_open(cancelled)) == "milestone-is-cancelled"
+    reported = milestone_with_status(MilestoneStatus.REPORTED)
+    assert catch_refusal_key(lambda: rules.check_is_open(reported)) == "milestone-is-reported"
 
 
-def test_work_begins_once_and_again_after_a_postponement():
-    rules.check_may_start(standing(MilestoneStatus.PLANNED))
-    rules.check_may_start(standing(MilestoneStatus.POSTPONED))
-    begun = standing(MilestoneStatus.IN_PROGRESS)
-    assert refused(lambda: rules.check_may_start(begun)) == "milestone-is-in-work"
+def test_only_a_planned_or_postponed_milestone_can_be_started():
+    rules.check_may_start(milestone_with_status(MilestoneStatus.PLANNED))
+    rules.check_may_start(milestone_with_status(MilestoneStatus.POSTPONED))
+    begun = milestone_with_status(MilestoneStatus.IN_PROGRESS)
+    assert catch_refusal_key(lambda: rules.check_may_start(begun)) == "milestone-is-in-work"
 
 
-def test_only_what_is_done_is_opened_again():
-    rules.check_may_reopen(standing(MilestoneStatus.DONE))
-    assert refused(lambda: rules.check_may_reopen(MILESTONE)) == "milestone-not-done"
+def test_only_a_completed_milestone_can_be_reopened():
+    rules.check_may_reopen(milestone_with_status(MilestoneStatus.DONE))
+    assert catch_refusal_key(lambda: rules.check_may_reopen(MILESTONE)) == "milestone-not-done"
 
 
-def test_a_new_due_date_is_another_day_and_not_past():
+def test_new_due_date_must_differ_and_not_be_in_the_past():
     rules.check_new_due_date(MILESTONE, DUE + DAY, today=DUE + DAY)
     late = DUE + 2 * DAY
-    same = refused(lambda: rules.check_new_due_date(MILESTONE, DUE, today=DUE))
-    past = refused(lambda: rules.check_new_due_date(MILESTONE, DUE + DAY, today=late))
+    same = catch_refusal_key(lambda: rules.check_new_due_date(MILESTONE, DUE, today=DUE))
+    past = catch_refusal_key(lambda: rules.check_new_due_date(MILESTONE, DUE + DAY, today=late))
     assert (same, past) == ("milestone-due-same", "milestone-due-past")
 
 
-def report(kind: ReportKind, *, accepted: bool | None = None) -> MilestoneReport:
+def make_report(kind: ReportKind, *, accepted: bool | None = None) -> MilestoneReport:
     settled = None if accepted is None else NOW
     return MilestoneReport(5, kind, by=1, at=NOW, id=1, settled_at=settled, is_accepted=accepted)
 
 
 def test_a_report_is_answered_once():
-    waiting = report(ReportKind.DONE)
-    assert rules.check_is_pending(waiting) is waiting
-    for gone in (None, report(ReportKind.DONE, accepted=True)):
-        key = refused(lambda gone=gone: rules.check_is_pending(gone))
+    pending = make_report(ReportKind.DONE)
+    assert rules.check_is_pending(pending) is pending
+    for stale in (None, make_report(ReportKind.DONE, accepted=True)):
+        key = catch_refusal_key(lambda stale=stale: rules.check_is_pending(stale))
         assert key == "milestone-report-settled"
 
 
-def test_a_dossier_knows_what_waits_and_what_was_achieved():
-    waiting, old = report(ReportKind.DONE), report(ReportKind.DONE, accepted=False)
-    dossier = MilestoneDetails(standing(MilestoneStatus.REPORTED), "ЦКР", reports=(old, waiting))
-    assert dossier.pending_report(ReportKind.DONE) is waiting
-    assert dossier.pending_report(ReportKind.PROBLEM) is None
-    assert dossier.completion_report is waiting
-    assert replace(dossier, milestone=MILESTONE).completion_report is None
+def test_milestone_details_expose_pending_and_completion_reports():
+    pending, old = make_report(ReportKind.DONE), make_report(ReportKind.DONE, accepted=False)
+    details = MilestoneDetails(
+        milestone_with_status(MilestoneStatus.REPORTED), "ЦКР", reports=(old, pending)
+    )
+    assert details.pending_report(ReportKind.DONE) is pending
+    assert details.pending_report(ReportKind.PROBLEM) is None
+    assert details.completion_report is pending
+    assert replace(details, milestone=MILESTONE).completion_report is None

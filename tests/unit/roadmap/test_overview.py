@@ -1,4 +1,4 @@
-"""The lists of the road map of 2016 at three dates, as the assembly's papers have them."""
+"""Milestone lists, checked against the roadmap of 2016."""
 
 from __future__ import annotations
 
@@ -14,21 +14,20 @@ from bot.roadmap.planning.rules import TEMPLATE, template_due_date
 ANCHOR = date(2016, 7, 5)
 
 
-def road(*, done: Collection[int]) -> list[Milestone]:
-    """Return the road map of 2016 with some milestones done."""
+def roadmap_of_2016(*, done: Collection[int]) -> list[Milestone]:
     return [
         Milestone(
             number,
-            typical.code,
+            template.code,
             "",
             "",
-            typical.phase,
-            template_due_date(typical, ANCHOR),
+            template.phase,
+            template_due_date(template, ANCHOR),
             organisation_id=1,
             status=MilestoneStatus.DONE if number in done else MilestoneStatus.PLANNED,
-            done_on=template_due_date(typical, ANCHOR) if number in done else None,
+            done_on=template_due_date(template, ANCHOR) if number in done else None,
         )
-        for number, typical in enumerate(TEMPLATE, 1)
+        for number, template in enumerate(TEMPLATE, 1)
     ]
 
 
@@ -44,33 +43,33 @@ def ids(milestones: list[Milestone]) -> list[int]:
         (date(2016, 9, 10), {1, 2, 3, 4, 5, 6, 7}, [8], [], [9]),
     ],
 )
-def test_the_lists_at_three_dates(
+def test_milestones_are_grouped_into_overdue_today_and_upcoming(
     today: date,
     done: set[int],
     overdue: list[int],
     due_today: list[int],
     next_14_days: list[int],
 ):
-    milestones = road(done=done)
+    milestones = roadmap_of_2016(done=done)
     assert ids(rules.overdue_milestones(milestones, today)) == overdue
     assert ids(rules.milestones_due_on(milestones, today)) == due_today
     assert ids(rules.milestones_due_soon(milestones, today)) == next_14_days
 
 
-def test_farther_begins_where_the_two_weeks_end():
-    milestones = road(done=())
+def test_upcoming_list_covers_exactly_two_weeks():
+    milestones = roadmap_of_2016(done=())
     assert ids(rules.milestones_due_soon(milestones, date(2016, 7, 15))) == [5]
     assert ids(rules.milestones_due_soon(milestones, date(2016, 7, 14))) == []
     assert ids(rules.milestones_due_later(milestones, date(2016, 7, 14)))[0] == 5
 
 
-def test_178_days_lie_between_the_assembly_and_the_formalisation():
-    last = rules.find_final_milestone(road(done=()))
+def test_formalisation_is_due_178_days_after_the_assembly():
+    last = rules.find_final_milestone(roadmap_of_2016(done=()))
     assert last is not None
     assert (last.code, (last.due - ANCHOR).days) == ("m14", 178)
     assert rules.find_final_milestone([]) is None
 
 
-def test_a_phase_counts_what_is_done():
-    phase = rules.milestones_in_phase(road(done={1, 2}), TEMPLATE[0].phase)
+def test_completed_milestones_are_counted_per_phase():
+    phase = rules.milestones_in_phase(roadmap_of_2016(done={1, 2}), TEMPLATE[0].phase)
     assert (ids(phase), rules.count_done(phase)) == ([1, 2, 3], 2)

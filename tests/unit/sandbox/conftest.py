@@ -1,4 +1,4 @@
-"""A stand-in whose clock the test holds, and two people: Anna knows the bot, Ivan does not yet."""
+"""Fixtures for tests of the fake Telegram and the sandbox's control API."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ from collections.abc import AsyncIterator, Callable
 import httpx
 import pytest
 
-from bot.sandbox.telegram.fake import Telegram
-from bot.sandbox.telegram.models import Answer, Json, Person
+from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.models import ApiResponse, Json, Person
 from tests.support.fake_telegram import TOKEN, Clock
-from tests.support.scripted_bot import OWN, Demo, ScriptedBot
+from tests.support.scripted_bot import SANDBOX_URL, SandboxHarness, ScriptedBot
 
-os.environ.setdefault("PTB_TIMEDELTA", "true")  # before telegram is imported: else each 429 warns
+os.environ.setdefault("PTB_TIMEDELTA", "true")  # set before importing telegram, or each 429 warns
 
 
 @pytest.fixture
@@ -22,60 +22,62 @@ def clock() -> Clock:
 
 
 @pytest.fixture
-def telegram(clock: Clock) -> Telegram:
-    return Telegram(now=clock, token=TOKEN)
+def telegram(clock: Clock) -> FakeTelegram:
+    return FakeTelegram(now=clock, token=TOKEN)
 
 
 @pytest.fixture
-def anna(telegram: Telegram) -> Person:
+def anna(telegram: FakeTelegram) -> Person:
+    """A user who has started the bot. Her updates are already acknowledged."""
     person = telegram.add_person("Анна", last_name="Белова", username="anna_belova")
     telegram.start(person.id)
     telegram.call("getUpdates", {"offset": -1})
-    telegram.call("getUpdates", {"offset": max(telegram.world.updates) + 1})
+    telegram.call("getUpdates", {"offset": max(telegram.data.updates) + 1})
     return person
 
 
 @pytest.fixture
-def ivan(telegram: Telegram) -> Person:
+def ivan(telegram: FakeTelegram) -> Person:
+    """An English-speaking user who has not started the bot."""
     return telegram.add_person("Иван", language_code="en")
 
 
 @pytest.fixture
-def ask(telegram: Telegram) -> Callable[..., Json]:
-    """Call a method that must succeed and return its result."""
+def call_api(telegram: FakeTelegram) -> Callable[..., Json]:
+    """A function that calls a Bot API method, expects success and returns the result."""
 
     def call(method: str, **params: object) -> Json:
-        answer = telegram.call(method, params)
-        assert answer.status == 200, answer.body
-        return answer.body["result"]
+        response = telegram.call(method, params)
+        assert response.status == 200, response.body
+        return response.body["result"]
 
     return call
 
 
 @pytest.fixture
-def refused(telegram: Telegram) -> Callable[..., str]:
-    """Call a method that must be refused and return Telegram's words."""
+def api_error(telegram: FakeTelegram) -> Callable[..., str]:
+    """A function that calls a Bot API method, expects an error and returns its text."""
 
     def call(method: str, **params: object) -> str:
-        answer: Answer = telegram.call(method, params)
-        assert answer.body["ok"] is False, answer.body
-        assert answer.body["error_code"] == answer.status
-        return answer.body["description"]
+        response: ApiResponse = telegram.call(method, params)
+        assert response.body["ok"] is False, response.body
+        assert response.body["error_code"] == response.status
+        return response.body["description"]
 
     return call
 
 
 @pytest.fixture
-def demo() -> Demo:
-    """A demo with a bot that answers."""
-    demo = Demo()
+def demo() -> SandboxHarness:
+    """A sandbox with the scripted bot attached."""
+    demo = SandboxHarness()
     demo.bot = ScriptedBot(demo.telegram)
     return demo
 
 
 @pytest.fixture
-async def page(demo: Demo) -> AsyncIterator[httpx.AsyncClient]:
-    """The page's own way to the control, without a socket."""
+async def control_api(demo: SandboxHarness) -> AsyncIterator[httpx.AsyncClient]:
+    """An in-process HTTP client for the sandbox's control API."""
     transport = httpx.ASGITransport(demo.app(), raise_app_exceptions=False)
-    async with httpx.AsyncClient(transport=transport, base_url=OWN) as client:
+    async with httpx.AsyncClient(transport=transport, base_url=SANDBOX_URL) as client:
         yield client

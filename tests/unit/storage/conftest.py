@@ -1,4 +1,4 @@
-"""A migrated database file for each test, opened as the product opens it."""
+"""Fixtures for storage tests."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.database import Cabinet
-from tests.support.empty_database import open_empty
+from tests.support.database import DatabaseHarness
+from tests.support.empty_database import open_test_database
 
 
 @pytest.fixture
-async def cabinet(tmp_path: Path) -> AsyncIterator[Cabinet]:
-    """An empty cluster."""
+async def db(tmp_path: Path) -> AsyncIterator[DatabaseHarness]:
+    """An empty database file with the current schema."""
     path = tmp_path / "veche.db"
-    database = await open_empty(path)
-    yield Cabinet(database, path)
+    database = await open_test_database(path)
+    yield DatabaseHarness(database, path)
     await database.close()

@@ -1,4 +1,4 @@
-"""A restored backup sends nothing that was due before, until an organiser says so."""
+"""After a restore, overdue messages are held until an organiser decides on them."""
 
 from __future__ import annotations
 
@@ -14,75 +14,80 @@ from bot.core.workers.scheduler import Scheduler
 from bot.ui.request import JobContext
 from storage.after_restore import HeldMessageGroup
 from storage.database import open_database
-from tests.support.outbox import HOUSE, Post
+from tests.support.outbox import APP_CONTEXT, OutboxHarness
 
 ANN = 101
-MARK = "Повтор: возможно, вы уже получили это сообщение."
+DUPLICATE_WARNING = "Повтор: возможно, вы уже получили это сообщение."
 
 
 @pytest.fixture
-async def post(tmp_path: Path) -> AsyncIterator[Post]:
-    """A copy that was restored: one message was due, and some work that tells something."""
+async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
+    """A restored database with one overdue message and one overdue job."""
     database = await open_database(tmp_path / "veche.db")
-    post = Post(database, tmp_path / "veche.db")
-    await post.plan(await post.know(ANN), "Утреннее объявление", key="1")
-    now = post.clock.now()
+    outbox = OutboxHarness(database, tmp_path / "veche.db")
+    await outbox.enqueue(await outbox.add_person(ANN), "Утреннее объявление", key="1")
+    now = outbox.clock.now()
     await database.transaction(lambda store: store.jobs.schedule("news", "2", now))
-    post.clock.seconds += 3600
-    await database.transaction(lambda store: store.held_messages.start_hold(now, post.clock.now()))
-    yield post
+    outbox.clock.seconds += 3600
+    await database.transaction(
+        lambda store: store.held_messages.start_hold(now, outbox.clock.now())
+    )
+    yield outbox
     await database.close()
 
 
-async def serve(post: Post) -> None:
-    """Do what is due, then send."""
+async def run_jobs_and_deliver(outbox: OutboxHarness) -> None:
 
-    def tell(due: JobContext) -> None:
-        person = due.store.people.find_by_address(telegram_address(ANN))
+    def enqueue_results(context: JobContext) -> None:
+        person = context.store.people.find_by_address(telegram_address(ANN))
         body = '{"html": "Итоги", "buttons": [], "keys": []}'
-        kind = {"kind": "news", "body": body}
-        due.store.deliveries.enqueue(person.id, key=due.key, **kind, now=due.now)
+        message_fields = {"kind": "news", "body": body}
+        context.store.deliveries.enqueue(
+            person.id, key=context.key, **message_fields, now=context.now
+        )
 
-    clockwork = Scheduler(
-        post.database,
-        HOUSE,
-        {"news": tell},
-        now=post.clock.now,
+    scheduler = Scheduler(
+        outbox.database,
+        APP_CONTEXT,
+        {"news": enqueue_results},
+        now=outbox.clock.now,
         failpoints=FailPoints(),
         on_commit=lambda: None,
     )
-    await clockwork.run_due_jobs()
-    await post.postman.deliver_due()
+    await scheduler.run_due_jobs()
+    await outbox.worker.deliver_due()
 
 
-async def test_what_was_due_before_waits_and_what_comes_after_goes(post: Post) -> None:
-    await serve(post)
-    assert post.got(ANN) == []
-    held = await post.database.read(lambda store: store.held_messages.list_groups())
+async def test_overdue_messages_are_held_and_new_ones_are_sent(outbox: OutboxHarness) -> None:
+    await run_jobs_and_deliver(outbox)
+    assert outbox.delivered_texts(ANN) == []
+    held = await outbox.database.read(lambda store: store.held_messages.list_groups())
     assert held == [HeldMessageGroup("news", "1", 1), HeldMessageGroup("news", "2", 1)]
-    await post.plan(1, "Свежая новость")
-    await post.postman.deliver_due()
-    assert post.got(ANN) == ["Свежая новость"]
+    await outbox.enqueue(1, "Свежая новость")
+    await outbox.worker.deliver_due()
+    assert outbox.delivered_texts(ANN) == ["Свежая новость"]
 
 
-async def test_an_organiser_lets_it_go(post: Post) -> None:
-    await serve(post)
-    assert await post.database.transaction(lambda store: store.held_messages.release_all()) == 2
-    await post.postman.deliver_due()
-    assert [text.split("\n\n") for text in post.got(ANN)] == [
-        [MARK, "Утреннее объявление"],
-        [MARK, "Итоги"],
+async def test_released_messages_are_sent_with_a_duplicate_warning(outbox: OutboxHarness) -> None:
+    await run_jobs_and_deliver(outbox)
+    assert await outbox.database.transaction(lambda store: store.held_messages.release_all()) == 2
+    await outbox.worker.deliver_due()
+    assert [text.split("\n\n") for text in outbox.delivered_texts(ANN)] == [
+        [DUPLICATE_WARNING, "Утреннее объявление"],
+        [DUPLICATE_WARNING, "Итоги"],
     ]
     assert (
-        await post.database.read(lambda store: store.held_messages.find_pending_restore_time())
+        await outbox.database.read(lambda store: store.held_messages.find_pending_restore_time())
         is None
     )
 
 
-async def test_or_says_that_everybody_has_it(post: Post) -> None:
-    await serve(post)
-    now = post.clock.now() + timedelta(minutes=1)
-    assert await post.database.transaction(lambda store: store.held_messages.discard_all(now)) == 2
-    await post.postman.deliver_due()
-    assert post.got(ANN) == []
-    assert await post.states() == ["cancelled", "cancelled"]
+async def test_discarded_messages_are_cancelled(outbox: OutboxHarness) -> None:
+    await run_jobs_and_deliver(outbox)
+    now = outbox.clock.now() + timedelta(minutes=1)
+    assert (
+        await outbox.database.transaction(lambda store: store.held_messages.discard_all(now)) == 2
+    )
+    await outbox.worker.deliver_due()
+    assert outbox.delivered_texts(ANN) == []
+    assert await outbox.states() == ["cancelled", "cancelled"]

@@ -1,4 +1,4 @@
-"""The journal: it only grows, and whoever changes it past the product is found out."""
+"""The journal is append-only, and its hash chain reveals tampering."""
 
 from __future__ import annotations
 
@@ -12,19 +12,19 @@ import pytest
 
 from storage.journal import GENESIS_HASH, JournalVerification, canonical_json, chain_hash
 from storage.store import Store
-from tests.support.database import MINUTE, NOW, Cabinet
+from tests.support.database import MINUTE, NOW, DatabaseHarness
 
-LENGTH = 40
-FREE = [
+ENTRY_COUNT = 40
+DROP_TRIGGERS = [
     f"DROP TRIGGER journal_is_{guard}"
     for guard in ("only_continued", "never_updated", "never_deleted")
 ]
 
 
-async def write(cabinet: Cabinet, count: int = LENGTH) -> list[str]:
-    """Add formal acts and return their hashes."""
+async def append_entries(db: DatabaseHarness, count: int = ENTRY_COUNT) -> list[str]:
+    """Append `count` entries and return their hashes."""
 
-    def unit(store: Store) -> list[str]:
+    def operation(store: Store) -> list[str]:
         return [
             store.journal.append(
                 "application accepted",
@@ -35,43 +35,43 @@ async def write(cabinet: Cabinet, count: int = LENGTH) -> list[str]:
             for n in range(count)
         ]
 
-    return await cabinet.do(unit)
+    return await db.run(operation)
 
 
-async def verify(cabinet: Cabinet) -> JournalVerification:
-    return await cabinet.do(lambda store: store.journal.verify())
+async def verify(db: DatabaseHarness) -> JournalVerification:
+    return await db.run(lambda store: store.journal.verify())
 
 
-async def test_an_empty_journal_holds(cabinet: Cabinet):
-    assert await verify(cabinet) == JournalVerification(0, GENESIS_HASH, None)
+async def test_empty_journal_is_valid(db: DatabaseHarness):
+    assert await verify(db) == JournalVerification(0, GENESIS_HASH, None)
 
 
-async def test_a_journal_that_nobody_touched_holds_to_its_last_entry(cabinet: Cabinet):
-    hashes = await write(cabinet)
+async def test_unmodified_journal_is_valid(db: DatabaseHarness):
+    hashes = await append_entries(db)
 
-    assert await verify(cabinet) == JournalVerification(LENGTH, hashes[-1], None)
-    assert len(set(hashes)) == LENGTH
-
-
-async def test_a_journal_of_several_pages_holds(cabinet: Cabinet):
-    hashes = await write(cabinet, 1001)
-
-    assert await verify(cabinet) == JournalVerification(1001, hashes[-1], None)
+    assert await verify(db) == JournalVerification(ENTRY_COUNT, hashes[-1], None)
+    assert len(set(hashes)) == ENTRY_COUNT
 
 
-async def test_anybody_can_follow_the_chain_with_a_sha256_of_their_own(cabinet: Cabinet):
-    await write(cabinet, 3)
-    before = "0" * 64
-    for entry, previous, link in cabinet.rows("SELECT entry, previous, hash FROM journal"):
-        assert previous == before
-        before = sha256((previous + entry).encode()).hexdigest()
-        assert link == before
+async def test_journal_of_several_pages_is_valid(db: DatabaseHarness):
+    hashes = await append_entries(db, 1001)
+
+    assert await verify(db) == JournalVerification(1001, hashes[-1], None)
 
 
-async def test_an_entry_says_who_did_what_and_when(cabinet: Cabinet):
-    await write(cabinet, 1)
+async def test_chain_can_be_verified_with_plain_sha256(db: DatabaseHarness):
+    await append_entries(db, 3)
+    expected_hash = "0" * 64
+    for entry, previous, entry_hash in db.rows("SELECT entry, previous, hash FROM journal"):
+        assert previous == expected_hash
+        expected_hash = sha256((previous + entry).encode()).hexdigest()
+        assert entry_hash == expected_hash
 
-    ((entry,),) = cabinet.rows("SELECT entry FROM journal")
+
+async def test_entry_is_canonical_json_with_actor_action_and_time(db: DatabaseHarness):
+    await append_entries(db, 1)
+
+    ((entry,),) = db.rows("SELECT entry FROM journal")
     assert entry == (
         '{"about":{"application":0,"organisation":"Ёж-0"},"act":"application accepted",'
         '"at":"2026-11-25T03:00:00+00:00","by":"ref-0","number":1}'
@@ -79,18 +79,18 @@ async def test_an_entry_says_who_did_what_and_when(cabinet: Cabinet):
     assert entry == canonical_json(json.loads(entry))
 
 
-async def test_what_is_rolled_back_leaves_no_gap(cabinet: Cabinet):
-    def unit(store: Store) -> None:
+async def test_rollback_leaves_no_gap(db: DatabaseHarness):
+    def operation(store: Store) -> None:
         store.journal.append("tried", actor_ref="console", details={}, now=NOW)
         raise LookupError
 
-    await write(cabinet, 2)
+    await append_entries(db, 2)
     with pytest.raises(LookupError):
-        await cabinet.do(unit)
-    await write(cabinet, 1)
+        await db.run(operation)
+    await append_entries(db, 1)
 
-    verdict = await verify(cabinet)
-    assert (verdict.valid_entries, verdict.first_broken) == (3, None)
+    verification = await verify(db)
+    assert (verification.valid_entries, verification.first_broken) == (3, None)
 
 
 @pytest.mark.parametrize(
@@ -110,99 +110,110 @@ async def test_what_is_rolled_back_leaves_no_gap(cabinet: Cabinet):
         "INSERT INTO journal (entry, previous, hash) VALUES ('{}', '', 'x')",
     ],
 )
-async def test_the_database_itself_refuses_to_change_the_journal(cabinet: Cabinet, statement: str):
-    await write(cabinet, 3)
-    before = cabinet.rows("SELECT * FROM journal")
+async def test_triggers_reject_changes_to_the_journal(db: DatabaseHarness, statement: str):
+    await append_entries(db, 3)
+    before = db.rows("SELECT * FROM journal")
 
     with pytest.raises(sqlite3.IntegrityError, match="append-only"):
-        cabinet.alter(statement)
-    assert cabinet.rows("SELECT * FROM journal") == before
+        db.execute(statement)
+    assert db.rows("SELECT * FROM journal") == before
 
 
 Row = tuple[int, str, str, str]
 
 
-def edited(rows: list[Row], chance: random.Random) -> int:
-    """Change one character of an entry."""
-    place = chance.randrange(len(rows))
-    number, entry, previous, link = rows[place]
-    at = chance.randrange(len(entry))
-    rows[place] = (number, entry[:at] + chr(ord(entry[at]) ^ 1) + entry[at + 1 :], previous, link)
-    return place
+def change_one_character(rows: list[Row], rng: random.Random) -> int:
+    index = rng.randrange(len(rows))
+    number, entry, previous, entry_hash = rows[index]
+    offset = rng.randrange(len(entry))
+    rows[index] = (
+        number,
+        entry[:offset] + chr(ord(entry[offset]) ^ 1) + entry[offset + 1 :],
+        previous,
+        entry_hash,
+    )
+    return index
 
 
-def rewritten(rows: list[Row], chance: random.Random) -> int:
-    """Change an entry and make its own hash fit; the next one still remembers the old."""
-    place = chance.randrange(len(rows) - 1)
-    number, entry, previous, _ = rows[place]
+def rewrite_and_rehash_entry(rows: list[Row], rng: random.Random) -> int:
+    """Forge an entry with a valid hash, so that the chain breaks at the next one."""
+    index = rng.randrange(len(rows) - 1)
+    number, entry, previous, _ = rows[index]
     forged = entry.replace("accepted", "refused")
-    rows[place] = (number, forged, previous, chain_hash(previous, forged))
-    return place + 1
+    rows[index] = (number, forged, previous, chain_hash(previous, forged))
+    return index + 1
 
 
-def deleted(rows: list[Row], chance: random.Random) -> int:
-    """Take an entry out of the middle."""
-    place = chance.randrange(len(rows) - 1)
-    del rows[place]
-    return place
+def delete_entry(rows: list[Row], rng: random.Random) -> int:
+    index = rng.randrange(len(rows) - 1)
+    del rows[index]
+    return index
 
 
-def closed_up(rows: list[Row], chance: random.Random) -> int:
-    """Take an entry out and move the others up by one."""
-    place = deleted(rows, chance)
-    rows[place:] = [(number - 1, *rest) for number, *rest in rows[place:]]
-    return place
+def delete_entry_and_renumber(rows: list[Row], rng: random.Random) -> int:
+    index = delete_entry(rows, rng)
+    rows[index:] = [(number - 1, *rest) for number, *rest in rows[index:]]
+    return index
 
 
-def inserted(rows: list[Row], chance: random.Random) -> int:
-    """Put an entry of one's own between two, with a hash that fits the one before."""
-    place = chance.randrange(1, len(rows))
-    entry = canonical_json({"number": place + 1, "at": "", "act": "forged", "by": "x", "about": {}})
-    before = rows[place - 1][3]
-    rows[place:] = [
-        (place + 1, entry, before, chain_hash(before, entry)),
-        *((number + 1, *rest) for number, *rest in rows[place:]),
+def insert_forged_entry(rows: list[Row], rng: random.Random) -> int:
+    index = rng.randrange(1, len(rows))
+    entry = canonical_json({"number": index + 1, "at": "", "act": "forged", "by": "x", "about": {}})
+    previous_hash = rows[index - 1][3]
+    rows[index:] = [
+        (index + 1, entry, previous_hash, chain_hash(previous_hash, entry)),
+        *((number + 1, *rest) for number, *rest in rows[index:]),
     ]
-    return place + 1
+    return index + 1
 
 
-def swapped(rows: list[Row], chance: random.Random) -> int:
-    """Let two entries change places, each with its hashes."""
-    first, second = sorted(chance.sample(range(len(rows)), 2))
-    one, other = rows[first], rows[second]
-    rows[first], rows[second] = (one[0], *other[1:]), (other[0], *one[1:])
+def swap_entries(rows: list[Row], rng: random.Random) -> int:
+    first, second = sorted(rng.sample(range(len(rows)), 2))
+    first_row, second_row = rows[first], rows[second]
+    rows[first], rows[second] = (first_row[0], *second_row[1:]), (second_row[0], *first_row[1:])
     return first
 
 
-@pytest.mark.parametrize("change", [edited, rewritten, deleted, closed_up, inserted, swapped])
-async def test_whatever_is_changed_past_the_triggers_is_found_at_its_place(
-    cabinet: Cabinet, change: Callable[[list[Row], random.Random], int]
+@pytest.mark.parametrize(
+    "tamper",
+    [
+        change_one_character,
+        rewrite_and_rehash_entry,
+        delete_entry,
+        delete_entry_and_renumber,
+        insert_forged_entry,
+        swap_entries,
+    ],
+)
+async def test_tampering_is_detected_at_the_first_broken_entry(
+    db: DatabaseHarness, tamper: Callable[[list[Row], random.Random], int]
 ):
-    await write(cabinet)
-    cabinet.alter(*FREE)
-    honest: list[Row] = cabinet.rows("SELECT id, entry, previous, hash FROM journal")
-    chance = random.Random(f"{change.__name__} 2026-11-25")
+    """Each `tamper` function edits the rows and returns the first broken row's index."""
+    await append_entries(db)
+    db.execute(*DROP_TRIGGERS)
+    original_rows: list[Row] = db.rows("SELECT id, entry, previous, hash FROM journal")
+    rng = random.Random(f"{tamper.__name__} 2026-11-25")
     for _ in range(50):
-        rows = list(honest)
-        place = change(rows, chance)
-        refill(cabinet, rows)
-        assert (await verify(cabinet)).first_broken == place + 1
+        rows = list(original_rows)
+        index = tamper(rows, rng)
+        replace_journal_rows(db, rows)
+        assert (await verify(db)).first_broken == index + 1
 
-    refill(cabinet, honest)
-    assert (await verify(cabinet)).first_broken is None
+    replace_journal_rows(db, original_rows)
+    assert (await verify(db)).first_broken is None
 
 
-def refill(cabinet: Cabinet, rows: list[Row]) -> None:
-    with cabinet.beside() as connection:
+def replace_journal_rows(db: DatabaseHarness, rows: list[Row]) -> None:
+    with db.connect() as connection:
         connection.execute("BEGIN")
         connection.execute("DELETE FROM journal")
         connection.executemany("INSERT INTO journal VALUES (?, ?, ?, ?)", rows)
         connection.execute("COMMIT")
 
 
-async def test_an_end_that_was_cut_off_shows_in_the_number_and_the_head(cabinet: Cabinet):
-    """A chain cannot miss its own end: who keeps the last hash elsewhere sees it."""
-    hashes = await write(cabinet)
-    cabinet.alter(*FREE, f"DELETE FROM journal WHERE id > {LENGTH - 3}")
+async def test_truncation_changes_the_entry_count_and_last_hash(db: DatabaseHarness):
+    """A truncated chain is valid; detecting it needs the last hash saved elsewhere."""
+    hashes = await append_entries(db)
+    db.execute(*DROP_TRIGGERS, f"DELETE FROM journal WHERE id > {ENTRY_COUNT - 3}")
 
-    assert await verify(cabinet) == JournalVerification(LENGTH - 3, hashes[-4], None)
+    assert await verify(db) == JournalVerification(ENTRY_COUNT - 3, hashes[-4], None)

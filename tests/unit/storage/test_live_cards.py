@@ -1,78 +1,78 @@
-"""Live cards as they are kept: one for each message, one message for each card of a person."""
+"""Storage of live cards, the messages that are edited when their data changes."""
 
 from __future__ import annotations
 
 from storage.live_cards import DORMANT_CARD_TTL, LiveCard
-from tests.support.database import MOMENT, NOW, Cabinet
+from tests.support.database import MICROSECOND, NOW, DatabaseHarness
 
 ANNA, BORIS = 1, 2
-CARD, OTHER = "no:1", "ul:1:0"
+CARD, OTHER_CARD = "no:1", "ul:1:0"
 
 
-async def opened(
-    cabinet: Cabinet, person: int = ANNA, message: int = 7, press: str = CARD
+async def open_card(
+    db: DatabaseHarness, person: int = ANNA, message: int = 7, press: str = CARD
 ) -> LiveCard:
-    await cabinet.do(lambda s: s.live_cards.add(person, message, press, digest="a", now=NOW))
-    return (await listed(cabinet))[-1]
+    await db.run(lambda s: s.live_cards.add(person, message, press, digest="a", now=NOW))
+    return (await list_cards(db))[-1]
 
 
-async def listed(cabinet: Cabinet) -> list[LiveCard]:
-    return await cabinet.do(lambda s: s.live_cards.list_to_refresh(limit=10))
+async def list_cards(db: DatabaseHarness) -> list[LiveCard]:
+    return await db.run(lambda s: s.live_cards.list_to_refresh(limit=10))
 
 
-async def test_a_message_shows_one_card_and_a_card_is_kept_up_in_one_message(cabinet: Cabinet):
-    await cabinet.people(2)
-    await opened(cabinet)
-    await opened(cabinet, press=OTHER)
-    await opened(cabinet, message=8, press=OTHER)
-    await opened(cabinet, BORIS)
-    seen = [(card.message_id, card.press) for card in await listed(cabinet)]
-    assert seen == [(8, OTHER), (7, CARD)]
+async def test_one_card_per_message_and_one_message_per_card(db: DatabaseHarness):
+    await db.add_people(2)
+    await open_card(db)
+    await open_card(db, press=OTHER_CARD)
+    await open_card(db, message=8, press=OTHER_CARD)
+    await open_card(db, BORIS)
+    cards = [(card.message_id, card.press) for card in await list_cards(db)]
+    assert cards == [(8, OTHER_CARD), (7, CARD)]
 
 
-async def test_what_was_left_or_opened_anew_is_neither_noted_nor_closed(cabinet: Cabinet):
-    await cabinet.people(1)
-    old = await opened(cabinet)
-    assert await cabinet.do(lambda s: s.live_cards.is_unchanged(old))
-    await cabinet.do(lambda s: s.live_cards.add(ANNA, 7, CARD, digest="b", now=NOW + MOMENT))
-    assert not await cabinet.do(lambda s: s.live_cards.is_unchanged(old))
-    await cabinet.do(lambda s: s.live_cards.update_digest(old, "c"))
-    await cabinet.do(lambda s: s.live_cards.delete(old))
-    [card] = await listed(cabinet)
+async def test_stale_reference_cannot_update_or_close_a_reopened_card(db: DatabaseHarness):
+    await db.add_people(1)
+    old = await open_card(db)
+    assert await db.run(lambda s: s.live_cards.is_unchanged(old))
+    await db.run(lambda s: s.live_cards.add(ANNA, 7, CARD, digest="b", now=NOW + MICROSECOND))
+    assert not await db.run(lambda s: s.live_cards.is_unchanged(old))
+    await db.run(lambda s: s.live_cards.update_digest(old, "c"))
+    await db.run(lambda s: s.live_cards.delete(old))
+    [card] = await list_cards(db)
     assert card.shown == "b"
-    await cabinet.do(lambda s: s.live_cards.delete_by_message(ANNA, 7))
-    assert await listed(cabinet) == []
+    await db.run(lambda s: s.live_cards.delete_by_message(ANNA, 7))
+    assert await list_cards(db) == []
 
 
-async def test_cards_without_buttons_are_another_thing_to_show(cabinet: Cabinet):
-    await cabinet.people(1)
-    before = await opened(cabinet)
-    await cabinet.do(lambda s: s.live_cards.mark_buttons_removed(ANNA))
-    assert not await cabinet.do(lambda s: s.live_cards.is_unchanged(before))
-    [card] = await listed(cabinet)
+async def test_removing_buttons_invalidates_the_previous_card_state(db: DatabaseHarness):
+    await db.add_people(1)
+    before = await open_card(db)
+    await db.run(lambda s: s.live_cards.mark_buttons_removed(ANNA))
+    assert not await db.run(lambda s: s.live_cards.is_unchanged(before))
+    [card] = await list_cards(db)
     assert card.is_bare
 
 
-async def test_who_is_erased_looks_at_nothing(cabinet: Cabinet):
-    await cabinet.people(2)
-    await opened(cabinet)
-    await opened(cabinet, BORIS)
-    await cabinet.do(lambda s: s.people.erase(ANNA, NOW))
-    assert await cabinet.do(lambda s: s.live_cards.list_to_refresh(limit=10)) != []
-    assert cabinet.rows("SELECT person_id FROM live_cards") == [(BORIS,)]
+async def test_erasure_deletes_the_persons_cards(db: DatabaseHarness):
+    await db.add_people(2)
+    await open_card(db)
+    await open_card(db, BORIS)
+    await db.run(lambda s: s.people.erase(ANNA, NOW))
+    assert await db.run(lambda s: s.live_cards.list_to_refresh(limit=10)) != []
+    assert db.rows("SELECT person_id FROM live_cards") == [(BORIS,)]
 
 
-async def test_a_card_that_came_by_itself_sleeps_until_it_is_woken(cabinet: Cabinet):
-    await cabinet.people(2)
-    await cabinet.do(lambda s: s.live_cards.add_dormant(ANNA, 7, CARD, NOW))
-    await cabinet.do(lambda s: s.live_cards.add_dormant(BORIS, 7, OTHER, NOW))
-    assert await listed(cabinet) == []
+async def test_dormant_card_is_listed_only_after_it_is_woken(db: DatabaseHarness):
+    await db.add_people(2)
+    await db.run(lambda s: s.live_cards.add_dormant(ANNA, 7, CARD, NOW))
+    await db.run(lambda s: s.live_cards.add_dormant(BORIS, 7, OTHER_CARD, NOW))
+    assert await list_cards(db) == []
 
-    await cabinet.do(lambda s: s.live_cards.mark_stale(CARD, NOW + MOMENT))
-    [card] = await listed(cabinet)
+    await db.run(lambda s: s.live_cards.mark_stale(CARD, NOW + MICROSECOND))
+    [card] = await list_cards(db)
     assert (card.press, card.is_asleep) == (CARD, True)
-    await cabinet.do(lambda s: s.live_cards.update_digest(card, "b"))
-    assert await listed(cabinet) == []
+    await db.run(lambda s: s.live_cards.update_digest(card, "b"))
+    assert await list_cards(db) == []
 
-    await cabinet.do(lambda s: s.live_cards.delete_expired(NOW + DORMANT_CARD_TTL + MOMENT))
-    assert cabinet.rows("SELECT press FROM live_cards") == [(CARD,)]
+    await db.run(lambda s: s.live_cards.delete_expired(NOW + DORMANT_CARD_TTL + MICROSECOND))
+    assert db.rows("SELECT press FROM live_cards") == [(CARD,)]

@@ -1,4 +1,4 @@
-"""The road map in the database: what is unique, who comes first, and the alarm of the nearest."""
+"""Storage of milestones, their reports and the reminder job."""
 
 from __future__ import annotations
 
@@ -16,147 +16,153 @@ from bot.roadmap.milestones.rules import (
     Phase,
     ReportKind,
 )
-from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
+from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 
 DUE = date(2016, 7, 29)
 
 
 @pytest.fixture
-async def organisation(cabinet: Cabinet) -> int:
-    """An organisation, and two people to speak of its milestones."""
-    await cabinet.people(2)
-    return await cabinet.enter_organisation()
+async def organisation(db: DatabaseHarness) -> int:
+    """The id of an organisation, in a database with two people."""
+    await db.add_people(2)
+    return await db.add_organisation()
 
 
-async def add(cabinet: Cabinet, organisation: int, **more: object) -> int | None:
-    given = {"title": "Выставка", **more}
-    return await cabinet.do(lambda s: s.roadmap.add(Phase.STRATEGY, DUE, organisation, **given))
+async def add_milestone(db: DatabaseHarness, organisation: int, **kwargs: object) -> int | None:
+    fields = {"title": "Выставка", **kwargs}
+    return await db.run(lambda s: s.roadmap.add(Phase.STRATEGY, DUE, organisation, **fields))
 
 
-def report(kind: ReportKind, **more: object) -> MilestoneReport:
-    return MilestoneReport(1, kind, by=1, at=NOW, **more)
+def make_report(kind: ReportKind, **kwargs: object) -> MilestoneReport:
+    return MilestoneReport(1, kind, by=1, at=NOW, **kwargs)
 
 
-def alarms(cabinet: Cabinet) -> list[tuple[object, ...]]:
-    return cabinet.rows("SELECT kind, state, due_at FROM due_work")
+def job_rows(db: DatabaseHarness) -> list[tuple[object, ...]]:
+    return db.rows("SELECT kind, state, due_at FROM due_work")
 
 
-async def test_a_milestone_is_kept_as_it_was_given(cabinet: Cabinet, organisation: int):
-    await add(cabinet, organisation)
-    await add(cabinet, organisation, yields="Каталог", offsets=(-14, 0, 7), needs=(1,))
-    kept = await cabinet.do(lambda s: s.roadmap.get(2))
-    assert (kept.title, kept.yields, kept.due) == ("Выставка", "Каталог", DUE)
-    assert (kept.offsets, kept.needs, kept.status) == ((-14, 0, 7), (1,), MilestoneStatus.PLANNED)
+async def test_milestone_round_trip(db: DatabaseHarness, organisation: int):
+    await add_milestone(db, organisation)
+    await add_milestone(db, organisation, yields="Каталог", offsets=(-14, 0, 7), needs=(1,))
+    saved = await db.run(lambda s: s.roadmap.get(2))
+    assert (saved.title, saved.yields, saved.due) == ("Выставка", "Каталог", DUE)
+    assert (saved.offsets, saved.needs, saved.status) == (
+        (-14, 0, 7),
+        (1,),
+        MilestoneStatus.PLANNED,
+    )
     with pytest.raises(Refusal, match="milestone-none-such"):
-        await cabinet.do(lambda s: s.roadmap.get(404))
+        await db.run(lambda s: s.roadmap.get(404))
 
 
-async def test_a_typical_milestone_stands_on_the_map_once_until_it_is_cancelled(
-    cabinet: Cabinet, organisation: int
-):
-    typical = {"title": "", "code": "m05"}
-    numbers = await asyncio.gather(*(add(cabinet, organisation, **typical) for _ in range(10)))
-    assert sorted(number or 0 for number in numbers) == [0] * 9 + [1]
-    await cabinet.do(
+async def test_template_milestone_is_unique_until_cancelled(db: DatabaseHarness, organisation: int):
+    template_fields = {"title": "", "code": "m05"}
+    ids = await asyncio.gather(
+        *(add_milestone(db, organisation, **template_fields) for _ in range(10))
+    )
+    assert sorted(number or 0 for number in ids) == [0] * 9 + [1]
+    await db.run(
         lambda s: s.roadmap.update_status(
             1, MilestoneStatus.CANCELLED, from_statuses=UNFINISHED_STATUSES
         )
     )
-    assert await add(cabinet, organisation, **typical) == 2
+    assert await add_milestone(db, organisation, **template_fields) == 2
 
 
-async def test_of_20_answers_at_once_exactly_one_counts(cabinet: Cabinet, organisation: int):
-    await add(cabinet, organisation)
-    number = await cabinet.do(
-        lambda s: s.roadmap.add_report(report(ReportKind.DONE, note="Готово"))
+async def test_only_one_concurrent_decision_on_a_report_succeeds(
+    db: DatabaseHarness, organisation: int
+):
+    await add_milestone(db, organisation)
+    report_id = await db.run(
+        lambda s: s.roadmap.add_report(make_report(ReportKind.DONE, note="Готово"))
     )
-    answers = [(yes, by) for yes in (True, False) for by in (1, 2)] * 5
+    answers = [(is_accepted, actor_id) for is_accepted in (True, False) for actor_id in (1, 2)] * 5
     outcomes = await asyncio.gather(
         *(
-            cabinet.do(
-                lambda s, yes=yes, by=by: s.roadmap.resolve_report(
-                    number, is_accepted=yes, actor_id=by, now=NOW
+            db.run(
+                lambda s, is_accepted=is_accepted, actor_id=actor_id: s.roadmap.resolve_report(
+                    report_id, is_accepted=is_accepted, actor_id=actor_id, now=NOW
                 )
             )
-            for yes, by in answers
+            for is_accepted, actor_id in answers
         )
     )
     assert outcomes.count(True) == 1
-    yes, by = answers[outcomes.index(True)]
-    kept = cabinet.rows("SELECT is_accepted, settled_by FROM milestone_reports")
-    assert kept == [(int(yes), by)]
+    is_accepted, actor_id = answers[outcomes.index(True)]
+    saved = db.rows("SELECT is_accepted, settled_by FROM milestone_reports")
+    assert saved == [(int(is_accepted), actor_id)]
 
 
-async def test_one_report_of_a_kind_waits_at_a_time(cabinet: Cabinet, organisation: int):
-    await add(cabinet, organisation)
-    first = await cabinet.do(
-        lambda s: s.roadmap.add_report(report(ReportKind.PROBLEM, note="Нет данных"))
+async def test_only_one_report_of_each_kind_can_be_pending(db: DatabaseHarness, organisation: int):
+    await add_milestone(db, organisation)
+    first = await db.run(
+        lambda s: s.roadmap.add_report(make_report(ReportKind.PROBLEM, note="Нет данных"))
     )
-    assert await cabinet.do(lambda s: s.roadmap.add_report(report(ReportKind.PROBLEM))) is None
-    assert await cabinet.do(lambda s: s.roadmap.add_report(report(ReportKind.DONE))) is not None
-    await cabinet.do(
-        lambda s: s.roadmap.resolve_report(first, is_accepted=True, actor_id=2, now=NOW)
-    )
-    assert await cabinet.do(lambda s: s.roadmap.add_report(report(ReportKind.PROBLEM))) is not None
+    assert await db.run(lambda s: s.roadmap.add_report(make_report(ReportKind.PROBLEM))) is None
+    assert await db.run(lambda s: s.roadmap.add_report(make_report(ReportKind.DONE))) is not None
+    await db.run(lambda s: s.roadmap.resolve_report(first, is_accepted=True, actor_id=2, now=NOW))
+    assert await db.run(lambda s: s.roadmap.add_report(make_report(ReportKind.PROBLEM))) is not None
 
 
-async def test_a_milestone_is_moved_from_the_day_that_was_seen_only(
-    cabinet: Cabinet, organisation: int
+async def test_rescheduling_fails_if_the_due_date_has_changed(
+    db: DatabaseHarness, organisation: int
 ):
-    await add(cabinet, organisation)
+    await add_milestone(db, organisation)
     later, latest = date(2016, 8, 12), date(2016, 9, 1)
-    assert await cabinet.do(lambda s: s.roadmap.reschedule(1, was_due=DUE, due=later))
-    assert not await cabinet.do(lambda s: s.roadmap.reschedule(1, was_due=DUE, due=latest))
-    assert cabinet.rows("SELECT due, status FROM milestones") == [("2016-08-12", "postponed")]
+    assert await db.run(lambda s: s.roadmap.reschedule(1, was_due=DUE, due=later))
+    assert not await db.run(lambda s: s.roadmap.reschedule(1, was_due=DUE, due=latest))
+    assert db.rows("SELECT due, status FROM milestones") == [("2016-08-12", "postponed")]
 
 
-async def test_the_alarm_stands_at_the_nearest_reminder_of_all(cabinet: Cabinet, organisation: int):
-    async def remind(number: int, at: datetime) -> None:
-        await cabinet.do(lambda s: s.roadmap.schedule_reminder(number, at))
+async def test_one_job_is_scheduled_for_the_earliest_reminder(
+    db: DatabaseHarness, organisation: int
+):
+    async def remind(milestone_id: int, at: datetime) -> None:
+        await db.run(lambda s: s.roadmap.schedule_reminder(milestone_id, at))
 
-    await add(cabinet, organisation)
-    await add(cabinet, organisation)
+    await add_milestone(db, organisation)
+    await add_milestone(db, organisation)
     await remind(1, NOW + 5 * MINUTE)
     await remind(2, NOW + 3 * MINUTE)
     await remind(1, NOW + 9 * MINUTE)
-    due = await cabinet.do(lambda s: s.jobs.list_due(NOW + 3 * MINUTE, limit=9))
-    assert [(work.kind, work.due_at) for work in due] == [("milestone reminders", NOW + 3 * MINUTE)]
-    found = await cabinet.do(lambda s: s.roadmap.list_with_reminder_due(NOW + 3 * MINUTE))
-    assert [milestone.id for milestone in found] == [2]
-    await cabinet.do(
+    due = await db.run(lambda s: s.jobs.list_due(NOW + 3 * MINUTE, limit=9))
+    assert [(job.kind, job.due_at) for job in due] == [("milestone reminders", NOW + 3 * MINUTE)]
+    milestones = await db.run(lambda s: s.roadmap.list_with_reminder_due(NOW + 3 * MINUTE))
+    assert [milestone.id for milestone in milestones] == [2]
+    await db.run(
         lambda s: s.roadmap.update_status(
             2, MilestoneStatus.DONE, from_statuses=UNFINISHED_STATUSES, done_on=DUE
         )
     )
-    assert await cabinet.do(lambda s: s.roadmap.list_with_reminder_due(NOW + 3 * MINUTE)) == []
-    assert len(alarms(cabinet)) == 1
+    assert await db.run(lambda s: s.roadmap.list_with_reminder_due(NOW + 3 * MINUTE)) == []
+    assert len(job_rows(db)) == 1
 
 
-async def test_everybody_is_who_acts_for_a_participant_or_runs_the_cluster(
-    cabinet: Cabinet, organisation: int
+async def test_recipients_are_active_representatives_and_organisers(
+    db: DatabaseHarness, organisation: int
 ):
-    await cabinet.do(lambda s: s.organisers.add(2, NOW))
-    found = await cabinet.do(lambda s: s.roadmap.list_recipients())
-    assert [reader.person_id for reader in found] == [2]
-    await cabinet.enter_organisation(OTHER_INN)
-    cabinet.alter(
+    await db.run(lambda s: s.organisers.add(2, NOW))
+    recipients = await db.run(lambda s: s.roadmap.list_recipients())
+    assert [recipient.person_id for recipient in recipients] == [2]
+    await db.add_organisation(OTHER_INN)
+    db.execute(
         "INSERT INTO representatives (organisation_id, person_id, position, phone, email,"
         " authority, is_voting, since) VALUES (1, 1, '', '', '', 'head', 1, 0)"
     )
-    found = await cabinet.do(lambda s: s.roadmap.list_recipients())
-    assert [reader.person_id for reader in found] == [1, 2]
-    cabinet.alter("UPDATE organisations SET status = 'excluded' WHERE id = 1")
-    found = await cabinet.do(lambda s: s.roadmap.list_recipients())
-    assert [reader.person_id for reader in found] == [2]
+    recipients = await db.run(lambda s: s.roadmap.list_recipients())
+    assert [recipient.person_id for recipient in recipients] == [1, 2]
+    db.execute("UPDATE organisations SET status = 'excluded' WHERE id = 1")
+    recipients = await db.run(lambda s: s.roadmap.list_recipients())
+    assert [recipient.person_id for recipient in recipients] == [2]
 
 
 @pytest.mark.parametrize(
     "change",
     ["status = 'done'", "done_on = '2016-07-29'", "code = 'm05'", "phase = 'somewhere'"],
 )
-async def test_the_table_takes_no_half_of_a_milestone(
-    cabinet: Cabinet, organisation: int, change: str
+async def test_constraints_reject_an_inconsistent_milestone(
+    db: DatabaseHarness, organisation: int, change: str
 ):
-    await add(cabinet, organisation)
+    await add_milestone(db, organisation)
     with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
-        cabinet.alter(f"UPDATE milestones SET {change}")
+        db.execute(f"UPDATE milestones SET {change}")

@@ -11,27 +11,27 @@ import pytest
 from bot.core.inbound.reply import render_file
 from bot.threads import run_in_thread
 from storage.store import Store
-from tests.support.database import NOW, Cabinet
+from tests.support.database import NOW, DatabaseHarness
 
 
 def exhaust_iterator(*_args: object) -> None:
     next(iter(()))
 
 
-async def test_stop_iteration_rolls_back_only_its_own_transaction(cabinet: Cabinet) -> None:
+async def test_stop_iteration_rolls_back_only_its_own_transaction(db: DatabaseHarness) -> None:
     def failing_unit(store: Store) -> None:
         store.inbox.mark_handled(42, 1, NOW)
         exhaust_iterator()
 
     with pytest.raises(RuntimeError, match="StopIteration"):
-        await cabinet.database.transaction(failing_unit)
-    await cabinet.database.transaction(lambda store: store.inbox.mark_handled(42, 2, NOW))
-    assert cabinet.rows("SELECT update_id FROM inbox") == [(2,)]
+        await db.database.transaction(failing_unit)
+    await db.database.transaction(lambda store: store.inbox.mark_handled(42, 2, NOW))
+    assert db.rows("SELECT update_id FROM inbox") == [(2,)]
 
 
-async def test_stop_iteration_fails_a_read(cabinet: Cabinet) -> None:
+async def test_stop_iteration_fails_a_read(db: DatabaseHarness) -> None:
     with pytest.raises(RuntimeError, match="StopIteration"):
-        await cabinet.database.read(exhaust_iterator)
+        await db.database.read(exhaust_iterator)
 
 
 async def test_stop_iteration_fails_a_call_in_either_thread_pool() -> None:
@@ -42,9 +42,9 @@ async def test_stop_iteration_fails_a_call_in_either_thread_pool() -> None:
 
 
 async def test_aiosqlite_private_api_runs_a_function_on_the_connection_thread(
-    cabinet: Cabinet,
+    db: DatabaseHarness,
 ) -> None:
-    connection = cabinet.database._writer
+    connection = db.database._writer
     await connection.create_function("thread_id", 0, threading.get_ident)
     [(sql_thread,)] = await connection.execute_fetchall("SELECT thread_id()")
     assert await connection.call(threading.get_ident) == sql_thread != threading.get_ident()

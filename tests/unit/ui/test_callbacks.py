@@ -1,4 +1,4 @@
-"""The codec of presses: what was written is read back, and nothing else is read at all."""
+"""Encoding and decoding of callback data."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ from bot.ui.callbacks import (
     max_encoded_bytes,
 )
 from tests.support.paths import FIXTURES
-from tests.support.world import settings_for
+from tests.support.world import make_settings
 
-LARGEST_INT = 2**63 - 1
+MAX_INT64 = 2**63 - 1
 
 
 class Answer(StrEnum):
@@ -42,34 +42,34 @@ class Change(Callback, tag="f"):
     key: Annotated[str, 16]
 
 
-class Mistaken(Callback, tag="f"):
+class DuplicateTag(Callback, tag="f"):
     pass
 
 
-OF_0_3_0 = FIXTURES / "buttons_of_0_3_0.txt"  # one of each kind
+BUTTONS_FROM_0_3_0 = FIXTURES / "buttons_of_0_3_0.txt"  # one of each kind
 CODEC = CallbackCodec([Menu, Cast, Change])
 
-numbers = st.integers(0, LARGEST_INT)
-words = st.text(max_size=16).filter(lambda word: len(word.encode("utf-8", "replace")) <= 16)
-presses = st.one_of(
+numbers = st.integers(0, MAX_INT64)
+short_strings = st.text(max_size=16).filter(lambda word: len(word.encode("utf-8", "replace")) <= 16)
+valid_callbacks = st.one_of(
     st.just(Menu()),
     st.builds(Cast, numbers, st.sampled_from(Answer)),
-    st.builds(Change, numbers, words.filter(str.isprintable)),
+    st.builds(Change, numbers, short_strings.filter(str.isprintable)),
 )
-near_presses = st.from_regex(r"(m|cast|f)(:[0-9a-zA-Z_+\- ]{0,14}){0,3}", fullmatch=True)
+almost_valid_data = st.from_regex(r"(m|cast|f)(:[0-9a-zA-Z_+\- ]{0,14}){0,3}", fullmatch=True)
 
 
-@given(presses)
+@given(valid_callbacks)
 @example(Change(0, ""))
-@example(Change(LARGEST_INT, "a:b::"))
+@example(Change(MAX_INT64, "a:b::"))
 @example(Change(1, "доля:1/2"))
-def test_a_press_that_was_written_is_read_back(press: Callback):
+def test_callback_round_trips_within_the_telegram_limit(press: Callback):
     data = CODEC.encode(press)
     assert CODEC.decode(data) == press
     assert len(data.encode()) <= MAX_CALLBACK_BYTES
 
 
-@given(st.one_of(st.text(), near_presses))
+@given(st.one_of(st.text(), almost_valid_data))
 @example("m:")
 @example("m:anything")
 @example("cast:01:for")
@@ -82,77 +82,77 @@ def test_a_press_that_was_written_is_read_back(press: Callback):
 @example("cast:1y2p0ij32e8e8:for")
 @example("cast:1:maybe")
 @example("f:1:\ud800")
-def test_any_text_is_unknown_or_what_the_codec_would_have_written(data: str):
+def test_only_canonical_data_is_decoded(data: str):
     try:
-        press = CODEC.decode(data)
+        callback = CODEC.decode(data)
     except UnknownCallbackError:
         return
-    assert CODEC.encode(press) == data
+    assert CODEC.encode(callback) == data
 
 
 @pytest.mark.parametrize(
     "data",
     ["", "m:", "m:1", "cast", "cast:1", "cast:1:for:again", "cast:x y:for", "f:1", "gone:1:2"],
 )
-def test_data_that_no_button_of_ours_carries_is_unknown(data: str):
+def test_malformed_or_unknown_data_is_rejected(data: str):
     with pytest.raises(UnknownCallbackError):
         CODEC.decode(data)
 
 
-def test_a_word_longer_than_its_field_is_not_read():
+def test_too_long_string_field_is_not_decoded():
     assert CODEC.decode("f:1:" + "a" * 16) == Change(1, "a" * 16)
     with pytest.raises(UnknownCallbackError):
         CODEC.decode("f:1:" + "a" * 17)
 
 
 @pytest.mark.parametrize(
-    "press", [Change(-1, ""), Change(LARGEST_INT + 1, ""), Change(1, "a" * 17), Mistaken()]
+    "callback", [Change(-1, ""), Change(MAX_INT64 + 1, ""), Change(1, "a" * 17), DuplicateTag()]
 )
-def test_a_press_that_would_not_be_read_back_is_not_written(press: Callback):
-    with pytest.raises(ValueError):  # noqa: PT011 - each case has a message of its own
-        CODEC.encode(press)
+def test_callback_that_could_not_be_decoded_is_not_encoded(callback: Callback):
+    with pytest.raises(ValueError):  # noqa: PT011 - the message differs in each case
+        CODEC.encode(callback)
 
 
-def test_the_largest_press_is_known_before_it_is_written():
+def test_maximum_encoded_size_is_computed_from_the_class():
     assert max_encoded_bytes(Menu) == len(CODEC.encode(Menu()))
-    assert max_encoded_bytes(Cast) == len(CODEC.encode(Cast(LARGEST_INT, Answer.AGAINST)))
-    assert max_encoded_bytes(Change) == len(CODEC.encode(Change(LARGEST_INT, "a" * 16)))
+    assert max_encoded_bytes(Cast) == len(CODEC.encode(Cast(MAX_INT64, Answer.AGAINST)))
+    assert max_encoded_bytes(Change) == len(CODEC.encode(Change(MAX_INT64, "a" * 16)))
 
 
-def test_two_presses_with_one_tag_are_a_mistake_of_ours():
-    with pytest.raises(ValueError, match="Mistaken is empty or already taken"):
-        CallbackCodec([Change, Mistaken])
+def test_duplicate_tag_is_an_error():
+    with pytest.raises(ValueError, match="DuplicateTag is empty or already taken"):
+        CallbackCodec([Change, DuplicateTag])
     assert CallbackCodec([Change, Change]).decode("f:1:inn") == Change(1, "inn")
 
 
-def test_a_press_without_a_tag_is_a_mistake_of_ours():
+def test_missing_tag_is_an_error():
     with pytest.raises(ValueError, match="is empty or already taken"):
         CallbackCodec([Callback])
 
 
-def test_a_press_that_may_outgrow_telegram_is_a_mistake_of_ours():
-    class Wordy(Callback, tag="wordy"):
+def test_callback_that_may_exceed_the_telegram_limit_is_an_error():
+    class TooLong(Callback, tag="wordy"):
         key: Annotated[str, 59]
 
-    with pytest.raises(ValueError, match="Wordy may take 65 bytes"):
-        CallbackCodec([Wordy])
+    with pytest.raises(ValueError, match="TooLong may take 65 bytes"):
+        CallbackCodec([TooLong])
 
 
-def test_a_press_holds_numbers_and_choices_and_last_a_word():
-    class WordFirst(Callback, tag="w"):
+def test_fields_must_be_integers_enums_or_a_final_string():
+    class StringFirst(Callback, tag="w"):
         key: Annotated[str, 5]
         number: int
 
-    class Weighted(Callback, tag="x"):
+    class WithFloat(Callback, tag="x"):
         share: float
 
-    with pytest.raises(ValueError, match="only the last field of WordFirst"):
-        CallbackCodec([WordFirst])
+    with pytest.raises(ValueError, match="only the last field of StringFirst"):
+        CallbackCodec([StringFirst])
     with pytest.raises(ValueError, match="a callback cannot hold"):
-        CallbackCodec([Weighted])
+        CallbackCodec([WithFloat])
 
 
-def test_a_button_that_0_3_0_wrote_still_works(tmp_path):
-    codec = build_app_context(settings_for(tmp_path)).renderer.codec
-    buttons = OF_0_3_0.read_text(encoding="utf-8").split()
+def test_buttons_from_0_3_0_still_decode(tmp_path):
+    codec = build_app_context(make_settings(tmp_path)).renderer.codec
+    buttons = BUTTONS_FROM_0_3_0.read_text(encoding="utf-8").split()
     assert [codec.encode(codec.decode(button)) for button in buttons] == buttons

@@ -1,109 +1,113 @@
-"""One call of the bot: its parameters, and the chats, messages and texts that they name."""
+"""Resolves the chat, message and text that a Bot API call refers to."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.sandbox.telegram.formatting.parse import formatted
-from bot.sandbox.telegram.formatting.text import LONGEST_CAPTION, LONGEST_TEXT, units
-from bot.sandbox.telegram.models import Chat, Json, Message, RefusedError, Upload, bad_request
+from bot.sandbox.telegram.formatting.parse import parse_formatted_text
+from bot.sandbox.telegram.formatting.text import MAX_CAPTION_CHARS, MAX_TEXT_CHARS, utf16_length
+from bot.sandbox.telegram.models import BotApiError, Chat, Json, Message, Upload, bad_request
 from bot.sandbox.telegram.params import Params
-from bot.sandbox.telegram.state import State
+from bot.sandbox.telegram.state import TelegramState
 
-Formatted = tuple[str, list[Json]]
+FormattedText = tuple[str, list[Json]]
 
 
-class Call(Params):
-    """What every method of the Bot API receives; names of missing things are refused."""
+class ApiCall(Params):
+    """The argument of every fake Bot API method. Invalid input raises BotApiError."""
 
     def __init__(
-        self, telegram: State, values: Mapping[str, object], files: Mapping[str, Upload]
+        self, telegram: TelegramState, values: Mapping[str, object], files: Mapping[str, Upload]
     ) -> None:
         super().__init__(values, files)
         self.telegram = telegram
 
-    def chat_to_read(self) -> Chat:
-        """Return the chat that `chat_id` names, if the bot has ever met it."""
-        chat = self._chat()
-        person = self.telegram.world.people.get(chat.id)
+    def get_readable_chat(self) -> Chat:
+        """Return the chat `chat_id`; fails if it is unknown or its user never started the bot."""
+        chat = self._get_chat()
+        person = self.telegram.data.people.get(chat.id)
         if person is not None and not person.started:
             raise bad_request("Chat not found")
         return chat
 
-    def chat_to_write(self) -> Chat:
-        """Return the chat if the bot may write there: started, not blocked, not deleted."""
-        chat = self._chat()
-        person = self.telegram.world.people.get(chat.id)
+    def get_writable_chat(self) -> Chat:
+        """Return the chat `chat_id`; raises BotApiError if the bot may not write there."""
+        chat = self._get_chat()
+        person = self.telegram.data.people.get(chat.id)
         if person is None:
-            return _open_to_the_bot(chat)
+            return _require_post_rights(chat)
         if person.deactivated:
-            raise RefusedError(403, "Forbidden: user is deactivated")
+            raise BotApiError(403, "Forbidden: user is deactivated")
         if person.blocked:
-            raise RefusedError(403, "Forbidden: bot was blocked by the user")
+            raise BotApiError(403, "Forbidden: bot was blocked by the user")
         if not person.started:
-            raise RefusedError(403, "Forbidden: bot can't initiate conversation with a user")
+            raise BotApiError(403, "Forbidden: bot can't initiate conversation with a user")
         return chat
 
-    def _chat(self) -> Chat:
+    def _get_chat(self) -> Chat:
         if not self.has("chat_id"):
             raise bad_request("chat_id is empty")
-        chat = self.telegram.world.chats.get(self.integer("chat_id"))
+        chat = self.telegram.data.chats.get(self.integer("chat_id"))
         if chat is None:
             raise bad_request("Chat not found")
         if chat.migrated_to is not None:
-            said = "Bad Request: group chat was upgraded to a supergroup chat"
-            raise RefusedError(400, said, migrated_to=chat.migrated_to)
+            description = "Bad Request: group chat was upgraded to a supergroup chat"
+            raise BotApiError(400, description, migrated_to=chat.migrated_to)
         return chat
 
-    def message(self, *, refusal: str) -> Message:
-        """Return the message that the call names; `refusal` is said when there is none."""
-        chat = self.chat_to_read()
+    def get_message(self, *, error_message: str) -> Message:
+        """Return the message `message_id` of `chat_id`, or fail with `error_message`."""
+        chat = self.get_readable_chat()
         if not self.has("message_id"):
             raise bad_request("Message identifier is not specified")
         message = self.telegram.find_message(chat.id, self.integer("message_id"))
         if message is None:
-            raise bad_request(refusal)
+            raise bad_request(error_message)
         return message
 
-    def message_text(self) -> Formatted:
-        """Return the text of a message and its entities, refusing an empty or too long one."""
+    def parse_text(self) -> FormattedText:
+        """Return (plain text, entities); raises BotApiError if empty or too long."""
         if not self.has("text"):
             raise bad_request("Message text is empty")
-        text, entities = self._formatted("text", entities="entities")
+        text, entities = self._parse_formatted("text", entities_param="entities")
         if not text:
             raise bad_request("Text must be non-empty")
-        if units(text) > LONGEST_TEXT:
+        if utf16_length(text) > MAX_TEXT_CHARS:
             raise bad_request("Message is too long")
         return text, entities
 
-    def caption(self) -> Formatted:
-        """Return the caption, which may be empty, and its entities."""
-        text, entities = self._formatted("caption", entities="caption_entities")
-        if units(text) > LONGEST_CAPTION:
+    def parse_caption(self) -> FormattedText:
+        """Return (caption, entities), possibly empty; raises BotApiError if too long."""
+        text, entities = self._parse_formatted("caption", entities_param="caption_entities")
+        if utf16_length(text) > MAX_CAPTION_CHARS:
             raise bad_request("Message caption is too long")
         return text, entities
 
-    def _formatted(self, name: str, *, entities: str) -> Formatted:
-        given = self.decoded(entities, refusal="Can't parse entities JSON object")
-        text, marked = formatted(self.text(name), mode=self.text("parse_mode"), given=given)
-        return text, [known for entity in marked for known in self._known(entity)]
+    def _parse_formatted(self, name: str, *, entities_param: str) -> FormattedText:
+        raw_entities = self.json_value(
+            entities_param, error_message="Can't parse entities JSON object"
+        )
+        text, parsed = parse_formatted_text(
+            self.text(name), mode=self.text("parse_mode"), raw_entities=raw_entities
+        )
+        return text, [resolved for entity in parsed for resolved in self._resolve_mention(entity)]
 
-    def _known(self, entity: Json) -> list[Json]:
-        """Add the user to a mention; Telegram drops the mention of a stranger."""
+    def _resolve_mention(self, entity: Json) -> list[Json]:
+        """Add the User to a text mention. Telegram drops mentions of unknown users."""
         if entity["type"] != "text_mention":
             return [entity]
         user_id = entity.pop("user_id")
-        if user_id != self.telegram.bot_id and user_id not in self.telegram.world.people:
+        if user_id != self.telegram.bot_id and user_id not in self.telegram.data.people:
             return []
-        return [{**entity, "user": self.telegram.user(user_id)}]
+        return [{**entity, "user": self.telegram.user_object(user_id)}]
 
 
-def _open_to_the_bot(chat: Chat) -> Chat:
+def _require_post_rights(chat: Chat) -> Chat:
     kind = "channel" if chat.kind == "channel" else "group"
     if chat.bot_status == "kicked":
-        raise RefusedError(403, f"Forbidden: bot was kicked from the {kind} chat")
+        raise BotApiError(403, f"Forbidden: bot was kicked from the {kind} chat")
     if chat.bot_status == "left":
-        raise RefusedError(403, f"Forbidden: bot is not a member of the {kind} chat")
+        raise BotApiError(403, f"Forbidden: bot is not a member of the {kind} chat")
     if kind == "channel" and chat.bot_status != "administrator":
         raise bad_request("need administrator rights in the channel chat")
     return chat

@@ -1,107 +1,109 @@
-"""Calls by which the bot changes what it has said, deletes messages, or answers a press."""
+"""Fake Bot API methods that edit or delete messages and answer callback queries."""
 
 from __future__ import annotations
 
 from typing import Any
 
-from bot.sandbox.telegram.calls.call import Call
-from bot.sandbox.telegram.calls.markup import read_inline_markup
-from bot.sandbox.telegram.formatting.text import units
+from bot.sandbox.telegram.calls.call import ApiCall
+from bot.sandbox.telegram.calls.markup import parse_inline_markup
+from bot.sandbox.telegram.formatting.text import utf16_length
 from bot.sandbox.telegram.models import Json, Message, bad_request
-from bot.sandbox.telegram.params import whole
-from bot.sandbox.telegram.state import State
+from bot.sandbox.telegram.params import parse_int
+from bot.sandbox.telegram.state import TelegramState
 
-LONGEST_ANSWER = 200
-A_PRESS_WAITS_FOR = 60
-DELETED_WITHIN = 48 * 60 * 60
-ALERTS_REMEMBERED = 50
-MOST_DELETED_AT_ONCE = 100
+MAX_CALLBACK_ANSWER_CHARS = 200
+CALLBACK_ANSWER_TIMEOUT_SECONDS = 60
+DELETE_WINDOW_SECONDS = 48 * 60 * 60
+MAX_STORED_ALERTS = 50
+MAX_DELETED_MESSAGES = 100
 NOT_MODIFIED = (
     "Message is not modified: specified new message content and reply markup are exactly the same "
     "as a current content and reply markup of the message"
 )
-QUERY_IS_GONE = "Query is too old and response timeout expired or query ID is invalid"
+QUERY_EXPIRED = "Query is too old and response timeout expired or query ID is invalid"
 
 
-def edit_message_text(call: Call) -> Json:
-    """Replace the text; without a keyboard the old buttons go."""
-    text, entities = call.message_text()
+def edit_message_text(call: ApiCall) -> Json:
+    """Replace a message's text; omitting `reply_markup` removes its buttons."""
+    text, entities = call.parse_text()
     return _edit(call, "text", text=text, entities=entities)
 
 
-def edit_message_caption(call: Call) -> Json:
+def edit_message_caption(call: ApiCall) -> Json:
     """Replace the caption of a photo or a document."""
-    caption, entities = call.caption()
+    caption, entities = call.parse_caption()
     return _edit(call, "caption", text=caption, entities=entities)
 
 
-def edit_message_reply_markup(call: Call) -> Json:
+def edit_message_reply_markup(call: ApiCall) -> Json:
     """Change or remove the buttons."""
     return _edit(call)
 
 
-def _edit(call: Call, part: str = "", **new: Any) -> Json:  # noqa: ANN401 - fields of Message
-    """Change the buttons of a message, and its `part` (text or caption) if one is named."""
+def _edit(call: ApiCall, part: str = "", **changes: Any) -> Json:  # noqa: ANN401 - fields of Message
+    """Replace the buttons and, if `part` is "text" or "caption", that part too."""
     telegram = call.telegram
-    new["inline_keyboard"] = read_inline_markup(call)
-    message = call.message(refusal="Message to edit not found")
+    changes["inline_keyboard"] = parse_inline_markup(call)
+    message = call.get_message(error_message="Message to edit not found")
     if message.sender_id != telegram.bot_id or message.had_reply_keyboard:
         raise bad_request("Message can't be edited")
     if part and part != ("text" if message.kind == "text" else "caption"):
         raise bad_request(f"There is no {part} in the message to edit")
-    if all(getattr(message, name) == value for name, value in new.items()):
+    if all(getattr(message, name) == value for name, value in changes.items()):
         raise bad_request(NOT_MODIFIED)
-    for name, value in new.items():
+    for name, value in changes.items():
         setattr(message, name, value)
     if part:
-        message.edited = telegram.moment()
-    telegram.changed("edit", chat_id=message.chat_id)
+        message.edited = telegram.timestamp()
+    telegram.notify_change("edit", chat_id=message.chat_id)
     return telegram.message_object(message)
 
 
-def delete_message(call: Call) -> bool:
-    _delete(call.telegram, call.message(refusal="Message to delete not found"))
+def delete_message(call: ApiCall) -> bool:
+    _delete(call.telegram, call.get_message(error_message="Message to delete not found"))
     return True
 
 
-def delete_messages(call: Call) -> bool:
-    """Delete many messages, skipping those that are not there."""
-    chat = call.chat_to_read()
-    numbers = call.decoded("message_ids", refusal="Can't parse message identifiers JSON object")
-    if not isinstance(numbers, list) or not numbers or None in map(whole, numbers):
+def delete_messages(call: ApiCall) -> bool:
+    """Delete up to 100 messages, skipping those that do not exist."""
+    chat = call.get_readable_chat()
+    message_ids = call.json_value(
+        "message_ids", error_message="Can't parse message identifiers JSON object"
+    )
+    if not isinstance(message_ids, list) or not message_ids or None in map(parse_int, message_ids):
         raise bad_request("Message identifiers are not specified")
-    if len(numbers) > MOST_DELETED_AT_ONCE:
+    if len(message_ids) > MAX_DELETED_MESSAGES:
         raise bad_request("Too many message identifiers specified")
-    for number in numbers:
-        message = call.telegram.find_message(chat.id, int(number))
+    for message_id in message_ids:
+        message = call.telegram.find_message(chat.id, int(message_id))
         if message is not None:
             _delete(call.telegram, message)
     return True
 
 
-def _delete(telegram: State, message: Message) -> None:
-    if telegram.moment() - message.date > DELETED_WITHIN:
+def _delete(telegram: TelegramState, message: Message) -> None:
+    if telegram.timestamp() - message.date > DELETE_WINDOW_SECONDS:
         raise bad_request("Message can't be deleted for everyone")
-    is_foreign = message.sender_id != telegram.bot_id
-    if is_foreign and telegram.world.chats[message.chat_id].kind != "private":
+    is_from_user = message.sender_id != telegram.bot_id
+    if is_from_user and telegram.data.chats[message.chat_id].kind != "private":
         raise bad_request("Message can't be deleted")
     message.deleted = True
-    telegram.changed("delete", chat_id=message.chat_id)
+    telegram.notify_change("delete", chat_id=message.chat_id)
 
 
-def answer_callback_query(call: Call) -> bool:
-    """Answer a press: once, soon, and in at most 200 characters."""
+def answer_callback_query(call: ApiCall) -> bool:
+    """Record the answer to a button press: once, within 60 s, at most 200 characters."""
     telegram, text = call.telegram, call.text("text")
-    if units(text) > LONGEST_ANSWER:
+    if utf16_length(text) > MAX_CALLBACK_ANSWER_CHARS:
         raise bad_request("MESSAGE_TOO_LONG")
-    press = telegram.world.presses.get(call.text("callback_query_id"))
-    is_late = press is None or telegram.moment() - press.date > A_PRESS_WAITS_FOR
-    if press is None or is_late or press.answer is not None:
-        raise bad_request(QUERY_IS_GONE)
-    press.answer = {"text": text, "show_alert": call.flag("show_alert")}
+    query = telegram.data.presses.get(call.text("callback_query_id"))
+    is_late = query is None or telegram.timestamp() - query.date > CALLBACK_ANSWER_TIMEOUT_SECONDS
+    if query is None or is_late or query.answer is not None:
+        raise bad_request(QUERY_EXPIRED)
+    query.answer = {"text": text, "show_alert": call.flag("show_alert")}
     if text:
-        alert = {"query_id": press.id, **press.answer, "date": telegram.moment()}
-        alerts = telegram.person(press.person_id).alerts
-        alerts[:] = [*alerts, alert][-ALERTS_REMEMBERED:]
-    telegram.changed("alert", person_id=press.person_id, chat_id=press.chat_id)
+        alert = {"query_id": query.id, **query.answer, "date": telegram.timestamp()}
+        alerts = telegram.get_person(query.person_id).alerts
+        alerts[:] = [*alerts, alert][-MAX_STORED_ALERTS:]
+    telegram.notify_change("alert", person_id=query.person_id, chat_id=query.chat_id)
     return True

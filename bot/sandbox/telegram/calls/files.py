@@ -1,24 +1,24 @@
-"""Files that a call uploads or names, checked as strictly as Telegram checks them."""
+"""The fake getFile, and validation of files that the bot sends."""
 
 from __future__ import annotations
 
-from bot.sandbox.telegram.calls.call import Call
-from bot.sandbox.telegram.files import dimensions, file_content
+from bot.sandbox.telegram.attachments import attachment_fields, image_size
+from bot.sandbox.telegram.calls.call import ApiCall
 from bot.sandbox.telegram.models import Json, StoredFile, Upload, bad_request
 
-LARGEST_UPLOAD = 50 * 1024 * 1024
-LARGEST_DOWNLOAD = 20 * 1024 * 1024
-LARGEST_PHOTO = 10 * 1024 * 1024
-LARGEST_SUM_OF_SIDES = 10_000
-LARGEST_RATIO_OF_SIDES = 20
+MAX_UPLOAD_BYTES = 50 * 1024 * 1024
+MAX_DOWNLOAD_BYTES = 20 * 1024 * 1024
+MAX_PHOTO_BYTES = 10 * 1024 * 1024
+MAX_WIDTH_PLUS_HEIGHT_PIXELS = 10_000
+MAX_ASPECT_RATIO = 20
 
 
-def get_file(call: Call) -> Json:
-    """Return the path from which a file can be downloaded."""
+def get_file(call: ApiCall) -> Json:
+    """Return a File with its download path; fails for unknown files and above 20 MiB."""
     stored = call.telegram.find_file(call.text("file_id"))
     if stored is None:
         raise bad_request("Invalid file_id")
-    if stored.size > LARGEST_DOWNLOAD:
+    if stored.size > MAX_DOWNLOAD_BYTES:
         raise bad_request("File is too big")
     return {
         "file_id": call.text("file_id"),
@@ -28,22 +28,25 @@ def get_file(call: Call) -> Json:
     }
 
 
-def file_part(call: Call, kind: str, *, value: str) -> Json:
-    """Return the fields of a message with the photo or document that `value` names."""
-    caption, entities = call.caption()
-    content = file_content(_found_or_kept(call, kind, value))
+def parse_attachment(call: ApiCall, kind: str, *, reference: str) -> Json:
+    """Return the `Message` fields for a photo or document, storing it if newly uploaded.
+
+    `reference` is a file id, "attach://<part>", or "" for the upload named after `kind`.
+    """
+    caption, entities = call.parse_caption()
+    content = attachment_fields(_resolve_file(call, kind, reference))
     return {"text": caption, "entities": entities, "kind": kind, "content": content}
 
 
-def _found_or_kept(call: Call, kind: str, value: str) -> StoredFile:
-    upload = call.files.get(value.removeprefix("attach://") or kind)
+def _resolve_file(call: ApiCall, kind: str, reference: str) -> StoredFile:
+    upload = call.files.get(reference.removeprefix("attach://") or kind)
     if upload is not None:
-        _check(upload, kind)
-        return call.telegram.keep_file(upload, kind)
-    if not value:
+        _check_upload(upload, kind)
+        return call.telegram.save_file(upload, kind)
+    if not reference:
         raise bad_request(f"There is no {kind} in the request")
-    stored = call.telegram.find_file(value)
-    if stored is None and "." in value:
+    stored = call.telegram.find_file(reference)
+    if stored is None and "." in reference:
         raise bad_request("Wrong file identifier/HTTP URL specified")
     if stored is None:
         raise bad_request("Wrong remote file identifier specified: can't unserialize it")
@@ -53,17 +56,17 @@ def _found_or_kept(call: Call, kind: str, value: str) -> StoredFile:
     return stored
 
 
-def _check(upload: Upload, kind: str) -> None:
+def _check_upload(upload: Upload, kind: str) -> None:
     if not upload.content:
         raise bad_request("File must be non-empty")
-    if len(upload.content) > (LARGEST_PHOTO if kind == "photo" else LARGEST_UPLOAD):
+    if len(upload.content) > (MAX_PHOTO_BYTES if kind == "photo" else MAX_UPLOAD_BYTES):
         raise bad_request("File is too big")
     if kind == "photo":
-        _check_sides(dimensions(upload.content))
+        _check_photo_size(image_size(upload.content))
 
 
-def _check_sides(sides: tuple[int, int] | None) -> None:
-    if sides is None:
+def _check_photo_size(size: tuple[int, int] | None) -> None:
+    if size is None:
         raise bad_request("IMAGE_PROCESS_FAILED")
-    if sum(sides) > LARGEST_SUM_OF_SIDES or max(sides) > LARGEST_RATIO_OF_SIDES * min(sides):
+    if sum(size) > MAX_WIDTH_PLUS_HEIGHT_PIXELS or max(size) > MAX_ASPECT_RATIO * min(size):
         raise bad_request("PHOTO_INVALID_DIMENSIONS")

@@ -1,59 +1,62 @@
-"""Keyboards under messages, checked as strictly as Telegram checks them."""
+"""Parses and validates `reply_markup` as strictly as Telegram does."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from typing import Any
 
-from bot.sandbox.telegram.formatting.links import checked_link
-from bot.sandbox.telegram.models import Json, RefusedError, bad_request
-from bot.sandbox.telegram.params import Params, text_field
+from bot.sandbox.telegram.formatting.links import normalise_link
+from bot.sandbox.telegram.models import BotApiError, Json, bad_request
+from bot.sandbox.telegram.params import Params, require_str
 
-LONGEST_BUTTON_DATA = 64
-MOST_INLINE_BUTTONS = 100
-MOST_REPLY_BUTTONS = 300
-_REFUSED_INLINE = "Can't parse inline keyboard button: "
-_REFUSED_REPLY = "Can't parse keyboard button: "
+MAX_CALLBACK_DATA_BYTES = 64
+MAX_INLINE_BUTTONS = 100
+MAX_REPLY_BUTTONS = 300
+_INLINE_ERROR_PREFIX = "Can't parse inline keyboard button: "
+_REPLY_ERROR_PREFIX = "Can't parse keyboard button: "
 
 
 @dataclass(frozen=True)
 class Markup:
-    """What a call asks to put under a message or under the chat."""
+    """An inline keyboard, a reply keyboard, a keyboard removal, or none of these."""
 
     inline: list[list[Json]] | None = None
     keyboard: Json | None = None
-    removes: bool = False
+    removes_keyboard: bool = False
 
     @property
     def is_inline(self) -> bool:
-        """True when the markup belongs to the message itself."""
-        return self.keyboard is None and not self.removes
+        """Whether it leaves the chat's reply keyboard alone; also true for empty markup."""
+        return self.keyboard is None and not self.removes_keyboard
 
 
-def read_markup(params: Params) -> Markup:
-    value = params.decoded("reply_markup", refusal="Can't parse reply keyboard markup JSON object")
+def parse_markup(params: Params) -> Markup:
+    """Parse the optional `reply_markup` parameter; raises BotApiError if invalid."""
+    value = params.json_value(
+        "reply_markup", error_message="Can't parse reply keyboard markup JSON object"
+    )
     if value is None:
         return Markup()
     if not isinstance(value, dict):
         raise bad_request("Object expected as reply markup")
     if "inline_keyboard" in value:
-        return Markup(inline=_inline_keyboard(value["inline_keyboard"]))
+        return Markup(inline=_parse_inline_keyboard(value["inline_keyboard"]))
     if "keyboard" in value:
-        return Markup(keyboard=_reply_keyboard(value))
+        return Markup(keyboard=_parse_reply_keyboard(value))
     if value.get("force_reply"):
-        raise RefusedError(501, "Not Implemented: this stand-in does not force replies")
-    return Markup(removes=bool(value.get("remove_keyboard")))
+        raise BotApiError(501, "Not Implemented: the fake does not force replies")
+    return Markup(removes_keyboard=bool(value.get("remove_keyboard")))
 
 
-def read_inline_markup(params: Params) -> list[list[Json]] | None:
-    """Read `reply_markup` of an edit, which takes nothing but an inline keyboard."""
-    markup = read_markup(params)
+def parse_inline_markup(params: Params) -> list[list[Json]] | None:
+    """Return the inline button rows, or None; raises BotApiError for other markup."""
+    markup = parse_markup(params)
     if not markup.is_inline:
         raise bad_request("Inline keyboard expected")
     return markup.inline
 
 
-def _rows(value: object, field: str) -> list[list[Any]]:
+def _parse_rows(value: object, field: str) -> list[list[Any]]:
     if not isinstance(value, list):
         raise bad_request(f'Field "{field}" must be of type Array')
     if not all(isinstance(row, list) for row in value):
@@ -61,65 +64,70 @@ def _rows(value: object, field: str) -> list[list[Any]]:
     return [row for row in value if row]
 
 
-def _inline_keyboard(value: object) -> list[list[Json]] | None:
-    rows = [[_inline_button(b) for b in row] for row in _rows(value, "inline_keyboard")]
-    if sum(map(len, rows)) > MOST_INLINE_BUTTONS:
+def _parse_inline_keyboard(value: object) -> list[list[Json]] | None:
+    rows = [[_parse_inline_button(b) for b in row] for row in _parse_rows(value, "inline_keyboard")]
+    if sum(map(len, rows)) > MAX_INLINE_BUTTONS:
         raise bad_request("REPLY_MARKUP_TOO_LONG")
     return rows or None
 
 
-def _inline_button(button: object) -> Json:
+def _parse_inline_button(button: object) -> Json:
     if not isinstance(button, dict):
-        raise bad_request(f"{_REFUSED_INLINE}Object expected as an inline keyboard button")
-    text = text_field(button, "text", prefix=_REFUSED_INLINE)
+        raise bad_request(f"{_INLINE_ERROR_PREFIX}Object expected as an inline keyboard button")
+    text = require_str(button, "text", error_prefix=_INLINE_ERROR_PREFIX)
     if button.get("url"):
-        return {"text": text, "url": _button_url(button)}
+        return {"text": text, "url": _parse_button_url(button)}
     if button.get("web_app"):
-        return {"text": text, "web_app": {"url": _page_url(button["web_app"])}}
+        return {"text": text, "web_app": {"url": _parse_web_app_url(button["web_app"])}}
     if button.get("callback_data"):
-        return {"text": text, "callback_data": _button_callback(button)}
-    raise _not_a_plain_button(button, text)
+        return {"text": text, "callback_data": _parse_callback_data(button)}
+    raise _unsupported_button_error(button, text)
 
 
-def _not_a_plain_button(button: Json, text: str) -> RefusedError:
-    other = set(button) - {"text", "url", "callback_data", "web_app"}
-    if other:
-        return RefusedError(501, f"Not Implemented: this stand-in has no buttons with {min(other)}")
+def _unsupported_button_error(button: Json, text: str) -> BotApiError:
+    unsupported = set(button) - {"text", "url", "callback_data", "web_app"}
+    if unsupported:
+        return BotApiError(501, f"Not Implemented: the fake has no buttons with {min(unsupported)}")
     if not text.strip():
         return bad_request("BUTTON_TYPE_INVALID")
-    return bad_request(f"{_REFUSED_INLINE}Text buttons are unallowed in the inline keyboard")
+    return bad_request(f"{_INLINE_ERROR_PREFIX}Text buttons are unallowed in the inline keyboard")
 
 
-def _button_callback(button: Json) -> str:
-    data = text_field(button, "callback_data", prefix=_REFUSED_INLINE)
-    if len(data.encode()) > LONGEST_BUTTON_DATA:
+def _parse_callback_data(button: Json) -> str:
+    data = require_str(button, "callback_data", error_prefix=_INLINE_ERROR_PREFIX)
+    if len(data.encode()) > MAX_CALLBACK_DATA_BYTES:
         raise bad_request("BUTTON_DATA_INVALID")
     return data
 
 
-def _page_url(page: object) -> str:
-    """Return the address of a page inside Telegram: https alone, or this very computer."""
-    url = text_field(page, "url", prefix=_REFUSED_INLINE) if isinstance(page, dict) else ""
+def _parse_web_app_url(web_app: object) -> str:
+    url = (
+        require_str(web_app, "url", error_prefix=_INLINE_ERROR_PREFIX)
+        if isinstance(web_app, dict)
+        else ""
+    )
     if not url.startswith(("https://", "http://localhost:")):
         reason = "Only HTTPS links are allowed"
         raise bad_request(f"inline keyboard button Web App URL '{url}' is invalid: {reason}")
     return url
 
 
-def _button_url(button: Json) -> str:
-    url = text_field(button, "url", prefix=_REFUSED_INLINE)
-    checked = checked_link(url)
-    if checked is None:
+def _parse_button_url(button: Json) -> str:
+    url = require_str(button, "url", error_prefix=_INLINE_ERROR_PREFIX)
+    normalised = normalise_link(url)
+    if normalised is None:
         scheme, has_scheme, _ = url.lower().partition("://")
         unknown = has_scheme and scheme not in {"http", "https", "tg", "ton"}
         reason = "Unsupported URL protocol" if unknown else "Wrong HTTP URL"
         raise bad_request(f"Inline keyboard button URL '{url}' is invalid: {reason}")
-    return checked
+    return normalised
 
 
-def _reply_keyboard(value: Json) -> Json:
-    rows = [[_reply_button(b) for b in row] for row in _rows(value["keyboard"], "keyboard")]
-    if sum(map(len, rows)) > MOST_REPLY_BUTTONS:
+def _parse_reply_keyboard(value: Json) -> Json:
+    rows = [
+        [_parse_reply_button(b) for b in row] for row in _parse_rows(value["keyboard"], "keyboard")
+    ]
+    if sum(map(len, rows)) > MAX_REPLY_BUTTONS:
         raise bad_request("REPLY_MARKUP_TOO_LONG")
     return {
         "rows": rows,
@@ -129,13 +137,13 @@ def _reply_keyboard(value: Json) -> Json:
     }
 
 
-def _reply_button(button: object) -> Json:
+def _parse_reply_button(button: object) -> Json:
     if isinstance(button, str):
         return {"text": button, "request_contact": False}
     if not isinstance(button, dict):
-        raise bad_request(f"{_REFUSED_REPLY}Object expected as a keyboard button")
-    other = set(button) - {"text", "request_contact"}
-    if other:
-        raise RefusedError(501, f"Not Implemented: this stand-in has no buttons with {min(other)}")
-    text = text_field(button, "text", prefix=_REFUSED_REPLY)
+        raise bad_request(f"{_REPLY_ERROR_PREFIX}Object expected as a keyboard button")
+    unsupported = set(button) - {"text", "request_contact"}
+    if unsupported:
+        raise BotApiError(501, f"Not Implemented: the fake has no buttons with {min(unsupported)}")
+    text = require_str(button, "text", error_prefix=_REPLY_ERROR_PREFIX)
     return {"text": text, "request_contact": bool(button.get("request_contact"))}

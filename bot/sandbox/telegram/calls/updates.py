@@ -1,4 +1,4 @@
-"""Calls by which the bot takes its updates: polling and the webhook's settings."""
+"""Fake Bot API methods for getUpdates and webhook settings."""
 
 from __future__ import annotations
 
@@ -7,101 +7,104 @@ from itertools import islice
 from urllib.parse import urlsplit
 
 from bot.sandbox.telegram import api_objects
-from bot.sandbox.telegram.calls.call import Call
-from bot.sandbox.telegram.models import Json, Queued, RefusedError, Webhook, bad_request
+from bot.sandbox.telegram.calls.call import ApiCall
+from bot.sandbox.telegram.models import BotApiError, Json, PendingUpdate, Webhook, bad_request
 
-MOST_AT_ONCE = 100
-LONGEST_SECRET = 256
+MAX_UPDATES_PER_CALL = 100
+MAX_SECRET_CHARS = 256
 WEBHOOK_PORTS = frozenset({None, 80, 88, 443, 8443})
-LOOPBACK = frozenset({"127.0.0.1", "localhost", "::1"})
-CONFLICT = (
+LOOPBACK_HOSTS = frozenset({"127.0.0.1", "localhost", "::1"})
+WEBHOOK_ACTIVE = (
     "Conflict: can't use getUpdates method while webhook is active; "
     "use deleteWebhook to delete the webhook first"
 )
 
 
-def get_updates(call: Call) -> list[Json]:
-    """Confirm what is before the offset and return what comes next, again until it is confirmed."""
-    if call.telegram.world.webhook.url:
-        raise RefusedError(409, CONFLICT)
-    _ask_for(call)
-    call.telegram.drop_expired()
-    _confirm(call.telegram.world.updates, call.integer("offset"))
-    limit = call.integer("limit", MOST_AT_ONCE)
-    many = limit if 0 < limit <= MOST_AT_ONCE else MOST_AT_ONCE
+def get_updates(call: ApiCall) -> list[Json]:
+    """Acknowledge updates before `offset` and return the next; 409 if a webhook is set."""
+    if call.telegram.data.webhook.url:
+        raise BotApiError(409, WEBHOOK_ACTIVE)
+    _save_allowed_updates(call)
+    call.telegram.drop_expired_updates()
+    _acknowledge(call.telegram.data.updates, call.integer("offset"))
+    limit = call.integer("limit", MAX_UPDATES_PER_CALL)
+    count = limit if 0 < limit <= MAX_UPDATES_PER_CALL else MAX_UPDATES_PER_CALL
     return [
-        api_objects.update(queued) for queued in islice(call.telegram.world.updates.values(), many)
+        api_objects.update_json(pending)
+        for pending in islice(call.telegram.data.updates.values(), count)
     ]
 
 
-def set_webhook(call: Call) -> bool:
+def set_webhook(call: ApiCall) -> bool:
+    """Validate and store the webhook settings; an empty `url` deletes the webhook."""
     url = call.text("url")
     if not url:
         return delete_webhook(call)
-    _check_address(url)
+    _check_webhook_url(url)
     secret = call.text("secret_token")
-    if len(secret) > LONGEST_SECRET:
+    if len(secret) > MAX_SECRET_CHARS:
         raise bad_request("Secret token is too long")
     if not re.fullmatch(r"[A-Za-z0-9_-]*", secret):
         raise bad_request("Secret token contains unallowed characters")
-    _ask_for(call)
-    _drop_if_asked(call)
-    most = call.integer("max_connections", 40)
-    call.telegram.world.webhook = Webhook(url, secret, min(max(most, 1), 100))
-    call.telegram.announce_arrival()
+    _save_allowed_updates(call)
+    _drop_pending_if_requested(call)
+    max_connections = call.integer("max_connections", 40)
+    call.telegram.data.webhook = Webhook(url, secret, min(max(max_connections, 1), 100))
+    call.telegram.wake_update_listeners()
     return True
 
 
-def delete_webhook(call: Call) -> bool:
-    call.telegram.world.webhook = Webhook()
-    _drop_if_asked(call)
-    call.telegram.announce_arrival()
+def delete_webhook(call: ApiCall) -> bool:
+    call.telegram.data.webhook = Webhook()
+    _drop_pending_if_requested(call)
+    call.telegram.wake_update_listeners()
     return True
 
 
-def get_webhook_info(call: Call) -> Json:
-    call.telegram.drop_expired()
-    world = call.telegram.world
-    webhook = world.webhook
+def get_webhook_info(call: ApiCall) -> Json:
+    call.telegram.drop_expired_updates()
+    data = call.telegram.data
+    webhook = data.webhook
     optional = {
         "max_connections": webhook.url and webhook.max_connections,
         "last_error_date": webhook.last_error_date,
         "last_error_message": webhook.last_error_message,
-        "allowed_updates": world.allowed_updates,
+        "allowed_updates": data.allowed_updates,
     }
     return {
         "url": webhook.url,
         "has_custom_certificate": False,
-        "pending_update_count": len(world.updates),
+        "pending_update_count": len(data.updates),
         **{name: value for name, value in optional.items() if value},
     }
 
 
-def _ask_for(call: Call) -> None:
-    """Remember which kinds of updates are wanted until another call names others."""
-    wanted = call.decoded("allowed_updates", refusal="Can't parse allowed_updates JSON array")
-    if isinstance(wanted, list):
-        call.telegram.world.allowed_updates = [str(kind) for kind in wanted]
+def _save_allowed_updates(call: ApiCall) -> None:
+    kinds = call.json_value(
+        "allowed_updates", error_message="Can't parse allowed_updates JSON array"
+    )
+    if isinstance(kinds, list):
+        call.telegram.data.allowed_updates = [str(kind) for kind in kinds]
 
 
-def _confirm(updates: dict[int, Queued], offset: int) -> None:
-    """Forget what is before the offset; a negative one counts from the end."""
-    confirmed = [number for number in updates if number < offset]
+def _acknowledge(updates: dict[int, PendingUpdate], offset: int) -> None:
+    """Delete the updates before `offset`; a negative offset counts from the end."""
+    acknowledged = [update_id for update_id in updates if update_id < offset]
     if offset < 0:
-        confirmed = list(updates)[:offset]
-    for number in confirmed:
-        del updates[number]
+        acknowledged = list(updates)[:offset]
+    for update_id in acknowledged:
+        del updates[update_id]
 
 
-def _drop_if_asked(call: Call) -> None:
+def _drop_pending_if_requested(call: ApiCall) -> None:
     if call.flag("drop_pending_updates"):
-        call.telegram.world.updates = {}
+        call.telegram.data.updates = {}
 
 
-def _check_address(url: str) -> None:
-    """Require https and Telegram's ports; a program on this machine may use plain http."""
+def _check_webhook_url(url: str) -> None:
+    """Require HTTPS and a port that Telegram supports, except on loopback."""
     parts = urlsplit(url)
-    if parts.hostname in LOOPBACK and parts.scheme in {"http", "https"}:
+    if parts.hostname in LOOPBACK_HOSTS and parts.scheme in {"http", "https"}:
         return
     if parts.scheme != "https":
         raise bad_request("Bad webhook: An HTTPS URL must be provided for webhook")

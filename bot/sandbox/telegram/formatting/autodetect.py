@@ -1,4 +1,4 @@
-"""What Telegram finds in a text by itself: links, addresses, mentions, hashtags and commands."""
+"""Detects URLs, email addresses, mentions, hashtags and commands as Telegram does."""
 
 from __future__ import annotations
 
@@ -6,17 +6,19 @@ import re
 
 from babel import Locale
 
-from bot.sandbox.telegram.formatting.entities import in_order
-from bot.sandbox.telegram.formatting.text import units
+from bot.sandbox.telegram.formatting.entities import sort_entities
+from bot.sandbox.telegram.formatting.text import utf16_length
 from bot.sandbox.telegram.models import Json
 
 _COUNTRIES = (str(code).lower() for code in Locale("en").territories if str(code).isalpha())
-_ENDINGS = "|".join([*_COUNTRIES, "com", "net", "org", "info", "biz", "app", "dev", "online", "рф"])
+_TOP_LEVEL_DOMAINS = "|".join(
+    [*_COUNTRIES, "com", "net", "org", "info", "biz", "app", "dev", "online", "рф"]
+)
 _PATH = r"[^\s<>\"«»]*[^\s<>\"«».,;:!?)'\]]"
-_FINDERS = {
+_PATTERNS = {
     "url": re.compile(
         rf"\bhttps?://{_PATH}"
-        rf"|(?<![\w@.:/#-])(?:[\w-]+\.)+(?:{_ENDINGS})(?![\w@-])(?!\.\w)(?::\d+)?(?:/{_PATH})?",
+        rf"|(?<![\w@.:/#-])(?:[\w-]+\.)+(?:{_TOP_LEVEL_DOMAINS})(?![\w@-])(?!\.\w)(?::\d+)?(?:/{_PATH})?",
         re.IGNORECASE,
     ),
     "email": re.compile(r"\b[\w.+-]+@[\w-]+(?:\.[\w-]+)*\.[a-zA-Z]{2,}\b", re.ASCII),
@@ -24,24 +26,27 @@ _FINDERS = {
     "hashtag": re.compile(r"(?<![\w#])#(?=\w*[^\W\d_])\w+"),
     "bot_command": re.compile(r"(?<![\w/<>])/\w{1,64}(?:@\w{3,32})?\b(?!/)", re.ASCII),
 }
-_SOLID = frozenset({*_FINDERS, "code", "pre", "text_link", "text_mention", "custom_emoji"})
+_EXCLUSIVE_TYPES = frozenset(
+    {*_PATTERNS, "code", "pre", "text_link", "text_mention", "custom_emoji"}
+)
 
 
-def found_entities(text: str) -> list[Json]:
-    return with_found(text, [])
+def detect_entities(text: str) -> list[Json]:
+    """Return entities for the URLs, emails, mentions, hashtags and commands in a text."""
+    return add_detected_entities(text, [])
 
 
-def with_found(text: str, entities: list[Json]) -> list[Json]:
-    """Return the entities and what is found outside of links, mentions and code."""
+def add_detected_entities(text: str, entities: list[Json]) -> list[Json]:
+    """Return `entities` plus those detected outside links, mentions and code, sorted."""
     result = list(entities)
-    for kind, pattern in _FINDERS.items():
+    for kind, pattern in _PATTERNS.items():
         for match in pattern.finditer(text):
-            offset, length = units(text[: match.start()]), units(match.group())
-            if not any(_clashes(entity, offset, length) for entity in result):
+            offset, length = utf16_length(text[: match.start()]), utf16_length(match.group())
+            if not any(_blocks_detection(entity, offset, length) for entity in result):
                 result.append({"type": kind, "offset": offset, "length": length})
-    return in_order(result)
+    return sort_entities(result)
 
 
-def _clashes(entity: Json, offset: int, length: int) -> bool:
+def _blocks_detection(entity: Json, offset: int, length: int) -> bool:
     begin, end = entity["offset"], entity["offset"] + entity["length"]
-    return entity["type"] in _SOLID and begin < offset + length and offset < end
+    return entity["type"] in _EXCLUSIVE_TYPES and begin < offset + length and offset < end

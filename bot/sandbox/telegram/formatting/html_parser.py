@@ -1,7 +1,6 @@
-"""The HTML parse mode: tags and references are read exactly as Telegram's parser reads them.
+"""A parser for the HTML parse mode that matches Telegram's, including its errors.
 
-The parser walks over bytes, because Telegram counts the places of mistakes in bytes, and treats the
-end of the text as a zero byte.
+It works on bytes because Telegram reports byte offsets. The end of input reads as a zero byte.
 """
 
 from __future__ import annotations
@@ -9,21 +8,27 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field
 
-from bot.sandbox.telegram.formatting.entities import TAGS, Tag, in_order, mark, mistake
-from bot.sandbox.telegram.formatting.text import lowered, units
+from bot.sandbox.telegram.formatting.entities import (
+    SUPPORTED_TAGS,
+    Tag,
+    append_tag_entity,
+    parse_error,
+    sort_entities,
+)
+from bot.sandbox.telegram.formatting.text import ascii_lower, utf16_length
 from bot.sandbox.telegram.models import Json
 
-_NAMED = {b"lt": "<", b"gt": ">", b"amp": "&", b"quot": '"'}
-_LONGEST_REFERENCE = 9
-_LAST_CHARACTER = 0x10FFFF
+_NAMED_REFERENCES = {b"lt": "<", b"gt": ">", b"amp": "&", b"quot": '"'}
+_REFERENCE_LIMIT_CHARS = 9
+_MAX_CODE_POINT = 0x10FFFF
 _REFERENCE = re.compile(rb"&(?:(#x[0-9a-fA-F]+|#[0-9]+)|([a-zA-Z]+));?")
 _TAG_NAME = re.compile(rb"[^ \t\r\n\v\x00>]*")
 _ATTRIBUTE_NAME = re.compile(rb"[^ \t\r\n\v\x00=>/'\"]*")
 _SPACES = re.compile(rb"[ \t\r\n\v]*")
 _TOKEN = re.compile(rb"[a-zA-Z0-9.-]*")
 _AMPERSAND = re.compile(rb"&")
-_ORDINARY = re.compile(rb"[^<&]+")
-_UNPAIRED = (
+_PLAIN_TEXT = re.compile(rb"[^<&]+")
+_SURROGATE_ERROR = (
     "Text contains invalid Unicode characters after decoding HTML entities, "
     "check for unmatched surrogate code units"
 )
@@ -31,152 +36,152 @@ _SPACE_OR_END = frozenset(b" \t\r\n\v\0")
 
 
 @dataclass
-class _Open:
-    """A tag that waits for its end."""
-
+class _OpenTag:
     tag: str
     argument: str
     offset: int
-    begin: int
+    """Start in the output, in UTF-16 code units."""
+    text_index: int
 
 
 @dataclass
-class _Reading:
-    """The place in the source, what has been read so far, and the tags that are open."""
-
+class _ParserState:
     source: bytes
-    at: int = 0
+    position: int = 0
     text: str = ""
     offset: int = 0
-    opened: list[_Open] = field(default_factory=list)
+    """Length of `text` in UTF-16 code units."""
+    open_tags: list[_OpenTag] = field(default_factory=list)
     entities: list[Json] = field(default_factory=list)
 
-    def here(self) -> int:
-        """Return the byte at this place, zero at the end."""
-        return self.source[self.at] if self.at < len(self.source) else 0
+    def peek(self) -> int:
+        """Return the current byte, or 0 at the end of input."""
+        return self.source[self.position] if self.position < len(self.source) else 0
 
-    def take(self, pattern: re.Pattern[bytes]) -> str:
-        match = pattern.match(self.source, self.at)
-        found = match.group() if match else b""
-        self.at += len(found)
-        return found.decode(errors="replace")
+    def consume(self, pattern: re.Pattern[bytes]) -> str:
+        match = pattern.match(self.source, self.position)
+        matched = match.group() if match else b""
+        self.position += len(matched)
+        return matched.decode(errors="replace")
 
-    def add(self, piece: str) -> None:
+    def append_text(self, piece: str) -> None:
         self.text += piece
-        self.offset += units(piece)
+        self.offset += utf16_length(piece)
 
 
 def parse_html(source: str) -> tuple[str, list[Json]]:
-    """Return the text without tags and its entities, or refuse with Telegram's own words."""
-    reading = _Reading(source.encode())
-    while reading.at < len(reading.source):
-        if reading.here() == ord("<"):
-            _read_tag(reading)
-        elif reading.here() == ord("&"):
-            reading.add(_reference(reading) or reading.take(_AMPERSAND))
+    """Return (plain text, entities); raises BotApiError with Telegram's wording."""
+    state = _ParserState(source.encode())
+    while state.position < len(state.source):
+        if state.peek() == ord("<"):
+            _read_tag(state)
+        elif state.peek() == ord("&"):
+            state.append_text(_read_reference(state) or state.consume(_AMPERSAND))
         else:
-            reading.add(reading.take(_ORDINARY))
-    if reading.opened:
-        tag = reading.opened[-1].tag
-        raise mistake(f'Can\'t find end tag corresponding to start tag "{tag}"')
-    if any("\ud800" <= character <= "\udfff" for character in reading.text):
-        raise mistake(_UNPAIRED)
-    return reading.text, in_order(reading.entities)
+            state.append_text(state.consume(_PLAIN_TEXT))
+    if state.open_tags:
+        tag = state.open_tags[-1].tag
+        raise parse_error(f'Can\'t find end tag corresponding to start tag "{tag}"')
+    if any("\ud800" <= character <= "\udfff" for character in state.text):
+        raise parse_error(_SURROGATE_ERROR)
+    return state.text, sort_entities(state.entities)
 
 
-def _reference(reading: _Reading) -> str:
-    """Read a character reference; return an empty text where there is no valid one."""
-    match = _REFERENCE.match(reading.source, reading.at)
+def _read_reference(state: _ParserState) -> str:
+    """Consume and decode a character reference; return "" if it is not valid."""
+    match = _REFERENCE.match(state.source, state.position)
     if match is None:
         return ""
     number, name = match.groups()
-    character = _numbered(number.decode()) if number else _NAMED.get(name, "")
+    character = (
+        _decode_numeric_reference(number.decode()) if number else _NAMED_REFERENCES.get(name, "")
+    )
     if character:
-        reading.at = match.end()
+        state.position = match.end()
     return character
 
 
-def _numbered(number: str) -> str:
-    if len(number) >= _LONGEST_REFERENCE:
+def _decode_numeric_reference(number: str) -> str:
+    if len(number) >= _REFERENCE_LIMIT_CHARS:
         return ""
     code = int(number[1:]) if number[1] != "x" else int(f"0{number[1:]}", 16)
-    return chr(code) if 0 < code < _LAST_CHARACTER else ""
+    return chr(code) if 0 < code < _MAX_CODE_POINT else ""
 
 
-def _read_tag(reading: _Reading) -> None:
-    begin = reading.at
-    if reading.source[begin + 1 : begin + 2] == b"/":
-        reading.at += 2
-        _close(reading, begin)
+def _read_tag(state: _ParserState) -> None:
+    begin = state.position
+    if state.source[begin + 1 : begin + 2] == b"/":
+        state.position += 2
+        _read_end_tag(state, begin)
         return
-    reading.at += 1
-    tag = lowered(reading.take(_TAG_NAME))
-    if reading.here() == 0:
-        raise mistake(f"Unclosed start tag at byte offset {begin}")
-    if tag not in TAGS:
-        raise mistake(f'Unsupported start tag "{tag}" at byte offset {begin}')
-    argument = _arguments(reading, tag, begin)
+    state.position += 1
+    tag = ascii_lower(state.consume(_TAG_NAME))
+    if state.peek() == 0:
+        raise parse_error(f"Unclosed start tag at byte offset {begin}")
+    if tag not in SUPPORTED_TAGS:
+        raise parse_error(f'Unsupported start tag "{tag}" at byte offset {begin}')
+    argument = _read_attributes(state, tag, begin)
     if tag == "span" and argument != "spoiler":
-        raise mistake(f'Tag "span" must have class "tg-spoiler" at byte offset {begin}')
-    reading.opened.append(_Open(tag, argument, reading.offset, len(reading.text)))
+        raise parse_error(f'Tag "span" must have class "tg-spoiler" at byte offset {begin}')
+    state.open_tags.append(_OpenTag(tag, argument, state.offset, len(state.text)))
 
 
-def _arguments(reading: _Reading, tag: str, begin: int) -> str:
-    """Read the attributes up to and with the closing bracket; return the one that matters."""
+def _read_attributes(state: _ParserState, tag: str, begin: int) -> str:
+    """Consume the attributes and the closing bracket; return the `Tag.argument`."""
     argument = ""
     while True:
-        reading.take(_SPACES)
-        if reading.here() == ord(">"):
-            reading.at += 1
+        state.consume(_SPACES)
+        if state.peek() == ord(">"):
+            state.position += 1
             return argument
-        name = reading.take(_ATTRIBUTE_NAME)
+        name = state.consume(_ATTRIBUTE_NAME)
         if not name:
-            raise mistake(f'Empty attribute name in the tag "{tag}" at byte offset {begin}')
-        reading.take(_SPACES)
-        _check_open(reading, tag, begin)
-        value = _value(reading, tag, begin) if reading.here() == ord("=") else ""
-        said = _argument(tag, name, value)
-        argument = argument if said is None else said
+            raise parse_error(f'Empty attribute name in the tag "{tag}" at byte offset {begin}')
+        state.consume(_SPACES)
+        _check_not_at_end(state, tag, begin)
+        value = _read_attribute_value(state, tag, begin) if state.peek() == ord("=") else ""
+        candidate = _tag_argument(tag, name, value)
+        argument = argument if candidate is None else candidate
 
 
-def _check_open(reading: _Reading, tag: str, begin: int) -> None:
-    if reading.here() == 0:
-        raise mistake(f'Unclosed start tag "{tag}" at byte offset {begin}')
+def _check_not_at_end(state: _ParserState, tag: str, begin: int) -> None:
+    if state.peek() == 0:
+        raise parse_error(f'Unclosed start tag "{tag}" at byte offset {begin}')
 
 
-def _value(reading: _Reading, tag: str, begin: int) -> str:
-    reading.at += 1
-    reading.take(_SPACES)
-    _check_open(reading, tag, begin)
-    place = reading.at
-    if reading.here() in b"'\"":
-        value = _quoted(reading)
+def _read_attribute_value(state: _ParserState, tag: str, begin: int) -> str:
+    state.position += 1
+    state.consume(_SPACES)
+    _check_not_at_end(state, tag, begin)
+    value_start = state.position
+    if state.peek() in b"'\"":
+        value = _read_quoted_value(state)
     else:
-        value = reading.take(_TOKEN).lower()
-        if reading.here() not in _SPACE_OR_END and reading.here() != ord(">"):
-            raise mistake(f"Unexpected end of name token at byte offset {place}")
-    if reading.here() == 0:
-        raise mistake(f"Unclosed start tag at byte offset {begin}")
+        value = state.consume(_TOKEN).lower()
+        if state.peek() not in _SPACE_OR_END and state.peek() != ord(">"):
+            raise parse_error(f"Unexpected end of name token at byte offset {value_start}")
+    if state.peek() == 0:
+        raise parse_error(f"Unclosed start tag at byte offset {begin}")
     return value
 
 
-def _quoted(reading: _Reading) -> str:
-    quote = reading.here()
-    reading.at += 1
+def _read_quoted_value(state: _ParserState) -> str:
+    quote = state.peek()
+    state.position += 1
     value = ""
-    ordinary = re.compile(rb"[^&\x00%c]+" % quote)
-    while reading.here() not in {quote, 0}:
-        if reading.here() == ord("&"):
-            value += _reference(reading) or reading.take(_AMPERSAND)
+    plain_text = re.compile(rb"[^&\x00%c]+" % quote)
+    while state.peek() not in {quote, 0}:
+        if state.peek() == ord("&"):
+            value += _read_reference(state) or state.consume(_AMPERSAND)
         else:
-            value += reading.take(ordinary)
-    if reading.here() == quote:
-        reading.at += 1
+            value += state.consume(plain_text)
+    if state.peek() == quote:
+        state.position += 1
     return value.encode(errors="replace").decode()
 
 
-def _argument(tag: str, name: str, value: str) -> str | None:
-    """Return what an attribute means for the tag, if anything."""
+def _tag_argument(tag: str, name: str, value: str) -> str | None:
+    """Return the `Tag.argument` that an attribute sets, or None if it is ignored."""
     if (tag, name) in {("a", "href"), ("tg-emoji", "emoji-id")}:
         return value
     if (tag, name) == ("code", "class") and value.startswith("language-"):
@@ -186,19 +191,19 @@ def _argument(tag: str, name: str, value: str) -> str | None:
     return name if (tag, name) == ("blockquote", "expandable") else None
 
 
-def _close(reading: _Reading, begin: int) -> None:
-    if not reading.opened:
-        raise mistake(f"Unexpected end tag at byte offset {begin}")
-    found = lowered(reading.take(_TAG_NAME))
-    reading.take(_SPACES)
-    if reading.here() != ord(">"):
-        raise mistake(f"Unclosed end tag at byte offset {begin}")
-    reading.at += 1
-    opened = reading.opened.pop()
-    if found and found != opened.tag:
-        words = f'expected "</{opened.tag}>", found "</{found}>"'
-        raise mistake(f"Unmatched end tag at byte offset {begin}, {words}")
-    if reading.offset > opened.offset:
-        place = {"offset": opened.offset, "length": reading.offset - opened.offset}
-        covered = reading.text[opened.begin :]
-        mark(reading.entities, Tag(opened.tag, opened.argument, covered), place)
+def _read_end_tag(state: _ParserState, begin: int) -> None:
+    if not state.open_tags:
+        raise parse_error(f"Unexpected end tag at byte offset {begin}")
+    name = ascii_lower(state.consume(_TAG_NAME))
+    state.consume(_SPACES)
+    if state.peek() != ord(">"):
+        raise parse_error(f"Unclosed end tag at byte offset {begin}")
+    state.position += 1
+    open_tag = state.open_tags.pop()
+    if name and name != open_tag.tag:
+        detail = f'expected "</{open_tag.tag}>", found "</{name}>"'
+        raise parse_error(f"Unmatched end tag at byte offset {begin}, {detail}")
+    if state.offset > open_tag.offset:
+        span = {"offset": open_tag.offset, "length": state.offset - open_tag.offset}
+        inner_text = state.text[open_tag.text_index :]
+        append_tag_entity(state.entities, Tag(open_tag.tag, open_tag.argument, inner_text), span)

@@ -1,63 +1,65 @@
-"""Text and entities as they are kept: cleaned, merged, split and trimmed as Telegram does."""
+"""Normalises text and entities as Telegram does: cleans, merges, splits and trims."""
 
 from __future__ import annotations
 
-from bot.sandbox.telegram.formatting.entities import in_order
-from bot.sandbox.telegram.formatting.text import scrubbed, units
+from bot.sandbox.telegram.formatting.entities import sort_entities
+from bot.sandbox.telegram.formatting.text import sanitise, utf16_length
 from bot.sandbox.telegram.models import Json
 
 SPLITTABLE = ("bold", "italic", "underline", "strikethrough", "spoiler")
 _QUOTES = frozenset({"blockquote", "expandable_blockquote"})
-_PRE = frozenset({"pre", "code"})
-_FAR = 1 << 31
+_CODE_TYPES = frozenset({"pre", "code"})
+_MAX_OFFSET = 1 << 31
 
 
-def kept(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
-    """Return what Telegram keeps of a formatted text."""
-    return _trimmed(*cleaned_and_merged(text, entities))
+def normalise_formatted_text(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
+    """Return the text and entities as Telegram stores them: cleaned, merged and trimmed."""
+    return _trim(*clean_and_merge(text, entities))
 
 
-def cleaned_and_merged(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
-    """Do everything except trimming spaces."""
-    text, entities = _scrubbed(text, merged(entities))
-    return text, merged(entities)
+def clean_and_merge(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
+    """Sanitise the text, realign its entities and merge them; whitespace is not trimmed."""
+    text, entities = _sanitise_with_entities(text, merge_entities(entities))
+    return text, merge_entities(entities)
 
 
-def merged(entities: list[Json]) -> list[Json]:
-    """Make entities nest: unite the same kinds, split what crosses, drop what cannot be."""
-    entities = in_order([e for e in entities if e["length"] > 0])
-    if _already_nest(entities):
+def merge_entities(entities: list[Json]) -> list[Json]:
+    """Return properly nested entities: join equal styles, split or drop overlaps."""
+    entities = sort_entities([e for e in entities if e["length"] > 0])
+    if _is_well_nested(entities):
         return entities
-    quotes = _apart([e for e in entities if e["type"] in _QUOTES])
-    solid = _apart([e for e in entities if e["type"] not in {*SPLITTABLE, *_QUOTES}])
-    solid = [e for e in solid if not any(_crosses(e, q) for q in quotes)]
-    runs = _Runs([e for e in entities if e["type"] in SPLITTABLE])
-    return in_order(runs.split_by(solid, quotes) + solid + quotes)
+    quotes = _drop_overlapping([e for e in entities if e["type"] in _QUOTES])
+    unsplittable = _drop_overlapping(
+        [e for e in entities if e["type"] not in {*SPLITTABLE, *_QUOTES}]
+    )
+    unsplittable = [e for e in unsplittable if not any(_crosses(e, q) for q in quotes)]
+    splitter = _StyleSplitter([e for e in entities if e["type"] in SPLITTABLE])
+    return sort_entities(splitter.split_by(unsplittable, quotes) + unsplittable + quotes)
 
 
-class _Runs:
-    """The entities that may be split, read from left to right, one run of each kind at a time."""
+class _StyleSplitter:
+    """Scans style entities from left to right, tracking one open range per style."""
 
     def __init__(self, entities: list[Json]) -> None:
-        self._waiting = list(entities)
+        self._pending = list(entities)
         self._open: dict[str, tuple[int, int]] = {}
         self._result: list[Json] = []
 
-    def split_by(self, solid: list[Json], quotes: list[Json]) -> list[Json]:
-        """Split at the borders of what cannot be split, and leave nothing inside code."""
-        borders = {*_borders(solid), *_borders(quotes)}
-        code = [e for e in solid if e["type"] in _PRE]
-        for border in sorted(borders):
+    def split_by(self, unsplittable: list[Json], quotes: list[Json]) -> list[Json]:
+        """Split styles at the boundaries of the given entities; drop styles inside code."""
+        boundaries = {*_boundaries(unsplittable), *_boundaries(quotes)}
+        code = [e for e in unsplittable if e["type"] in _CODE_TYPES]
+        for boundary in sorted(boundaries):
             before = len(self._result)
-            self._read_until(border)
-            if any(e["offset"] < border <= e["offset"] + e["length"] for e in code):
+            self._read_until(boundary)
+            if any(e["offset"] < boundary <= e["offset"] + e["length"] for e in code):
                 del self._result[before:]
-        self._read_until(_FAR)
+        self._read_until(_MAX_OFFSET)
         return self._result
 
-    def _read_until(self, border: int) -> None:
-        while self._waiting and self._waiting[0]["offset"] < border:
-            entity = self._waiting.pop(0)
+    def _read_until(self, boundary: int) -> None:
+        while self._pending and self._pending[0]["offset"] < boundary:
+            entity = self._pending.pop(0)
             kind, begin = entity["type"], entity["offset"]
             end = begin + entity["length"]
             if kind in self._open and begin <= self._open[kind][1]:
@@ -65,51 +67,50 @@ class _Runs:
             else:
                 self._flush(begin)
                 self._open[kind] = (begin, end)
-        self._flush(border)
+        self._flush(boundary)
 
-    def _flush(self, border: int) -> None:
+    def _flush(self, boundary: int) -> None:
         for kind in SPLITTABLE:
-            begin, end = self._open.get(kind, (_FAR, _FAR))
-            if begin >= border:
+            begin, end = self._open.get(kind, (_MAX_OFFSET, _MAX_OFFSET))
+            if begin >= boundary:
                 continue
-            stop = min(end, border)
+            stop = min(end, boundary)
             self._result.append({"type": kind, "offset": begin, "length": stop - begin})
-            if end <= border:
+            if end <= boundary:
                 del self._open[kind]
             else:
-                self._open[kind] = (border, end)
+                self._open[kind] = (boundary, end)
 
 
-def _already_nest(entities: list[Json]) -> bool:
-    """True when nothing needs to be done: Telegram leaves such entities exactly as they are."""
-    around: list[Json] = []
+def _is_well_nested(entities: list[Json]) -> bool:
+    """Return whether Telegram would leave the entities unchanged."""
+    enclosing: list[Json] = []
     ends: dict[str, int] = {}
     for entity in entities:
         end = entity["offset"] + entity["length"]
-        while around and entity["offset"] >= around[-1]["offset"] + around[-1]["length"]:
-            around.pop()
-        if around and not _may_lie_in(entity, end, around):
+        while enclosing and entity["offset"] >= enclosing[-1]["offset"] + enclosing[-1]["length"]:
+            enclosing.pop()
+        if enclosing and not _can_nest(entity, end, enclosing):
             return False
         if entity["type"] in SPLITTABLE:
             if ends.get(entity["type"], -1) >= entity["offset"]:
                 return False
             ends[entity["type"]] = end
-        around.append(entity)
+        enclosing.append(entity)
     return True
 
 
-def _may_lie_in(entity: Json, end: int, around: list[Json]) -> bool:
-    kind, kinds = entity["type"], {outer["type"] for outer in around}
-    inside = end <= around[-1]["offset"] + around[-1]["length"]
-    if not inside or kinds & {*SPLITTABLE, *_PRE, kind}:
+def _can_nest(entity: Json, end: int, enclosing: list[Json]) -> bool:
+    kind, kinds = entity["type"], {outer["type"] for outer in enclosing}
+    inside = end <= enclosing[-1]["offset"] + enclosing[-1]["length"]
+    if not inside or kinds & {*SPLITTABLE, *_CODE_TYPES, kind}:
         return False
-    if kind in _PRE or not kinds <= _QUOTES:
+    if kind in _CODE_TYPES or not kinds <= _QUOTES:
         return kind in SPLITTABLE or kinds <= _QUOTES
     return kind not in _QUOTES
 
 
-def _apart(entities: list[Json]) -> list[Json]:
-    """Drop every entity that begins before the previous one has ended."""
+def _drop_overlapping(entities: list[Json]) -> list[Json]:
     result: list[Json] = []
     for entity in entities:
         if not result or entity["offset"] >= result[-1]["offset"] + result[-1]["length"]:
@@ -117,38 +118,38 @@ def _apart(entities: list[Json]) -> list[Json]:
     return result
 
 
-def _borders(entities: list[Json]) -> list[int]:
-    return [at for e in entities for at in (e["offset"], e["offset"] + e["length"])]
+def _boundaries(entities: list[Json]) -> list[int]:
+    return [offset for e in entities for offset in (e["offset"], e["offset"] + e["length"])]
 
 
 def _crosses(entity: Json, quote: Json) -> bool:
     begin, end = entity["offset"], entity["offset"] + entity["length"]
     first, last = quote["offset"], quote["offset"] + quote["length"]
-    meets = begin < last and first < end
-    return meets and not (first <= begin and end <= last)
+    overlaps = begin < last and first < end
+    return overlaps and not (first <= begin and end <= last)
 
 
-def _scrubbed(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
-    """Clean the text and move the entities to where their words are now."""
+def _sanitise_with_entities(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
+    """Sanitise the text and shift the entities to match."""
     encoded = text.encode("utf-16-le")
 
-    def moved(offset: int) -> int:
-        return units(scrubbed(encoded[: 2 * offset].decode("utf-16-le", "replace")))
+    def new_offset(offset: int) -> int:
+        return utf16_length(sanitise(encoded[: 2 * offset].decode("utf-16-le", "replace")))
 
-    places = [(moved(e["offset"]), moved(e["offset"] + e["length"])) for e in entities]
+    spans = [(new_offset(e["offset"]), new_offset(e["offset"] + e["length"])) for e in entities]
     shifted = [
         {**e, "offset": begin, "length": end - begin}
-        for e, (begin, end) in zip(entities, places, strict=True)
+        for e, (begin, end) in zip(entities, spans, strict=True)
     ]
-    return scrubbed(text), shifted
+    return sanitise(text), shifted
 
 
-def _trimmed(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
-    """Cut spaces off the end, and off the beginning as far as no entity covers them."""
+def _trim(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
+    """Strip trailing whitespace, and leading whitespace up to the first entity."""
     text = text.rstrip(" \n")
     first = entities[0]["offset"] if entities else len(text)
     cut = min(len(text) - len(text.lstrip(" \n")), first)
-    end = units(text)
-    fitted = [{**e, "length": min(e["length"], end - e["offset"])} for e in entities]
-    shifted = [{**e, "offset": e["offset"] - cut} for e in fitted if e["length"] > 0]
+    end = utf16_length(text)
+    clipped = [{**e, "length": min(e["length"], end - e["offset"])} for e in entities]
+    shifted = [{**e, "offset": e["offset"] - cut} for e in clipped if e["length"] > 0]
     return text[cut:], shifted

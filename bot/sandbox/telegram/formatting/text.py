@@ -1,38 +1,38 @@
-"""Text as Telegram takes it: cleaned of what it never shows, trimmed, measured in UTF-16 units."""
+"""Cleans, measures and splits plain text as Telegram does."""
 
 from __future__ import annotations
 
 import re
 from string import ascii_lowercase, ascii_uppercase
 
-_SMALL = str.maketrans(ascii_uppercase, ascii_lowercase)
-LONGEST_TEXT = 4096
-LONGEST_CAPTION = 1024
+_ASCII_LOWERCASE = str.maketrans(ascii_uppercase, ascii_lowercase)
+MAX_TEXT_CHARS = 4096
+MAX_CAPTION_CHARS = 1024
 
 _CONTROLS = re.compile(r"[\x00-\x09\x0b\x0c\x0e-\x1f]")
-_NEVER_SHOWN = re.compile("[\r\u2028-\u202e\u0333\u033f\u030a]")
+_REMOVED_CHARS = re.compile("[\r\u2028-\u202e\u0333\u033f\u030a]")
 
 
-def scrubbed(text: str) -> str:
-    """Turn control characters into spaces and drop what Telegram drops, as its library does."""
-    return _NEVER_SHOWN.sub("", _CONTROLS.sub(" ", text))
+def sanitise(text: str) -> str:
+    """Replace control characters (not newlines) with spaces; drop those Telegram drops."""
+    return _REMOVED_CHARS.sub("", _CONTROLS.sub(" ", text))
 
 
-def cleaned(text: str) -> str:
-    """Scrub and trim a text that has no formatting."""
-    return scrubbed(text).strip(" \n")
+def sanitise_and_trim(text: str) -> str:
+    """Clean up control characters and strip surrounding spaces and newlines."""
+    return sanitise(text).strip(" \n")
 
 
-def lowered(text: str) -> str:
-    """Make Latin letters small; Telegram's parsers leave all others as they are."""
-    return text.translate(_SMALL)
+def ascii_lower(text: str) -> str:
+    """Lowercase only ASCII letters, as Telegram's parsers do."""
+    return text.translate(_ASCII_LOWERCASE)
 
 
-def units(text: str) -> int:
-    """Count UTF-16 units, in which Telegram measures offsets and lengths."""
+def utf16_length(text: str) -> int:
+    """Count UTF-16 code units, in which Telegram measures offsets and lengths."""
     return len(text.encode("utf-16-le", "surrogatepass")) // 2
 
 
-def pieces(text: str) -> list[str]:
-    """Cut a long text into messages."""
-    return [text[at : at + LONGEST_TEXT] for at in range(0, len(text), LONGEST_TEXT)]
+def split_text(text: str) -> list[str]:
+    """Split a text into chunks of at most 4096 characters; "" gives []."""
+    return [text[start : start + MAX_TEXT_CHARS] for start in range(0, len(text), MAX_TEXT_CHARS)]

@@ -1,4 +1,4 @@
-"""The mailbox is read over IMAP; a letter counts as read once it was taken in."""
+"""Reading the mailbox over IMAP."""
 
 from __future__ import annotations
 
@@ -8,37 +8,37 @@ import pytest
 from imap_tools import MailMessage
 
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
-from tests.support.imap_server import mailbox
+from tests.support.imap_server import serve_imap
 
 
-def letter(subject: str) -> EmailMessage:
-    made = EmailMessage()
-    made["Subject"], made["From"] = subject, "Анна <ann@example.org>"
-    made.set_content("Придём")
-    return made
+def make_message(subject: str) -> EmailMessage:
+    message = EmailMessage()
+    message["Subject"], message["From"] = subject, "Анна <ann@example.org>"
+    message.set_content("Придём")
+    return message
 
 
-async def test_a_letter_is_read_once_it_was_taken_in_and_else_tried_again() -> None:
-    async with mailbox() as box:
+async def test_email_is_marked_read_only_after_it_is_handled() -> None:
+    async with serve_imap() as inbox:
         for subject in ("Первое", "Второе"):
-            await box.put(letter(subject))
+            await inbox.deliver(make_message(subject))
         seen: list[str] = []
 
-        async def take(each: MailMessage) -> bool:
-            seen.append(each.subject)
-            return seen.count("Первое") == 2 or each.subject == "Второе"
+        async def handle(message: MailMessage) -> bool:
+            seen.append(message.subject)
+            return seen.count("Первое") == 2 or message.subject == "Второе"
 
-        ours = ImapClient(box.url)
-        await ours.process_unread(take)
-        assert await ours.count_unread() == 1
-        await ours.process_unread(take)
-        assert seen == ["Первое", "Второе"], "a letter that failed waits a while"
-        await ImapClient(box.url).process_unread(take)
+        client = ImapClient(inbox.url)
+        await client.process_unread(handle)
+        assert await client.count_unread() == 1
+        await client.process_unread(handle)
+        assert seen == ["Первое", "Второе"], "a failed email is not retried immediately"
+        await ImapClient(inbox.url).process_unread(handle)
         assert seen == ["Первое", "Второе", "Первое"]
-        assert await ours.count_unread() == 0
+        assert await client.count_unread() == 0
 
 
-async def test_a_wrong_password_is_a_failure_that_the_reader_knows() -> None:
-    async with mailbox() as box:
+async def test_wrong_password_raises_an_expected_error() -> None:
+    async with serve_imap() as inbox:
         with pytest.raises(IMAP_ERRORS):
-            await ImapClient(box.url.replace("pass", "word")).count_unread()
+            await ImapClient(inbox.url.replace("pass", "word")).count_unread()

@@ -1,4 +1,4 @@
-"""What becomes of a letter, whatever the mail server does."""
+"""How the SMTP client reuses connections and classifies server responses."""
 
 from __future__ import annotations
 
@@ -11,43 +11,43 @@ from bot.address import EMAIL, Address
 from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.email.smtp import SmtpClient
 from bot.core.delivery.channel import DeliveryError, SendOutcome
-from tests.support.smtp_server import MailServer, mail_server, post_office
+from tests.support.smtp_server import FakeSmtpServer, open_smtp_client, serve_smtp
 
 ANN = Address(EMAIL, "ann@example.org")
-LETTER = OutgoingEmail("Собрание", "В понедельник")
+MESSAGE = OutgoingEmail("Собрание", "В понедельник")
 
 
 @pytest.fixture
-async def mail() -> AsyncIterator[MailServer]:
-    async with mail_server() as server:
+async def mail() -> AsyncIterator[FakeSmtpServer]:
+    async with serve_smtp() as server:
         yield server
 
 
 @pytest.fixture
-async def office(mail: MailServer) -> AsyncIterator[SmtpClient]:
-    async with post_office(mail, lambda: datetime(2026, 3, 2, tzinfo=UTC)) as opened:
-        yield opened
+async def client(mail: FakeSmtpServer) -> AsyncIterator[SmtpClient]:
+    async with open_smtp_client(mail, lambda: datetime(2026, 3, 2, tzinfo=UTC)) as client:
+        yield client
 
 
-async def outcome(office: SmtpClient) -> SendOutcome:
+async def try_send(client: SmtpClient) -> SendOutcome:
     try:
-        await office.send(ANN, LETTER)
-    except DeliveryError as refused:
-        return refused.failure.outcome
+        await client.send(ANN, MESSAGE)
+    except DeliveryError as error:
+        return error.failure.outcome
     return SendOutcome.DONE
 
 
-async def test_letters_that_follow_one_another_share_a_connection(
-    mail: MailServer, office: SmtpClient
+async def test_consecutive_emails_share_a_connection(
+    mail: FakeSmtpServer, client: SmtpClient
 ) -> None:
     for _ in range(3):
-        await office.send(ANN, LETTER)
-    assert [letter["Subject"] for letter in mail.letters_to(ANN.value)] == ["Собрание"] * 3
+        await client.send(ANN, MESSAGE)
+    assert [email["Subject"] for email in mail.emails_to(ANN.value)] == ["Собрание"] * 3
     assert mail.connections == 1
 
 
 @pytest.mark.parametrize(
-    ("said", "became"),
+    ("response", "expected"),
     [
         ("550 5.1.1 no such user", SendOutcome.RECIPIENT_GONE),
         ("550 no such user", SendOutcome.RECIPIENT_GONE),
@@ -57,15 +57,15 @@ async def test_letters_that_follow_one_another_share_a_connection(
         ("554 5.7.1 Relay access denied", SendOutcome.TOKEN_BAD),
     ],
 )
-async def test_an_address_is_gone_only_when_the_server_says_so(
-    mail: MailServer, office: SmtpClient, said: str, became: SendOutcome
+async def test_recipient_rejection_is_classified(
+    mail: FakeSmtpServer, client: SmtpClient, response: str, expected: SendOutcome
 ) -> None:
-    mail.refuses[ANN.value] = said
-    assert await outcome(office) is became
+    mail.rejected_recipients[ANN.value] = response
+    assert await try_send(client) is expected
 
 
 @pytest.mark.parametrize(
-    ("said", "became"),
+    ("response", "expected"),
     [
         ("451 4.3.0 try later", SendOutcome.SURELY_NOT_SENT),
         ("554 5.6.0 not these words", SendOutcome.PAYLOAD_BAD),
@@ -73,24 +73,26 @@ async def test_an_address_is_gone_only_when_the_server_says_so(
         ("+", SendOutcome.MAYBE_SENT),
     ],
 )
-async def test_nobody_knows_what_became_of_a_letter_when_the_server_hangs_up(
-    mail: MailServer, office: SmtpClient, said: str, became: SendOutcome
+async def test_failure_after_data_is_classified_and_the_next_send_works(
+    mail: FakeSmtpServer, client: SmtpClient, response: str, expected: SendOutcome
 ) -> None:
-    mail.says = [said]
-    assert await outcome(office) is became
-    assert len(mail.took) == (said == "+")
-    assert await outcome(office) is SendOutcome.DONE
+    mail.responses = [response]
+    assert await try_send(client) is expected
+    assert len(mail.received) == (response == "+")
+    assert await try_send(client) is SendOutcome.DONE
 
 
-async def test_a_connection_that_the_server_has_given_up_costs_nothing(
-    mail: MailServer, office: SmtpClient
+async def test_dropped_idle_connection_is_reopened(
+    mail: FakeSmtpServer, client: SmtpClient
 ) -> None:
-    await office.send(ANN, LETTER)
-    [(_, server)] = office._idle
+    await client.send(ANN, MESSAGE)
+    [(_, server)] = client._idle
     server.transport.abort()
-    assert await outcome(office) is SendOutcome.DONE
+    assert await try_send(client) is SendOutcome.DONE
 
 
-async def test_no_server_is_no_letter() -> None:
-    nowhere = SmtpClient("smtp://127.0.0.1:9", "a@example.org", now=lambda: datetime.now(UTC))
-    assert await outcome(nowhere) is SendOutcome.SURELY_NOT_SENT
+async def test_unreachable_server_means_not_sent() -> None:
+    unreachable_client = SmtpClient(
+        "smtp://127.0.0.1:9", "a@example.org", now=lambda: datetime.now(UTC)
+    )
+    assert await try_send(unreachable_client) is SendOutcome.SURELY_NOT_SENT

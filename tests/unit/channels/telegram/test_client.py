@@ -1,4 +1,4 @@
-"""What the speaker says to Telegram, and by which way: over real sockets on loopback."""
+"""Requests to the Bot API, directly and through proxies, over loopback sockets."""
 
 from __future__ import annotations
 
@@ -12,30 +12,37 @@ from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.ui.rendering import RenderedScreen
-from tests.support.stub_http_server import HELLO, OK, TOKEN, Server, failure_of, serving
+from tests.support.stub_http_server import (
+    HELLO,
+    MESSAGE_FIELDS,
+    TOKEN,
+    StubHttpServer,
+    expect_send_failure,
+    serve_stub,
+)
 
 
 @pytest.fixture
-async def server() -> AsyncIterator[Server]:
-    async with serving() as made:
-        yield made
+async def server() -> AsyncIterator[StubHttpServer]:
+    async with serve_stub() as server:
+        yield server
 
 
 @pytest.fixture
-async def speaker(server: Server) -> AsyncIterator[TelegramSender]:
-    made = TelegramSender(create_client(TOKEN, api_url=server.url))
-    yield made
-    await made.close()
+async def sender(server: StubHttpServer) -> AsyncIterator[TelegramSender]:
+    sender = TelegramSender(create_client(TOKEN, api_url=server.url))
+    yield sender
+    await sender.close()
 
 
-async def test_a_screen_arrives_as_html_without_a_preview_and_with_its_buttons(
-    server: Server, speaker: TelegramSender
+async def test_screen_is_sent_as_html_with_buttons_and_no_link_preview(
+    server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.will_take(41)
+    server.queue_success(41)
     rendered = RenderedScreen(
         "<b>Да</b>?", buttons=((("За", "v:1", ""), ("Сайт", "", "https://a.ru")),)
     )
-    assert await speaker.send(7, rendered) == 41
+    assert await sender.send(7, rendered) == 41
     path, fields = server.calls[0]
     assert path == f"/bot{TOKEN}/sendMessage"
     assert fields["parse_mode"] == "HTML"
@@ -44,26 +51,28 @@ async def test_a_screen_arrives_as_html_without_a_preview_and_with_its_buttons(
     assert row == [{"text": "За", "callback_data": "v:1"}, {"text": "Сайт", "url": "https://a.ru"}]
 
 
-async def test_an_edit_that_changes_nothing_is_done(
-    server: Server, speaker: TelegramSender
+async def test_unchanged_edit_counts_as_success(
+    server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.will_refuse(400, "Bad Request: message is not modified: specified new message content")
-    await speaker.edit_text(7, 1, HELLO)
+    server.queue_error(400, "Bad Request: message is not modified: specified new message content")
+    await sender.edit_text(7, 1, HELLO)
     assert server.calls[0][1]["message_id"] == "1"
 
 
-async def test_an_edit_of_a_vanished_message_is_told(
-    server: Server, speaker: TelegramSender
+async def test_editing_a_missing_message_raises(
+    server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.will_refuse(400, "Bad Request: message to edit not found")
+    server.queue_error(400, "Bad Request: message to edit not found")
     with pytest.raises(DeliveryError) as caught:
-        await speaker.edit_text(7, 1, HELLO)
+        await sender.edit_text(7, 1, HELLO)
     assert caught.value.failure.outcome is SendOutcome.PAYLOAD_BAD
 
 
-async def test_an_answer_to_an_old_press_is_done(server: Server, speaker: TelegramSender) -> None:
-    server.will_refuse(400, "Bad Request: query is too old and response timeout expired")
-    await speaker.answer_callback("q1", "Принято", show_alert=True)
+async def test_answering_an_expired_callback_counts_as_success(
+    server: StubHttpServer, sender: TelegramSender
+) -> None:
+    server.queue_error(400, "Bad Request: query is too old and response timeout expired")
+    await sender.answer_callback("q1", "Принято", show_alert=True)
     assert server.calls[0][1] == {
         "callback_query_id": "q1",
         "text": "Принято",
@@ -71,21 +80,21 @@ async def test_an_answer_to_an_old_press_is_done(server: Server, speaker: Telegr
     }
 
 
-async def test_stripping_takes_the_buttons_away(server: Server, speaker: TelegramSender) -> None:
-    server.will_take(3)
-    await speaker.remove_buttons(7, 3)
+async def test_buttons_can_be_removed(server: StubHttpServer, sender: TelegramSender) -> None:
+    server.queue_success(3)
+    await sender.remove_buttons(7, 3)
     path, fields = server.calls[0]
     assert path.endswith("/editMessageReplyMarkup")
     assert "reply_markup" not in fields
 
 
-async def test_markup_that_telegram_cannot_read_goes_once_more_as_plain_text(
-    server: Server, speaker: TelegramSender
+async def test_rejected_markup_is_resent_as_plain_text(
+    server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.will_refuse(400, "Bad Request: can't parse entities: unsupported start tag")
-    server.will_take(2)
+    server.queue_error(400, "Bad Request: can't parse entities: unsupported start tag")
+    server.queue_success(2)
     assert (
-        await speaker.send(7, RenderedScreen("<b>2 &lt; 3</b>", buttons=((("Да", "y", ""),),))) == 2
+        await sender.send(7, RenderedScreen("<b>2 &lt; 3</b>", buttons=((("Да", "y", ""),),))) == 2
     )
     plain = server.calls[1][1]
     assert plain["text"] == "2 < 3"
@@ -93,35 +102,39 @@ async def test_markup_that_telegram_cannot_read_goes_once_more_as_plain_text(
     assert json.loads(plain["reply_markup"])["inline_keyboard"][0][0]["text"] == "Да"
 
 
-async def test_a_payload_refused_twice_is_given_up(server: Server, speaker: TelegramSender) -> None:
-    server.will_refuse(400, "Bad Request: BUTTON_DATA_INVALID")
-    server.will_refuse(400, "Bad Request: BUTTON_DATA_INVALID")
-    assert (await failure_of(speaker)).outcome is SendOutcome.PAYLOAD_BAD
+async def test_payload_rejected_twice_is_not_retried(
+    server: StubHttpServer, sender: TelegramSender
+) -> None:
+    server.queue_error(400, "Bad Request: BUTTON_DATA_INVALID")
+    server.queue_error(400, "Bad Request: BUTTON_DATA_INVALID")
+    assert (await expect_send_failure(sender)).outcome is SendOutcome.PAYLOAD_BAD
     assert len(server.calls) == 2
 
 
-async def test_an_unreadable_edit_goes_once_more_as_plain_text(
-    server: Server, speaker: TelegramSender
+async def test_rejected_edit_is_retried_as_plain_text(
+    server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.will_refuse(400, "Bad Request: can't parse entities: unsupported start tag")
-    server.will_take()
-    await speaker.edit_text(7, 1, RenderedScreen("<b>да</b>"))
+    server.queue_error(400, "Bad Request: can't parse entities: unsupported start tag")
+    server.queue_success()
+    await sender.edit_text(7, 1, RenderedScreen("<b>да</b>"))
     assert server.calls[1][1]["text"] == "да"
 
 
-async def test_a_keyboard_is_taken_away_before_the_screen(
-    server: Server, speaker: TelegramSender
+async def test_reply_keyboard_is_removed_before_the_screen_is_sent(
+    server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.will_take(1)
-    server.will_take(2)
-    assert await speaker.send(7, RenderedScreen("Проверьте", closing="Спасибо.")) == 2
+    server.queue_success(1)
+    server.queue_success(2)
+    assert await sender.send(7, RenderedScreen("Проверьте", closing="Спасибо.")) == 2
     assert json.loads(server.calls[0][1]["reply_markup"]) == {"remove_keyboard": True}
     assert [fields["text"] for _, fields in server.calls] == ["Спасибо.", "Проверьте"]
 
 
-async def test_a_key_may_ask_for_the_contact(server: Server, speaker: TelegramSender) -> None:
-    server.will_take()
-    await speaker.send(
+async def test_keyboard_button_can_request_the_contact(
+    server: StubHttpServer, sender: TelegramSender
+) -> None:
+    server.queue_success()
+    await sender.send(
         7, RenderedScreen("Телефон?", keys=((("Отправить свой", True), ("Назад", False)),))
     )
     keyboard = json.loads(server.calls[0][1]["reply_markup"])
@@ -131,21 +144,23 @@ async def test_a_key_may_ask_for_the_contact(server: Server, speaker: TelegramSe
 
 
 async def test_a_failure_after_the_first_part_is_maybe_sent(
-    server: Server, speaker: TelegramSender
+    server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.will_take(1)
-    server.will_refuse(429, "Too Many Requests: retry after 4", retry_after=4)
-    failure = await failure_of(speaker, RenderedScreen("Проверьте", closing="Спасибо."))
+    server.queue_success(1)
+    server.queue_error(429, "Too Many Requests: retry after 4", retry_after=4)
+    failure = await expect_send_failure(sender, RenderedScreen("Проверьте", closing="Спасибо."))
     assert (failure.outcome, failure.retry_after) == (SendOutcome.MAYBE_SENT, 4)
     assert failure.sent_message_ids == (1,)
 
 
-async def test_an_album_goes_first_and_the_ids_of_all_come_back(
-    server: Server, speaker: TelegramSender
+async def test_album_precedes_the_text_and_all_ids_are_returned(
+    server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.will_say(200, {"ok": True, "result": [{"message_id": n, **OK} for n in (4, 5)]})
-    server.will_take(6)
-    assert await speaker.send_all(7, RenderedScreen("Вот", document="photo:a photo:b")) == (4, 5, 6)
+    server.queue_response(
+        200, {"ok": True, "result": [{"message_id": n, **MESSAGE_FIELDS} for n in (4, 5)]}
+    )
+    server.queue_success(6)
+    assert await sender.send_all(7, RenderedScreen("Вот", document="photo:a photo:b")) == (4, 5, 6)
     (path, album), (_, text) = server.calls
     assert path.endswith("sendMediaGroup")
     assert [(m["type"], m["media"]) for m in json.loads(album["media"])] == [
@@ -155,9 +170,11 @@ async def test_an_album_goes_first_and_the_ids_of_all_come_back(
     assert text["text"] == "Вот"
 
 
-async def test_a_paper_is_sent_under_its_name(server: Server, speaker: TelegramSender) -> None:
-    server.will_take(8)
-    sent = await speaker.send_file(
+async def test_generated_file_is_sent_with_its_name(
+    server: StubHttpServer, sender: TelegramSender
+) -> None:
+    server.queue_success(8)
+    sent = await sender.send_file(
         7, RenderedScreen("Ваши данные"), name="данные.txt", content=b"xyz"
     )
     path, fields = server.calls[0]
@@ -166,56 +183,56 @@ async def test_a_paper_is_sent_under_its_name(server: Server, speaker: TelegramS
     assert "xyz" in fields["raw"]
 
 
-async def test_the_token_is_in_no_error_that_leaves() -> None:
-    speaker = TelegramSender(create_client(TOKEN, api_url="http://127.0.0.1:1"))
-    for call in (speaker.send(7, HELLO), speaker.call_api(lambda client: client.initialize())):
+async def test_connection_errors_do_not_leak_the_token() -> None:
+    sender = TelegramSender(create_client(TOKEN, api_url="http://127.0.0.1:1"))
+    for call in (sender.send(7, HELLO), sender.call_api(lambda client: client.initialize())):
         with pytest.raises(DeliveryError) as caught:
             await call
-        said = "".join(traceback.format_exception(caught.value))
-        assert TOKEN not in said + repr(caught.value.__context__) + repr(speaker)
-    await speaker.close()
+        trace = "".join(traceback.format_exception(caught.value))
+        assert TOKEN not in trace + repr(caught.value.__context__) + repr(sender)
+    await sender.close()
 
 
-async def test_a_wrong_token_is_not_repeated_in_the_error(
-    server: Server, speaker: TelegramSender
+async def test_unauthorised_error_does_not_leak_the_token(
+    server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.will_refuse(401, "Unauthorized")
+    server.queue_error(401, "Unauthorized")
     with pytest.raises(DeliveryError) as caught:
-        await speaker.call_api(lambda client: client.initialize())
+        await sender.call_api(lambda client: client.initialize())
     assert caught.value.failure.outcome is SendOutcome.TOKEN_BAD
     assert TOKEN not in str(caught.value)
 
 
-async def test_an_http_proxy_carries_every_call(server: Server) -> None:
+async def test_calls_go_through_an_http_proxy(server: StubHttpServer) -> None:
     proxy = server.url.replace("//", "//user:pass@")
-    speaker = TelegramSender(
+    sender = TelegramSender(
         create_client(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy)
     )
-    server.will_take(5)
-    assert await speaker.send(7, HELLO) == 5
+    server.queue_success(5)
+    assert await sender.send(7, HELLO) == 5
     assert server.calls[0][0] == f"http://telegram.invalid/bot{TOKEN}/sendMessage"
     assert server.headers[0]["proxy-authorization"].startswith("Basic ")
-    await speaker.close()
+    await sender.close()
 
 
 @pytest.mark.parametrize("scheme", ["socks5", "socks5h"])
-async def test_a_socks_proxy_carries_every_call_and_resolves_the_name(
-    scheme: str, server: Server
+async def test_calls_and_dns_lookups_go_through_a_socks_proxy(
+    scheme: str, server: StubHttpServer
 ) -> None:
     proxy = server.url.replace("http", scheme)
-    speaker = TelegramSender(
+    sender = TelegramSender(
         create_client(TOKEN, api_url="http://telegram.invalid:8081", proxy_url=proxy)
     )
-    server.will_take(6)
-    assert await speaker.send(7, HELLO) == 6
+    server.queue_success(6)
+    assert await sender.send(7, HELLO) == 6
     assert server.socks_targets == [("telegram.invalid", 8081)]
-    await speaker.close()
+    await sender.close()
 
 
 @pytest.mark.parametrize("proxy", ["http://127.0.0.1:1", "socks5://127.0.0.1:1"])
-async def test_a_proxy_that_is_down_sends_nothing(proxy: str) -> None:
-    speaker = TelegramSender(
+async def test_unreachable_proxy_means_not_sent(proxy: str) -> None:
+    sender = TelegramSender(
         create_client(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy)
     )
-    assert (await failure_of(speaker)).outcome is SendOutcome.SURELY_NOT_SENT
-    await speaker.close()
+    assert (await expect_send_failure(sender)).outcome is SendOutcome.SURELY_NOT_SENT
+    await sender.close()

@@ -1,4 +1,4 @@
-"""One update in, one plain fact out: who did what, and what never changes anything."""
+"""Decoding Telegram updates into channel-independent events."""
 
 from __future__ import annotations
 
@@ -31,62 +31,72 @@ PRIVATE = {"id": 201, "type": "private", "first_name": "Анна"}
 GROUP = {"id": -1001, "type": "supergroup", "title": "Кластер"}
 SMALL_GROUP = {"id": -5, "type": "group", "title": "Рабочая группа"}
 CHANNEL = {"id": -1002, "type": "channel", "title": "Новости"}
-SHARED_BY_ANNA = Sender(telegram_address(201), "Анна Демидова")
+ANNA_SENDER = Sender(telegram_address(201), "Анна Демидова")
 
 
-def update(**happened: Any) -> Update:
-    return Update.de_json({"update_id": 7, **happened}, None)
+def make_update(**fields: Any) -> Update:
+    return Update.de_json({"update_id": 7, **fields}, None)
 
 
-def message(chat: dict[str, Any] = PRIVATE, **parts: Any) -> dict[str, Any]:
-    """Return a message of Anna's; what is None is left out."""
-    wanted = {"message_id": 50, "date": 1, "chat": chat, "from": ANNA} | parts
-    return {name: value for name, value in wanted.items() if value is not None}
+def make_message(chat: dict[str, Any] = PRIVATE, **overrides: Any) -> dict[str, Any]:
+    """Return the JSON of a message from Anna, omitting fields set to None."""
+    fields = {"message_id": 50, "date": 1, "chat": chat, "from": ANNA} | overrides
+    return {name: value for name, value in fields.items() if value is not None}
 
 
-def wrote(chat: dict[str, Any] = PRIVATE, **parts: Any) -> IncomingUpdate | None:
-    return decode_update(update(message=message(chat, **parts)))
+def decode_test_message(chat: dict[str, Any] = PRIVATE, **overrides: Any) -> IncomingUpdate | None:
+    return decode_update(make_update(message=make_message(chat, **overrides)))
 
 
-def said(**parts: Any) -> InboundEvent:
-    incoming = wrote(**parts)
+def decoded_event(**overrides: Any) -> InboundEvent:
+    incoming = decode_test_message(**overrides)
     assert incoming is not None
     return incoming.event
 
 
-def pressed(**parts: Any) -> IncomingUpdate | None:
-    wanted = {"id": "q1", "from": ANNA, "chat_instance": "1", "data": "a:1", "message": message()}
-    query = wanted | parts
-    return decode_update(update(callback_query={k: v for k, v in query.items() if v is not None}))
+def decode_test_callback(**overrides: Any) -> IncomingUpdate | None:
+    fields = {
+        "id": "q1",
+        "from": ANNA,
+        "chat_instance": "1",
+        "data": "a:1",
+        "message": make_message(),
+    }
+    query = fields | overrides
+    return decode_update(
+        make_update(callback_query={k: v for k, v in query.items() if v is not None})
+    )
 
 
-def member(status: str, chat: dict[str, Any] = PRIVATE) -> IncomingUpdate | None:
-    us = {"id": 42, "is_bot": True, "first_name": "Вече"}
+def decode_status_change(status: str, chat: dict[str, Any] = PRIVATE) -> IncomingUpdate | None:
+    bot_user = {"id": 42, "is_bot": True, "first_name": "Вече"}
     banned = {"until_date": 0} if status == "kicked" else {}
     change = {
         "chat": chat,
         "from": ANNA,
         "date": 1,
-        "old_chat_member": {"user": us, "status": "member"},
-        "new_chat_member": {"user": us, "status": status, **banned},
+        "old_chat_member": {"user": bot_user, "status": "member"},
+        "new_chat_member": {"user": bot_user, "status": status, **banned},
     }
-    return decode_update(update(my_chat_member=change))
+    return decode_update(make_update(my_chat_member=change))
 
 
-def named(first: str, last: str = "") -> str:
-    incoming = wrote(text="я", **{"from": {**ANNA, "first_name": first, "last_name": last}})
+def decoded_sender_name(first: str, last: str = "") -> str:
+    incoming = decode_test_message(
+        text="я", **{"from": {**ANNA, "first_name": first, "last_name": last}}
+    )
     assert incoming is not None
     return incoming.sender.name
 
 
-def test_a_text_is_who_said_what_and_where():
-    assert wrote(text="5499 000 018") == IncomingUpdate(
-        7, 201, SHARED_BY_ANNA, TextMessage("5499 000 018")
+def test_text_message_has_sender_chat_and_text():
+    assert decode_test_message(text="5499 000 018") == IncomingUpdate(
+        7, 201, ANNA_SENDER, TextMessage("5499 000 018")
     )
 
 
-def test_the_language_of_the_account_comes_along():
-    incoming = wrote(text="hi", **{"from": {**ANNA, "language_code": "en-GB"}})
+def test_sender_has_the_accounts_language():
+    incoming = decode_test_message(text="hi", **{"from": {**ANNA, "language_code": "en-GB"}})
     assert incoming is not None
     assert incoming.sender.language_code == "en-GB"
 
@@ -107,30 +117,30 @@ def test_the_language_of_the_account_comes_along():
         ("/старт", Command("старт")),
     ],
 )
-def test_a_command_is_its_name_without_the_bots_and_what_followed(text: str, command: Command):
-    assert said(text=text) == command
+def test_command_is_split_into_name_and_argument(text: str, command: Command):
+    assert decoded_event(text=text) == command
 
 
 @pytest.mark.parametrize("text", [" /start", "ООО /start", "\u200b/start", "start", ""])
-def test_what_does_not_begin_with_a_slash_is_no_command(text: str):
-    assert said(text=text) == TextMessage(text)
+def test_text_without_a_leading_slash_is_not_a_command(text: str):
+    assert decoded_event(text=text) == TextMessage(text)
 
 
-def test_a_text_is_handed_on_as_it_was_typed():
-    odd = '<b>ООО</b> & "Рога"\u202e ' + "ж" * 4096
-    assert said(text=odd) == TextMessage(odd)
+def test_text_is_passed_on_unchanged():
+    text = '<b>ООО</b> & "Рога"\u202e ' + "ж" * 4096
+    assert decoded_event(text=text) == TextMessage(text)
 
 
-def test_an_own_contact_is_told_from_somebody_elses_and_from_a_card_without_account():
+def test_contact_has_its_owners_account_if_any():
     card = {"phone_number": "+79130001122", "first_name": "Кто-то"}
 
     for owner in (201, 202):
         shared = SharedContact("+79130001122", telegram_address(owner))
-        assert said(contact={**card, "user_id": owner}) == shared
-    assert said(contact=card) == SharedContact("+79130001122", None)
+        assert decoded_event(contact={**card, "user_id": owner}) == shared
+    assert decoded_event(contact=card) == SharedContact("+79130001122", None)
 
 
-def photo(*sizes: tuple[str, int | None]) -> list[dict[str, Any]]:
+def make_photo(*sizes: tuple[str, int | None]) -> list[dict[str, Any]]:
     return [
         {"file_id": name, "file_unique_id": name, "width": 9, "height": 9}
         | ({} if size is None else {"file_size": size})
@@ -138,21 +148,23 @@ def photo(*sizes: tuple[str, int | None]) -> list[dict[str, Any]]:
     ]
 
 
-def test_of_a_photo_the_largest_size_is_taken():
-    sizes = photo(("small", 100), ("middle", 2000), ("large", 30_000))
-    assert said(photo=sizes) == FileMessage("photo:large", "photo.jpg", 30_000)
+def test_largest_photo_size_is_used():
+    sizes = make_photo(("small", 100), ("middle", 2000), ("large", 30_000))
+    assert decoded_event(photo=sizes) == FileMessage("photo:large", "photo.jpg", 30_000)
 
 
-def test_a_photo_whose_size_is_not_told_is_no_empty_file():
-    assert said(photo=photo(("only", None))) == FileMessage("photo:only", "photo.jpg", 1)
+def test_photo_of_unknown_size_is_not_treated_as_empty():
+    assert decoded_event(photo=make_photo(("only", None))) == FileMessage(
+        "photo:only", "photo.jpg", 1
+    )
 
 
-def test_a_document_is_its_reference_name_and_size():
+def test_document_has_reference_name_and_size():
     document = {"file_id": "AA", "file_unique_id": "u"}
-    named_ = {**document, "file_name": "../../Скан.pdf", "file_size": 0}
+    with_name = {**document, "file_name": "../../Скан.pdf", "file_size": 0}
 
-    assert said(document=named_) == FileMessage("document:AA", "../../Скан.pdf", 0)
-    assert said(document=document) == FileMessage("document:AA", "", 0)
+    assert decoded_event(document=with_name) == FileMessage("document:AA", "../../Скан.pdf", 0)
+    assert decoded_event(document=document) == FileMessage("document:AA", "", 0)
 
 
 @pytest.mark.parametrize(
@@ -160,7 +172,7 @@ def test_a_document_is_its_reference_name_and_size():
     [
         {
             "sticker": {
-                **photo(("s", 1))[0],
+                **make_photo(("s", 1))[0],
                 "type": "regular",
                 "is_animated": False,
                 "is_video": False,
@@ -173,33 +185,37 @@ def test_a_document_is_its_reference_name_and_size():
         {},
     ],
 )
-def test_what_answers_nothing_is_unreadable(content: dict[str, Any]):
-    assert said(**content) == UnsupportedMessage()
+def test_unsupported_content_is_unreadable(content: dict[str, Any]):
+    assert decoded_event(**content) == UnsupportedMessage()
 
 
-def test_a_caption_is_no_text():
-    assert isinstance(said(photo=photo(("p", 5)), caption="/start CODE"), FileMessage)
+def test_caption_is_not_parsed_as_a_command():
+    assert isinstance(decoded_event(photo=make_photo(("p", 5)), caption="/start CODE"), FileMessage)
 
 
 @pytest.mark.parametrize(
-    ("text", "now"), [("Суббота", TextMessage("Суббота")), ("/start CODE", None)]
+    ("text", "expected"), [("Суббота", TextMessage("Суббота")), ("/start CODE", None)]
 )
-def test_an_edited_message_is_what_it_says_now_but_no_command(text: str, now: TextMessage | None):
-    edited = decode_update(update(edited_message=message(text=text, edit_date=2)))
-    assert edited == IncomingUpdate(7, 201, SHARED_BY_ANNA, MessageEdit(now))
+def test_edited_message_has_its_new_text_unless_it_is_a_command(
+    text: str, expected: TextMessage | None
+):
+    edited = decode_update(make_update(edited_message=make_message(text=text, edit_date=2)))
+    assert edited == IncomingUpdate(7, 201, ANNA_SENDER, MessageEdit(expected))
 
 
-def test_a_press_is_its_payload_and_the_message_it_stood_under():
-    assert pressed() == IncomingUpdate(7, 201, SHARED_BY_ANNA, ButtonPress("a:1", "q1", 50))
+def test_callback_has_its_data_and_message_id():
+    assert decode_test_callback() == IncomingUpdate(
+        7, 201, ANNA_SENDER, ButtonPress("a:1", "q1", 50)
+    )
 
 
-def test_a_press_under_a_message_too_old_to_be_edited_is_a_press_without_it():
-    old = pressed(message={"chat": PRIVATE, "message_id": 3, "date": 0})
-    assert old == IncomingUpdate(7, 201, SHARED_BY_ANNA, ButtonPress("a:1", "q1", None))
+def test_callback_on_an_inaccessible_message_has_no_message_id():
+    old = decode_test_callback(message={"chat": PRIVATE, "message_id": 3, "date": 0})
+    assert old == IncomingUpdate(7, 201, ANNA_SENDER, ButtonPress("a:1", "q1", None))
 
 
 @pytest.mark.parametrize(
-    "parts",
+    "overrides",
     [
         {"message": None},
         {"message": None, "inline_message_id": "AAAA"},
@@ -208,21 +224,21 @@ def test_a_press_under_a_message_too_old_to_be_edited_is_a_press_without_it():
         {"from": GROUP_BOT},
     ],
 )
-def test_a_press_without_a_message_of_ours_or_by_a_bot_is_nothing(parts: dict[str, Any]):
-    assert pressed(**parts) is None
+def test_incomplete_callback_or_one_from_a_bot_is_ignored(overrides: dict[str, Any]):
+    assert decode_test_callback(**overrides) is None
 
 
 @pytest.mark.parametrize("chat", [GROUP, SMALL_GROUP, CHANNEL])
-def test_a_press_outside_the_private_chat_changes_nothing(chat: dict[str, Any]):
-    incoming = pressed(message=message(chat))
+def test_callback_outside_a_private_chat_is_a_group_event(chat: dict[str, Any]):
+    incoming = decode_test_callback(message=make_message(chat))
     assert incoming is not None
     assert incoming.event == GroupCommand()
 
 
 @pytest.mark.parametrize("chat", [GROUP, SMALL_GROUP])
-def test_in_a_group_a_command_is_pointed_to_the_private_chat(chat: dict[str, Any]):
-    incoming = wrote(chat, text="/organisation")
-    assert incoming == IncomingUpdate(7, chat["id"], SHARED_BY_ANNA, GroupCommand())
+def test_command_in_a_group_is_a_group_event(chat: dict[str, Any]):
+    incoming = decode_test_message(chat, text="/organisation")
+    assert incoming == IncomingUpdate(7, chat["id"], ANNA_SENDER, GroupCommand())
 
 
 @pytest.mark.parametrize(
@@ -230,55 +246,59 @@ def test_in_a_group_a_command_is_pointed_to_the_private_chat(chat: dict[str, Any
     [
         {"text": "Всем привет"},
         {"contact": {"phone_number": "+79130001122", "first_name": "А", "user_id": 201}},
-        {"photo": photo(("p", 5)), "caption": "/start"},
+        {"photo": make_photo(("p", 5)), "caption": "/start"},
         {},
     ],
 )
-def test_what_people_say_to_one_another_in_a_group_is_not_heard(content: dict[str, Any]):
-    assert wrote(GROUP, **content) is None
-    assert decode_update(update(edited_message=message(GROUP, **content))) is None
+def test_ordinary_group_messages_are_ignored(content: dict[str, Any]):
+    assert decode_test_message(GROUP, **content) is None
+    assert decode_update(make_update(edited_message=make_message(GROUP, **content))) is None
 
 
-def test_an_anonymous_administrator_is_nobody():
+def test_anonymous_administrator_is_ignored():
     anonymous = {"from": GROUP_BOT, "sender_chat": GROUP, "text": "/applications"}
-    assert wrote(GROUP, **anonymous) is None
-    assert wrote(GROUP, **{**anonymous, "from": ANNA}) is None
-    assert wrote(GROUP, **{**anonymous, "from": None}) is None
+    assert decode_test_message(GROUP, **anonymous) is None
+    assert decode_test_message(GROUP, **{**anonymous, "from": ANNA}) is None
+    assert decode_test_message(GROUP, **{**anonymous, "from": None}) is None
 
 
-def test_a_channel_is_nobody_wherever_it_speaks():
-    post = message(CHANNEL, sender_chat=CHANNEL, text="/start", **{"from": None})
-    assert decode_update(update(channel_post=post)) is None
-    assert decode_update(update(edited_channel_post=post)) is None
-    assert wrote(GROUP, sender_chat=CHANNEL, text="/start") is None
+def test_messages_from_a_channel_are_ignored():
+    harness = make_message(CHANNEL, sender_chat=CHANNEL, text="/start", **{"from": None})
+    assert decode_update(make_update(channel_post=harness)) is None
+    assert decode_update(make_update(edited_channel_post=harness)) is None
+    assert decode_test_message(GROUP, sender_chat=CHANNEL, text="/start") is None
 
 
 @pytest.mark.parametrize("chat", [PRIVATE, GROUP])
-def test_another_bot_is_nobody(chat: dict[str, Any]):
-    assert wrote(chat, text="/start", **{"from": OTHER_BOT}) is None
-    bots = message(chat, text="/start", **{"from": OTHER_BOT})
-    assert decode_update(update(edited_message=bots)) is None
-
-
-@pytest.mark.parametrize(("status", "can"), [("kicked", False), ("left", False), ("member", True)])
-def test_blocking_the_bot_and_letting_it_back_in_is_told(status: str, can: bool):
-    assert member(status) == IncomingUpdate(7, 201, SHARED_BY_ANNA, ReachabilityChange(can))
-
-
-@pytest.mark.parametrize("chat", [GROUP, CHANNEL])
-def test_who_takes_the_bot_into_a_group_says_nothing_of_their_own_chat(chat: dict[str, Any]):
-    said = member("left", chat).event
-    assert (said.chat_id, said.can_post) == (chat["id"], False)
-
-
-def test_a_kind_of_update_that_nobody_asked_for_is_nothing():
-    assert decode_update(update()) is None
-    query = {"id": "1", "from": ANNA, "query": "/start", "offset": ""}
-    assert decode_update(update(inline_query=query)) is None
+def test_messages_from_another_bot_are_ignored(chat: dict[str, Any]):
+    assert decode_test_message(chat, text="/start", **{"from": OTHER_BOT}) is None
+    bot_message = make_message(chat, text="/start", **{"from": OTHER_BOT})
+    assert decode_update(make_update(edited_message=bot_message)) is None
 
 
 @pytest.mark.parametrize(
-    ("first", "last", "shown"),
+    ("status", "is_reachable"), [("kicked", False), ("left", False), ("member", True)]
+)
+def test_blocking_and_unblocking_report_reachability(status: str, is_reachable: bool):
+    assert decode_status_change(status) == IncomingUpdate(
+        7, 201, ANNA_SENDER, ReachabilityChange(is_reachable)
+    )
+
+
+@pytest.mark.parametrize("chat", [GROUP, CHANNEL])
+def test_group_membership_change_refers_to_the_group(chat: dict[str, Any]):
+    event = decode_status_change("left", chat).event
+    assert (event.chat_id, event.can_post) == (chat["id"], False)
+
+
+def test_unsupported_update_type_is_ignored():
+    assert decode_update(make_update()) is None
+    query = {"id": "1", "from": ANNA, "query": "/start", "offset": ""}
+    assert decode_update(make_update(inline_query=query)) is None
+
+
+@pytest.mark.parametrize(
+    ("first", "last", "expected"),
     [
         ("Анна", "Демидова", "Анна Демидова"),
         ("\u202eАнна\u202c", "\u2067Демидова\u2069", "Анна Демидова"),
@@ -291,51 +311,51 @@ def test_a_kind_of_update_that_nobody_asked_for_is_nothing():
         ("И\u0306горь", "", "Йгорь"),
     ],
 )
-def test_a_name_is_shown_without_what_hides_in_it(first: str, last: str, shown: str):
-    assert named(first, last) == shown
+def test_invisible_characters_are_removed_from_names(first: str, last: str, expected: str):
+    assert decoded_sender_name(first, last) == expected
 
 
 def test_a_name_is_cut_to_64_characters_after_it_is_cleaned():
-    assert named("\u200b" * 100 + "Ж" * 64) == "Ж" * 64
-    assert named("Ж" * 64, "Ж" * 64) == "Ж" * 64
-    assert named("Ж" * 50, "Ж" * 50) == "Ж" * 50 + " " + "Ж" * 13
+    assert decoded_sender_name("\u200b" * 100 + "Ж" * 64) == "Ж" * 64
+    assert decoded_sender_name("Ж" * 64, "Ж" * 64) == "Ж" * 64
+    assert decoded_sender_name("Ж" * 50, "Ж" * 50) == "Ж" * 50 + " " + "Ж" * 13
 
 
-@pytest.mark.parametrize("between", [" ", "\n", "\u00a0", "  "])
-def test_a_code_behind_a_command_is_read_whatever_white_space_parts_them(between):
+@pytest.mark.parametrize("separator", [" ", "\n", "\u00a0", "  "])
+def test_command_argument_may_follow_any_whitespace(separator):
     person = {"id": 201, "is_bot": False, "first_name": "Анна"}
     chat = {"id": 201, "type": "private", "first_name": "Анна"}
-    written = {"message_id": 50, "date": 1, "chat": chat, "from": person}
-    text = {"text": f"/start{between}CODE"}
-    incoming = decode_update(Update.de_json({"update_id": 7, "message": written | text}, None))
+    fields = {"message_id": 50, "date": 1, "chat": chat, "from": person}
+    text = {"text": f"/start{separator}CODE"}
+    incoming = decode_update(Update.de_json({"update_id": 7, "message": fields | text}, None))
     assert incoming is not None
     assert incoming.event == Command("start", "CODE")
 
 
-PHOTO = photo(("p", 5))
+PHOTO = make_photo(("p", 5))
 
 
-def test_formatting_comes_along_as_html():
+def test_formatting_is_converted_to_html():
     bold = [{"type": "bold", "offset": 0, "length": 5}]
-    text = said(text="Важно: 2 < 3", entities=bold)
+    text = decoded_event(text="Важно: 2 < 3", entities=bold)
     assert isinstance(text, TextMessage)
     assert text.html == "<b>Важно</b>: 2 &lt; 3"
-    file = said(photo=PHOTO, caption="Важно", caption_entities=bold)
+    file = decoded_event(photo=PHOTO, caption="Важно", caption_entities=bold)
     assert isinstance(file, FileMessage)
     assert (file.caption, file.album) == ("<b>Важно</b>", "")
 
 
-def test_a_part_of_an_album_is_known_as_such():
-    part = said(photo=PHOTO, media_group_id="77")
+def test_album_item_has_its_media_group_id():
+    part = decoded_event(photo=PHOTO, media_group_id="77")
     assert isinstance(part, FileMessage)
     assert part.album == "77"
 
 
-def test_half_a_character_takes_the_formatting_away():
+def test_lone_surrogate_drops_the_formatting():
     bold = [{"type": "bold", "offset": 0, "length": 1}]
-    text = said(text="\ud83d <", entities=bold)
+    text = decoded_event(text="\ud83d <", entities=bold)
     assert isinstance(text, TextMessage)
     assert (text.text, text.html) == ("? <", "? &lt;")
-    plain = said(text="\ud83d")
+    plain = decoded_event(text="\ud83d")
     assert isinstance(plain, TextMessage)
     assert plain.html == "?"

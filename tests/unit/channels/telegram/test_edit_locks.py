@@ -1,4 +1,4 @@
-"""Answers and renewals of one message are kept apart."""
+"""A reply and a live card refresh never edit the same message at the same time."""
 
 from __future__ import annotations
 
@@ -12,34 +12,34 @@ from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 CHAT, CARD, OTHER = 101, 7, 8
 
 
-def test_a_chat_is_being_answered_until_the_last_of_its_answers_has_ended():
-    turns = EditLocks()
-    with turns.replying(CHAT):
-        with turns.replying(CHAT):
+def test_chat_is_busy_until_its_last_reply_ends():
+    locks = EditLocks()
+    with locks.replying(CHAT):
+        with locks.replying(CHAT):
             pass
-        assert turns.is_replying(CHAT)
-        assert not turns.is_replying(CHAT + 1)
-    assert not turns.is_replying(CHAT)
+        assert locks.is_replying(CHAT)
+        assert not locks.is_replying(CHAT + 1)
+    assert not locks.is_replying(CHAT)
 
 
-async def test_an_answer_waits_for_a_renewal_of_its_own_message_alone():
-    turns = EditLocks(wait_seconds=HANG_TIMEOUT_SECONDS)
-    with turns.refreshing(CHAT, CARD):
-        assert await turns.wait_until_editable(CHAT, OTHER)
-        waiting = asyncio.create_task(turns.wait_until_editable(CHAT, CARD))
+async def test_reply_waits_only_for_a_refresh_of_the_same_message():
+    locks = EditLocks(wait_seconds=HANG_TIMEOUT_SECONDS)
+    with locks.refreshing(CHAT, CARD):
+        assert await locks.wait_until_editable(CHAT, OTHER)
+        waiting = asyncio.create_task(locks.wait_until_editable(CHAT, CARD))
         await asyncio.sleep(0)
         assert not waiting.done()
     assert await waiting
 
 
-async def test_an_answer_goes_elsewhere_when_a_renewal_takes_too_long():
-    turns = EditLocks(wait_seconds=0)
-    with turns.refreshing(CHAT, CARD):
-        assert not await turns.wait_until_editable(CHAT, CARD)
+async def test_reply_stops_waiting_for_a_slow_refresh():
+    locks = EditLocks(wait_seconds=0)
+    with locks.refreshing(CHAT, CARD):
+        assert not await locks.wait_until_editable(CHAT, CARD)
 
 
-async def test_a_renewal_that_failed_is_over_too():
-    turns = EditLocks()
-    with pytest.raises(LookupError), turns.refreshing(CHAT, CARD):
+async def test_failed_refresh_releases_the_lock():
+    locks = EditLocks()
+    with pytest.raises(LookupError), locks.refreshing(CHAT, CARD):
         raise LookupError
-    assert await turns.wait_until_editable(CHAT, CARD)
+    assert await locks.wait_until_editable(CHAT, CARD)

@@ -1,4 +1,4 @@
-"""The web server over real sockets: health, readiness, metrics and the webhook's closed door."""
+"""The webhook and the health, readiness and metrics endpoints, over real sockets."""
 
 from __future__ import annotations
 
@@ -20,22 +20,22 @@ from bot.core.http_server import bind_socket, health_routes, start_http_server
 from storage.database import DatabaseUnavailableError
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")  # one server stands for all of them
+pytestmark = pytest.mark.asyncio(loop_scope="module")  # the tests share one server
 
 SECRET = "the-secret-of-the-webhook"
 SECRET_HEADER = "X-Telegram-Bot-Api-Secret-Token"
 UPDATE = {"update_id": 7, "message": {"text": "привет"}}
 
 
-class Door:
-    """A running server and what came through it."""
+class WebhookServer:
+    """The application under test, a client for it and the updates that it accepted."""
 
     def __init__(self) -> None:
         self.accepted: list[dict[str, object]] = []
-        self.missing: list[str] = []
+        self.not_ready_reasons: list[str] = []
         self.busy = False
         self.metrics = CollectorRegistry()
-        health = health_routes(readiness_check=lambda: self.missing, metrics=self.metrics)
+        health = health_routes(readiness_check=lambda: self.not_ready_reasons, metrics=self.metrics)
         webhook = webhook_route("/hook/7", secret=SECRET, accept=self.accept)
         self.app = Starlette(routes=[*health, webhook])
         self.port = 0
@@ -61,105 +61,109 @@ class Door:
         async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
             return await client.get(self.address + path)
 
-    async def raw(self, *lines: str) -> str:
-        """Send lines as they are; give back the first line of the answer."""
+    async def send_raw(self, *lines: str) -> str:
+        """Send raw HTTP lines and return the response's status line."""
         reader, writer = await asyncio.open_connection("127.0.0.1", self.port)
         writer.write("\r\n".join([*lines, "", ""]).encode())
-        answer = await reader.readline()
+        response = await reader.readline()
         writer.close()
         await writer.wait_closed()
-        return answer.decode().strip()
+        return response.decode().strip()
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def one_door():
-    door = Door()
-    server = await start_http_server(door.app, "127.0.0.1", 0)
-    door.port = server.port
-    yield door
+async def shared_server():
+    webhook_server = WebhookServer()
+    server = await start_http_server(webhook_server.app, "127.0.0.1", 0)
+    webhook_server.port = server.port
+    yield webhook_server
     await server.stop()
 
 
 @pytest.fixture
-def door(one_door):
-    one_door.accepted.clear()
-    one_door.missing.clear()
-    one_door.busy = False
-    return one_door
+def webhook_server(shared_server):
+    shared_server.accepted.clear()
+    shared_server.not_ready_reasons.clear()
+    shared_server.busy = False
+    return shared_server
 
 
-async def test_an_update_is_taken_in_and_confirmed(door):
-    assert (await door.post()).status_code == 200
-    assert door.accepted == [UPDATE]
+async def test_valid_update_is_accepted(webhook_server):
+    assert (await webhook_server.post()).status_code == 200
+    assert webhook_server.accepted == [UPDATE]
 
 
-@pytest.mark.parametrize("kind", ["application/json; charset=utf-8", "Application/JSON"])
-async def test_the_content_type_may_name_its_alphabet(door, kind):
-    assert (await door.post(Content_Type=kind)).status_code == 200
+@pytest.mark.parametrize("content_type", ["application/json; charset=utf-8", "Application/JSON"])
+async def test_content_type_ignores_charset_and_case(webhook_server, content_type):
+    assert (await webhook_server.post(Content_Type=content_type)).status_code == 200
 
 
-async def test_a_busy_bot_asks_to_come_back(door):
-    door.busy = True
-    answer = await door.post()
-    assert answer.status_code == 503
-    assert answer.headers["Retry-After"] == "2"
+async def test_busy_bot_returns_503_with_retry_after(webhook_server):
+    webhook_server.busy = True
+    response = await webhook_server.post()
+    assert response.status_code == 503
+    assert response.headers["Retry-After"] == "2"
 
 
 @pytest.mark.parametrize(
     "secret", ["", "wrong", SECRET + "x", SECRET[:-1], SECRET.upper(), "пароль"]
 )
-async def test_a_wrong_secret_is_forbidden(door, secret):
+async def test_a_wrong_secret_is_forbidden(webhook_server, secret):
     headers = {SECRET_HEADER: secret.encode(), "Content-Type": "application/json"}
     async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
-        answer = await client.post(f"{door.address}/hook/7", json=UPDATE, headers=headers)
-    assert answer.status_code == 403
-    assert door.accepted == []
+        response = await client.post(
+            f"{webhook_server.address}/hook/7", json=UPDATE, headers=headers
+        )
+    assert response.status_code == 403
+    assert webhook_server.accepted == []
 
 
-async def test_a_missing_or_a_second_secret_is_forbidden(door):
+async def test_missing_or_duplicate_secret_header_is_forbidden(webhook_server):
     start = ["POST /hook/7 HTTP/1.1", "Host: x", "Content-Type: application/json"]
     body = ["Content-Length: 2", "", "{}"]
-    assert "403" in await door.raw(*start, *body)
-    assert "403" in await door.raw(*start, *[f"{SECRET_HEADER}: {SECRET}"] * 2, *body)
+    assert "403" in await webhook_server.send_raw(*start, *body)
+    assert "403" in await webhook_server.send_raw(
+        *start, *[f"{SECRET_HEADER}: {SECRET}"] * 2, *body
+    )
 
 
-async def test_a_stranger_is_answered_before_the_body_comes(door):
+async def test_unauthenticated_request_is_rejected_before_its_body(webhook_server):
     head = ["POST /hook/7 HTTP/1.1", "Host: x", "Content-Type: application/json"]
-    assert "403" in await door.raw(*head, f"Content-Length: {MAX_BODY_BYTES}")
-    assert "413" in await door.raw(*head, "Content-Length: 80000000")
-    assert "403" in await door.raw(*head, "Transfer-Encoding: chunked")
+    assert "403" in await webhook_server.send_raw(*head, f"Content-Length: {MAX_BODY_BYTES}")
+    assert "413" in await webhook_server.send_raw(*head, "Content-Length: 80000000")
+    assert "403" in await webhook_server.send_raw(*head, "Transfer-Encoding: chunked")
 
 
-async def test_large_bodies_of_strangers_take_no_memory(door):
-    async def endless():
+async def test_unauthenticated_bodies_are_not_buffered(webhook_server):
+    async def chunks():
         for _ in range(200):
             yield b"x" * 100_000
 
     before = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
-    posts = [door.post(endless(), **{SECRET_HEADER: "wrong"}) for _ in range(4)]
-    answers = await asyncio.gather(*posts)
-    assert [answer.status_code for answer in answers] == [403] * 4
+    posts = [webhook_server.post(chunks(), **{SECRET_HEADER: "wrong"}) for _ in range(4)]
+    responses = await asyncio.gather(*posts)
+    assert [response.status_code for response in responses] == [403] * 4
     assert resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - before < 40_000
 
 
-async def test_a_body_that_says_it_is_too_large_is_refused_unread(door):
+async def test_excessive_content_length_is_rejected_before_the_body(webhook_server):
     head = ["POST /hook/7 HTTP/1.1", "Host: x", "Content-Type: application/json"]
     length = f"Content-Length: {MAX_BODY_BYTES + 1}"
-    assert "413" in await door.raw(*head, f"{SECRET_HEADER}: {SECRET}", length)
+    assert "413" in await webhook_server.send_raw(*head, f"{SECRET_HEADER}: {SECRET}", length)
 
 
-async def test_a_body_that_does_not_say_how_large_it_is_is_counted(door):
-    async def endless():
+async def test_oversized_chunked_body_is_rejected(webhook_server):
+    async def chunks():
         for _ in range(30):
             yield b" " * 100_000
 
-    assert (await door.post(endless())).status_code == 413
-    assert door.accepted == []
+    assert (await webhook_server.post(chunks())).status_code == 413
+    assert webhook_server.accepted == []
 
 
-async def test_a_body_of_one_megabyte_is_taken_in(door):
+async def test_body_at_the_size_limit_is_accepted(webhook_server):
     body = json.dumps(UPDATE)
-    assert (await door.post(body + " " * (MAX_BODY_BYTES - len(body)))).status_code == 200
+    assert (await webhook_server.post(body + " " * (MAX_BODY_BYTES - len(body)))).status_code == 200
 
 
 @pytest.mark.parametrize(
@@ -180,61 +184,63 @@ async def test_a_body_of_one_megabyte_is_taken_in(door):
     ],
     ids=lambda body: str(body)[:18],
 )
-async def test_what_is_no_update_is_a_bad_request(door, body):
-    assert (await door.post(body)).status_code == 400
-    assert door.accepted == []
+async def test_malformed_update_is_a_bad_request(webhook_server, body):
+    assert (await webhook_server.post(body)).status_code == 400
+    assert webhook_server.accepted == []
 
 
-async def test_a_form_is_not_an_update(door):
-    answer = await door.post(Content_Type="application/x-www-form-urlencoded")
-    assert answer.status_code == 415
+async def test_form_content_type_is_rejected(webhook_server):
+    response = await webhook_server.post(Content_Type="application/x-www-form-urlencoded")
+    assert response.status_code == 415
 
 
-async def test_only_post_and_only_our_path(door):
-    assert (await door.get("/hook/7")).status_code == 405
-    assert (await door.get("/hook/8")).status_code == 404
-    assert (await door.post(path="/hook")).status_code == 404
+async def test_other_methods_and_paths_are_rejected(webhook_server):
+    assert (await webhook_server.get("/hook/7")).status_code == 405
+    assert (await webhook_server.get("/hook/8")).status_code == 404
+    assert (await webhook_server.post(path="/hook")).status_code == 404
 
 
-async def test_life_readiness_and_numbers(door):
-    Counter("answers", "Answers sent", registry=door.metrics).inc(3)
-    assert (await door.get("/healthz")).status_code == 200
-    assert (await door.get("/readyz")).json() == []
-    numbers = await door.get("/metrics")
-    assert "answers_total 3.0" in numbers.text
-    assert numbers.headers["Content-Type"].startswith("text/plain")
+async def test_health_readiness_and_metrics_endpoints_respond(webhook_server):
+    Counter("answers", "Answers sent", registry=webhook_server.metrics).inc(3)
+    assert (await webhook_server.get("/healthz")).status_code == 200
+    assert (await webhook_server.get("/readyz")).json() == []
+    metrics = await webhook_server.get("/metrics")
+    assert "answers_total 3.0" in metrics.text
+    assert metrics.headers["Content-Type"].startswith("text/plain")
 
 
-async def test_what_is_not_ready_is_said(door):
-    door.missing.append("postman")
-    answer = await door.get("/readyz")
-    assert (answer.status_code, answer.json()) == (503, ["postman"])
+async def test_readiness_failure_lists_its_reasons(webhook_server):
+    webhook_server.not_ready_reasons.append("postman")
+    response = await webhook_server.get("/readyz")
+    assert (response.status_code, response.json()) == (503, ["postman"])
 
 
-async def test_nothing_of_a_call_is_logged(door, caplog):
+async def test_requests_are_not_logged(webhook_server, caplog):
     caplog.set_level(1)
-    await door.post(**{SECRET_HEADER: "a-wrong-secret"})
-    await door.post()
+    await webhook_server.post(**{SECRET_HEADER: "a-wrong-secret"})
+    await webhook_server.post()
     clients = ("httpx", "httpcore", "asyncio")
     assert [line for line in caplog.records if not line.name.startswith(clients)] == []
 
 
-async def test_a_taken_port_is_said_with_the_next_command(door):
-    with pytest.raises(FatalError, match=f"port {door.port} is taken.*make run HTTP_PORT="):
-        await start_http_server(door.app, "127.0.0.1", door.port)
+async def test_port_in_use_is_a_fatal_error_with_a_hint(webhook_server):
+    with pytest.raises(
+        FatalError, match=f"port {webhook_server.port} is taken.*make run HTTP_PORT="
+    ):
+        await start_http_server(webhook_server.app, "127.0.0.1", webhook_server.port)
 
 
-async def test_a_strange_address_is_said_in_words():
+async def test_non_local_host_is_a_fatal_error():
     with pytest.raises(FatalError, match="HTTP_HOST"):
         bind_socket("203.0.113.7", 0)
 
 
-async def test_the_server_stops_though_somebody_still_listens():
+async def test_server_stops_despite_an_open_stream():
     async def forever():
         yield b"data: hello\n\n"
         await asyncio.Event().wait()
 
-    app = Door().app
+    app = WebhookServer().app
     app.routes.append(Route("/events", lambda _: StreamingResponse(forever())))
     server = await start_http_server(app, "127.0.0.1", 0)
     reader, writer = await asyncio.open_connection("127.0.0.1", server.port)

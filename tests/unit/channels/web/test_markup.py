@@ -1,4 +1,4 @@
-"""How the words of a message are set as a page."""
+"""Converting a message's Telegram HTML into web page markup."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ ONE, TWO = ("1", "a:1", ""), ("2", "a:2", "")
 
 
 @pytest.mark.parametrize(
-    ("said", "title", "rest"),
+    ("text", "title", "rest"),
     [
         ("<b>Собрание</b>\nЗавтра", "Собрание", "Завтра"),
         ("Одна строка", "Одна строка", ""),
@@ -19,35 +19,35 @@ ONE, TWO = ("1", "a:1", ""), ("2", "a:2", "")
         (f"Что на ул. Мира? {'Я' * 200}\nДа", "Что на ул. Мира?", f"{'Я' * 200}\nДа"),
     ],
 )
-def test_the_first_line_is_the_heading_where_it_can_be(said: str, title: str, rest: str) -> None:
-    assert split_heading(said) == (title, rest)
+def test_first_line_becomes_the_heading_when_suitable(text: str, title: str, rest: str) -> None:
+    assert split_heading(text) == (title, rest)
 
 
-def test_numbered_lines_take_the_place_of_their_buttons() -> None:
-    found = extract_numbered_list(
+def test_numbered_lines_replace_their_buttons() -> None:
+    result = extract_numbered_list(
         "Выберите.\n\n1. Один\nи ещё\n2. Два\n\nКонец", [(ONE, TWO), (("Все", "b", ""),)]
     )
-    assert (found.before, found.after) == ("Выберите.", "Конец")
-    assert [(item.html, item.data) for item in found.items] == [
+    assert (result.before, result.after) == ("Выберите.", "Конец")
+    assert [(item.html, item.data) for item in result.items] == [
         ("Один\nи ещё", "a:1"),
         ("Два", "a:2"),
     ]
-    assert [*found.rows] == [(), (("Все", "b", ""),)]
+    assert [*result.rows] == [(), (("Все", "b", ""),)]
 
 
-@pytest.mark.parametrize("said", ["1. Один", "<b>1. Один\n2. Два</b>", "Без списка"])
-def test_a_button_without_its_line_stays_a_button(said: str) -> None:
-    assert extract_numbered_list(said, [(ONE, TWO)]).rows == [(ONE, TWO)]
+@pytest.mark.parametrize("text", ["1. Один", "<b>1. Один\n2. Два</b>", "Без списка"])
+def test_button_without_a_matching_line_remains_a_button(text: str) -> None:
+    assert extract_numbered_list(text, [(ONE, TWO)]).rows == [(ONE, TWO)]
 
 
-def test_facts_stand_below_one_another() -> None:
+def test_label_and_value_lines_become_a_definition_list() -> None:
     page = to_page_html("Срок: завтра\nМесто: <b>зал</b>\n\nЖдём: всех", expand_label="")
     assert "<div><dt>Срок:</dt><dd>завтра</dd></div>" in page
     assert "<dd><b>зал</b></dd>" in page
     assert "Ждём: всех" in page
 
 
-def test_nothing_that_people_write_becomes_markup_of_the_page() -> None:
+def test_user_text_cannot_inject_html() -> None:
     page = to_page_html('Имя: <script>x</script>\nКто: <img src=x onerror="x">', expand_label="")
     assert "<script" not in page
     assert "<img" not in page

@@ -1,4 +1,4 @@
-"""Each door has its postman, and what does not arrive by one goes by the next."""
+"""A message that one channel cannot deliver falls back to another."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.delivery.retry import OutageTracker
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
-from tests.support.empty_database import open_empty
-from tests.support.outbox import HOUSE, Post
+from tests.support.empty_database import open_test_database
+from tests.support.outbox import APP_CONTEXT, OutboxHarness
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -23,18 +23,18 @@ if TYPE_CHECKING:
 
     from bot.ui.rendering import RenderedScreen
 
-ANN, LETTERS = 101, Address(EMAIL, "ann@example.org")
-BOTH = replace(HOUSE, channels=(TELEGRAM, EMAIL))
+ANN, ANN_EMAIL = 101, Address(EMAIL, "ann@example.org")
+TWO_CHANNEL_CONTEXT = replace(APP_CONTEXT, channels=(TELEGRAM, EMAIL))
 
 
-class Mail:
-    """A post office that refuses the addresses that it does not know."""
+class StubEmailChannel:
+    """An email channel that rejects unknown addresses and can simulate an outage."""
 
     name = EMAIL
 
     def __init__(self) -> None:
-        self.took: list[tuple[str, str]] = []
-        self.knows = {LETTERS.value}
+        self.sent: list[tuple[str, str]] = []
+        self.valid_addresses = {ANN_EMAIL.value}
         self.outages = OutageTracker()
         self.is_down = False
 
@@ -43,9 +43,9 @@ class Mail:
     ) -> tuple[int, ...]:
         if self.is_down:
             raise DeliveryError(SendFailure(SendOutcome.SURELY_NOT_SENT, detail="no mail server"))
-        if to.value not in self.knows:
+        if to.value not in self.valid_addresses:
             raise DeliveryError(SendFailure(SendOutcome.RECIPIENT_GONE, reason="no such address"))
-        self.took.append((to.value, repeat_mark + rendered.html))
+        self.sent.append((to.value, repeat_mark + rendered.html))
         return ()
 
     async def edit(self, to: Address, message_id: int, rendered: RenderedScreen) -> int:
@@ -55,106 +55,120 @@ class Mail:
 
 
 @pytest.fixture
-def mail() -> Mail:
-    return Mail()
+def mail() -> StubEmailChannel:
+    return StubEmailChannel()
 
 
 @pytest.fixture
-async def post(tmp_path: Path) -> AsyncIterator[Post]:
-    database = await open_empty(tmp_path / "veche.db")
-    yield Post(database, tmp_path / "veche.db")
+async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
+    database = await open_test_database(tmp_path / "veche.db")
+    yield OutboxHarness(database, tmp_path / "veche.db")
     await database.close()
 
 
-async def deliver(post: Post, mail: Mail, *, rounds: int = 2) -> None:
-    """Let both postmen do their rounds, as they do all day."""
-    about = {"app_context": BOTH, "now": post.clock.now, "outages": mail.outages}
-    pacing = RateLimiter(5, clock=post.clock.monotonic, sleep=post.clock.sleep)
-    letters = OutboxWorker(post.database, mail, pacing, failpoints=FailPoints(), **about)
-    chats = post.hire(house=BOTH, outages=mail.outages)
+async def deliver(outbox: OutboxHarness, mail: StubEmailChannel, *, rounds: int = 2) -> None:
+    """Run both channels' workers in turn; more than two rounds run a minute apart."""
+    options = {
+        "app_context": TWO_CHANNEL_CONTEXT,
+        "now": outbox.clock.now,
+        "outages": mail.outages,
+    }
+    limiter = RateLimiter(5, clock=outbox.clock.monotonic, sleep=outbox.clock.sleep)
+    email_worker = OutboxWorker(outbox.database, mail, limiter, failpoints=FailPoints(), **options)
+    telegram_worker = outbox.new_worker(app_context=TWO_CHANNEL_CONTEXT, outages=mail.outages)
     for _ in range(rounds):
-        await chats.deliver_due()
-        await letters.deliver_due()
-        post.clock.seconds += 60 if rounds > 2 else 0
+        await telegram_worker.deliver_due()
+        await email_worker.deliver_due()
+        outbox.clock.seconds += 60 if rounds > 2 else 0
 
 
-async def write_by_mail(post: Post, person: int, *, is_preferred: bool = False) -> None:
-    now = post.clock.now()
-    assert await post.database.transaction(
-        lambda s: s.people.add_verified_identity(person, LETTERS, now)
+async def link_ann_email(outbox: OutboxHarness, person: int, *, is_preferred: bool = False) -> None:
+    now = outbox.clock.now()
+    assert await outbox.database.transaction(
+        lambda s: s.people.add_verified_identity(person, ANN_EMAIL, now)
     )
     if is_preferred:
-        await post.database.transaction(lambda s: s.people.set_preferred_channel(person, EMAIL))
+        await outbox.database.transaction(lambda s: s.people.set_preferred_channel(person, EMAIL))
 
 
-async def test_a_person_gets_a_message_once_by_the_door_they_prefer(post: Post, mail: Mail) -> None:
-    ann = await post.know(ANN)
-    await write_by_mail(post, ann)
-    await post.plan(ann, "first")
-    await deliver(post, mail)
-    assert (post.got(ANN), mail.took) == (["first"], [])
-
-    await post.database.transaction(lambda s: s.people.set_preferred_channel(ann, EMAIL))
-    await post.plan(ann, "second")
-    await deliver(post, mail)
-    assert (post.got(ANN), mail.took) == (["first"], [(LETTERS.value, "second")])
-
-
-async def test_whoever_has_blocked_the_bot_gets_a_letter(post: Post, mail: Mail) -> None:
-    ann = await post.know(ANN)
-    await write_by_mail(post, ann)
-    post.telegram.block(ANN)
-    await post.plan(ann, "news")
-    await deliver(post, mail)
-    assert mail.took == [(LETTERS.value, "news")]
-    assert await post.rows("SELECT state, channel FROM deliveries") == [("sent", EMAIL)]
-
-
-async def test_letters_go_while_telegram_is_down_and_chats_again_when_it_is_back(
-    post: Post, mail: Mail
+async def test_message_is_sent_once_through_the_preferred_channel(
+    outbox: OutboxHarness, mail: StubEmailChannel
 ) -> None:
-    ann, boris = await post.know(ANN), await post.know(202)
-    await write_by_mail(post, ann)
-    post.telegram.faults.add(Fault("500", method="sendMessage", times=1000))
-    await post.plan(ann, "first")
-    await post.plan(boris, "his")
-    await deliver(post, mail, rounds=15)
-    assert [text.endswith("first") for _, text in mail.took] == [True]
-    assert post.got(202) == []
+    ann = await outbox.add_person(ANN)
+    await link_ann_email(outbox, ann)
+    await outbox.enqueue(ann, "first")
+    await deliver(outbox, mail)
+    assert (outbox.delivered_texts(ANN), mail.sent) == (["first"], [])
 
-    post.telegram.faults.clear()
-    await deliver(post, mail, rounds=15)
-    await post.plan(ann, "second")
-    await deliver(post, mail)
-    assert post.got(ANN) == ["second"]
-    assert [text.endswith("his") for text in post.got(202)] == [True]
+    await outbox.database.transaction(lambda s: s.people.set_preferred_channel(ann, EMAIL))
+    await outbox.enqueue(ann, "second")
+    await deliver(outbox, mail)
+    assert (outbox.delivered_texts(ANN), mail.sent) == (["first"], [(ANN_EMAIL.value, "second")])
 
 
-async def test_chats_take_over_while_the_mail_server_is_down(post: Post, mail: Mail) -> None:
-    ann = await post.know(ANN)
-    await write_by_mail(post, ann, is_preferred=True)
+async def test_blocked_bot_falls_back_to_email(
+    outbox: OutboxHarness, mail: StubEmailChannel
+) -> None:
+    ann = await outbox.add_person(ANN)
+    await link_ann_email(outbox, ann)
+    outbox.telegram.block(ANN)
+    await outbox.enqueue(ann, "news")
+    await deliver(outbox, mail)
+    assert mail.sent == [(ANN_EMAIL.value, "news")]
+    assert await outbox.rows("SELECT state, channel FROM deliveries") == [("sent", EMAIL)]
+
+
+async def test_email_is_used_only_during_a_telegram_outage(
+    outbox: OutboxHarness, mail: StubEmailChannel
+) -> None:
+    ann, boris = await outbox.add_person(ANN), await outbox.add_person(202)
+    await link_ann_email(outbox, ann)
+    outbox.telegram.faults.add(Fault("500", method="sendMessage", times=1000))
+    await outbox.enqueue(ann, "first")
+    await outbox.enqueue(boris, "his")
+    await deliver(outbox, mail, rounds=15)
+    assert [text.endswith("first") for _, text in mail.sent] == [True]
+    assert outbox.delivered_texts(202) == []
+
+    outbox.telegram.faults.clear()
+    await deliver(outbox, mail, rounds=15)
+    await outbox.enqueue(ann, "second")
+    await deliver(outbox, mail)
+    assert outbox.delivered_texts(ANN) == ["second"]
+    assert [text.endswith("his") for text in outbox.delivered_texts(202)] == [True]
+
+
+async def test_telegram_is_used_during_a_mail_server_outage(
+    outbox: OutboxHarness, mail: StubEmailChannel
+) -> None:
+    ann = await outbox.add_person(ANN)
+    await link_ann_email(outbox, ann, is_preferred=True)
     mail.is_down = True
-    await post.plan(ann, "news")
-    await deliver(post, mail)
-    assert post.got(ANN) == []
-    await deliver(post, mail, rounds=15)
-    assert post.got(ANN) == ["news"]
+    await outbox.enqueue(ann, "news")
+    await deliver(outbox, mail)
+    assert outbox.delivered_texts(ANN) == []
+    await deliver(outbox, mail, rounds=15)
+    assert outbox.delivered_texts(ANN) == ["news"]
 
 
-async def test_a_letter_that_comes_back_goes_to_the_chat(post: Post, mail: Mail) -> None:
-    ann = await post.know(ANN)
-    await write_by_mail(post, ann, is_preferred=True)
-    mail.knows.clear()
-    await post.plan(ann, "news")
-    await deliver(post, mail)
-    assert (post.got(ANN), mail.took) == (["news"], [])
+async def test_rejected_email_falls_back_to_telegram(
+    outbox: OutboxHarness, mail: StubEmailChannel
+) -> None:
+    ann = await outbox.add_person(ANN)
+    await link_ann_email(outbox, ann, is_preferred=True)
+    mail.valid_addresses.clear()
+    await outbox.enqueue(ann, "news")
+    await deliver(outbox, mail)
+    assert (outbox.delivered_texts(ANN), mail.sent) == (["news"], [])
 
 
-async def test_whoever_can_be_reached_by_no_door_is_given_up(post: Post, mail: Mail) -> None:
-    ann = await post.know(ANN)
-    await write_by_mail(post, ann)
-    post.telegram.block(ANN)
-    mail.knows.clear()
-    await post.plan(ann, "news")
-    await deliver(post, mail)
-    assert await post.states() == ["failed"]
+async def test_delivery_fails_when_no_channel_reaches_the_person(
+    outbox: OutboxHarness, mail: StubEmailChannel
+) -> None:
+    ann = await outbox.add_person(ANN)
+    await link_ann_email(outbox, ann)
+    outbox.telegram.block(ANN)
+    mail.valid_addresses.clear()
+    await outbox.enqueue(ann, "news")
+    await deliver(outbox, mail)
+    assert await outbox.states() == ["failed"]

@@ -1,4 +1,4 @@
-"""The outbox at work: against the stand-in for Telegram, on a real database."""
+"""The outbox worker with a real database and the fake Telegram."""
 
 from __future__ import annotations
 
@@ -13,142 +13,148 @@ import pytest
 
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.in_process import WithoutSockets
-from tests.support.empty_database import open_empty
-from tests.support.outbox import BEGINNING, Post
+from bot.sandbox.telegram.in_process import InProcessRequest
+from tests.support.empty_database import open_test_database
+from tests.support.outbox import START_TIME, OutboxHarness
 
 ANN, BORIS = 101, 102
 
 
 @pytest.fixture
-async def post(tmp_path: Path) -> AsyncIterator[Post]:
-    database = await open_empty(tmp_path / "veche.db")
-    yield Post(database, tmp_path / "veche.db")
+async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
+    database = await open_test_database(tmp_path / "veche.db")
+    yield OutboxHarness(database, tmp_path / "veche.db")
     await database.close()
 
 
 @pytest.fixture
-async def ann(post: Post) -> int:
-    return await post.know(ANN)
+async def ann(outbox: OutboxHarness) -> int:
+    return await outbox.add_person(ANN)
 
 
 @pytest.fixture
-async def boris(post: Post) -> int:
-    return await post.know(BORIS, language="en")
+async def boris(outbox: OutboxHarness) -> int:
+    return await outbox.add_person(BORIS, language="en")
 
 
-async def later(post: Post, seconds: float) -> None:
-    post.clock.seconds += seconds
-    await post.postman.deliver_due()
+async def deliver_after(outbox: OutboxHarness, seconds: float) -> None:
+    outbox.clock.seconds += seconds
+    await outbox.worker.deliver_due()
 
 
-async def test_what_is_due_arrives_and_is_known_as_sent(post: Post, ann: int) -> None:
-    await post.plan(ann, "Заявка принята")
-    await post.postman.deliver_due()
-    assert post.got(ANN) == ["Заявка принята"]
-    [(state, message_id)] = await post.rows("SELECT state, message_id FROM deliveries")
-    assert (state, message_id) == ("sent", post.telegram.acceptances[0].message_id)
+async def test_due_message_is_delivered_and_marked_sent(outbox: OutboxHarness, ann: int) -> None:
+    await outbox.enqueue(ann, "Заявка принята")
+    await outbox.worker.deliver_due()
+    assert outbox.delivered_texts(ANN) == ["Заявка принята"]
+    [(state, message_id)] = await outbox.rows("SELECT state, message_id FROM deliveries")
+    assert (state, message_id) == ("sent", outbox.telegram.accepted_messages[0].message_id)
 
 
-async def test_one_person_gets_a_message_a_second_in_order(
-    post: Post, ann: int, boris: int
+async def test_one_person_gets_one_message_a_second_in_order(
+    outbox: OutboxHarness, ann: int, boris: int
 ) -> None:
     for text in ("первое", "второе", "третье"):
-        await post.plan(ann, text)
-    await post.plan(boris, "other")
-    await post.postman.deliver_due()
-    assert post.got(ANN) == ["первое", "второе", "третье"]
-    times = [a.time for a in post.telegram.acceptances if a.chat_id == ANN]
+        await outbox.enqueue(ann, text)
+    await outbox.enqueue(boris, "other")
+    await outbox.worker.deliver_due()
+    assert outbox.delivered_texts(ANN) == ["первое", "второе", "третье"]
+    times = [a.time for a in outbox.telegram.accepted_messages if a.chat_id == ANN]
     assert all((b - a).total_seconds() >= 0.999 for a, b in pairwise(times))
-    assert post.telegram.acceptances[1].chat_id == BORIS
+    assert outbox.telegram.accepted_messages[1].chat_id == BORIS
 
 
 @pytest.mark.parametrize("kind", ["lost", "drop"])
-async def test_what_must_arrive_goes_again_and_says_that_it_is_a_repeat(
-    kind: Any, post: Post, boris: int
+async def test_unconfirmed_message_is_resent_and_marked_as_a_repeat(
+    kind: Any, outbox: OutboxHarness, boris: int
 ) -> None:
-    post.telegram.faults.add(Fault(kind, method="sendMessage"))
-    await post.plan(boris, "Accepted")
-    await post.postman.deliver_due()
-    assert await post.states() == ["ready"]
-    await later(post, 2)
-    assert post.got(BORIS)[-1].startswith("Repeat:")
-    assert post.got(BORIS)[-1].endswith("Accepted")
-    assert await post.rows("SELECT state, maybe FROM deliveries") == [("sent", 1)]
+    outbox.telegram.faults.add(Fault(kind, method="sendMessage"))
+    await outbox.enqueue(boris, "Accepted")
+    await outbox.worker.deliver_due()
+    assert await outbox.states() == ["ready"]
+    await deliver_after(outbox, 2)
+    assert outbox.delivered_texts(BORIS)[-1].startswith("Repeat:")
+    assert outbox.delivered_texts(BORIS)[-1].endswith("Accepted")
+    assert await outbox.rows("SELECT state, maybe FROM deliveries") == [("sent", 1)]
 
 
-async def test_a_429_is_waited_out_over_a_restart_and_burns_no_try(
-    post: Post, ann: int, boris: int
+async def test_429_pause_survives_a_restart_and_is_not_counted_as_a_try(
+    outbox: OutboxHarness, ann: int, boris: int
 ) -> None:
-    post.telegram.faults.add(Fault("429", chat_id=ANN, retry_after=30))
-    await post.plan(ann, "первое")
-    await post.plan(ann, "второе")
-    await post.plan(boris, "other")
-    await post.postman.deliver_due()
-    assert (post.got(ANN), post.got(BORIS)) == ([], ["other"])
-    post.hire()
-    await later(post, 20)
-    assert post.got(ANN) == []
-    await later(post, 10)
-    assert post.got(ANN) == ["первое", "второе"]
-    assert post.telegram.acceptances[1].time >= BEGINNING + timedelta(seconds=30)
-    assert await post.rows("SELECT tries, maybe FROM deliveries WHERE id = 1") == [(0, 0)]
+    outbox.telegram.faults.add(Fault("429", chat_id=ANN, retry_after=30))
+    await outbox.enqueue(ann, "первое")
+    await outbox.enqueue(ann, "второе")
+    await outbox.enqueue(boris, "other")
+    await outbox.worker.deliver_due()
+    assert (outbox.delivered_texts(ANN), outbox.delivered_texts(BORIS)) == ([], ["other"])
+    outbox.new_worker()
+    await deliver_after(outbox, 20)
+    assert outbox.delivered_texts(ANN) == []
+    await deliver_after(outbox, 10)
+    assert outbox.delivered_texts(ANN) == ["первое", "второе"]
+    assert outbox.telegram.accepted_messages[1].time >= START_TIME + timedelta(seconds=30)
+    assert await outbox.rows("SELECT tries, maybe FROM deliveries WHERE id = 1") == [(0, 0)]
 
 
-async def test_server_trouble_is_waited_out_longer_each_time(post: Post, ann: int) -> None:
-    post.telegram.faults.add(Fault("500", method="sendMessage", times=3))
-    await post.plan(ann, "важно")
+async def test_server_errors_are_retried_with_backoff(outbox: OutboxHarness, ann: int) -> None:
+    outbox.telegram.faults.add(Fault("500", method="sendMessage", times=3))
+    await outbox.enqueue(ann, "важно")
     for pause in (0, 2, 4):
-        await later(post, pause)
-        assert post.got(ANN) == []
-    await later(post, 8)
-    assert len(post.got(ANN)) == 1
+        await deliver_after(outbox, pause)
+        assert outbox.delivered_texts(ANN) == []
+    await deliver_after(outbox, 8)
+    assert len(outbox.delivered_texts(ANN)) == 1
 
 
-async def test_a_person_who_blocked_the_bot_is_not_called_again(post: Post, ann: int) -> None:
+async def test_no_further_calls_are_made_after_the_bot_is_blocked(
+    outbox: OutboxHarness, ann: int
+) -> None:
     for text in ("первое", "второе", "третье"):
-        await post.plan(ann, text)
-    post.telegram.block(ANN)
-    await post.postman.deliver_due()
-    assert await post.states() == ["failed", "failed", "failed"]
-    assert [call.method for call in post.telegram.log] == ["sendMessage"]
-    [(since,)] = await post.rows("SELECT unreachable_since FROM identities")
+        await outbox.enqueue(ann, text)
+    outbox.telegram.block(ANN)
+    await outbox.worker.deliver_due()
+    assert await outbox.states() == ["failed", "failed", "failed"]
+    assert [call.method for call in outbox.telegram.log] == ["sendMessage"]
+    [(since,)] = await outbox.rows("SELECT unreachable_since FROM identities")
     assert since is not None
 
 
-async def test_words_that_telegram_cannot_read_arrive_as_plain_text(post: Post, ann: int) -> None:
-    await post.plan(ann, "<b>2 &lt; 3</i>")
-    await post.postman.deliver_due()
-    assert post.got(ANN) == ["2 < 3"]
+async def test_invalid_markup_is_delivered_as_plain_text(outbox: OutboxHarness, ann: int) -> None:
+    await outbox.enqueue(ann, "<b>2 &lt; 3</i>")
+    await outbox.worker.deliver_due()
+    assert outbox.delivered_texts(ANN) == ["2 < 3"]
 
 
-async def test_a_message_that_telegram_will_not_take_fails(post: Post, ann: int) -> None:
-    await post.plan(ann, " ")
-    await post.plan(ann, "следующее")
-    await post.postman.deliver_due()
-    assert post.got(ANN) == ["следующее"]
-    assert await post.rows("SELECT state, why FROM deliveries WHERE id = 1") == [
+async def test_rejected_message_fails_without_blocking_the_next(
+    outbox: OutboxHarness, ann: int
+) -> None:
+    await outbox.enqueue(ann, " ")
+    await outbox.enqueue(ann, "следующее")
+    await outbox.worker.deliver_due()
+    assert outbox.delivered_texts(ANN) == ["следующее"]
+    assert await outbox.rows("SELECT state, why FROM deliveries WHERE id = 1") == [
         ("failed", "payload")
     ]
 
 
-async def test_a_wrong_token_stops_everything_and_is_said(post: Post, ann: int, boris: int) -> None:
-    await post.plan(ann, "важно")
-    await post.plan(boris, "other")
-    post.telegram.token, token = "1:other", post.telegram.token
-    await post.postman.deliver_due()
-    await post.postman.deliver_due()
-    assert post.postman.readiness_problems() == ["Telegram refuses the bot token"]
-    assert set(await post.states()) == {"ready"}
-    post.telegram.token = token
-    await later(post, 61)
-    assert post.postman.readiness_problems() == []
-    assert await post.states() == ["sent", "sent"]
-    assert await post.rows("SELECT max(tries) FROM deliveries") == [(0,)]
+async def test_invalid_token_pauses_delivery_and_is_reported(
+    outbox: OutboxHarness, ann: int, boris: int
+) -> None:
+    await outbox.enqueue(ann, "важно")
+    await outbox.enqueue(boris, "other")
+    outbox.telegram.token, token = "1:other", outbox.telegram.token
+    await outbox.worker.deliver_due()
+    await outbox.worker.deliver_due()
+    assert outbox.worker.readiness_problems() == ["Telegram refuses the bot token"]
+    assert set(await outbox.states()) == {"ready"}
+    outbox.telegram.token = token
+    await deliver_after(outbox, 61)
+    assert outbox.worker.readiness_problems() == []
+    assert await outbox.states() == ["sent", "sent"]
+    assert await outbox.rows("SELECT max(tries) FROM deliveries") == [(0,)]
 
 
-class Deadly(FailPoints):
-    """Ends the postman, and not the test, at a point."""
+class RaisingFailPoints(FailPoints):
+    """Raises at the chosen fail point instead of killing the test process."""
 
     def reach(self, name: str) -> None:
         if name == self._armed_name:
@@ -156,106 +162,112 @@ class Deadly(FailPoints):
 
 
 class KilledError(BaseException):
-    """Nothing may catch it: the process is dead."""
+    """A process crash; derives from BaseException so that error handlers miss it."""
 
 
-async def die(post: Post, point: str) -> None:
-    postman = post.hire(failpoints=Deadly(point))
-    await postman.deliver_due()
-    post.hire()
+async def crash_and_restart(outbox: OutboxHarness, point: str) -> None:
+    worker = outbox.new_worker(failpoints=RaisingFailPoints(point))
+    await worker.deliver_due()
+    outbox.new_worker()
 
 
 @pytest.mark.parametrize("point", ["attempt-recorded", "sent-not-recorded"])
-async def test_a_death_in_the_middle_loses_nothing_and_hides_no_repeat(
-    point: str, post: Post, ann: int
+async def test_crash_during_a_send_loses_nothing_and_marks_the_repeat(
+    point: str, outbox: OutboxHarness, ann: int
 ) -> None:
-    await post.plan(ann, "важно")
-    await die(post, point)
-    await post.postman.deliver_due()
-    await later(post, 2)
-    assert post.got(ANN)[-1].startswith("Повтор:")
-    assert await post.states() == ["sent"]
+    await outbox.enqueue(ann, "важно")
+    await crash_and_restart(outbox, point)
+    await outbox.worker.deliver_due()
+    await deliver_after(outbox, 2)
+    assert outbox.delivered_texts(ANN)[-1].startswith("Повтор:")
+    assert await outbox.states() == ["sent"]
 
 
-async def test_a_message_that_killed_three_processes_is_set_aside(post: Post, ann: int) -> None:
-    await post.plan(ann, "яд")
-    post.hire(failpoints=Deadly("attempt-recorded"))
+async def test_message_is_quarantined_after_three_crashes(outbox: OutboxHarness, ann: int) -> None:
+    await outbox.enqueue(ann, "яд")
+    outbox.new_worker(failpoints=RaisingFailPoints("attempt-recorded"))
     for _ in ("dies", "is found", "dies", "is found", "dies", "is found"):
-        await later(post, 600)
-    post.hire()
-    await later(post, 600)
-    assert await post.states() == ["quarantined"]
-    assert post.got(ANN) == []
+        await deliver_after(outbox, 600)
+    outbox.new_worker()
+    await deliver_after(outbox, 600)
+    assert await outbox.states() == ["quarantined"]
+    assert outbox.delivered_texts(ANN) == []
 
 
-async def test_a_message_on_its_way_survives_a_jump_of_the_clock(post: Post, ann: int) -> None:
+async def test_clock_jump_does_not_resend_a_message_in_flight(
+    outbox: OutboxHarness, ann: int
+) -> None:
     released = asyncio.Event()
 
-    class Slow(WithoutSockets):
+    class SlowTransport(InProcessRequest):
         async def do_request(self, *args: Any, **kwargs: Any) -> tuple[int, bytes]:
             await released.wait()
             return await super().do_request(*args, **kwargs)
 
-    post.hire(wire=Slow(post.telegram))
-    await post.plan(ann, "важно")
-    sending = asyncio.create_task(post.postman.deliver_due())
-    while await post.states() != ["sending"]:
+    outbox.new_worker(transport=SlowTransport(outbox.telegram))
+    await outbox.enqueue(ann, "важно")
+    sending = asyncio.create_task(outbox.worker.deliver_due())
+    while await outbox.states() != ["sending"]:
         await asyncio.sleep(0)
-    post.clock.seconds += 86_400
-    looking = asyncio.create_task(post.postman.deliver_due())
+    outbox.clock.seconds += 86_400
+    second_pass = asyncio.create_task(outbox.worker.deliver_due())
     released.set()
-    await asyncio.gather(sending, looking)
-    assert post.got(ANN) == ["важно"]
-    assert await post.rows("SELECT state, maybe FROM deliveries") == [("sent", 0)]
+    await asyncio.gather(sending, second_pass)
+    assert outbox.delivered_texts(ANN) == ["важно"]
+    assert await outbox.rows("SELECT state, maybe FROM deliveries") == [("sent", 0)]
 
 
-async def test_a_running_postman_is_woken_and_stops_politely(post: Post, ann: int) -> None:
+async def test_running_worker_wakes_and_stops_cleanly(outbox: OutboxHarness, ann: int) -> None:
     stop = asyncio.Event()
     arrived = asyncio.Event()
-    post.telegram.listeners.append(lambda change: arrived.set())
-    running = asyncio.create_task(post.postman.run(stop))
-    await post.plan(ann, "важно")
-    post.postman.wake()
+    outbox.telegram.change_listeners.append(lambda change: arrived.set())
+    running = asyncio.create_task(outbox.worker.run(stop))
+    await outbox.enqueue(ann, "важно")
+    outbox.worker.wake()
     await arrived.wait()
     stop.set()
-    post.postman.wake()
+    outbox.worker.wake()
     await running
-    assert await post.states() == ["sent"]
+    assert await outbox.states() == ["sent"]
 
 
-async def test_a_call_cut_off_by_the_end_is_written_down_as_maybe_sent(
-    post: Post, ann: int, monkeypatch: pytest.MonkeyPatch
+async def test_cancelled_call_is_recorded_as_maybe_sent(
+    outbox: OutboxHarness, ann: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("bot.core.delivery.outbox.SHUTDOWN_TIMEOUT_SECONDS", 0)
     called = asyncio.Event()
 
-    class Deaf(WithoutSockets):
+    class HangingTransport(InProcessRequest):
         async def do_request(self, *args: Any, **kwargs: Any) -> tuple[int, bytes]:
             called.set()
             await asyncio.Event().wait()
             return 200, b""
 
-    post.hire(wire=Deaf(post.telegram))
-    await post.plan(ann, "важно")
-    running = asyncio.create_task(post.postman.run(asyncio.Event()))
+    outbox.new_worker(transport=HangingTransport(outbox.telegram))
+    await outbox.enqueue(ann, "важно")
+    running = asyncio.create_task(outbox.worker.run(asyncio.Event()))
     await called.wait()
     running.cancel()
     await asyncio.wait([running])
-    assert await post.rows("SELECT state, maybe FROM deliveries") == [("ready", 1)]
-    assert await post.rows("SELECT outcome, detail FROM attempts") == [("maybe_sent", "cancelled")]
+    assert await outbox.rows("SELECT state, maybe FROM deliveries") == [("ready", 1)]
+    assert await outbox.rows("SELECT outcome, detail FROM attempts") == [
+        ("maybe_sent", "cancelled")
+    ]
 
 
-async def test_a_database_that_fails_is_said_and_got_over(post: Post, ann: int) -> None:
-    await post.rows("ALTER TABLE attempts RENAME TO hidden")
-    await post.plan(ann, "важно")
+async def test_worker_reports_a_database_error_and_recovers(
+    outbox: OutboxHarness, ann: int
+) -> None:
+    await outbox.rows("ALTER TABLE attempts RENAME TO hidden")
+    await outbox.enqueue(ann, "важно")
     stop = asyncio.Event()
-    running = asyncio.create_task(post.postman.run(stop))
-    while not post.postman.readiness_problems():
+    running = asyncio.create_task(outbox.worker.run(stop))
+    while not outbox.worker.readiness_problems():
         await asyncio.sleep(0)
-    await post.rows("ALTER TABLE hidden RENAME TO attempts")
-    while post.postman.readiness_problems():
-        post.postman.wake()
+    await outbox.rows("ALTER TABLE hidden RENAME TO attempts")
+    while outbox.worker.readiness_problems():
+        outbox.worker.wake()
         await asyncio.sleep(0)
     stop.set()
     await running
-    assert await post.states() == ["sent"]
+    assert await outbox.states() == ["sent"]

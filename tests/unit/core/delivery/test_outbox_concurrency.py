@@ -1,4 +1,4 @@
-"""Many messages on their way at once: batches, pauses that begin meanwhile, and lanes."""
+"""Concurrent deliveries: batching, rate limit pauses and priorities."""
 
 from __future__ import annotations
 
@@ -13,138 +13,151 @@ import pytest
 
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.in_process import WithoutSockets
+from bot.sandbox.telegram.in_process import InProcessRequest
 from storage.database import Database
 from storage.outbox import Lane
 from storage.store import Store
-from tests.support.empty_database import open_empty
-from tests.support.outbox import Post
+from tests.support.empty_database import open_test_database
+from tests.support.outbox import OutboxHarness
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 ANN, BORIS, VERA, GLEB = 101, 102, 103, 104
-MANY = 40
+RECIPIENT_COUNT = 40
 
 
 @pytest.fixture
-async def post(tmp_path: Path) -> AsyncIterator[Post]:
-    database = await open_empty(tmp_path / "veche.db")
-    yield Post(database, tmp_path / "veche.db")
+async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
+    database = await open_test_database(tmp_path / "veche.db")
+    yield OutboxHarness(database, tmp_path / "veche.db")
     await database.close()
 
 
-class Slow(WithoutSockets):
-    """Holds each call back until it is told to let go."""
+class BarrierTransport(InProcessRequest):
+    """Blocks all calls until `release_at` of them are waiting."""
 
-    def __init__(self, post: Post, *, until: int = 0) -> None:
-        super().__init__(post.telegram)
+    def __init__(self, outbox: OutboxHarness, *, release_at: int = 0) -> None:
+        super().__init__(outbox.telegram)
         self.waiting = 0
         self.most = 0
         self.full = asyncio.Event()
-        self._until = until
+        self._release_at = release_at
 
     async def do_request(self, *args: Any, **kwargs: Any) -> tuple[int, bytes]:
         self.waiting += 1
-        if self.waiting == self._until:
+        if self.waiting == self._release_at:
             self.full.set()
         await self.full.wait()
         return await super().do_request(*args, **kwargs)
 
 
-async def serve_all(post: Post) -> None:
-    """Let the postman run in real time until everything is settled."""
+async def run_until_drained(outbox: OutboxHarness) -> None:
+    """Run the worker in real time until no delivery is queued or in flight."""
     stop = asyncio.Event()
-    running = asyncio.create_task(post.postman.run(stop))
-    while {"ready", "sending"} & set(await post.states()):
+    running = asyncio.create_task(outbox.worker.run(stop))
+    while {"ready", "sending"} & set(await outbox.states()):
         await asyncio.sleep(0.01)
     stop.set()
-    post.postman.wake()
+    outbox.worker.wake()
     await running
 
 
-async def test_a_slow_network_costs_no_pace(post: Post) -> None:
-    """With one second for a call and 28 a second, so many are under way at once."""
-    people = [await post.know(telegram_id) for telegram_id in range(ANN, ANN + MANY)]
+async def test_slow_calls_are_made_concurrently(outbox: OutboxHarness) -> None:
+    """Sending 28 messages a second with one-second calls needs as many in flight."""
+    people = [
+        await outbox.add_person(telegram_id) for telegram_id in range(ANN, ANN + RECIPIENT_COUNT)
+    ]
     for person in people:
-        await post.plan(person, "важно", lane=Lane.BROADCAST)
-    wire = Slow(post, until=MANY)
-    post.hire(wire=wire, pacing=RateLimiter(1000))
+        await outbox.enqueue(person, "важно", lane=Lane.BROADCAST)
+    transport = BarrierTransport(outbox, release_at=RECIPIENT_COUNT)
+    outbox.new_worker(transport=transport, rate_limiter=RateLimiter(1000))
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
-        await serve_all(post)
-    assert set(await post.states()) == {"sent"}
+        await run_until_drained(outbox)
+    assert set(await outbox.states()) == {"sent"}
 
 
-async def test_a_text_in_two_parts_takes_two_places_of_the_pace(post: Post) -> None:
-    people = [await post.know(telegram_id) for telegram_id in range(ANN, ANN + MANY)]
+async def test_two_part_message_counts_twice_towards_the_rate_limit(outbox: OutboxHarness) -> None:
+    people = [
+        await outbox.add_person(telegram_id) for telegram_id in range(ANN, ANN + RECIPIENT_COUNT)
+    ]
     for person in people:
-        await post.plan(person, "я" * 5000, lane=Lane.BROADCAST)
-    post.clock.seconds += 1
-    began = post.clock.seconds
-    await post.postman.deliver_due()
-    assert len(post.telegram.acceptances) == 2 * MANY
-    assert post.clock.seconds - began >= (2 * MANY - 28) / 28
+        await outbox.enqueue(person, "я" * 5000, lane=Lane.BROADCAST)
+    outbox.clock.seconds += 1
+    started_at = outbox.clock.seconds
+    await outbox.worker.deliver_due()
+    assert len(outbox.telegram.accepted_messages) == 2 * RECIPIENT_COUNT
+    assert outbox.clock.seconds - started_at >= (2 * RECIPIENT_COUNT - 28) / 28
 
 
-class Counting:
-    """Counts transactions, and says something at the end of each."""
+class CountingDatabase:
+    """Counts transactions and calls `after` when each one has committed."""
 
     def __init__(self, database: Database, after: Callable[[], None] = lambda: None) -> None:
         self._database = database
         self._after = after
-        self.counted = 0
+        self.transaction_count = 0
 
     async def transaction(self, unit: Callable[[Store], Any]) -> Any:
-        self.counted += 1
+        self.transaction_count += 1
         result = await self._database.transaction(unit)
         self._after()
         return result
 
 
-async def test_what_goes_together_and_comes_back_together_costs_two_transactions(
-    post: Post,
+async def test_batch_of_deliveries_shares_its_transactions(
+    outbox: OutboxHarness,
 ) -> None:
-    people = [await post.know(telegram_id) for telegram_id in range(ANN, ANN + MANY)]
+    people = [
+        await outbox.add_person(telegram_id) for telegram_id in range(ANN, ANN + RECIPIENT_COUNT)
+    ]
     for person in people:
-        await post.plan(person, "важно", lane=Lane.BROADCAST)
-    wire, database = Slow(post, until=MANY), Counting(post.database)
-    pacing = RateLimiter(1000, clock=post.clock.monotonic, sleep=post.clock.sleep)
-    post.hire(wire=wire, database=database, pacing=pacing)
-    post.clock.seconds += 1
-    await post.postman.deliver_due()
-    assert set(await post.states()) == {"sent"}
-    assert database.counted <= 4
+        await outbox.enqueue(person, "важно", lane=Lane.BROADCAST)
+    transport, database = (
+        BarrierTransport(outbox, release_at=RECIPIENT_COUNT),
+        CountingDatabase(outbox.database),
+    )
+    limiter = RateLimiter(1000, clock=outbox.clock.monotonic, sleep=outbox.clock.sleep)
+    outbox.new_worker(transport=transport, database=database, rate_limiter=limiter)
+    outbox.clock.seconds += 1
+    await outbox.worker.deliver_due()
+    assert set(await outbox.states()) == {"sent"}
+    assert database.transaction_count <= 4
 
 
-async def test_a_pause_that_begins_after_the_claim_is_kept(post: Post) -> None:
-    ann = await post.know(ANN)
-    await post.plan(ann, "важно")
-    database = Counting(post.database, lambda: post.pacing.messages.pause(ANN, 30))
-    post.hire(database=database)
-    await post.postman.deliver_due()
-    assert not post.telegram.log
-    [(wait, tries, maybe)] = await post.rows(
+async def test_pause_that_starts_after_the_claim_is_respected(outbox: OutboxHarness) -> None:
+    ann = await outbox.add_person(ANN)
+    await outbox.enqueue(ann, "важно")
+    database = CountingDatabase(
+        outbox.database, lambda: outbox.rate_limiter.messages.pause(ANN, 30)
+    )
+    outbox.new_worker(database=database)
+    await outbox.worker.deliver_due()
+    assert not outbox.telegram.log
+    [(wait, tries, unconfirmed)] = await outbox.rows(
         "SELECT (not_before - due_at) / 1000000, tries, maybe FROM deliveries"
     )
-    assert (wait, tries, maybe) == (30, 0, 0)
-    assert await post.rows("SELECT outcome, detail FROM attempts") == [
+    assert (wait, tries, unconfirmed) == (30, 0, 0)
+    assert await outbox.rows("SELECT outcome, detail FROM attempts") == [
         ("surely_not_sent", "a pause had begun")
     ]
-    post.hire()
-    post.clock.seconds += 31
-    await post.postman.deliver_due()
-    assert post.got(ANN) == ["важно"]
+    outbox.new_worker()
+    outbox.clock.seconds += 31
+    await outbox.worker.deliver_due()
+    assert outbox.delivered_texts(ANN) == ["важно"]
 
 
-async def test_a_429_stops_everybody_though_other_calls_come_back_well(post: Post) -> None:
-    """Three chats are refused while another call is under way: its end must not lift the pause."""
+async def test_global_pause_is_not_lifted_by_an_earlier_call_succeeding(
+    outbox: OutboxHarness,
+) -> None:
+    """Three chats get a 429 while a call to a fourth is still in flight."""
     refused = (ANN, BORIS, GLEB)
-    vera, *others = [await post.know(telegram_id) for telegram_id in (VERA, *refused)]
+    vera, *others = [await outbox.add_person(telegram_id) for telegram_id in (VERA, *refused)]
     gate = asyncio.Event()
 
-    class VeraIsSlow(WithoutSockets):
+    class VeraIsSlow(InProcessRequest):
         async def do_request(
             self, url: str, method: str, request_data: Any = None, **rest: Any
         ) -> tuple[int, bytes]:
-            calls.append((post.clock.seconds, request_data.json_parameters["chat_id"]))
+            calls.append((outbox.clock.seconds, request_data.json_parameters["chat_id"]))
             if len(calls) == 1:
                 await gate.wait()
             elif len(calls) == 4:
@@ -153,56 +166,58 @@ async def test_a_429_stops_everybody_though_other_calls_come_back_well(post: Pos
 
     calls: list[tuple[float, str]] = []
     for chat in refused:
-        post.telegram.faults.add(Fault("429", chat_id=chat, retry_after=20))
+        outbox.telegram.faults.add(Fault("429", chat_id=chat, retry_after=20))
     for person in (vera, *others):
-        await post.plan(person, "первое")
-        await post.plan(person, "второе")
-    post.hire(wire=VeraIsSlow(post.telegram))
-    post.clock.seconds += 1
-    refused_at = post.clock.seconds
-    await post.postman.deliver_due()
+        await outbox.enqueue(person, "первое")
+        await outbox.enqueue(person, "второе")
+    outbox.new_worker(transport=VeraIsSlow(outbox.telegram))
+    outbox.clock.seconds += 1
+    refused_at = outbox.clock.seconds
+    await outbox.worker.deliver_due()
     assert len(calls) == 4
-    assert post.got(VERA) == ["первое"]
-    while len(post.telegram.acceptances) < 8:
-        post.clock.seconds += 0.5
-        await post.postman.deliver_due()
-    assert min(moment for moment, _ in calls[4:]) >= refused_at + 20
-    assert await post.rows("SELECT max(tries), max(maybe) FROM deliveries") == [(0, 0)]
-    assert all(post.got(chat) == ["первое", "второе"] for chat in (*refused, VERA))
+    assert outbox.delivered_texts(VERA) == ["первое"]
+    while len(outbox.telegram.accepted_messages) < 8:
+        outbox.clock.seconds += 0.5
+        await outbox.worker.deliver_due()
+    assert min(called_at for called_at, _ in calls[4:]) >= refused_at + 20
+    assert await outbox.rows("SELECT max(tries), max(maybe) FROM deliveries") == [(0, 0)]
+    assert all(outbox.delivered_texts(chat) == ["первое", "второе"] for chat in (*refused, VERA))
 
 
-async def test_a_receipt_goes_in_the_middle_of_a_campaign(post: Post) -> None:
-    people = [await post.know(telegram_id) for telegram_id in range(ANN, ANN + MANY)]
+async def test_receipt_has_priority_over_a_broadcast(outbox: OutboxHarness) -> None:
+    people = [
+        await outbox.add_person(telegram_id) for telegram_id in range(ANN, ANN + RECIPIENT_COUNT)
+    ]
     for person in people[1:]:
-        await post.plan(person, "кампания", lane=Lane.BROADCAST)
-    await post.plan(people[0], "расписка")
-    await post.postman.deliver_due()
-    assert post.telegram.acceptances[0].text == "расписка"
-    assert len(post.telegram.acceptances) == MANY
+        await outbox.enqueue(person, "кампания", lane=Lane.BROADCAST)
+    await outbox.enqueue(people[0], "расписка")
+    await outbox.worker.deliver_due()
+    assert outbox.telegram.accepted_messages[0].text == "расписка"
+    assert len(outbox.telegram.accepted_messages) == RECIPIENT_COUNT
 
 
-async def test_a_message_with_which_two_processes_died_goes_alone(post: Post) -> None:
-    """Else all that was on its way with a poisonous one would be set aside with it."""
-    people = [await post.know(telegram_id) for telegram_id in range(ANN, ANN + 6)]
+async def test_message_involved_in_two_crashes_is_sent_alone(outbox: OutboxHarness) -> None:
+    """Otherwise harmless messages in the same batch would be quarantined with it."""
+    people = [await outbox.add_person(telegram_id) for telegram_id in range(ANN, ANN + 6)]
     for person in people:
-        await post.plan(person, "важно")
-    with closing(sqlite3.connect(post.path)) as connection, connection:
+        await outbox.enqueue(person, "важно")
+    with closing(sqlite3.connect(outbox.path)) as connection, connection:
         connection.execute("UPDATE deliveries SET maybe = 2 WHERE id IN (2, 5)")
         connection.execute(
             "INSERT INTO attempts (delivery_id, started_at, ended_at, outcome)"
             " VALUES (2, 0, 0, 'died'), (2, 0, 0, 'died'), (5, 0, 0, 'died'), (5, 0, 0, 'died')"
         )
 
-    class Watching(WithoutSockets):
+    class RecordingTransport(InProcessRequest):
         async def do_request(self, *args: Any, **kwargs: Any) -> tuple[int, bytes]:
-            together.append(await post.rows("SELECT id FROM deliveries WHERE state = 'sending'"))
+            in_flight.append(await outbox.rows("SELECT id FROM deliveries WHERE state = 'sending'"))
             return await super().do_request(*args, **kwargs)
 
-    together: list[list[tuple[int]]] = []
-    post.hire(wire=Watching(post.telegram))
-    post.clock.seconds += 1
-    await post.postman.deliver_due()
-    assert set(await post.states()) == {"sent"}
-    assert [(2,)] in together
-    assert [(5,)] in together
-    assert all(len(rows) == 1 for rows in together if {(2,), (5,)} & set(rows))
+    in_flight: list[list[tuple[int]]] = []
+    outbox.new_worker(transport=RecordingTransport(outbox.telegram))
+    outbox.clock.seconds += 1
+    await outbox.worker.deliver_due()
+    assert set(await outbox.states()) == {"sent"}
+    assert [(2,)] in in_flight
+    assert [(5,)] in in_flight
+    assert all(len(rows) == 1 for rows in in_flight if {(2,), (5,)} & set(rows))

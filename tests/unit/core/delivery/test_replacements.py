@@ -1,4 +1,4 @@
-"""Messages that take the place of earlier ones, and why somebody did not get one."""
+"""Deliveries that edit an earlier message, and the recorded reasons for failures."""
 
 from __future__ import annotations
 
@@ -9,77 +9,79 @@ import pytest
 
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendering import RenderedScreen
-from tests.support.empty_database import open_empty
-from tests.support.outbox import Post
+from tests.support.empty_database import open_test_database
+from tests.support.outbox import OutboxHarness
 
 ANN = 101
 
 
 @pytest.fixture
-async def post(tmp_path: Path) -> AsyncIterator[Post]:
-    database = await open_empty(tmp_path / "veche.db")
-    made = Post(database, tmp_path / "veche.db")
-    await made.know(ANN)
-    yield made
+async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
+    database = await open_test_database(tmp_path / "veche.db")
+    outbox = OutboxHarness(database, tmp_path / "veche.db")
+    await outbox.add_person(ANN)
+    yield outbox
     await database.close()
 
 
-async def replace(post: Post, message_id: int) -> None:
-    note = await post.plan(1, "Отозвано")
-    await post.database._writer.execute_fetchall(
-        "UPDATE deliveries SET edits = ? WHERE id = ?", (message_id, note)
+async def deliver_replacement(outbox: OutboxHarness, message_id: int) -> None:
+    delivery_id = await outbox.enqueue(1, "Отозвано")
+    await outbox.database._writer.execute_fetchall(
+        "UPDATE deliveries SET edits = ? WHERE id = ?", (message_id, delivery_id)
     )
-    post.clock.seconds += 2
-    await post.postman.deliver_due()
+    outbox.clock.seconds += 2
+    await outbox.worker.deliver_due()
 
 
-def shown(post: Post) -> list[str]:
-    return [m["text"] for m in post.telegram.history(ANN) if m["from"]["is_bot"]]
+def visible_texts(outbox: OutboxHarness) -> list[str]:
+    return [m["text"] for m in outbox.telegram.history(ANN) if m["from"]["is_bot"]]
 
 
-async def test_a_text_is_replaced_where_it_stands(post: Post) -> None:
-    await post.plan(1, "Объявление")
-    await post.postman.deliver_due()
-    await replace(post, post.telegram.acceptances[0].message_id)
-    assert shown(post) == ["Отозвано"]
-    assert await post.states() == ["sent", "sent"]
+async def test_text_is_replaced_in_place(outbox: OutboxHarness) -> None:
+    await outbox.enqueue(1, "Объявление")
+    await outbox.worker.deliver_due()
+    await deliver_replacement(outbox, outbox.telegram.accepted_messages[0].message_id)
+    assert visible_texts(outbox) == ["Отозвано"]
+    assert await outbox.states() == ["sent", "sent"]
 
 
-async def test_under_a_file_the_caption_is_replaced(post: Post) -> None:
-    sent = post.telegram.send_file(ANN, "a.pdf", b"%PDF", mime="application/pdf")
-    held = f"document:{sent.content['document']['file_id']}"
-    message_id = await post.speaker.send(ANN, RenderedScreen("Подпись", document=held))
-    await replace(post, message_id)
-    assert shown(post) == ["Отозвано"]
+async def test_caption_of_a_file_is_replaced(outbox: OutboxHarness) -> None:
+    sent = outbox.telegram.send_file(ANN, "a.pdf", b"%PDF", mime="application/pdf")
+    reference = f"document:{sent.content['document']['file_id']}"
+    message_id = await outbox.sender.send(ANN, RenderedScreen("Подпись", document=reference))
+    await deliver_replacement(outbox, message_id)
+    assert visible_texts(outbox) == ["Отозвано"]
 
 
-async def test_an_edit_whose_answer_was_lost_is_made_again_without_a_mark(post: Post) -> None:
-    await post.plan(1, "Объявление")
-    await post.postman.deliver_due()
-    post.telegram.faults.add(Fault("lost", method="editMessageText"))
-    await replace(post, post.telegram.acceptances[0].message_id)
-    post.clock.seconds += 5
-    await post.postman.deliver_due()
-    assert shown(post) == ["Отозвано"]
-    assert await post.states() == ["sent", "sent"]
+async def test_unconfirmed_edit_is_retried_without_a_repeat_mark(outbox: OutboxHarness) -> None:
+    await outbox.enqueue(1, "Объявление")
+    await outbox.worker.deliver_due()
+    outbox.telegram.faults.add(Fault("lost", method="editMessageText"))
+    await deliver_replacement(outbox, outbox.telegram.accepted_messages[0].message_id)
+    outbox.clock.seconds += 5
+    await outbox.worker.deliver_due()
+    assert visible_texts(outbox) == ["Отозвано"]
+    assert await outbox.states() == ["sent", "sent"]
 
 
-async def test_a_message_that_is_gone_is_not_replaced(post: Post) -> None:
-    await replace(post, 999)
-    assert await post.states() == ["failed"]
-    assert shown(post) == []
+async def test_replacing_a_missing_message_fails(outbox: OutboxHarness) -> None:
+    await deliver_replacement(outbox, 999)
+    assert await outbox.states() == ["failed"]
+    assert visible_texts(outbox) == []
 
 
 @pytest.mark.parametrize(
-    ("said", "why"),
+    ("description", "reason"),
     [
         ("Forbidden: bot was blocked by the user", "blocked"),
         ("Forbidden: bot can't initiate conversation with a user", "never started"),
         ("Forbidden: user is deactivated", "unreachable"),
     ],
 )
-async def test_the_report_can_say_why_somebody_got_nothing(post: Post, said: str, why: str) -> None:
-    post.telegram.faults.add(Fault("403", method="sendMessage", description=said))
-    await post.plan(1, "Объявление")
-    await post.postman.deliver_due()
-    assert await post.rows("SELECT state, why FROM deliveries") == [("failed", why)]
+async def test_reason_for_a_403_is_recorded(
+    outbox: OutboxHarness, description: str, reason: str
+) -> None:
+    outbox.telegram.faults.add(Fault("403", method="sendMessage", description=description))
+    await outbox.enqueue(1, "Объявление")
+    await outbox.worker.deliver_due()
+    assert await outbox.rows("SELECT state, why FROM deliveries") == [("failed", reason)]

@@ -1,4 +1,4 @@
-"""Due work is served once, at its time, whatever happens to the process and the clock."""
+"""Each job runs once and on time, despite errors, restarts and clock jumps."""
 
 from __future__ import annotations
 
@@ -14,61 +14,61 @@ from tests.support.world import World
 HOUR = timedelta(hours=1)
 
 
-async def _schedule(world: World, kind: str, about: str, at: datetime) -> None:
-    await world.app.database.transaction(lambda s: s.jobs.schedule(kind, about, at))
+async def _schedule(world: World, kind: str, key: str, at: datetime) -> None:
+    await world.app.database.transaction(lambda s: s.jobs.schedule(kind, key, at))
 
 
-def _clockwork(world: World, **serves: Callable[[JobContext], None]) -> Scheduler:
+def _make_scheduler(world: World, **handlers: Callable[[JobContext], None]) -> Scheduler:
     app = world.app
     return Scheduler(
         app.database,
         app.context,
-        serves,
+        handlers,
         now=world.clock.now,
         failpoints=FailPoints(),
         on_commit=lambda: None,
     )
 
 
-class Heard:
-    """Serves by remembering."""
+class JobRecorder:
+    """A job handler that records each job's key and how late it ran."""
 
     def __init__(self) -> None:
-        self.about: list[str] = []
-        self.late: list[timedelta] = []
+        self.keys: list[str] = []
+        self.delays: list[timedelta] = []
 
     def __call__(self, job: JobContext) -> None:
-        self.about.append(job.key)
-        self.late.append(job.now - job.due_at)
+        self.keys.append(job.key)
+        self.delays.append(job.now - job.due_at)
 
 
-async def test_a_thing_happens_at_its_second_and_once(world: World) -> None:
-    heard = Heard()
-    clockwork = _clockwork(world, bell=heard)
+async def test_job_runs_once_when_it_is_due(world: World) -> None:
+    recorder = JobRecorder()
+    scheduler = _make_scheduler(world, bell=recorder)
     await _schedule(world, "bell", "1", world.clock.now() + HOUR)
     world.clock.tick(minutes=59, seconds=59)
-    await clockwork.run_due_jobs()
-    assert heard.about == []
+    await scheduler.run_due_jobs()
+    assert recorder.keys == []
     world.clock.tick(seconds=1)
-    await clockwork.run_due_jobs()
-    await clockwork.run_due_jobs()
-    assert heard.about == ["1"]
+    await scheduler.run_due_jobs()
+    await scheduler.run_due_jobs()
+    assert recorder.keys == ["1"]
 
 
-async def test_the_longest_due_comes_first_and_knows_how_late_it_is(world: World) -> None:
-    heard = Heard()
+async def test_overdue_jobs_run_oldest_first_with_their_due_time(world: World) -> None:
+    recorder = JobRecorder()
     start = world.clock.now()
     for number in (3, 1, 2):
         await _schedule(world, "bell", str(number), start + number * HOUR)
     world.clock.tick(hours=5)
-    await _clockwork(world, bell=heard).run_due_jobs()
-    assert heard.about == ["1", "2", "3"]
-    assert heard.late == [4 * HOUR, 3 * HOUR, 2 * HOUR]
+    await _make_scheduler(world, bell=recorder).run_due_jobs()
+    assert recorder.keys == ["1", "2", "3"]
+    assert recorder.delays == [4 * HOUR, 3 * HOUR, 2 * HOUR]
 
 
-async def test_what_was_moved_or_dropped_does_not_happen_then(world: World) -> None:
-    heard = Heard()
-    clockwork = _clockwork(world, bell=heard)
+async def test_rescheduled_or_cancelled_job_does_not_run_at_its_old_time(world: World) -> None:
+    recorder = JobRecorder()
+    scheduler = _make_scheduler(world, bell=recorder)
     start = world.clock.now()
     await _schedule(world, "bell", "moved", start + HOUR)
     await _schedule(world, "bell", "dropped", start + HOUR)
@@ -79,55 +79,55 @@ async def test_what_was_moved_or_dropped_does_not_happen_then(world: World) -> N
 
     assert await world.app.database.transaction(drop)
     world.clock.tick(hours=2)
-    await clockwork.run_due_jobs()
-    assert heard.about == []
+    await scheduler.run_due_jobs()
+    assert recorder.keys == []
     world.clock.tick(hours=2)
-    await clockwork.run_due_jobs()
-    assert heard.about == ["moved"]
+    await scheduler.run_due_jobs()
+    assert recorder.keys == ["moved"]
     assert not await world.app.database.transaction(drop)
 
 
-async def test_two_clockworks_serve_a_thousand_rows_without_a_double(world: World) -> None:
-    heard = Heard()
+async def test_two_schedulers_run_a_thousand_jobs_once_each(world: World) -> None:
+    recorder = JobRecorder()
     for number in range(1000):
         await _schedule(world, "bell", str(number), world.clock.now())
-    first, second = _clockwork(world, bell=heard), _clockwork(world, bell=heard)
+    first, second = _make_scheduler(world, bell=recorder), _make_scheduler(world, bell=recorder)
     await first.run_due_jobs()
     await second.run_due_jobs()
-    assert sorted(heard.about, key=int) == [str(number) for number in range(1000)]
+    assert sorted(recorder.keys, key=int) == [str(number) for number in range(1000)]
 
 
-async def test_a_failing_row_is_rolled_back_tried_three_times_and_holds_nobody_up(
+async def test_failing_job_rolls_back_gets_three_tries_and_blocks_no_others(
     world: World,
 ) -> None:
-    heard = Heard()
+    recorder = JobRecorder()
     tries = 0
 
-    def fail(due: JobContext) -> None:
+    def fail(job: JobContext) -> None:
         nonlocal tries
         tries += 1
-        due.store.jobs.schedule("bell", f"from a failure {tries}", due.now)
-        raise KeyError(due.key)
+        job.store.jobs.schedule("bell", f"from a failure {tries}", job.now)
+        raise KeyError(job.key)
 
-    clockwork = _clockwork(world, bell=heard, broken=fail)
+    scheduler = _make_scheduler(world, bell=recorder, broken=fail)
     await _schedule(world, "broken", "1", world.clock.now())
     await _schedule(world, "bell", "2", world.clock.now())
     for _ in range(5):
-        await clockwork.run_due_jobs()
+        await scheduler.run_due_jobs()
         world.clock.tick(seconds=30)
-    assert (tries, heard.about) == (3, ["2"])
+    assert (tries, recorder.keys) == (3, ["2"])
     assert await world.rows("SELECT state FROM due_work WHERE kind = 'broken'") == [("failed",)]
 
 
-async def test_a_row_outlives_the_process_and_a_clock_that_jumps_back(world: World) -> None:
+async def test_job_survives_a_restart_and_a_clock_set_back(world: World) -> None:
     await _schedule(world, "bell", "1", world.clock.now() + HOUR)
     world.clock.tick(hours=2)
     world.clock.tick(hours=-3)
-    again = await world.restart()
-    heard = Heard()
-    await _clockwork(again, bell=heard).run_due_jobs()
-    assert heard.about == []
-    again.clock.tick(hours=2)
-    await _clockwork(again, bell=heard).run_due_jobs()
-    assert heard.about == ["1"]
-    await again.app.close()
+    restarted = await world.restart()
+    recorder = JobRecorder()
+    await _make_scheduler(restarted, bell=recorder).run_due_jobs()
+    assert recorder.keys == []
+    restarted.clock.tick(hours=2)
+    await _make_scheduler(restarted, bell=recorder).run_due_jobs()
+    assert recorder.keys == ["1"]
+    await restarted.app.close()

@@ -1,4 +1,4 @@
-"""An album of the bot: one message for each part, and refused where Telegram refuses it."""
+"""The fake Telegram's sendMediaGroup method."""
 
 from __future__ import annotations
 
@@ -7,25 +7,27 @@ from collections.abc import Callable
 import pytest
 from aiogram import types
 
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Person, Upload
-from tests.unit.sandbox.telegram.test_schemas import accepted
+from tests.unit.sandbox.telegram.test_schemas import parse_with_aiogram
 
-Ask = Callable[..., Json]
-Refused = Callable[..., str]
-
-
-def files(telegram: Telegram, kind: str, many: int) -> list[Json]:
-    names = (f"{n}.{'jpg' if kind == 'photo' else 'pdf'}" for n in range(many))
-    kept = [telegram.keep_file(Upload(name, b"x"), kind) for name in names]
-    return [{"type": kind, "media": stored.file_id} for stored in kept]
+CallApi = Callable[..., Json]
+CallExpectingError = Callable[..., str]
 
 
-def test_an_album_is_a_message_for_each_part(telegram: Telegram, anna: Person, ask: Ask) -> None:
-    media = files(telegram, "photo", 2)
+def make_media(telegram: FakeTelegram, kind: str, count: int) -> list[Json]:
+    names = (f"{n}.{'jpg' if kind == 'photo' else 'pdf'}" for n in range(count))
+    stored_files = [telegram.save_file(Upload(name, b"x"), kind) for name in names]
+    return [{"type": kind, "media": stored.file_id} for stored in stored_files]
+
+
+def test_album_creates_one_message_per_item(
+    telegram: FakeTelegram, anna: Person, call_api: CallApi
+) -> None:
+    media = make_media(telegram, "photo", 2)
     media[0] |= {"caption": "<b>План</b>", "parse_mode": "HTML"}
-    sent = ask("sendMediaGroup", chat_id=anna.id, media=media)
-    first, second = [accepted(types.Message, message) for message in sent]
+    sent = call_api("sendMediaGroup", chat_id=anna.id, media=media)
+    first, second = [parse_with_aiogram(types.Message, message) for message in sent]
     assert first.media_group_id == second.media_group_id
     assert first.message_id != second.message_id
     assert (first.caption, second.caption) == ("План", None)
@@ -33,7 +35,7 @@ def test_an_album_is_a_message_for_each_part(telegram: Telegram, anna: Person, a
 
 
 @pytest.mark.parametrize(
-    ("media", "words"),
+    ("media", "description"),
     [
         (None, 'Bad Request: parameter "media" is required'),
         ("{", "Bad Request: can't parse media JSON object"),
@@ -53,18 +55,20 @@ def test_an_album_is_a_message_for_each_part(telegram: Telegram, anna: Person, a
         ),
     ],
 )
-def test_what_is_no_album(anna: Person, refused: Refused, media: object, words: str) -> None:
-    assert refused("sendMediaGroup", chat_id=anna.id, media=media) == words
+def test_invalid_album_is_rejected(
+    anna: Person, api_error: CallExpectingError, media: object, description: str
+) -> None:
+    assert api_error("sendMediaGroup", chat_id=anna.id, media=media) == description
 
 
-def test_an_album_that_is_refused_sends_no_part(
-    telegram: Telegram, anna: Person, refused: Refused
+def test_rejected_album_sends_nothing(
+    telegram: FakeTelegram, anna: Person, api_error: CallExpectingError
 ) -> None:
     before = len(telegram.history(anna.id))
-    mixed = files(telegram, "photo", 1) + files(telegram, "document", 1)
-    words = refused("sendMediaGroup", chat_id=anna.id, media=mixed)
-    assert words == "Bad Request: document can't be mixed with other media types"
+    mixed = make_media(telegram, "photo", 1) + make_media(telegram, "document", 1)
+    description = api_error("sendMediaGroup", chat_id=anna.id, media=mixed)
+    assert description == "Bad Request: document can't be mixed with other media types"
     telegram.block(anna.id)
-    pair = files(telegram, "photo", 2)
-    assert "blocked" in refused("sendMediaGroup", chat_id=anna.id, media=pair)
+    pair = make_media(telegram, "photo", 2)
+    assert "blocked" in api_error("sendMediaGroup", chat_id=anna.id, media=pair)
     assert len(telegram.history(anna.id)) == before

@@ -1,4 +1,4 @@
-"""Refusals, one by one, in the words of the official server."""
+"""The fake Telegram rejects invalid calls with the real Bot API's error messages."""
 
 from __future__ import annotations
 
@@ -6,15 +6,15 @@ from collections.abc import Callable
 
 import pytest
 
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Person, Upload
 from tests.support.fake_telegram import Clock
 
-Ask = Callable[..., Json]
-Refused = Callable[..., str]
+CallApi = Callable[..., Json]
+CallExpectingError = Callable[..., str]
 
 
-TEXTS = [
+INVALID_TEXTS = [
     ({}, "Bad Request: message text is empty"),
     ({"text": ""}, "Bad Request: message text is empty"),
     ({"text": " \n "}, "Bad Request: text must be non-empty"),
@@ -28,10 +28,10 @@ TEXTS = [
 ]
 
 
-PARSE = "Bad Request: can't parse inline keyboard button: "
+BUTTON_PARSE_ERROR = "Bad Request: can't parse inline keyboard button: "
 
 
-FILES = [
+INVALID_FILES = [
     ("sendPhoto", {}, None, "Bad Request: there is no photo in the request"),
     ("sendDocument", {}, None, "Bad Request: there is no document in the request"),
     ("sendDocument", {}, b"", "Bad Request: file must be non-empty"),
@@ -56,10 +56,12 @@ FILES = [
     ),
 ]
 
-GONE = "Bad Request: query is too old and response timeout expired or query ID is invalid"
+QUERY_EXPIRED_ERROR = (
+    "Bad Request: query is too old and response timeout expired or query ID is invalid"
+)
 
 
-COMMANDS = [
+INVALID_COMMANDS = [
     ("{", "Bad Request: can't parse commands JSON object"),
     ({}, "Bad Request: expected an Array of BotCommand"),
     ([{"command": "menu"}], 'Bad Request: can\'t find field "description"'),
@@ -82,7 +84,7 @@ COMMANDS = [
 ]
 
 
-WEBHOOKS = [
+INVALID_WEBHOOKS = [
     (
         {"url": "http://veche.ru/hook"},
         "Bad Request: bad webhook: An HTTPS URL must be provided for webhook",
@@ -98,36 +100,44 @@ WEBHOOKS = [
 ]
 
 
-def inline(**button: object) -> Json:
+def inline_keyboard(**button: object) -> Json:
     return {"inline_keyboard": [[button]]}
 
 
-@pytest.mark.parametrize(("params", "words"), TEXTS)
-def test_a_text_that_telegram_does_not_take(
-    anna: Person, refused: Refused, params: Json, words: str
+@pytest.mark.parametrize(("params", "description"), INVALID_TEXTS)
+def test_invalid_text_is_rejected(
+    anna: Person, api_error: CallExpectingError, params: Json, description: str
 ) -> None:
-    assert refused("sendMessage", chat_id=anna.id, **params) == words
+    assert api_error("sendMessage", chat_id=anna.id, **params) == description
 
 
-def test_a_text_of_4096_characters_passes_and_tags_are_not_counted(anna: Person, ask: Ask) -> None:
+def test_text_of_4096_characters_excluding_tags_is_accepted(
+    anna: Person, call_api: CallApi
+) -> None:
     text = "<b>" + "я" * 4096 + "</b>"
-    assert ask("sendMessage", chat_id=anna.id, text=text, parse_mode="HTML")["message_id"]
+    assert call_api("sendMessage", chat_id=anna.id, text=text, parse_mode="HTML")["message_id"]
 
 
-BUTTONS = [
-    (inline(text="Да", callback_data="я" * 33), "Bad Request: BUTTON_DATA_INVALID"),
-    (inline(text="Да"), f"{PARSE}Text buttons are unallowed in the inline keyboard"),
-    (inline(callback_data="x"), f'{PARSE}Can\'t find field "text"'),
-    (inline(text=5, callback_data="x"), f'{PARSE}Field "text" must be of type String'),
+INVALID_KEYBOARDS = [
+    (inline_keyboard(text="Да", callback_data="я" * 33), "Bad Request: BUTTON_DATA_INVALID"),
     (
-        inline(text="Сайт", url="http://localhost:8080/x"),
+        inline_keyboard(text="Да"),
+        f"{BUTTON_PARSE_ERROR}Text buttons are unallowed in the inline keyboard",
+    ),
+    (inline_keyboard(callback_data="x"), f'{BUTTON_PARSE_ERROR}Can\'t find field "text"'),
+    (
+        inline_keyboard(text=5, callback_data="x"),
+        f'{BUTTON_PARSE_ERROR}Field "text" must be of type String',
+    ),
+    (
+        inline_keyboard(text="Сайт", url="http://localhost:8080/x"),
         (
             "Bad Request: inline keyboard button URL 'http://localhost:8080/x' is invalid: "
             "Wrong HTTP URL"
         ),
     ),
     (
-        inline(text="Сайт", url="veche://x"),
+        inline_keyboard(text="Сайт", url="veche://x"),
         "Bad Request: inline keyboard button URL 'veche://x' is invalid: Unsupported URL protocol",
     ),
     ("{", "Bad Request: can't parse reply keyboard markup JSON object"),
@@ -147,186 +157,209 @@ BUTTONS = [
 ]
 
 
-@pytest.mark.parametrize(("markup", "words"), BUTTONS)
-def test_a_keyboard_that_telegram_does_not_take(
-    anna: Person, refused: Refused, markup: object, words: str
+@pytest.mark.parametrize(("markup", "description"), INVALID_KEYBOARDS)
+def test_invalid_keyboard_is_rejected(
+    anna: Person, api_error: CallExpectingError, markup: object, description: str
 ) -> None:
-    assert refused("sendMessage", chat_id=anna.id, text="x", reply_markup=markup) == words
+    assert api_error("sendMessage", chat_id=anna.id, text="x", reply_markup=markup) == description
 
 
-def test_button_data_of_64_bytes_passes(anna: Person, ask: Ask) -> None:
-    ask(
+def test_callback_data_of_64_bytes_is_accepted(anna: Person, call_api: CallApi) -> None:
+    call_api(
         "sendMessage",
         chat_id=anna.id,
         text="x",
-        reply_markup=inline(text="x", callback_data="я" * 32),
+        reply_markup=inline_keyboard(text="x", callback_data="я" * 32),
     )
 
 
-def test_a_button_that_the_stand_in_does_not_know_is_refused_aloud(
-    anna: Person, refused: Refused
+def test_unsupported_button_type_is_reported_as_not_implemented(
+    anna: Person, api_error: CallExpectingError
 ) -> None:
-    markup = inline(text="Оплатить", pay=True)
-    words = refused("sendMessage", chat_id=anna.id, text="x", reply_markup=markup)
-    assert words == "Not Implemented: this stand-in has no buttons with pay"
+    markup = inline_keyboard(text="Оплатить", pay=True)
+    description = api_error("sendMessage", chat_id=anna.id, text="x", reply_markup=markup)
+    assert description == "Not Implemented: the fake has no buttons with pay"
 
 
-def test_where_the_bot_may_not_write(
-    telegram: Telegram, anna: Person, ivan: Person, refused: Refused
+def test_sending_to_an_unavailable_chat_is_rejected(
+    telegram: FakeTelegram, anna: Person, ivan: Person, api_error: CallExpectingError
 ) -> None:
-    def write(chat_id: object) -> str:
-        return refused("sendMessage", chat_id=chat_id, text="x")
+    def send_error(chat_id: object) -> str:
+        return api_error("sendMessage", chat_id=chat_id, text="x")
 
-    assert write("") == "Bad Request: chat_id is empty"
-    assert write(42) == "Bad Request: chat not found"
-    assert write("@durov") == "Bad Request: chat not found"
-    assert write(ivan.id) == "Forbidden: bot can't initiate conversation with a user"
+    assert send_error("") == "Bad Request: chat_id is empty"
+    assert send_error(42) == "Bad Request: chat not found"
+    assert send_error("@durov") == "Bad Request: chat not found"
+    assert send_error(ivan.id) == "Forbidden: bot can't initiate conversation with a user"
     telegram.block(anna.id)
-    assert write(anna.id) == "Forbidden: bot was blocked by the user"
+    assert send_error(anna.id) == "Forbidden: bot was blocked by the user"
     telegram.deactivate(anna.id)
-    assert write(anna.id) == "Forbidden: user is deactivated"
+    assert send_error(anna.id) == "Forbidden: user is deactivated"
 
 
-def test_a_person_who_never_started_the_bot_is_not_found(ivan: Person, refused: Refused) -> None:
+def test_chat_is_not_found_until_the_person_starts_the_bot(
+    ivan: Person, api_error: CallExpectingError
+) -> None:
     scope = {"type": "chat", "chat_id": ivan.id}
-    assert refused("getChat", chat_id=ivan.id) == "Bad Request: chat not found"
-    assert refused("setMyCommands", commands=[], scope=scope) == "Bad Request: chat not found"
+    assert api_error("getChat", chat_id=ivan.id) == "Bad Request: chat not found"
+    assert api_error("setMyCommands", commands=[], scope=scope) == "Bad Request: chat not found"
 
 
-def test_a_reply_to_what_is_not_there(anna: Person, ask: Ask, refused: Refused) -> None:
-    gone = {"message_id": 999}
-    words = refused("sendMessage", chat_id=anna.id, text="x", reply_parameters=gone)
-    assert words == "Bad Request: message to be replied not found"
-    forgiving = {**gone, "allow_sending_without_reply": True}
-    assert "reply_to_message" not in ask(
-        "sendMessage", chat_id=anna.id, text="x", reply_parameters=forgiving
+def test_reply_to_a_missing_message_is_rejected_unless_allowed(
+    anna: Person, call_api: CallApi, api_error: CallExpectingError
+) -> None:
+    missing = {"message_id": 999}
+    description = api_error("sendMessage", chat_id=anna.id, text="x", reply_parameters=missing)
+    assert description == "Bad Request: message to be replied not found"
+    optional_reply = {**missing, "allow_sending_without_reply": True}
+    assert "reply_to_message" not in call_api(
+        "sendMessage", chat_id=anna.id, text="x", reply_parameters=optional_reply
     )
 
 
-@pytest.mark.parametrize(("method", "params", "content", "words"), FILES)
-def test_a_file_that_telegram_does_not_take(
-    telegram: Telegram, anna: Person, method: str, params: Json, content: bytes | None, words: str
+@pytest.mark.parametrize(("method", "params", "content", "description"), INVALID_FILES)
+def test_invalid_file_is_rejected(
+    telegram: FakeTelegram,
+    anna: Person,
+    method: str,
+    params: Json,
+    content: bytes | None,
+    description: str,
 ) -> None:
     name = method.removeprefix("send").lower()
     files = {} if content is None else {name: Upload("x", content)}
-    answer = telegram.call(method, {"chat_id": anna.id, **params}, files)
-    assert answer.body["description"] == words
+    response = telegram.call(method, {"chat_id": anna.id, **params}, files)
+    assert response.body["description"] == description
 
 
-def test_a_document_cannot_be_sent_as_a_photo(
-    telegram: Telegram, anna: Person, refused: Refused
+def test_document_cannot_be_sent_as_a_photo(
+    telegram: FakeTelegram, anna: Person, api_error: CallExpectingError
 ) -> None:
     message = telegram.send_file(anna.id, "а.pdf", b"%PDF", mime="application/pdf")
     file_id = message.content["document"]["file_id"]
-    words = refused("sendPhoto", chat_id=anna.id, photo=file_id)
-    assert words == "Bad Request: can't use file of type Document as Photo"
+    description = api_error("sendPhoto", chat_id=anna.id, photo=file_id)
+    assert description == "Bad Request: can't use file of type Document as Photo"
 
 
-def test_a_file_that_is_unknown_or_too_large_to_fetch(
-    telegram: Telegram, anna: Person, refused: Refused
+def test_unknown_or_oversized_file_cannot_be_fetched(
+    telegram: FakeTelegram, anna: Person, api_error: CallExpectingError
 ) -> None:
-    assert refused("getFile", file_id="x") == "Bad Request: invalid file_id"
+    assert api_error("getFile", file_id="x") == "Bad Request: invalid file_id"
     large = telegram.send_file(anna.id, "а.bin", b"\0" * (20 * 1024 * 1024 + 1), mime="x/y")
     file_id = large.content["document"]["file_id"]
-    assert refused("getFile", file_id=file_id) == "Bad Request: file is too big"
+    assert api_error("getFile", file_id=file_id) == "Bad Request: file is too big"
 
 
-def test_edits_that_telegram_does_not_take(
-    telegram: Telegram, anna: Person, ask: Ask, refused: Refused
+def test_invalid_edits_are_rejected(
+    telegram: FakeTelegram, anna: Person, call_api: CallApi, api_error: CallExpectingError
 ) -> None:
-    def edit(message_id: object, text: str = "новый", method: str = "editMessageText") -> str:
+    def edit_error(message_id: object, text: str = "новый", method: str = "editMessageText") -> str:
         field = "caption" if method == "editMessageCaption" else "text"
-        return refused(method, chat_id=anna.id, message_id=message_id, **{field: text})
+        return api_error(method, chat_id=anna.id, message_id=message_id, **{field: text})
 
-    sent = ask("sendMessage", chat_id=anna.id, text="старый")["message_id"]
-    with_keyboard = ask(
+    sent = call_api("sendMessage", chat_id=anna.id, text="старый")["message_id"]
+    with_keyboard = call_api(
         "sendMessage", chat_id=anna.id, text="x", reply_markup={"keyboard": [["Назад"]]}
     )["message_id"]
-    photo = telegram.call("sendDocument", {"chat_id": anna.id}, {"document": Upload("x", b"x")})
-    assert edit("") == "Bad Request: message identifier is not specified"
-    assert edit(999) == "Bad Request: message to edit not found"
-    assert edit(telegram.say(anna.id, "я").message_id) == "Bad Request: message can't be edited"
-    assert edit(with_keyboard) == "Bad Request: message can't be edited"
-    assert edit(photo.body["result"]["message_id"]) == (
+    document = telegram.call("sendDocument", {"chat_id": anna.id}, {"document": Upload("x", b"x")})
+    assert edit_error("") == "Bad Request: message identifier is not specified"
+    assert edit_error(999) == "Bad Request: message to edit not found"
+    assert (
+        edit_error(telegram.say(anna.id, "я").message_id) == "Bad Request: message can't be edited"
+    )
+    assert edit_error(with_keyboard) == "Bad Request: message can't be edited"
+    assert edit_error(document.body["result"]["message_id"]) == (
         "Bad Request: there is no text in the message to edit"
     )
-    assert edit(sent, method="editMessageCaption") == (
+    assert edit_error(sent, method="editMessageCaption") == (
         "Bad Request: there is no caption in the message to edit"
     )
-    assert edit(sent, "старый") == (
+    assert edit_error(sent, "старый") == (
         "Bad Request: message is not modified: specified new message content and reply markup are "
         "exactly the same as a current content and reply markup of the message"
     )
 
 
-def test_an_edit_takes_inline_keyboards_only(anna: Person, ask: Ask, refused: Refused) -> None:
-    sent = ask("sendMessage", chat_id=anna.id, text="x")["message_id"]
+def test_edit_accepts_only_inline_keyboards(
+    anna: Person, call_api: CallApi, api_error: CallExpectingError
+) -> None:
+    sent = call_api("sendMessage", chat_id=anna.id, text="x")["message_id"]
     keyboard = {"keyboard": [["Назад"]]}
-    words = refused(
+    description = api_error(
         "editMessageText", chat_id=anna.id, message_id=sent, text="y", reply_markup=keyboard
     )
-    assert words == "Bad Request: inline keyboard expected"
+    assert description == "Bad Request: inline keyboard expected"
 
 
-def test_deletions_that_telegram_does_not_do(
-    anna: Person, ask: Ask, refused: Refused, clock: Clock
+def test_missing_or_old_message_cannot_be_deleted(
+    anna: Person, call_api: CallApi, api_error: CallExpectingError, clock: Clock
 ) -> None:
-    sent = ask("sendMessage", chat_id=anna.id, text="x")["message_id"]
-    words = refused("deleteMessage", chat_id=anna.id, message_id=999)
-    assert words == "Bad Request: message to delete not found"
+    sent = call_api("sendMessage", chat_id=anna.id, text="x")["message_id"]
+    description = api_error("deleteMessage", chat_id=anna.id, message_id=999)
+    assert description == "Bad Request: message to delete not found"
     clock.tick(hours=49)
-    words = refused("deleteMessage", chat_id=anna.id, message_id=sent)
-    assert words == "Bad Request: message can't be deleted for everyone"
+    description = api_error("deleteMessage", chat_id=anna.id, message_id=sent)
+    assert description == "Bad Request: message can't be deleted for everyone"
 
 
-def test_an_answer_to_a_press_comes_once_and_soon_and_is_short(
-    telegram: Telegram, anna: Person, ask: Ask, refused: Refused, clock: Clock
+def test_long_repeated_or_late_callback_answer_is_rejected(
+    telegram: FakeTelegram,
+    anna: Person,
+    call_api: CallApi,
+    api_error: CallExpectingError,
+    clock: Clock,
 ) -> None:
     first, late = telegram.press(anna.id, 1, "x"), telegram.press(anna.id, 1, "x")
-    too_long = refused("answerCallbackQuery", callback_query_id=first, text="я" * 201)
+    too_long = api_error("answerCallbackQuery", callback_query_id=first, text="я" * 201)
     assert too_long == "Bad Request: MESSAGE_TOO_LONG"
-    assert ask("answerCallbackQuery", callback_query_id=first, text="я" * 200) is True
-    assert refused("answerCallbackQuery", callback_query_id=first) == GONE
-    assert refused("answerCallbackQuery", callback_query_id="5") == GONE
+    assert call_api("answerCallbackQuery", callback_query_id=first, text="я" * 200) is True
+    assert api_error("answerCallbackQuery", callback_query_id=first) == QUERY_EXPIRED_ERROR
+    assert api_error("answerCallbackQuery", callback_query_id="5") == QUERY_EXPIRED_ERROR
     clock.tick(seconds=61)
-    assert refused("answerCallbackQuery", callback_query_id=late) == GONE
+    assert api_error("answerCallbackQuery", callback_query_id=late) == QUERY_EXPIRED_ERROR
 
 
-@pytest.mark.parametrize(("commands", "words"), COMMANDS)
-def test_a_command_menu_that_telegram_does_not_take(
-    refused: Refused, commands: object, words: str
+@pytest.mark.parametrize(("commands", "description"), INVALID_COMMANDS)
+def test_invalid_commands_are_rejected(
+    api_error: CallExpectingError, commands: object, description: str
 ) -> None:
-    assert refused("setMyCommands", commands=commands) == words
+    assert api_error("setMyCommands", commands=commands) == description
 
 
-def test_a_menu_for_an_unknown_chat_or_language(refused: Refused) -> None:
+def test_commands_for_an_unknown_chat_or_language_are_rejected(
+    api_error: CallExpectingError,
+) -> None:
     scope = {"type": "chat", "chat_id": 42}
-    assert refused("setMyCommands", commands=[], scope=scope) == "Bad Request: chat not found"
-    words = refused("setMyCommands", commands=[], language_code="русский")
-    assert words == "Bad Request: invalid language code specified"
+    assert api_error("setMyCommands", commands=[], scope=scope) == "Bad Request: chat not found"
+    description = api_error("setMyCommands", commands=[], language_code="русский")
+    assert description == "Bad Request: invalid language code specified"
 
 
-@pytest.mark.parametrize(("params", "words"), WEBHOOKS)
-def test_a_webhook_that_telegram_does_not_take(refused: Refused, params: Json, words: str) -> None:
-    assert refused("setWebhook", **params) == words
+@pytest.mark.parametrize(("params", "description"), INVALID_WEBHOOKS)
+def test_invalid_webhook_is_rejected(
+    api_error: CallExpectingError, params: Json, description: str
+) -> None:
+    assert api_error("setWebhook", **params) == description
 
 
-def test_an_action_that_does_not_exist(anna: Person, ask: Ask, refused: Refused) -> None:
-    assert ask("sendChatAction", chat_id=anna.id, action="typing") is True
-    words = refused("sendChatAction", chat_id=anna.id, action="dancing")
-    assert words == "Bad Request: wrong parameter action in request"
+def test_unknown_chat_action_is_rejected(
+    anna: Person, call_api: CallApi, api_error: CallExpectingError
+) -> None:
+    assert call_api("sendChatAction", chat_id=anna.id, action="typing") is True
+    description = api_error("sendChatAction", chat_id=anna.id, action="dancing")
+    assert description == "Bad Request: wrong parameter action in request"
 
 
-def test_a_method_of_telegram_that_the_stand_in_lacks_says_so(telegram: Telegram) -> None:
-    answer = telegram.call("sendPoll", {})
-    assert answer.status == 501
-    assert answer.body["description"] == "Not Implemented: this stand-in does not do sendPoll"
+def test_unimplemented_method_returns_501(telegram: FakeTelegram) -> None:
+    response = telegram.call("sendPoll", {})
+    assert response.status == 501
+    assert response.body["description"] == "Not Implemented: the fake does not support sendPoll"
 
 
-def test_a_method_that_does_not_exist_is_not_found(telegram: Telegram) -> None:
-    answer = telegram.call("sendPigeon", {})
-    assert (answer.status, answer.body["description"]) == (404, "Not Found")
+def test_unknown_method_returns_404(telegram: FakeTelegram) -> None:
+    response = telegram.call("sendPigeon", {})
+    assert (response.status, response.body["description"]) == (404, "Not Found")
 
 
-def test_the_case_of_a_method_does_not_matter(telegram: Telegram) -> None:
+def test_method_names_are_case_insensitive(telegram: FakeTelegram) -> None:
     assert telegram.call("GETME", {}).status == 200

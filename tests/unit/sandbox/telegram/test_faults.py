@@ -1,4 +1,4 @@
-"""Trouble on order: each kind, whom it strikes, and the limits of pace."""
+"""Fault injection, rate limits and the call log of the fake Telegram."""
 
 from __future__ import annotations
 
@@ -7,46 +7,46 @@ from typing import Any
 
 import pytest
 
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.models import Person
 from tests.support.fake_telegram import TOKEN, Clock
 
-Ask = Callable[..., Any]
+CallApi = Callable[..., Any]
 
 
-def send(telegram: Telegram, person: Person, text: str = "x") -> int:
+def send(telegram: FakeTelegram, person: Person, text: str = "x") -> int:
     return telegram.call("sendMessage", {"chat_id": person.id, "text": text}).status
 
 
 @pytest.mark.parametrize(
-    ("kind", "words"),
+    ("kind", "description"),
     [
         ("403", "Forbidden: bot was blocked by the user"),
         ("400", "Bad Request: chat not found"),
         ("500", "Internal Server Error"),
     ],
 )
-def test_a_refusal_strikes_once_and_nothing_is_done(
-    telegram: Telegram, anna: Person, kind: Any, words: str
+def test_injected_error_fails_one_call_without_sending(
+    telegram: FakeTelegram, anna: Person, kind: Any, description: str
 ) -> None:
     telegram.faults.add(Fault(kind))
-    answer = telegram.call("sendMessage", {"chat_id": anna.id, "text": "x"})
-    assert (answer.status, answer.body["description"]) == (int(kind), words)
-    assert telegram.acceptances == []
+    response = telegram.call("sendMessage", {"chat_id": anna.id, "text": "x"})
+    assert (response.status, response.body["description"]) == (int(kind), description)
+    assert telegram.accepted_messages == []
     assert send(telegram, anna) == 200
 
 
-def test_a_flood_refusal_says_how_long_to_wait(telegram: Telegram, anna: Person) -> None:
+def test_injected_429_includes_retry_after(telegram: FakeTelegram, anna: Person) -> None:
     telegram.faults.add(Fault("429", retry_after=7))
-    answer = telegram.call("sendMessage", {"chat_id": anna.id, "text": "x"})
-    assert answer.status == 429
-    assert answer.body["description"] == "Too Many Requests: retry after 7"
-    assert answer.body["parameters"] == {"retry_after": 7}
+    response = telegram.call("sendMessage", {"chat_id": anna.id, "text": "x"})
+    assert response.status == 429
+    assert response.body["description"] == "Too Many Requests: retry after 7"
+    assert response.body["parameters"] == {"retry_after": 7}
 
 
-def test_a_fault_strikes_only_what_it_is_meant_for(
-    telegram: Telegram, anna: Person, ivan: Person
+def test_fault_affects_only_matching_calls(
+    telegram: FakeTelegram, anna: Person, ivan: Person
 ) -> None:
     telegram.start(ivan.id)
     telegram.faults.add(Fault("500", method="sendMessage", chat_id=ivan.id, text="важно", times=2))
@@ -56,80 +56,84 @@ def test_a_fault_strikes_only_what_it_is_meant_for(
     assert [send(telegram, ivan, "это важно") for _ in range(3)] == [500, 500, 200]
 
 
-def test_polling_is_spared_unless_it_is_named(telegram: Telegram, anna: Person) -> None:
+def test_fault_affects_polling_only_when_it_names_the_method(
+    telegram: FakeTelegram, anna: Person
+) -> None:
     telegram.faults.add(Fault("500"))
     assert telegram.call("getUpdates", {}).status == 200
     telegram.faults.add(Fault("500", method="getUpdates"))
     assert telegram.call("getUpdates", {}).status == 500
 
 
-def test_a_lost_answer_is_done_and_a_dropped_call_is_not(telegram: Telegram, anna: Person) -> None:
+def test_lost_response_sends_the_message_and_dropped_call_does_not(
+    telegram: FakeTelegram, anna: Person
+) -> None:
     telegram.faults.add(Fault("lost"))
     telegram.faults.add(Fault("drop"))
-    answers = [
+    responses = [
         telegram.call("sendMessage", {"chat_id": anna.id, "text": text})
         for text in ("дошло", "не дошло")
     ]
-    assert [answer.lost for answer in answers] == [True, True]
-    assert [accepted.text for accepted in telegram.acceptances] == ["дошло"]
+    assert [response.lost for response in responses] == [True, True]
+    assert [accepted.text for accepted in telegram.accepted_messages] == ["дошло"]
 
 
-def test_a_slow_answer_is_done_and_says_how_slow(telegram: Telegram, anna: Person) -> None:
+def test_slow_call_sends_the_message_and_reports_its_delay(
+    telegram: FakeTelegram, anna: Person
+) -> None:
     telegram.faults.add(Fault("slow", seconds=31))
     assert telegram.call("sendMessage", {"chat_id": anna.id, "text": "x"}).delay == 31
-    assert len(telegram.acceptances) == 1
+    assert len(telegram.accepted_messages) == 1
 
 
-def test_ordered_trouble_can_be_cancelled(telegram: Telegram, anna: Person) -> None:
+def test_faults_can_be_cleared(telegram: FakeTelegram, anna: Person) -> None:
     telegram.faults.add(Fault("500", times=100))
     telegram.faults.clear()
     assert send(telegram, anna) == 200
 
 
-def test_a_chat_takes_a_short_burst_and_then_one_message_a_second(
-    telegram: Telegram, anna: Person, clock: Clock
+def test_private_chat_is_rate_limited_after_a_short_burst(
+    telegram: FakeTelegram, anna: Person, clock: Clock
 ) -> None:
-    telegram.pacing.on = True
+    telegram.rate_limits.enabled = True
     assert [send(telegram, anna) for _ in range(4)] == [200, 200, 200, 429]
     clock.tick(seconds=3)
     assert send(telegram, anna) == 200
 
 
-def test_a_group_takes_twenty_messages_a_minute(
-    telegram: Telegram, anna: Person, clock: Clock
+def test_group_is_limited_to_twenty_messages_a_minute(
+    telegram: FakeTelegram, anna: Person, clock: Clock
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id])
-    telegram.pacing.on = True
+    telegram.rate_limits.enabled = True
     for _ in range(20):
         telegram.call("sendMessage", {"chat_id": group.id, "text": "x"})
         clock.tick(seconds=1)
-    answer = telegram.call("sendMessage", {"chat_id": group.id, "text": "x"})
-    assert answer.body["parameters"] == {"retry_after": 40}
+    response = telegram.call("sendMessage", {"chat_id": group.id, "text": "x"})
+    assert response.body["parameters"] == {"retry_after": 40}
 
 
-def test_thirty_messages_a_second_are_the_limit_of_the_bot(
-    telegram: Telegram, clock: Clock
-) -> None:
+def test_bot_is_limited_to_thirty_messages_a_second(telegram: FakeTelegram, clock: Clock) -> None:
     people = [telegram.add_person(f"Участник {n}") for n in range(31)]
     for person in people:
         telegram.start(person.id)
-    telegram.pacing.on = True
+    telegram.rate_limits.enabled = True
     statuses = [send(telegram, person) for person in people]
     assert statuses == [200] * 30 + [429]
 
 
-def test_the_log_shows_calls_without_the_token(telegram: Telegram, anna: Person) -> None:
+def test_log_redacts_the_token(telegram: FakeTelegram, anna: Person) -> None:
     send(telegram, anna, f"мой токен {TOKEN}")
     call = telegram.log[-1]
     assert (call.method, call.status) == ("sendMessage", 200)
     assert call.params["text"] == "мой токен <token>"
 
 
-def test_the_log_keeps_the_last_500_calls_and_no_empty_polls(
-    telegram: Telegram, anna: Person, ask: Ask
+def test_log_has_the_last_500_calls_without_empty_polls(
+    telegram: FakeTelegram, anna: Person, call_api: CallApi
 ) -> None:
     for _ in range(510):
         send(telegram, anna)
-    ask("getUpdates")
+    call_api("getUpdates")
     assert len(telegram.log) == 500
     assert telegram.log[-1].method == "sendMessage"

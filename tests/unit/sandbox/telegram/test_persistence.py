@@ -1,4 +1,4 @@
-"""The stand-in's memory: a restart finds everything, and no number is given out twice."""
+"""Saving and loading the state of the fake Telegram."""
 
 from __future__ import annotations
 
@@ -6,91 +6,89 @@ import asyncio
 from dataclasses import asdict
 from pathlib import Path
 
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Person
-from bot.sandbox.telegram.persistence import Kept
+from bot.sandbox.telegram.persistence import TelegramPersistence
 from tests.support.fake_telegram import TOKEN, Clock
 
 
-def restarted(path: Path, clock: Clock) -> Telegram:
-    telegram = Telegram(now=clock, token=TOKEN)
-    assert Kept(path, telegram).load() is True
+def load_telegram(path: Path, clock: Clock) -> FakeTelegram:
+    telegram = FakeTelegram(now=clock, token=TOKEN)
+    assert TelegramPersistence(path, telegram).load() is True
     return telegram
 
 
-def live_a_little(telegram: Telegram, anna: Person) -> None:
+def populate(telegram: FakeTelegram, anna: Person) -> None:
     group = telegram.add_group("Кластер", [anna.id])
     telegram.say(anna.id, "/menu", chat_id=group.id)
     telegram.send_file(anna.id, "скан.pdf", b"%PDF\0\xff", mime="application/pdf")
     markup = {"inline_keyboard": [[{"text": "Да", "callback_data": "yes"}]]}
-    asked = {"chat_id": anna.id, "text": "Да?", "reply_markup": markup}
-    number = telegram.call("sendMessage", asked).body["result"]["message_id"]
-    telegram.press_label(anna.id, number, "Да")
-    telegram.call("sendMessage", asked | {"reply_markup": {"keyboard": [["Назад"]]}})
+    params = {"chat_id": anna.id, "text": "Да?", "reply_markup": markup}
+    message_id = telegram.call("sendMessage", params).body["result"]["message_id"]
+    telegram.press_label(anna.id, message_id, "Да")
+    telegram.call("sendMessage", params | {"reply_markup": {"keyboard": [["Назад"]]}})
     telegram.call("setChatMenuButton", {"chat_id": anna.id, "menu_button": {"type": "commands"}})
     telegram.mark_read(anna.id)
 
 
-def test_a_restart_finds_people_chats_files_and_waiting_updates(
-    telegram: Telegram, anna: Person, clock: Clock, tmp_path: Path
+def test_restart_restores_people_chats_files_and_updates(
+    telegram: FakeTelegram, anna: Person, clock: Clock, tmp_path: Path
 ) -> None:
-    live_a_little(telegram, anna)
-    Kept(tmp_path / "telegram.db", telegram).save()
-    again = restarted(tmp_path / "telegram.db", clock)
-    before, after = asdict(telegram.world), asdict(again.world)
+    populate(telegram, anna)
+    TelegramPersistence(tmp_path / "telegram.db", telegram).save()
+    reloaded = load_telegram(tmp_path / "telegram.db", clock)
+    before, after = asdict(telegram.data), asdict(reloaded.data)
     del before["counters"], after["counters"]
     assert after == before
 
 
-def test_numbers_given_out_after_the_last_save_are_not_given_out_again(
-    telegram: Telegram, anna: Person, clock: Clock, tmp_path: Path
+def test_ids_issued_after_the_last_save_are_not_reused(
+    telegram: FakeTelegram, anna: Person, clock: Clock, tmp_path: Path
 ) -> None:
-    Kept(tmp_path / "telegram.db", telegram).save()
-    lost = telegram.say(anna.id, "после сохранения")
-    update_id = max(telegram.world.updates)
-    again = restarted(tmp_path / "telegram.db", clock)
-    assert again.say(anna.id, "после перезапуска").message_id > lost.message_id
-    assert min(again.world.updates) > update_id
+    TelegramPersistence(tmp_path / "telegram.db", telegram).save()
+    unsaved = telegram.say(anna.id, "после сохранения")
+    update_id = max(telegram.data.updates)
+    reloaded = load_telegram(tmp_path / "telegram.db", clock)
+    assert reloaded.say(anna.id, "после перезапуска").message_id > unsaved.message_id
+    assert min(reloaded.data.updates) > update_id
 
 
-def test_there_is_nothing_to_load_at_first(telegram: Telegram, tmp_path: Path) -> None:
-    assert Kept(tmp_path / "telegram.db", telegram).load() is False
+def test_load_returns_false_without_a_file(telegram: FakeTelegram, tmp_path: Path) -> None:
+    assert TelegramPersistence(tmp_path / "telegram.db", telegram).load() is False
 
 
-def test_nothing_is_written_while_nothing_changes(
-    telegram: Telegram, anna: Person, tmp_path: Path
+def test_unchanged_state_is_not_written(
+    telegram: FakeTelegram, anna: Person, tmp_path: Path
 ) -> None:
-    kept = Kept(tmp_path / "telegram.db", telegram)
-    kept.save()
+    persistence = TelegramPersistence(tmp_path / "telegram.db", telegram)
+    persistence.save()
     (tmp_path / "telegram.db").unlink()
-    kept.save()
+    persistence.save()
     assert not (tmp_path / "telegram.db").exists()
     telegram.say(anna.id, "новое")
-    kept.save()
+    persistence.save()
     assert (tmp_path / "telegram.db").exists()
 
 
-async def test_the_last_words_are_saved_on_the_way_out(
-    telegram: Telegram, anna: Person, clock: Clock, tmp_path: Path
+async def test_state_is_saved_on_shutdown(
+    telegram: FakeTelegram, anna: Person, clock: Clock, tmp_path: Path
 ) -> None:
-    saving = asyncio.create_task(Kept(tmp_path / "telegram.db", telegram).keep_saving())
+    saving = asyncio.create_task(TelegramPersistence(tmp_path / "telegram.db", telegram).autosave())
     await asyncio.sleep(0)
     telegram.say(anna.id, "последнее слово")
     saving.cancel()
     await asyncio.gather(saving, return_exceptions=True)
-    again = restarted(tmp_path / "telegram.db", clock)
-    assert again.history(anna.id)[-1]["text"] == "последнее слово"
+    reloaded = load_telegram(tmp_path / "telegram.db", clock)
+    assert reloaded.history(anna.id)[-1]["text"] == "последнее слово"
 
 
-def test_an_emptied_stand_in_keeps_its_numbers_and_what_the_bot_has_set(
-    telegram: Telegram, anna: Person
-) -> None:
+def test_clear_preserves_id_counters_and_bot_settings(telegram: FakeTelegram, anna: Person) -> None:
     commands = [{"command": "menu", "description": "Меню"}]
     telegram.call("setMyCommands", {"commands": commands})
-    number = telegram.say(anna.id, "Привет").message_id
+    message_id = telegram.say(anna.id, "Привет").message_id
     telegram.clear()
-    assert telegram.world.people == {}
-    assert telegram.world.updates == {}
-    again = telegram.add_person("Анна", person_id=anna.id)
-    assert telegram.start(again.id).message_id > number
-    assert [c["command"] for c in telegram.commands(again.id)] == ["menu"]
+    assert telegram.data.people == {}
+    assert telegram.data.updates == {}
+    person = telegram.add_person("Анна", person_id=anna.id)
+    assert telegram.start(person.id).message_id > message_id
+    assert [c["command"] for c in telegram.commands(person.id)] == ["menu"]

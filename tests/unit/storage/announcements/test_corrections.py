@@ -1,4 +1,4 @@
-"""Corrections as rows: one for each version, made once, and who gets which message of it."""
+"""Storage of announcement corrections and the messages that deliver them."""
 
 from __future__ import annotations
 
@@ -10,154 +10,163 @@ from bot.announcements.corrections.rules import Correction, CorrectionProgress
 from bot.announcements.overview.rules import Announcement
 from bot.refusal import Refusal
 from storage.outbox import AttemptResult, Delivery, DeliveryState
-from tests.support.database import MINUTE, NOW, Cabinet
-from tests.unit.storage.announcements.test_campaigns import (
+from tests.support.database import MINUTE, NOW, DatabaseHarness
+from tests.unit.storage.announcements.test_announcements import (
     ANNA,
     BORIS,
-    GOT,
+    DELIVERED,
     LATER,
-    MAYBE,
+    MAYBE_SENT,
     VERA,
-    Office,
-    open_office,
+    AnnouncementDriver,
+    create_driver,
 )
 
-NEW = {"russian": "новое", "english": "new", "posted": "в чате"}
-FOLLOWING = "SELECT kind, person_id, edits FROM deliveries WHERE follows = 1 ORDER BY id"
-WAITING = "SELECT person_id, body, carries FROM deliveries WHERE campaign_id = 1 ORDER BY person_id"
+CORRECTED_BODIES = {"russian": "новое", "english": "new", "posted": "в чате"}
+SELECT_FOLLOW_UPS = "SELECT kind, person_id, edits FROM deliveries WHERE follows = 1 ORDER BY id"
+SELECT_ORIGINALS = (
+    "SELECT person_id, body, carries FROM deliveries WHERE campaign_id = 1 ORDER BY person_id"
+)
 
 
 @pytest.fixture
-async def office(cabinet: Cabinet) -> Office:
-    return await open_office(cabinet)
+async def driver(db: DatabaseHarness) -> AnnouncementDriver:
+    return await create_driver(db)
 
 
-async def written(office: Office, announcement: Announcement, html: str = "Новое") -> Correction:
-    number = await office.cabinet.do(
+async def draft_correction(
+    driver: AnnouncementDriver, announcement: Announcement, html: str = "Новое"
+) -> Correction:
+    correction_id = await driver.db.run(
         lambda s: s.corrections.add(announcement, html, message_id=5, actor_id=VERA, now=NOW)
     )
-    return await office.cabinet.do(lambda s: s.corrections.get(number))
+    return await driver.db.run(lambda s: s.corrections.get(correction_id))
 
 
-async def make(office: Office, correction: Correction) -> bool:
-    return await office.cabinet.do(
-        lambda s: s.corrections.apply(correction, actor_id=VERA, now=NOW)
+async def confirm_correction(driver: AnnouncementDriver, correction: Correction) -> bool:
+    return await driver.db.run(lambda s: s.corrections.apply(correction, actor_id=VERA, now=NOW))
+
+
+async def correct_announcement(
+    driver: AnnouncementDriver, announcement: Announcement
+) -> Announcement:
+    """Confirm and enqueue a correction; return the updated announcement."""
+    assert await confirm_correction(driver, await draft_correction(driver, announcement))
+    announcement = await driver.call("get", announcement.id)
+    await driver.db.run(
+        lambda s: s.corrections.update_queued_messages(announcement, CORRECTED_BODIES, now=NOW)
     )
-
-
-async def corrected(office: Office, announcement: Announcement) -> Announcement:
-    """Let it be corrected, and return it as it is then."""
-    assert await make(office, await written(office, announcement))
-    announcement = await office.ask("get", announcement.id)
-    await office.cabinet.do(
-        lambda s: s.corrections.update_queued_messages(announcement, NEW, now=NOW)
-    )
-    await spread(office, announcement)
+    await enqueue_corrections(driver, announcement)
     return announcement
 
 
-async def spread(office: Office, announcement: Announcement) -> None:
-    await office.cabinet.do(lambda s: s.corrections.enqueue_edits(announcement, NEW, now=NOW))
-    await office.cabinet.do(
-        lambda s: s.corrections.enqueue_separate_messages(announcement, NEW, now=NOW)
+async def enqueue_corrections(driver: AnnouncementDriver, announcement: Announcement) -> None:
+    await driver.db.run(
+        lambda s: s.corrections.enqueue_edits(announcement, CORRECTED_BODIES, now=NOW)
+    )
+    await driver.db.run(
+        lambda s: s.corrections.enqueue_separate_messages(announcement, CORRECTED_BODIES, now=NOW)
     )
 
 
-async def claim_edit(office: Office) -> Delivery:
-    """Take the edit of Анна's copy, after the message to Борис that is older."""
-    assert (await office.claim()).person_id == BORIS
-    return await office.claim()
+async def claim_edit(driver: AnnouncementDriver) -> Delivery:
+    """Claim the older message to Boris, then claim and return the edit for Anna."""
+    assert (await driver.claim()).person_id == BORIS
+    return await driver.claim()
 
 
-async def is_under_way(office: Office, announcement: Announcement) -> bool:
-    return await office.cabinet.do(lambda s: s.corrections.is_in_progress(announcement))
+async def is_in_progress(driver: AnnouncementDriver, announcement: Announcement) -> bool:
+    return await driver.db.run(lambda s: s.corrections.is_in_progress(announcement))
 
 
-async def test_the_first_confirmed_takes_the_place_of_the_text(office: Office):
-    announcement = await office.sent()
+async def test_first_confirmed_correction_replaces_the_text(driver: AnnouncementDriver):
+    announcement = await driver.create_and_send()
     first, second = (
-        await written(office, announcement, "Первое"),
-        await written(office, announcement, "Второе"),
+        await draft_correction(driver, announcement, "Первое"),
+        await draft_correction(driver, announcement, "Второе"),
     )
-    assert await make(office, first)
-    assert not await make(office, first)
-    after = await office.ask("get", announcement.id)
+    assert await confirm_correction(driver, first)
+    assert not await confirm_correction(driver, first)
+    after = await driver.call("get", announcement.id)
     assert (after.html, after.version, after.corrected_at) == (
         "Первое",
         announcement.version + 1,
         NOW,
     )
-    kept = office.cabinet.rows("SELECT html, replaced FROM corrections WHERE made_at IS NOT NULL")
-    assert kept == [("Первое", "<b>Текст</b>")]
+    saved = driver.db.rows("SELECT html, replaced FROM corrections WHERE made_at IS NOT NULL")
+    assert saved == [("Первое", "<b>Текст</b>")]
     with pytest.raises(sqlite3.IntegrityError):
-        await make(office, second)
+        await confirm_correction(driver, second)
 
 
-async def test_what_is_withdrawn_is_not_corrected(office: Office):
-    announcement = await office.sent()
-    correction = await written(office, announcement)
-    await office.ask("withdraw", announcement.id, NOW)
-    assert not await make(office, correction)
+async def test_withdrawn_announcement_cannot_be_corrected(driver: AnnouncementDriver):
+    announcement = await driver.create_and_send()
+    correction = await draft_correction(driver, announcement)
+    await driver.call("withdraw", announcement.id, NOW)
+    assert not await confirm_correction(driver, correction)
     with pytest.raises(Refusal, match="press-out-of-date"):
-        await office.cabinet.do(lambda s: s.corrections.get(99))
+        await driver.db.run(lambda s: s.corrections.get(99))
 
 
-async def test_copies_are_edited_and_what_waits_carries_the_new_text(office: Office):
-    announcement = await office.sent()
-    await office.conclude(await office.claim(), GOT)
-    announcement = await corrected(office, announcement)
-    await spread(office, announcement)
-    assert office.cabinet.rows(FOLLOWING) == [("announcement corrected", ANNA, 77)]
-    assert office.cabinet.rows(WAITING) == [(ANNA, "ру", 0), (BORIS, "новое", announcement.version)]
+async def test_correction_edits_sent_messages_and_updates_queued_ones(driver: AnnouncementDriver):
+    announcement = await driver.create_and_send()
+    await driver.finish(await driver.claim(), DELIVERED)
+    announcement = await correct_announcement(driver, announcement)
+    await enqueue_corrections(driver, announcement)
+    assert driver.db.rows(SELECT_FOLLOW_UPS) == [("announcement corrected", ANNA, 77)]
+    assert driver.db.rows(SELECT_ORIGINALS) == [
+        (ANNA, "ру", 0),
+        (BORIS, "новое", announcement.version),
+    ]
     assert (
-        await office.ask("get_progress", announcement.id, LATER)
+        await driver.call("get_progress", announcement.id, LATER)
     ).corrected == CorrectionProgress(waiting=1)
-    await office.conclude(
-        await claim_edit(office), AttemptResult(DeliveryState.SENT, "done", message_id=77)
+    await driver.finish(
+        await claim_edit(driver), AttemptResult(DeliveryState.SENT, "done", message_id=77)
     )
     assert (
-        await office.ask("get_progress", announcement.id, LATER)
+        await driver.call("get_progress", announcement.id, LATER)
     ).corrected == CorrectionProgress(edited=1)
-    assert not await is_under_way(office, announcement)
+    assert not await is_in_progress(driver, announcement)
 
 
-async def test_a_refused_edit_becomes_a_message(office: Office):
-    announcement = await office.sent()
-    await office.conclude(await office.claim(), GOT)
-    announcement = await corrected(office, announcement)
+async def test_rejected_edit_falls_back_to_a_new_message(driver: AnnouncementDriver):
+    announcement = await driver.create_and_send()
+    await driver.finish(await driver.claim(), DELIVERED)
+    announcement = await correct_announcement(driver, announcement)
     refused = AttemptResult(DeliveryState.FAILED, "payload_bad", reason="payload")
-    await office.conclude(await claim_edit(office), refused)
-    await spread(office, announcement)
-    await spread(office, announcement)
-    assert office.cabinet.rows(FOLLOWING) == [
+    await driver.finish(await claim_edit(driver), refused)
+    await enqueue_corrections(driver, announcement)
+    await enqueue_corrections(driver, announcement)
+    assert driver.db.rows(SELECT_FOLLOW_UPS) == [
         ("announcement corrected", ANNA, 77),
         ("announcement correction", ANNA, None),
     ]
 
 
-async def test_what_is_on_its_way_is_followed_by_the_new_text(office: Office):
-    announcement = await office.sent()
-    flying = await office.claim()
-    announcement = await corrected(office, announcement)
-    assert office.cabinet.rows(FOLLOWING) == []
-    assert await is_under_way(office, announcement)
-    await office.conclude(flying, MAYBE)
-    assert office.cabinet.rows(WAITING)[0] == (ANNA, "новое", 0)
-    wanted = {"lease": MINUTE, "skip_chats": (), "limit": 2}
-    taken = await office.cabinet.do(lambda s: s.deliveries.claim(NOW + MINUTE, **wanted))
-    for delivery in taken:
-        await office.conclude(delivery, GOT)
-    await spread(office, announcement)
-    assert office.cabinet.rows(FOLLOWING) == [("announcement correction", ANNA, None)]
+async def test_message_in_flight_is_followed_by_the_correction(driver: AnnouncementDriver):
+    announcement = await driver.create_and_send()
+    in_flight = await driver.claim()
+    announcement = await correct_announcement(driver, announcement)
+    assert driver.db.rows(SELECT_FOLLOW_UPS) == []
+    assert await is_in_progress(driver, announcement)
+    await driver.finish(in_flight, MAYBE_SENT)
+    assert driver.db.rows(SELECT_ORIGINALS)[0] == (ANNA, "новое", 0)
+    params = {"lease": MINUTE, "skip_chats": (), "limit": 2}
+    claimed = await driver.db.run(lambda s: s.deliveries.claim(NOW + MINUTE, **params))
+    for delivery in claimed:
+        await driver.finish(delivery, DELIVERED)
+    await enqueue_corrections(driver, announcement)
+    assert driver.db.rows(SELECT_FOLLOW_UPS) == [("announcement correction", ANNA, None)]
 
 
-async def test_a_withdrawal_cancels_corrections_that_wait_or_come_back(office: Office):
-    announcement = await office.sent()
+async def test_withdrawal_cancels_queued_and_retried_corrections(driver: AnnouncementDriver):
+    announcement = await driver.create_and_send()
     for _ in (ANNA, BORIS):
-        await office.conclude(await office.claim(), GOT)
-    announcement = await corrected(office, announcement)
-    flying = await office.claim()
-    await office.ask("withdraw", announcement.id, NOW)
-    await office.conclude(flying, MAYBE)
-    states = office.cabinet.rows("SELECT state FROM deliveries WHERE follows = 1")
+        await driver.finish(await driver.claim(), DELIVERED)
+    announcement = await correct_announcement(driver, announcement)
+    in_flight = await driver.claim()
+    await driver.call("withdraw", announcement.id, NOW)
+    await driver.finish(in_flight, MAYBE_SENT)
+    states = driver.db.rows("SELECT state FROM deliveries WHERE follows = 1")
     assert states == [("cancelled",), ("cancelled",)]

@@ -1,4 +1,4 @@
-"""The report as rows: every copy by organisation, and who is still to be told."""
+"""Delivery status of an announcement, by recipient and by organisation."""
 
 from __future__ import annotations
 
@@ -11,55 +11,66 @@ from bot.announcements.composing.rules import AudienceScope
 from bot.announcements.delivery_status.rules import DeliveryStatus, ManualNotification
 from bot.announcements.overview.rules import Announcement
 from storage.outbox import AttemptResult, DeliveryState
-from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
+from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 
 ANNA, BORIS, VERA = 1, 2, 3
 FIRST, SECOND, EMPTY = 1, 2, 3
-GOT = AttemptResult(DeliveryState.SENT, "done", message_id=77)
+DELIVERED = AttemptResult(DeliveryState.SENT, "done", message_id=77)
 BLOCKED = AttemptResult(DeliveryState.FAILED, "recipient_gone", "blocked", "blocked")
 LATER = NOW + timedelta(hours=1)
 
 
 @pytest.fixture
-async def cabinet(cabinet: Cabinet) -> Cabinet:
-    """Анна acts for two organisations, Борис for the second; for the third nobody does."""
-    await cabinet.people(3)
+async def db(db: DatabaseHarness) -> DatabaseHarness:
+    """Anna represents organisations 1 and 2, Boris 2; organisation 3 has nobody."""
+    await db.add_people(3)
     for inn in ("5499000018", OTHER_INN, "5499000032"):
-        await cabinet.enter_organisation(inn)
-    await cabinet.admit(FIRST, ANNA)
-    await cabinet.admit(SECOND, ANNA, phone="", now=NOW)
-    await cabinet.admit(SECOND, BORIS, phone="+73830000002")
-    return cabinet
+        await db.add_organisation(inn)
+    await db.add_representative(FIRST, ANNA)
+    await db.add_representative(SECOND, ANNA, phone="", now=NOW)
+    await db.add_representative(SECOND, BORIS, phone="+73830000002")
+    return db
 
 
-async def of(cabinet: Cabinet, part: str, name: str, *given: Any, **more: Any) -> Any:
-    return await cabinet.do(lambda s: getattr(getattr(s, part), name)(*given, **more))
+async def call_repository(
+    db: DatabaseHarness, repository: str, method: str, *args: Any, **kwargs: Any
+) -> Any:
+    return await db.run(lambda s: getattr(getattr(s, repository), method)(*args, **kwargs))
 
 
-async def sent(cabinet: Cabinet, outcomes: dict[int, AttemptResult]) -> Announcement:
-    """Send one to everybody, with these outcomes by person."""
-    await of(cabinet, "announcements", "add", "Текст", file="", actor_id=VERA, now=NOW)
-    await of(cabinet, "announcements", "set_audience", 1, AudienceScope.EVERYBODY)
-    announcement = await of(cabinet, "announcements", "get", 1)
-    await of(cabinet, "announcements", "mark_sent", announcement, actor_id=VERA, now=NOW)
-    await of(cabinet, "announcements", "enqueue_messages", 1, russian="ру", english="en", now=NOW)
-    wanted = {"lease": MINUTE, "skip_chats": (), "limit": 9}
-    for delivery in await of(cabinet, "deliveries", "claim", NOW, **wanted):
-        if verdict := outcomes.get(delivery.person_id):
-            await of(cabinet, "attempts", "finish", delivery, verdict, NOW)
-    found: Announcement = await of(cabinet, "announcements", "get", 1)
-    return found
+async def send_announcement(
+    db: DatabaseHarness, outcomes: dict[int, AttemptResult]
+) -> Announcement:
+    """Send to everybody; people missing from `outcomes` (by person id) stay in flight."""
+    await call_repository(db, "announcements", "add", "Текст", file="", actor_id=VERA, now=NOW)
+    await call_repository(db, "announcements", "set_audience", 1, AudienceScope.EVERYBODY)
+    announcement = await call_repository(db, "announcements", "get", 1)
+    await call_repository(db, "announcements", "mark_sent", announcement, actor_id=VERA, now=NOW)
+    await call_repository(
+        db, "announcements", "enqueue_messages", 1, russian="ру", english="en", now=NOW
+    )
+    params = {"lease": MINUTE, "skip_chats": (), "limit": 9}
+    for delivery in await call_repository(db, "deliveries", "claim", NOW, **params):
+        if outcome := outcomes.get(delivery.person_id):
+            await call_repository(db, "attempts", "finish", delivery, outcome, NOW)
+    sent: Announcement = await call_repository(db, "announcements", "get", 1)
+    return sent
 
 
-async def unreached(cabinet: Cabinet, announcement: Announcement) -> dict[int, str]:
-    found = await of(cabinet, "delivery_reports", "list_unreached", announcement, limit=9)
-    return {each.organisation_id: each.source for each in found}
+async def list_unreached(db: DatabaseHarness, announcement: Announcement) -> dict[int, str]:
+    """Map each unreached organisation's id to how it was notified manually, or ""."""
+    rows = await call_repository(db, "delivery_reports", "list_unreached", announcement, limit=9)
+    return {row.organisation_id: row.source for row in rows}
 
 
-async def test_every_copy_stands_by_its_organisation_and_who_has_nobody_too(cabinet: Cabinet):
-    announcement = await sent(cabinet, {ANNA: GOT, BORIS: BLOCKED})
-    copies = await of(cabinet, "delivery_reports", "list_recipient_statuses", announcement)
-    assert sorted(copy.status for copy in copies) == sorted(
+async def test_recipients_are_listed_per_organisation_including_empty_ones(
+    db: DatabaseHarness,
+):
+    announcement = await send_announcement(db, {ANNA: DELIVERED, BORIS: BLOCKED})
+    recipients = await call_repository(
+        db, "delivery_reports", "list_recipient_statuses", announcement
+    )
+    assert sorted(recipient.status for recipient in recipients) == sorted(
         [
             DeliveryStatus.DELIVERED,
             DeliveryStatus.DELIVERED,
@@ -69,28 +80,34 @@ async def test_every_copy_stands_by_its_organisation_and_who_has_nobody_too(cabi
     )
 
 
-async def test_one_person_who_got_it_is_enough(cabinet: Cabinet):
-    announcement = await sent(cabinet, {ANNA: BLOCKED, BORIS: GOT})
-    assert await unreached(cabinet, announcement) == {FIRST: "", EMPTY: ""}
+async def test_one_delivery_makes_an_organisation_reached(db: DatabaseHarness):
+    announcement = await send_announcement(db, {ANNA: BLOCKED, BORIS: DELIVERED})
+    assert await list_unreached(db, announcement) == {FIRST: "", EMPTY: ""}
 
 
-async def test_who_may_still_get_it_is_not_phoned(cabinet: Cabinet):
-    announcement = await sent(cabinet, {ANNA: BLOCKED})
-    assert SECOND not in await unreached(cabinet, announcement)
+async def test_organisation_with_a_pending_delivery_is_not_unreached(db: DatabaseHarness):
+    announcement = await send_announcement(db, {ANNA: BLOCKED})
+    assert SECOND not in await list_unreached(db, announcement)
 
 
-async def test_what_was_noted_stands_in_the_list_the_table_and_the_report(cabinet: Cabinet):
-    announcement = await sent(cabinet, {ANNA: BLOCKED, BORIS: BLOCKED})
+async def test_manual_notification_appears_in_every_status_listing(db: DatabaseHarness):
+    announcement = await send_announcement(db, {ANNA: BLOCKED, BORIS: BLOCKED})
     note = {"actor_id": VERA, "now": LATER}
-    await of(cabinet, "delivery_reports", "add_manual_notification", 1, SECOND, "letter", **note)
-    assert (await unreached(cabinet, announcement))[SECOND] == "letter"
-    copies = await of(cabinet, "delivery_reports", "list_recipient_statuses", announcement)
-    assert [copy.told for copy in copies].count(ManualNotification("letter", LATER)) == 2
-    lines = await of(cabinet, "announcements", "list_progress_by_organisation", 1, limit=9)
-    assert sorted(line.told for line in lines) == ["", "letter"]
+    await call_repository(
+        db, "delivery_reports", "add_manual_notification", 1, SECOND, "letter", **note
+    )
+    assert (await list_unreached(db, announcement))[SECOND] == "letter"
+    recipients = await call_repository(
+        db, "delivery_reports", "list_recipient_statuses", announcement
+    )
+    assert [recipient.expected for recipient in recipients].count(
+        ManualNotification("letter", LATER)
+    ) == 2
+    lines = await call_repository(db, "announcements", "list_progress_by_organisation", 1, limit=9)
+    assert sorted(line.expected for line in lines) == ["", "letter"]
 
 
-async def test_what_nobody_was_sent_has_no_report(cabinet: Cabinet):
-    await of(cabinet, "announcements", "add", "Текст", file="", actor_id=VERA, now=NOW)
-    announcement = await of(cabinet, "announcements", "get", 1)
-    assert await unreached(cabinet, announcement) == {}
+async def test_unsent_announcement_has_no_unreached_organisations(db: DatabaseHarness):
+    await call_repository(db, "announcements", "add", "Текст", file="", actor_id=VERA, now=NOW)
+    announcement = await call_repository(db, "announcements", "get", 1)
+    assert await list_unreached(db, announcement) == {}

@@ -1,4 +1,4 @@
-"""What people want of announcements, as the planning of a campaign sees it."""
+"""How quiet hours and muted topics affect the sending of announcements."""
 
 from __future__ import annotations
 
@@ -9,93 +9,110 @@ import pytest
 
 from bot.announcements.composing.rules import Importance, Reach, Topic
 from bot.announcements.preferences.rules import Preferences
-from tests.support.database import MINUTE, NOW, Cabinet
-from tests.unit.storage.announcements.test_campaigns import ANNA, BORIS, LEASE, Office, open_office
+from tests.support.database import MINUTE, NOW, DatabaseHarness
+from tests.unit.storage.announcements.test_announcements import (
+    ANNA,
+    BORIS,
+    LEASE,
+    AnnouncementDriver,
+    create_driver,
+)
 
-OPENS = NOW + timedelta(days=2)
+QUIET_HOURS_END = NOW + timedelta(days=2)
 
 
 @pytest.fixture
-async def office(cabinet: Cabinet) -> Office:
-    return await open_office(cabinet)
+async def driver(db: DatabaseHarness) -> AnnouncementDriver:
+    return await create_driver(db)
 
 
-async def choose(office: Office, name: str, person: int, *given: object, **more: object) -> None:
-    await office.cabinet.do(lambda s: getattr(s.preferences, name)(person, *given, **more))
+async def set_preference(
+    driver: AnnouncementDriver, method: str, person: int, *args: object, **kwargs: object
+) -> None:
+    await driver.db.run(lambda s: getattr(s.preferences, method)(person, *args, **kwargs))
 
 
-async def planned(office: Office) -> list[tuple[int, int, int]]:
-    """Send one in quiet hours; return person, due and not-before of its messages."""
-    announcement = await office.written()
-    await office.ask("mark_sent", announcement, actor_id=ANNA, now=NOW, opens_at=OPENS)
-    await office.ask(
-        "enqueue_messages", announcement.id, russian="р", english="e", now=NOW, opens_at=OPENS
+async def send_in_quiet_hours(driver: AnnouncementDriver) -> list[tuple[int, int, int]]:
+    """Return (person_id, due_at, not_before) for each queued message."""
+    announcement = await driver.create_draft()
+    await driver.call("mark_sent", announcement, actor_id=ANNA, now=NOW, opens_at=QUIET_HOURS_END)
+    await driver.call(
+        "enqueue_messages",
+        announcement.id,
+        russian="р",
+        english="e",
+        now=NOW,
+        opens_at=QUIET_HOURS_END,
     )
-    assert (await office.ask("get", announcement.id)).opens_at == OPENS
-    with office.cabinet.beside() as file:
-        return file.execute(
+    assert (await driver.call("get", announcement.id)).opens_at == QUIET_HOURS_END
+    with driver.db.connect() as connection:
+        return connection.execute(
             "SELECT person_id, due_at, not_before FROM deliveries ORDER BY person_id"
         ).fetchall()
 
 
-def micros(moment: object) -> int:
-    return round(moment.timestamp() * 1_000_000)
+def micros(value: object) -> int:
+    return round(value.timestamp() * 1_000_000)
 
 
-async def test_who_has_chosen_nothing_keeps_quiet_hours_and_wants_all(office: Office):
-    found = await office.cabinet.do(lambda s: s.preferences.get(ANNA))
-    assert found == Preferences(keeps_quiet_hours=True, muted_topics=())
+async def test_default_is_quiet_hours_and_no_muted_topics(driver: AnnouncementDriver):
+    preferences = await driver.db.run(lambda s: s.preferences.get(ANNA))
+    assert preferences == Preferences(keeps_quiet_hours=True, muted_topics=())
 
 
-async def test_it_is_due_when_quiet_hours_end_or_at_once(office: Office):
-    await choose(office, "set_quiet_hours", BORIS, enabled=False)
-    assert await planned(office) == [
-        (ANNA, micros(OPENS), micros(OPENS)),
+async def test_message_waits_for_quiet_hours_unless_they_are_disabled(driver: AnnouncementDriver):
+    await set_preference(driver, "set_quiet_hours", BORIS, enabled=False)
+    assert await send_in_quiet_hours(driver) == [
+        (ANNA, micros(QUIET_HOURS_END), micros(QUIET_HOURS_END)),
         (BORIS, micros(NOW), micros(NOW)),
     ]
 
 
-async def test_what_waits_for_monday_holds_up_nothing_that_is_urgent(office: Office):
-    await planned(office)
-    urgent = await office.written()
-    assert await office.ask("set_importance", urgent.id, Importance.URGENT)
-    urgent = await office.ask("get", urgent.id)
-    await office.ask("mark_sent", urgent, actor_id=ANNA, now=NOW)
-    await office.ask("enqueue_messages", urgent.id, russian="р", english="e", now=NOW)
-    wanted = {"lease": LEASE, "skip_chats": (), "limit": 9}
-    await office.cabinet.do(lambda s: s.deliveries.claim(NOW + MINUTE, **wanted))
-    with office.cabinet.beside() as file:
-        [taken] = file.execute("SELECT group_concat(about) FROM deliveries WHERE state = 'sending'")
-    assert taken == (f"{urgent.id},{urgent.id}",)
+async def test_message_delayed_by_quiet_hours_does_not_block_urgent_ones(
+    driver: AnnouncementDriver,
+):
+    await send_in_quiet_hours(driver)
+    urgent = await driver.create_draft()
+    assert await driver.call("set_importance", urgent.id, Importance.URGENT)
+    urgent = await driver.call("get", urgent.id)
+    await driver.call("mark_sent", urgent, actor_id=ANNA, now=NOW)
+    await driver.call("enqueue_messages", urgent.id, russian="р", english="e", now=NOW)
+    params = {"lease": LEASE, "skip_chats": (), "limit": 9}
+    await driver.db.run(lambda s: s.deliveries.claim(NOW + MINUTE, **params))
+    with driver.db.connect() as connection:
+        [claimed_keys] = connection.execute(
+            "SELECT group_concat(about) FROM deliveries WHERE state = 'sending'"
+        )
+    assert claimed_keys == (f"{urgent.id},{urgent.id}",)
 
 
-async def test_who_muted_the_topic_is_counted_once_and_not_planned_for(office: Office):
-    await choose(office, "mute", ANNA, Topic.GENERAL)
-    await choose(office, "mute", ANNA, Topic.GENERAL)
-    announcement = await office.written()
-    assert await office.ask("count_reach", announcement.id) == Reach(1, 1, muted=1)
-    assert [person for person, *_ in await planned(office)] == [BORIS]
-    assert await office.ask("set_topic", announcement.id, Topic.EVENTS)
-    assert await office.ask("count_reach", announcement.id) == Reach(2, 2)
-    await choose(office, "unmute", ANNA, Topic.GENERAL)
-    assert await office.cabinet.do(lambda s: s.preferences.get(ANNA)) == Preferences()
+async def test_person_who_muted_the_topic_is_counted_once_and_skipped(driver: AnnouncementDriver):
+    await set_preference(driver, "mute", ANNA, Topic.GENERAL)
+    await set_preference(driver, "mute", ANNA, Topic.GENERAL)
+    announcement = await driver.create_draft()
+    assert await driver.call("count_reach", announcement.id) == Reach(1, 1, muted=1)
+    assert [person for person, *_ in await send_in_quiet_hours(driver)] == [BORIS]
+    assert await driver.call("set_topic", announcement.id, Topic.EVENTS)
+    assert await driver.call("count_reach", announcement.id) == Reach(2, 2)
+    await set_preference(driver, "unmute", ANNA, Topic.GENERAL)
+    assert await driver.db.run(lambda s: s.preferences.get(ANNA)) == Preferences()
 
 
-async def test_a_change_makes_a_version_and_the_same_again_makes_none(office: Office):
-    announcement = await office.written()
-    assert await office.ask("set_importance", announcement.id, Importance.URGENT)
-    assert not await office.ask("set_importance", announcement.id, Importance.URGENT)
-    assert await office.ask("set_topic", announcement.id, Topic.PROJECTS)
-    assert not await office.ask("set_topic", announcement.id, Topic.PROJECTS)
-    changed = await office.ask("get", announcement.id)
+async def test_only_an_actual_change_increments_the_version(driver: AnnouncementDriver):
+    announcement = await driver.create_draft()
+    assert await driver.call("set_importance", announcement.id, Importance.URGENT)
+    assert not await driver.call("set_importance", announcement.id, Importance.URGENT)
+    assert await driver.call("set_topic", announcement.id, Topic.PROJECTS)
+    assert not await driver.call("set_topic", announcement.id, Topic.PROJECTS)
+    changed = await driver.call("get", announcement.id)
     assert changed.version == announcement.version + 2
-    await office.ask("mark_scheduled", announcement.id, OPENS, actor_id=ANNA)
-    assert not await office.ask("set_importance", announcement.id, Importance.NORMAL)
-    assert not await office.ask("set_topic", announcement.id, Topic.EVENTS)
+    await driver.call("mark_scheduled", announcement.id, QUIET_HOURS_END, actor_id=ANNA)
+    assert not await driver.call("set_importance", announcement.id, Importance.NORMAL)
+    assert not await driver.call("set_topic", announcement.id, Topic.EVENTS)
 
 
 @pytest.mark.parametrize(
-    "wrong",
+    "statement",
     [
         "UPDATE announcements SET importance = 'loud'",
         "UPDATE announcements SET topic = 'ballots'",
@@ -103,10 +120,10 @@ async def test_a_change_makes_a_version_and_the_same_again_makes_none(office: Of
         "INSERT INTO muted_topics (person_id, topic) VALUES (1, 'ballots')",
     ],
 )
-async def test_the_database_refuses_what_cannot_be_chosen(office: Office, wrong: str):
-    await office.written()
+async def test_constraints_reject_invalid_preferences(driver: AnnouncementDriver, statement: str):
+    await driver.create_draft()
     with (
-        office.cabinet.beside() as file,
+        driver.db.connect() as connection,
         pytest.raises(sqlite3.IntegrityError, match="CHECK constraint"),
     ):
-        file.execute(wrong)
+        connection.execute(statement)

@@ -1,4 +1,4 @@
-"""What follows an announcement that is out, as rows: copies taken back and notes, each once."""
+"""Withdrawing an announcement: deleting sent messages and notifying recipients."""
 
 from __future__ import annotations
 
@@ -11,130 +11,139 @@ from bot.announcements.corrections.rules import WithdrawalProgress
 from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending.rules import DeliveryProgress
 from storage.outbox import AttemptResult, Delivery, DeliveryState
-from tests.support.database import MINUTE, NOW, Cabinet
-from tests.unit.storage.announcements.test_campaigns import (
+from tests.support.database import MINUTE, NOW, DatabaseHarness
+from tests.unit.storage.announcements.test_announcements import (
     ANNA,
     BORIS,
-    GOT,
+    DELIVERED,
     LATER,
-    MAYBE,
-    Office,
-    open_office,
+    MAYBE_SENT,
+    AnnouncementDriver,
+    create_driver,
 )
 
-NOTES = {
+WITHDRAWAL_BODIES = {
     "placeholder": {"russian": "н", "english": "n"},
     "notice": {"russian": "н", "english": "n"},
     "empty_body": "",
 }
-FOLLOWING = "SELECT kind, person_id, edits, removes FROM deliveries WHERE follows = 1 ORDER BY id"
+SELECT_FOLLOW_UPS = (
+    "SELECT kind, person_id, edits, removes FROM deliveries WHERE follows = 1 ORDER BY id"
+)
 
 
 @pytest.fixture
-async def office(cabinet: Cabinet) -> Office:
-    return await open_office(cabinet)
+async def driver(db: DatabaseHarness) -> AnnouncementDriver:
+    return await create_driver(db)
 
 
-async def take_back(
-    office: Office, announcement: Announcement, *, after: timedelta = MINUTE
+async def enqueue_retractions(
+    driver: AnnouncementDriver, announcement: Announcement, *, after: timedelta = MINUTE
 ) -> None:
     at = NOW + after
-    await office.cabinet.do(
-        lambda s: s.withdrawals.enqueue_withdrawal(announcement.id, **NOTES, now=at)
+    await driver.db.run(
+        lambda s: s.withdrawals.enqueue_withdrawal(announcement.id, **WITHDRAWAL_BODIES, now=at)
     )
 
 
-async def claim(office: Office, *, after: timedelta = 2 * MINUTE) -> Delivery:
-    wanted = {"lease": MINUTE, "skip_chats": (), "limit": 1}
-    [found] = await office.cabinet.do(lambda s: s.deliveries.claim(NOW + after, **wanted))
-    return found
+async def claim(driver: AnnouncementDriver, *, after: timedelta = 2 * MINUTE) -> Delivery:
+    params = {"lease": MINUTE, "skip_chats": (), "limit": 1}
+    [delivery] = await driver.db.run(lambda s: s.deliveries.claim(NOW + after, **params))
+    return delivery
 
 
-async def is_under_way(office: Office, announcement: Announcement) -> bool:
-    return await office.cabinet.do(lambda s: s.withdrawals.has_pending_copies(announcement.id))
+async def is_in_progress(driver: AnnouncementDriver, announcement: Announcement) -> bool:
+    return await driver.db.run(lambda s: s.withdrawals.has_pending_copies(announcement.id))
 
 
-async def test_a_withdrawal_cancels_what_waits_and_takes_back_what_was_sent(office: Office):
-    announcement = await office.sent()
-    await office.conclude(await office.claim(), GOT)
-    assert await office.ask("withdraw", announcement.id, NOW)
-    assert not await office.ask("withdraw", announcement.id, NOW)
+async def test_withdrawal_cancels_queued_messages_and_retracts_sent_ones(
+    driver: AnnouncementDriver,
+):
+    announcement = await driver.create_and_send()
+    await driver.finish(await driver.claim(), DELIVERED)
+    assert await driver.call("withdraw", announcement.id, NOW)
+    assert not await driver.call("withdraw", announcement.id, NOW)
     for _ in range(2):
-        await take_back(office, announcement)
-    assert office.cabinet.rows(FOLLOWING) == [
+        await enqueue_retractions(driver, announcement)
+    assert driver.db.rows(SELECT_FOLLOW_UPS) == [
         ("announcement taken back", ANNA, 77, 1),
         ("announcement withdrawn", ANNA, None, 0),
     ]
-    assert not await is_under_way(office, announcement)
-    taken = WithdrawalProgress(waiting=1)
-    assert await office.ask("get_progress", announcement.id, LATER) == DeliveryProgress(
-        people=2, sent=1, cancelled=1, withdrawal=taken
+    assert not await is_in_progress(driver, announcement)
+    counts = WithdrawalProgress(waiting=1)
+    assert await driver.call("get_progress", announcement.id, LATER) == DeliveryProgress(
+        people=2, sent=1, cancelled=1, withdrawal=counts
     )
 
 
 @pytest.mark.parametrize(
-    ("message_id", "state", "taken"),
+    ("message_id", "state", "counts"),
     [
         (0, DeliveryState.SENT, WithdrawalProgress(deleted=1)),
         (77, DeliveryState.SENT, WithdrawalProgress(replaced=1)),
         (None, DeliveryState.FAILED, WithdrawalProgress(unchanged=1)),
     ],
 )
-async def test_what_became_of_a_copy_is_counted(
-    office: Office, message_id: int | None, state: DeliveryState, taken: WithdrawalProgress
+async def test_retraction_outcomes_are_counted(
+    driver: AnnouncementDriver,
+    message_id: int | None,
+    state: DeliveryState,
+    counts: WithdrawalProgress,
 ):
-    announcement = await office.sent()
-    await office.conclude(await office.claim(), GOT)
-    await office.ask("withdraw", announcement.id, NOW)
-    await take_back(office, announcement)
-    first = await claim(office)
+    announcement = await driver.create_and_send()
+    await driver.finish(await driver.claim(), DELIVERED)
+    await driver.call("withdraw", announcement.id, NOW)
+    await enqueue_retractions(driver, announcement)
+    first = await claim(driver)
     assert (first.person_id, first.body, first.edits, first.removes) == (ANNA, "н", 77, True)
-    await office.conclude(first, AttemptResult(state, "done", message_id=message_id))
-    assert (await office.ask("get_progress", announcement.id, LATER)).taken == taken
-    note = await claim(office)
-    assert (note.person_id, note.edits, note.removes) == (ANNA, None, False)
+    await driver.finish(first, AttemptResult(state, "done", message_id=message_id))
+    assert (await driver.call("get_progress", announcement.id, LATER)).taken == counts
+    notice = await claim(driver)
+    assert (notice.person_id, notice.edits, notice.removes) == (ANNA, None, False)
 
 
-async def test_copies_of_two_days_are_only_replaced(office: Office):
-    announcement = await office.sent()
-    await office.conclude(await office.claim(), GOT)
-    await office.ask("withdraw", announcement.id, NOW + timedelta(hours=47))
-    await take_back(office, announcement, after=timedelta(hours=47))
-    assert office.cabinet.rows(FOLLOWING)[0] == ("announcement taken back", ANNA, 77, 0)
+async def test_messages_too_old_to_delete_are_replaced(driver: AnnouncementDriver):
+    announcement = await driver.create_and_send()
+    await driver.finish(await driver.claim(), DELIVERED)
+    await driver.call("withdraw", announcement.id, NOW + timedelta(hours=47))
+    await enqueue_retractions(driver, announcement, after=timedelta(hours=47))
+    assert driver.db.rows(SELECT_FOLLOW_UPS)[0] == ("announcement taken back", ANNA, 77, 0)
 
 
-async def test_what_was_on_its_way_is_not_sent_again_and_who_may_have_got_it_is_told(
-    office: Office,
+async def test_uncertain_delivery_gets_a_notice_instead_of_a_retry(
+    driver: AnnouncementDriver,
 ):
-    announcement = await office.sent()
-    flying = await office.claim()
-    await office.ask("withdraw", announcement.id, NOW)
-    await take_back(office, announcement)
-    assert office.cabinet.rows(FOLLOWING) == []
-    assert await is_under_way(office, announcement)
-    await office.conclude(flying, MAYBE)
-    assert await office.ask("get_progress", announcement.id, LATER) == DeliveryProgress(
+    announcement = await driver.create_and_send()
+    in_flight = await driver.claim()
+    await driver.call("withdraw", announcement.id, NOW)
+    await enqueue_retractions(driver, announcement)
+    assert driver.db.rows(SELECT_FOLLOW_UPS) == []
+    assert await is_in_progress(driver, announcement)
+    await driver.finish(in_flight, MAYBE_SENT)
+    assert await driver.call("get_progress", announcement.id, LATER) == DeliveryProgress(
         people=2, cancelled=2, maybe_duplicated=1
     )
-    await take_back(office, announcement)
-    assert office.cabinet.rows(FOLLOWING) == [("announcement withdrawn", flying.person_id, None, 0)]
-    assert not await is_under_way(office, announcement)
+    await enqueue_retractions(driver, announcement)
+    assert driver.db.rows(SELECT_FOLLOW_UPS) == [
+        ("announcement withdrawn", in_flight.person_id, None, 0)
+    ]
+    assert not await is_in_progress(driver, announcement)
 
 
-async def test_files_that_went_before_the_words_are_taken_back_too(office: Office):
-    announcement = await office.sent()
-    await office.conclude(await office.claim(), replace(GOT, part_ids=(75, 76)))
-    await office.conclude(await office.claim(), replace(MAYBE, part_ids=(91,)))
-    await office.ask("withdraw", announcement.id, NOW)
+async def test_attachments_sent_before_the_text_are_retracted(driver: AnnouncementDriver):
+    announcement = await driver.create_and_send()
+    await driver.finish(await driver.claim(), replace(DELIVERED, part_ids=(75, 76)))
+    await driver.finish(await driver.claim(), replace(MAYBE_SENT, part_ids=(91,)))
+    await driver.call("withdraw", announcement.id, NOW)
     for _ in range(2):
-        await take_back(office, announcement)
-    taken_back = [row for row in office.cabinet.rows(FOLLOWING) if "taken back" in str(row[0])]
-    assert taken_back == [
+        await enqueue_retractions(driver, announcement)
+    retractions = [row for row in driver.db.rows(SELECT_FOLLOW_UPS) if "taken back" in str(row[0])]
+    assert retractions == [
         ("announcement taken back", ANNA, 77, 1),
         ("announcement file taken back", ANNA, 75, 1),
         ("announcement file taken back", ANNA, 76, 1),
         ("announcement file taken back", BORIS, 91, 1),
     ]
-    assert (await office.ask("get_progress", announcement.id, LATER)).taken == WithdrawalProgress(
+    assert (await driver.call("get_progress", announcement.id, LATER)).taken == WithdrawalProgress(
         waiting=1
     )

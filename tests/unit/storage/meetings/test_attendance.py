@@ -1,4 +1,4 @@
-"""Who was at a meeting at a moment, and who may vote there."""
+"""Storage of meeting attendance and of the ballots held at a meeting."""
 
 from __future__ import annotations
 
@@ -9,87 +9,98 @@ from bot.ballots.overview.rules import Ballot
 from bot.meetings.attendance.rules import AttendanceMode
 from bot.meetings.overview.rules import AgendaItem, MeetingPlan
 from storage.store import Store
-from tests.support.database import NOW, Cabinet
-from tests.unit.storage.ballots.test_votes import BALLOT
+from tests.support.database import NOW, DatabaseHarness
+from tests.unit.storage.ballots.test_ballots import BALLOT
 
-PLAN = MeetingPlan(NOW + timedelta(hours=1), "Технопарк", "", NOW)
+MEETING_PLAN = MeetingPlan(NOW + timedelta(hours=1), "Технопарк", "", NOW)
 LATER = NOW + timedelta(minutes=5)
 
 
-async def called(cabinet: Cabinet, *, organisations: int) -> int:
-    """Let organisations, each with one person, take part and a meeting be open for them."""
-    people = await cabinet.people(organisations)
+async def open_meeting(db: DatabaseHarness, *, organisations: int) -> int:
+    """Add organisations of one person each and open check-in; return the meeting id."""
+    people = await db.add_people(organisations)
     for number, person in enumerate(people):
-        await cabinet.admit(await cabinet.enter_organisation(f"{5499000000 + number}"), person)
+        await db.add_representative(await db.add_organisation(f"{5499000000 + number}"), person)
 
-    def unit(store: Store) -> int:
-        meeting = store.meetings.add(
-            "Собрание", PLAN, [AgendaItem(1, "Разное")], ref="ref", actor_id=people[0], now=NOW
+    def operation(store: Store) -> int:
+        meeting_id = store.meetings.add(
+            "Собрание",
+            MEETING_PLAN,
+            [AgendaItem(1, "Разное")],
+            ref="ref",
+            actor_id=people[0],
+            now=NOW,
         )
-        store.meetings.open_check_in(meeting, NOW)
-        store.attendance.create_roll(meeting)
-        return meeting
+        store.meetings.open_check_in(meeting_id, NOW)
+        store.attendance.create_roll(meeting_id)
+        return meeting_id
 
-    return await cabinet.do(unit)
+    return await db.run(operation)
 
 
-async def check_in(cabinet: Cabinet, meeting: int, organisation: int, at: datetime = NOW) -> None:
-    def unit(store: Store) -> None:
-        [acting] = store.organisations.list_representatives(organisation)
+async def check_in(
+    db: DatabaseHarness, meeting_id: int, organisation: int, at: datetime = NOW
+) -> None:
+    def operation(store: Store) -> None:
+        [representative] = store.organisations.list_representatives(organisation)
         store.attendance.check_in(
-            meeting, acting, AttendanceMode.IN_PERSON, actor_id=acting.person_id, now=at
+            meeting_id,
+            representative,
+            AttendanceMode.IN_PERSON,
+            actor_id=representative.person_id,
+            now=at,
         )
 
-    await cabinet.do(unit)
+    await db.run(operation)
 
 
-async def test_who_came_later_or_had_left_was_not_there_at_the_moment(cabinet: Cabinet):
-    meeting = await called(cabinet, organisations=3)
-    await check_in(cabinet, meeting, 1)
-    await check_in(cabinet, meeting, 2)
-    await check_in(cabinet, meeting, 3, at=LATER)
-    await cabinet.do(lambda s: s.attendance.withdraw(meeting, 1, LATER))
+async def test_presence_at_a_time_excludes_late_arrivals_and_leavers(db: DatabaseHarness):
+    meeting_id = await open_meeting(db, organisations=3)
+    await check_in(db, meeting_id, 1)
+    await check_in(db, meeting_id, 2)
+    await check_in(db, meeting_id, 3, at=LATER)
+    await db.run(lambda s: s.attendance.withdraw(meeting_id, 1, LATER))
 
     async def present(at: datetime) -> frozenset[int]:
-        return await cabinet.do(lambda s: s.attendance.list_present_ids(meeting, at))
+        return await db.run(lambda s: s.attendance.list_present_ids(meeting_id, at))
 
     assert await present(NOW) == {1, 2}
     assert await present(LATER) == {2, 3}
     assert await present(datetime(2020, 1, 1, tzinfo=UTC)) == set()
-    assert await cabinet.do(lambda s: s.attendance.list_present_ids(None, NOW)) == set()
+    assert await db.run(lambda s: s.attendance.list_present_ids(None, NOW)) == set()
 
 
-async def test_those_on_the_roll_of_the_meeting_vote_there_who_are_participants_still(
-    cabinet: Cabinet,
+async def test_eligible_voters_are_current_participants_on_the_roll(
+    db: DatabaseHarness,
 ):
-    meeting = await called(cabinet, organisations=3)
-    await cabinet.enter_organisation("5499999999")
-    cabinet.alter("UPDATE organisations SET status = 'excluded' WHERE id = 2")
+    meeting_id = await open_meeting(db, organisations=3)
+    await db.add_organisation("5499999999")
+    db.execute("UPDATE organisations SET status = 'excluded' WHERE id = 2")
 
-    assert await cabinet.do(lambda s: s.ballots.list_eligible_ids(meeting)) == [1, 3]
-    assert await cabinet.do(lambda s: s.ballots.list_eligible_ids()) == [1, 3, 4]
+    assert await db.run(lambda s: s.ballots.list_eligible_ids(meeting_id)) == [1, 3]
+    assert await db.run(lambda s: s.ballots.list_eligible_ids()) == [1, 3, 4]
 
 
-async def test_a_ballot_of_a_meeting_is_released_once_and_before_it_is_called(cabinet: Cabinet):
-    meeting = await called(cabinet, organisations=1)
+async def test_only_a_draft_ballot_can_be_detached_from_its_meeting(db: DatabaseHarness):
+    meeting_id = await open_meeting(db, organisations=1)
 
-    async def prepared() -> int:
-        return await cabinet.do(lambda s: s.ballots.add(_at(meeting), actor_ref="ref-0"))
+    async def create_draft() -> int:
+        return await db.run(lambda s: s.ballots.add(_meeting_ballot(meeting_id), actor_ref="ref-0"))
 
-    waiting, running = await prepared(), await prepared()
-    await cabinet.do(lambda s: s.ballots.publish(running, opens_at=NOW, closes_at=LATER, now=NOW))
-    found = await cabinet.do(lambda s: s.ballots.list_for_meeting(meeting))
-    assert [(b.id, b.item, b.minutes, b.closes_at) for b in found] == [
-        (waiting, 1, 5, None),
-        (running, 1, 5, LATER),
+    draft_id, running_id = await create_draft(), await create_draft()
+    await db.run(lambda s: s.ballots.publish(running_id, opens_at=NOW, closes_at=LATER, now=NOW))
+    ballots = await db.run(lambda s: s.ballots.list_for_meeting(meeting_id))
+    assert [(b.id, b.item, b.minutes, b.closes_at) for b in ballots] == [
+        (draft_id, 1, 5, None),
+        (running_id, 1, 5, LATER),
     ]
-    assert await cabinet.do(lambda s: s.ballots.detach_from_meeting(waiting))
-    assert not await cabinet.do(lambda s: s.ballots.detach_from_meeting(waiting))
-    assert not await cabinet.do(lambda s: s.ballots.detach_from_meeting(running))
-    assert await cabinet.do(lambda s: s.ballots.unpublish(running))
-    again = await cabinet.do(lambda s: s.ballots.get(running))
-    assert (again.closes_at, again.meeting_id) == (None, meeting)
+    assert await db.run(lambda s: s.ballots.detach_from_meeting(draft_id))
+    assert not await db.run(lambda s: s.ballots.detach_from_meeting(draft_id))
+    assert not await db.run(lambda s: s.ballots.detach_from_meeting(running_id))
+    assert await db.run(lambda s: s.ballots.unpublish(running_id))
+    cancelled = await db.run(lambda s: s.ballots.get(running_id))
+    assert (cancelled.closes_at, cancelled.meeting_id) == (None, meeting_id)
 
 
-def _at(meeting: int) -> Ballot:
-    return replace(BALLOT, opens_at=None, closes_at=None, meeting_id=meeting, item=1, minutes=5)
+def _meeting_ballot(meeting_id: int) -> Ballot:
+    return replace(BALLOT, opens_at=None, closes_at=None, meeting_id=meeting_id, item=1, minutes=5)

@@ -1,4 +1,4 @@
-"""Numbers of minutes: each body counts its own within a year."""
+"""Numbering of minutes."""
 
 from __future__ import annotations
 
@@ -7,56 +7,60 @@ from datetime import date
 from bot.meetings.minutes.rules import GoverningBody, MinutesRecord
 from bot.meetings.overview.rules import AgendaItem
 from storage.store import Store
-from tests.support.database import NOW, Cabinet
-from tests.unit.storage.meetings.test_attendance import PLAN
+from tests.support.database import NOW, DatabaseHarness
+from tests.unit.storage.meetings.test_attendance import MEETING_PLAN
 
 
-async def test_each_body_counts_its_own_minutes_within_a_year(cabinet: Cabinet):
-    [by] = await cabinet.people(1)
+async def test_minutes_are_numbered_per_body_and_year(db: DatabaseHarness):
+    [actor_id] = await db.add_people(1)
 
-    async def numbered(body: GoverningBody, year: int) -> int | None:
-        begun = await cabinet.do(lambda store: _begin(store, body, year, by=by))
-        return await cabinet.do(lambda store: _approve(store, begun, year, by=by))
+    async def approve_new_minutes(body: GoverningBody, year: int) -> int | None:
+        meeting_id = await db.run(lambda store: _create_draft(store, body, year, actor_id=actor_id))
+        return await db.run(lambda store: _approve(store, meeting_id, year, actor_id=actor_id))
 
-    assert [await numbered(GoverningBody.ASSEMBLY, 2026) for _ in range(2)] == [1, 2]
-    assert await numbered(GoverningBody.COUNCIL, 2026) == 1
-    assert await numbered(GoverningBody.ASSEMBLY, 2027) == 1
+    assert [await approve_new_minutes(GoverningBody.ASSEMBLY, 2026) for _ in range(2)] == [1, 2]
+    assert await approve_new_minutes(GoverningBody.COUNCIL, 2026) == 1
+    assert await approve_new_minutes(GoverningBody.ASSEMBLY, 2027) == 1
 
 
-async def test_a_draft_keeps_its_number_whatever_is_approved_first(cabinet: Cabinet):
-    [by] = await cabinet.people(1)
+async def test_draft_number_does_not_depend_on_approval_order(db: DatabaseHarness):
+    [actor_id] = await db.add_people(1)
 
     def approve(store: Store) -> list[int | None]:
         first, second, council = (
-            _begin(store, body, 2026, by=by)
+            _create_draft(store, body, 2026, actor_id=actor_id)
             for body in (GoverningBody.ASSEMBLY, GoverningBody.ASSEMBLY, GoverningBody.COUNCIL)
         )
-        planned = [
-            store.minutes.provisional_number(store.minutes.get(one), 2026)
-            for one in (first, second, council)
+        draft_numbers = [
+            store.minutes.provisional_number(store.minutes.get(meeting_id), 2026)
+            for meeting_id in (first, second, council)
         ]
-        assert planned == [1, 2, 1]
-        later = _approve(store, second, 2026, by=by)
-        third = store.minutes.get(_begin(store, GoverningBody.ASSEMBLY, 2026, by=by))
+        assert draft_numbers == [1, 2, 1]
+        second_number = _approve(store, second, 2026, actor_id=actor_id)
+        third = store.minutes.get(
+            _create_draft(store, GoverningBody.ASSEMBLY, 2026, actor_id=actor_id)
+        )
         return [
-            later,
+            second_number,
             store.minutes.provisional_number(third, 2026),
-            _approve(store, first, 2026, by=by),
+            _approve(store, first, 2026, actor_id=actor_id),
         ]
 
-    assert await cabinet.do(approve) == [2, 3, 1]
+    assert await db.run(approve) == [2, 3, 1]
 
 
-def _begin(store: Store, body: GoverningBody, year: int, *, by: int) -> int:
+def _create_draft(store: Store, body: GoverningBody, year: int, *, actor_id: int) -> int:
     ref = f"meeting {len(store.meetings.list_ids())}"
-    meeting = store.meetings.add(
-        ref, PLAN, [AgendaItem(1, "Разное")], ref=ref, actor_id=by, now=NOW
+    meeting_id = store.meetings.add(
+        ref, MEETING_PLAN, [AgendaItem(1, "Разное")], ref=ref, actor_id=actor_id, now=NOW
     )
-    store.meetings.open_check_in(meeting, NOW)
-    store.meetings.close(meeting, held_on=date(year, 7, 5), actor_id=by, now=NOW)
-    store.minutes.add_draft(MinutesRecord(meeting, body))
-    return meeting
+    store.meetings.open_check_in(meeting_id, NOW)
+    store.meetings.close(meeting_id, held_on=date(year, 7, 5), actor_id=actor_id, now=NOW)
+    store.minutes.add_draft(MinutesRecord(meeting_id, body))
+    return meeting_id
 
 
-def _approve(store: Store, meeting: int, year: int, *, by: int) -> int | None:
-    return store.minutes.approve(store.minutes.get(meeting), year=year, actor_id=by, now=NOW)
+def _approve(store: Store, meeting_id: int, year: int, *, actor_id: int) -> int | None:
+    return store.minutes.approve(
+        store.minutes.get(meeting_id), year=year, actor_id=actor_id, now=NOW
+    )

@@ -1,55 +1,53 @@
-"""How many applications one person may send, and how many claim one organisation."""
+"""The daily application limit, and competing applications for one organisation."""
 
 from __future__ import annotations
 
 from datetime import datetime, timedelta
 
 from bot.people.applications.rules import ApplicationStatus
-from tests.support.database import MINUTE, MOMENT, NOW, Cabinet
+from tests.support.database import MICROSECOND, MINUTE, NOW, DatabaseHarness
 
 
-async def test_two_who_claim_one_organisation_both_apply_and_each_is_shown_beside_the_other(
-    cabinet: Cabinet,
+async def test_applications_for_the_same_inn_list_each_other(
+    db: DatabaseHarness,
 ):
-    anna, boris = await cabinet.people(2)
-    numbers = [await cabinet.send(person) for person in (anna, boris)]
+    anna, boris = await db.add_people(2)
+    application_ids = [await db.add_application(person) for person in (anna, boris)]
 
-    for number, rival in (numbers, numbers[::-1]):
-        application = await cabinet.do(lambda s, n=number: s.applications.get(n))
-        background = await cabinet.do(
-            lambda s, a=application: s.applications.get_related_records(a)
-        )
+    for application_id, rival in (application_ids, application_ids[::-1]):
+        application = await db.run(lambda s, n=application_id: s.applications.get(n))
+        background = await db.run(lambda s, a=application: s.applications.get_related_records(a))
         assert [other.id for other in background.competing] == [rival]
 
 
-async def test_the_applications_of_a_day_are_counted_from_its_first_moment_on(cabinet: Cabinet):
-    anna, boris = await cabinet.people(2)
+async def test_daily_count_includes_the_start_of_the_window(db: DatabaseHarness):
+    anna, boris = await db.add_people(2)
     day_ago = NOW - timedelta(days=1)
-    for number, sent_at in enumerate([day_ago - MOMENT, day_ago, NOW], start=1):
-        await cabinet.send(anna, now=sent_at)
-        await cabinet.do(
-            lambda s, n=number: s.applications.decide(
+    for application_id, sent_at in enumerate([day_ago - MICROSECOND, day_ago, NOW], start=1):
+        await db.add_application(anna, now=sent_at)
+        await db.run(
+            lambda s, n=application_id: s.applications.decide(
                 n, ApplicationStatus.RETURNED, decided_by=None, now=NOW
             )
         )
 
-    async def sent(person_id: int) -> int:
-        return await cabinet.do(lambda s: s.applications.count_recent(person_id, "", NOW))
+    async def daily_count(person_id: int) -> int:
+        return await db.run(lambda s: s.applications.count_recent(person_id, "", NOW))
 
-    assert [await sent(anna), await sent(boris)] == [2, 0]
+    assert [await daily_count(anna), await daily_count(boris)] == [2, 0]
 
 
-async def test_after_an_erasure_the_applications_of_the_day_still_count_and_then_nothing_is_left(
-    cabinet: Cabinet,
+async def test_daily_count_survives_erasure_until_the_window_ends(
+    db: DatabaseHarness,
 ):
-    (anna,) = await cabinet.people(1)
-    await cabinet.send(anna, now=NOW - MINUTE)
-    await cabinet.do(lambda s: s.applications.preserve_rate_limit(anna, "seal", NOW))
+    (anna,) = await db.add_people(1)
+    await db.add_application(anna, now=NOW - MINUTE)
+    await db.run(lambda s: s.applications.preserve_rate_limit(anna, "seal", NOW))
     end = NOW - MINUTE + timedelta(days=1)
 
-    async def counted(now: datetime) -> int:
-        return await cabinet.do(lambda s: s.applications.count_recent(404, "seal", now))
+    async def daily_count(now: datetime) -> int:
+        return await db.run(lambda s: s.applications.count_recent(404, "seal", now))
 
-    assert [await counted(now) for now in (NOW, end - MOMENT, end)] == [1, 1, 0]
-    await cabinet.do(lambda s: s.applications.erase_expired_answers(end))
-    assert cabinet.rows("SELECT * FROM forgotten_applications") == []
+    assert [await daily_count(now) for now in (NOW, end - MICROSECOND, end)] == [1, 1, 0]
+    await db.run(lambda s: s.applications.erase_expired_answers(end))
+    assert db.rows("SELECT * FROM forgotten_applications") == []

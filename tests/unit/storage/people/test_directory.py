@@ -1,4 +1,4 @@
-"""The words of cards follow the cards, whoever changes them."""
+"""Directory search and its index."""
 
 from __future__ import annotations
 
@@ -7,45 +7,50 @@ from dataclasses import replace
 import pytest
 
 from bot.people.directory.rules import Search, SearchField
-from tests.support.database import NOW, OTHER_INN, TECHNOPARK, Cabinet
+from tests.support.database import NOW, OTHER_INN, TECHNOPARK, DatabaseHarness
 
 
-async def found(cabinet: Cabinet, words: str, **among: object) -> list[int]:
-    search = replace(Search(0, words, "", SearchField.ANY, 0, NOW), **among)
-    matches = await cabinet.do(lambda s: s.directory.search(search))
-    return [] if matches.is_partial else [match.organisation_id for match in matches.found]
+async def search_ids(db: DatabaseHarness, query: str, **filters: object) -> list[int]:
+    """Return the ids of matching organisations, ignoring approximate matches."""
+    search = replace(Search(0, query, "", SearchField.ANY, 0, NOW), **filters)
+    matches = await db.run(lambda s: s.directory.search(search))
+    return [] if matches.is_partial else [match.organisation_id for match in matches.forms]
 
 
-async def test_what_is_changed_past_the_product_is_found_by_its_new_words(
-    cabinet: Cabinet,
+async def test_index_follows_direct_sql_updates(
+    db: DatabaseHarness,
 ) -> None:
-    await cabinet.enter_organisation()
-    assert await found(cabinet, "резиденты") == [1]
-    cabinet.alter("UPDATE organisations SET needs = 'Хирургические лазеры'")
-    assert await found(cabinet, "резиденты") == []
-    assert await found(cabinet, "хирургический лазер") == [1]
-    assert cabinet.rows("SELECT COUNT(*) FROM slips WHERE stem = 'резидент'") == [(0,)]
-    assert cabinet.rows("SELECT * FROM changed_cards") == []
+    await db.add_organisation()
+    assert await search_ids(db, "резиденты") == [1]
+    db.execute("UPDATE organisations SET needs = 'Хирургические лазеры'")
+    assert await search_ids(db, "резиденты") == []
+    assert await search_ids(db, "хирургический лазер") == [1]
+    assert db.rows("SELECT COUNT(*) FROM slips WHERE stem = 'резидент'") == [(0,)]
+    assert db.rows("SELECT * FROM changed_cards") == []
 
 
-async def test_a_name_comes_before_what_is_done_offered_and_needed(cabinet: Cabinet) -> None:
-    texts = ("needs", "offers", "specialisation", "short_name")
-    for place, text in enumerate(texts):
-        card = replace(TECHNOPARK, inn=f"{place:010}", **{text: "Лазер"})
-        await cabinet.do(lambda s, card=card: s.organisations.add(card, votes=True))
-    assert await found(cabinet, "лазеры") == [4, 3, 2, 1]
-    assert await found(cabinet, "лазеры", part=SearchField.OFFERS) == [2]
+async def test_ranking_is_name_then_specialisation_offers_and_needs(
+    db: DatabaseHarness,
+) -> None:
+    fields = ("needs", "offers", "specialisation", "short_name")
+    for index, field in enumerate(fields):
+        card = replace(TECHNOPARK, inn=f"{index:010}", **{field: "Лазер"})
+        await db.run(lambda s, card=card: s.organisations.add(card, votes=True))
+    assert await search_ids(db, "лазеры") == [4, 3, 2, 1]
+    assert await search_ids(db, "лазеры", part=SearchField.OFFERS) == [2]
 
 
-async def test_a_search_among_one_cluster_role(cabinet: Cabinet) -> None:
-    await cabinet.enter_organisation()
+async def test_search_filters_by_cluster_role(db: DatabaseHarness) -> None:
+    await db.add_organisation()
     science = replace(TECHNOPARK, inn=OTHER_INN, cluster_role="science")
-    await cabinet.do(lambda s: s.organisations.add(science, votes=True))
-    assert await found(cabinet, "технопарк") == [1, 2]
-    assert await found(cabinet, "технопарк", cluster_role="science") == [2]
+    await db.run(lambda s: s.organisations.add(science, votes=True))
+    assert await search_ids(db, "технопарк") == [1, 2]
+    assert await search_ids(db, "технопарк", cluster_role="science") == [2]
 
 
-@pytest.mark.parametrize("words", ["", "и", "—", "%", "' OR x = x --", "ооо", "\U0010ffff"])
-async def test_what_names_nobody_finds_nobody(cabinet: Cabinet, words: str) -> None:
-    await cabinet.enter_organisation()
-    assert await found(cabinet, words) == []
+@pytest.mark.parametrize("query", ["", "и", "—", "%", "' OR x = x --", "ооо", "\U0010ffff"])
+async def test_query_without_searchable_words_finds_nothing(
+    db: DatabaseHarness, query: str
+) -> None:
+    await db.add_organisation()
+    assert await search_ids(db, query) == []

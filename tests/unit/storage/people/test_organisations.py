@@ -1,4 +1,4 @@
-"""Organisations: each ИНН once, each person once, and exactly one vote that is never lost."""
+"""Storage of organisations and representatives, one of whom holds the vote."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from bot.people.organisations.rules import (
     Representative,
 )
 from storage.store import Store
-from tests.support.database import INN, NOW, OTHER_INN, TECHNOPARK, Cabinet
+from tests.support.database import INN, NOW, OTHER_INN, TECHNOPARK, DatabaseHarness
 
 ENTREPRENEUR = replace(
     TECHNOPARK,
@@ -33,77 +33,81 @@ ENTREPRENEUR = replace(
     offers="",
     needs="Первая строка\nВторая строка",
 )
-PROXY = Authority(
+POWER_OF_ATTORNEY = Authority(
     Basis.PROXY, "14-ё/26", date(2026, 2, 28), date(2028, 2, 29), "document:BQACAgIAAxk"
 )
 
 
-async def voting(cabinet: Cabinet, organisation_id: int) -> list[int]:
-    found = await cabinet.do(lambda s: s.organisations.list_representatives(organisation_id))
-    return [representative.person_id for representative in found if representative.is_voting]
+async def voter_ids(db: DatabaseHarness, organisation_id: int) -> list[int]:
+    representatives = await db.run(lambda s: s.organisations.list_representatives(organisation_id))
+    return [
+        representative.person_id for representative in representatives if representative.is_voting
+    ]
 
 
-async def hand_over(cabinet: Cabinet, organisation_id: int, from_person: int, to: int) -> bool:
-    return await cabinet.do(
+async def hand_over(db: DatabaseHarness, organisation_id: int, from_person: int, to: int) -> bool:
+    return await db.run(
         lambda s: s.organisations.hand_over_vote(
             organisation_id, from_person_id=from_person, to_representative_id=to
         )
     )
 
 
-async def team_of(cabinet: Cabinet, count: int) -> tuple[int, dict[int, int]]:
-    """Return an organisation and the rows of its representatives by person, the first one votes."""
-    organisation = await cabinet.enter_organisation()
-    people = await cabinet.people(count)
-    rows = {person: await cabinet.admit(organisation, person) for person in people}
-    return organisation, {person: row for person, row in rows.items() if row is not None}
+async def add_team(db: DatabaseHarness, count: int) -> tuple[int, dict[int, int]]:
+    """Return the organisation id and {person id: mandate id}; the first person votes."""
+    organisation = await db.add_organisation()
+    people = await db.add_people(count)
+    mandate_ids = {person: await db.add_representative(organisation, person) for person in people}
+    return organisation, {
+        person: mandate_id for person, mandate_id in mandate_ids.items() if mandate_id is not None
+    }
 
 
-@pytest.mark.parametrize(("particulars", "votes"), [(TECHNOPARK, True), (ENTREPRENEUR, False)])
-async def test_an_organisation_is_kept_word_for_word(cabinet: Cabinet, particulars, votes):
-    def unit(store: Store) -> tuple[Organisation | None, Organisation | None]:
-        number = store.organisations.add(particulars, votes=votes)
-        by_inn = store.organisations.find_by_inn(particulars.inn)
-        return store.organisations.get(number or 0), by_inn
+@pytest.mark.parametrize(("details", "votes"), [(TECHNOPARK, True), (ENTREPRENEUR, False)])
+async def test_organisation_round_trip(db: DatabaseHarness, details, votes):
+    def operation(store: Store) -> tuple[Organisation | None, Organisation | None]:
+        organisation_id = store.organisations.add(details, votes=votes)
+        by_inn = store.organisations.find_by_inn(details.inn)
+        return store.organisations.get(organisation_id or 0), by_inn
 
-    organisation = Organisation(1, particulars, votes, OrganisationStatus.CONFIRMED)
-    assert await cabinet.do(unit) == (organisation, organisation)
-
-
-async def test_what_nobody_entered_is_not_found(cabinet: Cabinet):
-    assert await cabinet.do(lambda s: s.organisations.find(404)) is None
-    assert await cabinet.do(lambda s: s.organisations.find_by_inn(INN)) is None
-    assert await cabinet.do(lambda s: s.organisations.list_representatives(404)) == []
+    organisation = Organisation(1, details, votes, OrganisationStatus.CONFIRMED)
+    assert await db.run(operation) == (organisation, organisation)
 
 
-async def test_of_20_acceptances_with_one_inn_at_once_one_is_kept(cabinet: Cabinet):
-    numbers = await asyncio.gather(*(cabinet.enter_organisation() for _ in range(20)))
+async def test_unknown_organisation_is_not_found(db: DatabaseHarness):
+    assert await db.run(lambda s: s.organisations.find(404)) is None
+    assert await db.run(lambda s: s.organisations.find_by_inn(INN)) is None
+    assert await db.run(lambda s: s.organisations.list_representatives(404)) == []
 
-    assert sorted(number or 0 for number in numbers) == [0] * 19 + [1]
+
+async def test_only_one_concurrent_insert_of_an_inn_succeeds(db: DatabaseHarness):
+    ids = await asyncio.gather(*(db.add_organisation() for _ in range(20)))
+
+    assert sorted(number or 0 for number in ids) == [0] * 19 + [1]
 
 
 @pytest.mark.parametrize("inn", ["", "549900001", "54990000180", "5499000012420"])
-async def test_the_table_takes_no_inn_of_another_length(cabinet: Cabinet, inn: str):
+async def test_constraint_rejects_an_inn_of_invalid_length(db: DatabaseHarness, inn: str):
     with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
-        await cabinet.enter_organisation(inn)
+        await db.add_organisation(inn)
 
 
-async def test_a_representative_is_kept_with_every_word_of_the_mandate(cabinet: Cabinet):
-    organisation = await cabinet.enter_organisation()
-    (anna,) = await cabinet.people(1)
-    row = await cabinet.admit(
+async def test_representative_round_trip(db: DatabaseHarness):
+    organisation = await db.add_organisation()
+    (anna,) = await db.add_people(1)
+    mandate_id = await db.add_representative(
         organisation,
         anna,
         position="И. о. «директора»",
         phone="+73830000001;ext=12",
         email="ёлка@пример.рф",
-        authority=PROXY,
+        authority=POWER_OF_ATTORNEY,
     )
 
-    found = await cabinet.do(lambda s: s.organisations.list_representatives(organisation))
-    assert found == [
+    representatives = await db.run(lambda s: s.organisations.list_representatives(organisation))
+    assert representatives == [
         Representative(
-            id=row,
+            id=mandate_id,
             organisation_id=organisation,
             person_id=anna,
             ref="ref-0",
@@ -112,7 +116,7 @@ async def test_a_representative_is_kept_with_every_word_of_the_mandate(cabinet: 
             position="И. о. «директора»",
             phone="+73830000001;ext=12",
             email="ёлка@пример.рф",
-            authority=PROXY,
+            authority=POWER_OF_ATTORNEY,
             is_voting=True,
             channel="telegram",
         )
@@ -120,180 +124,192 @@ async def test_a_representative_is_kept_with_every_word_of_the_mandate(cabinet: 
 
 
 @pytest.mark.parametrize(
-    "authority", [Authority(Basis.PROXY), replace(PROXY, issued=None), Authority(Basis.PROXY, "14")]
+    "authority",
+    [Authority(Basis.PROXY), replace(POWER_OF_ATTORNEY, issued=None), Authority(Basis.PROXY, "14")],
 )
-async def test_a_power_of_attorney_without_a_date_is_void(cabinet: Cabinet, authority: Authority):
-    organisation = await cabinet.enter_organisation()
-    (anna,) = await cabinet.people(1)
+async def test_power_of_attorney_requires_an_issue_date(db: DatabaseHarness, authority: Authority):
+    organisation = await db.add_organisation()
+    (anna,) = await db.add_people(1)
 
     with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
-        await cabinet.admit(organisation, anna, authority=authority)
+        await db.add_representative(organisation, anna, authority=authority)
 
 
-async def test_the_first_representative_votes_and_those_who_follow_do_not(cabinet: Cabinet):
-    organisation, team = await team_of(cabinet, 3)
+async def test_only_the_first_representative_gets_the_vote(db: DatabaseHarness):
+    organisation, team = await add_team(db, 3)
 
-    assert await voting(cabinet, organisation) == list(team)[:1]
-
-
-async def test_of_ten_first_representatives_at_once_one_votes(cabinet: Cabinet):
-    organisation = await cabinet.enter_organisation()
-    people = await cabinet.people(10)
-    await asyncio.gather(*(cabinet.admit(organisation, person) for person in people))
-
-    assert len(await voting(cabinet, organisation)) == 1
-    assert len(cabinet.rows("SELECT id FROM representatives")) == 10
+    assert await voter_ids(db, organisation) == list(team)[:1]
 
 
-async def test_nobody_acts_twice_for_one_organisation(cabinet: Cabinet):
-    organisation = await cabinet.enter_organisation()
-    (anna,) = await cabinet.people(1)
-    rows = await asyncio.gather(*(cabinet.admit(organisation, anna) for _ in range(5)))
+async def test_one_of_concurrently_added_representatives_gets_the_vote(db: DatabaseHarness):
+    organisation = await db.add_organisation()
+    people = await db.add_people(10)
+    await asyncio.gather(*(db.add_representative(organisation, person) for person in people))
 
-    assert sorted(row or 0 for row in rows) == [0, 0, 0, 0, 1]
-
-
-async def test_one_person_may_act_and_vote_for_two_organisations(cabinet: Cabinet):
-    (anna,) = await cabinet.people(1)
-    both = [await cabinet.enter_organisation(inn) for inn in (INN, OTHER_INN)]
-    for organisation in both:
-        await cabinet.admit(organisation, anna)
-
-    assert [await voting(cabinet, organisation) for organisation in both] == [[anna], [anna]]
-    mine = await cabinet.do(lambda s: s.organisations.list_for_person(anna))
-    assert [organisation.details.inn for organisation in mine] == [INN, OTHER_INN]
+    assert len(await voter_ids(db, organisation)) == 1
+    assert len(db.rows("SELECT id FROM representatives")) == 10
 
 
-async def test_a_second_vote_is_impossible_whoever_writes_it(cabinet: Cabinet):
-    await team_of(cabinet, 2)
+async def test_person_has_one_mandate_per_organisation(db: DatabaseHarness):
+    organisation = await db.add_organisation()
+    (anna,) = await db.add_people(1)
+    mandate_ids = await asyncio.gather(
+        *(db.add_representative(organisation, anna) for _ in range(5))
+    )
+
+    assert sorted(mandate_id or 0 for mandate_id in mandate_ids) == [0, 0, 0, 0, 1]
+
+
+async def test_person_can_vote_for_two_organisations(db: DatabaseHarness):
+    (anna,) = await db.add_people(1)
+    organisation_ids = [await db.add_organisation(inn) for inn in (INN, OTHER_INN)]
+    for organisation in organisation_ids:
+        await db.add_representative(organisation, anna)
+
+    assert [await voter_ids(db, organisation) for organisation in organisation_ids] == [
+        [anna],
+        [anna],
+    ]
+    represented = await db.run(lambda s: s.organisations.list_for_person(anna))
+    assert [organisation.details.inn for organisation in represented] == [INN, OTHER_INN]
+
+
+async def test_constraint_rejects_a_second_voting_representative(db: DatabaseHarness):
+    await add_team(db, 2)
 
     with pytest.raises(sqlite3.IntegrityError, match="UNIQUE"):
-        cabinet.alter("UPDATE representatives SET is_voting = 1")
+        db.execute("UPDATE representatives SET is_voting = 1")
 
 
-async def test_the_vote_is_handed_over_and_its_holder_stands_first(cabinet: Cabinet):
-    organisation, team = await team_of(cabinet, 3)
+async def test_handover_moves_the_vote_and_its_holder_is_listed_first(db: DatabaseHarness):
+    organisation, team = await add_team(db, 3)
     chair, _, third = team
 
-    assert await hand_over(cabinet, organisation, chair, team[third])
-    assert await voting(cabinet, organisation) == [third]
-    found = await cabinet.do(lambda s: s.organisations.list_representatives(organisation))
-    assert [representative.person_id for representative in found] == [third, chair, 2]
+    assert await hand_over(db, organisation, chair, team[third])
+    assert await voter_ids(db, organisation) == [third]
+    representatives = await db.run(lambda s: s.organisations.list_representatives(organisation))
+    assert [representative.person_id for representative in representatives] == [third, chair, 2]
 
 
-async def test_of_two_hand_overs_at_once_one_wins(cabinet: Cabinet):
-    organisation, team = await team_of(cabinet, 3)
+async def test_only_one_concurrent_handover_succeeds(db: DatabaseHarness):
+    organisation, team = await add_team(db, 3)
     chair, second, third = team
     outcomes = await asyncio.gather(
-        hand_over(cabinet, organisation, chair, team[second]),
-        hand_over(cabinet, organisation, chair, team[third]),
+        hand_over(db, organisation, chair, team[second]),
+        hand_over(db, organisation, chair, team[third]),
     )
 
     assert sorted(outcomes) == [False, True]
-    assert await voting(cabinet, organisation) == [[second, third][outcomes.index(True)]]
+    assert await voter_ids(db, organisation) == [[second, third][outcomes.index(True)]]
 
 
-async def test_after_60_hand_overs_at_random_there_is_one_vote_as_before(cabinet: Cabinet):
-    organisation, team = await team_of(cabinet, 5)
-    chance = random.Random(20261125)
+async def test_random_handovers_leave_exactly_one_voter(db: DatabaseHarness):
+    organisation, team = await add_team(db, 5)
+    rng = random.Random(20261125)
     people = list(team)
-    wishes = [(chance.choice(people), team[chance.choice(people)]) for _ in range(60)]
-    outcomes = await asyncio.gather(*(hand_over(cabinet, organisation, *wish) for wish in wishes))
+    handovers = [(rng.choice(people), team[rng.choice(people)]) for _ in range(60)]
+    outcomes = await asyncio.gather(
+        *(hand_over(db, organisation, *handover) for handover in handovers)
+    )
 
     holder = people[0]
-    for (from_person, to), done in zip(wishes, outcomes, strict=True):
-        assert done == (from_person == holder)
-        holder = next(p for p, row in team.items() if row == to) if done else holder
-    assert await voting(cabinet, organisation) == [holder]
+    for (from_person, to), succeeded in zip(handovers, outcomes, strict=True):
+        assert succeeded == (from_person == holder)
+        holder = (
+            next(p for p, mandate_id in team.items() if mandate_id == to) if succeeded else holder
+        )
+    assert await voter_ids(db, organisation) == [holder]
 
 
-async def test_a_vote_for_which_there_is_no_colleague_stays_where_it_is(cabinet: Cabinet):
-    organisation, team = await team_of(cabinet, 2)
+async def test_handover_to_an_invalid_recipient_changes_nothing(db: DatabaseHarness):
+    organisation, team = await add_team(db, 2)
     chair, second = team
-    other = await cabinet.enter_organisation(OTHER_INN)
-    (stranger,) = [row for row in [await cabinet.admit(other, second)] if row]
+    other = await db.add_organisation(OTHER_INN)
+    (other_mandate_id,) = [
+        mandate_id for mandate_id in [await db.add_representative(other, second)] if mandate_id
+    ]
 
-    assert not await hand_over(cabinet, organisation, chair, 404)
-    assert not await hand_over(cabinet, organisation, chair, stranger)
-    await cabinet.do(lambda s: s.people.erase(second, NOW))
-    assert not await hand_over(cabinet, organisation, chair, team[second])
-    assert await voting(cabinet, organisation) == [chair]
+    assert not await hand_over(db, organisation, chair, 404)
+    assert not await hand_over(db, organisation, chair, other_mandate_id)
+    await db.run(lambda s: s.people.erase(second, NOW))
+    assert not await hand_over(db, organisation, chair, team[second])
+    assert await voter_ids(db, organisation) == [chair]
 
 
-async def test_the_vote_of_who_left_goes_to_the_eldest_colleague(cabinet: Cabinet):
-    organisation, team = await team_of(cabinet, 3)
+async def test_vacant_vote_passes_to_the_longest_serving_colleague(db: DatabaseHarness):
+    organisation, team = await add_team(db, 3)
     chair, second, third = team
 
     async def promote(leaver: int) -> bool:
-        await cabinet.do(lambda s: s.people.erase(leaver, NOW))
-        return await cabinet.do(lambda s: s.organisations.reassign_vacant_vote(organisation))
+        await db.run(lambda s: s.people.erase(leaver, NOW))
+        return await db.run(lambda s: s.organisations.reassign_vacant_vote(organisation))
 
-    assert not await cabinet.do(lambda s: s.organisations.reassign_vacant_vote(organisation))
+    assert not await db.run(lambda s: s.organisations.reassign_vacant_vote(organisation))
     assert await promote(chair)
-    assert await voting(cabinet, organisation) == [second]
+    assert await voter_ids(db, organisation) == [second]
     assert await promote(second)
-    assert await voting(cabinet, organisation) == [third]
+    assert await voter_ids(db, organisation) == [third]
     assert not await promote(third)
-    assert await voting(cabinet, organisation) == []
+    assert await voter_ids(db, organisation) == []
 
 
-async def test_who_joins_an_organisation_that_everybody_left_gets_its_vote(cabinet: Cabinet):
-    organisation, team = await team_of(cabinet, 1)
-    await cabinet.do(lambda s: s.people.erase(next(iter(team)), NOW))
-    newcomer = await cabinet.do(
+async def test_newcomer_to_an_empty_organisation_gets_the_vote(db: DatabaseHarness):
+    organisation, team = await add_team(db, 1)
+    await db.run(lambda s: s.people.erase(next(iter(team)), NOW))
+    newcomer = await db.run(
         lambda s: s.people.add_with_identity(
             telegram_address(7), ref="ref-7", name="Новая", language="ru", now=NOW
         )
     )
-    await cabinet.admit(organisation, newcomer.id)
+    await db.add_representative(organisation, newcomer.id)
 
-    assert await voting(cabinet, organisation) == [newcomer.id]
+    assert await voter_ids(db, organisation) == [newcomer.id]
 
 
-async def test_the_history_tells_what_happened_in_its_order(cabinet: Cabinet):
-    organisation = await cabinet.enter_organisation()
-    story = [
+async def test_status_history_is_chronological(db: DatabaseHarness):
+    organisation = await db.add_organisation()
+    history = [
         MembershipChange(NOW, OrganisationStatus.CONFIRMED, ""),
         MembershipChange(
             NOW + timedelta(days=1), OrganisationStatus.SUSPENDED, "Взносы «не» уплачены"
         ),
         MembershipChange(NOW + timedelta(days=2), OrganisationStatus.CONFIRMED, "Уплачены"),
     ]
-    for line in story:
-        await cabinet.do(
-            lambda s, line=line: s.organisations.update_status(
-                organisation, line.status, actor_ref="ref-0", now=line.at, reason=line.reason
+    for change in history:
+        await db.run(
+            lambda s, change=change: s.organisations.update_status(
+                organisation, change.status, actor_ref="ref-0", now=change.at, reason=change.reason
             )
         )
 
-    assert (
-        await cabinet.do(lambda s: s.organisations.list_membership_changes(organisation)) == story
-    )
-    found = await cabinet.do(lambda s: s.organisations.get(organisation))
-    assert found.status is OrganisationStatus.CONFIRMED
+    assert await db.run(lambda s: s.organisations.list_membership_changes(organisation)) == history
+    saved = await db.run(lambda s: s.organisations.get(organisation))
+    assert saved.status is OrganisationStatus.CONFIRMED
 
 
-async def test_the_history_is_of_an_organisation_that_exists(cabinet: Cabinet):
+async def test_status_history_requires_an_existing_organisation(db: DatabaseHarness):
     with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
-        await cabinet.do(
+        await db.run(
             lambda s: s.organisations.update_status(
                 404, OrganisationStatus.EXCLUDED, actor_ref="x", now=NOW
             )
         )
 
 
-async def test_the_list_of_participants_is_in_pages_by_name_and_has_those_of_today(
-    cabinet: Cabinet,
+async def test_current_participants_are_paginated_by_name(
+    db: DatabaseHarness,
 ):
     names = ["ООО «Яблоко»", "АО «Ёлка»", "ИП Белкин", "Вега"]
     for number, name in enumerate(names):
-        particulars = replace(TECHNOPARK, inn=f"540000000{number}", short_name=name)
-        await cabinet.do(lambda s, p=particulars: s.organisations.add(p, votes=True))
-    cabinet.alter("UPDATE organisations SET status = 'excluded' WHERE short_name = 'Вега'")
+        details = replace(TECHNOPARK, inn=f"540000000{number}", short_name=name)
+        await db.run(lambda s, p=details: s.organisations.add(p, votes=True))
+    db.execute("UPDATE organisations SET status = 'excluded' WHERE short_name = 'Вега'")
 
-    async def page(skipped: int) -> list[str]:
-        found = await cabinet.do(lambda s: s.organisations.list_confirmed(limit=2, offset=skipped))
-        return [organisation.details.short_name for organisation in found]
+    async def page(offset: int) -> list[str]:
+        organisations = await db.run(
+            lambda s: s.organisations.list_confirmed(limit=2, offset=offset)
+        )
+        return [organisation.details.short_name for organisation in organisations]
 
     assert await page(0) == ["ИП Белкин", "АО «Ёлка»"]
     assert await page(2) == ["ООО «Яблоко»"]

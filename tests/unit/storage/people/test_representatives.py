@@ -1,71 +1,73 @@
-"""Mandates that were ended: each can be given back once, with the vote that went with it."""
+"""Ending and restoring mandates."""
 
 from __future__ import annotations
 
 import pytest
 
 from bot.refusal import Refusal
-from tests.support.database import MINUTE, NOW, Cabinet
+from tests.support.database import MINUTE, NOW, DatabaseHarness
 
 LATER = NOW + MINUTE
 
 
 @pytest.fixture
-async def team(cabinet: Cabinet) -> tuple[int, int]:
-    """The mandates of a director, who votes, and of a deputy."""
-    director, deputy = await cabinet.people(2)
-    organisation = await cabinet.enter_organisation()
-    return await cabinet.admit(organisation, director), await cabinet.admit(organisation, deputy)
+async def team(db: DatabaseHarness) -> tuple[int, int]:
+    """The mandate ids of a director, who holds the vote, and of a deputy."""
+    director, deputy = await db.add_people(2)
+    organisation = await db.add_organisation()
+    return await db.add_representative(organisation, director), await db.add_representative(
+        organisation, deputy
+    )
 
 
-async def end(cabinet: Cabinet, mandate: int) -> int:
-    return await cabinet.do(
+async def end_mandate(db: DatabaseHarness, mandate: int) -> int:
+    return await db.run(
         lambda s: s.mandates.end(
             s.mandates.get_holder(mandate), ended_by=2, reason="Уволен", now=LATER
         )
     )
 
 
-async def give_back(cabinet: Cabinet, ended: int) -> bool:
-    return await cabinet.do(
+async def restore_mandate(db: DatabaseHarness, ended: int) -> bool:
+    return await db.run(
         lambda s: s.mandates.restore(s.mandates.get_ended(ended), restored_by=2, now=LATER)
     )
 
 
-def acting(cabinet: Cabinet) -> list[tuple[int, int]]:
-    return cabinet.rows("SELECT id, is_voting FROM representatives WHERE ended_at IS NULL")
+def active_mandates(db: DatabaseHarness) -> list[tuple[int, int]]:
+    return db.rows("SELECT id, is_voting FROM representatives WHERE ended_at IS NULL")
 
 
-async def test_the_vote_comes_back_with_the_mandate(cabinet: Cabinet, team: tuple[int, int]):
+async def test_restored_mandate_regains_its_vote(db: DatabaseHarness, team: tuple[int, int]):
     director, deputy = team
-    ended = await end(cabinet, director)
-    await cabinet.do(lambda s: s.organisations.reassign_vacant_vote(1))
-    assert acting(cabinet) == [(deputy, 1)]
+    ended = await end_mandate(db, director)
+    await db.run(lambda s: s.organisations.reassign_vacant_vote(1))
+    assert active_mandates(db) == [(deputy, 1)]
 
-    assert await give_back(cabinet, ended)
-    assert acting(cabinet) == [(director, 1), (deputy, 0)]
-    assert not await give_back(cabinet, ended)
+    assert await restore_mandate(db, ended)
+    assert active_mandates(db) == [(director, 1), (deputy, 0)]
+    assert not await restore_mandate(db, ended)
 
 
-async def test_a_deputy_comes_back_without_a_vote(cabinet: Cabinet, team: tuple[int, int]):
+async def test_restored_non_voting_mandate_gets_no_vote(db: DatabaseHarness, team: tuple[int, int]):
     director, deputy = team
-    assert await give_back(cabinet, await end(cabinet, deputy))
-    assert acting(cabinet) == [(director, 1), (deputy, 0)]
+    assert await restore_mandate(db, await end_mandate(db, deputy))
+    assert active_mandates(db) == [(director, 1), (deputy, 0)]
 
 
-async def test_an_ended_mandate_is_not_ended_again(cabinet: Cabinet, team: tuple[int, int]):
-    await end(cabinet, team[1])
+async def test_mandate_cannot_be_ended_twice(db: DatabaseHarness, team: tuple[int, int]):
+    await end_mandate(db, team[1])
     with pytest.raises(Refusal, match="mandate-over"):
-        await end(cabinet, team[1])
+        await end_mandate(db, team[1])
 
 
-async def test_nobody_comes_back_who_acts_again_or_was_forgotten(
-    cabinet: Cabinet, team: tuple[int, int]
+async def test_mandate_of_a_readmitted_or_erased_person_is_not_restored(
+    db: DatabaseHarness, team: tuple[int, int]
 ):
-    first, second = [await end(cabinet, mandate) for mandate in team]
-    await cabinet.admit(1, 1)
-    await cabinet.do(lambda s: s.people.erase(2, LATER))
+    first, second = [await end_mandate(db, mandate) for mandate in team]
+    await db.add_representative(1, 1)
+    await db.run(lambda s: s.people.erase(2, LATER))
 
-    assert not await give_back(cabinet, first)
-    assert not await give_back(cabinet, second)
-    assert cabinet.rows("SELECT reason FROM ended_mandates") == [("Уволен",), ("",)]
+    assert not await restore_mandate(db, first)
+    assert not await restore_mandate(db, second)
+    assert db.rows("SELECT reason FROM ended_mandates") == [("Уволен",), ("",)]

@@ -1,4 +1,4 @@
-"""Proposals: one of a kind is open for each organisation, and one answer settles it."""
+"""Storage of proposals that need a second approval."""
 
 from __future__ import annotations
 
@@ -10,99 +10,114 @@ import pytest
 
 from bot.people.second_approval.rules import Proposal, ProposalKind
 from bot.refusal import Refusal
-from tests.support.database import MINUTE, NOW, OTHER_INN, Cabinet
+from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 
 ANNA, BORIS = 1, 2
 
 
 @pytest.fixture
-async def organisation(cabinet: Cabinet) -> int:
-    """An organisation and two people who may speak of excluding it."""
-    assert await cabinet.people(2) == [ANNA, BORIS]
-    return await cabinet.enter_organisation()
+async def organisation(db: DatabaseHarness) -> int:
+    """The id of an organisation, in a database with two people."""
+    assert await db.add_people(2) == [ANNA, BORIS]
+    return await db.add_organisation()
 
 
-async def propose(cabinet: Cabinet, organisation: int, reason: str = "Ликвидация") -> int | None:
-    return await cabinet.do(
+async def propose_exclusion(
+    db: DatabaseHarness, organisation: int, reason: str = "Ликвидация"
+) -> int | None:
+    return await db.run(
         lambda s: s.proposals.add(
             ProposalKind.EXCLUSION, organisation, reason=reason, proposed_by=ANNA, now=NOW
         )
     )
 
 
-async def settle(cabinet: Cabinet, number: int, *, is_confirmed: bool, by: int = BORIS) -> bool:
-    now: datetime = NOW + by * MINUTE
-    return await cabinet.do(
-        lambda s: s.proposals.decide(number, is_confirmed=is_confirmed, decided_by=by, now=now)
+async def decide(
+    db: DatabaseHarness, proposal_id: int, *, is_confirmed: bool, actor_id: int = BORIS
+) -> bool:
+    now: datetime = NOW + actor_id * MINUTE
+    return await db.run(
+        lambda s: s.proposals.decide(
+            proposal_id, is_confirmed=is_confirmed, decided_by=actor_id, now=now
+        )
     )
 
 
-async def test_a_proposal_is_kept_word_for_word(cabinet: Cabinet, organisation: int):
-    number = await propose(cabinet, organisation, "Ликвидация: «запись» № 7 & <b>")
+async def test_proposal_round_trip(db: DatabaseHarness, organisation: int):
+    proposal_id = await propose_exclusion(db, organisation, "Ликвидация: «запись» № 7 & <b>")
     reason = "Ликвидация: «запись» № 7 & <b>"
     proposal = Proposal(
         1, ProposalKind.EXCLUSION, organisation, None, reason, ANNA, NOW, None, None
     )
 
-    assert await cabinet.do(lambda s: s.proposals.get(number)) == proposal
-    assert await cabinet.do(lambda s: s.proposals.list_open_for_organisation(organisation)) == [
+    assert await db.run(lambda s: s.proposals.get(proposal_id)) == proposal
+    assert await db.run(lambda s: s.proposals.list_open_for_organisation(organisation)) == [
         proposal
     ]
     with pytest.raises(Refusal, match="proposal-settled"):
-        await cabinet.do(lambda s: s.proposals.get(404))
+        await db.run(lambda s: s.proposals.get(404))
 
 
-async def test_of_ten_proposals_at_once_one_is_kept(cabinet: Cabinet, organisation: int):
-    numbers = await asyncio.gather(*(propose(cabinet, organisation) for _ in range(10)))
+async def test_only_one_concurrent_proposal_per_organisation_is_saved(
+    db: DatabaseHarness, organisation: int
+):
+    proposal_ids = await asyncio.gather(*(propose_exclusion(db, organisation) for _ in range(10)))
 
-    assert sorted(number or 0 for number in numbers) == [0] * 9 + [1]
-    assert await propose(cabinet, await cabinet.enter_organisation(OTHER_INN)) is not None
+    assert sorted(proposal_id or 0 for proposal_id in proposal_ids) == [0] * 9 + [1]
+    assert await propose_exclusion(db, await db.add_organisation(OTHER_INN)) is not None
 
 
-async def test_of_20_answers_at_once_exactly_one_counts(cabinet: Cabinet, organisation: int):
-    number = await propose(cabinet, organisation)
-    answers = [(is_confirmed, by) for is_confirmed in (True, False) for by in (ANNA, BORIS)] * 5
+async def test_only_one_concurrent_decision_succeeds(db: DatabaseHarness, organisation: int):
+    proposal_id = await propose_exclusion(db, organisation)
+    answers = [
+        (is_confirmed, actor_id) for is_confirmed in (True, False) for actor_id in (ANNA, BORIS)
+    ] * 5
     outcomes = await asyncio.gather(
-        *(settle(cabinet, number, is_confirmed=yes, by=by) for yes, by in answers)
+        *(
+            decide(db, proposal_id, is_confirmed=approved, actor_id=actor_id)
+            for approved, actor_id in answers
+        )
     )
 
     assert outcomes.count(True) == 1
-    yes, by = answers[outcomes.index(True)]
-    kept = cabinet.rows("SELECT is_confirmed, settled_by FROM proposals")
-    assert kept == [(int(yes), by)]
-    settled = await cabinet.do(lambda s: s.proposals.get(number))
-    assert settled.settled_at == NOW + by * MINUTE
+    approved, actor_id = answers[outcomes.index(True)]
+    saved = db.rows("SELECT is_confirmed, settled_by FROM proposals")
+    assert saved == [(int(approved), actor_id)]
+    decided = await db.run(lambda s: s.proposals.get(proposal_id))
+    assert decided.settled_at == NOW + actor_id * MINUTE
 
 
-async def test_after_an_answer_another_proposal_may_be_made(cabinet: Cabinet, organisation: int):
-    await settle(cabinet, await propose(cabinet, organisation), is_confirmed=False)
-    assert await cabinet.do(lambda s: s.proposals.list_open()) == []
+async def test_new_proposal_is_allowed_after_a_decision(db: DatabaseHarness, organisation: int):
+    await decide(db, await propose_exclusion(db, organisation), is_confirmed=False)
+    assert await db.run(lambda s: s.proposals.list_open()) == []
 
-    assert await propose(cabinet, organisation) == 2
+    assert await propose_exclusion(db, organisation) == 2
 
 
 @pytest.mark.parametrize(
     "change", ["settled_at = 1", "is_confirmed = 1", "is_confirmed = 2, settled_at = 1"]
 )
-async def test_the_table_takes_no_half_of_an_answer(
-    cabinet: Cabinet, organisation: int, change: str
+async def test_constraints_reject_an_incomplete_decision(
+    db: DatabaseHarness, organisation: int, change: str
 ):
-    await propose(cabinet, organisation)
+    await propose_exclusion(db, organisation)
     with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
-        cabinet.alter(f"UPDATE proposals SET {change}")
+        db.execute(f"UPDATE proposals SET {change}")
 
 
-async def test_nobody_excludes_what_is_not_there(cabinet: Cabinet, organisation: int):
+async def test_proposal_requires_an_existing_organisation(db: DatabaseHarness, organisation: int):
     with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
-        await propose(cabinet, 404)
+        await propose_exclusion(db, 404)
 
 
-async def test_a_vote_and_an_exclusion_may_be_proposed_at_once(cabinet: Cabinet, organisation: int):
-    await propose(cabinet, organisation)
-    vote = await cabinet.do(
+async def test_proposals_of_different_kinds_can_be_open_together(
+    db: DatabaseHarness, organisation: int
+):
+    await propose_exclusion(db, organisation)
+    vote = await db.run(
         lambda s: s.proposals.add(ProposalKind.VOTE, organisation, proposed_by=ANNA, now=NOW)
     )
     assert vote == 2
 
-    await cabinet.do(lambda s: s.proposals.drop_for_organisation(organisation, NOW))
-    assert await cabinet.do(lambda s: s.proposals.list_open()) == []
+    await db.run(lambda s: s.proposals.drop_for_organisation(organisation, NOW))
+    assert await db.run(lambda s: s.proposals.list_open()) == []

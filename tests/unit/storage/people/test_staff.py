@@ -1,4 +1,4 @@
-"""Organisers: a code that opens once, and appointments that wait for their people."""
+"""Storage of organisers, pending appointments and the first organiser's code."""
 
 from __future__ import annotations
 
@@ -10,131 +10,132 @@ import pytest
 
 from bot.address import telegram_address
 from bot.people.staff.rules import SETUP_CODE_TTL, Organiser
-from tests.support.database import MINUTE, MOMENT, NOW, Cabinet
+from tests.support.database import MICROSECOND, MINUTE, NOW, DatabaseHarness
 
 CODE = "not-a-secret-of-anybody"
 
 
-async def use(cabinet: Cabinet, now: datetime = NOW, code: str = CODE) -> bool:
-    return await cabinet.do(lambda s: s.organisers.redeem_setup_code(code, now))
+async def redeem_code(db: DatabaseHarness, now: datetime = NOW, code: str = CODE) -> bool:
+    return await db.run(lambda s: s.organisers.redeem_setup_code(code, now))
 
 
-async def keep(cabinet: Cabinet, now: datetime = NOW, code: str = CODE) -> None:
-    await cabinet.do(lambda s: s.organisers.save_setup_code(code, now))
+async def save_code(db: DatabaseHarness, now: datetime = NOW, code: str = CODE) -> None:
+    await db.run(lambda s: s.organisers.save_setup_code(code, now))
 
 
-async def test_of_20_who_use_one_code_at_once_one_gets_in(cabinet: Cabinet):
-    await keep(cabinet)
-    outcomes = await asyncio.gather(*(use(cabinet) for _ in range(20)))
+async def test_only_one_concurrent_use_of_a_code_succeeds(db: DatabaseHarness):
+    await save_code(db)
+    outcomes = await asyncio.gather(*(redeem_code(db) for _ in range(20)))
 
     assert outcomes.count(True) == 1
-    assert not await use(cabinet)
+    assert not await redeem_code(db)
 
 
-@pytest.mark.parametrize("wrong", ["", CODE.upper(), CODE + " ", "%", "' OR 1=1 --", "х" * 64])
-async def test_a_wrong_code_opens_nothing_and_spoils_nothing(cabinet: Cabinet, wrong: str):
-    await keep(cabinet)
+@pytest.mark.parametrize("wrong_code", ["", CODE.upper(), CODE + " ", "%", "' OR 1=1 --", "х" * 64])
+async def test_wrong_code_is_rejected_and_the_right_one_stays_valid(
+    db: DatabaseHarness, wrong_code: str
+):
+    await save_code(db)
 
-    assert not await use(cabinet, code=wrong)
-    assert await use(cabinet)
+    assert not await redeem_code(db, code=wrong_code)
+    assert await redeem_code(db)
 
 
-async def test_a_code_lives_for_30_minutes_and_not_a_moment_longer(cabinet: Cabinet):
+async def test_code_expires_after_30_minutes(db: DatabaseHarness):
     assert SETUP_CODE_TTL == 30 * MINUTE
-    await keep(cabinet)
+    await save_code(db)
 
-    assert not await use(cabinet, NOW + SETUP_CODE_TTL)
-    assert await use(cabinet, NOW + SETUP_CODE_TTL - MOMENT)
-
-
-async def test_a_new_code_ends_the_one_before(cabinet: Cabinet):
-    await keep(cabinet, code="first")
-    await keep(cabinet, code="second")
-
-    assert not await use(cabinet, code="first")
-    assert await use(cabinet, code="second")
+    assert not await redeem_code(db, NOW + SETUP_CODE_TTL)
+    assert await redeem_code(db, NOW + SETUP_CODE_TTL - MICROSECOND)
 
 
-async def test_a_code_is_dead_once_there_is_an_organiser_and_stays_dead(cabinet: Cabinet):
-    anna, boris = await cabinet.people(2)
-    await keep(cabinet)
-    assert await cabinet.do(lambda s: s.organisers.add(anna, NOW))
-    assert not await use(cabinet)
+async def test_new_code_invalidates_the_previous_one(db: DatabaseHarness):
+    await save_code(db, code="first")
+    await save_code(db, code="second")
 
-    await cabinet.do(lambda s: s.organisers.add(boris, NOW))
-    await cabinet.do(lambda s: s.organisers.remove(anna, NOW))
-    await cabinet.do(lambda s: s.organisers.remove(boris, NOW))
-    assert not await use(cabinet)
+    assert not await redeem_code(db, code="first")
+    assert await redeem_code(db, code="second")
 
 
-async def test_a_code_made_while_there_is_an_organiser_opens_nothing(cabinet: Cabinet):
-    (anna,) = await cabinet.people(1)
-    await cabinet.do(lambda s: s.organisers.add(anna, NOW))
-    await keep(cabinet)
+async def test_adding_an_organiser_invalidates_the_code_permanently(db: DatabaseHarness):
+    anna, boris = await db.add_people(2)
+    await save_code(db)
+    assert await db.run(lambda s: s.organisers.add(anna, NOW))
+    assert not await redeem_code(db)
 
-    assert not await use(cabinet)
-
-
-async def test_of_a_code_the_file_keeps_no_letter(cabinet: Cabinet):
-    await keep(cabinet)
-    await use(cabinet)
-    await cabinet.database.close()
-
-    assert CODE.encode() not in b"".join(p.read_bytes() for p in cabinet.path.parent.iterdir())
+    await db.run(lambda s: s.organisers.add(boris, NOW))
+    await db.run(lambda s: s.organisers.remove(anna, NOW))
+    await db.run(lambda s: s.organisers.remove(boris, NOW))
+    assert not await redeem_code(db)
 
 
-async def test_an_organiser_is_one_once(cabinet: Cabinet):
-    (anna,) = await cabinet.people(1)
-    assert not await cabinet.do(lambda s: s.organisers.has_any())
+async def test_code_is_invalid_while_an_organiser_exists(db: DatabaseHarness):
+    (anna,) = await db.add_people(1)
+    await db.run(lambda s: s.organisers.add(anna, NOW))
+    await save_code(db)
+
+    assert not await redeem_code(db)
+
+
+async def test_code_is_not_stored_in_plain_text(db: DatabaseHarness):
+    await save_code(db)
+    await redeem_code(db)
+    await db.database.close()
+
+    assert CODE.encode() not in b"".join(p.read_bytes() for p in db.path.parent.iterdir())
+
+
+async def test_organiser_is_added_only_once(db: DatabaseHarness):
+    (anna,) = await db.add_people(1)
+    assert not await db.run(lambda s: s.organisers.has_any())
     outcomes = await asyncio.gather(
-        *(cabinet.do(lambda s: s.organisers.add(anna, NOW)) for _ in range(5))
+        *(db.run(lambda s: s.organisers.add(anna, NOW)) for _ in range(5))
     )
 
     assert outcomes.count(True) == 1
-    assert await cabinet.do(lambda s: s.organisers.has_any())
-    assert await cabinet.do(lambda s: s.organisers.list_all()) == [
+    assert await db.run(lambda s: s.organisers.has_any())
+    assert await db.run(lambda s: s.organisers.list_all()) == [
         Organiser(anna, "ref-0", "Имя-0", "ru", NOW)
     ]
 
 
-async def test_who_stepped_down_may_come_back_as_the_youngest(cabinet: Cabinet):
-    anna, boris = await cabinet.people(2)
+async def test_reappointed_organiser_is_listed_last(db: DatabaseHarness):
+    anna, boris = await db.add_people(2)
     for person in (anna, boris):
-        await cabinet.do(lambda s, person=person: s.organisers.add(person, NOW))
+        await db.run(lambda s, person=person: s.organisers.add(person, NOW))
 
-    gone = [await cabinet.do(lambda s: s.organisers.remove(anna, NOW)) for _ in range(2)]
-    assert gone == [True, False]
-    assert await cabinet.do(lambda s: s.organisers.add(anna, NOW + MINUTE))
-    organisers = await cabinet.do(lambda s: s.organisers.list_all())
+    removed = [await db.run(lambda s: s.organisers.remove(anna, NOW)) for _ in range(2)]
+    assert removed == [True, False]
+    assert await db.run(lambda s: s.organisers.add(anna, NOW + MINUTE))
+    organisers = await db.run(lambda s: s.organisers.list_all())
     assert [organiser.person_id for organiser in organisers] == [boris, anna]
 
 
-async def test_nobody_unknown_is_an_organiser(cabinet: Cabinet):
+async def test_organiser_must_be_an_existing_person(db: DatabaseHarness):
     with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
-        await cabinet.do(lambda s: s.organisers.add(404, NOW))
+        await db.run(lambda s: s.organisers.add(404, NOW))
 
 
-async def test_an_appointment_waits_and_is_used_up_once(cabinet: Cabinet):
+async def test_appointment_is_created_and_consumed_only_once(db: DatabaseHarness):
     appointed = [
-        await cabinet.do(lambda s: s.organisers.appoint(telegram_address(2**40), NOW))
-        for _ in range(2)
+        await db.run(lambda s: s.organisers.appoint(telegram_address(2**40), NOW)) for _ in range(2)
     ]
     assert appointed == [True, False]
-    assert await cabinet.do(lambda s: s.organisers.list_appointments()) == [telegram_address(2**40)]
+    assert await db.run(lambda s: s.organisers.list_appointments()) == [telegram_address(2**40)]
 
     used = await asyncio.gather(
         *(
-            cabinet.do(lambda s: s.organisers.delete_appointment(telegram_address(2**40)))
+            db.run(lambda s: s.organisers.delete_appointment(telegram_address(2**40)))
             for _ in range(5)
         )
     )
     assert used.count(True) == 1
-    assert await cabinet.do(lambda s: s.organisers.list_appointments()) == []
+    assert await db.run(lambda s: s.organisers.list_appointments()) == []
 
 
-async def test_an_appointment_makes_no_organiser_yet_and_leaves_the_code_alive(cabinet: Cabinet):
-    await keep(cabinet)
-    await cabinet.do(lambda s: s.organisers.appoint(telegram_address(101), NOW))
+async def test_pending_appointment_does_not_invalidate_the_code(db: DatabaseHarness):
+    await save_code(db)
+    await db.run(lambda s: s.organisers.appoint(telegram_address(101), NOW))
 
-    assert not await cabinet.do(lambda s: s.organisers.has_any())
-    assert await use(cabinet)
+    assert not await db.run(lambda s: s.organisers.has_any())
+    assert await redeem_code(db)

@@ -1,4 +1,4 @@
-"""Telephones and e-mail addresses: read as people write them, refused with what to do."""
+"""Parsing and formatting of phone numbers and email addresses."""
 
 from __future__ import annotations
 
@@ -10,17 +10,17 @@ from hypothesis import strategies as st
 
 from bot.ui.i18n import Language, Translator
 from bot.ui.parsing.contacts import parse_email, parse_phone, phone_text
-from tests.support.refusal_messages import check_any, refused, sentence
+from tests.support.refusal_messages import expect_refusal, parse_or_none, render_refusal
 
 TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
 
 
-def shown(number: str, language: Language = Language.RU) -> str:
+def phone_as_text(number: str, language: Language = Language.RU) -> str:
     return TEXTS.to_plain_text(phone_text(number), language)
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "text",
     [
         "+7 (383) 000-00-01",
         "8 (383) 000-00-01",
@@ -35,19 +35,19 @@ def shown(number: str, language: Language = Language.RU) -> str:
         "Телефон 8-383-000-00-01",
     ],
 )
-def test_a_telephone_is_understood_as_people_write_it(typed: str) -> None:
-    assert parse_phone(typed) == "+73830000001"
+def test_common_phone_formats_are_parsed(text: str) -> None:
+    assert parse_phone(text) == "+73830000001"
 
 
 @pytest.mark.parametrize("number", range(1, 27))
-def test_the_telephones_of_the_demonstration_cluster_are_taken(number: int) -> None:
-    typed = f"+7 (383) 000-00-{number:02}"
-    assert parse_phone(typed) == f"+738300000{number:02}"
-    assert shown(parse_phone(typed)) == f"+7 383 000-00-{number:02}"
+def test_demo_phone_numbers_are_accepted(number: int) -> None:
+    text = f"+7 (383) 000-00-{number:02}"
+    assert parse_phone(text) == f"+738300000{number:02}"
+    assert phone_as_text(parse_phone(text)) == f"+7 383 000-00-{number:02}"
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "text",
     [
         "8 (383) 000-00-01 доб. 12",
         "8 (383) 000-00-01, доб.12",
@@ -58,24 +58,24 @@ def test_the_telephones_of_the_demonstration_cluster_are_taken(number: int) -> N
         "+73830000001;ext=12",
     ],
 )
-def test_an_extension_is_kept(typed: str) -> None:
-    assert parse_phone(typed) == "+73830000001;ext=12"
-    assert shown("+73830000001;ext=12") == "+7 383 000-00-01, доб. 12"
-    assert shown("+73830000001;ext=12", Language.EN) == "+7 383 000-00-01, ext. 12"
+def test_extension_is_preserved(text: str) -> None:
+    assert parse_phone(text) == "+73830000001;ext=12"
+    assert phone_as_text("+73830000001;ext=12") == "+7 383 000-00-01, доб. 12"
+    assert phone_as_text("+73830000001;ext=12", Language.EN) == "+7 383 000-00-01, ext. 12"
 
 
-def test_a_telephone_of_another_country_is_taken() -> None:
+def test_foreign_phone_number_is_accepted() -> None:
     assert parse_phone("+44 20 7946 0958") == "+442079460958"
     assert parse_phone("020 7946 0958", region="GB") == "+442079460958"
-    assert shown("+442079460958") == "+44 20 7946 0958"
+    assert phone_as_text("+442079460958") == "+44 20 7946 0958"
 
 
-def test_a_number_that_is_free_of_charge_reads_as_it_is_dialled() -> None:
-    assert shown(parse_phone("8 800 000-00-01")) == "8 800 000-00-01"
+def test_toll_free_number_is_shown_in_national_format() -> None:
+    assert phone_as_text(parse_phone("8 800 000-00-01")) == "8 800 000-00-01"
 
 
 @pytest.mark.parametrize(
-    ("typed", "suggestion"),
+    ("text", "suggestion"),
     [
         ("8 (383) ООО-ОО-О1", "+73830000001"),
         ("+7 383 000-00-0l", "+73830000001"),
@@ -83,14 +83,14 @@ def test_a_number_that_is_free_of_charge_reads_as_it_is_dialled() -> None:
         ("+8 (495) 000-00-01 доб. 3", "+74950000001;ext=3"),
     ],
 )
-def test_a_slip_in_a_telephone_comes_back_as_a_suggestion(typed: str, suggestion: str) -> None:
-    refusal = refused(parse_phone, typed)
+def test_phone_typo_gets_a_suggestion(text: str, suggestion: str) -> None:
+    refusal = expect_refusal(parse_phone, text)
     assert refusal.suggestion == suggestion
-    assert shown(suggestion).partition(",")[0] in sentence(refusal, language="ru")
+    assert phone_as_text(suggestion).partition(",")[0] in render_refusal(refusal, language="ru")
 
 
 @pytest.mark.parametrize(
-    ("typed", "words"),
+    ("text", "fragment"),
     [
         ("8 913 55 44 33", "Не хватает цифры"),
         ("8913554433", "Не хватает цифры"),
@@ -114,19 +114,19 @@ def test_a_slip_in_a_telephone_comes_back_as_a_suggestion(typed: str, suggestion
         ("8" * 61, "Ответ слишком длинный"),
     ],
 )
-def test_a_telephone_that_cannot_be_called_is_refused(typed: str, words: str) -> None:
-    refusal = refused(parse_phone, typed)
-    assert words in sentence(refusal, language="ru")
+def test_invalid_phone_number_is_refused(text: str, fragment: str) -> None:
+    refusal = expect_refusal(parse_phone, text)
+    assert fragment in render_refusal(refusal, language="ru")
     assert refusal.suggestion is None
 
 
-def test_a_name_in_russian_letters_before_a_latin_domain_is_no_address() -> None:
-    refusal = refused(parse_email, "нина@ortoline-sib.ru")
-    assert "смешаны русские и латинские буквы" in sentence(refusal, language="ru")
+def test_cyrillic_local_part_with_a_latin_domain_is_refused() -> None:
+    refusal = expect_refusal(parse_email, "нина@ortoline-sib.ru")
+    assert "смешаны русские и латинские буквы" in render_refusal(refusal, language="ru")
 
 
 @pytest.mark.parametrize(
-    ("typed", "address"),
+    ("text", "address"),
     [
         ("org01@example.org", "org01@example.org"),
         ("  Org01@Example.ORG. ", "Org01@example.org"),
@@ -140,12 +140,12 @@ def test_a_name_in_russian_letters_before_a_latin_domain_is_no_address() -> None
         ("o'neill+veche@mail.example.org", "o'neill+veche@mail.example.org"),
     ],
 )
-def test_an_address_is_understood_as_people_write_it(typed: str, address: str) -> None:
-    assert parse_email(typed) == address
+def test_common_email_formats_are_parsed(text: str, address: str) -> None:
+    assert parse_email(text) == address
 
 
 @pytest.mark.parametrize(
-    ("typed", "suggestion"),
+    ("text", "suggestion"),
     [
         ("org01 @ example.org", "org01@example.org"),
         ("org01@example,org", "org01@example.org"),
@@ -156,14 +156,14 @@ def test_an_address_is_understood_as_people_write_it(typed: str, address: str) -
         ("org01@exаmple.org", "org01@example.org"),
     ],
 )
-def test_a_slip_in_an_address_comes_back_as_a_suggestion(typed: str, suggestion: str) -> None:
-    refusal = refused(parse_email, typed)
+def test_email_typo_gets_a_suggestion(text: str, suggestion: str) -> None:
+    refusal = expect_refusal(parse_email, text)
     assert refusal.suggestion == suggestion
-    assert f"Похоже, вы имели в виду {suggestion}." in sentence(refusal, language="ru")
+    assert f"Похоже, вы имели в виду {suggestion}." in render_refusal(refusal, language="ru")
 
 
 @pytest.mark.parametrize(
-    ("typed", "words"),
+    ("text", "fragment"),
     [
         ("example.org", "нет знака «@»"),
         ("нет", "нет знака «@»"),
@@ -174,9 +174,9 @@ def test_a_slip_in_an_address_comes_back_as_a_suggestion(typed: str, suggestion:
         ("a" * 250 + "@example.org", "Ответ слишком длинный"),
     ],
 )
-def test_an_address_that_cannot_be_is_refused(typed: str, words: str) -> None:
-    refusal = refused(parse_email, typed)
-    assert words in sentence(refusal, language="ru")
+def test_invalid_email_is_refused(text: str, fragment: str) -> None:
+    refusal = expect_refusal(parse_email, text)
+    assert fragment in render_refusal(refusal, language="ru")
     assert refusal.suggestion is None
 
 
@@ -186,13 +186,13 @@ def test_an_address_that_cannot_be_is_refused(typed: str, words: str) -> None:
     | st.text("aбо@.,<> \u0301-_\"'()", max_size=20)
     | st.emails()
 )
-def test_no_text_breaks_the_reading_of_contacts(typed: str) -> None:
+def test_any_text_is_parsed_idempotently_or_refused(typed: str) -> None:
     for parse in (parse_phone, parse_email):
-        contact = check_any(parse, typed)
+        contact = parse_or_none(parse, typed)
         assert contact is None or parse(str(contact)) == contact
 
 
 @given(st.integers(10**9 * 3, 10**10 - 1), st.integers(0, 9999))
-def test_a_shown_telephone_is_read_back(number: int, extension: int) -> None:
-    read = parse_phone(f"+7{number} доб. {extension}")
-    assert parse_phone(shown(read)) == read
+def test_formatted_phone_number_round_trips(number: int, extension: int) -> None:
+    parsed = parse_phone(f"+7{number} доб. {extension}")
+    assert parse_phone(phone_as_text(parsed)) == parsed

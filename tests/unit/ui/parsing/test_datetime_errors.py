@@ -1,4 +1,4 @@
-"""Days and moments that are refused: the sentence that says why, and what it suggests."""
+"""Error messages and suggestions for invalid dates and times."""
 
 from __future__ import annotations
 
@@ -16,22 +16,23 @@ from bot.ui.parsing.datetimes import parse_future_date, parse_future_datetime
 NSK = ZoneInfo("Asia/Novosibirsk")
 MOSCOW = ZoneInfo("Europe/Moscow")
 FRIDAY = datetime(2016, 7, 1, 12, 0, tzinfo=NSK)
-when = partial(parse_future_datetime, now=FRIDAY, zone=NSK)
-which_day = partial(parse_future_date, now=FRIDAY, zone=NSK)
+to_datetime = partial(parse_future_datetime, now=FRIDAY, zone=NSK)
+to_date = partial(parse_future_date, now=FRIDAY, zone=NSK)
 TEXTS = Translator(NSK)
 
-Said = tuple[str, str | None]
+MessageAndSuggestion = tuple[str, str | None]
 
 
-def said(parse: Callable[[str], object], typed: str, language: Language = Language.RU) -> Said:
-    """What a person reads, and what the button under it would type."""
+def message_and_suggestion(
+    parse: Callable[[str], object], text: str, language: Language = Language.RU
+) -> MessageAndSuggestion:
     with pytest.raises(Refusal) as caught:
-        parse(typed)
+        parse(text)
     return TEXTS.to_plain_text(refusal_text(caught.value), language), caught.value.suggestion
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence", "suggestion"),
+    ("text", "fragment", "suggestion"),
     [
         ("в 10", "Это время уже прошло: 1 июля 2016 г., пятница, 10:00", "02.07.2016 10:00"),
         ("11:30", "Это время уже прошло", "02.07.2016 11:30"),
@@ -47,14 +48,14 @@ def said(parse: Callable[[str], object], typed: str, language: Language = Langua
         ("через 0 минут", "Это время уже прошло", None),
     ],
 )
-def test_a_time_that_has_passed_is_refused(typed, sentence, suggestion):
-    answer, offered = said(when, typed)
-    assert sentence in answer
-    assert offered == suggestion
+def test_a_time_that_has_passed_is_refused(text, fragment, suggestion):
+    message, actual_suggestion = message_and_suggestion(to_datetime, text)
+    assert fragment in message
+    assert actual_suggestion == suggestion
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence"),
+    ("text", "fragment"),
     [
         ("31 июня 10:00", "Такой даты нет: в июне 2017 года 30 дней, а вы ввели 31."),
         ("29 февраля 10:00", "Такой даты нет: в феврале 2017 года 28 дней, а вы ввели 29."),
@@ -73,14 +74,14 @@ def test_a_time_that_has_passed_is_refused(typed, sentence, suggestion):
         ("завтра 10:00 UTC+25", "Такого времени не бывает: UTC+25."),
     ],
 )
-def test_what_does_not_exist_is_refused(typed, sentence):
-    answer, offered = said(when, typed)
-    assert answer.startswith(sentence)
-    assert offered is None
+def test_nonexistent_date_or_time_is_refused(text, fragment):
+    message, actual_suggestion = message_and_suggestion(to_datetime, text)
+    assert message.startswith(fragment)
+    assert actual_suggestion is None
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence", "suggestion"),
+    ("text", "fragment", "suggestion"),
     [
         ("05/07 10:00", "двояко: 5 июля 2016 г. или 7 мая 2017 г.", "05.07.2016 10:00"),
         ("05/07", "двояко: 5 июля 2016 г. или 7 мая 2017 г. Напишите дату целиком", None),
@@ -99,14 +100,14 @@ def test_what_does_not_exist_is_refused(typed, sentence):
         ("вчера в полночь", "Напишите дату и 00:00 (начало дня) или 23:59", None),
     ],
 )
-def test_what_may_mean_two_things_is_refused(typed, sentence, suggestion):
-    answer, offered = said(when, typed)
-    assert sentence in answer
-    assert offered == suggestion
+def test_ambiguous_input_is_refused(text, fragment, suggestion):
+    message, actual_suggestion = message_and_suggestion(to_datetime, text)
+    assert fragment in message
+    assert actual_suggestion == suggestion
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence", "suggestion"),
+    ("text", "fragment", "suggestion"),
     [
         ("завтра", "день без времени: 2 июля 2016 г. Во сколько?", "02.07.2016 10:00"),
         ("через 2 недели", "день без времени: 15 июля 2016 г.", "15.07.2016 10:00"),
@@ -117,34 +118,36 @@ def test_what_may_mean_two_things_is_refused(typed, sentence, suggestion):
         ("сегодня утром", "Напишите день и время вместе", None),
     ],
 )
-def test_a_day_without_a_time_asks_for_the_time(typed, sentence, suggestion):
-    answer, offered = said(when, typed)
-    assert sentence in answer
-    assert offered == suggestion
+def test_a_day_without_a_time_asks_for_the_time(text, fragment, suggestion):
+    message, actual_suggestion = message_and_suggestion(to_datetime, text)
+    assert fragment in message
+    assert actual_suggestion == suggestion
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence", "suggestion"),
+    ("text", "fragment", "suggestion"),
     [
         ("30 июня 10:00", "уже прошла, а следующая не скоро: 30 июня 2017 г.", "30.06.2017 10:00"),
         ("5 января 10:00", "уже прошла, а следующая не скоро", "05.01.2017 10:00"),
     ],
 )
-def test_a_date_without_a_year_that_is_far_off_is_refused(typed, sentence, suggestion):
-    answer, offered = said(when, typed)
-    assert sentence in answer
-    assert offered == suggestion
+def test_a_date_without_a_year_that_is_far_off_is_refused(text, fragment, suggestion):
+    message, actual_suggestion = message_and_suggestion(to_datetime, text)
+    assert fragment in message
+    assert actual_suggestion == suggestion
 
 
 def test_a_date_without_a_year_late_in_this_year_is_refused_in_spring():
     march = datetime(2016, 3, 1, 12, tzinfo=NSK)
-    answer, offered = said(partial(parse_future_date, now=march, zone=NSK), "20 декабря")
-    assert answer.startswith("До этой даты больше полугода: 20 декабря 2016 г. Если вы имели")
-    assert offered == "20.12.2016"
+    message, actual_suggestion = message_and_suggestion(
+        partial(parse_future_date, now=march, zone=NSK), "20 декабря"
+    )
+    assert message.startswith("До этой даты больше полугода: 20 декабря 2016 г. Если вы имели")
+    assert actual_suggestion == "20.12.2016"
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence", "suggestion"),
+    ("text", "fragment", "suggestion"),
     [
         (
             "5 июля, пятница, 10:00",
@@ -156,37 +159,37 @@ def test_a_date_without_a_year_late_in_this_year_is_refused_in_spring():
         ("вчера, понедельник, 10:00", "Проверьте дату и напишите ещё раз", None),
     ],
 )
-def test_a_weekday_that_is_not_of_the_date_is_refused(typed, sentence, suggestion):
-    answer, offered = said(when, typed)
-    assert sentence in answer
-    assert offered == suggestion
+def test_weekday_that_contradicts_the_date_is_refused(text, fragment, suggestion):
+    message, actual_suggestion = message_and_suggestion(to_datetime, text)
+    assert fragment in message
+    assert actual_suggestion == suggestion
 
 
-@pytest.mark.parametrize("typed", ["24.07.2016 02:30", "24 июля 2:30", "24.07 в 2.30"])
-def test_an_hour_that_the_change_of_the_clocks_leaves_out_is_refused(typed):
-    answer, offered = said(when, typed)
-    assert answer.startswith(
+@pytest.mark.parametrize("text", ["24.07.2016 02:30", "24 июля 2:30", "24.07 в 2.30"])
+def test_time_skipped_by_a_clock_change_is_refused(text):
+    message, actual_suggestion = message_and_suggestion(to_datetime, text)
+    assert message.startswith(
         "02:30 в этот день не наступит: часы переводят вперёд (24 июля 2016 г.)."
     )
-    assert offered == "24.07.2016 03:30"
+    assert actual_suggestion == "24.07.2016 03:30"
 
 
-def test_the_hours_beside_a_change_of_the_clocks_are_taken():
-    assert when("24.07.2016 01:59").isoformat() == "2016-07-24T01:59:00+06:00"
-    assert when("24.07.2016 03:00").isoformat() == "2016-07-24T03:00:00+07:00"
+def test_times_next_to_a_clock_change_are_accepted():
+    assert to_datetime("24.07.2016 01:59").isoformat() == "2016-07-24T01:59:00+06:00"
+    assert to_datetime("24.07.2016 03:00").isoformat() == "2016-07-24T03:00:00+07:00"
 
 
-def test_an_hour_that_comes_twice_is_refused_and_the_first_is_suggested_with_its_offset():
+def test_repeated_hour_is_refused_and_suggested_with_an_offset():
     now = datetime(2014, 10, 20, 12, tzinfo=MOSCOW)
     parse = partial(parse_future_datetime, now=now, zone=MOSCOW)
-    answer, offered = said(parse, "26.10.2014 01:30")
-    assert answer.startswith("01:30 в этот день наступит дважды: часы переводят назад")
-    assert offered == "26.10.2014 01:30 UTC+0400"
-    assert parse(offered).isoformat() == "2014-10-26T01:30:00+04:00"
+    message, actual_suggestion = message_and_suggestion(parse, "26.10.2014 01:30")
+    assert message.startswith("01:30 в этот день наступит дважды: часы переводят назад")
+    assert actual_suggestion == "26.10.2014 01:30 UTC+0400"
+    assert parse(actual_suggestion).isoformat() == "2014-10-26T01:30:00+04:00"
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "text",
     [
         "скоро",
         "завтра <b>в</b> 10",
@@ -205,19 +208,19 @@ def test_an_hour_that_comes_twice_is_refused_and_the_first_is_suggested_with_its
         "٥ июля 10:00",
     ],
 )
-def test_what_is_not_understood_as_a_whole_is_refused(typed):
-    answer, offered = said(when, typed)
-    assert answer.startswith(f"Не получилось понять день и время: {typed}. Напишите, например,")
-    assert offered is None
+def test_input_that_is_not_fully_parsed_is_refused(text):
+    message, actual_suggestion = message_and_suggestion(to_datetime, text)
+    assert message.startswith(f"Не получилось понять день и время: {text}. Напишите, например,")
+    assert actual_suggestion is None
 
 
 def test_an_empty_answer_and_a_long_one_are_refused():
-    assert said(when, " \u200b")[0].startswith("Ответ пуст.")
-    assert said(which_day, "завтра " * 20)[0].startswith("Ответ слишком длинный")
+    assert message_and_suggestion(to_datetime, " \u200b")[0].startswith("Ответ пуст.")
+    assert message_and_suggestion(to_date, "завтра " * 20)[0].startswith("Ответ слишком длинный")
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence", "suggestion"),
+    ("text", "fragment", "suggestion"),
     [
         ("5 июля 14:00", "Здесь нужен только день, без времени.", "05.07.2016"),
         ("завтра утром", "Здесь нужен только день, без времени.", "02.07.2016"),
@@ -232,14 +235,14 @@ def test_an_empty_answer_and_a_long_one_are_refused():
         ("на следующей неделе", "Не получилось понять день", None),
     ],
 )
-def test_a_day_is_refused_for_its_own_reasons(typed, sentence, suggestion):
-    answer, offered = said(which_day, typed)
-    assert sentence in answer
-    assert offered == suggestion
+def test_invalid_date_only_input_is_refused_with_a_reason(text, fragment, suggestion):
+    message, actual_suggestion = message_and_suggestion(to_date, text)
+    assert fragment in message
+    assert actual_suggestion == suggestion
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence"),
+    ("text", "fragment"),
     [
         ("10:00", "That time has already passed: "),
         (
@@ -260,5 +263,5 @@ def test_a_day_is_refused_for_its_own_reasons(typed, sentence, suggestion):
         ("soon", "This day and time could not be read: soon. Write, for example,"),
     ],
 )
-def test_the_sentences_are_english_for_who_speaks_english(typed, sentence):
-    assert said(when, typed, Language.EN)[0].startswith(sentence)
+def test_errors_are_translated_into_english(text, fragment):
+    assert message_and_suggestion(to_datetime, text, Language.EN)[0].startswith(fragment)

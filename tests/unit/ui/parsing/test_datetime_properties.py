@@ -1,4 +1,4 @@
-"""What holds for every text, moment and zone: days and moments read back, or are refused."""
+"""Property tests of date and time parsing in several time zones."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ ZONES = {
         "UTC",
     )
 }
-SHAPES = (
+FORMATS = (
     "%d.%m.%Y %H:%M",
     "%d.%m.%y в %H.%M",
     "%Y-%m-%d %H:%M",
@@ -39,7 +39,9 @@ SHAPES = (
     "{weekday_en}, {month_en} %d, %Y at %I:%M %p",
     "%d/%m/%Y %H:%M",
 )
-FIRST, LAST = (int(datetime(year, 1, 1, tzinfo=UTC).timestamp()) for year in (2005, 2040))
+MIN_TIMESTAMP, MAX_TIMESTAMP = (
+    int(datetime(year, 1, 1, tzinfo=UTC).timestamp()) for year in (2005, 2040)
+)
 VOCABULARY = """
 завтра сегодня вчера в на к через день дня 2 3 15 16 31 07 0 24 недели неделю час полночь noon
 midnight среду следующую эту next this Friday week неделе июля July 29 февраля 05.07 05/07 31.06
@@ -49,94 +51,96 @@ midnight среду следующую эту next this Friday week неделе
 TEXTS = Translator(ZONES["Asia/Novosibirsk"])
 
 zones = st.sampled_from(list(ZONES.values()))
-moments = st.integers(FIRST, LAST).map(partial(datetime.fromtimestamp, tz=UTC))
-words = st.spreadsheet_importer(st.sampled_from(VOCABULARY.split()), min_size=1, max_size=7).map(
+instants = st.integers(MIN_TIMESTAMP, MAX_TIMESTAMP).map(partial(datetime.fromtimestamp, tz=UTC))
+phrases = st.spreadsheet_importer(st.sampled_from(VOCABULARY.split()), min_size=1, max_size=7).map(
     " ".join
 )
 
 
-def written(shape: str, when: datetime) -> str:
-    """Write a moment in one of the shapes, whatever the machine's locale."""
+def fill_template(template: str, value: datetime) -> str:
+    """Format a datetime with month and weekday names independent of the system locale."""
     names = {
-        f"{piece}_{language}": format_date(when, pattern, locale=language)
+        f"{piece}_{language}": format_date(value, pattern, locale=language)
         for piece, pattern in (("month", "MMMM"), ("weekday", "EEEE"))
         for language in Language
     }
-    return when.strftime(shape.format(**names))
+    return value.strftime(template.format(**names))
 
 
-def comes_twice(when: datetime) -> bool:
-    return when.replace(fold=0).utcoffset() != when.replace(fold=1).utcoffset()
+def is_repeated_hour(value: datetime) -> bool:
+    return value.replace(fold=0).utcoffset() != value.replace(fold=1).utcoffset()
 
 
-@pytest.mark.parametrize("shape", SHAPES)
-@given(now=moments, ahead=st.integers(1, 60 * 24 * 3000), zone=zones)
-def test_a_moment_is_read_as_it_was_written(shape, now, ahead, zone):
-    when = (now + timedelta(minutes=ahead)).replace(second=0, microsecond=0).astimezone(zone)
-    when = when.replace(minute=0) if "%H-00" in shape else when
-    midnight_in_words = "%I" in shape and (when.hour, when.minute) == (0, 0)
-    two_days = "/" in shape and when.month != when.day <= 12
-    assume(when.astimezone(UTC) > now)
-    assume(not (comes_twice(when) or midnight_in_words or two_days))
-    assert parse_future_datetime(written(shape, when), now, zone) == when
+@pytest.mark.parametrize("template", FORMATS)
+@given(now=instants, ahead=st.integers(1, 60 * 24 * 3000), zone=zones)
+def test_datetime_round_trips_through_every_format(template, now, ahead, zone):
+    value = (now + timedelta(minutes=ahead)).replace(second=0, microsecond=0).astimezone(zone)
+    value = value.replace(minute=0) if "%H-00" in template else value
+    midnight_in_words = "%I" in template and (value.hour, value.minute) == (0, 0)
+    ambiguous_date = "/" in template and value.month != value.day <= 12
+    assume(value.astimezone(UTC) > now)
+    assume(not (is_repeated_hour(value) or midnight_in_words or ambiguous_date))
+    assert parse_future_datetime(fill_template(template, value), now, zone) == value
 
 
-@given(now=moments, ahead=st.integers(1, 60 * 24 * 3000), zone=zones)
+@given(now=instants, ahead=st.integers(1, 60 * 24 * 3000), zone=zones)
 @example(datetime(2014, 10, 25, 20, tzinfo=UTC), 90, ZONES["Europe/Moscow"])
 @example(datetime(2014, 10, 25, 20, tzinfo=UTC), 150, ZONES["Europe/Moscow"])
-def test_a_moment_that_is_kept_as_text_is_read_as_the_same_instant(now, ahead, zone):
-    when = (now + timedelta(minutes=ahead)).replace(second=0, microsecond=0).astimezone(zone)
-    assume(when.astimezone(UTC) > now)
-    read = parse_future_datetime(when.isoformat(), now, zone)
-    assert read.isoformat() == when.isoformat()
-    assert read.tzinfo is zone
+def test_iso_datetime_round_trips(now, ahead, zone):
+    value = (now + timedelta(minutes=ahead)).replace(second=0, microsecond=0).astimezone(zone)
+    assume(value.astimezone(UTC) > now)
+    parsed = parse_future_datetime(value.isoformat(), now, zone)
+    assert parsed.isoformat() == value.isoformat()
+    assert parsed.tzinfo is zone
 
 
-@given(now=moments, ahead=st.integers(0, 3000), zone=zones)
-def test_a_day_that_is_kept_as_text_is_read_as_the_same_day(now, ahead, zone):
-    meant = now.astimezone(zone).date() + timedelta(days=ahead)
+@given(now=instants, ahead=st.integers(0, 3000), zone=zones)
+def test_date_round_trips(now, ahead, zone):
+    expected = now.astimezone(zone).date() + timedelta(days=ahead)
     assert (
-        parse_future_date(meant.isoformat(), now, zone)
-        == parse_future_date(f"{meant:%d.%m.%Y}", now, zone)
-        == meant
+        parse_future_date(expected.isoformat(), now, zone)
+        == parse_future_date(f"{expected:%d.%m.%Y}", now, zone)
+        == expected
     )
 
 
-def read_or_suggested(parse: Callable[[str], object], typed: str) -> object:
-    """Give what was understood, or what is suggested, or None; a refusal can be said."""
+def parse_or_use_suggestion(parse: Callable[[str], object], text: str) -> object:
+    """Return the parsed text, else the parsed suggestion, else None.
+
+    Also checks that a refusal renders in both languages.
+    """
     try:
-        return parse(typed)
+        return parse(text)
     except Refusal as refusal:
         TEXTS.to_html(refusal_text(refusal), Language.RU)
         TEXTS.to_html(refusal_text(refusal), Language.EN)
         return parse(refusal.suggestion) if refusal.suggestion else None
 
 
-def check(typed: str, now: datetime, zone: ZoneInfo) -> None:
-    """Expect what is still to come, understood or suggested."""
-    when = read_or_suggested(partial(parse_future_datetime, now=now, zone=zone), typed)
-    assert when is None or when.astimezone(UTC) > now
-    on_day = read_or_suggested(partial(parse_future_date, now=now, zone=zone), typed)
-    assert on_day is None or on_day >= now.astimezone(zone).date()
+def assert_never_in_the_past(text: str, now: datetime, zone: ZoneInfo) -> None:
+    value = parse_or_use_suggestion(partial(parse_future_datetime, now=now, zone=zone), text)
+    assert value is None or value.astimezone(UTC) > now
+    parsed_date = parse_or_use_suggestion(partial(parse_future_date, now=now, zone=zone), text)
+    assert parsed_date is None or parsed_date >= now.astimezone(zone).date()
 
 
-@given(st.text(), moments, zones)
-def test_any_text_is_understood_or_refused(typed, now, zone):
-    check(typed, now, zone)
+@given(st.text(), instants, zones)
+def test_any_text_is_parsed_or_refused(typed, now, zone):
+    assert_never_in_the_past(typed, now, zone)
 
 
-@given(words, moments, zones)
-def test_any_words_of_the_calendar_are_understood_or_refused(typed, now, zone):
-    check(typed, now, zone)
+@given(phrases, instants, zones)
+def test_any_mix_of_date_words_is_parsed_or_refused(typed, now, zone):
+    assert_never_in_the_past(typed, now, zone)
 
 
-@given(st.integers(0, 23), st.integers(0, 59), moments, zones)
-def test_a_time_alone_is_today_or_refused(hour, minute, now, zone):
-    typed = f"{hour}:{minute:02}"
-    check(typed, now, zone)
+@given(st.integers(0, 23), st.integers(0, 59), instants, zones)
+def test_time_without_a_date_is_today_or_refused(hour, minute, now, zone):
+    text = f"{hour}:{minute:02}"
+    assert_never_in_the_past(text, now, zone)
     try:
-        meant = parse_future_datetime(typed, now, zone)
+        parsed = parse_future_datetime(text, now, zone)
     except Refusal:
         return
-    assert meant.date() == now.astimezone(zone).date()
-    assert (meant.hour, meant.minute) == (hour, minute)
+    assert parsed.date() == now.astimezone(zone).date()
+    assert (parsed.hour, parsed.minute) == (hour, minute)

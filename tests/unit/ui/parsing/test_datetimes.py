@@ -1,4 +1,4 @@
-"""Days and moments that are understood, as people write them in Russian and in English."""
+"""Parsing valid dates and times in Russian and English."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def at(day: int, hour: int, minute: int = 0, *, month: int = 7, year: int = 2016
 
 
 @pytest.mark.parametrize(
-    ("typed", "meant"),
+    ("text", "expected"),
     [
         ("завтра в 10", at(2, 10)),
         ("сегодня в 18.30", at(1, 18, 30)),
@@ -30,12 +30,12 @@ def at(day: int, hour: int, minute: int = 0, *, month: int = 7, year: int = 2016
         ("15 числа в 10", at(15, 10)),
     ],
 )
-def test_what_a_well_known_library_reads_wrongly_is_read_right(typed, meant):
-    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
+def test_easily_misparsed_phrases_are_parsed(text, expected):
+    assert parse_future_datetime(text, FRIDAY, NSK) == expected
 
 
 @pytest.mark.parametrize(
-    ("typed", "meant"),
+    ("text", "expected"),
     [
         ("5 июля 14:00", at(5, 14)),
         ("05.07 14:00", at(5, 14)),
@@ -64,12 +64,12 @@ def test_what_a_well_known_library_reads_wrongly_is_read_right(typed, meant):
         ("1 октября 2017 9:00", at(1, 9, month=10, year=2017)),
     ],
 )
-def test_a_date_with_a_time_is_understood(typed, meant):
-    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
+def test_date_with_a_time_is_parsed(text, expected):
+    assert parse_future_datetime(text, FRIDAY, NSK) == expected
 
 
 @pytest.mark.parametrize(
-    ("typed", "meant"),
+    ("text", "expected"),
     [
         ("послезавтра в 9:15", at(3, 9, 15)),
         ("завтра 10", at(2, 10)),
@@ -105,12 +105,12 @@ def test_a_date_with_a_time_is_understood(typed, meant):
         ("на 15-е в 10", at(15, 10)),
     ],
 )
-def test_a_day_counted_from_today_is_understood(typed, meant):
-    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
+def test_relative_date_is_parsed(text, expected):
+    assert parse_future_datetime(text, FRIDAY, NSK) == expected
 
 
 @pytest.mark.parametrize(
-    ("typed", "meant"),
+    ("text", "expected"),
     [
         ("пт в 15", at(1, 15)),
         ("во вторник в 10", at(5, 10)),
@@ -126,12 +126,12 @@ def test_a_day_counted_from_today_is_understood(typed, meant):
         ("в следующую пятницу, 8 июля, 15:00", at(8, 15)),
     ],
 )
-def test_a_weekday_is_the_nearest_one_unless_the_words_say_another(typed, meant):
-    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
+def test_weekday_means_the_nearest_one_unless_qualified(text, expected):
+    assert parse_future_datetime(text, FRIDAY, NSK) == expected
 
 
 @pytest.mark.parametrize(
-    ("typed", "meant"),
+    ("text", "expected"),
     [
         ("tomorrow 10am", at(2, 10)),
         ("5 July 14:00", at(5, 14)),
@@ -157,16 +157,16 @@ def test_a_weekday_is_the_nearest_one_unless_the_words_say_another(typed, meant)
         ("in half an hour", at(1, 12, 30)),
     ],
 )
-def test_english_is_understood_as_well(typed, meant):
-    assert parse_future_datetime(typed, FRIDAY, NSK) == meant
+def test_english_phrases_are_parsed(text, expected):
+    assert parse_future_datetime(text, FRIDAY, NSK) == expected
 
 
-@pytest.mark.parametrize("typed", ["ЗАВТРА В 10", " завтра\u00a0 в\n10. ", "«завтра», в 10!"])
-def test_case_spaces_and_punctuation_do_not_matter(typed):
-    assert parse_future_datetime(typed, FRIDAY, NSK) == at(2, 10)
+@pytest.mark.parametrize("text", ["ЗАВТРА В 10", " завтра\u00a0 в\n10. ", "«завтра», в 10!"])
+def test_case_spaces_and_punctuation_do_not_matter(text):
+    assert parse_future_datetime(text, FRIDAY, NSK) == at(2, 10)
 
 
-def test_yo_and_ye_are_one_letter():
+def test_yo_and_ye_are_equivalent():
     assert parse_future_datetime("завтра днём в 3", FRIDAY, NSK) == parse_future_datetime(
         "завтра днем в 3", FRIDAY, NSK
     )
@@ -174,18 +174,18 @@ def test_yo_and_ye_are_one_letter():
 
 @pytest.mark.parametrize("zone", ["Asia/Novosibirsk", "Europe/Moscow"])
 @pytest.mark.parametrize("language", Language)
-def test_what_the_bot_writes_is_understood_when_it_is_sent_back(zone, language):
-    written = Translator(ZoneInfo(zone)).format_datetime(at(5, 10), language)
-    assert parse_future_datetime(written, FRIDAY, NSK) == at(5, 10)
+def test_datetime_formatted_by_the_bot_round_trips(zone, language):
+    formatted = Translator(ZoneInfo(zone)).format_datetime(at(5, 10), language)
+    assert parse_future_datetime(formatted, FRIDAY, NSK) == at(5, 10)
 
 
-@pytest.mark.parametrize("typed", ["5 июля 10:00 мск", "10:00 (UTC+3), 5 July", "05.07 07:00 UTC"])
-def test_an_hour_of_another_zone_is_the_same_instant_here(typed):
-    assert parse_future_datetime(typed, FRIDAY, NSK) == at(5, 13)
-    assert parse_future_datetime(typed, FRIDAY, NSK).tzinfo is NSK
+@pytest.mark.parametrize("text", ["5 июля 10:00 мск", "10:00 (UTC+3), 5 July", "05.07 07:00 UTC"])
+def test_time_in_another_zone_is_converted(text):
+    assert parse_future_datetime(text, FRIDAY, NSK) == at(5, 13)
+    assert parse_future_datetime(text, FRIDAY, NSK).tzinfo is NSK
 
 
-def test_an_hour_is_of_the_zone_of_that_day():
+def test_utc_offset_is_that_of_the_parsed_date():
     before, after = (parse_future_datetime(f"{n} июля 10:00", FRIDAY, NSK) for n in (23, 25))
     assert before.utcoffset() == timedelta(hours=6)
     assert after.utcoffset() == timedelta(hours=7)
@@ -193,12 +193,12 @@ def test_an_hour_is_of_the_zone_of_that_day():
     assert after.astimezone(UTC) - before.astimezone(UTC) == timedelta(hours=47)
 
 
-def test_an_hour_from_now_is_an_hour_across_a_change_of_the_clocks():
+def test_in_an_hour_is_sixty_minutes_across_a_clock_change():
     late = datetime(2016, 7, 24, 1, 30, tzinfo=NSK)
     assert parse_future_datetime("через час", late, NSK) == datetime(2016, 7, 24, 3, 30, tzinfo=NSK)
 
 
-def test_an_hour_that_comes_twice_is_told_apart_by_its_offset():
+def test_offset_disambiguates_a_repeated_hour():
     moscow = ZoneInfo("Europe/Moscow")
     now = datetime(2014, 10, 20, 12, tzinfo=moscow)
     first, second = (
@@ -208,13 +208,13 @@ def test_an_hour_that_comes_twice_is_told_apart_by_its_offset():
     assert second - first == timedelta(hours=1)
 
 
-def test_today_is_the_day_of_the_zone():
+def test_today_is_determined_in_the_cluster_time_zone():
     new_year = datetime(2016, 12, 31, 18, tzinfo=UTC)
     assert parse_future_datetime("завтра в 10", new_year, NSK) == at(2, 10, month=1, year=2017)
 
 
 @pytest.mark.parametrize(
-    ("typed", "meant"),
+    ("text", "expected"),
     [
         ("сегодня", date(2016, 7, 1)),
         ("завтра", date(2016, 7, 2)),
@@ -235,21 +235,21 @@ def test_today_is_the_day_of_the_zone():
         ("1 июля 2017", date(2017, 7, 1)),
     ],
 )
-def test_a_day_needs_no_time(typed, meant):
-    assert parse_future_date(typed, FRIDAY, NSK) == meant
+def test_date_without_a_time_is_parsed(text, expected):
+    assert parse_future_date(text, FRIDAY, NSK) == expected
 
 
-def test_a_date_without_a_year_is_the_next_one_across_the_new_year():
+def test_date_without_a_year_rolls_over_to_the_next_year():
     december = datetime(2016, 12, 20, 12, tzinfo=NSK)
     assert parse_future_date("5 января", december, NSK) == date(2017, 1, 5)
     assert parse_future_date("1 числа", december, NSK) == date(2017, 1, 1)
     assert parse_future_date("20 декабря", december, NSK) == date(2016, 12, 20)
 
 
-def test_what_is_typed_today_is_understood_today():
+def test_relative_dates_work_with_the_real_current_date():
     tomorrow, in_two_weeks = (TODAY.date() + timedelta(days=n) for n in (1, 14))
-    for typed in ("завтра в 10", "tomorrow 10am", f"{tomorrow:%d.%m.%Y} 10:00"):
-        assert parse_future_datetime(typed, TODAY, NSK).date() == tomorrow
+    for text in ("завтра в 10", "tomorrow 10am", f"{tomorrow:%d.%m.%Y} 10:00"):
+        assert parse_future_datetime(text, TODAY, NSK).date() == tomorrow
     assert (
         parse_future_date("через 2 недели", TODAY, NSK)
         == parse_future_date("in 2 weeks", TODAY, NSK)

@@ -1,4 +1,4 @@
-"""ИНН, ОГРН and КПП: right numbers are taken as people type them, wrong ones refused by name."""
+"""Parsing and validation of INN, OGRN and KPP."""
 
 from __future__ import annotations
 
@@ -7,17 +7,22 @@ from typing import TYPE_CHECKING
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from stdnum.ru import inn as checksum
-from stdnum.ru import ogrn as other_checksum
+from stdnum.ru import inn as stdnum_inn
+from stdnum.ru import ogrn as stdnum_ogrn
 
 from bot.ui.parsing.identifiers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
-from tests.support.refusal_messages import check_any, refused, said, sentence
+from tests.support.refusal_messages import (
+    expect_refusal,
+    parse_or_none,
+    refusal_message,
+    render_refusal,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-# The numbers of the demonstration cluster: ИНН, ОГРН; all but the entrepreneur have КПП 549901001.
-NUMBERS = [
+# (INN, OGRN) of the demo organisations. All but the entrepreneur have KPP 549901001.
+DEMO_IDENTIFIERS = [
     ("5499000018", "1165499000017"),
     ("5499000025", "1165499000028"),
     ("5499000032", "1165499000039"),
@@ -48,32 +53,30 @@ NUMBERS = [
 
 
 def organisation_inn(first_nine: str) -> str:
-    return first_nine + checksum.calc_company_check_digit(first_nine)
+    return first_nine + stdnum_inn.calc_company_check_digit(first_nine)
 
 
 def entrepreneur_inn(first_ten: str) -> str:
-    return first_ten + checksum.calc_personal_check_digits(first_ten)
+    return first_ten + stdnum_inn.calc_personal_check_digits(first_ten)
 
 
 digits_9 = st.text("0123456789", min_size=9, max_size=9).filter(lambda digits: digits.strip("0"))
 digits_10 = st.text("0123456789", min_size=10, max_size=10).filter(lambda digits: digits.strip("0"))
 
 
-@pytest.mark.parametrize(("taxpayer", "registration"), NUMBERS)
-def test_the_numbers_of_the_demonstration_cluster_are_taken(
-    taxpayer: str, registration: str
-) -> None:
+@pytest.mark.parametrize(("taxpayer", "registration"), DEMO_IDENTIFIERS)
+def test_demo_inns_and_ogrns_are_accepted(taxpayer: str, registration: str) -> None:
     assert parse_inn(taxpayer) == taxpayer
     assert parse_ogrn(registration) == registration
     check_ogrn_matches_inn(registration, taxpayer)
 
 
-def test_the_kpp_of_the_demonstration_cluster_is_taken() -> None:
+def test_demo_kpp_is_accepted() -> None:
     assert parse_kpp("549901001") == "549901001"
 
 
 @pytest.mark.parametrize(
-    ("parse", "typed", "words"),
+    ("parse", "text", "fragment"),
     [
         (parse_inn, "5499000019", "В ИНН ошибка: контрольное число не сходится."),
         (
@@ -93,20 +96,20 @@ def test_the_kpp_of_the_demonstration_cluster_is_taken() -> None:
         (parse_inn, "5499OOOO18", "Похоже, вы имели в виду 5499000018."),
     ],
 )
-def test_the_wrong_samples_are_refused_for_their_reason(
-    parse: Callable[[str], str], typed: str, words: str
+def test_invalid_identifier_is_refused_with_a_reason(
+    parse: Callable[[str], str], text: str, fragment: str
 ) -> None:
-    assert words in said(parse, typed)
+    assert fragment in refusal_message(parse, text)
 
 
-@pytest.mark.parametrize("typed", ["5499000019", "549900001", "1165499000018"])
-def test_a_right_control_digit_is_never_suggested(typed: str) -> None:
+@pytest.mark.parametrize("text", ["5499000019", "549900001", "1165499000018"])
+def test_corrected_check_digit_is_never_suggested(text: str) -> None:
     for parse in (parse_inn, parse_ogrn):
-        assert refused(parse, typed).suggestion is None
+        assert expect_refusal(parse, text).suggestion is None
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "text",
     [
         " 54 99 000018 ",
         "5499\u00a0000\u2009018",
@@ -121,12 +124,12 @@ def test_a_right_control_digit_is_never_suggested(typed: str) -> None:
         "5499\n000018",
     ],
 )
-def test_what_people_write_around_an_inn_is_forgiven(typed: str) -> None:
-    assert parse_inn(typed) == "5499000018"
+def test_labels_and_separators_in_an_inn_are_ignored(text: str) -> None:
+    assert parse_inn(text) == "5499000018"
 
 
 @pytest.mark.parametrize(
-    ("typed", "suggestion"),
+    ("text", "suggestion"),
     [
         ("5499OOOO18", "5499000018"),
         ("5499ОООО18", "5499000018"),
@@ -148,115 +151,120 @@ def test_what_people_write_around_an_inn_is_forgiven(typed: str) -> None:
         ("ИП, 549900001242", "549900001242"),
     ],
 )
-def test_letters_for_digits_in_an_inn_come_back_as_a_suggestion(
-    typed: str, suggestion: str
-) -> None:
-    refusal = refused(parse_inn, typed)
+def test_inn_with_look_alikes_or_extra_text_gets_a_suggestion(text: str, suggestion: str) -> None:
+    refusal = expect_refusal(parse_inn, text)
     assert refusal.suggestion == suggestion
-    assert f"Похоже, вы имели в виду {suggestion}." in sentence(refusal, language="ru")
+    assert f"Похоже, вы имели в виду {suggestion}." in render_refusal(refusal, language="ru")
 
 
-def test_letters_that_cannot_be_meant_as_digits_are_refused_in_words() -> None:
-    refusal = refused(parse_inn, "5499ЖЖ0018й")
+def test_other_characters_are_refused_without_a_suggestion() -> None:
+    refusal = expect_refusal(parse_inn, "5499ЖЖ0018й")
     assert refusal.suggestion is None
-    assert "есть буквы или другие знаки." in sentence(refusal, language="ru")
-    assert "есть буквы или другие знаки." in said(parse_inn, "5499000О19")
+    assert "есть буквы или другие знаки." in render_refusal(refusal, language="ru")
+    assert "есть буквы или другие знаки." in refusal_message(parse_inn, "5499000О19")
 
 
-def test_zeros_meant_by_letters_are_not_suggested() -> None:
-    assert refused(parse_inn, "0ООООООООО").suggestion is None
+def test_all_zero_inn_is_not_suggested() -> None:
+    assert expect_refusal(parse_inn, "0ООООООООО").suggestion is None
 
 
-@pytest.mark.parametrize("typed", ["ООО Ромашка", "не знаю", "?", "ИНН:", "ЗЗЗЗ"])
-def test_words_instead_of_a_number_are_asked_again(typed: str) -> None:
-    assert said(parse_inn, typed) == (
+@pytest.mark.parametrize("text", ["ООО Ромашка", "не знаю", "?", "ИНН:", "ЗЗЗЗ"])
+def test_text_without_digits_is_refused(text: str) -> None:
+    assert refusal_message(parse_inn, text) == (
         "В ответе нет цифр. Отправьте ИНН: 10 цифр у организации, 12 — у предпринимателя."
     )
-    assert said(parse_ogrn, typed).startswith("В ответе нет цифр. Отправьте ОГРН (13 цифр)")
-    assert said(parse_kpp, typed) == "В ответе нет цифр. Отправьте КПП: 9 знаков."
+    assert refusal_message(parse_ogrn, text).startswith(
+        "В ответе нет цифр. Отправьте ОГРН (13 цифр)"
+    )
+    assert refusal_message(parse_kpp, text) == "В ответе нет цифр. Отправьте КПП: 9 знаков."
 
 
-def test_each_number_in_the_place_of_the_other_is_recognised() -> None:
-    assert said(parse_inn, "1165499000017").startswith("Вы ввели 13 цифр: похоже, это ОГРН.")
-    assert said(parse_inn, "ОГРНИП 316549900000122").startswith(
+def test_swapped_inn_and_ogrn_are_recognised() -> None:
+    assert refusal_message(parse_inn, "1165499000017").startswith(
+        "Вы ввели 13 цифр: похоже, это ОГРН."
+    )
+    assert refusal_message(parse_inn, "ОГРНИП 316549900000122").startswith(
         "Вы ввели 15 цифр: похоже, это ОГРНИП."
     )
-    assert said(parse_ogrn, "ИНН 5499000018").startswith("Вы ввели 10 цифр: похоже, это ИНН.")
+    assert refusal_message(parse_ogrn, "ИНН 5499000018").startswith(
+        "Вы ввели 10 цифр: похоже, это ИНН."
+    )
 
 
 @given(digits_9, digits_10)
-def test_any_inn_with_right_control_digits_is_taken(nine: str, ten: str) -> None:
+def test_any_inn_with_valid_check_digits_is_accepted(nine: str, ten: str) -> None:
     for number in (organisation_inn(nine), entrepreneur_inn(ten)):
         assert parse_inn(number) == number
 
 
 @given(digits_9, st.integers(0, 9), st.integers(1, 9))
-def test_any_slip_of_one_digit_in_an_inn_is_refused(nine: str, place: int, shift: int) -> None:
+def test_inn_with_one_wrong_digit_is_refused(nine: str, place: int, shift: int) -> None:
     number = organisation_inn(nine)
     wrong = str((int(number[place]) + shift) % 10)
-    slipped = number[:place] + wrong + number[place + 1 :]
-    if number[-1] != "0":  # 0 stands for two remainders, 0 and 10: there the sum itself is blind
-        refused(parse_inn, slipped)
+    mistyped = number[:place] + wrong + number[place + 1 :]
+    if number[-1] != "0":  # remainders 0 and 10 both give 0, so some typos go undetected
+        expect_refusal(parse_inn, mistyped)
 
 
-def test_the_sum_of_an_inn_is_blind_to_some_slips_when_its_control_digit_is_zero() -> None:
+def test_inn_checksum_misses_some_typos_if_the_check_digit_is_zero() -> None:
     assert parse_inn("5499000040") == "5499000040"
     assert parse_inn("5489000040") == "5489000040"
 
 
 @given(st.integers(0, 10**11 - 1), st.sampled_from("15"))
-def test_any_ogrn_with_a_right_control_digit_is_taken(tail: int, first: str) -> None:
+def test_any_ogrn_with_a_valid_check_digit_is_accepted(tail: int, first: str) -> None:
     stem = f"{first}{tail:011}"
-    number = stem + other_checksum.calc_check_digit(stem + "0")
+    number = stem + stdnum_ogrn.calc_check_digit(stem + "0")
     assert parse_ogrn(number) == number
 
 
-def test_an_entrepreneurs_number_with_a_remainder_of_two_digits_is_taken() -> None:
+def test_ogrnip_with_a_two_digit_remainder_is_accepted() -> None:
     assert 31654990000035 % 13 == 12
     assert parse_ogrn("316549900000352") == "316549900000352"
-    assert said(parse_ogrn, "316549900000351").startswith("В ОГРНИП ошибка: контрольная цифра")
-
-
-@pytest.mark.parametrize(
-    "typed", ["ОГРН: 1165499000017", "1 16 54 99 00001 7", "ogrn1165499000017"]
-)
-def test_what_people_write_around_an_ogrn_is_forgiven(typed: str) -> None:
-    assert parse_ogrn(typed) == "1165499000017"
-
-
-def test_letters_for_digits_in_an_ogrn_come_back_as_a_suggestion() -> None:
-    assert refused(parse_ogrn, "1165499ООООl7").suggestion == "1165499000017"
-    assert refused(parse_ogrn, "З16549900000122").suggestion == "316549900000122"
-    assert "В ОГРН бывают только цифры" in said(parse_ogrn, "1165499ООООl8")
-    assert "есть буквы или другие знаки." in said(parse_ogrn, "116549900001Ж")
-
-
-def test_the_first_digit_of_an_ogrn_tells_its_kind() -> None:
-    assert parse_ogrn("5165499000013") == "5165499000013"
-    assert "начинается с цифры 1 или 5, а вы ввели номер, который начинается с 2" in said(
-        parse_ogrn, "2165499000014"
+    assert refusal_message(parse_ogrn, "316549900000351").startswith(
+        "В ОГРНИП ошибка: контрольная цифра"
     )
-    assert "ОГРНИП начинается с цифры 3" in said(parse_ogrn, "116549900000122")
 
 
-def test_an_ogrn_must_fit_the_kind_of_inn() -> None:
+@pytest.mark.parametrize("text", ["ОГРН: 1165499000017", "1 16 54 99 00001 7", "ogrn1165499000017"])
+def test_labels_and_separators_in_an_ogrn_are_ignored(text: str) -> None:
+    assert parse_ogrn(text) == "1165499000017"
+
+
+def test_ogrn_with_look_alikes_gets_a_suggestion() -> None:
+    assert expect_refusal(parse_ogrn, "1165499ООООl7").suggestion == "1165499000017"
+    assert expect_refusal(parse_ogrn, "З16549900000122").suggestion == "316549900000122"
+    assert "В ОГРН бывают только цифры" in refusal_message(parse_ogrn, "1165499ООООl8")
+    assert "есть буквы или другие знаки." in refusal_message(parse_ogrn, "116549900001Ж")
+
+
+def test_first_digit_of_an_ogrn_must_match_its_kind() -> None:
+    assert parse_ogrn("5165499000013") == "5165499000013"
+    assert (
+        "начинается с цифры 1 или 5, а вы ввели номер, который начинается с 2"
+        in refusal_message(parse_ogrn, "2165499000014")
+    )
+    assert "ОГРНИП начинается с цифры 3" in refusal_message(parse_ogrn, "116549900000122")
+
+
+def test_ogrn_must_match_the_kind_of_inn() -> None:
     def fits(numbers: str) -> None:
         check_ogrn_matches_inn(*numbers.split())
 
-    assert "Отправьте ОГРНИП из 15 цифр" in said(fits, "1165499000017 549900001242")
-    assert "Отправьте ОГРН из 13 цифр" in said(fits, "316549900000122 5499000018")
+    assert "Отправьте ОГРНИП из 15 цифр" in refusal_message(fits, "1165499000017 549900001242")
+    assert "Отправьте ОГРН из 13 цифр" in refusal_message(fits, "316549900000122 5499000018")
 
 
 @pytest.mark.parametrize(
-    ("typed", "code"),
+    ("text", "code"),
     [("5499 01 001", "549901001"), ("КПП: 549901001.", "549901001"), ("5499ab001", "5499AB001")],
 )
-def test_a_kpp_is_taken_as_people_type_it(typed: str, code: str) -> None:
-    assert parse_kpp(typed) == code
+def test_kpp_is_normalised(text: str, code: str) -> None:
+    assert parse_kpp(text) == code
 
 
 @pytest.mark.parametrize(
-    ("typed", "suggestion"),
+    ("text", "suggestion"),
     [
         ("5499О1001", "549901001"),
         ("54990100l", "549901001"),
@@ -265,22 +273,24 @@ def test_a_kpp_is_taken_as_people_type_it(typed: str, code: str) -> None:
         ("ИНН/КПП 5499000018/549901001", "549901001"),
     ],
 )
-def test_look_alikes_in_a_kpp_come_back_as_a_suggestion(typed: str, suggestion: str) -> None:
-    assert refused(parse_kpp, typed).suggestion == suggestion
+def test_kpp_with_look_alikes_gets_a_suggestion(text: str, suggestion: str) -> None:
+    assert expect_refusal(parse_kpp, text).suggestion == suggestion
 
 
-def test_a_kpp_of_another_shape_is_refused() -> None:
-    assert said(parse_kpp, "5499ЖЖ001").startswith(
+def test_malformed_kpp_is_refused() -> None:
+    assert refusal_message(parse_kpp, "5499ЖЖ001").startswith(
         "КПП состоит из цифр, и только на пятом и шестом"
     )
-    assert said(parse_kpp, "AB9901001").startswith("КПП состоит из цифр")
-    assert said(parse_kpp, "000000000").startswith("КПП из одних нулей не бывает.")
-    assert said(parse_kpp, "5499010011").startswith("КПП состоит из 9 знаков. Вы ввели 10 знаков.")
+    assert refusal_message(parse_kpp, "AB9901001").startswith("КПП состоит из цифр")
+    assert refusal_message(parse_kpp, "000000000").startswith("КПП из одних нулей не бывает.")
+    assert refusal_message(parse_kpp, "5499010011").startswith(
+        "КПП состоит из 9 знаков. Вы ввели 10 знаков."
+    )
 
 
 @given(st.text() | st.text("0123456789OО3Зl- ИНКП:№.", max_size=20))
-def test_no_text_breaks_the_reading_of_numbers(typed: str) -> None:
+def test_any_text_is_parsed_idempotently_or_refused(typed: str) -> None:
     for parse in (parse_inn, parse_ogrn, parse_kpp):
-        number = check_any(parse, typed)
+        number = parse_or_none(parse, typed)
         assert number is None or parse(str(number)) == number
         assert str(number).isascii()

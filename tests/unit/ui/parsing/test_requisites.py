@@ -1,4 +1,4 @@
-"""Requisites as organisations really keep them: tables, letterheads, cards, bank details below."""
+"""Extracting requisites from pasted tables, letterheads, contracts and vCards."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.sandbox.demo.cluster import Participant, participants, requisites_of
+from bot.sandbox.demo.cluster import DemoParticipant, load_participants, requisites_text
 from bot.ui.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, expand_legal_form
 from bot.ui.parsing.person_names import NameAndPosition, split_name_and_position
 from bot.ui.parsing.requisites import extract_requisites
@@ -33,7 +33,7 @@ TABLE = f"""КАРТОЧКА ПРЕДПРИЯТИЯ
 Телефон/факс\t+7 (383) 000-00-01
 E-mail\tinfo@example.org
 """
-CELLS = """Полное наименование
+ONE_CELL_PER_LINE = """Полное наименование
 Федеральное государственное бюджетное учреждение
 «НИИ восстановительной хирургии»
 Минздрава России
@@ -66,53 +66,53 @@ Email: office@example.org
 Bank: Sberbank, BIC 045004641"""
 
 
-def test_a_table_with_the_details_of_a_bank_in_the_middle():
-    found = extract_requisites(TABLE)
+def test_table_is_parsed_and_bank_details_are_ignored():
+    parsed = extract_requisites(TABLE)
 
-    assert found.inns == ("5499000018",)
-    assert (found.kpp, found.ogrn) == ("540701001", "1165499000017")
-    assert found.full_name == (
+    assert parsed.inns == ("5499000018",)
+    assert (parsed.kpp, parsed.ogrn) == ("540701001", "1165499000017")
+    assert parsed.full_name == (
         "Общество с ограниченной ответственностью «Сибирские медицинские системы»"
     )
-    assert (found.short_name, found.legal_form) == ("ООО «СМС»", "ooo")
-    assert found.address == (
+    assert (parsed.short_name, parsed.legal_form) == ("ООО «СМС»", "ooo")
+    assert parsed.address == (
         "630090, Новосибирская область, г. Новосибирск, ул. Инженерная, д. 5, офис 12"
     )
-    assert found.person == NameAndPosition("Петров Пётр Петрович", "Генеральный директор")
-    assert (found.phone, found.email) == ("+73830000001", "info@example.org")
+    assert parsed.person == NameAndPosition("Петров Пётр Петрович", "Генеральный директор")
+    assert (parsed.phone, parsed.email) == ("+73830000001", "info@example.org")
 
 
-def test_a_table_whose_cells_came_one_below_the_other():
-    found = extract_requisites(CELLS)
+def test_table_with_one_cell_per_line_is_parsed():
+    parsed = extract_requisites(ONE_CELL_PER_LINE)
 
-    assert found.inns == ("5499000138",)
-    assert found.full_name.endswith("«НИИ восстановительной хирургии» Минздрава России")
-    assert (found.short_name, found.legal_form) == ("ФГБУ «НИИ ВХ»", "fgbu")
-    assert found.address == "630091, г. Новосибирск, ул. Фрунзе, 17"
-    assert found.person == NameAndPosition("Петрова Мария Ивановна", "Директор")
-    assert found.phone == "+73833633131"
-
-
-def test_a_letterhead_in_one_line():
-    found = extract_requisites(LETTERHEAD)
-
-    assert found.inns == ("5499000025",), "the other one is the bank's"
-    assert found.full_name == "Общество с ограниченной ответственностью «Ромашка»"
-    assert found.short_name == "ООО «Ромашка»"
-    assert found.address == "630000, г. Новосибирск, ул. Примерная, д. 1"
-    assert found.person == NameAndPosition("Иванов И. И.", "Директор")
+    assert parsed.inns == ("5499000138",)
+    assert parsed.full_name.endswith("«НИИ восстановительной хирургии» Минздрава России")
+    assert (parsed.short_name, parsed.legal_form) == ("ФГБУ «НИИ ВХ»", "fgbu")
+    assert parsed.address == "630091, г. Новосибирск, ул. Фрунзе, 17"
+    assert parsed.person == NameAndPosition("Петрова Мария Ивановна", "Директор")
+    assert parsed.phone == "+73833633131"
 
 
-def test_english_headings():
-    found = extract_requisites(ENGLISH)
+def test_single_line_letterhead_is_parsed():
+    parsed = extract_requisites(LETTERHEAD)
 
-    assert (found.inns, found.kpp) == (("5499000025",), "549901001")
-    assert found.legal_form == "ooo"
-    assert found.address == "1 Primernaya st., Novosibirsk, 630000, Russia"
-    assert found.person == NameAndPosition("John Smith", "General Director")
+    assert parsed.inns == ("5499000025",), "the other one is the bank's"
+    assert parsed.full_name == "Общество с ограниченной ответственностью «Ромашка»"
+    assert parsed.short_name == "ООО «Ромашка»"
+    assert parsed.address == "630000, г. Новосибирск, ул. Примерная, д. 1"
+    assert parsed.person == NameAndPosition("Иванов И. И.", "Директор")
 
 
-LIST = """1. Полное наименование: Государственное бюджетное учреждение здравоохранения \
+def test_english_labels_are_recognised():
+    parsed = extract_requisites(ENGLISH)
+
+    assert (parsed.inns, parsed.kpp) == (("5499000025",), "549901001")
+    assert parsed.legal_form == "ooo"
+    assert parsed.address == "1 Primernaya st., Novosibirsk, 630000, Russia"
+    assert parsed.person == NameAndPosition("John Smith", "General Director")
+
+
+NUMBERED_LIST = """1. Полное наименование: Государственное бюджетное учреждение здравоохранения \
 Новосибирской области "Городская больница № 25"
 2. Сокращённое наименование: ГБУЗ НСО "ГБ № 25"
 3. Юридический и фактический адрес: 630075, г. Новосибирск, ул. А. Невского, 1а
@@ -130,32 +130,32 @@ CONTRACT = """Заказчик: АО «Институт прикладной ф�
 ИНН 5499000064 КПП 549901001"""
 
 
-def test_a_numbered_list_of_a_hospital():
-    found = extract_requisites(LIST)
+def test_numbered_list_is_parsed():
+    parsed = extract_requisites(NUMBERED_LIST)
 
-    assert found.full_name.endswith("Новосибирской области «Городская больница № 25»")
-    assert (found.short_name, found.legal_form) == ("ГБУЗ НСО «ГБ № 25»", "gbuz")
-    assert found.address == "630075, г. Новосибирск, ул. А. Невского, 1а"
-    assert (found.inns, found.kpp) == (("5499000177",), "549901001")
-    assert found.person == NameAndPosition("Иванова Мария Петровна", "Главный врач")
-    assert found.phone == "+73832712149"
-
-
-def test_the_last_page_of_a_contract():
-    found = extract_requisites(CONTRACT)
-
-    assert found.full_name == "Акционерное общество «Институт прикладной физики»"
-    assert found.address == "Новосибирск, ул. Арбузова, 1/1"
-    assert found.person == NameAndPosition(), "a name in another case is left alone"
+    assert parsed.full_name.endswith("Новосибирской области «Городская больница № 25»")
+    assert (parsed.short_name, parsed.legal_form) == ("ГБУЗ НСО «ГБ № 25»", "gbuz")
+    assert parsed.address == "630075, г. Новосибирск, ул. А. Невского, 1а"
+    assert (parsed.inns, parsed.kpp) == (("5499000177",), "549901001")
+    assert parsed.person == NameAndPosition("Иванова Мария Петровна", "Главный врач")
+    assert parsed.phone == "+73832712149"
 
 
-@pytest.mark.parametrize("who", participants(), ids=lambda who: who.id)
-def test_what_every_participant_of_the_demo_keeps_ready(who: Participant):
-    found = extract_requisites(requisites_of(who))
+def test_party_details_of_a_contract_are_parsed():
+    parsed = extract_requisites(CONTRACT)
 
-    assert found.inns == (who.inn,)
+    assert parsed.full_name == "Акционерное общество «Институт прикладной физики»"
+    assert parsed.address == "Новосибирск, ул. Арбузова, 1/1"
+    assert parsed.person == NameAndPosition(), "a name in another case is left alone"
+
+
+@pytest.mark.parametrize("participant", load_participants(), ids=lambda participant: participant.id)
+def test_requisites_of_every_demo_participant_are_parsed(participant: DemoParticipant):
+    parsed = extract_requisites(requisites_text(participant))
+
+    assert parsed.inns == (participant.inn,)
     for key in ("ogrn", "kpp", "full_name", "short_name", "legal_form", "address"):
-        assert getattr(found, key) == getattr(who, key)
+        assert getattr(parsed, key) == getattr(participant, key)
 
 
 @pytest.mark.parametrize(
@@ -181,28 +181,30 @@ def test_what_every_participant_of_the_demo_keeps_ready(who: Participant):
         ("ИНН 5499000019", (), ""),
     ],
 )
-def test_numbers_that_look_like_others(text: str, inns: tuple[str, ...], kpp: str):
-    found = extract_requisites(text)
+def test_inn_and_kpp_are_distinguished_from_similar_numbers(
+    text: str, inns: tuple[str, ...], kpp: str
+):
+    parsed = extract_requisites(text)
 
-    assert (found.inns, found.kpp) == (inns, kpp)
+    assert (parsed.inns, parsed.kpp) == (inns, kpp)
 
 
-def test_of_two_organisations_the_chosen_one_brings_its_own_numbers():
+def test_kpp_belongs_to_the_selected_inn():
     both = "ИНН 5499000018 КПП 549901001\nИНН 5499000025 КПП 540701001"
 
     assert extract_requisites(both, inn="5499000025").kpp == "540701001"
 
 
 def test_an_entrepreneur_is_the_head_and_has_no_kpp():
-    found = extract_requisites(
+    parsed = extract_requisites(
         "ИП Образцов Олег Олегович\nИНН 549900001242\nОГРНИП 316549900000122"
     )
 
-    assert (found.inns, found.ogrn, found.kpp) == (("549900001242",), "316549900000122", "")
-    assert found.person.name == "Образцов Олег Олегович"
+    assert (parsed.inns, parsed.ogrn, parsed.kpp) == (("549900001242",), "316549900000122", "")
+    assert parsed.person.name == "Образцов Олег Олегович"
 
 
-CARD = """BEGIN:VCARD
+VCARD = """BEGIN:VCARD
 VERSION:3.0
 N:Петров;Пётр;Петрович;;
 FN:Пётр Петров
@@ -214,32 +216,32 @@ EMAIL;TYPE=WORK:petrov@exam
 ADR;TYPE=WORK:;;ул. Примерная\\, 1;Новосибирск;;630000;Россия
 NOTE:ИНН 5499000025
 END:VCARD"""
-OLD_CARD = """BEGIN:VCARD
+VCARD_2_1 = """BEGIN:VCARD
 VERSION:2.1
 FN;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:=D0=90=D0=BD=D0=BD=D0=B0
 TEL;CELL:89130000001
 END:VCARD"""
 
 
-def test_a_visiting_card():
-    found = extract_requisites(CARD)
+def test_vcard_is_parsed():
+    parsed = extract_requisites(VCARD)
 
-    assert found.inns == ("5499000025",)
-    assert found.short_name == "ООО «Ромашка»"
-    assert found.person == NameAndPosition("Пётр Петров", "Коммерческий директор")
-    assert (found.phone, found.email) == ("+79130000001", "petrov@example.org")
-    assert found.address == "630000, Россия, Новосибирск, ул. Примерная, 1"
-    assert extract_requisites(OLD_CARD).person.name == "Анна"
+    assert parsed.inns == ("5499000025",)
+    assert parsed.short_name == "ООО «Ромашка»"
+    assert parsed.person == NameAndPosition("Пётр Петров", "Коммерческий директор")
+    assert (parsed.phone, parsed.email) == ("+79130000001", "petrov@example.org")
+    assert parsed.address == "630000, Россия, Новосибирск, ул. Примерная, 1"
+    assert extract_requisites(VCARD_2_1).person.name == "Анна"
 
 
 def test_vcard_line_after_a_padded_base64_photo_is_read():
-    card = CARD.replace("TEL;", "PHOTO;ENCODING=b;TYPE=JPEG:/9j/4AA=\nTEL;")
+    card = VCARD.replace("TEL;", "PHOTO;ENCODING=b;TYPE=JPEG:/9j/4AA=\nTEL;")
     assert extract_requisites(card).phone == "+79130000001"
 
 
 def test_vcard_value_is_decoded_with_its_declared_charset():
     name = "FN;CHARSET=windows-1251;ENCODING=QUOTED-PRINTABLE:=C0=ED=\n=ED=E0"
-    assert extract_requisites(CARD.replace("FN:Пётр Петров", name)).person.name == "Анна"
+    assert extract_requisites(VCARD.replace("FN:Пётр Петров", name)).person.name == "Анна"
 
 
 def test_vcard_lone_surrogate_is_replaced():
@@ -251,7 +253,7 @@ def test_vcard_lone_surrogate_is_replaced():
 
 def test_vcard_without_a_formatted_name_uses_the_structured_name():
     assert (
-        extract_requisites(CARD.replace("FN:Пётр Петров\n", "")).person.name
+        extract_requisites(VCARD.replace("FN:Пётр Петров\n", "")).person.name
         == "Петров Пётр Петрович"
     )
 
@@ -259,19 +261,19 @@ def test_vcard_without_a_formatted_name_uses_the_structured_name():
 @pytest.mark.parametrize(
     "card",
     [
-        pytest.param(f"\ufeff{CARD}", id="byte order mark"),
-        pytest.param(f"Визитка: {CARD}\nСпасибо", id="surrounding text"),
-        pytest.param(f"{CARD}\n{OLD_CARD}", id="second card"),
-        pytest.param(CARD.removesuffix("END:VCARD"), id="no end"),
-        pytest.param(CARD.replace("VERSION:3.0\n", ""), id="no version"),
-        pytest.param(CARD.replace("3.0", "2.1"), id="version 2.1"),
-        pytest.param(CARD.replace("3.0", "4.0"), id="version 4.0"),
-        pytest.param(CARD.replace("\\,", ","), id="unescaped comma"),
-        pytest.param(CARD.replace("TEL;", "Пётр Петров\nTEL;"), id="unreadable line"),
+        pytest.param(f"\ufeff{VCARD}", id="byte order mark"),
+        pytest.param(f"Визитка: {VCARD}\nСпасибо", id="surrounding text"),
+        pytest.param(f"{VCARD}\n{VCARD_2_1}", id="second card"),
+        pytest.param(VCARD.removesuffix("END:VCARD"), id="no end"),
+        pytest.param(VCARD.replace("VERSION:3.0\n", ""), id="no version"),
+        pytest.param(VCARD.replace("3.0", "2.1"), id="version 2.1"),
+        pytest.param(VCARD.replace("3.0", "4.0"), id="version 4.0"),
+        pytest.param(VCARD.replace("\\,", ","), id="unescaped comma"),
+        pytest.param(VCARD.replace("TEL;", "Пётр Петров\nTEL;"), id="unreadable line"),
     ],
 )
 def test_vcard_variants_are_read_and_not_logged(card, caplog):
-    assert extract_requisites(card) == extract_requisites(CARD)
+    assert extract_requisites(card) == extract_requisites(VCARD)
     assert not caplog.records
 
 
@@ -302,17 +304,17 @@ def test_broken_vcard_yields_nothing(line):
         ("Министерство здравоохранения", "authority", "Министерство здравоохранения"),
     ],
 )
-def test_the_name_says_the_legal_form(name: str, form: str, short: str):
+def test_legal_form_and_short_name_are_derived_from_the_name(name: str, form: str, short: str):
     assert (detect_legal_form(name), abbreviate_legal_form(name)) == (form, short)
 
 
-def test_a_short_name_is_written_out():
+def test_abbreviated_legal_form_is_expanded():
     assert expand_legal_form("ООО Ромашка") == "Общество с ограниченной ответственностью Ромашка"
     assert expand_legal_form("Ромашка") == "Ромашка"
 
 
 @pytest.mark.parametrize(
-    ("typed", "name", "position"),
+    ("text", "name", "position"),
     [
         ("Анна Демидова", "Анна Демидова", ""),
         ("Анна Демидова, директор", "Анна Демидова", "директор"),
@@ -326,14 +328,14 @@ def test_a_short_name_is_written_out():
         ("Мамедов Али Гасан оглы", "Мамедов Али Гасан оглы", ""),
     ],
 )
-def test_a_name_with_its_position(typed: str, name: str, position: str):
-    assert split_name_and_position(typed) == NameAndPosition(name, position)
+def test_name_and_position_are_split(text: str, name: str, position: str):
+    assert split_name_and_position(text) == NameAndPosition(name, position)
 
 
 @given(st.text() | st.text('ИНН КПП:/\n\t1234567890«»"Банк.,'))
-def test_any_text_can_be_read(text: str):
-    found = extract_requisites(text)
+def test_any_text_is_parsed_within_the_length_limits(text: str):
+    parsed = extract_requisites(text)
 
-    assert len(found.full_name) <= 300
-    assert len(found.short_name) <= 100
-    assert len(found.address) <= 300
+    assert len(parsed.full_name) <= 300
+    assert len(parsed.short_name) <= 100
+    assert len(parsed.address) <= 300

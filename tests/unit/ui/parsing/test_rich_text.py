@@ -1,4 +1,4 @@
-"""A message with its formatting: what Telegram knows is kept, and nothing else gets through."""
+"""Sanitising, storing and converting Telegram HTML."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.ui.parsing.rich_text import RichText, html_to_text_with_urls, sanitise_html, strip_html
-from tests.support.telegram_oracles import parsed_by_telegram
+from tests.support.telegram_oracles import tdlib_parse_html
 
 PIECES = st.sampled_from(
     [
@@ -31,12 +31,12 @@ PIECES = st.sampled_from(
         "<blockquote expandable>цитата</blockquote>",
     ],
 )
-def test_what_telegram_knows_is_kept_as_it_is(markup: str):
+def test_supported_markup_is_preserved(markup: str):
     assert sanitise_html(markup) == markup
 
 
 @pytest.mark.parametrize(
-    ("markup", "kept"),
+    ("markup", "expected"),
     [
         ('<span class="tg-spoiler">тайна</span>', "<tg-spoiler>тайна</tg-spoiler>"),
         ('<pre><code class="c">x</code></pre>', '<pre><code class="language-c">x</code></pre>'),
@@ -50,33 +50,33 @@ def test_what_telegram_knows_is_kept_as_it_is(markup: str):
         ("</b>a<b>c", "a<b>c</b>"),
     ],
 )
-def test_everything_else_leaves_its_words_behind(markup: str, kept: str):
-    assert sanitise_html(markup) == kept
+def test_other_markup_is_normalised_or_stripped(markup: str, expected: str):
+    assert sanitise_html(markup) == expected
 
 
 @given(st.spreadsheet_importer(PIECES, max_size=12))
-def test_cleaned_once_is_cleaned_for_good_and_telegram_reads_it(pieces: list[str]):
+def test_sanitising_is_idempotent_and_gives_valid_telegram_html(pieces: list[str]):
     cleaned = sanitise_html("".join(pieces))
 
     assert sanitise_html(cleaned) == cleaned
-    parsed = parsed_by_telegram(cleaned)
+    parsed = tdlib_parse_html(cleaned)
     assert isinstance(parsed, tuple)
     assert parsed[0] == strip_html(cleaned)
 
 
-def test_a_message_is_kept_with_its_file():
-    written = RichText("<b>Ю</b>", "photo:AgAC")
-    assert RichText.from_json(written.to_json()) == written
+def test_message_with_a_file_round_trips_through_json():
+    message = RichText("<b>Ю</b>", "photo:AgAC")
+    assert RichText.from_json(message.to_json()) == message
 
 
 @pytest.mark.parametrize("text", ["", "слово", "[]", "3", '{"html": 3}'])
-def test_a_typed_text_is_no_kept_message(text: str):
+def test_invalid_stored_message_is_rejected(text: str):
     with pytest.raises(ValueError, match=r"."):
         RichText.from_json(text)
 
 
 @pytest.mark.parametrize(
-    ("markup", "letter"),
+    ("markup", "expected"),
     [
         ("<b>Ю</b> &lt;срок&gt;", "Ю <срок>"),
         (
@@ -86,5 +86,5 @@ def test_a_typed_text_is_no_kept_message(text: str):
         ('<a href="https://example.org">https://example.org</a>', "https://example.org"),
     ],
 )
-def test_a_letter_keeps_where_its_links_lead(markup: str, letter: str):
-    assert html_to_text_with_urls(markup) == letter
+def test_plain_text_for_email_includes_link_targets(markup: str, expected: str):
+    assert html_to_text_with_urls(markup) == expected

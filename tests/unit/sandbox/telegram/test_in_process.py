@@ -1,4 +1,4 @@
-"""A real client of python-telegram-bot over the stand-in, with no socket between them."""
+"""The in-process transport between python-telegram-bot and the fake Telegram."""
 
 from __future__ import annotations
 
@@ -18,26 +18,26 @@ from telegram.error import (
     TimedOut,
 )
 
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.in_process import WithoutSockets
+from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.models import Person
 from tests.support.fake_telegram import TOKEN
 
 
-async def at_once(_: float) -> None:
-    """Pass the time of slow answers without passing time."""
+async def no_sleep(_: float) -> None:
+    """Skip the delay of a slow response."""
 
 
 @pytest.fixture
-async def bot(telegram: Telegram) -> AsyncIterator[Bot]:
-    requests = [WithoutSockets(telegram, sleep=at_once) for _ in range(2)]
+async def bot(telegram: FakeTelegram) -> AsyncIterator[Bot]:
+    requests = [InProcessRequest(telegram, sleep=no_sleep) for _ in range(2)]
     async with Bot(TOKEN, request=requests[0], get_updates_request=requests[1]) as client:
         yield client
 
 
-async def test_a_message_goes_out_and_a_press_comes_back(
-    telegram: Telegram, anna: Person, bot: Bot
+async def test_message_and_callback_round_trip(
+    telegram: FakeTelegram, anna: Person, bot: Bot
 ) -> None:
     button = {"inline_keyboard": [[{"text": "Да", "callback_data": "yes"}]]}
     sent = await bot.send_message(
@@ -52,7 +52,9 @@ async def test_a_message_goes_out_and_a_press_comes_back(
     assert telegram.alerts(anna.id)[-1]["text"] == "Учтено"
 
 
-async def test_files_go_both_ways(telegram: Telegram, anna: Person, bot: Bot) -> None:
+async def test_files_are_uploaded_and_downloaded(
+    telegram: FakeTelegram, anna: Person, bot: Bot
+) -> None:
     document = InputFile("Протокол".encode(), filename="протокол № 1.txt")
     sent = await bot.send_document(anna.id, document, caption="Протокол")
     assert sent.document is not None
@@ -65,7 +67,7 @@ async def test_files_go_both_ways(telegram: Telegram, anna: Person, bot: Bot) ->
     assert bytes(await file.download_as_bytearray()) == b"%PDF-1.7"
 
 
-async def test_a_contact_button_goes_out(telegram: Telegram, anna: Person, bot: Bot) -> None:
+async def test_contact_button_is_delivered(telegram: FakeTelegram, anna: Person, bot: Bot) -> None:
     button = KeyboardButton("Отправить телефон", request_contact=True)
     markup = ReplyKeyboardMarkup([[button], ["Назад"]], resize_keyboard=True)
     await bot.send_message(anna.id, "Телефон?", reply_markup=markup)
@@ -74,8 +76,8 @@ async def test_a_contact_button_goes_out(telegram: Telegram, anna: Person, bot: 
     assert keyboard["rows"][0][0] == {"text": "Отправить телефон", "request_contact": True}
 
 
-async def test_refusals_arrive_as_the_clients_errors(
-    telegram: Telegram, anna: Person, ivan: Person, bot: Bot
+async def test_api_errors_raise_the_clients_exceptions(
+    telegram: FakeTelegram, anna: Person, ivan: Person, bot: Bot
 ) -> None:
     with pytest.raises(BadRequest, match="Message is too long"):
         await bot.send_message(anna.id, "я" * 4097)
@@ -89,35 +91,35 @@ async def test_refusals_arrive_as_the_clients_errors(
         await bot.send_message(anna.id, "x")
 
 
-async def test_a_wrong_token_is_refused(telegram: Telegram) -> None:
-    stranger = Bot("5000000:AAanother-token", request=WithoutSockets(telegram))
+async def test_wrong_token_is_rejected(telegram: FakeTelegram) -> None:
+    client = Bot("5000000:AAanother-token", request=InProcessRequest(telegram))
     with pytest.raises(InvalidToken):
-        await stranger.initialize()
+        await client.initialize()
 
 
 @pytest.mark.parametrize(("kind", "accepted"), [("lost", 1), ("drop", 0)])
-async def test_a_broken_connection_looks_the_same_whether_it_was_done_or_not(
-    telegram: Telegram, anna: Person, bot: Bot, kind: str, accepted: int
+async def test_lost_response_and_dropped_call_raise_the_same_error(
+    telegram: FakeTelegram, anna: Person, bot: Bot, kind: str, accepted: int
 ) -> None:
     telegram.faults.add(Fault(kind))  # type: ignore[arg-type]
     with pytest.raises(NetworkError) as raised:
         await bot.send_message(anna.id, "x")
     assert isinstance(raised.value.__cause__, aiohttp.ServerDisconnectedError)
-    assert len(telegram.acceptances) == accepted
+    assert len(telegram.accepted_messages) == accepted
 
 
-async def test_an_unreachable_server_means_that_nothing_was_sent(
-    telegram: Telegram, anna: Person, bot: Bot
+async def test_unreachable_server_sends_nothing(
+    telegram: FakeTelegram, anna: Person, bot: Bot
 ) -> None:
     telegram.faults.add(Fault("unreachable"))
     with pytest.raises(NetworkError) as raised:
         await bot.send_message(anna.id, "x")
     assert isinstance(raised.value.__cause__, aiohttp.ConnectionTimeoutError)
-    assert telegram.acceptances == []
+    assert telegram.accepted_messages == []
 
 
-async def test_an_answer_slower_than_the_clients_patience_times_out(
-    telegram: Telegram, anna: Person, bot: Bot
+async def test_response_slower_than_the_read_timeout_times_out(
+    telegram: FakeTelegram, anna: Person, bot: Bot
 ) -> None:
     telegram.faults.add(Fault("slow", seconds=4))
     await bot.send_message(anna.id, "x")
@@ -125,11 +127,11 @@ async def test_an_answer_slower_than_the_clients_patience_times_out(
     with pytest.raises(TimedOut) as raised:
         await bot.send_message(anna.id, "y")
     assert isinstance(raised.value.__cause__, aiohttp.SocketTimeoutError)
-    assert len(telegram.acceptances) == 2
+    assert len(telegram.accepted_messages) == 2
 
 
-async def test_a_poll_waits_for_the_first_update(
-    telegram: Telegram, anna: Person, bot: Bot
+async def test_poll_waits_for_the_first_update(
+    telegram: FakeTelegram, anna: Person, bot: Bot
 ) -> None:
     poll = asyncio.create_task(bot.get_updates(timeout=30))
     for _ in range(5):
@@ -138,24 +140,24 @@ async def test_a_poll_waits_for_the_first_update(
     assert [u.message.text for u in await poll if u.message] == ["Привет"]
 
 
-async def test_a_second_poller_sends_the_first_one_away(
-    telegram: Telegram, anna: Person, bot: Bot
+async def test_second_poll_ends_the_first_with_a_conflict(
+    telegram: FakeTelegram, anna: Person, bot: Bot
 ) -> None:
-    another = Bot(
-        TOKEN, request=WithoutSockets(telegram), get_updates_request=WithoutSockets(telegram)
+    second_client = Bot(
+        TOKEN, request=InProcessRequest(telegram), get_updates_request=InProcessRequest(telegram)
     )
     first = asyncio.create_task(bot.get_updates(timeout=30))
     for _ in range(5):
         await asyncio.sleep(0)
-    second = asyncio.create_task(another.get_updates(timeout=30))
+    second = asyncio.create_task(second_client.get_updates(timeout=30))
     with pytest.raises(Conflict, match="terminated by other getUpdates"):
         await first
     telegram.say(anna.id, "Привет")
     assert len(await second) == 1
 
 
-async def test_a_poll_ends_when_the_client_shuts_down(telegram: Telegram, anna: Person) -> None:
-    request = WithoutSockets(telegram)
+async def test_poll_ends_when_the_client_shuts_down(telegram: FakeTelegram, anna: Person) -> None:
+    request = InProcessRequest(telegram)
     poll = asyncio.create_task(Bot(TOKEN, get_updates_request=request).get_updates(timeout=30))
     for _ in range(5):
         await asyncio.sleep(0)

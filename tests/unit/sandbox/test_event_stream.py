@@ -1,4 +1,4 @@
-"""The stream of news: told once, to whom it concerns, and ended with the server."""
+"""Server-sent events that notify the sandbox page of changes."""
 
 from __future__ import annotations
 
@@ -8,23 +8,22 @@ from collections.abc import AsyncIterator
 import httpx
 import pytest
 
-from tests.support.sandbox_page import done, seen, texts
-from tests.support.scripted_bot import IVAN, Demo, served
+from tests.support.sandbox_page import chat_texts, get_chat, post_action
+from tests.support.scripted_bot import IVAN, SandboxHarness, serve_sandbox
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 
-async def heard(lines: AsyncIterator[str]) -> list[dict[str, object]]:
-    """Wait for the next news on a stream."""
+async def next_changes(lines: AsyncIterator[str]) -> list[dict[str, object]]:
     async for line in lines:
         if line.startswith("data: "):
             return list(json.loads(line.removeprefix("data: ")))
     pytest.fail("the stream has ended")
 
 
-async def test_a_stream_tells_what_changed_and_ends_when_the_server_stops():
-    demo = Demo()
+async def test_stream_reports_each_change_once_and_ends_on_shutdown():
+    demo = SandboxHarness()
     async with (
-        served(demo) as address,
+        serve_sandbox(demo) as address,
         httpx.AsyncClient(base_url=address, timeout=HANG_TIMEOUT_SECONDS) as page,
         page.stream("GET", "/sandbox/events") as stream,
     ):
@@ -33,13 +32,13 @@ async def test_a_stream_tells_what_changed_and_ends_when_the_server_stops():
         assert await anext(lines) == "retry: 1000"
         demo.telegram.say(IVAN, "раз")
         demo.telegram.say(IVAN, "два")
-        news = await heard(lines)
-        assert {"kind": "message", "person_id": None, "chat_id": IVAN} in news
-        assert len(news) == len({json.dumps(change) for change in news})
+        changes = await next_changes(lines)
+        assert {"kind": "message", "person_id": None, "chat_id": IVAN} in changes
+        assert len(changes) == len({json.dumps(change) for change in changes})
         assert ": still here" in [line async for line in _until_idle(lines)]
         demo.streams.close()
         assert [line async for line in lines if line.startswith("data")] == []
-    assert demo.telegram.listeners == []
+    assert demo.telegram.change_listeners == []
 
 
 async def _until_idle(lines: AsyncIterator[str]) -> AsyncIterator[str]:
@@ -49,16 +48,16 @@ async def _until_idle(lines: AsyncIterator[str]) -> AsyncIterator[str]:
             return
 
 
-async def test_starting_over_empties_the_world_and_tells_every_page():
-    demo = Demo()
+async def test_reset_clears_the_chats_and_emits_an_event():
+    demo = SandboxHarness()
     demo.telegram.say(IVAN, "до")
     async with (
-        served(demo) as address,
+        serve_sandbox(demo) as address,
         httpx.AsyncClient(base_url=address, timeout=HANG_TIMEOUT_SECONDS) as page,
     ):
         async with page.stream("GET", "/sandbox/events") as stream:
             lines = stream.aiter_lines()
             await anext(lines)
-            await done(page, "/reset")
-            assert "reset" in [change["kind"] for change in await heard(lines)]
-        assert texts(await seen(page, IVAN)) == []
+            await post_action(page, "/reset")
+            assert "reset" in [change["kind"] for change in await next_changes(lines)]
+        assert chat_texts(await get_chat(page, IVAN)) == []

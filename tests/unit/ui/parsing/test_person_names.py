@@ -1,4 +1,4 @@
-"""Names of people: with initials, and as others write them in a sentence."""
+"""Matching inflected personal names and abbreviating names to initials."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from bot.ui.parsing.person_names import matches_name, surname_with_initials
 
 
 @pytest.mark.parametrize(
-    ("written", "name"),
+    ("mention", "name"),
     [
         ("Иванову", "Иванов Иван Петрович"),
         ("Иванову И. П.", "Иванов Иван Петрович"),
@@ -21,12 +21,12 @@ from bot.ui.parsing.person_names import matches_name, surname_with_initials
         ("Zarechny", "Boris Zarechny"),
     ],
 )
-def test_a_name_in_a_sentence_means_its_bearer(written: str, name: str):
-    assert matches_name(written, name)
+def test_inflected_or_abbreviated_name_matches(mention: str, name: str):
+    assert matches_name(mention, name)
 
 
 @pytest.mark.parametrize(
-    ("written", "name"),
+    ("mention", "name"),
     [
         ("Ивановой", "Иванов Иван Петрович"),
         ("Иванову П. П.", "Иванов Иван Петрович"),
@@ -35,11 +35,11 @@ def test_a_name_in_a_sentence_means_its_bearer(written: str, name: str):
         ("", "Борис Заречный"),
     ],
 )
-def test_nobody_else_is_meant(written: str, name: str):
-    assert not matches_name(written, name)
+def test_different_name_does_not_match(mention: str, name: str):
+    assert not matches_name(mention, name)
 
 
-def test_initials_are_written_where_the_surname_is_known():
+def test_initials_are_used_only_if_the_surname_can_be_identified():
     assert surname_with_initials("Иванов Иван Петрович") == "Иванов И. П."
     assert surname_with_initials("Иван Петрович Иванов") == "Иванов И. П."
     assert surname_with_initials("Борис Заречный") == "Борис Заречный"

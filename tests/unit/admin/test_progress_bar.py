@@ -1,4 +1,4 @@
-"""Whoever types a long command sees how far it has come; a script sees nothing."""
+"""Progress bars of the backup and restore commands."""
 
 from __future__ import annotations
 
@@ -14,31 +14,33 @@ from bot.admin.backups import create_backup
 from bot.admin.commands import run_organiser_command
 from bot.admin.restore import restore_backup
 from bot.config.settings import Settings
-from tests.support.world import settings_for
+from tests.support.world import make_settings
 
 
 @pytest.fixture
 def settings(tmp_path: Path) -> Settings:
-    """Settings of a stopped bot that has something to copy."""
+    """Settings with a database that has one appointed organiser."""
     folder = tmp_path / "data"
     folder.mkdir(mode=0o700)
-    settings = settings_for(folder)
+    settings = make_settings(folder)
     run_organiser_command(settings, "organisers add", telegram_address(7))
     return settings
 
 
-def test_a_terminal_shows_a_bar_up_to_its_end(settings: Settings, monkeypatch: pytest.MonkeyPatch):
-    ours, of_the_terminal = pty.openpty()
-    with os.fdopen(of_the_terminal, "w") as terminal:
+def test_progress_bar_reaches_100_percent_on_a_terminal(
+    settings: Settings, monkeypatch: pytest.MonkeyPatch
+):
+    controller_fd, terminal_fd = pty.openpty()
+    with os.fdopen(terminal_fd, "w") as terminal:
         monkeypatch.setattr(sys, "stderr", terminal)
         restore_backup(settings, create_backup(settings, None).path)
-        shown = os.read(ours, 100_000).decode()
-    os.close(ours)
-    assert "Copying" in shown
-    assert "Reading the copy" in shown
-    assert shown.count("100%") == 2
+        output = os.read(controller_fd, 100_000).decode()
+    os.close(controller_fd)
+    assert "Copying" in output
+    assert "Reading the copy" in output
+    assert output.count("100%") == 2
 
 
-def test_a_script_gets_no_bar(settings: Settings, capfd: pytest.CaptureFixture[str]):
+def test_no_progress_bar_without_a_terminal(settings: Settings, capfd: pytest.CaptureFixture[str]):
     restore_backup(settings, create_backup(settings, None).path)
     assert capfd.readouterr() == ("", "")

@@ -1,4 +1,4 @@
-"""The Bot API over real HTTP: every way to write a call, files, long polls, broken connections."""
+"""The fake Bot API over HTTP: encodings, files, long polling and network faults."""
 
 from __future__ import annotations
 
@@ -13,19 +13,19 @@ from telegram import Bot
 from telegram.error import Conflict, NetworkError, TimedOut
 from telegram.request import HTTPXRequest
 
-from bot.sandbox.telegram.bot_api import BotApi, bot_api
-from bot.sandbox.telegram.fake import Telegram
+from bot.sandbox.telegram.bot_api import BotApi, create_bot_api_app
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.models import Person
-from tests.support.bot_process import until
+from tests.support.bot_process import wait_until
 from tests.support.fake_telegram import TOKEN
-from tests.support.http_server import serving
+from tests.support.http_server import serve_asgi
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 
 @pytest.fixture
-async def address(telegram: Telegram) -> AsyncIterator[str]:
-    async with serving(bot_api(telegram)) as address:
+async def address(telegram: FakeTelegram) -> AsyncIterator[str]:
+    async with serve_asgi(create_bot_api_app(telegram)) as address:
         yield address
 
 
@@ -63,81 +63,83 @@ async def bot(address: str) -> AsyncIterator[Bot]:
 KEYBOARD = {"inline_keyboard": [[{"text": "Да", "callback_data": "yes"}]]}
 
 
-@pytest.mark.parametrize("way", ["query", "urlencoded", "multipart", "json"])
-async def test_a_call_may_be_written_in_four_ways(
-    telegram: Telegram, anna: Person, http: httpx.AsyncClient, way: str
+@pytest.mark.parametrize("encoding", ["query", "urlencoded", "multipart", "json"])
+async def test_parameters_are_accepted_in_four_encodings(
+    telegram: FakeTelegram, anna: Person, http: httpx.AsyncClient, encoding: str
 ) -> None:
-    nested = json.dumps(KEYBOARD)
-    values = {"chat_id": str(anna.id), "text": "Да & нет?", "reply_markup": nested}
-    if way == "query":
-        answer = await http.get("/SENDmessage", params=values)
-    elif way == "urlencoded":
-        answer = await http.post("/sendMessage", data=values)
-    elif way == "multipart":
+    keyboard_json = json.dumps(KEYBOARD)
+    values = {"chat_id": str(anna.id), "text": "Да & нет?", "reply_markup": keyboard_json}
+    if encoding == "query":
+        response = await http.get("/SENDmessage", params=values)
+    elif encoding == "urlencoded":
+        response = await http.post("/sendMessage", data=values)
+    elif encoding == "multipart":
         parts = {name: (None, value) for name, value in values.items()}
-        answer = await http.post("/sendMessage", files=parts)
+        response = await http.post("/sendMessage", files=parts)
     else:
         body = {"chat_id": anna.id, "text": "Да & нет?", "reply_markup": KEYBOARD}
-        answer = await http.post("/sendMessage", json=body)
-    assert answer.status_code == 200, answer.text
-    shown = telegram.history(anna.id)[-1]
-    assert shown["text"] == "Да & нет?"
-    assert shown["buttons"] == [[{"text": "Да", "data": "yes"}]]
+        response = await http.post("/sendMessage", json=body)
+    assert response.status_code == 200, response.text
+    message = telegram.history(anna.id)[-1]
+    assert message["text"] == "Да & нет?"
+    assert message["buttons"] == [[{"text": "Да", "data": "yes"}]]
 
 
-async def test_a_file_may_be_attached_by_another_name(
+async def test_file_can_be_referenced_by_an_attach_url(
     anna: Person, http: httpx.AsyncClient
 ) -> None:
     values = {"chat_id": str(anna.id), "document": "attach://scan"}
     files = {"scan": ("скан.pdf", b"%PDF", "application/pdf")}
-    answer = await http.post("/sendDocument", data=values, files=files)
-    assert answer.json()["result"]["document"]["file_name"] == "скан.pdf"
+    response = await http.post("/sendDocument", data=values, files=files)
+    assert response.json()["result"]["document"]["file_name"] == "скан.pdf"
 
 
 @pytest.mark.parametrize(
-    ("body", "kind"),
+    ("body", "content_type"),
     [(b"{", "application/json"), (b"[1]", "application/json"), (b"--", "multipart/form-data")],
 )
-async def test_a_body_that_cannot_be_read_is_a_bad_request(
-    http: httpx.AsyncClient, body: bytes, kind: str
+async def test_malformed_body_returns_400(
+    http: httpx.AsyncClient, body: bytes, content_type: str
 ) -> None:
-    answer = await http.post("/getMe", content=body, headers={"Content-Type": kind})
-    assert (answer.status_code, answer.json()["ok"]) == (400, False)
+    response = await http.post("/getMe", content=body, headers={"Content-Type": content_type})
+    assert (response.status_code, response.json()["ok"]) == (400, False)
 
 
 @pytest.mark.parametrize(
-    ("path", "status", "words"),
+    ("path", "status", "description"),
     [
         ("/bot5000000:AAanother/getMe", 401, "Unauthorized"),
         ("/botnonsense/getMe", 404, "Not Found"),
         (f"/bot{TOKEN}/getPigeon", 404, "Not Found"),
-        (f"/bot{TOKEN}/sendPoll", 501, "Not Implemented: this stand-in does not do sendPoll"),
+        (f"/bot{TOKEN}/sendPoll", 501, "Not Implemented: the fake does not support sendPoll"),
         (f"/file/bot{TOKEN}/documents/file_9.pdf", 404, "Not Found"),
         ("/file/bot5000000:AAanother/documents/file_1.pdf", 401, "Unauthorized"),
     ],
 )
-async def test_what_is_not_here_is_refused_with_its_status(
-    address: str, path: str, status: int, words: str
+async def test_bad_token_method_or_file_returns_its_error_status(
+    address: str, path: str, status: int, description: str
 ) -> None:
     async with httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client:
-        answer = await client.get(address + path)
-    assert answer.status_code == status
-    assert answer.json() == {"ok": False, "error_code": status, "description": words}
+        response = await client.get(address + path)
+    assert response.status_code == status
+    assert response.json() == {"ok": False, "error_code": status, "description": description}
 
 
-async def test_a_file_is_fetched_even_when_the_path_is_escaped(
-    telegram: Telegram, anna: Person, address: str
+async def test_file_is_served_at_a_percent_encoded_path(
+    telegram: FakeTelegram, anna: Person, address: str
 ) -> None:
     message = telegram.send_file(anna.id, "мой скан.pdf", b"%PDF-1.7", mime="application/pdf")
     stored = telegram.find_file(message.content["document"]["file_id"])
     assert stored is not None
     async with httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client:
         escaped = TOKEN.replace(":", "%3A")
-        answer = await client.get(f"{address}/file/bot{escaped}/{stored.path}")
-    assert answer.content == b"%PDF-1.7"
+        response = await client.get(f"{address}/file/bot{escaped}/{stored.path}")
+    assert response.content == b"%PDF-1.7"
 
 
-async def test_a_real_client_talks_and_listens(telegram: Telegram, anna: Person, bot: Bot) -> None:
+async def test_real_client_sends_downloads_and_polls(
+    telegram: FakeTelegram, anna: Person, bot: Bot
+) -> None:
     sent = await bot.send_document(anna.id, "Протокол".encode(), filename="протокол № 1.txt")
     assert sent.document is not None
     file = await bot.get_file(sent.document.file_id)
@@ -149,16 +151,16 @@ async def test_a_real_client_talks_and_listens(telegram: Telegram, anna: Person,
     assert updates[0].message.text == "Привет"
 
 
-async def test_a_second_poller_sends_the_first_one_away(
-    telegram: Telegram, anna: Person, http: httpx.AsyncClient, bot: Bot
+async def test_second_poll_ends_the_first_with_a_conflict(
+    telegram: FakeTelegram, anna: Person, http: httpx.AsyncClient, bot: Bot
 ) -> None:
     first = asyncio.create_task(http.post("/getUpdates", data={"timeout": "30"}))
-    while not telegram.polls:
+    while not telegram.poll_count:
         await asyncio.sleep(0)
     second = asyncio.create_task(bot.get_updates(timeout=30))
-    answer = await first
-    assert answer.status_code == 409
-    assert answer.json()["description"] == (
+    response = await first
+    assert response.status_code == 409
+    assert response.json()["description"] == (
         "Conflict: terminated by other getUpdates request; "
         "make sure that only one bot instance is running"
     )
@@ -166,9 +168,9 @@ async def test_a_second_poller_sends_the_first_one_away(
     assert len(await second) == 1
 
 
-async def test_a_webhook_ends_a_poll(telegram: Telegram, bot: Bot) -> None:
+async def test_setting_a_webhook_ends_a_poll(telegram: FakeTelegram, bot: Bot) -> None:
     poll = asyncio.create_task(bot.get_updates(timeout=30))
-    while not telegram.polls:
+    while not telegram.poll_count:
         await asyncio.sleep(0)
     await bot.set_webhook("https://veche.ru/hook")
     with pytest.raises(Conflict, match="terminated by setWebhook"):
@@ -176,37 +178,37 @@ async def test_a_webhook_ends_a_poll(telegram: Telegram, bot: Bot) -> None:
 
 
 @pytest.mark.parametrize(("kind", "accepted"), [("lost", 1), ("drop", 0)])
-async def test_a_connection_breaks_on_order(
-    telegram: Telegram, anna: Person, bot: Bot, kind: str, accepted: int
+async def test_injected_fault_breaks_the_connection(
+    telegram: FakeTelegram, anna: Person, bot: Bot, kind: str, accepted: int
 ) -> None:
     telegram.faults.add(Fault(kind))  # type: ignore[arg-type]
     with pytest.raises(NetworkError, match="RemoteProtocolError"):
         await bot.send_message(anna.id, "x")
-    assert len(telegram.acceptances) == accepted
+    assert len(telegram.accepted_messages) == accepted
     await bot.send_message(anna.id, "и снова на связи")
 
 
-async def test_a_slow_answer_comes_too_late_though_it_was_done(
-    telegram: Telegram, anna: Person, bot: Bot
+async def test_slow_call_times_out_but_sends_the_message(
+    telegram: FakeTelegram, anna: Person, bot: Bot
 ) -> None:
     telegram.faults.add(Fault("slow", seconds=0.2))
     with pytest.raises(TimedOut):
         await bot.send_message(anna.id, "x", read_timeout=0.05)
-    await until(lambda: telegram.acceptances)
-    assert len(telegram.acceptances) == 1
+    await wait_until(lambda: telegram.accepted_messages)
+    assert len(telegram.accepted_messages) == 1
 
 
-async def test_a_waiting_poll_does_not_hold_up_the_end(telegram: Telegram) -> None:
-    door = BotApi(telegram)
-    application = Starlette(routes=door.routes)
+async def test_closing_the_api_ends_a_waiting_poll(telegram: FakeTelegram) -> None:
+    api = BotApi(telegram)
+    application = Starlette(routes=api.routes)
     async with (
-        serving(application) as address,
+        serve_asgi(application) as address,
         httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client,
     ):
         poll = asyncio.create_task(
             client.post(f"{address}/bot{TOKEN}/getUpdates", data={"timeout": "50"})
         )
-        while not telegram.polls:
+        while not telegram.poll_count:
             await asyncio.sleep(0)
-        door.close()
+        api.close()
         assert (await poll).json() == {"ok": True, "result": []}

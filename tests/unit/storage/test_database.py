@@ -1,0 +1,301 @@
+"""Transactions: isolation, rollback, savepoints, locking and cancellation."""
+
+from __future__ import annotations
+
+import asyncio
+import random
+import sqlite3
+
+import pytest
+
+from storage.database import DatabaseUnavailableError, ReadOnlyError, open_database
+from storage.store import Store
+from tests.support.database import NOW, DatabaseHarness
+
+BOT_ID = 42
+
+
+def append_entry(store: Store, number: int = 0) -> str:
+    """Append a journal entry, which reads the last entry before it writes."""
+    return store.journal.append("tried", actor_ref="console", details={"try": number}, now=NOW)
+
+
+def write_pair(store: Store, number: int) -> None:
+    """Write an inbox row and a journal entry with the same number."""
+    store.inbox.mark_handled(BOT_ID, number, NOW)
+    append_entry(store, number)
+
+
+async def count_verified_entries(db: DatabaseHarness) -> int:
+    verification = await db.database.read(lambda store: store.journal.verify())
+    assert verification.first_broken is None
+    return verification.valid_entries
+
+
+def incomplete_pairs(db: DatabaseHarness) -> list[tuple[int]]:
+    """Return the numbers for which only one row of `write_pair` was saved."""
+    return db.rows(
+        """
+        SELECT n FROM (
+            SELECT update_id AS n FROM inbox
+            UNION ALL SELECT json_extract(entry, '$.about.try') FROM journal
+        ) GROUP BY n HAVING count(*) <> 2
+        """
+    )
+
+
+async def test_concurrent_transactions_lose_no_writes(db: DatabaseHarness):
+    await asyncio.gather(*(db.run(lambda store, n=n: append_entry(store, n)) for n in range(60)))
+
+    assert await count_verified_entries(db) == 60
+
+
+async def test_two_connections_to_one_file_lose_no_writes(db: DatabaseHarness):
+    console = await open_database(db.path)
+    databases = (db.database, console)
+    await asyncio.gather(
+        *(database.transaction(append_entry) for database in databases for _ in range(30))
+    )
+    await console.close()
+
+    assert await count_verified_entries(db) == 60
+
+
+async def test_transactions_run_in_submission_order(db: DatabaseHarness):
+    await asyncio.gather(*(db.run(lambda store, n=n: append_entry(store, n)) for n in range(10)))
+
+    tries = db.rows("SELECT json_extract(entry, '$.about.try') FROM journal ORDER BY id")
+    assert [number for (number,) in tries] == list(range(10))
+
+
+async def test_external_write_lock_raises_busy_until_released(db: DatabaseHarness):
+    await db.database._writer.execute_fetchall("PRAGMA busy_timeout = 20")
+    with db.connect() as other:
+        other.execute("BEGIN IMMEDIATE")
+        with pytest.raises(DatabaseUnavailableError, match="locked"):
+            await db.run(append_entry)
+        assert await count_verified_entries(db) == 0
+        other.execute("ROLLBACK")
+
+    await db.run(append_entry)
+    assert await count_verified_entries(db) == 1
+
+
+async def test_transaction_waits_for_a_short_external_write_lock(db: DatabaseHarness):
+    with db.connect() as other:
+        other.execute("BEGIN IMMEDIATE")
+        waiting = asyncio.ensure_future(db.run(append_entry))
+        done, _ = await asyncio.wait([waiting], timeout=0.02)
+        assert not done
+        other.execute("COMMIT")
+        await waiting
+
+    assert await count_verified_entries(db) == 1
+
+
+async def test_full_disk_raises_busy_and_rolls_back(db: DatabaseHarness):
+    await db.run(append_entry)
+    pages = db.rows("PRAGMA page_count")[0][0]
+    await db.database._writer.execute_fetchall(f"PRAGMA max_page_count = {pages}")
+
+    def fill(store: Store) -> None:
+        store.inbox.mark_handled(BOT_ID, 1, NOW)
+        store.inbox.mark_handled(BOT_ID, 2, NOW, error_code="x" * 1_000_000)
+
+    with pytest.raises(DatabaseUnavailableError, match="full"):
+        await db.run(fill)
+
+    await db.database._writer.execute_fetchall(f"PRAGMA max_page_count = {2 * pages}")
+    assert db.rows("SELECT * FROM inbox") == []
+    await db.run(append_entry)
+    assert await count_verified_entries(db) == 2
+
+
+async def test_exception_rolls_back_the_transaction(db: DatabaseHarness):
+    def operation(store: Store) -> None:
+        write_pair(store, 1)
+        raise LookupError("no such thing")
+
+    with pytest.raises(LookupError, match="no such thing"):
+        await db.run(operation)
+
+    assert db.rows("SELECT * FROM inbox") == []
+    assert await count_verified_entries(db) == 0
+
+
+async def test_constraint_violation_propagates_and_rolls_back(db: DatabaseHarness):
+    def operation(store: Store) -> None:
+        write_pair(store, 1)
+        store.organisers.add(person_id=404, now=NOW)
+
+    with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
+        await db.run(operation)
+
+    assert db.rows("SELECT * FROM inbox") == []
+    await db.run(append_entry)
+    assert await count_verified_entries(db) == 1
+
+
+def fail_in_savepoint(store: Store, number: int) -> None:
+    with store.savepoint():
+        write_pair(store, number)
+        raise LookupError
+
+
+async def test_savepoint_rolls_back_only_its_own_writes(db: DatabaseHarness):
+    def operation(store: Store) -> None:
+        write_pair(store, 1)
+        with pytest.raises(LookupError):
+            fail_in_savepoint(store, 2)
+        with store.savepoint():
+            write_pair(store, 3)
+
+    await db.run(operation)
+
+    assert db.rows("SELECT update_id FROM inbox ORDER BY 1") == [(1,), (3,)]
+    assert await count_verified_entries(db) == 2
+
+
+async def test_inner_savepoint_rollback_preserves_the_outer_one(db: DatabaseHarness):
+    def operation(store: Store) -> None:
+        with store.savepoint():
+            write_pair(store, 1)
+            with pytest.raises(LookupError):
+                fail_in_savepoint(store, 2)
+            write_pair(store, 3)
+
+    await db.run(operation)
+
+    assert db.rows("SELECT update_id FROM inbox ORDER BY 1") == [(1,), (3,)]
+
+
+async def test_error_leaving_nested_savepoints_rolls_back_both(db: DatabaseHarness):
+    def nested_savepoints(store: Store) -> None:
+        with store.savepoint():
+            write_pair(store, 2)
+            with store.savepoint():
+                write_pair(store, 3)
+                store.organisers.add(person_id=404, now=NOW)
+
+    def operation(store: Store) -> None:
+        write_pair(store, 1)
+        with pytest.raises(sqlite3.IntegrityError):
+            nested_savepoints(store)
+
+    await db.run(operation)
+
+    assert db.rows("SELECT update_id FROM inbox") == [(1,)]
+    assert incomplete_pairs(db) == []
+
+
+async def test_transaction_rollback_includes_released_savepoints(db: DatabaseHarness):
+    def operation(store: Store) -> None:
+        with store.savepoint():
+            write_pair(store, 1)
+        raise LookupError
+
+    with pytest.raises(LookupError):
+        await db.run(operation)
+
+    assert await count_verified_entries(db) == 0
+
+
+async def test_reader_sees_only_committed_data_and_cannot_write(db: DatabaseHarness):
+    def operation(store: Store) -> None:
+        append_entry(store)
+        assert db.rows("SELECT * FROM journal") == []
+
+    await db.run(operation)
+
+    assert await count_verified_entries(db) == 1
+    with pytest.raises(ReadOnlyError):
+        await db.database.read(append_entry)
+
+
+async def yield_to_event_loop(iterations: int) -> None:
+    for _ in range(iterations):
+        await asyncio.sleep(0)
+
+
+async def measure_transaction_iterations(db: DatabaseHarness) -> int:
+    """Write one pair and return how many event loop iterations it took."""
+    task, iterations = asyncio.ensure_future(db.run(lambda store: write_pair(store, 1000))), 0
+    while not task.done():
+        await asyncio.sleep(0)
+        iterations += 1
+    return iterations
+
+
+async def test_transaction_commits_whenever_its_caller_is_cancelled(
+    db: DatabaseHarness,
+):
+    rng, iterations = random.Random(20261125), await measure_transaction_iterations(db)
+    for number in range(100):
+        caller = asyncio.create_task(db.run(lambda store, n=number: write_pair(store, n)))
+        await yield_to_event_loop(1 + rng.randrange(2 * iterations))
+        caller.cancel()
+        await asyncio.wait([caller])
+
+    assert await count_verified_entries(db) == 101
+    assert incomplete_pairs(db) == []
+
+
+async def test_cancelled_caller_waits_for_its_transaction(db: DatabaseHarness):
+    callers = [asyncio.create_task(db.run(lambda s, n=n: write_pair(s, n))) for n in range(5)]
+    await yield_to_event_loop(3)
+    for caller in callers:
+        caller.cancel()
+    await asyncio.wait(callers)
+
+    assert all(caller.cancelled() for caller in callers)
+    assert await count_verified_entries(db) == 5
+
+
+async def test_transactions_stay_atomic_when_all_tasks_are_cancelled(
+    db: DatabaseHarness,
+):
+    """Event loop shutdown cancels every task in this way."""
+    rng, iterations = random.Random(20261126), await measure_transaction_iterations(db)
+    for number in range(100):
+        before = asyncio.all_tasks()
+        caller = asyncio.create_task(db.run(lambda store, n=number: write_pair(store, n)))
+        await yield_to_event_loop(1 + rng.randrange(2 * iterations))
+        for task in asyncio.all_tasks() - before:
+            task.cancel()
+        await asyncio.wait([caller])
+
+    await db.run(lambda store: write_pair(store, 100))  # waits for earlier writes
+    assert incomplete_pairs(db) == []
+    entry_count = await count_verified_entries(db)
+    await db.run(lambda store: write_pair(store, 101))
+    assert await count_verified_entries(db) == entry_count + 1
+
+
+async def test_close_waits_for_the_running_transaction(db: DatabaseHarness):
+    other = await open_database(db.path)
+    running = asyncio.create_task(other.transaction(lambda store: write_pair(store, 1)))
+    await yield_to_event_loop(2)
+    await other.close()
+    await running
+
+    assert await count_verified_entries(db) == 1
+
+
+async def test_async_transaction_function_is_rejected(db: DatabaseHarness):
+    async def operation(store: Store) -> None:
+        write_pair(store, 1)
+        await asyncio.sleep(0)
+
+    with pytest.raises(RuntimeError, match="plain function"):
+        await db.run(operation)
+
+    await db.run(append_entry)
+    assert await count_verified_entries(db) == 1
+
+
+async def test_durability_and_security_pragmas_are_set(db: DatabaseHarness):
+    """Commits must survive a power cut, and deleted data must be overwritten."""
+    writer = db.database._writer
+    names = ["journal_mode", "synchronous", "foreign_keys", "secure_delete", "trusted_schema"]
+    pragmas = [await writer.execute_fetchall(f"PRAGMA {name}") for name in names]
+    assert [value for [[value]] in pragmas] == ["wal", 2, 1, 1, 0]
