@@ -17,7 +17,7 @@ def mailto_button(label: Text, *, subject: str, body: str, to: str = "") -> Butt
 
 
 def email_text_button(callback: Callback) -> Button:
-    """Return the "Text for an e-mail" button."""
+    """Return the "Email text" button."""
     return Button(Text("letters-take"), callback)
 
 

@@ -1,16 +1,16 @@
-# Words of the whole bot: answers to what is not understood, pages, days of the week, time zones.
+# Shared messages: errors, pagination, weekdays and time zones.
 
-press-out-of-date = This button is out of date. Here is what you can do now.
-not-understood = There was no question to answer just now. Press a button in the menu below or open the help: /help.
-not-understood-file = Photos, files and voice messages are accepted only when they are asked for. To contact the organisers, write a text message.
-command-unknown = There is no such command, or it is not available to you. The menu below shows everything you can do; help: /help.
+press-out-of-date = This button has expired. Choose an option below.
+not-understood = Sorry, we did not understand that. Choose from the menu below or send /help.
+not-understood-file = You can send photos, files and voice messages only when prompted. To contact the organisers, send a text message.
+command-unknown = This command is not available. Choose from the menu below or send /help.
 text-too-long = The text is too long. The character limit is { $limit }. Shorten it and send it again.
-flood-warning = Too many actions in a row. Please wait a minute: there will be no answer until then.
+flood-warning = Too many requests. Wait a minute and try again.
 apology = Something went wrong on our side. Nothing was changed or lost. Try again; if that does not help, give the organisers this code: { $code }.
 fault-notice = <b>Error in the bot, code { $code }. Pass it on to whoever maintains the bot.</b>
-    Type of error: <code>{ $kind }</code>. Details are in the log under this code. The bot could not answer one person and apologised to them; no data were changed. Errors of this type will not be reported again today.
+    Type of error: <code>{ $kind }</code>. Details are in the log under this code. The bot could not answer one person and apologised to them; no data was changed. Errors of this type will not be reported again today.
 
-group-only-private = Write to the bot privately: it does not take applications or decisions in a group.
+group-only-private = Message the bot privately. Applications and decisions are not accepted in groups.
 group-open-private = Open a private chat
 
 lines = { $lines }
@@ -32,8 +32,8 @@ weekday-5 = Friday
 weekday-6 = Saturday
 weekday-7 = Sunday
 
-# Messages of which nobody knows whether they arrived the first time.
+# Marks a message that may already have been delivered.
 delivery-repeat = <i>Repeat: you may have received this message already.</i>
 
-# A paper could not be drawn, but its words are there.
-delivery-without-file = <i>The file could not be made, so here is the same information as text. Ask for the file again in a few minutes.</i>
+# Shown when a file could not be generated.
+delivery-without-file = <i>The file could not be generated, so here is the same information as text. Request the file again in a few minutes.</i>

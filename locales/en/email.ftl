@@ -1,11 +1,11 @@
-# Letters to members, and what they answer.
+# Outgoing and incoming email.
 
-letter-ending-reply = A question for the organisers? Just reply to this e-mail. To answer an invitation, vote or choose which e-mails you get, open a link in it and log in with the same address.
-letter-from-stranger-subject = Your e-mail was not passed on
+letter-ending-reply = A question for the organisers? Just reply to this email. To answer an invitation, vote or choose which emails you get, open a link in it and sign in with the same address.
+letter-from-stranger-subject = Your email was not forwarded
 letter-from-stranger =
-    We do not know this address, so your e-mail has not been passed on or kept.
+    We do not recognise this address, so your email has not been forwarded or stored.
 
-    If you take part in the cluster, write from the address at which you get our e-mails. If you do not yet, log in to the members’ page: { $address }
-letter-doubtful = (The mail server could not confirm that this e-mail came from this address. Phone the sender before you do what it asks.)
-letter-files-refused = Files that did not fit: { $names }
-letter-file-left = The file “{ $name }” did not fit into the e-mail. You will find it on your page: { $address }
+    If you take part in the cluster, write from the address at which you get our emails. If you do not yet, sign in to the website: { $address }
+letter-doubtful = (The mail server could not confirm that this email came from this address. Call the sender before acting on it.)
+letter-files-refused = Files over the limit: { $names }
+letter-file-left = The file “{ $name }” was too large to attach. You will find it on the website: { $address }

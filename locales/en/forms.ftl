@@ -1,35 +1,35 @@
-# Words that all questionnaires share: buttons, the review card, coming back to a draft, refusals.
+# Shared form messages: buttons, review, drafts and validation.
 
 form-step = Step { $step } of { $total }
-form-now = <i>Now:</i> { $value }
-form-now-typed = <i>Now (press to copy):</i>
+form-now = <i>Current:</i> { $value }
+form-now-typed = <i>Current (tap to copy):</i>
     <code>{ $value }</code>
-form-now-written = The current text; tap it to copy it:
+form-now-written = Current text (tap to copy):
 
     <pre>{ $value }</pre>
-form-answered-elsewhere = <b>This question has been closed meanwhile, so your answer went to nobody.</b> Open the section you need and start again.
+form-answered-elsewhere = <b>This question is no longer open, so your answer was not sent.</b> Open the section you need and start again.
 form-answer-back = Your text:
 
     <pre>{ $text }</pre>
 form-corrected = Your corrected answer has been saved.
 form-back = Back
 form-skip = Skip
-form-keep = Leave as it is
+form-keep = Keep as is
 form-remove = Delete
 form-cancel = Cancel
 form-later = Later
-form-correct = Correct
-form-which-line = <b>What is to be corrected?</b>
+form-correct = Edit
+form-which-line = <b>What would you like to edit?</b>
 form-take = Yes, { $value }
 form-share-contact = Send my phone number
 form-contact-taken = Phone number saved.
-form-kept = Your answers are kept in a draft.
+form-kept = Your answers have been saved as a draft.
 
 form-review = <b>Check your answers</b>
-form-change-line = To change a line, press the button with its name: the question will open again, and your other answers will be kept.
+form-change-line = To edit a field, press its button. Your other answers will not change.
 form-write-again = To correct what you wrote, send the new text.
 form-line = <b>{ $label }:</b> { $value }
-form-line-empty = <b>{ $label }:</b> not given
+form-line-empty = <b>{ $label }:</b> not provided
 form-file-attached = file attached
 
 form-left = Your answers have been saved as a draft: step { $step } of { $total }.
@@ -47,20 +47,20 @@ form-back-to-begun = Back to my draft
 form-start-over = Start over
 form-start-over-sure = Start over? All the answers in this draft will be deleted.
 form-yes-start-over = Yes, start over
-form-delete = Delete the draft
+form-delete = Delete draft
 form-delete-sure = <b>Delete the draft: { $form }?</b> Its answers will be lost.
 form-yes-delete = Yes, delete
 form-deleted = The draft has been deleted.
 
-form-review-takes-buttons = All the answers are there. Press the first button below them, or the name of the line you want to change.
-form-not-optional = This question cannot be skipped. Answer it now or come back to it later: your draft will be kept.
+form-review-takes-buttons = The form is complete. Press the first button to continue, or choose a field to edit.
+form-not-optional = This question is required. Answer it now or come back later: your draft is saved.
 form-not-answered = You have not answered this question yet. Please answer it.
 form-first-question = This is the first question, so there is nothing to go back to. Please answer it.
-form-no-such-question = This question is no longer asked: it depends on your other answers. Choose another line.
+form-no-such-question = This question no longer applies. Choose another field.
 form-choose-button = Choose one of the buttons under the question.
-form-contact-foreign = This is somebody else’s contact. Press “Send my phone number” or type your work number.
-form-expects-text = This question needs an answer in words. Write it in one message.
-form-expects-card = Particulars cannot be read from this message. Copy them as text and paste it here, or type the INN.
+form-contact-foreign = This is someone else’s contact. Press “Send my phone number” or type your work number.
+form-expects-text = Type your answer in one message.
+form-expects-card = Details cannot be read from this message. Copy them as text and paste it here, or type the INN.
 form-expects-file = Please attach a file here (up to 20 MB), or skip the question.
 form-expects-message = Please write a text, or send one photo or one document with a caption.
 form-expects-parts = You can send text, photos and documents here. That message could not be used: send it as text or as a file.
@@ -77,4 +77,4 @@ form-album = An album cannot be used here: send one photo or one document with a
 form-file-too-large = The file is larger than 20 MB. Make it smaller, or attach a photo of the document.
 form-file-empty = The file is empty. Check it and attach it again.
 form-file-kind = This kind of file is not accepted. You can attach: { $kinds }.
-form-out-of-date = This button is out of date. This is where you are now.
+form-out-of-date = This button has expired. Continue from here.

@@ -1,19 +1,19 @@
-# What is wrong with an answer and what to do. $field: inn, ogrn, kpp or phone.
+# Validation errors. $field is inn, ogrn, kpp or phone.
 
 answers-empty = The answer is empty. Write it as text and send it again.
-answers-too-long = The answer is too long: there is room for { $limit } { $limit ->
+answers-too-long = The answer is too long: the limit is { $limit } { $limit ->
         [one] character
        *[other] characters
     }. Shorten it by { $excess } { $excess ->
         [one] character
        *[other] characters
     } and send it again.
-answers-cut = The answer is too long: there is room for { $limit } { $limit ->
+answers-cut = The answer is too long: the limit is { $limit } { $limit ->
         [one] character
        *[other] characters
-    }. It filled a whole Telegram message, and if the rest arrived as a separate one, it was not taken. Shorten the whole answer and send it as one message.
-answers-name-letters = A name needs at least one letter. Write it in full and send it again.
-answers-nonsense = “{ $typed }” does not look like an answer. Write it in full and send it again.
+    }. It filled a whole Telegram message, and if the rest arrived as a separate one, that part was not saved. Shorten the whole answer and send it as one message.
+answers-name-letters = A name needs at least one letter. Enter it in full and send it again.
+answers-nonsense = “{ $typed }” does not look like an answer. Enter it in full and send it again.
 
 answers-number-absent = { $field ->
         [inn] There are no digits in the answer. Send the INN: 10 digits for an organisation, 12 for an entrepreneur.
@@ -22,14 +22,14 @@ answers-number-absent = { $field ->
        *[phone] There are no digits in the answer. Send the phone number, for example +7 (383) 000-00-01.
     }
 answers-number-odd = { $field ->
-        [inn] An INN consists of digits only, but your answer has letters or other signs. Send one INN in digits.
-       *[ogrn] An OGRN consists of digits only, but your answer has letters or other signs. Send one OGRN in digits.
+        [inn] An INN consists of digits only, but your answer has letters or symbols. Send one INN in digits.
+       *[ogrn] An OGRN consists of digits only, but your answer has letters or symbols. Send one OGRN in digits.
     }
 answers-number-fix = { $field ->
         [inn] The INN has characters other than digits. Did you mean { $number }? If so, confirm; if not, send the INN again.
         [ogrn] The OGRN has characters other than digits. Did you mean { $number }? If so, confirm; if not, send the OGRN again.
-        [kpp] There is a typing mistake in the KPP. Did you mean { $number }? If so, confirm; if not, send the KPP again.
-       *[phone] There is a typing mistake in the phone number. Did you mean { $number }? If so, confirm; if not, send the number again.
+        [kpp] There is a typo in the KPP. Did you mean { $number }? If so, confirm; if not, send the KPP again.
+       *[phone] There is a typo in the phone number. Did you mean { $number }? If so, confirm; if not, send the number again.
     }
 
 answers-inn-length = An organisation’s INN has 10 digits, an entrepreneur’s has 12. You entered { $count } { $count ->
@@ -56,8 +56,8 @@ answers-ogrn-checksum = { $count ->
         [15] There is a mistake in the OGRNIP: its check digit does not match.
        *[13] There is a mistake in the OGRN: its check digit does not match.
     } Compare every digit with the document and send it again.
-answers-ogrn-needs-entrepreneur = You gave the INN of an entrepreneur (12 digits), but an OGRN of 13 digits belongs to an organisation. Send the OGRNIP of 15 digits or correct the INN.
-answers-ogrn-needs-organisation = You gave the INN of an organisation (10 digits), but an OGRNIP of 15 digits belongs to an entrepreneur. Send the OGRN of 13 digits or correct the INN.
+answers-ogrn-needs-entrepreneur = You entered the INN of an entrepreneur (12 digits), but an OGRN of 13 digits belongs to an organisation. Send the OGRNIP of 15 digits or correct the INN.
+answers-ogrn-needs-organisation = You entered the INN of an organisation (10 digits), but an OGRNIP of 15 digits belongs to an entrepreneur. Send the OGRN of 13 digits or correct the INN.
 
 answers-kpp-length = A KPP has 9 characters. You entered { $count } { $count ->
         [one] character
@@ -66,23 +66,23 @@ answers-kpp-length = A KPP has 9 characters. You entered { $count } { $count ->
 answers-kpp-shape = A KPP consists of digits; only the fifth and sixth characters may be Latin letters. Check it and send it again.
 answers-kpp-zeros = A KPP cannot be all zeros. Send the KPP from the certificate or the register extract, or skip the question if there is none.
 
-answers-phone-odd = A phone number may contain digits, “+”, brackets and hyphens, but your answer has letters or other signs. Send one number, for example +7 (383) 000-00-01 ext. 12.
+answers-phone-odd = A phone number may contain digits, “+”, brackets and hyphens, but your answer has letters or symbols. Send one number, for example +7 (383) 000-00-01 ext. 12.
 answers-phone-no-code = The area code is missing. Send the whole number, for example +7 (383) 000-00-01.
 answers-phone-digit-missing = A digit is missing: a Russian number has 10 digits after +7 or 8. Check the number and send it again.
 answers-phone-short = The phone number is too short. Send the whole number, including the area code, for example +7 (383) 000-00-01.
 answers-phone-long = The phone number has the wrong number of digits. A Russian number has 10 digits after +7; for another country, begin with “+” and the country code.
 answers-phone-country = No country has this dialling code. A Russian number begins with +7 or 8. Check it and send it again.
 
-answers-email-at = There is no “@” in the e-mail address. Send the whole address, for example name@example.org.
-answers-email-fix = There is a typing mistake in the address. Did you mean { $address }? If so, confirm; if not, send the address again.
+answers-email-at = There is no “@” in the email address. Send the whole address, for example name@example.org.
+answers-email-fix = There is a typo in the address. Did you mean { $address }? If so, confirm; if not, send the address again.
 answers-email-two-scripts = { $typed } mixes Russian and Latin letters. Switch the keyboard, type the address again and send it.
-answers-email-shape = { $typed } does not look like an e-mail address. Send one address, for example name@example.org.
+answers-email-shape = { $typed } does not look like an email address. Send one address, for example name@example.org.
 
-answers-date-shape = This date could not be read: { $typed }. Write the day, month and year, for example 05.07.2016 or 5 July 2016.
-answers-date-year = Check the year: you entered { $year }. Write the day, month and year, for example 05.07.2016.
-answers-date-year-missing = The year is missing. Write the day, month and year, for example 05.07.2016.
+answers-date-shape = This date could not be read: { $typed }. Enter the day, month and year, for example 05.07.2016 or 5 July 2016.
+answers-date-year = Check the year: you entered { $year }. Enter the day, month and year, for example 05.07.2016.
+answers-date-year-missing = The year is missing. Enter the day, month and year, for example 05.07.2016.
 answers-date-year-missing-fix = The year is missing. Did you mean { $date }? If so, confirm; if not, send the date with the year.
-answers-date-month = There is no month { $month }. Write the day, month and year, for example 05.07.2016.
+answers-date-month = There is no month { $month }. Enter the day, month and year, for example 05.07.2016.
 answers-date-day = There is no such date: { $month ->
         [1] January
         [2] February
@@ -100,39 +100,39 @@ answers-date-day = There is no such date: { $month ->
         [one] day
        *[other] days
     }, but you entered { $day }. Check it and send it again.
-answers-reason-words = Write in words why the meeting decides this item.
+answers-reason-words = Explain why the meeting is deciding this item.
 
-# Why a day or a time does not do and what to do. $offer is what is suggested instead; none: nothing.
+# Date and time errors. $offer is the suggested value, or "none".
 
-moments-shape = This day and time could not be read: { $typed }. Write, for example, “5 July 14:00”, “tomorrow 10am” or “on Friday at 15:30”.
-moments-day-shape = This day could not be read: { $typed }. Write, for example, “5 July”, “Friday” or “in 2 weeks”.
-moments-clock = There is no such time: { $time }. Write the day and time again: hours from 00 to 23, minutes from 00 to 59.
-moments-month = There is no month { $month }. Write the day and month again, for example 05.07 (5 July).
-moments-year = Check the year: { $year }. Write the date again.
+moments-shape = This day and time could not be read: { $typed }. Enter, for example, “5 July 14:00”, “tomorrow 10am” or “on Friday at 15:30”.
+moments-day-shape = This day could not be read: { $typed }. Enter, for example, “5 July”, “Friday” or “in 2 weeks”.
+moments-clock = There is no such time: { $time }. Enter the day and time again: hours from 00 to 23, minutes from 00 to 59.
+moments-month = There is no month { $month }. Enter the day and month again, for example 05.07 (5 July).
+moments-year = Check the year: { $year }. Enter the date again.
 
 moments-time-missing = { $offer ->
-        [none] The time is missing: { $date }. Write the day and time together.
-       *[other] The time is missing: { $date }. If you meant { $offer }, confirm; if not, write the day and time together.
+        [none] The time is missing: { $date }. Enter the day and time together.
+       *[other] The time is missing: { $date }. If you meant { $offer }, confirm; if not, enter the day and time together.
     }
 moments-time-unneeded = { $offer ->
-        [none] Only the day is needed here, not the time. Write the day again.
-       *[other] Only the day is needed here, not the time. If you meant { $offer }, confirm; if not, write the day again.
+        [none] Only the day is needed here, not the time. Enter the day again.
+       *[other] Only the day is needed here, not the time. If you meant { $offer }, confirm; if not, enter the day again.
     }
 moments-bare = { $offer ->
-        [none] “{ $typed }” could be a day, an hour or a year. Write the time with minutes, for example 10:00, and the year with four digits.
-       *[other] “{ $typed }” could be a day, an hour or a year. If you meant { $offer }, confirm; if not, write the time with minutes and the year with four digits.
+        [none] “{ $typed }” could be a day, an hour or a year. Enter the time with minutes, for example 10:00, and the year with four digits.
+       *[other] “{ $typed }” could be a day, an hour or a year. If you meant { $offer }, confirm; if not, enter the time with minutes and the year with four digits.
     }
 moments-hour = { $offer ->
-        [none] Does “{ $typed }” mean { $early } or { $late }? Write the day and time again, including the minutes.
-       *[other] Does “{ $typed }” mean { $early } or { $late }? If you meant { $offer }, confirm; if not, write the day and time again, including the minutes.
+        [none] Does “{ $typed }” mean { $early } or { $late }? Enter the day and time again, including the minutes.
+       *[other] Does “{ $typed }” mean { $early } or { $late }? If you meant { $offer }, confirm; if not, enter the day and time again, including the minutes.
     }
 moments-midnight = { $offer ->
-        [none] Midnight could be the beginning or the end of the day. Write the date with 00:00 (the beginning) or 23:59 (the end).
-       *[other] Midnight could be the beginning or the end of the day. If you meant { $offer }, confirm; if not, write the date with 00:00 (the beginning) or 23:59 (the end).
+        [none] Midnight could be the beginning or the end of the day. Enter the date with 00:00 (the beginning) or 23:59 (the end).
+       *[other] Midnight could be the beginning or the end of the day. If you meant { $offer }, confirm; if not, enter the date with 00:00 (the beginning) or 23:59 (the end).
     }
 moments-two = { $offer ->
-        [none] “{ $typed }” could mean { $date } or { $other }. Write the full date, for example 05.07.2016 (5 July).
-       *[other] “{ $typed }” could mean { $date } or { $other }. If you meant the first ({ $offer }), confirm; if not, write the full date.
+        [none] “{ $typed }” could mean { $date } or { $other }. Enter the full date, for example 05.07.2016 (5 July).
+       *[other] “{ $typed }” could mean { $date } or { $other }. If you meant the first ({ $offer }), confirm; if not, enter the full date.
     }
 moments-weekday = The day of the week does not match: “{ $typed }”, but { $date } is a { $weekday ->
         [1] Monday
@@ -148,27 +148,27 @@ moments-weekday = The day of the week does not match: “{ $typed }”, but { $d
     }
 
 moments-passed = { $offer ->
-        [none] That time has already passed: { $moment }. Write a day and time in the future.
-       *[other] That time has already passed: { $moment }. If you meant { $offer }, confirm; if not, write the day and time again.
+        [none] That time has already passed: { $moment }. Enter a day and time in the future.
+       *[other] That time has already passed: { $moment }. If you meant { $offer }, confirm; if not, enter the day and time again.
     }
 moments-day-passed = { $offer ->
-        [none] That day has already passed: { $date }. Write today or a later day.
-       *[other] That day has already passed: { $date }. If you meant { $offer }, confirm; if not, write the day again.
+        [none] That day has already passed: { $date }. Enter today or a later day.
+       *[other] That day has already passed: { $date }. If you meant { $offer }, confirm; if not, enter the day again.
     }
 moments-date-passed = { $offer ->
-        [none] This year’s date has passed, and the next one is a long way off: { $date }. Write the date with the year.
-       *[other] This year’s date has passed, and the next one is a long way off: { $date }. If you meant { $offer }, confirm; if not, write another date.
+        [none] This year’s date has passed, and the next one is a long way off: { $date }. Enter the date with the year.
+       *[other] This year’s date has passed, and the next one is a long way off: { $date }. If you meant { $offer }, confirm; if not, enter another date.
     }
 moments-far = { $offer ->
-        [none] This date is more than six months ahead: { $date }. Write the date with the year.
-       *[other] This date is more than six months ahead: { $date }. If you meant { $offer }, confirm; if not, write another date.
+        [none] This date is more than six months ahead: { $date }. Enter the date with the year.
+       *[other] This date is more than six months ahead: { $date }. If you meant { $offer }, confirm; if not, enter another date.
     }
 
 moments-time-skipped = { $offer ->
-        [none] There is no { $time } on that day: the clocks go forward ({ $date }). Write another time.
-       *[other] There is no { $time } on that day: the clocks go forward ({ $date }). If you meant { $offer }, confirm; if not, write another time.
+        [none] There is no { $time } on that day: the clocks go forward ({ $date }). Enter another time.
+       *[other] There is no { $time } on that day: the clocks go forward ({ $date }). If you meant { $offer }, confirm; if not, enter another time.
     }
 moments-time-twice = { $offer ->
-        [none] { $time } occurs twice on that day: the clocks go back ({ $date }). Write another time.
-       *[other] { $time } occurs twice on that day: the clocks go back ({ $date }). If you meant the first one, { $offer }, confirm; if not, write another time.
+        [none] { $time } occurs twice on that day: the clocks go back ({ $date }). Enter another time.
+       *[other] { $time } occurs twice on that day: the clocks go back ({ $date }). If you meant the first one, { $offer }, confirm; if not, enter another time.
     }

@@ -1,4 +1,4 @@
-# The papers of a meeting: minutes, extract, attendance sheet, votes by name, summary.
+# Generated reports: minutes, extract, attendance sheet, votes by name and summary.
 
 paper-language = en-GB
 paper-day = { $day }
@@ -7,18 +7,18 @@ paper-minutes = MINUTES No. { NUMBER($number, useGrouping: 0) } of { $day }
 paper-when = Date and time
 paper-when-held = { $day }, { $hours }
 paper-where = Place
-paper-form = Form
+paper-form = Format
 paper-chair = Chair
 paper-secretary = Secretary
-paper-counting = Counting commission
-paper-counts = Counting commission
+paper-counting = Counting committee
+paper-counts = Counting committee
 
 paper-present = Present
-paper-quorum = Registered: { $registered } of { $eligible } { $eligible ->
+paper-quorum = Checked in: { $registered } of { $eligible } { $eligible ->
         [one] participant
        *[other] participants
     } with a vote ({ $percent }%), { $in_person } in person and { $online } online. There is a quorum.
-paper-no-quorum = Registered: { $registered } of { $eligible } { $eligible ->
+paper-no-quorum = Checked in: { $registered } of { $eligible } { $eligible ->
         [one] participant
        *[other] participants
     } with a vote ({ $percent }%), { $in_person } in person and { $online } online. There is no quorum.
@@ -39,7 +39,7 @@ paper-reworded = reworded after the notice, which said “{ $was }”
 paper-reworded-for = Reworded after the notice. Reason for deciding it: { $reason }
 paper-added = added later
 paper-added-for = Added later: { $reason }
-paper-heard = HEARD: { $title }
+paper-heard = PRESENTED: { $title }
 paper-speaker = Speaker: { $name }
 paper-spoke = DISCUSSION:
 paper-resolved = RESOLVED:
@@ -47,10 +47,10 @@ paper-proposed = PROPOSED:
 paper-votes = Votes: { $votes }.
 paper-against = Voted against and asked to have it recorded: { $names }.
 paper-entered = Votes entered by an organiser: { $votes }.
-paper-opinion = Special opinion, { $whose }:
+paper-opinion = Dissenting opinion, { $whose }:
 
-paper-assignments = Assignments
-paper-column-task = Assignment
+paper-assignments = Action items
+paper-column-task = Action item
 paper-column-who = Responsible
 paper-column-due = Due
 paper-annexes = Annexes
@@ -59,7 +59,7 @@ paper-annex-of = to minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
 
 paper-extract = EXTRACT from minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
 paper-extract-draft = EXTRACT from draft minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
-paper-extract-true = This extract is true to the minutes.
+paper-extract-true = Certified as a true extract.
 
 paper-attendance = ATTENDANCE SHEET
 paper-voting = Participants with a vote
@@ -70,16 +70,16 @@ paper-column-organisations = Organisations
 paper-not-voted = did not vote
 paper-absent = absent
 
-paper-summary = SUMMARY FOR MANAGEMENT, { $day }
+paper-summary = EXECUTIVE SUMMARY, { $day }
 paper-participants = Participants
 paper-next-meeting = Next meeting
 paper-decided = { $source }: { $text }
 paper-last-decisions = Latest decisions
-paper-road-map = Road map
+paper-road-map = Roadmap
 paper-column-phase = Phase
 paper-column-done = Done
 paper-column-following = Next milestone
 paper-done-of = { $done } of { $planned }
 paper-overdue = Overdue: { $count }
-paper-open-assignments = Open assignments: { $count }
+paper-open-assignments = Open action items: { $count }
 paper-more = And { $count } more.

@@ -1,4 +1,4 @@
-# Слова всего бота: ответы на непонятное, страницы, дни недели, часовые пояса.
+# Shared messages: errors, pagination, weekdays and time zones.
 
 press-out-of-date = Эта кнопка устарела. Показываем, что можно сделать сейчас.
 not-understood = Сейчас вас ни о чём не спрашивали. Нажмите кнопку в меню ниже или откройте справку: /help.
@@ -32,8 +32,8 @@ weekday-5 = пятница
 weekday-6 = суббота
 weekday-7 = воскресенье
 
-# Письма, о которых неизвестно, дошли ли они в первый раз.
+# Marks a message that may already have been delivered.
 delivery-repeat = <i>Повтор: возможно, вы уже получили это сообщение.</i>
 
-# Бумага не нарисовалась, а её слова есть.
+# Shown when a file could not be generated.
 delivery-without-file = <i>Файл сделать не получилось, поэтому здесь то же самое текстом. Попросите файл ещё раз через несколько минут.</i>

@@ -1,4 +1,4 @@
-# Слова, общие для всех анкет: кнопки, карточка проверки, возвращение к начатому, отказы.
+# Shared form messages: buttons, review, drafts and validation.
 
 form-step = Шаг { $step } из { $total }
 form-now = <i>Сейчас:</i> { $value }

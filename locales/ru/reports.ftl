@@ -1,4 +1,4 @@
-# Бумаги собрания: протокол, выписка, лист регистрации, поимённые голоса, сводка.
+# Generated reports: minutes, extract, attendance sheet, votes by name and summary.
 
 paper-language = ru-RU
 paper-day = { $day }

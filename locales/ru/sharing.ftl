@@ -1,4 +1,4 @@
-# Уведомления о собраниях и голосованиях простым текстом, для почты.
+# Plain-text notices to paste into an email.
 
 letters-take = Текст для письма
 letters-text = <b>Текст для письма</b>

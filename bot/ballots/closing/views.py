@@ -68,7 +68,7 @@ def extension_receipt(ballot: Ballot) -> Screen:
 def with_follow_up_buttons(
     result_view: Screen, ballot: Ballot, verdict: str, *, is_meeting_in_progress: bool
 ) -> Screen:
-    """Prepend the organiser's "Run the meeting" and "Repeat" buttons where they apply."""
+    """Prepend the organiser's "Manage meeting" and "Repeat" buttons where they apply."""
     meeting_row = manage_meeting_row(ballot) if is_meeting_in_progress else []
     repeat_row = [Button(Text("ballot-repeat"), callbacks.RepeatBallot(ballot.id))]
     rows = [meeting_row, repeat_row if is_repeatable(verdict) else []]

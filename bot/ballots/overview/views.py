@@ -280,7 +280,7 @@ def _meeting_rows(ballot: Ballot) -> list[list[Button]]:
 
 
 def manage_meeting_row(ballot: Ballot) -> list[Button]:
-    """Return a row with the "Run the meeting" button; empty if there is no meeting."""
+    """Return a row with the "Manage meeting" button; empty if there is no meeting."""
     return (
         [Button(Text("meeting-manage"), ManageMeeting(ballot.meeting_id))]
         if ballot.meeting_id

@@ -1,6 +1,6 @@
-# The text of an announcement: writing it, trying it out, and how long it may be.
+# Composing, previewing and length limits.
 
-question-announcement = <b>Write the announcement in one message.</b> You can send photos and documents before, with or after the text. You will see a preview first: nobody receives it until you confirm.
+question-announcement = <b>Write the announcement in one message.</b> You can send photos and documents before, with or after the text. You will see a preview first: no one receives it until you confirm.
 form-name-announcement = announcement
 
 writing-heading = <b>Announcement No. { $number }</b>
@@ -11,66 +11,66 @@ writing-message = { $heading }
     { $text }
 
 writing-go-on = Next: recipients
-writing-rewrite = Change the text
+writing-rewrite = Edit text
 writing-attach = Attach files
 writing-drop = Delete
 writing-drop-sure = Delete announcement No. { $number }? Its text and files cannot be restored.
 writing-drop-yes = Yes, delete it
 writing-as-it-was = Announcement No. { $number } has not been changed.
-writing-what-for = <b>Is this for announcement No. { $number }?</b> Your message can be added to the end of the text or replace it completely. Nobody has received it yet.
+writing-what-for = <b>Is this for announcement No. { $number }?</b> Your message can be added to the end of the text or replace it completely. No one has received it yet.
 writing-add = Add
 writing-instead = Replace
-writing-neither = Leave it as it was
-writing-test = Send a test to me
-writing-test-comes = The announcement is on its way to you alone, exactly as people will receive it.
+writing-neither = Keep unchanged
+writing-test = Send me a test
+writing-test-comes = A test is on its way to you, exactly as recipients will see it.
 writing-was-test = <b>That was a test.</b> The message above is announcement No. { $number } as others will see it; so far only you have received it. Its buttons will work for the people you send it to.
 
-writing-files-need-words = The files need a text. Write it as a message.
+writing-files-need-words = Send some text to go with the files.
 writing-too-many-files = An announcement can have up to { $most } { $most ->
         [one] file
        *[other] files
     }. This file was not added; the others are still there.
 writing-too-long = The text is too long: { $limit } { $limit ->
-        [one] character fits
-       *[other] characters fit
+        [one] character is allowed
+       *[other] characters are allowed
     } here. Make it { $excess } { $excess ->
         [one] character
        *[other] characters
     } shorter, or attach a document.
 writing-cut = The text is too long: { $limit } { $limit ->
-        [one] character fits
-       *[other] characters fit
-    } here. It filled a whole Telegram message, and if the rest arrived as a separate one, it was not taken. Shorten the whole text and send it as one message, or attach a document.
+        [one] character is allowed
+       *[other] characters are allowed
+    } here. It filled a whole Telegram message, and if the rest arrived as a separate one, that part was not saved. Shorten the whole text and send it as one message, or attach a document.
 
-# Whom an announcement is for, and how many people that is.
+# Audience selection.
 
 audiences-question = <b>Who is announcement No. { $number } for?</b> It goes to the representatives of accepted organisations, once to each person.
 audiences-everybody = All participants
 audiences-role = By cluster role
 audiences-chosen = Selected organisations
 audiences-which-role = <b>Which cluster role should receive the announcement?</b>
-audiences-which-organisations = <b>Tick the organisations that should receive the announcement.</b> Press again to remove a tick.
+audiences-which-organisations = <b>Select the organisations that should receive the announcement.</b> Press again to deselect.
 audiences-ticked = ✓ { $name }
 audiences-unticked = { $name }
 audiences-done = Done ({ $organisations })
-audiences-nothing-chosen = No organisation is ticked. Tick at least one.
+audiences-nothing-chosen = No organisation is selected. Select at least one.
 
 audiences-competence = By expertise
-question-competence = <b>What should the organisations be able to do?</b> Write a word or two, for example: sterilisation. We will tick every organisation that mentions it in its specialisation or offers; you can change the ticks.
+question-competence = <b>What expertise are you looking for?</b> Enter a word or two, for example: sterilisation. We will select every organisation that mentions it in its specialisation or offers; you can change the selection.
 form-name-competence = audience of an announcement
-audiences-nobody-found = No participant matches. Try other words, or tick the organisations yourself: “Selected organisations”.
-audiences-unacknowledged = Who has not acknowledged
-audiences-which-unacknowledged = <b>Which announcement have they not acknowledged?</b> We will tick the organisations where nobody has acknowledged it; you can change the ticks.
+audiences-nobody-found = No participant matches. Try other words, or select the organisations yourself: “Selected organisations”.
+audiences-unacknowledged = Not acknowledged
+audiences-which-unacknowledged = <b>Which announcement have they not acknowledged?</b> We will select the organisations where no one has acknowledged it; you can change the selection.
 audiences-none-unacknowledged = No announcement sent so far has an “Acknowledged” button.
 audiences-unreached = Missed an earlier one
-audiences-which-unreached = <b>Which announcement did they miss?</b> We will tick the organisations where nobody received it; you can change the ticks.
+audiences-which-unreached = <b>Which announcement did they miss?</b> We will select the organisations where no one received it; you can change the selection.
 audiences-none-unreached = No announcement has been sent yet.
 audiences-voting-unticked = Voting only
 audiences-voting-ticked = ✓ Voting only
 
 audiences-choose = Choose recipients
 audiences-change = Change recipients
-audiences-to-everybody = To: all participants of the cluster.
+audiences-to-everybody = To: all cluster participants.
 audiences-to-role = To: participants with the role “{ $role }”.
 audiences-to-chosen = To: selected organisations ({ $organisations }).
 audiences-voting-only = Main representatives only: one person from each organisation that has a vote.
@@ -82,39 +82,39 @@ audiences-reach = It will reach { $people ->
        *[other] { $organisations } organisations
     }{ $unreachable ->
         [0] {""}
-       *[other] ; are out of reach and will not receive it: { $unreachable }
+       *[other] ; unreachable and will not receive it: { $unreachable }
     }{ $absent ->
         [0] .
-       *[other] ; have never logged in and will not receive it: { $absent }.
+       *[other] ; never signed in and will not receive it: { $absent }.
     }
 audiences-silent = { $organisations ->
         [one] { $organisations } organisation has
        *[other] { $organisations } organisations have
-    } no representative at present: tell them some other way.
+    } no representative at present: contact them another way.
 
-# Announcements: urgency, quiet hours, topic.
+# Urgency, quiet hours and topics.
 
 topic-general = general
 topic-events = events
 topic-projects = projects
 
 importance-is-normal = Normal announcement: it will not be delivered during quiet hours (from { $closes } to { $opens } and at weekends). Topic: { $topic }.
-importance-is-urgent = <b>Urgent announcement:</b> it will be delivered at once, even at night or at a weekend. Topic: { $topic }.
-importance-now-quiet = It is quiet hours now: the announcement will go out on { $at }. Those who have chosen to receive announcements at any time will get it at once.
-importance-planned-quiet = The chosen time is within quiet hours: people will receive the announcement on { $at }. For earlier delivery, choose another time, or cancel the sending and make the announcement urgent.
+importance-is-urgent = <b>Urgent announcement:</b> it will be delivered immediately, even at night or at a weekend. Topic: { $topic }.
+importance-now-quiet = Quiet hours are in effect: the announcement will go out on { $at }. Those who have chosen to receive announcements at any time will get it immediately.
+importance-planned-quiet = The chosen time is within quiet hours: people will receive the announcement on { $at }. For earlier delivery, choose another time, or cancel sending and make the announcement urgent.
 importance-muted = { $people ->
         [one] { $people } person has
        *[other] { $people } people have
     } muted this topic and will not get it.
 importance-waits = <b>Announcement No. { $number } is waiting for quiet hours to end: people will receive it on { $at }.</b>
 
-importance-make-urgent = Make it urgent
-importance-make-normal = Make it normal
+importance-make-urgent = Mark as urgent
+importance-make-normal = Mark as normal
 importance-topic = Topic: { $topic }
 importance-send-later = Send after quiet hours
 importance-which-topic = <b>What is announcement No. { $number } about?</b> Anyone who has muted the topic in “Notifications” will not receive it.
 importance-sure = <b>Send urgent announcement No. { $number }?</b> { $people ->
         [one] { $people } person
        *[other] { $people } people
-    } will receive it at once, even at night or at a weekend. Use this only for news that cannot wait for working hours.
-importance-yes-urgent = Yes, send it at once
+    } will receive it immediately, even at night or at a weekend. Use this only for news that cannot wait for working hours.
+importance-yes-urgent = Yes, send now

@@ -1,17 +1,17 @@
-# Correcting an announcement that is out: the new text, the confirmation, what became of the copies.
+# Correcting a sent announcement.
 
 question-correction = <b>Write the whole new text of the announcement in one message.</b> Formatting is kept. You will see a preview first; nothing changes until you confirm.
 form-name-correction = correction of an announcement
 
-corrections-fix = Correct the text
-corrections-go-on = Correct it for everybody
+corrections-fix = Correct text
+corrections-go-on = Correct it for everyone
 corrections-offer = <b>You edited your message, but announcement No. { $number } has already gone out with the earlier text.</b>
 
     { $text }
-corrections-other-text = A different text
-corrections-leave = Leave it as it is
+corrections-other-text = Use different text
+corrections-leave = Keep as is
 corrections-yes = Yes, correct it
-corrections-sure = <b>Correct announcement No. { $number } for everybody?</b> For those who have received it ({ $sent }), the new text will replace the old one silently, marked “corrected”.{ $waiting ->
+corrections-sure = <b>Correct announcement No. { $number } for everyone?</b> For those who have received it ({ $sent }), the new text will replace the old one silently, marked “corrected”.{ $waiting ->
         [0] {""}
        *[other] {" "}The others ({ $waiting }) will receive the new text straight away.
     }
@@ -29,30 +29,30 @@ corrections-count-unchanged = Could not be corrected, still have the earlier tex
 corrections-count-waiting = Still being corrected: { $copies }.
 
 corrections-withdrawn = The announcement has been withdrawn: there is nothing to correct. Write a new one.
-corrections-not-sent = The announcement has not been sent to anybody yet: while it is a draft, simply change the text.
+corrections-not-sent = The announcement has not been sent to anyone yet: while it is a draft, simply change the text.
 corrections-same = This text is the same as before: there is nothing to correct.
 corrections-text-only = Only the text can be corrected: write it without a file. The announcement’s attachments will not change.
-corrections-made-already = This correction has already been made. This is how things stand now.
-corrections-overtaken = Somebody corrected the text while you were writing. Read it and, if necessary, correct it again.
+corrections-made-already = This correction has already been made. Here is the current status.
+corrections-overtaken = Someone corrected the text while you were writing. Read it and, if necessary, correct it again.
 
-# Taking an announcement back: the question, the note, what became of the copies.
+# Withdrawing an announcement.
 
 withdrawals-note = Announcement No. { $number } was withdrawn by an organiser on { $at }. Please disregard it.
 withdrawals-in-place = Announcement No. { $number } has been withdrawn.
 withdrawals-sure = <b>Withdraw announcement No. { $number }?</b> For those who have received it ({ $sent }), { $old ->
         [0] it will be deleted
        *[other] a note will replace the text, because Telegram does not allow deletion after two days
-    }, and each of them will be told that it has been withdrawn.{ $waiting ->
+    }, and each of them will be notified that it has been withdrawn.{ $waiting ->
         [0] {""}
        *[other] {" "}Messages not yet sent ({ $waiting }) will not go out.
     }
 withdrawals-files-stay = The attached files will stay in the chats.
 withdrawals-yes = Yes, withdraw it
-withdrawals-at = Withdrawn on { $at }. Nobody else will receive it; those who already had have been told that it was withdrawn.
+withdrawals-at = Withdrawn on { $at }. No one else will receive it; those who already had have been notified that it was withdrawn.
 withdrawals-count-deleted = Deleted from chats: { $copies }.
 withdrawals-count-replaced = Replaced by a note: { $copies }.
 withdrawals-count-waiting = Still being deleted: { $copies }.
 withdrawals-count-unchanged = Could be neither deleted nor replaced: { $copies }.
 
 withdrawals-withdraw = Withdraw
-withdrawals-already-withdrawn = The announcement has already been withdrawn. This is how things stand now.
+withdrawals-already-withdrawn = The announcement has already been withdrawn. Here is the current status.

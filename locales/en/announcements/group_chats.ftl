@@ -1,14 +1,14 @@
-# Groups and channels to which announcements go as well.
+# Posting to groups and channels.
 
 chat-group = group
 chat-channel = channel
 chats-button = Groups and channels
 chats-all = All groups and channels
-chats-open-bot = Open the bot
+chats-open-bot = Open bot
 chats-link = Post announcements there
 chats-decline = Do not post
 chats-unlink = Stop posting
-chats-offered = <b>The bot is now an administrator: { $kind } “{ $title }”.</b> Post announcements there? Each one is posted only if you choose that on its card, and everybody there will be able to read it, whether or not they are in the cluster.
+chats-offered = <b>The bot is now an administrator: { $kind } “{ $title }”.</b> Post announcements there? Each one is posted only if you choose that on its card, and everyone there will be able to read it, whether or not they are in the cluster.
 chats-brought-by = It was added there by an organiser: { $name }.
 chats-linked = <b>{ $kind } “{ $title }”</b>: announcements can now be posted there. Choose where each one goes on its card: “Groups and channels”.
 chats-declined = <b>{ $kind } “{ $title }”</b>: announcements will not be posted there.
@@ -16,11 +16,11 @@ chats-lost = <b>The bot is no longer an administrator: { $kind } “{ $title }�
 chats-left = The bot is no longer an administrator there. Make it an administrator again yourself, and it will ask the organisers.
 chats-list = <b>Groups and channels where announcements can be posted</b>
 chats-none = Announcements are not posted to any group or channel yet.
-chats-how = To add a group or channel, make the bot an administrator there yourself: it will then ask the organisers. If somebody else adds it, it will not ask.
+chats-how = To add a group or channel, make the bot an administrator there yourself: it will then ask the organisers. If someone else adds it, it will not ask.
 chats-row = { $title }
 chats-row-offered = Decide: { $title }
 chats-row-chosen = ✓ { $title }
-chats-choose = <b>Where else should announcement No. { $number } be posted?</b> Tick the places. Everybody there will be able to read it, whether or not they are in the cluster.
+chats-choose = <b>Where else should announcement No. { $number } be posted?</b> Select the places. Everyone there will be able to read it, whether or not they are in the cluster.
 chats-posted = <b>Announcement No. { $number } in groups and channels</b>
 chats-posted-nowhere = It was sent to people only.
 chats-line = { $title } — { $state }

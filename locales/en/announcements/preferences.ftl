@@ -1,11 +1,11 @@
-# Notifications: when announcements come to a person, and which.
+# Notification preferences.
 
 preferences-quiet = <b>Normal announcements wait until quiet hours are over:</b> none are delivered from { $closes } to { $opens } or at weekends.
 preferences-any-time = <b>Normal announcements are delivered at any time,</b> including nights and weekends.
 preferences-topics = Announcement topics:
 preferences-wanted = { $topic } — on
 preferences-muted = { $topic } — muted
-preferences-anyway = Urgent announcements are delivered at once, at any time, except on muted topics. Notices of meetings and ballots, their cancellation, and withdrawals of announcements are always delivered and cannot be muted.
+preferences-anyway = Urgent announcements are delivered immediately, at any time, except on muted topics. Notices of meetings and ballots, their cancellation, and withdrawals of announcements are always delivered and cannot be muted.
 
 preferences-take-any-time = Deliver at any time
 preferences-take-quiet = Wait during quiet hours

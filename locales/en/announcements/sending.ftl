@@ -1,23 +1,23 @@
-# Sending an announcement now or at a time, and how many have got it so far.
+# Sending, scheduling and progress.
 
-question-announcement_at = <b>When should it be sent?</b> Write the day and time. For example: tomorrow 10am, 5 July 14:00, Friday 15:00.
+question-announcement_at = <b>When should it be sent?</b> Enter the day and time. For example: tomorrow 10am, 5 July 14:00, Friday 15:00.
 form-name-announcement_time = time of an announcement
 
 sending-now = Send now
 sending-at-time = Choose a time
-sending-other-time = Another time
+sending-other-time = Change time
 sending-unplan = Do not send
-sending-unplanned = <b>Sending cancelled.</b> Nothing will go out at the scheduled time ({ $at }); the text has been kept.
+sending-unplanned = <b>Sending cancelled.</b> Nothing will go out at the scheduled time ({ $at }); the text has been saved.
 sending-waits = send or delete announcement No. { $number }
 
-sending-bar = { $bar } { $percent } %
+sending-bar = { $bar } { $percent }%
 sending-ends = Should finish by about { $at }.
 sending-count-sent = Delivered: { $sent } of { $people }.
-sending-count-by-mail = Of these by e-mail: { $people }.
+sending-count-by-mail = Of these by email: { $people }.
 sending-count-waiting = Still being sent: { $people }.
 sending-count-resting = Waiting for quiet hours to end: { $people }.
-sending-count-blocked = Out of reach, messages do not arrive: { $people }.
-sending-count-never-started = Never logged in: { $people }.
+sending-count-blocked = Unreachable: { $people }.
+sending-count-never-started = Never signed in: { $people }.
 sending-count-failed = Not delivered for another reason: { $people }.
 sending-count-cancelled = Not sent because it was withdrawn: { $people }.
 sending-count-stopped = Not sent because sending was stopped: { $people }.
@@ -27,9 +27,9 @@ sending-missed = <b>Announcement No. { $number } was not sent.</b> Its scheduled
 sending-late = <b>Announcement No. { $number } went out late.</b> It was scheduled for { $at }, but the server was not running then. Recipients can see the date it was meant for. If the text is no longer correct, correct or withdraw it.
 sending-failed = <b>Announcement No. { $number } was not sent at the scheduled time.</b> { $why }
 sending-no-audience = First choose who should receive the announcement.
-sending-changed = The text or the recipients changed while you were looking. Check again and send.
-sending-nobody = There is nobody to send it to: messages reach none of these recipients. Change the recipients.
-sending-not-planned = The announcement is no longer scheduled. This is how things stand now.
+sending-changed = The text or the recipients changed since you opened this. Check again and send.
+sending-nobody = None of these recipients can be reached. Choose different recipients.
+sending-not-planned = The announcement is no longer scheduled. Here is the current status.
 
 # Stopping an announcement.
 
@@ -38,8 +38,8 @@ pauses-yes-stop = Yes, stop
 
 pauses-stopped-at = <b>Sending was stopped: { $at }.</b> Those who had already received the announcement still have it.
 pauses-sure = <b>Stop sending announcement No. { $number }?</b> Messages not yet sent ({ $waiting }) will not go out, and you will not be able to resume. Those who have received the announcement ({ $sent }) will keep it; to remove it from their chats as well, use “Withdraw”.
-pauses-halted = <b>Sending of announcement No. { $number } was stopped.</b> Telegram refused it for several recipients in a row, so it will not be sent to the others. Telegram’s answer: “{ $reason }”. Check the text and the file, then send a new announcement.
+pauses-halted = <b>Sending of announcement No. { $number } was stopped.</b> Telegram rejected it for several recipients in a row, so it will not be sent to the others. Telegram’s answer: “{ $reason }”. Check the text and the file, then send a new announcement.
 pauses-stopped-by-upgrade = <b>Sending of announcement No. { $number } was stopped.</b> It was paused, and the new version of the bot cannot resume sending. Those who received the announcement still have it. If the others need it, send them a new one.
 
-pauses-stopped-before = Sending has already been stopped. This is how things stand now.
-pauses-nothing-waits = There is nothing left to send. This is how things stand now.
+pauses-stopped-before = Sending has already been stopped. Here is the current status.
+pauses-nothing-waits = There is nothing left to send. Here is the current status.

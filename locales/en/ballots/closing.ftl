@@ -1,31 +1,31 @@
-# The end of a ballot by an organiser: closing, calling the opening off, taking it back.
+# Closing, unscheduling and withdrawing a ballot.
 
-ballot-call-off = Cancel the opening
-ballot-called-off = The opening of the ballot “{ $title }” has been cancelled. The ballot is back in preparation.
-ballot-not-ahead = The opening can be cancelled only before the ballot opens. This is how things stand now.
-ballot-close = Close the ballot
+ballot-call-off = Cancel opening
+ballot-called-off = The opening of ballot “{ $title }” has been cancelled. The ballot is a draft again.
+ballot-not-ahead = The opening can be cancelled only before the ballot opens. Here is the current status.
+ballot-close = Close ballot
 ballot-close-sure = <b>Close ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> { $turnout } No votes are accepted after that.
-ballot-close-early = Participants were told that they could vote until { $at }. You are closing the ballot early: make sure that everybody present has voted.
+ballot-close-early = Participants were told that they could vote until { $at }. You are closing the ballot early: make sure that everyone present has voted.
 ballot-close-yes = Yes, close it
-ballot-close-done = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” is closed.</b> Everybody will receive the result.
-ballot-to-result = See the result
-ballot-closes-by-itself = This ballot will close automatically on { $at }. That time was announced at the opening, so it cannot be closed earlier.
+ballot-close-done = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” is closed.</b> Everyone will receive the result.
+ballot-to-result = View result
+ballot-closes-by-itself = This ballot will close automatically on { $at }. That time was announced when the ballot opened, so it cannot be closed earlier.
 ballot-close-hands = { $count ->
-        [one] No vote has been entered for { $count } organisation that the organisers ticked as present: it counts as taking part, but not as voting “for”.
-       *[other] No votes have been entered for { $count } organisations that the organisers ticked as present: they count as taking part, but not as voting “for”.
+        [one] No vote has been entered for { $count } organisation that the organisers checked in: it counts as taking part, but not as voting “for”.
+       *[other] No votes have been entered for { $count } organisations that the organisers checked in: they count as taking part, but not as voting “for”.
     }
-ballot-take-back = Withdraw the ballot
-ballot-take-back-sure = <b>Withdraw ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> Nobody has voted yet, and there will be no result. The representatives of voting organisations will receive a message, and the ballot will go back into preparation: you can open it again.
+ballot-take-back = Withdraw ballot
+ballot-take-back-sure = <b>Withdraw ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> No one has voted yet, and there will be no result. The representatives of voting organisations will receive a message, and the ballot will return to draft status: you can open it again.
 ballot-take-back-yes = Yes, withdraw it
-ballot-take-back-done = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” has been withdrawn.</b> It is back in preparation.
+ballot-take-back-done = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” has been withdrawn.</b> It is a draft again.
 ballot-taken-back = <b>The organisers have withdrawn ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”.</b> There is no need to vote now. If it opens again, you will receive a new message.
-ballot-has-votes = Votes have already been cast in this ballot, so it cannot be withdrawn. This is how things stand now.
+ballot-has-votes = Votes have already been cast in this ballot, so it cannot be withdrawn. Here is the current status.
 
-# No quorum: a ballot is extended once. No decision: it is held again.
+# Extending and repeating a ballot.
 
-ballot-extend = Extend the ballot
+ballot-extend = Extend ballot
 ballot-extend-sure = <b>Until which day do you want to extend ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”?</b>
-    It now closes on { $at }. Votes missing for a quorum: { $missing }. A ballot can be extended once. The voting organisations will be told at once.
+    It now closes on { $at }. Votes missing for a quorum: { $missing }. A ballot can be extended once. The voting organisations will be notified immediately.
 ballot-extend-until = Until { $day }
 ballot-extend-done = <b>The ballot has been extended: “{ $title }”.</b> { $until }
     The representatives of voting organisations will receive a message.
@@ -36,7 +36,7 @@ ballot-extended-voted = Your vote has been accepted. There is nothing you need t
 ballot-extended-before = A ballot can be extended only once. This one closes on { $at }.
 ballot-has-quorum = Only a ballot that lacks votes for a quorum can be extended. This one does not need it.
 ballot-in-danger = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” still lacks votes for a quorum: { $missing }.</b> It closes on { $at }.
-ballot-repeat = Hold the ballot again
+ballot-repeat = Repeat ballot
 ballot-repeat-at-item = Hold again { $item }: { $title }
 ballot-again = { $title } ({ $times ->
         [1] repeated

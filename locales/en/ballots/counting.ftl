@@ -1,4 +1,4 @@
-# Counting: what will count as adopted, and why the result is what it is.
+# Counting rules and explanations of results.
 
 decision-by-for_against = The proposal will be adopted if { $threshold ->
         [majority] more than half
@@ -41,7 +41,7 @@ decision-why-adopted-for_against = Votes for: { $votes }. Needed: { $needed }.
 decision-why-adopted-single_choice = Votes for the winning option: { $votes }. Needed: { $needed }.
 decision-why-equal = “For” and “against” received { $votes } each, but “for” needed { $needed }. In a tie the proposal is not adopted; the chair has no casting vote.
 decision-why-too-few = Votes for: { $votes }, but { $needed } were needed.
-decision-why-nothing-chosen = Nobody voted for any of the options.
+decision-why-nothing-chosen = No one voted for any of the options.
 decision-why-pair = Neither option received enough votes: the leader has { $votes }, but { $needed } were needed.
 decision-why-pair-equal = The options received { $votes } each, but { $needed } were needed. In a tie nothing is adopted.
 decision-why-lone-option = Only one option received any votes: { $votes }, but { $needed } were needed. There is no rival for a run-off.

@@ -1,8 +1,8 @@
-# A dissenting opinion: recorded for an organisation that voted against.
+# Dissenting opinions.
 
 dissent-button = Dissenting opinion
 dissent-button-of = Dissenting opinion: { $name }
-dissent-change = Change the opinion
+dissent-change = Edit opinion
 question-dissent = <b>Write your dissenting opinion in one message,</b> up to 1,000 characters. It will go into the minutes on behalf of your organisation. You can change it until the minutes are approved.
 form-name-dissent = a dissenting opinion
 dissent-whose = <b>Whose dissenting opinion is it?</b> Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”
@@ -14,5 +14,5 @@ dissent-told = <b>{ $name } asks to have a dissenting opinion recorded.</b> Ball
     { $text }
 dissent-after-the-end = A dissenting opinion can be recorded once the ballot has closed.
 dissent-only-against = Only an organisation that voted against can have a dissenting opinion recorded.
-dissent-minutes-approved = Minutes No. { NUMBER($number, useGrouping: 0) } have been approved, so the opinion will not go into them. Write to the organisers: “Ask the organisers” in the menu.
-dissent-too-late = Dissenting opinions are accepted within { $days } days of the ballot. Write to the organisers: “Ask the organisers” in the menu.
+dissent-minutes-approved = Minutes No. { NUMBER($number, useGrouping: 0) } have been approved, so the opinion will not go into them. Contact the organisers: “Ask the organisers” in the menu.
+dissent-too-late = Dissenting opinions are accepted within { $days } days of the ballot. Contact the organisers: “Ask the organisers” in the menu.

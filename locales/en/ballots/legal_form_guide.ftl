@@ -1,4 +1,4 @@
-# The guide to legal forms: the words around what is in the data file.
+# Labels for the legal form guide; the content is in a data file.
 
 guide = <b>Guide to legal forms</b>
     Legal forms for the cluster’s specialised organisation: first those in the ballot, then the others and why they are less suitable.
@@ -16,6 +16,6 @@ guide-profit = <b>Profit:</b> { $text }
 guide-member_liability = <b>Liability:</b> { $text }
 guide-exit = <b>Leaving:</b> { $text }
 guide-laws = <b>Law:</b> { $laws }
-guide-to-ballot = To the ballot
+guide-to-ballot = View ballot
 guide-back = All forms
 guide-no-such-form = There is no such page in the guide. Open the guide again.

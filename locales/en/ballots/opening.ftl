@@ -1,7 +1,7 @@
-# Ballots as an organiser runs them: preparing, opening, closing.
+# Creating and opening a ballot.
 
-ballot-roll-empty = There is nobody to vote: no accepted participant has a vote yet. Accept some applications first.
-ballot-closes-too-early = The ballot must close after it opens, but you chose { $at }. Write a later time.
+ballot-roll-empty = There is no one to vote: no accepted participant has a vote yet. Accept some applications first.
+ballot-closes-too-early = The ballot must close after it opens, but you chose { $at }. Enter a later time.
 ballot-too-few-options = There are too few options: at least { $fewest } are needed. Add some more.
 ballot-same-options = Two options are the same. Give them different names.
 
@@ -10,7 +10,7 @@ ballot-opened = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }�
 ballot-who-votes = Each organisation has one vote.
 ballot-who-votes-there = Each organisation has one vote; to vote, it must have checked in at the meeting.
 ballot-not-opened = <b>The ballot “{ $title }” did not open.</b> { $why }
-    It is back among the ballots in preparation.
+    It is a draft again.
 
 form-name-ballot = a new ballot
 form-send-ballot = Done
@@ -33,7 +33,7 @@ ballot-rules-three_quarters = Three quarters
 ballot-rules-unanimous = Unanimous
 ballot-rules-of_all = Majority of all
 ballot-rules-two_thirds_of_all = Two thirds of all
-question-ballot_opens = <b>When should it open?</b> Press a button or write the day and time: “5 July 9:00”, “Monday 9am”. At a meeting, an organiser opens the ballot when its agenda item is reached.
+question-ballot_opens = <b>When should it open?</b> Press a button or enter the day and time: “5 July 9:00”, “Monday 9am”. At a meeting, an organiser opens the ballot when its agenda item is reached.
 label-ballot_opens = Opening
 ballot-opens-now = Immediately
 ballot-opens-at_meeting = At a meeting
@@ -42,20 +42,20 @@ ballot-which-meeting = <b>At which meeting?</b>
 ballot-meeting-line = { $at }: { $title }
 ballot-which-item = <b>Which agenda item is it for?</b> { $title }, { $at }.
 ballot-item-line = { $item }. { $title }
-question-ballot_lasts = <b>How long should voting at the meeting last?</b> Press a button or write the number of minutes, up to 60. The ballot then closes automatically; an organiser can also close it earlier.
+question-ballot_lasts = <b>How long should voting at the meeting last?</b> Press a button or enter the number of minutes, up to 60. The ballot then closes automatically; an organiser can also close it earlier.
 label-ballot_lasts = Duration
-ballot-lasts-by_hand = An organiser closes it
+ballot-lasts-by_hand = Close manually
 ballot-lasts-5 = 5 minutes
 ballot-lasts-10 = 10 minutes
-ballot-lasts-minutes = { $minutes } min from the opening
-ballot-minutes-shape = Write a number of minutes from 1 to { $most }, or press a button.
-ballot-no-meeting-ahead = No meetings are planned. Call a meeting first (/meetings) or choose another opening time.
+ballot-lasts-minutes = { $minutes } min after opening
+ballot-minutes-shape = Enter a number of minutes from 1 to { $most }, or press a button.
+ballot-no-meeting-ahead = No meetings are planned. Schedule a meeting first (/meetings) or choose another opening time.
 ballot-meeting-over = This meeting is over or has been cancelled. Choose another opening time for the ballot.
 ballot-meeting-changed = The meeting was changed while you were answering. Choose the opening time again.
-ballot-meeting-not-begun = The ballot is opened at the meeting, once registration is open. The meeting begins on { $at }.
-question-ballot_closes = <b>When should it close?</b> Write the day and time, or press “An organiser closes it”. Once the ballot has opened, this time cannot be changed.
+ballot-meeting-not-begun = The ballot is opened at the meeting, once check-in is open. The meeting begins on { $at }.
+question-ballot_closes = <b>When should it close?</b> Enter the day and time, or press “Close manually”. Once the ballot has opened, this time cannot be changed.
 label-ballot_closes = Closing
-ballot-closes-by_hand = An organiser closes it
+ballot-closes-by_hand = Close manually
 
 ballot-preset-title = Legal form
 ballot-preset-question = Which legal form do you support for the cluster’s specialised organisation?
@@ -63,9 +63,9 @@ ballot-too-many-options = There are too many options: the limit is { $most }. Co
 ballot-option-too-long = One of the options is longer than { $longest } characters and does not fit on a button. Shorten it and send the list again.
 
 ballot-prepared = <b>Check the ballot and open it.</b> Only organisers can see it so far.
-ballot-prepared-at = <b>Check the ballot.</b> Only organisers can see it so far. Open it at the meeting when its agenda item is reached: the button will appear under “Run the meeting”.
+ballot-prepared-at = <b>Check the ballot.</b> Only organisers can see it so far. Open it at the meeting when its agenda item is reached: the button will appear under “Manage meeting”.
 ballot-prepared-now = <b>Open the ballot?</b> Only organisers can see it so far.
-ballot-waits-elsewhere = The time or place of this ballot’s opening has just been changed. This is how things stand now.
+ballot-waits-elsewhere = The time or place of this ballot’s opening has just been changed. Here is the current status.
 ballot-place = It will open at the meeting “{ $title }”, { $at }. Agenda item:
 ballot-item-waits = Item { $item }: the ballot “{ $title }” is ready to be opened.
 ballot-item-open = <b>Item { $item }: ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” is open.</b> { $turnout }
@@ -78,7 +78,7 @@ ballot-look = Item { $item }: { $title }
 ballot-released = <b>The ballot “{ $title }” was not opened: the meeting { $state ->
         [cancelled] has been cancelled
        *[closed] is over
-    }.</b> It was planned for the meeting “{ $meeting }” and is now back in preparation: open it separately, move it to another meeting or delete it.
+    }.</b> It was planned for the meeting “{ $meeting }” and is now a draft again: open it separately, move it to another meeting or delete it.
 ballot-times = Opening: { $opens }. { $until }
 ballot-opens-at = { $at }
 ballot-opens-when-called = as soon as you press “Open now”
@@ -88,8 +88,8 @@ ballot-would-vote = { $count ->
     }
 ballot-days-off = Public holidays ({ $days }) fall within the voting period: allow participants more time if they need it.
 ballot-call-now = Open now
-ballot-call-at = Schedule the opening
-ballot-change = Change
+ballot-call-at = Schedule opening
+ballot-change = Edit
 ballot-discard = Delete
 ballot-discard-sure = Delete the ballot “{ $title }”? It cannot be restored.
 ballot-discard-yes = Yes, delete it
@@ -101,16 +101,16 @@ ballot-called-now = <b>The ballot “{ $title }” is open.</b> { $until }
     The representatives of voting organisations will receive a message.
 ballot-called-at = <b>Opening the ballot “{ $title }” on item { $item }.</b>
     The representatives of voting organisations will receive a message. The ballot card shows how many have voted; you can close the ballot there.
-ballot-called-already = This ballot is already scheduled or open. This is how things stand now.
+ballot-called-already = This ballot is already scheduled or open. Here is the current status.
 
-# An item was added after the notice: a decision on it needs a reason.
+# Reason for voting on an item added after the notice.
 
 form-name-ballot_added = the reason for a vote
-question-ballot_added = <b>Why does the meeting decide this item?</b> The notice did not have it, or worded it differently. A decision on such an item is void unless everybody takes part in the meeting (Civil Code, Art. 181.5). Write the reason given by the chair: it will go into the minutes, and the ballot will open.
+question-ballot_added = <b>Why is the meeting deciding this item?</b> It was not in the meeting notice, or was worded differently. A decision on such an item is void unless everyone takes part in the meeting (Civil Code, Art. 181.5). Enter the reason given by the chair: it will go into the minutes, and the ballot will open.
 
-# A question that is put to the vote at the meeting itself.
+# Quick votes during a meeting.
 
-motion-button = Decide something now
+motion-button = Quick vote
 motion-which-item = <b>Which agenda item is the decision about?</b>
 question-motion = <b>What is to be decided?</b> Write the text of the decision in one message, up to 500 characters.
 form-name-motion = a decision at the meeting

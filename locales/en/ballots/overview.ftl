@@ -1,6 +1,6 @@
-# Ballots: the list and the card.
+# Ballot list and card.
 
-ballot-none-such = There is no such ballot. All ballots: /ballots.
+ballot-none-such = Ballot not found. All ballots: /ballots.
 
 ballots-list = <b>Ballots</b>
     Choose a ballot to see its details.
@@ -11,9 +11,9 @@ ballot-list-line = { $state ->
         [open] <b>{ $title }</b> (open)
        *[over] { $title } (over)
     }
-ballot-prepared-line = In preparation: { $title }
+ballot-prepared-line = Draft: { $title }
 ballot-decisions = Decisions
-ballot-guide = Guide to forms
+ballot-guide = Legal forms
 ballot-new = New ballot
 
 ballot-head = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”</b>
@@ -27,19 +27,19 @@ ballot-until = You can vote until { $at }.
 ballot-until-or-earlier = You can vote until { $at }. The organisers may close the ballot earlier.
 ballot-until-by-hand = The organisers will close the ballot.
 ballot-until-minutes = { $minutes ->
-        [one] Voting will last { $minutes } minute from the opening.
-       *[other] Voting will last { $minutes } minutes from the opening.
+        [one] Voting will last { $minutes } minute after opening.
+       *[other] Voting will last { $minutes } minutes after opening.
     }
 ballot-is-open = The ballot is open. { $until }
 ballot-turnout = Voted so far: { $took_part } of { $eligible }.
 ballot-turnout-at-meeting = Voted so far: { $took_part }; present at the meeting: { $present } of { $eligible }.
 ballot-roll = The list of organisations entitled to vote was fixed when the ballot opened and does not change. The result will arrive after the ballot closes.
-ballot-check = Check the list
+ballot-check = Verify voter list
 ballot-checked = { $state ->
         [same] <b>Nothing has changed since the ballot opened:</b> the question, the counting rules and the list of organisations entitled to vote are the same.
        *[changed] <b>The question, the counting rules or the list of organisations entitled to vote changed after the ballot opened.</b> Tell the organisers.
     }
-    Checksum: <code>{ $checksum }</code>. It was calculated at the opening and would be different if a single word were changed. To check for yourself, write it down and compare it after the ballot closes.
+    Checksum: <code>{ $checksum }</code>. It was calculated when the ballot opened and would be different if a single word were changed. To check for yourself, write it down and compare it after the ballot closes.
 ballot-more = Details
 ballot-rules-of = <b>How votes are counted: “{ $title }”</b>
 ballot-being-counted = Voting is over. The votes are being counted, and the result will arrive as a message.
@@ -52,6 +52,6 @@ ballot-option-hoz_partnership = Economic partnership
 ballot-option-existing_org = Existing organisation
 ballot-option-other = Another form
 
-ballot-open-card = Ballot card
+ballot-open-card = View ballot
 ballot-progress = Progress
 ballot-subject = ballot “{ $title }”

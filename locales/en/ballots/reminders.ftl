@@ -1,4 +1,4 @@
-# Reminders of a ballot.
+# Ballot reminders.
 
 ballot-reminder = <b>{ $name } has not voted yet.</b>
 ballot-reminders = { $count ->

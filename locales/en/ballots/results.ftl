@@ -1,4 +1,4 @@
-# The result, the votes by name, the register of decisions, the run-off.
+# Results, votes by name, run-offs and the decision register.
 
 ballot-second-round = { $title } (run-off)
 decision-class-advisory = The decision is advisory.
@@ -58,24 +58,24 @@ register-line = <b>No. { NUMBER($number, useGrouping: 0) } of { $on }: { $title 
 register-meeting = Adopted at the meeting on { $at }, agenda item { $item }.
 register-open = No. { NUMBER($number, useGrouping: 0) } / { NUMBER($year, useGrouping: 0) }
 
-# The wording of a decision.
+# Decision wording.
 
 resolution-option = On “{ $title }”, to choose: { $option }.
 resolution-legal-form = To recommend the legal form: { $option }.
 resolution-proposal = To support the proposal “{ $title }”.
 resolution-open = To choose one of the options on “{ $title }”.
-decision-word = Correct the wording
+decision-word = Correct wording
 decision-none-such = There is no such decision in the register.
 question-resolution = <b>How should the decision read?</b> Write it as a decision, not as a question. For example: To recommend the form of an association.
 form-name-resolution = wording of a decision
 question-told_resolution = <b>How should the decision read?</b> Write it as a decision, not as a question. For example: To recommend the form of an association.
 form-name-told_resolution = wording of a decision
-form-send-told_resolution = Change it and tell everybody
+form-send-told_resolution = Save and notify everyone
 decision-word-sure = <b>Change the wording of decision No. { NUMBER($number, useGrouping: 0) }?</b>
     { $text }
 
     { $people ->
-        [one] { $people } person will be told.
-       *[other] { $people } people will be told.
+        [one] { $people } person will be notified.
+       *[other] { $people } people will be notified.
     } The votes and the result stay as they are.
 decision-reworded = <b>The wording of a decision has been corrected.</b> The votes and the result are the same.

@@ -1,21 +1,21 @@
-# The vote: who may not vote and why, the choice, the confirmation, the receipt.
+# Voting: eligibility, confirmation and receipts.
 
 ballot-closed = The ballot closed on { $at }. This vote was not counted.
 ballot-closed-counted = The ballot closed on { $at }, so the vote can no longer be changed. The vote that counted is “{ $choice }”: { $name }.
 ballot-waits-for-item = The ballot is not open yet: it will be opened at the meeting when this item is reached. You will receive a message.
 ballot-not-on = This ballot is not open at the moment. If it opens, you will receive a message.
-ballot-not-open-yet = The ballot will open on { $at }. This vote was not counted: please vote after the opening.
+ballot-not-open-yet = The ballot will open on { $at }. This vote was not counted: please vote once it opens.
 ballot-for-participants = Only accepted participants can vote. If your application is under review, wait for the decision; if you have not applied yet, please do so.
 ballot-organisation-suspended = { $name }: participation is suspended, so the vote was not counted. Ask the organisers what needs to be done.
 ballot-organisation-excluded = { $name } has been excluded from the cluster, so the vote was not counted. The reason is in its history.
 ballot-organisation-withdrawn = { $name } has left the cluster, so the vote was not counted.
 ballot-observer = Only accepted participants can vote. { $name } is an observer, without a vote. You will still receive the result.
-ballot-not-on-roll = { $name } is not on the list of organisations entitled to vote in this ballot: the list was fixed at the opening. It can vote in future ballots.
+ballot-not-on-roll = { $name } is not on the list of organisations entitled to vote in this ballot: the list was fixed when the ballot opened. It can vote in future ballots.
 ballot-not-checked-in = Only organisations that have checked in at the meeting can vote, and { $name } has not. Check in with the button below, and you can vote straight away.
-ballot-authority-expired = { $name }: your power of attorney was valid until { $until }. Enter a new one with the button “Authority” and vote: you need not wait for it to be checked.
+ballot-authority-expired = { $name }: your power of attorney was valid until { $until }. Enter a new one using the “Authority” button and vote: you do not need to wait for it to be checked.
 ballot-no-such-choice = This ballot has no such option. Open it again and choose one of the options listed.
-ballot-by-button = <b>Votes are cast with a button,</b> so that they cannot be misread.
-ballot-not-by-words = <b>You have not voted yet:</b> words do not count as a vote, so that none can be misread. { $titles }: vote here.
+ballot-by-button = <b>Use the buttons to vote,</b> so that your choice is clear.
+ballot-not-by-words = <b>You have not voted yet:</b> typed messages do not count as votes. { $titles }: vote here.
 ballot-vote-is-final = The vote has already been accepted and cannot be changed in this ballot.
 
 ballot-seat-silent = { $name } has not voted yet. Each organisation has one vote.
@@ -30,14 +30,14 @@ ballot-sure = <b>Confirm the vote: { $name } — “{ $choice }”</b>
 ballot-replaces-own = The new vote will replace the earlier one: “{ $choice }”.
 ballot-replaces-colleague = Another representative has already voted for your organisation: “{ $choice }”. The new vote will replace it.
 ballot-replaces-hand = The current vote was entered by an organiser from a show of hands: “{ $choice }”. The new vote will replace it.
-ballot-replaces-paper = The current vote was entered by an organiser from paper: “{ $choice }”. The new vote will replace it.
+ballot-replaces-paper = The current vote was entered by an organiser from a paper ballot: “{ $choice }”. The new vote will replace it.
 ballot-replaces-phone = The current vote was entered by an organiser from a phone call: “{ $choice }”. The new vote will replace it.
-ballot-confirm = Confirm the vote
+ballot-confirm = Confirm vote
 ballot-back = Back
 ballot-receipt = <b>Vote accepted: { $name } — “{ $choice }”.</b>
     Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”. Receipt No. { $receipt }. You can change the vote until the ballot closes. { $until }
 ballot-remembered = { $at }: vote “{ $choice }” in ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”, receipt No. { $receipt }
-ballot-change-vote = Change the vote
+ballot-change-vote = Change vote
 ballot-cast-by-colleague = <b>Vote cast: { $name } — “{ $choice }”.</b> Your colleague voted: { $by }.
     Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”. Receipt No. { $receipt }. If this is a mistake, you can change the vote until the ballot closes.
 ballot-vote-changed-meanwhile = Your organisation’s vote has changed in the meantime, so yours was not recorded. Check the current vote and choose again.

@@ -1,4 +1,4 @@
-# The database was restored from a copy: what waits and what to do with it. Organisers see it.
+# Messages held after a restore from backup.
 
 restored = <b>The database has been restored from a backup.</b> The backup was made on { $copied }. Applications, replies, votes and announcements made after that are not in it.
 restored-waits = <b>{ $messages ->
@@ -10,16 +10,16 @@ restored-line = — { $subject ->
         [announcements] announcements
         [ballots] ballots
         [meetings] meetings
-        [roadmap] road map
+        [roadmap] roadmap
         [questions] questions and answers
        *[other] other
     }: { $messages }
-restored-choice = People may already have received them. If you send them, each will be marked “Repeat”. If you do not, nobody will receive them.
+restored-choice = People may already have received them. If you send them, each will be marked “Repeat”. If you do not, no one will receive them.
 restored-nothing = Nothing is waiting to be sent.
 restored-send = Send
 restored-drop = Do not send
 restored-sent = <b>The messages will be sent.</b> Number of messages: { $messages }.
-restored-dropped = <b>The messages will not be sent.</b> Number of messages: { $messages }. Nobody will receive them.
+restored-dropped = <b>The messages will not be sent.</b> Number of messages: { $messages }. No one will receive them.
 restored-decided = This has already been decided: nothing is waiting to be sent.
 
 desk-restored = decide whether to send the messages from the backup

@@ -1,11 +1,11 @@
-# The menu, the help, the commands and the roles.
+# Menu, help, commands and roles.
 
 menu-standing = <b>{ $cluster }</b>
     { $name }, { $role }
-menu-newcomer = <b>Send the INN (taxpayer number) of your organisation, or paste all its particulars,</b> to apply.
+menu-newcomer = <b>Send the INN (taxpayer number) of your organisation, or paste all its details,</b> to apply.
 menu-unfinished = You have an unfinished draft: { $form }. To return to it, press “Continue”.
 menu-cancelled = Cancelled. Any answers you had given have been saved as a draft.
-menu-page = Open the page
+menu-page = Open website
 menu-button = Menu
 menu-organisation = My organisation
 menu-apply = Apply
@@ -16,10 +16,10 @@ menu-organisers = Organisers
 menu-help = Help
 menu-language = Language / Язык
 
-help = <b>How things work here</b>
-    Press the buttons under the messages. Questions come one at a time: answer with a message or a button. “Back” takes you to the previous question, “Cancel” stops; your answers are kept as a draft.
+help = <b>How it works</b>
+    Press the buttons under the messages. Questions come one at a time: answer with a message or a button. “Back” takes you to the previous question, “Cancel” stops; your answers are saved as a draft.
 
-    Ask the organisers of the cluster about applications and decisions. If you are shown an error code, pass it on to them.
+    Ask the cluster organisers about applications and decisions. If you are shown an error code, pass it on to them.
 
     The information here is for reference only and is not legal advice.
 help-line = /{ $command } — { $does }
@@ -27,45 +27,45 @@ menu-participants = Participants
 menu-meetings = Meetings
 menu-desk = My tasks
 menu-ballots = Ballots
-menu-roadmap = Road map
+menu-roadmap = Roadmap
 
-role-stranger = without consent yet
+role-stranger = consent not provided
 role-person = no organisation yet
 role-applicant = applicant
 role-representative = representative of a participant
 role-observer = representative of an observer
 role-organiser = organiser
-role-secretary = secretary of the cluster
+role-secretary = cluster secretary
 role-guest = guest expert
 role-chair = chair
-role-minute_taker = secretary of the meeting
-role-teller = counting commission
+role-minute_taker = meeting secretary
+role-teller = counting committee
 role-invited = guest expert
 
-# Telegram's command menu and the lines of the help: up to 60 characters, no full stop.
+# Command descriptions: up to 60 characters, no full stop.
 command-menu = open the menu
-command-help = how things work here
+command-help = how to use the bot
 command-language = choose the language (язык)
-command-cancel = stop answering questions; a draft is kept
-command-mydata = what is kept about me, as a file
+command-cancel = close the form and save a draft
+command-mydata = download my data
 command-forget = withdraw my consent and erase my data
 command-organisation = my organisation or application
 command-announce = write an announcement to participants
 command-applications = applications waiting for a decision
-command-organisers = organisers of the cluster
-command-participants = find a participant of the cluster
-command-meetings = meetings of the cluster
-command-desk = everything waiting for me
+command-organisers = cluster organisers
+command-participants = find a cluster participant
+command-meetings = cluster meetings
+command-desk = my tasks
 command-ballots = ballots and decisions
-command-roadmap = road map of the cluster
+command-roadmap = cluster roadmap
 
-# My desk: everything that waits for a person.
+# My tasks.
 
-desk = <b>Waiting for you</b>
+desk = <b>My tasks</b>
     { $lines }
-desk-week = <b>What is expected of you and your organisation in the next two weeks</b>
+desk-week = <b>Tasks for you and your organisation in the next two weeks</b>
     { $lines }
-desk-empty = <b>Nothing is needed from you at the moment.</b> Anything that needs your attention will appear here.
+desk-empty = <b>You have no tasks right now.</b> Anything that needs your attention will appear here.
 desk-more = And { $count } more: they will appear here once you have dealt with these.
 desk-line = — { $what }
 desk-numbered = ({ $number }) { $what }

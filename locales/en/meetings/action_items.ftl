@@ -1,10 +1,10 @@
-# Assignments: who does what, and by when.
+# Action items.
 
-duties-button = Assignments
-duties-give = Give an assignment
-duties-give-more = Add an assignment
-duties-none = There are no assignments from this meeting.
-duties-of-meeting = <b>Assignments of the meeting</b>
+duties-button = Action items
+duties-give = New action item
+duties-give-more = Add action item
+duties-none = There are no action items from this meeting.
+duties-of-meeting = <b>Action items from the meeting</b>
 duties-everybody = All participants
 duties-organiser = An organiser
 duties-person = { $person } ({ $who })
@@ -13,7 +13,7 @@ duties-line = { $what }{ $state ->
         [dropped] { " " }(withdrawn)
        *[open] { "" }
     }
-duties-card = <b>Assignment: { $text }</b>
+duties-card = <b>Action item: { $text }</b>
     Responsible: { $who }
     Due: { $due }
 duties-state-open = Not done yet.
@@ -21,49 +21,49 @@ duties-state-done = Done.
 duties-state-dropped = Withdrawn by an organiser.
 duties-done = Done
 duties-milestone = Make it a milestone
-duties-drop = Withdraw it
-duties-reopen = Not done yet
-duties-open = Open the assignment
+duties-drop = Withdraw
+duties-reopen = Reopen
+duties-open = View action item
 duties-given = { $count ->
-        [one] <b>The assignment is recorded.</b> Whoever is responsible will hear of it once the minutes are approved.
-       *[other] <b>{ $count } assignments are recorded.</b> Those responsible will hear of them once the minutes are approved.
+        [one] <b>The action item is recorded.</b> Whoever is responsible will be notified once the minutes are approved.
+       *[other] <b>{ $count } action items are recorded.</b> Those responsible will be notified once the minutes are approved.
     }
 duties-given-told = { $count ->
-        [one] <b>The assignment is recorded.</b> Whoever is responsible has received a message.
-       *[other] <b>{ $count } assignments are recorded.</b> Those responsible have received messages.
+        [one] <b>The action item is recorded.</b> Whoever is responsible has received a message.
+       *[other] <b>{ $count } action items are recorded.</b> Those responsible have received messages.
     }
 duties-entrusted = { $count ->
-        [one] <b>Your organisation has been given an assignment.</b> Once it is done, open it by its number and press “Done”.
-       *[other] <b>Your organisation has been given { $count } assignments.</b> Once one is done, open it by its number and press “Done”.
+        [one] <b>Your organisation has been given an action item.</b> Once it is done, open it by its number and press “Done”.
+       *[other] <b>Your organisation has been given { $count } action items.</b> Once one is done, open it by its number and press “Done”.
     }
 duties-entrusted-you = { $count ->
-        [one] <b>You have been given an assignment.</b> Once it is done, open it by its number and press “Done”.
-       *[other] <b>You have been given { $count } assignments.</b> Once one is done, open it by its number and press “Done”.
+        [one] <b>You have been given an action item.</b> Once it is done, open it by its number and press “Done”.
+       *[other] <b>You have been given { $count } action items.</b> Once one is done, open it by its number and press “Done”.
     }
-duties-reported = <b>An assignment is done.</b> If it is not, open it again.
+duties-reported = <b>An action item has been marked as done.</b> Reopen it if more work is needed.
     { $what }
-duties-dropped = <b>This assignment is withdrawn; nothing needs to be done.</b>
+duties-dropped = <b>This action item is withdrawn; nothing needs to be done.</b>
     { $what }
-duties-reopened = <b>This assignment is open again.</b>
+duties-reopened = <b>This action item has been reopened.</b>
     { $what }
-duties-on-agenda = <b>First, what is still to be done</b>
+duties-on-agenda = <b>Outstanding action items</b>
     { $lines }
 duties-late = { $what }, <b>overdue</b>
 duties-more = And { $count } more.
-desk-duty = carry out an assignment: { $text }
-question-duties = <b>Who does what, and by when?</b> One line is one assignment; you can send several at once. An assignment is for an organisation, for a person or for all participants.
+desk-duty = complete an action item: { $text }
+question-duties = <b>Who does what, and by when?</b> Enter one action item per line; you can send several at a time. An action item is for an organisation, for a person or for all participants.
 
     For example:
     Development Centre — prepare a note on legal forms — 11 July
     Ivanov to draft the charter by 15 July
-form-name-duties = assignments
+form-name-duties = action items
 duties-line-shape = Line { $number }: “{ $line }”. Three parts are needed, with dashes between them: who — what — by when. Correct the line and send everything again.
-duties-day-shape = Line { $number }: the date “{ $due }” is not clear or has passed. Write, for example, 11 July. Correct it and send everything again.
+duties-day-shape = Line { $number }: the date “{ $due }” is not clear or has passed. Enter, for example, 11 July. Correct it and send everything again.
 duties-who-unknown = Line { $number }: there is no participant or representative “{ $who }”. Check the name in the list: /participants. Correct it and send everything again.
-duties-who-unclear = Line { $number }: “{ $who }” could be several participants: { $names }. Write the full name and send everything again.
-duties-person-unclear = Line { $number }: “{ $who }” could be several people: { $names }. Write the full name and send everything again.
-duties-too-many = No more than { $most } assignments can be given at once. Send the others in the next message.
-duties-none-such = There is no such assignment.
-duties-not-yours = This assignment was given to another organisation.
-duties-settled = This assignment has already been done or withdrawn.
-duties-of-everybody = This assignment is for all participants, and a milestone has one responsible organisation. Add the milestone in the road map: /roadmap.
+duties-who-unclear = Line { $number }: “{ $who }” could be several participants: { $names }. Enter the full name and send everything again.
+duties-person-unclear = Line { $number }: “{ $who }” could be several people: { $names }. Enter the full name and send everything again.
+duties-too-many = You can add up to { $most } action items at a time. Send the rest in another message.
+duties-none-such = Action item not found.
+duties-not-yours = This action item is assigned to another organisation.
+duties-settled = This action item has already been done or withdrawn.
+duties-of-everybody = This action item is for all participants, and a milestone has one responsible organisation. Add the milestone in the roadmap: /roadmap.

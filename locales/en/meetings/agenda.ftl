@@ -1,33 +1,33 @@
-# The agenda changes until the meeting begins; everybody hears of it in one message.
+# Editing the agenda.
 
 form-name-agenda_add = new agenda items
 form-name-agenda_item = changing an agenda item
 question-agenda_add = <b>Which items do you want to add?</b> One per line: “Topic — speaker — 15”. The speaker and the minutes are optional.
 question-agenda_item = <b>Write this item again:</b> “Topic — speaker — 15”. If you write the topic alone, the speaker and the minutes stay; to remove them, add “— no speaker”.
 
-agenda-change = Change the agenda
+agenda-change = Edit agenda
 agenda-how-to-change = Press the number of an item to change it, move it or attach files.
 agenda-how-to-decide = The meeting has begun: these items can no longer be changed, but you can add a new one. To decide an item now, press its number.
 agenda-add = Add an item
 agenda-up = Move up
 agenda-down = Move down
-agenda-rewrite = Change this item
-agenda-slip = It was only a typo
+agenda-rewrite = Edit item
+agenda-slip = Mark as a typo fix
 agenda-reworded-how = The notice worded this item differently. Before it is decided, you will be asked for the reason given by the chair (Civil Code, Art. 181.5).
 agenda-files = Attach files
 agenda-take-out = Remove from the agenda
-agenda-back = Whole agenda
+agenda-back = Full agenda
 
-agenda-done = <b>{ $what }</b> Everybody will be told of the changes in one message: { $at }.
-agenda-done-added = The agenda has been extended.
+agenda-done = <b>{ $what }</b> Everyone will be notified of the changes in one message: { $at }.
+agenda-done-added = Added to the agenda.
 agenda-done-rewritten = The item has been changed.
-agenda-done-corrected = The typo is corrected, the item is the same.
+agenda-done-corrected = Saved as a typo fix.
 agenda-done-moved = The item has been moved.
 agenda-done-taken-out = The item has been removed from the agenda.
 
 agenda-done-at-meeting = <b>The item has been added.</b> Before it is decided, you will be asked for the reason given by the chair.
 
-agenda-changed = <b>What has changed before the meeting “{ $title }”</b>
+agenda-changed = <b>Updates to the meeting “{ $title }”</b>
     It begins on { $at }.
 agenda-added-lines = <b>New items:</b>
     { $lines }
@@ -35,33 +35,33 @@ agenda-changed-lines = <b>Changed items:</b>
     { $lines }
 agenda-taken-out-lines = <b>Removed from the agenda:</b>
     { $lines }
-agenda-order-lines = <b>The items now follow in this order:</b>
+agenda-order-lines = <b>New order:</b>
     { $lines }
 agenda-rewritten = { $now }
     Previously: { $was }
 
 agenda-began = The meeting has begun, so the items on its agenda can no longer be changed. Until it ends, you can add new ones.
-agenda-open-first = It is time for the meeting, and its registration is not open yet. Open it: then items can be added and decided.
+agenda-open-first = The meeting is due to start. Open check-in before adding or voting on items.
 agenda-last-item = This is the only item on the agenda. Add another one first.
 agenda-has-ballot = The ballot “{ $title }” has been prepared for this item. Delete it or move it to another item first: /ballots.
-agenda-has-notes = <b>Words for the minutes are written down at this item, so it stays in the agenda:</b> { $title }. To take it out, open the item and delete them first.
+agenda-has-notes = <b>This item has notes for the minutes and cannot be removed:</b> { $title }. Open it and delete the notes first.
 agenda-item-gone = This item is no longer on the agenda. Open the agenda again: /meetings.
 agenda-one-item = You sent { $count } items, but only one is being replaced. Send it as one line; new items are added with “Add an item”.
 
-# Files for a meeting, their versions, and who has taken them.
+# Meeting materials, versions and downloads.
 
 form-name-files_of_meeting = files for the meeting
 form-name-files_of_item = files for an agenda item
 form-name-file_again = a new version of a file
-question-files_of_meeting = <b>Send the files for the meeting,</b> one or several at once.
-question-files_of_item = <b>Send the files for this item,</b> one or several at once.
+question-files_of_meeting = <b>Send the files for the meeting,</b> one or several at a time.
+question-files_of_item = <b>Send the files for this item,</b> one or several at a time.
 question-file_again = <b>Send the new version of the file.</b> Say in its caption what has changed.
 
 materials-take = Materials
 materials-keep = Meeting files
 materials-of = <b>Materials for the meeting “{ $title }”</b>
     { $lines }
-materials-none = There are no materials for the meeting “{ $title }” yet. You will be told when there are.
+materials-none = There are no materials for the meeting “{ $title }” yet. You will be notified when there are.
 materials-line = { $name }{ $item }{ $edition }{ $note }
 materials-item = {" "}(item { $number })
 materials-edition = , version { $number }
@@ -87,23 +87,23 @@ materials-whole-rest = All { $count }: the whole meeting
 materials-kept = <b>Files for the meeting “{ $title }”</b>
 materials-none-kept = There are no files yet. Attach them, and participants will get them by pressing “Materials”.
 materials-add = Attach files
-materials-took-newest = <b>Have the latest files: { $count }.</b> { $names }
-materials-took-earlier = <b>Have only earlier ones: { $count }.</b> { $names }
-materials-took-none = <b>Have not taken any: { $count }.</b> { $names }
+materials-took-newest = <b>Downloaded the latest files: { $count }.</b> { $names }
+materials-took-earlier = <b>Downloaded earlier files only: { $count }.</b> { $names }
+materials-took-none = <b>Not downloaded: { $count }.</b> { $names }
 materials-sent = Sent on { $at }.
 materials-again = New version
-materials-remove = Remove the file
+materials-remove = Remove file
 materials-back = All files
 materials-added = { $count ->
         [one] <b>{ $count } file has been attached.</b>
        *[other] <b>{ $count } files have been attached.</b>
     }{ $told }
-materials-told-at = {" "}Everybody will be told on { $at }.
-materials-renewed = “{ $name }” was here already, so this is its new edition. Send another document under another name.
+materials-told-at = {" "}Everyone will be notified on { $at }.
+materials-renewed = “{ $name }” already exists, so this was saved as a new version. To add a separate document, rename it first.
 materials-removed = <b>The file has been removed: { $name }.</b>
 
 materials-too-many = A meeting can have up to { $most } files. Remove some or combine them.
-materials-too-many-at-once = You can send up to { $most } files at once. Press “Done” and attach the rest separately.
+materials-too-many-at-once = You can send up to { $most } files at a time. Press “Done” and attach the rest separately.
 materials-no-file = Send the file first. Add your note in its caption or in the next message.
 materials-one-file = You sent { $count } files, but a new version is a single file. Press “Start over” and send only that one.
 materials-none-such = This file is no longer there. Open the list of files from the meeting’s card: /meetings.

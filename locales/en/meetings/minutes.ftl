@@ -1,7 +1,7 @@
-# Closing a meeting, and its minutes: a draft first, then what was approved.
+# Closing a meeting; draft and approved minutes.
 
-meeting-close = Close the meeting
-meeting-close-sure = <b>Close the meeting?</b> Registration will end, and the organisers will get the draft minutes. This cannot be undone.
+meeting-close = Close meeting
+meeting-close-sure = <b>Close the meeting?</b> Check-in will end, and the organisers will get the draft minutes. This cannot be undone.
 meeting-close-yes = Yes, close the meeting
 meeting-closed = <b>The meeting is over, and the draft minutes are ready.</b> Check and approve them: until then only organisers can see them.
     { $title }
@@ -20,7 +20,7 @@ minutes-draft-named = <b>DRAFT MINUTES No. { NUMBER($number, useGrouping: 0) } o
     { $title }
 minutes-chair = Chair: { $name }
 minutes-secretary = Secretary: { $name }
-minutes-counted = Counting commission: { $names }
+minutes-counted = Counting committee: { $names }
 minutes-present = <b>Voting participants present: { $count }</b> (in person: { $in_person }, remotely: { $online })
     { $lines }
 minutes-invited = <b>Attending without a vote</b>
@@ -28,7 +28,7 @@ minutes-invited = <b>Attending without a vote</b>
 minutes-line = { $name } — { $acting }{ $mode }; { $authority }{ $remark }
 minutes-line-late = entered after the meeting
 minutes-entered-late = Attendance was entered by the organisers after the meeting: { $at }.
-minutes-counted-then = Ballots count the organisations that were registered at the time: { $numbers }.
+minutes-counted-then = Ballots count the organisations that were checked in at the time: { $numbers }.
 minutes-taken-out = Counted in ballots, but not listed as present: { $names }.
 minutes-acts-as-head = charter
 minutes-acts-as-contact = no power of attorney
@@ -37,7 +37,7 @@ minutes-acts-by-number = power of attorney No. { $number } dated { $issued }
 minutes-acts-as-self = personally
 minutes-mode-in_person = in person
 minutes-mode-online = remotely
-minutes-heard = <b>{ $number }. HEARD:</b> { $title }{ $speaker }
+minutes-heard = <b>{ $number }. PRESENTED:</b> { $title }{ $speaker }
 minutes-spoke = <b>DISCUSSION:</b>
     { $lines }
 minutes-resolved = <b>RESOLVED:</b> { $text }
@@ -47,14 +47,14 @@ minutes-nothing-raised = No other matters were raised.
 minutes-proposed = <b>PROPOSED:</b> { $text }
 minutes-votes = Votes: { $votes }. { $verdict }
 minutes-against = Voted against and asked for this to be recorded: { $names }.
-minutes-opinion = <b>Special opinion of { $who }:</b> { $text }
+minutes-opinion = <b>Dissenting opinion of { $who }:</b> { $text }
 minutes-and = { $before }, { $one }
 minutes-tally = “{ $choice }” — { $votes }
 minutes-apologies = Apologies for absence: { $names }.
 minutes-ground-hand = by a raised hand
 minutes-ground-online = by video link
 minutes-ground-paper = on paper
-minutes-ground-phone = by telephone
+minutes-ground-phone = by phone
 minutes-reworded = Reworded after the notice, which said “{ $was }”.
 minutes-admitted = Reason for deciding it: { $reason }
 minutes-added-late = Added to the agenda after the notice.
@@ -69,62 +69,62 @@ minutes-verdict-run_off = The decision is not adopted; there will be a run-off.
 minutes-verdict-tie = The vote was tied; the decision is not adopted.
 minutes-voted-again = This vote was held again.
 minutes-as-put = Put to the vote: { $text }
-minutes-duties = <b>ASSIGNMENTS</b>
+minutes-duties = <b>ACTION ITEMS</b>
     { $lines }
 minutes-duty = { $who }: { $text } — by { $due }
-minutes-duties-given = To give the assignments listed in annex No. 1.
+minutes-duties-given = To assign the action items listed in annex No. 1.
 minutes-force-advisory = Decisions are advisory.
 minutes-force-founding_preparatory = Decisions on founding are drawn up separately and signed by all founders.
 minutes-force-statutory = Decisions were taken by the rules of the charter.
 minutes-annexes = <b>Annexes</b>
     { $lines }
 minutes-annex = Annex No. { $number }. { $what }
-minutes-annex-duties = List of assignments
+minutes-annex-duties = List of action items
 minutes-annex-attendance = Attendance list
 minutes-annex-votes = Votes by participant
 minutes-ballot-first = Finish the ballot “{ $title }” first: the meeting can be closed once the result is known.
 minutes-ballots-left = <b>Ballots not opened:</b>
     { $lines }
-    They will go back into preparation, and the organisers will receive a message.
+    They will return to draft status, and the organisers will receive a message.
 minutes-ballot-left = Item { $item }: { $title }
 minutes-signatures = Chair ________________ { $chair }
     Secretary ________________ { $secretary }
 
 minutes-draft-hidden = Participants will receive the minutes once you approve them.
 minutes-unsaid = { $count ->
-        [one] Check item { $items }: no decision is written down for it.
-       *[other] Check items { $items }: no decisions are written down for them.
+        [one] Check item { $items }: no decision is recorded for it.
+       *[other] Check items { $items }: no decisions are recorded for them.
     }
-minutes-heads-unsaid = Name the chair and the secretary: they sign the minutes.
-minutes-correct = Correct item by item
+minutes-heads-unsaid = Enter the chair and secretary: they sign the minutes.
+minutes-correct = Edit by item
 minutes-heads = Chair and secretary
-minutes-read = Read the draft
-minutes-approve = Approve the minutes
+minutes-read = Read draft
+minutes-approve = Approve minutes
 minutes-files = Files
-minutes-wrong = Tell everybody of a mistake
+minutes-wrong = Issue a correction
 minutes-corrections = <b>Corrections to the minutes</b>
     { $lines }
 minutes-correction = { $at }: { $text }
 minutes-not-yet = There are no minutes yet: the draft appears when an organiser closes the meeting.
 minutes-not-approved-yet = The minutes are being prepared. You will get them once they are approved.
-minutes-are-approved = Minutes No. { NUMBER($number, useGrouping: 0) } are approved, and their words do not change. To report a mistake to everybody, open the minutes and press “Tell everybody of a mistake”.
+minutes-are-approved = Minutes No. { NUMBER($number, useGrouping: 0) } have been approved and cannot be edited. To fix a mistake, open the minutes and press “Issue a correction”.
 minutes-are-a-draft = These minutes are still a draft. Correct and approve them first.
 
-# Who was at a meeting: corrections in the draft minutes.
+# Correcting attendance in the draft minutes.
 
 presence-button = Who attended
-presence = <b>Who was at the meeting?</b> Press a name to add the organisation to the minutes or to take it out. The results of ballots will not change.
+presence = <b>Who was at the meeting?</b> Press a name to add the organisation to the minutes or remove it. The results of ballots will not change.
     { $title }
 presence-was-away = Absent: { $name }
 presence-sure-there = <b>{ $name }: add to the minutes?</b>
-presence-sure-away = <b>{ $name }: take out of the minutes?</b>
+presence-sure-away = <b>{ $name }: remove from the minutes?</b>
 presence-voted = <b>This organisation voted:</b>
     { $lines }
     Its vote stays in the results. The minutes will explain why it is not among those present.
 presence-vote = “{ $title }” — { $choice }
 presence-vote-decisive = “{ $title }” — { $choice }. <b>The vote was decisive:</b> without it the result is different: { $verdict }.
 presence-quorum = Now: { $now }
-    Then: { $then }
-presence-gains-quorum = <b>With this correction there will be a quorum.</b> The results of ballots stay as they are: they count those who were registered during the meeting.
-presence-loses-quorum = <b>With this correction there will be no quorum, and the decisions of the meeting can be contested.</b> The results of ballots stay as they are: they count those who were registered during the meeting.
+    After the change: { $then }
+presence-gains-quorum = <b>With this correction there will be a quorum.</b> The results of ballots stay as they are: they count those who were checked in during the meeting.
+presence-loses-quorum = <b>With this correction there will be no quorum, and the decisions of the meeting can be contested.</b> The results of ballots stay as they are: they count those who were checked in during the meeting.
 presence-yes = Yes, correct it

@@ -1,33 +1,33 @@
-# Approving minutes: the number, the notice, the signed copy, corrections.
+# Approving, signing and correcting minutes.
 
 minutes-body-assembly = general assembly
 minutes-body-founders = founders’ meeting
 minutes-body-council = cluster council
 minutes-body-group = working group
 approval-sure = <b>Approve the minutes?</b> They will be No. { NUMBER($number, useGrouping: 0) } of { NUMBER($year, useGrouping: 0) } ({ $body }). { $people ->
-        [one] { $people } person will receive them at once.
-       *[other] { $people } people will receive them at once.
-    } After that their words do not change: a mistake can only be reported to everybody.
-approval-undecided = <b>No decisions are written down for these items.</b> The minutes will say that none were taken:
+        [one] { $people } person will receive them immediately.
+       *[other] { $people } people will receive them immediately.
+    } Approved minutes cannot be edited: you can only issue a correction.
+approval-undecided = <b>No decisions are recorded for these items.</b> The minutes will say that none were taken:
     { $lines }
 approval-item = { $number }. { $title }
 approval-signing = Signed by: { $chair }; { $secretary }.
 approval-yes = Yes, approve them
-approval-other-heads = Somebody else signs
+approval-other-heads = Change signatories
 approval-other-body = This is the { $body }
-approval-number-taken = This number is taken: a colleague has approved other minutes. Press “Approve the minutes” again.
-minutes-heads-missing = Name the chair and the secretary first: they sign the minutes.
+approval-number-taken = This number is taken: a colleague has approved other minutes. Press “Approve minutes” again.
+minutes-heads-missing = Enter the chair and secretary first: they sign the minutes.
 approval-done = <b>Minutes No. { NUMBER($number, useGrouping: 0) } are approved.</b> Participants are receiving them with the file. Print and sign the minutes, then send a scan.
     { $title }
 minutes-published = <b>Minutes No. { NUMBER($number, useGrouping: 0) } are approved.</b>
     { $title }
     { $at }
-approval-kept-drawn = The file of the minutes is kept: { $title }
-approval-kept-corrected = <b>The file is accepted: it will be the file of the minutes.</b> Participants will receive it when you approve them. Its text does not go into the draft: if you changed decisions, correct them in the draft as well.
+approval-kept-drawn = Minutes file saved: { $title }
+approval-kept-corrected = <b>File saved as the minutes.</b> Participants will receive it when you approve them. Its text does not go into the draft: if you changed decisions, correct them in the draft as well.
     { $title }
-approval-kept-signed = <b>The signed copy is accepted.</b> The checksum of the file will appear in the journal.
+approval-kept-signed = <b>The signed copy has been saved.</b> The checksum of the file will appear in the journal.
     { $title }
-approval-hashed = <b>The signed minutes are kept.</b>
+approval-hashed = <b>The signed minutes have been saved.</b>
     { $title }
     SHA-256: <code>{ $sha256 }</code>
 approval-own-file = Participants will receive the corrected file: { $name }, sent on { $at }. It must say No. { NUMBER($number, useGrouping: 0) }.
@@ -35,31 +35,31 @@ approval-drop-file = Remove this file
 approval-other-day = <b>Is this the right file?</b> Its name says { $day }, but the meeting was on { $at }. If it is the wrong file, remove it.
 approval-colleague-sent = <b>{ $name } has sent corrected minutes:</b> { $file }. Once the minutes are approved, participants will receive this file.
     { $title }
-approval-file-too-late = <b>Minutes No. { NUMBER($number, useGrouping: 0) } have been approved, so their file can no longer be changed.</b> If there is a mistake in them, tell everybody.
+approval-file-too-late = <b>Minutes No. { NUMBER($number, useGrouping: 0) } have been approved, so their file can no longer be changed.</b> If there is a mistake in them, issue a correction.
     { $title }
 approval-offer = <b>What is this file?</b>
     { $lines }
 approval-offer-drawn = The minutes
 approval-offer-corrected = Corrected minutes
 approval-offer-signed = Signed minutes
-question-minutes_heads = <b>Who signs the minutes?</b> Write one person per line: the chair, the secretary, then whoever counted the votes. If you are the secretary and there was no counting commission, the first line is enough.
+question-minutes_heads = <b>Who signs the minutes?</b> Enter one person per line: the chair, the secretary, then whoever counted the votes. If you are the secretary and there was no counting committee, the first line is enough.
 
     For example:
     P. Sidorov, Director General
     O. Sekretareva
-approval-heads-known = <b>Named already, no need to write them:</b>
+approval-heads-known = <b>Already entered:</b>
     { $lines }
 form-name-minutes_heads = chair and secretary of the meeting
-question-minutes_file = <b>Send the corrected file of the minutes.</b> It will replace the one made from the records.
+question-minutes_file = <b>Send the corrected minutes file.</b> It will replace the one made from the records.
 label-minutes_file = File
-form-name-minutes_file = corrected file of the minutes
+form-name-minutes_file = corrected minutes file
 question-minutes_scan = <b>Send a scan of the signed minutes:</b> a PDF or a photo.
 label-minutes_scan = Scan
 form-name-minutes_scan = signed minutes
 question-minutes_correction = <b>What is wrong in the minutes, and what is right?</b> For example: Item 5 should read: “for” — 14.
 form-name-minutes_correction = correction of the minutes
-form-send-minutes_correction = Tell everybody
-approval-correct-sure = <b>Tell everybody of a mistake in minutes No. { NUMBER($number, useGrouping: 0) }?</b>
+form-send-minutes_correction = Notify everyone
+approval-correct-sure = <b>Issue a correction to minutes No. { NUMBER($number, useGrouping: 0) }?</b>
     { $text }
 
     { $people ->
@@ -70,13 +70,13 @@ minutes-corrected = <b>Correction to minutes No. { NUMBER($number, useGrouping: 
     { $text }
     { $title }
 
-# Files of a meeting: the minutes, the attendance list, the votes, an extract.
+# Meeting file downloads.
 
-papers = <b>Files of the meeting</b>
+papers = <b>Meeting files</b>
     { $title }
 papers-kept = { $kind }, { $at }
     SHA-256: <code>{ $sha256 }</code>
-papers-kind-drawn = Minutes from the records
+papers-kind-drawn = Generated minutes
 papers-kind-corrected = Corrected minutes
 papers-kind-signed = Signed minutes
 papers-take-minutes = Minutes (Word)
@@ -84,8 +84,8 @@ papers-take-attendance = Attendance list
 papers-take-votes = Votes by name
 papers-extract = Extract from the minutes
 papers-extract-which = <b>Which item do you need an extract of?</b>
-papers-send-corrected = Send the corrected file
-papers-send-signed = Send the signed scan
+papers-send-corrected = Upload corrected file
+papers-send-signed = Upload signed scan
 papers-name-minutes = Minutes
 papers-name-approved = Minutes No. { NUMBER($number, useGrouping: 0) }
 papers-name-attendance = Attendance list
@@ -102,4 +102,4 @@ papers-to-sign-line = { $name } — { $who }
 papers-votes = <b>{ $text }</b>
     { $lines }
 papers-no-votes = There were no ballots at this meeting.
-papers-none-such = There is no such file. Open the files of the meeting again.
+papers-none-such = File not found. Open the meeting files again.

@@ -1,22 +1,22 @@
-# Meetings as an organiser runs them: call, change, cancel; how the agenda is read.
+# Scheduling, editing and cancelling a meeting.
 
-form-name-meeting = calling a meeting
-form-send-meeting = Call the meeting
+form-name-meeting = new meeting
+form-send-meeting = Schedule meeting
 form-name-meeting_change = changing a meeting
-form-send-meeting_change = Change the meeting
+form-send-meeting_change = Save changes
 form-name-meeting_cancel = cancelling a meeting
-form-send-meeting_cancel = Cancel the meeting
+form-send-meeting_cancel = Cancel meeting
 
 question-meeting_title = <b>What is the meeting called?</b> For example: General assembly of the cluster.
-question-meeting_starts = <b>When does it begin?</b> Write the day and time, for example 5 July 10:00 or “on Tuesday at 10:00”. Two weeks’ notice is usual.
-question-meeting_form = <b>How will the meeting be held?</b> Choose with a button.
-question-meeting_place = <b>Where will it be held?</b> Write the place and how to find it. For example: Medical technopark, conference hall, 2nd floor.
+question-meeting_starts = <b>When does it begin?</b> Enter the day and time, for example 5 July 10:00 or “on Tuesday at 10:00”. Two weeks’ notice is usual.
+question-meeting_form = <b>How will the meeting be held?</b> Choose an option.
+question-meeting_place = <b>Where will it be held?</b> Enter the place and how to find it. For example: Medical technopark, conference hall, 2nd floor.
 question-meeting_link = <b>The link for joining online.</b> Send the address, for example zoom.us/j/12345.
-question-meeting_agenda = <b>The agenda.</b> Send it in one message, one item per line: “Topic — speaker — 15”. The speaker and the minutes are optional. You can paste an agenda from an e-mail or from Word as it is.
-question-meeting_files = <b>Materials.</b> Send the files one by one or several at once: each is added to the others. “Skip” removes them all.
+question-meeting_agenda = <b>The agenda.</b> Send it in one message, one item per line: “Topic — speaker — 15”. The speaker and the minutes are optional. You can paste an agenda from an email or from Word as it is.
+question-meeting_files = <b>Materials.</b> Send the files one by one or several at a time: each is added to the others. “Skip” removes them all.
 question-meeting_file_item = Which agenda item does this file belong to?
-question-meeting_reply_by = <b>When are replies due?</b> Write a day and time before the meeting begins, for example 30 June 18:00.
-question-meeting_cancel = <b>Why is the meeting being cancelled?</b> Write the reason in one message. Once you confirm the cancellation, all participants and observers will receive it at once, even during quiet hours.
+question-meeting_reply_by = <b>When are RSVPs due?</b> Enter a day and time before the meeting begins, for example 30 June 18:00.
+question-meeting_cancel = <b>Why is the meeting being cancelled?</b> Enter the reason in one message. Once you confirm the cancellation, all participants and observers will receive it immediately, even during quiet hours.
 
 label-meeting_title = Title
 label-meeting_starts = Start
@@ -25,12 +25,12 @@ label-meeting_place = Place
 label-meeting_link = Link
 label-meeting_agenda = Agenda
 label-meeting_files = Materials
-label-meeting_reply_by = Reply by
+label-meeting_reply_by = RSVP by
 
-meeting-call-sure = <b>Call the meeting?</b> The notice will go at once to { $who }. To attach materials, just send the files now.
-meeting-change-sure = <b>Change the meeting?</b> The changes will be announced at once to { $who }.
+meeting-call-sure = <b>Schedule the meeting?</b> The notice will be sent immediately to { $who }. To attach materials, just send the files now.
+meeting-change-sure = <b>Change the meeting?</b> The changes will be announced immediately to { $who }.
 meeting-cancel-sure = <b>Cancel the meeting “{ $title }”?</b> It is planned for { $at }. This cannot be undone.
-    The cancellation will be announced at once to { $who }.
+    The cancellation will be announced immediately to { $who }.
     Reason: { $reason }
 meeting-who-is-told = { $people ->
         [one] { $people } person
@@ -40,46 +40,46 @@ meeting-who-is-told = { $people ->
        *[other] { $organisations } organisations
     }
 
-meeting-forecast = <b>{ $promised } of { $eligible } have promised to attend; the quorum is { $needed }.</b>
-    All replies, including observers: { $counts }.
-meeting-urgent = Changes and cancellations are announced to everybody at once, even during quiet hours (from { $closes } to { $opens } and at weekends).
-meeting-who-answered-button = Who answered what
-meeting-change = Change
-meeting-cancel = Cancel the meeting
+meeting-forecast = <b>{ $promised } of { $eligible } plan to attend; the quorum is { $needed }.</b>
+    All RSVPs, including observers: { $counts }.
+meeting-urgent = Changes and cancellations are announced to everyone immediately, even during quiet hours (from { $closes } to { $opens } and at weekends).
+meeting-who-answered-button = RSVPs
+meeting-change = Edit
+meeting-cancel = Cancel meeting
 
-meeting-called = <b>The meeting has been called.</b> The notice is going out to { $count ->
+meeting-called = <b>The meeting has been scheduled.</b> The notice is going out to { $count ->
         [one] { $count } person
        *[other] { $count } people
     }.
-meeting-change-told = <b>The meeting has been changed.</b> Everybody will receive a message with the changes.
-meeting-cancel-told = <b>The meeting has been cancelled.</b> Everybody will receive a message about it.
+meeting-change-told = <b>The meeting has been changed.</b> Everyone will receive a message with the changes.
+meeting-cancel-told = <b>The meeting has been cancelled.</b> Everyone will receive a message about it.
 
 meeting-notice-head = <b>Meeting on { $day }: { $title }</b>
 meeting-notice-agenda = <b>Agenda</b>
     { $lines }
-meeting-notice = <b>Please reply by { $until }.</b>
-    Dear colleagues, we need one reply from each organisation; any of its representatives can give it or change it.
-meeting-notice-late = <b>The deadline for replies has passed: { $until }.</b>
+meeting-notice = <b>Please RSVP by { $until }.</b>
+    We need one RSVP from each organisation; any of its representatives can give it or change it.
+meeting-notice-late = <b>The RSVP deadline has passed: { $until }.</b>
     If you are coming, please let the organisers know.
 meeting-changed = <b>Changes to the meeting “{ $title }”</b>
     { $lines }
-meeting-asked-again = <b>Earlier replies no longer count. Please reply again by { $until }.</b>
-meeting-reply-stands = Your earlier reply still counts. You can change it.
+meeting-asked-again = <b>Earlier RSVPs no longer count. Please RSVP again by { $until }.</b>
+meeting-reply-stands = Your earlier RSVP still counts. You can change it.
 meeting-difference-starts = When: { $after }. Previously: { $before }.
 meeting-difference-place = Place: { $after }. Previously: { $before }.
 meeting-difference-link = Link: { $after }. Previously: { $before }.
-meeting-difference-reply-by = Reply by: { $after }. Previously: { $before }.
+meeting-difference-reply-by = RSVP by: { $after }. Previously: { $before }.
 meeting-difference-none = none
 meeting-cancelled = <b>The meeting has been cancelled: { $title }.</b>
     It was planned for { $at }.
     Reason: { $reason }
-meeting-starts-past = That time has already passed: { $at }. Write a day and time in the future.
-meeting-reply-by-past = That deadline has already passed: { $at }. Write a time in the future.
-meeting-reply-by-late = Replies are needed before the meeting, which begins on { $at }. Write an earlier time.
+meeting-starts-past = That time has already passed: { $at }. Enter a day and time in the future.
+meeting-reply-by-past = That deadline has already passed: { $at }. Enter a time in the future.
+meeting-reply-by-late = RSVPs are needed before the meeting, which begins on { $at }. Enter an earlier time.
 meeting-link-shape = This does not look like a link. Send the full address without spaces, for example https://meet.example.org/assembly.
-meeting-began = Registration has opened or the meeting is over, so it can no longer be changed or cancelled. If nobody has checked in yet, press “Registration”, then “Undo the opening”.
-meeting-nothing-changed = Nothing has changed. Press the name of the line you want to change, or “Cancel”.
-meeting-changed-meanwhile = Another organiser has just changed this meeting. This is how things stand now.
+meeting-began = Check-in has opened or the meeting is over, so it can no longer be changed or cancelled. If no one has checked in yet, press “Check-in”, then “Undo opening”.
+meeting-nothing-changed = Nothing has changed. Choose the field you want to change, or “Cancel”.
+meeting-changed-meanwhile = Another organiser has just changed this meeting. Here is the current status.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
 agenda-in-review = {""}
     { $lines }

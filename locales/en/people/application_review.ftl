@@ -1,29 +1,29 @@
-# Deciding about an application: the card for those who decide, and what the applicant is told.
+# Application review and notices to the applicant.
 
 admission-organisation = <b>Application No. { NUMBER($number, useGrouping: 0) }: { $name }</b>
     New organisation. Status: { $status }. Sent on { $at }.
 admission-joining = <b>Application No. { NUMBER($number, useGrouping: 0) }: { $name }</b>
     New representative of the organisation. Status: { $status }. Sent on { $at }.
 admission-checked-organisation = <b>Checked:</b> the check digits of the INN and OGRN are valid, and the two match each other. Everything else is as stated by the applicant: compare it with an extract from the state register.
-admission-checked-joining = <b>Checked:</b> the organisation is a participant of the cluster, and the applicant has not represented it before. Everything else is as stated by the applicant: check their authority to act.
+admission-checked-joining = <b>Checked:</b> the organisation is a cluster participant, and the applicant has not represented it before. Everything else is as stated by the applicant: check their authority to act.
 admission-findings = <b>Please note:</b>
     { $lines }
-finding-kpp_missing = — no KPP given
+finding-kpp_missing = — no KPP provided
 finding-authority_observes = — public authority: will be an observer, without a vote
 finding-scan_missing = — no scan of the power of attorney is attached
-finding-refused_before = — an application with this INN has been refused before
+finding-refused_before = — an application with this INN has been rejected before
 finding-double = — there is already a similar organisation: { $name }
 finding-rival = — application No. { NUMBER($number, useGrouping: 0) } with the same INN is also waiting: { $name }, { $position }
 finding-serves = — the applicant already represents: { $name }
 
 admission-for-colleague = <b>The organisation’s main representative decides:</b> { $name }, { $phone }.
-    If this person no longer acts for it, end their mandate on the participant’s card: the organisers will then decide.
+    If this person no longer acts for it, end their mandate on the participant’s profile: the organisers will then decide.
 admission-claim = <b>An organisation with this INN is already known:</b> { $name }, { $status }. It is represented by:
     { $team }
 
     If you accept the application, these mandates will end and the applicant will represent the organisation. Two organisers must agree.
 admission-acts-now = — { $name }, { $position }, { $phone }
-admission-nobody-acts = — nobody
+admission-nobody-acts = — no one
 
 admission-question = <b>Question for the applicant:</b> { $question }
 admission-reply = <b>Applicant’s reply:</b> { $reply }
@@ -35,12 +35,12 @@ admission-by-nobody = name erased
 
 admission-accept = Accept
 admission-ask = Ask a question
-admission-return = Return to correct
-admission-refuse = Refuse
+admission-return = Request changes
+admission-refuse = Reject
 admission-scan = Power of attorney
 admission-scan-of = Scan of the power of attorney, application No. { NUMBER($number, useGrouping: 0) }.
 admission-queue = All applications
-admission-open = Application card
+admission-open = View application
 
 admission-none = No applications are waiting for a decision.
 admission-waiting = <b>{ $count ->
@@ -57,31 +57,31 @@ admission-replied = <b>The applicant has replied about application No. { NUMBER(
     { $reply }
 
 admission-welcome = <b>Your organisation has been accepted: { $name }.</b> Welcome to the cluster.
-    You can now see its card, its representatives and its history. You can correct the card yourself: “My organisation”, “Correct the card”.
+    You can now see its profile, its representatives and its history. You can correct the profile yourself: “My organisation”, “Edit profile”.
 admission-welcome-votes = Your organisation has one vote. Any of its representatives can cast it; the last one counts. You are the main representative: you approve colleagues and can hand this role over. Invite them with a link: “My organisation”, “Invite”.
-admission-welcome-vote-waits = Your organisation’s vote will take effect when a second organiser confirms it or, if nobody answers, automatically on { $at }. We will let you know. You are the main representative: you approve colleagues and can hand this role over. Invite them with a link: “My organisation”, “Invite”.
-admission-welcome-observes = Your organisation takes part as an observer, without a vote. Invite colleagues with a link (“My organisation”, “Invite”) and approve them when they come.
+admission-welcome-vote-waits = Your organisation’s vote will take effect when a second organiser confirms it or, if no one answers, automatically on { $at }. We will let you know. You are the main representative: you approve colleagues and can hand this role over. Invite them with a link: “My organisation”, “Invite”.
+admission-welcome-observes = Your organisation takes part as an observer, without a vote. Invite colleagues with a link (“My organisation”, “Invite”) and approve them when they apply.
 admission-welcome-colleague = <b>Your application has been accepted: you now represent { $name }.</b>
-    You can see the organisation’s card, its representatives and its history. If it has a vote, you can cast it too: the last one counts.
+    You can see the organisation’s profile, its representatives and its history. If it has a vote, you can cast it too: the last one counts.
 admission-colleague-joined = <b>{ $organisation }: new { $basis ->
         [contact] contact person
        *[other] representative
     }, { $name }.</b>
     Position: { $position }. Your own rights have not changed.
 
-welcome-core_manufacturer = The whole cluster is built around its manufacturers. Please make clear what you produce and what you would order from others: check the offers and needs on your card.
-welcome-supplier = Suppliers provide the cluster with materials, parts and services. Please make clear what you supply: check the offers on your card.
-welcome-science = Research organisations provide the cluster with new ideas. Please name the work that could become a product, and what is still missing: check the offers and needs on your card.
-welcome-education = Educational organisations train people for the cluster. Please make clear whom you train and in what: check the offers on your card.
-welcome-medical = Medical organisations contribute clinical experience. Please make clear which products you need and what could be tested with you: check the offers and needs on your card.
-welcome-infrastructure = Infrastructure organisations provide premises, equipment and support. Please make clear what others can use: check the offers on your card.
-welcome-engineering = Engineering and testing turn a design into a product. Please make clear what you design and test: check the offers on your card.
-welcome-distribution = Sales and service bring the cluster’s products to hospitals and patients. Please make clear what you sell and maintain: check the offers on your card.
-welcome-finance = Financial organisations help projects get started. Please make clear what you finance and on what terms: check the offers on your card.
-welcome-authority = Public authorities see the work of the cluster at first hand. Please make clear how you support participants: check the offers on your card.
-welcome-association = Industry associations speak for many. Please make clear whom you represent and what you offer participants: check the offers on your card.
+welcome-core_manufacturer = The whole cluster is built around its manufacturers. Please make clear what you produce and what you would order from others: check the offers and needs in your profile.
+welcome-supplier = Suppliers provide the cluster with materials, parts and services. Please make clear what you supply: check the offers in your profile.
+welcome-science = Research organisations provide the cluster with new ideas. Please name the work that could become a product, and what is still missing: check the offers and needs in your profile.
+welcome-education = Educational organisations train people for the cluster. Please make clear whom you train and in what: check the offers in your profile.
+welcome-medical = Medical organisations contribute clinical experience. Please make clear which products you need and what could be tested with you: check the offers and needs in your profile.
+welcome-infrastructure = Infrastructure organisations provide premises, equipment and support. Please make clear what others can use: check the offers in your profile.
+welcome-engineering = Engineering and testing turn a design into a product. Please make clear what you design and test: check the offers in your profile.
+welcome-distribution = Sales and service bring the cluster’s products to hospitals and patients. Please make clear what you sell and maintain: check the offers in your profile.
+welcome-finance = Financial organisations help projects get started. Please make clear what you finance and on what terms: check the offers in your profile.
+welcome-authority = Public authorities see the work of the cluster at first hand. Please make clear how you support participants: check the offers in your profile.
+welcome-association = Industry associations speak for many. Please make clear whom you represent and what you offer participants: check the offers in your profile.
 
-admission-participant = Participant’s card
+admission-participant = Participant profile
 admission-accept-observing = Accept as an observer
 
 application-asked = <b>A question about application No. { NUMBER($number, useGrouping: 0) }. Please answer it so that the review can continue.</b>
@@ -90,30 +90,30 @@ application-asked = <b>A question about application No. { NUMBER($number, useGro
     { $question }
 application-returned = <b>Application No. { NUMBER($number, useGrouping: 0) } needs a correction:</b> { $reason }
 
-    Correct it and send it again: your answers have been kept. { $name }.
-application-refused = <b>Application No. { NUMBER($number, useGrouping: 0) } has been refused.</b> { $name }
+    Correct it and send it again: your answers have been saved. { $name }.
+application-refused = <b>Application No. { NUMBER($number, useGrouping: 0) } has been rejected.</b> { $name }
 
     <b>Reason:</b> { $reason }
 
     Once this has been resolved, open the application and send a new one.
 
-admission-refuse-sure = <b>Refuse application No. { NUMBER($number, useGrouping: 0) }, { $name }?</b> The decision cannot be changed.
-    The applicant will be told the reason at once: { $reason }
+admission-refuse-sure = <b>Reject application No. { NUMBER($number, useGrouping: 0) }, { $name }?</b> The decision cannot be changed.
+    The applicant will receive the reason immediately: { $reason }
 
-question-return_reason = <b>What needs correcting in the application?</b> Write it in one message. The applicant will receive your words, correct the application and send it again.
-question-refusal_reason = <b>Why are you refusing the application?</b> Write it in one message. The applicant will receive your words.
+question-return_reason = <b>What needs correcting in the application?</b> Write it in one message. The applicant will receive your message, correct the application and send it again.
+question-refusal_reason = <b>Why are you rejecting the application?</b> Write it in one message. The applicant will receive your message.
 question-question = <b>What would you like to ask the applicant?</b> Write your question in one message. The application will wait for the reply.
 form-name-return_reason = reason for returning an application
-form-name-refusal_reason = reason for a refusal
-form-send-refusal_reason = Refuse the application
+form-name-refusal_reason = reason for rejection
+form-send-refusal_reason = Reject application
 form-name-question = question to an applicant
 
 desk-application = decide on application No. { NUMBER($number, useGrouping: 0) }: { $name }
 desk-decide = Application No. { NUMBER($number, useGrouping: 0) }
 
 admission-promised = <b>{ $count ->
-        [one] An application is waiting for an answer, and the promised date has come.
-       *[other] Applications are waiting for an answer, and the promised dates have come.
+        [one] An application is waiting for an answer, and is now due.
+       *[other] Applications are waiting for an answer, and are now due.
     }</b>
     { $lines }
 admission-promised-line = — No. { NUMBER($number, useGrouping: 0) } · { $name }: answer promised by { $day }{ $decider }
@@ -121,24 +121,24 @@ admission-promised-by = ; to be decided by { $name }, { $phone }
 
 application-is-sent = The application is under review: wait for the decision.
 application-is-asked = The application is waiting for the applicant’s reply: the decision comes after that.
-application-is-returned = The application has already been returned: it has to be corrected and sent again. This is what it says now.
-application-is-accepted = The application has already been accepted; no further decision is needed. This is what it says now.
-application-is-refused = The application has already been refused; no further decision is needed. This is what it says now.
-application-is-withdrawn = The application has been withdrawn; no decision is needed any more. This is what it says now.
-application-settled-meanwhile = Somebody has already decided on this application. This is the decision.
+application-is-returned = The application has already been returned: it has to be corrected and sent again. Here is the current status.
+application-is-accepted = The application has already been accepted; no further decision is needed. Here is the current status.
+application-is-refused = The application has already been rejected; no further decision is needed. Here is the current status.
+application-is-withdrawn = The application has been withdrawn; no decision is needed any more. Here is the current status.
+application-settled-meanwhile = Someone has already decided on this application. This is the decision.
 application-inn-registered = An organisation with this INN has just been accepted. Open the application again.
-application-is-yours = Somebody else has to decide on your own application. Wait for the answer; you can check its status in /organisation.
-application-for-others = You are not the one who decides on this application: its card says who does.
+application-is-yours = Someone else has to decide on your own application. Wait for the answer; you can check its status in /organisation.
+application-for-others = Someone else reviews this application. Open it to see who.
 application-matter = application No. { NUMBER($number, useGrouping: 0) }, { $name }
 
-applications-silent = Applications that wait for a reply or corrections from the applicant
+applications-silent = Applications awaiting a reply or corrections from the applicant
 applications-silent-button = Waiting for applicants
 applications-silent-about = Application No. { $number }, { $state ->
         [asked] a question was asked
        *[other] returned for correction
     }
 application-now-accepted = Application No. { NUMBER($number, useGrouping: 0) } has been accepted: { $name }.
-application-now-sent = Application No. { NUMBER($number, useGrouping: 0) } waits for a second organiser: { $name }.
+application-now-sent = Application No. { NUMBER($number, useGrouping: 0) } is waiting for a second organiser: { $name }.
 application-now-asked = Your question about application No. { NUMBER($number, useGrouping: 0) } has been sent: { $name }.
 application-now-returned = Application No. { NUMBER($number, useGrouping: 0) } has been returned: { $name }.
-application-now-refused = Application No. { NUMBER($number, useGrouping: 0) } has been refused: { $name }.
+application-now-refused = Application No. { NUMBER($number, useGrouping: 0) } has been rejected: { $name }.

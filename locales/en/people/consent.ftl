@@ -1,5 +1,5 @@
-# Consent to personal data processing (law 152-FZ of Russia, Art. 9): a document of its own.
-# A change of this text needs a new version: people agree to this very text.
+# Consent to personal data processing: a separate document under Russian law 152-FZ, Art. 9.
+# Any change to consent-text requires a new consent version.
 
 consent-text =
     <b>Consent to personal data processing</b>
@@ -52,13 +52,13 @@ consent-text =
 
     For questions about my data I can turn to the operator at the address in item 1. The consent is voluntary; without it one cannot register.
 
-consent-summary = <b>The consent in short</b>
-    We keep your name, position, business contacts and what you do here.
+consent-summary = <b>Consent summary</b>
+    We store your name, position, business contacts and what you do here.
     Organisers see all of it, other participants your name and position.
     You can withdraw the consent at any time: /forget.
 consent-whole = <blockquote expandable>{ $text }</blockquote>
 
 consent-agree = I agree
 consent-refuse = I do not agree
-consent-refused = <b>Without consent we have stored nothing about you.</b>
-    An organisation cannot apply without it. Help is open to everybody: /help. If you change your mind, send /start.
+consent-refused = <b>You have not consented, so we have not stored any of your data.</b>
+    An organisation cannot apply without it. Help is open to everyone: /help. If you change your mind, send /start.

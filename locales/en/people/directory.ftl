@@ -1,6 +1,6 @@
-# The participants of the cluster: search, list and card.
+# Participant directory.
 
-participants-list = <b>Participants of the cluster{ $among }</b>
+participants-list = <b>Cluster participants{ $among }</b>
 participants-among = {": "}{ $role }
 participants-found = <b>“{ $words }”{ $among }: participants found</b>
 participants-near = <b>“{ $words }”{ $among }: no exact match, but these are similar</b>
@@ -9,21 +9,21 @@ participants-who-offers-it = <b>Who offers what you need</b>
 participants-line = <b>{ $name }</b> — { $about }
 participants-line-name = <b>{ $name }</b>
 participants-line-offers = <b>{ $name }</b> — offers: { $about }
-participants-line-needs = <b>{ $name }</b> — looks for: { $about }
-participants-how-to-search = Press a number or write what you are looking for, in the language of the cards: a service, a name, an INN or a town.
+participants-line-needs = <b>{ $name }</b> — needs: { $about }
+participants-how-to-search = Press a number or enter what you are looking for, in the language of the profiles: a service, a name, an INN or a town.
 
 participants-not-found = <b>“{ $words }”{ $among }: nothing found.</b> Try another word or choose a role in the cluster.
-participants-no-partners = No such participants yet. Write a single word, and we will search all the cards.
+participants-no-partners = No such participants yet. Enter a single word, and we will search all the profiles.
 participants-which-role = <b>Which role in the cluster?</b>
 participants-role = { $role }: { $count }
-participants-no-role = Role not given
-participants-no-roles = These participants have not given their roles yet.
+participants-no-role = Role not provided
+participants-no-roles = These participants have not provided their roles yet.
 participants-roles = By role
 participants-all = All participants
 participants-back = Back to the list
 participants-none = There are no participants yet: no applications have been accepted.
-participants-none-such = There is no such participant. All participants: /participants.
-participants-search-gone = This search is too old. Please start a new one: /participants.
+participants-none-such = Participant not found. All participants: /participants.
+participants-search-gone = This search has expired. Please start a new one: /participants.
 
 participants-card = <b>{ $name }</b>
     { $role }, { $vote }
@@ -40,11 +40,11 @@ participants-acquaintances = { $count ->
 participants-who-needs = Who needs this
 participants-who-offers = Who offers this
 
-# Getting acquainted: one organisation asks another to get in touch.
+# Contact requests.
 
-acquaintance-ask = Ask them to get in touch
-question-introduction = <b>Would you like to add a few words?</b> Write in one message how you could be useful to each other. Or press “Skip” to send only your organisation’s card.
-form-name-introduction = request to get in touch
+acquaintance-ask = Request contact
+question-introduction = <b>Would you like to add a few words?</b> Write in one message how you could be useful to each other. Or press “Skip” to send only your organisation’s profile.
+form-name-introduction = contact request
 acquaintance-sent = <b>Your request has been sent to everyone who represents { $organisation }.</b> The answer will arrive here.
 acquaintance-words = Message: { $words }
 
@@ -54,11 +54,11 @@ acquaintance-what-goes = If you press “Share my contact details”, { $name } 
 acquaintance-give = Share my contact details
 acquaintance-not-now = Not now
 acquaintance-given = <b>Contact details have been sent to { $name }, { $organisation }.</b>
-acquaintance-declined = <b>{ $organisation } will be told that now is not a good time.</b> If you change your mind, share your contact details with the button below.
+acquaintance-declined = <b>{ $organisation } will be notified that now is not a good time.</b> If you change your mind, share your contact details with the button below.
 acquaintance-waits = { $organisation } would like you to get in touch
 acquaintance-open = Answer the request
 
-acquaintance-got = <b>{ $organisation } is expecting your call or e-mail.</b>
+acquaintance-got = <b>{ $organisation } is expecting your call or email.</b>
     { $person }, { $position }
     { $phone }, { $email }
 acquaintance-not-now-told = <b>{ $organisation }: now is not a good time.</b> You can ask again after 30 days. If it is urgent, the organisers can help.

@@ -1,44 +1,44 @@
-# The part of an organisation in the cluster: suspended, ended at its own wish, resumed.
+# Suspension, leaving and readmission.
 
 membership-suspend = Suspend
-membership-resume = End the suspension
-membership-propose-return = Propose to readmit
-membership-leave = Leave the cluster
+membership-resume = Lift suspension
+membership-propose-return = Propose readmission
+membership-leave = Leave cluster
 membership-leave-yes = Yes, leave the cluster
-membership-absent = Who does not take part now
+membership-absent = Inactive organisations
 
-question-suspension = <b>Why is the organisation suspended?</b> Write the reason in one message.
+question-suspension = <b>Why is the organisation suspended?</b> Enter the reason in one message.
 form-name-suspension = suspension
 form-send-suspension = Suspend
 membership-suspend-sure = <b>Suspend { $name }?</b>
-    It will not be able to vote or to reply to invitations and will get no announcements; nobody will answer for its milestones. Its representatives and the organisers will be told at once. The suspension can be ended at any time.
+    It will not be able to vote or to reply to invitations and will get no announcements; no one will be responsible for its milestones. Its representatives and the organisers will be notified immediately. The suspension can be ended at any time.
     Reason: { $reason }
 membership-suspended = <b>{ $name } is suspended.</b>
     Reason: { $reason }
 
-    An organiser can end the suspension. If you do not agree, write to the organisers.
-membership-resumed = <b>{ $name } takes part in the cluster again.</b> Its vote, invitations and announcements are as before.
+    An organiser can end the suspension. If you do not agree, contact the organisers.
+membership-resumed = <b>{ $name } is an active participant again.</b> Its vote, invitations and announcements are as before.
 membership-leave-sure = <b>{ $name }: leave the cluster?</b>
-    The organisation will not vote or be invited any more, and somebody else will answer for its milestones. All its representatives and the organisers will be told at once. It can come back by a new application or at an organiser’s proposal; two organisers decide.
-membership-left = <b>{ $name } does not take part in the cluster any more.</b> Its main representative decided so: { $by }.
-membership-return-asks = <b>{ $name }: it is proposed to readmit this organisation. A second organiser has to confirm it.</b>
-membership-returned = <b>{ $name } takes part in the cluster again.</b> Its representatives and its vote are what they were.
-membership-absent-list = <b>Organisations that do not take part now</b>
+    The organisation will not vote or be invited any more, and someone else will be responsible for its milestones. All its representatives and the organisers will be notified immediately. It can come back by a new application or at an organiser’s proposal; two organisers decide.
+membership-left = <b>{ $name } has left the cluster.</b> The decision was made by its main representative, { $by }.
+membership-return-asks = <b>Readmission of { $name } has been proposed. A second organiser must confirm.</b>
+membership-returned = <b>{ $name } has been readmitted.</b> Its representatives and voting rights have been restored.
+membership-absent-list = <b>Inactive organisations</b>
 membership-absent-line = { $name }: { $status }
-membership-none-absent = Every organisation takes part: none has left or is suspended.
+membership-none-absent = All organisations are active.
 
-membership-not-now = This is not possible now: the organisation’s status has changed. Here is how things stand.
+membership-not-now = This is not possible now: the organisation’s status has changed. Here is the current status.
 membership-voting-leaves = Only its main representative can take an organisation out of the cluster. The list of representatives says who that is.
-membership-authority-over = Your power of attorney has run out. Enter a new one to decide for the organisation: /desk.
+membership-authority-over = Your power of attorney has expired. Enter a new one to decide for the organisation: /desk.
 
-# Excluding a participant: the proposal, the second organiser's answer, what the representatives are told.
+# Excluding a participant.
 
-question-exclusion = <b>Why should the organisation be excluded?</b> Write the reason in one message. The organisation’s representatives and the other organisers will see it.
+question-exclusion = <b>Why should the organisation be excluded?</b> Enter the reason in one message. The organisation’s representatives and the other organisers will see it.
 question-inn_again = <b>To confirm, type the INN of the organisation</b> you propose to exclude.
 label-text = Reason
 label-inn_again = INN
 form-name-exclusion = proposal to exclude a participant
-form-send-exclusion = Propose the exclusion
+form-send-exclusion = Propose exclusion
 
 exclusion-propose = Propose exclusion
 exclusion-asks = <b>{ $name }: it has been proposed to exclude this organisation. A second organiser must confirm.</b>

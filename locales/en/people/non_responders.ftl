@@ -1,20 +1,20 @@
-# Who is silent: phone numbers, reminders, answers that came by another way.
+# Non-responders: contacts, reminders and manually entered answers.
 
-silent-whom-to-phone = <b>Messages do not reach these people. Please phone them: { $count }</b>
+silent-whom-to-phone = <b>These people cannot be reached. Please call them: { $count }</b>
     { $lines }
 silent-line = { $name }: { $person }, { $phone }
 silent-nobody = { $name }: we have no representative and no phone number
 silent-more = and { $count } more
 
-silent-button = Who has not answered
-silent-list = <b>Have not answered: { $count }</b>
+silent-button = Awaiting response
+silent-list = <b>No response: { $count }</b>
     { $title }
 silent-since = Waiting since { $day }.
-silent-lost = <b>Please phone: messages do not reach them</b>
+silent-lost = <b>Unreachable: please call</b>
     { $lines }
-silent-reached = <b>Can answer themselves</b>
+silent-reached = <b>Can respond online</b>
     { $lines }
-silent-none = Everybody has answered.
+silent-none = Everyone has answered.
 silent-about = { $about } — { $who }
 silent-line-since = { $who }; waiting since { $day }
 
@@ -23,11 +23,11 @@ silent-reminder-goes = <b>The reminder is being sent</b> to { $people ->
         [one] { $people } person
        *[other] { $people } people
     }.
-silent-reminder-waits = <b>It is quiet hours now: the reminder goes out on { $at }</b> to { $people ->
+silent-reminder-waits = <b>Quiet hours are in effect: the reminder goes out on { $at }</b> to { $people ->
         [one] { $people } person
        *[other] { $people } people
     }.
-silent-nobody-to-remind = There is nobody to remind: messages do not reach those who are left, or no answer is expected any more.
+silent-nobody-to-remind = There is no one to remind: messages do not reach those who are left, or no answer is expected any more.
 silent-reminded = A reminder was sent on { $at }. You can send the next one an hour later: { $next }.
 
 silent-enter = Enter an answer
@@ -40,15 +40,15 @@ silent-answer = “{ $answer }”, { $source }
 silent-name = { $name } — { $source }
 silent-entered = <b>Answer entered. { $name }: { $answer }.</b> The organisation will get a message about it.
 silent-entered-lost = <b>Answer entered. { $name }: { $answer }.</b>
-silent-nothing-to-enter = No more answers can be entered here. This is how things stand now.
-silent-answered-itself = This organisation has answered by itself: its answer stands.
+silent-nothing-to-enter = No more answers can be entered here. Here is the current status.
+silent-answered-itself = This organisation has already responded. Its own answer stands.
 silent-entered-already = This answer has already been recorded.
 
 source-phone = by phone
-source-letter = by letter
+source-letter = by email
 source-paper = on paper
 source-button-phone = By phone
-source-button-letter = By letter
+source-button-letter = By email
 source-button-paper = On paper
 question-source = <b>How did the answer reach you?</b> Press a button or use your own words, for example “in person at a meeting”.
 form-name-answer_source = an organisation’s answer

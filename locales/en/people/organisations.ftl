@@ -1,4 +1,4 @@
-# My organisation: its card, representatives, history, handing the role over.
+# Organisation profile, representatives and history.
 
 organisation-which = Which organisation would you like to see?
 organisation-card = <b>{ $name }</b>
@@ -39,21 +39,21 @@ cluster-role-authority = Public authority
 cluster-role-association = Industry association
 
 organisation-needs = What do you need?
-form-name-needs = needs of the organisation
+form-name-needs = organisation’s needs
 organisation-representatives = Representatives: { $count }
 organisation-people = <b>Representatives of { $name }</b>
 organisation-person = <b>{ $name }</b>, { $position }
     { $role }
     { $phone }, { $email }{ $door ->
         [telegram] . Gets messages in Telegram
-        [email] . Gets messages by e-mail
-        [none] . Messages do not arrive at present
+        [email] . Gets messages by email
+        [none] . Currently unreachable
        *[other] {""}
     }
     Authority: { $authority }{ $state }
 organisation-contact = <b>{ $name }</b>, { $position }
     Contact person, without authority
-organisation-contact-source = Known from: { $source }
+organisation-contact-source = Source: { $source }
 representative-main = Main representative
 representative-deputy = Deputy
 authority-proxy = power of attorney No. { $number } dated { $issued }, valid until { $until }
@@ -88,73 +88,73 @@ organisation-nobody-left = <b>{ $name } no longer has a representative.</b>
 
 organisation-none = You do not represent this organisation. Your own organisation: /organisation.
 organisation-vote-not-yours = Only the main representative can hand this role over. The list of representatives shows who that is.
-organisation-no-such-colleague = The vote cannot be handed to this person: they no longer represent the organisation, or they already have it. Choose somebody else from the list.
+organisation-no-such-colleague = The vote cannot be handed to this person: they no longer represent the organisation, or they already have it. Choose someone else from the list.
 
 basis-head = Head of the organisation
 basis-self = Acts personally
 basis-proxy = By power of attorney
 basis-contact = No power of attorney
-organisation-contact-only = You are listed as the organisation’s contact person, without authority to act for it. To act on its behalf, say on what basis you represent it: “State your authority”.
+organisation-contact-only = You are listed as the organisation’s contact person, without authority to act for it. To act on its behalf, say on what basis you represent it: “Add your authority”.
 
-# Correcting a card: by the organisation itself, by an organiser; an organiser checks what matters.
+# Editing a profile and reviewing amendments.
 
-amendment-correct = Correct the card
-amendment-details = Correct my details
-amendment-their-details = Correct the details
-amendment-which = <b>What should be corrected on the card of { $name }?</b> Offers, needs, specialisation and address change at once. An organiser checks the name, the numbers, the legal form and the cluster role.
-amendment-which-over = <b>What should be corrected on the card of { $name }?</b> The card changes at once, and its representatives are told.
-amendment-which-detail = <b>What should be corrected?</b> Colleagues and organisers see the new details at once.
-question-card_line = Write what it should say: the new text will replace the old one completely.
-question-own_detail = Write what it should say.
-form-name-card_line = correction of the card
-form-name-card_line_or_none = correction of the card
-form-name-own_detail = correction of details
+amendment-correct = Edit profile
+amendment-details = Edit my details
+amendment-their-details = Edit details
+amendment-which = <b>What would you like to edit in the profile of { $name }?</b> Offers, needs, specialisation and address change immediately. An organiser checks the name, the numbers, the legal form and the cluster role.
+amendment-which-over = <b>What would you like to edit in the profile of { $name }?</b> The profile changes immediately, and its representatives are notified.
+amendment-which-detail = <b>What would you like to edit?</b> Colleagues and organisers see the new details immediately.
+question-card_line = Enter the new value: the new text will replace the old one completely.
+question-own_detail = Enter the new value.
+form-name-card_line = profile change
+form-name-card_line_or_none = profile change
+form-name-own_detail = editing details
 
 amendment-line = <b>{ $label }</b>
 amendment-now = <b>{ $label } now:</b> { $value }
 amendment-now-copied = <b>{ $label } now:</b> { $value }
-    The new text replaces all of it. To add to it, tap the old text: that copies it.
-amendment-put-back = Put the old text back
-amendment-not-last = This line has been corrected again since. Earlier values are in the organisation’s history.
-amendment-nothing = not given
+    The new text replaces all of it. To add to it, tap the old text to copy it.
+amendment-put-back = Restore previous text
+amendment-not-last = This field has been corrected again since. Earlier values are in the organisation’s history.
+amendment-nothing = not provided
 amendment-difference = <b>{ $label }</b>
     was: { $was }
     will be: { $becomes }
 amendment-change = <b>{ $label }</b>
     was: { $was }
     now: { $becomes }
-amendment-waiting = <b>With the organisers for a check:</b>
+amendment-waiting = <b>Awaiting review:</b>
     { $lines }
-amendment-done = <b>The card is corrected: { $name }.</b>
+amendment-done = <b>Profile updated: { $name }.</b>
     { $difference }
-amendment-by-organiser = <b>An organiser has corrected your organisation’s card: { $name }.</b>
+amendment-by-organiser = <b>An organiser has corrected your organisation’s profile: { $name }.</b>
     { $difference }
 
-    If this is a mistake, correct the card or write to the organisers.
-amendment-sent = <b>The correction has gone to the organisers.</b> Until one of them agrees, the card keeps the old value.
+    If this is a mistake, correct the profile or contact the organisers.
+amendment-sent = <b>Your change has been sent for review.</b> It will appear in the profile once an organiser approves it.
     { $difference }
-amendment-same = The card says so already: there is nothing to correct.
-amendment-their-details-done = <b>The details are corrected.</b>
+amendment-same = Nothing to change: the profile already has this value.
+amendment-their-details-done = <b>Details updated.</b>
 amendment-details-by-organiser = <b>An organiser has corrected your details.</b> If anything is wrong, correct them yourself.
-amendment-details-done = <b>Your details are corrected.</b>
+amendment-details-done = <b>Your details have been updated.</b>
 
-amendment-asks = <b>Please check a correction of the card: { $name }.</b> It was made by its representative: { $author }.
+amendment-asks = <b>Please review a profile change: { $name }.</b> Requested by its representative, { $author }.
 amendment-accept = Accept
-amendment-refuse = Refuse
-amendment-open-card = Card of the organisation
+amendment-refuse = Reject
+amendment-open-card = Organisation profile
 amendment-was-accepted = Accepted by { $name }, { $at }.
-amendment-was-refused = Refused by { $name }, { $at }. { $reason }
-question-amendment_refusal = <b>Why is the correction not right?</b> Write it in one message: it goes to whoever made the correction.
-form-name-amendment_refusal = refusal of a correction
-amendment-turned-down = <b>The correction of the card was not accepted.</b> Reason: { $reason }
+amendment-was-refused = Rejected by { $name }, { $at }. { $reason }
+question-amendment_refusal = <b>Why are you rejecting this change?</b> Your message will be sent to the person who requested it.
+form-name-amendment_refusal = rejecting a profile change
+amendment-turned-down = <b>The profile change was not accepted.</b> Reason: { $reason }
     { $difference }
-amendment-remembered = { $at }: card corrected ({ $name }). { $difference }
-desk-amendment = check a correction of the card: { $name }, { $label }
-desk-amendment-open = Check the correction
+amendment-remembered = { $at }: profile corrected ({ $name }). { $difference }
+desk-amendment = review a profile change: { $name }, { $label }
+desk-amendment-open = Review change
 
-amendment-none = There is no such correction. Your organisation’s card: /organisation.
-amendment-settled = This correction has been decided already, by { $name }.
-amendment-overtaken = This line of the card has changed since. Refuse the correction, or ask for it to be made again.
-amendment-inn-taken = Another organisation of the cluster has this INN: { $name }. Check the number. If the two have merged, write to the organisers.
-amendment-changed-meanwhile = While you were writing, somebody else corrected this line: { $name }. It now says “{ $value }”. If yours is right, send it again.
-amendment-not-you = Here people correct only their own details.
+amendment-none = Correction not found. Your organisation’s profile: /organisation.
+amendment-settled = { $name } has already reviewed this change.
+amendment-overtaken = This field has changed since. Reject the correction, or ask for it to be made again.
+amendment-inn-taken = Another organisation of the cluster has this INN: { $name }. Check the number. If the two have merged, contact the organisers.
+amendment-changed-meanwhile = While you were writing, someone else corrected this field: { $name }. It now says “{ $value }”. If yours is right, send it again.
+amendment-not-you = You can only edit your own details.

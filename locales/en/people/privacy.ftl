@@ -1,49 +1,49 @@
-# What is kept about a person, and its erasure.
+# Exporting and erasing personal data.
 
-mydata = <b>This file contains everything that is kept about you.</b>
+mydata = <b>This file contains all the data we store about you.</b>
     { $consents }
 
     To withdraw your consent and erase your data, press the button below.
 mydata-forget = Withdraw consent
 forget-sure = <b>Withdraw your consent and erase your data? This cannot be undone.</b>
-    Your name, contact details, answers, drafts and the messages sent to you will be erased at once. Any application under review will be withdrawn and your roles will end; if you hold an organisation’s vote, it will pass to its longest-serving representative.
+    Your name, contact details, answers, drafts and the messages sent to you will be erased immediately. Any application under review will be withdrawn and your roles will end; if you hold an organisation’s vote, it will pass to its longest-serving representative.
 
     What you did for the organisation will remain under a random number, and the number of your applications and unanswered messages will be kept for a day, without your name. We cannot erase the messages you have received: delete them yourself.
 forget-yes = Yes, erase
-forget-done = <b>Your consent has been withdrawn and your data have been erased.</b>
+forget-done = <b>Your consent has been withdrawn and your data has been erased.</b>
     If you no longer need the messages you have received, delete them yourself. You can come back at any time: /start.
 
-# The file that /mydata gives: what the bot keeps about a person, in plain words.
+# Contents of the /mydata file.
 
-kept = What is kept about you
+kept = Your personal data
 
 kept-person = You
 kept-name = Name: { $name }
-kept-telegram = Telegram account number: { $address }
-kept-email = E-mail address: { $address }
+kept-telegram = Telegram ID: { $address }
+kept-email = Email address: { $address }
 kept-language = Language: { $language }
 kept-role = Your role: { $role }
 kept-consent = Consent to the processing of personal data, version { $version }, given on { $at }: { $by }.
-kept-by-telegram = login through Telegram
-kept-by-email = login by e-mail
+kept-by-telegram = Telegram sign-in
+kept-by-email = email sign-in
 
 kept-organisations = Organisations you represent
-kept-amendments = What you corrected on cards
+kept-amendments = Your profile edits
 kept-amendment = { $at }. { $difference }
-kept-powers = What you stated about your authority
+kept-powers = Authority details you submitted
 kept-power = { $at }: { $authority }
 kept-mandates = Mandates that have ended
 kept-mandate = { $short_name }, { $ended_at }
     Reason: { $reason }
 kept-applications = Your applications
-kept-drafts = Started but not sent
+kept-drafts = Drafts
 kept-draft = <b>{ $form }</b>
     { $lines }
 
-kept-replies = Your replies to invitations
+kept-replies = Your RSVPs
 kept-reply = “{ $title }”, { $starts_at }
     { $organisation }: { $answer }. Replied on { $at }.
-kept-attendance = Registration at meetings
+kept-attendance = Meeting check-ins
 kept-registration = “{ $title }”
     { $organisation }: { $mode ->
         [online] online
@@ -57,7 +57,7 @@ kept-vote = “{ $title }”
 kept-dissents = Your dissenting opinions
 kept-dissent = “{ $title }”
     { $organisation }: { $text }
-kept-reports = What you reported on milestones
+kept-reports = Your milestone reports
 kept-report = “{ $title }”
     { $event }
 
@@ -72,32 +72,32 @@ kept-question = { $asked_at }
     Message: { $text }
     Answer: { $answer }
 kept-unanswered = none yet
-kept-searches = What you looked for among the participants
+kept-searches = Your directory searches
 kept-search = { $looked_at }: { $words }
-kept-acquaintances = Requests to get in touch
-kept-contact-asked = { $asked_at }: { $asking } asks { $asked } to get in touch. Words: { $words }
+kept-acquaintances = Contact requests
+kept-contact-asked = { $asked_at }: { $asking } asks { $asked } to get in touch. Message: { $words }
 kept-contact-answered = { $asked_at }: { $asking } asks { $asked } to get in touch, you answered
 kept-no-words = none
 
-kept-assignments = Assignments you were given
+kept-assignments = Your action items
 kept-assignment = { $text }
     { $at }
 
-kept-minutes = What you wrote in minutes
+kept-minutes = Your contributions to minutes
 kept-minutes-text = “{ $title }”{ $item ->
         [0] { "" }
        *[other] , item { $item }
     }, { $at }
     { $text }
 
-kept-unaddressed = What you wrote and passed on to nobody
+kept-unaddressed = Messages not forwarded to anyone
 kept-loose = { $asked_at }
     { $text }
 
-kept-messages = What you have been sent
+kept-messages = Messages sent to you
 kept-message = <b>{ $at }</b>
     { $text }
 
-kept-check = For checking
+kept-check = Verification
 kept-checksum = Checksum of the text you agreed to (SHA-256). It shows whether the text of the consent has been changed since.
     { $sha256 }

@@ -1,21 +1,21 @@
-# The mandate of a representative: how it begins, ends, and is given back.
+# Ending and restoring mandates.
 
-mandate-hand-over = Hand the role over
-mandate-end = End the mandate
-mandate-end-contact = Take off the card
-mandate-give-back = Restore the mandate
+mandate-hand-over = Hand over role
+mandate-end = End mandate
+mandate-end-contact = Remove contact
+mandate-give-back = Restore mandate
 mandate-verified = Authority checked by { $name }, { $at }.
 mandate-serves = <b>Also represents:</b> { $names }
 mandate-whose = <b>{ $name }, { $organisation }</b>
-question-mandate_end = <b>Why does this person no longer represent the organisation?</b> Write the reason in one message.
+question-mandate_end = <b>Why does this person no longer represent the organisation?</b> Enter the reason in one message.
 form-name-mandate_end = ending a mandate
-form-send-mandate_end = End the mandate
+form-send-mandate_end = End mandate
 mandate-end-sure = <b>End the mandate? { $name }, { $organisation }</b>
     { $then }
-    All the organisation’s representatives and the organisers will be told at once. The mandate can be restored at any time.
+    All the organisation’s representatives and the organisers will be notified immediately. The mandate can be restored at any time.
     Reason: { $reason }
-mandate-end-leaves-none = This is the last representative: nobody will be left to act for the organisation.
-mandate-end-leaves-no-vote = This is the last representative: nobody will be left to act or vote for the organisation.
+mandate-end-leaves-none = This is the last representative: no one will be left to act for the organisation.
+mandate-end-leaves-no-vote = This is the last representative: no one will be left to act or vote for the organisation.
 mandate-end-passes-vote = This is the main representative. { $name } will take over that role.
 mandate-end-leaves = { $count ->
         [one] { $count } person will continue to represent the organisation.
@@ -35,7 +35,7 @@ mandate-not-ended = There is nothing to restore: this person already represents 
 mandate-over = This person no longer represents the organisation.
 
 admission-replacement-proposed = <b>{ $organisation }: { $name } has been proposed as the new representative.</b>
-    Your mandate will end when a second organiser agrees, or otherwise on { $at }. If you object, write to the organisers.
+    Your mandate will end when a second organiser agrees, or otherwise on { $at }. If you object, contact the organisers.
 admission-entrusted = <b>{ $organisation } is now represented by { $name }.</b>
     Position: { $position }. This was decided by the organisers; the previous representatives’ mandates have ended.
 admission-acts-for-several = <b>{ $name } now represents several organisations:</b>
@@ -43,18 +43,18 @@ admission-acts-for-several = <b>{ $name } now represents several organisations:<
 
     If you did not know about this, tell the organisers.
 
-# Handing the role of main representative over: an offer, and the colleague's consent.
+# Handing over the role of main representative.
 
 handover-offered = <b>{ $organisation }: the role of main representative has been offered. Your colleague { $name } has to answer.</b> Until then you are the main representative.
-handover-take-back = Keep the role
+handover-take-back = Withdraw offer
 handover-asks = <b>{ $organisation }: { $name } asks you to become the main representative.</b> You would approve new colleagues.
-handover-take = Take the role
+handover-take = Accept role
 handover-decline = Decline
-handover-declined = <b>{ $organisation }: the main representative stays the same.</b> { $name } does not take the role; it remains with { $giver }.
+handover-declined = <b>{ $organisation }: the main representative stays the same.</b> { $name } declined the role; it remains with { $giver }.
 handover-taken-back = <b>{ $organisation }: the main representative stays the same.</b> { $giver } is no longer handing the role over.
-desk-handover = answer whether you become the main representative of { $name }
-desk-handover-open = Answer about the role
+desk-handover = accept or decline the role of main representative of { $name }
+desk-handover-open = Respond to offer
 
 handover-over = This offer no longer stands. The main representative is named in the list of its representatives: /organisation.
-handover-not-yours = Somebody else has to answer this offer.
-handover-one-waits = The role has already been offered to a colleague. Wait for the answer, or take the offer back first.
+handover-not-yours = Someone else has to answer this offer.
+handover-one-waits = The role has already been offered to a colleague. Wait for the answer, or withdraw the offer first.

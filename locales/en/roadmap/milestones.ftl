@@ -1,4 +1,4 @@
-# A milestone: its card, its history, and what the responsible report.
+# Milestone card, history and progress reports.
 
 milestone-line = No. { NUMBER($number, useGrouping: 0) }. { $title } — { $due }, { $standing }
 milestone-card = <b>No. { NUMBER($number, useGrouping: 0) }. { $title }</b>
@@ -40,11 +40,11 @@ milestone-problem-solved = Problem solved
 milestone-move = Change due date
 milestone-file = File
 milestone-history = History
-milestone-card-back = To the milestone
+milestone-card-back = View milestone
 milestone-open = Milestone { NUMBER($number, useGrouping: 0) }
 
 milestone-history-of = <b>History of milestone { NUMBER($number, useGrouping: 0) }. { $title }</b>
-milestone-event-added = { $at }, { $by }: added to the road map
+milestone-event-added = { $at }, { $by }: added to the roadmap
 milestone-event-started = { $at }, { $by }: work started
 milestone-event-assigned = { $at }, { $by }: responsibility transferred{ $note }
 milestone-event-reopened = { $at }, { $by }: reopened
@@ -59,9 +59,9 @@ milestone-outcome-yes = accepted
 milestone-outcome-no = not accepted
 
 milestone-file-of = Document for milestone { NUMBER($number, useGrouping: 0) }.
-milestone-done-reported = <b>{ $by } reports that milestone { NUMBER($number, useGrouping: 0) } is done. Confirm it or return it to work.</b>
+milestone-done-reported = <b>{ $by } reports that milestone { NUMBER($number, useGrouping: 0) } is done. Confirm it or send it back.</b>
 milestone-has-problem = <b>{ $by } reports a problem with milestone { NUMBER($number, useGrouping: 0) }.</b>
-milestone-move-wanted = <b>{ $by } asks for a new due date for milestone { NUMBER($number, useGrouping: 0) }. Allow the new date or keep the present one.</b>
+milestone-move-wanted = <b>{ $by } asks for a new due date for milestone { NUMBER($number, useGrouping: 0) }. Approve the new date or keep the current one.</b>
 milestone-problem-over = The problem with milestone { NUMBER($number, useGrouping: 0) } “{ $title }” has been solved.
 
 milestone-not-yours = Another organisation is responsible for this milestone: only its representatives and the organisers can report on it.
@@ -69,14 +69,14 @@ milestone-is-done = This milestone is already done. If that is a mistake, an org
 milestone-is-cancelled = This milestone has been cancelled. Current milestones: /roadmap.
 milestone-is-reported = This milestone has already been reported as done. Wait for an organiser to confirm or return it.
 milestone-is-in-work = Work on this milestone has already started.
-milestone-due-past = That date has already passed: { $day }. Give today’s date or a later one.
-milestone-due-same = That is already the due date. Give another day.
-milestone-report-settled = This has already been answered. This is how things stand now.
+milestone-due-past = That date has already passed: { $day }. Enter today’s date or a later one.
+milestone-due-same = That is already the due date. Enter another day.
+milestone-report-settled = This has already been answered. Here is the current status.
 milestone-report-waits = A report like this is already waiting for an organiser’s answer.
 milestone-problem-known = The problem has already been reported. When it is solved, press “Problem solved”; you can then report a new one.
 milestone-move-waits = A request for a new due date is already waiting for an organiser’s answer.
-milestone-changed-meanwhile = This milestone has just been changed. This is how things stand now.
-milestone-none-such = There is no such milestone. The road map: /roadmap.
+milestone-changed-meanwhile = This milestone has just been changed. Here is the current status.
+milestone-none-such = Milestone not found. The roadmap: /roadmap.
 milestone-no-file = No document was attached to this report.
 
 question-done_note = <b>What has been done?</b> Write it in one message: the result, and the number and date of the document. An organiser will read it and confirm.
@@ -89,31 +89,31 @@ label-done_file = Document
 label-new_due = New due date
 label-why_moved = Reason
 form-name-milestone_done = report on a completed milestone
-form-send-milestone_done = Send the report
+form-send-milestone_done = Send report
 form-name-milestone_problem = problem with a milestone
 form-name-milestone_move = new due date for a milestone
 form-send-milestone_move = Move the due date
 form-name-postponement = new due date for a milestone
-form-send-postponement = Send the request
+form-send-postponement = Send request
 milestone-subject = milestone “{ $title }”
 
-milestones-silent = Milestones of the road map
+milestones-silent = Roadmap milestones
 milestones-silent-button = Remind or enter an answer
 milestone-named = Milestone No. { $number } “{ $title }”
 milestone-entered-started = In progress
 milestone-entered-done = Done
-milestone-entered = <b>An organiser entered what your organisation said: milestone No. { $number } “{ $title }” — { $answer }.</b> If this is wrong, open the milestone and correct it.
-milestone-by-word = on the word of the responsible organisation, { $source }; entered by { $who }
+milestone-entered = <b>An organiser entered your organisation’s update: milestone No. { $number } “{ $title }” — { $answer }.</b> If this is wrong, open the milestone and correct it.
+milestone-by-word = as reported by the responsible organisation, { $source }; entered by { $who }
 milestone-not-yet = Not done yet
 
-# What organisers do with milestones, and who is told.
+# Organiser actions on milestones.
 
 milestone-confirm = Confirm
-milestone-return = Return to work
-milestone-approve = Allow the new date
-milestone-keep-due = Keep the present date
+milestone-return = Send back
+milestone-approve = Approve new date
+milestone-keep-due = Keep current date
 milestone-responsible = Responsible
-milestone-cancel = Cancel the milestone
+milestone-cancel = Cancel milestone
 milestone-reopen = Reopen
 milestone-choose = Which organisation is responsible for milestone { NUMBER($number, useGrouping: 0) }?
 
@@ -132,7 +132,7 @@ milestone-not-moved = <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $tit
     Reason: { $why }
 milestone-assigned = <b>{ $name } is now responsible for milestone { NUMBER($number, useGrouping: 0) } “{ $title }”.</b>
     Due: { $due }
-milestones-left-alone = <b>{ $name } does not take part in the cluster now and is no longer responsible for any milestones. Choose who is responsible now.</b>
+milestones-left-alone = <b>{ $name } is not an active participant and is no longer responsible for any milestones. Choose who is responsible now.</b>
     { $lines }
 milestone-left-line = { NUMBER($number, useGrouping: 0) }. { $title } — { $due }
 milestone-left-button = { NUMBER($number, useGrouping: 0) }
@@ -140,17 +140,17 @@ milestone-reopened = Milestone { NUMBER($number, useGrouping: 0) } “{ $title }
 milestone-cancelled = <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” has been cancelled.</b>
     Reason: { $why }
 
-milestone-cancel-sure = <b>Cancel milestone { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> It will be removed from the road map and cannot be restored.
-    Representatives of this organisation will be told at once: { $name }.
+milestone-cancel-sure = <b>Cancel milestone { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> It will be removed from the roadmap and cannot be restored.
+    Representatives of this organisation will be notified immediately: { $name }.
     Reason: { $reason }
 
 question-done_returned = <b>What is missing?</b> Write it in one message: the responsible organisation will put it right and report again.
-question-due_kept = <b>Why does the due date stay as it is?</b> Write it in one message: it will go to the responsible organisation.
-question-milestone_cancel = <b>Why is the milestone being cancelled?</b> Write the reason in one message. The milestone will be removed from the road map, and there will be no more reminders.
-form-name-done_returned = returning a milestone to work
-form-name-due_kept = refusing a new due date
+question-due_kept = <b>Why are you keeping the current due date?</b> Write it in one message: it will go to the responsible organisation.
+question-milestone_cancel = <b>Why is the milestone being cancelled?</b> Enter the reason in one message. The milestone will be removed from the roadmap, and there will be no more reminders.
+form-name-done_returned = sending a milestone back
+form-name-due_kept = rejecting a new due date
 form-name-milestone_cancel = cancelling a milestone
-form-send-milestone_cancel = Cancel the milestone
+form-send-milestone_cancel = Cancel milestone
 
 milestone-not-done = This milestone is not done yet, so it does not need to be reopened.
 milestone-theirs-already = This organisation is already responsible for the milestone. Choose another one.

@@ -1,7 +1,7 @@
-# The road map: what is next, what is overdue, the phases.
+# Roadmap overview.
 
-roadmap = <b>Road map</b>
-roadmap-empty = <b>There is no road map yet.</b> The organisers create it from a template of 14 typical milestones or add milestones one at a time.
+roadmap = <b>Roadmap</b>
+roadmap-empty = <b>There is no roadmap yet.</b> The organisers create it from a template of 14 typical milestones or add milestones one at a time.
 roadmap-goal = { $days ->
         [0] The official registration of the cluster is due today, { $day }.
         [one] { $days } day until the official registration of the cluster: { $day }.
@@ -33,17 +33,17 @@ roadmap-view-mine = { $count ->
         [0] <b>Your organisation is not responsible for any milestones.</b>
        *[other] <b>My organisation’s milestones: { $count }</b>
     }
-roadmap-phases = <b>The road map by phase</b>
+roadmap-phases = <b>The roadmap by phase</b>
     { $lines }
 roadmap-phase = <b>{ $phase }</b>: { $done } of { $total } done
 roadmap-phase-line = { $phase }: { $done } of { $total } done
 
-# The summary for management.
+# Executive summary.
 
-menu-briefing = Summary for management
-briefing = <b>Summary for management, { $day }</b>
+menu-briefing = Executive summary
+briefing = <b>Executive summary, { $day }</b>
     { $lines }
-briefing-file = Summary for management
+briefing-file = Executive summary
 briefing-voting = voting
 briefing-observing = observers
 briefing-count = Participants ({ $what }): { $count }
@@ -55,11 +55,11 @@ briefing-decided = { $title }. { $text }
 briefing-entry = No. { NUMBER($number, useGrouping: 0) } of { $on }
 briefing-entry-minuted = No. { NUMBER($number, useGrouping: 0) } of { $on } (minutes No. { NUMBER($minutes, useGrouping: 0) })
 briefing-minuted = Minutes No. { NUMBER($minutes, useGrouping: 0) } of { $on }
-briefing-phases = <b>Road map</b>
+briefing-phases = <b>Roadmap</b>
     { $lines }
 briefing-phase = { $name }: { $done } of { $planned } done
 briefing-overdue = <b>Overdue</b>
     { $lines }
-briefing-assignments = <b>Open assignments</b>
+briefing-assignments = <b>Open action items</b>
     { $lines }
 briefing-again = Refresh

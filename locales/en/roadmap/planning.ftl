@@ -1,12 +1,12 @@
-# Planning the road map: a new milestone, and the map from the template.
+# Adding milestones and applying the template.
 
 roadmap-choose-owner = <b>Who is responsible for the new milestone?</b> Choose an organisation.
-roadmap-no-owner = There are no participants yet, so nobody can be responsible for a milestone. Accept some applications first: /applications.
+roadmap-no-owner = There are no participants yet, so no one can be responsible for a milestone. Accept some applications first: /applications.
 roadmap-pick-host = <b>Due dates are counted from the day of the assembly: { $anchor }.</b>
     Who is responsible for the assembly, the rationale, the selection of projects and the founding? Usually the anchor organisation.
 roadmap-pick-centre = Who is responsible for the register, the poll on the legal form, the cluster map, the programme and the agreement? Usually the cluster development centre.
 roadmap-pick-authority = Who is responsible for the decision to create the cluster, the approval of the programme and the official registration? Usually a public authority.
-roadmap-proposal = <b>Check the road map and create it</b>
+roadmap-proposal = <b>Check the roadmap and create it</b>
     Day of the assembly: { $anchor }
     Milestones: { $count }, the first on { $first }, the last on { $last }
     { $lines }
@@ -18,41 +18,41 @@ roadmap-share = { $name }: { $count }
 roadmap-make = Create
 roadmap-template-again = Start over
 roadmap-entrusted = { $count ->
-        [one] <b>{ $name } is responsible for { $count } milestone on the road map.</b>
-       *[other] <b>{ $name } is responsible for { $count } milestones on the road map.</b>
+        [one] <b>{ $name } is responsible for { $count } milestone on the roadmap.</b>
+       *[other] <b>{ $name } is responsible for { $count } milestones on the roadmap.</b>
     }
     Check the due dates. You will get a reminder of each one in advance.
 
 question-responsible = <b>Which organisation is responsible for the milestone?</b> Enter its INN.
-question-milestone_title = <b>Title of the milestone.</b> For example: Founders’ meeting of the specialised organisation.
+question-milestone_title = <b>Milestone title.</b> For example: Founders’ meeting of the specialised organisation.
 question-phase = <b>Which phase</b> does the milestone belong to?
-question-milestone_due = <b>Due date of the milestone.</b> For example: 12 August, on Friday, in 2 weeks.
+question-milestone_due = <b>Milestone due date.</b> For example: 12 August, on Friday, in 2 weeks.
 question-yields = <b>What will the result be?</b> Name the documents. For example: minutes, list of projects.
-question-needs_done = <b>Which milestones must be done first?</b> Write their numbers separated by commas, for example: 3, 5. You can skip this.
-question-offsets = <b>When should reminders come?</b> Usually 7, 3 and 1 days before, on the day, and 1 and 3 days after; if that suits you, skip this question. To choose your own days, separate them with commas and put a minus for days before: -14, -3, 0, 1, 7.
+question-needs_done = <b>Which milestones must be done first?</b> Enter their numbers separated by commas, for example: 3, 5. You can skip this.
+question-offsets = <b>When should reminders be sent?</b> Usually 7, 3 and 1 days before, on the day, and 1 and 3 days after; if that suits you, skip this question. To choose your own days, separate them with commas and put a minus for days before: -14, -3, 0, 1, 7.
 question-anchor = <b>When is the general assembly?</b> Due dates are counted from that day. For example: 12 August, on Friday, in 2 weeks.
 label-responsible = Responsible
 label-milestone_title = Title
 label-phase = Phase
 label-milestone_due = Due date
 label-yields = Result
-label-needs_done = Done first
+label-needs_done = Depends on
 label-offsets = Reminders
 form-name-milestone = new milestone
-form-send-milestone = Add the milestone
-form-name-anchor = road map from the template
+form-send-milestone = Add milestone
+form-name-anchor = roadmap from the template
 
-roadmap-responsible-shape = Enter the organisation’s INN: 10 or 12 digits. It is on the participant’s card: /participants.
+roadmap-responsible-shape = Enter the organisation’s INN: 10 or 12 digits. It is on the participant’s profile: /participants.
 roadmap-not-a-participant = There is no such participant in the cluster. All participants: /participants.
-roadmap-numbers-shape = Write the numbers of the milestones separated by commas, for example: 3, 5. You can find them on the road map.
-roadmap-number-unknown = There is no milestone { NUMBER($number, useGrouping: 0) }. Check the numbers on the road map and write them again.
-roadmap-offsets-shape = Write the days as numbers separated by commas, with a minus for days before. For example: -14, -3, 0, 1, 7.
-roadmap-offsets-range = You can have up to { $most } reminders, none of them more than { $farthest } days from the due date. Write the days again.
+roadmap-numbers-shape = Enter the numbers of the milestones separated by commas, for example: 3, 5. You can find them on the roadmap.
+roadmap-number-unknown = There is no milestone { NUMBER($number, useGrouping: 0) }. Check the numbers on the roadmap and write them again.
+roadmap-offsets-shape = Enter the days as numbers separated by commas, with a minus for days before. For example: -14, -3, 0, 1, 7.
+roadmap-offsets-range = You can have up to { $most } reminders, none of them more than { $farthest } days from the due date. Enter the days again.
 roadmap-anchor-range = The day of the assembly must be between { $first } and { $last }. Check the year.
-roadmap-has-template = The road map has already been created from the template. You can add milestones one at a time.
-roadmap-full = The road map already has { $most } milestones, which is the limit. Cancel any that are not needed.
+roadmap-has-template = The roadmap has already been created from the template. You can add milestones one at a time.
+roadmap-full = The roadmap already has { $most } milestones, which is the limit. Cancel any that are not needed.
 
-# The template of the road map: 14 typical milestones, what they yield, and the phases.
+# Roadmap template: milestones, deliverables and phases.
 
 template-m01 = Decision to create the cluster
 template-m02 = Initiative group and rationale
@@ -72,7 +72,7 @@ template-m14 = Official registration: application and entry in the register
 template-yields-m01 = Minutes of the body that made the decision
 template-yields-m02 = Analysis of the conditions and competitive advantages; list of potential participants
 template-yields-m03 = Participant questionnaires; register of potential participants
-template-yields-m04 = Minutes of the assembly; attendance list; list of assignments
+template-yields-m04 = Minutes of the assembly; attendance list; list of action items
 template-yields-m05 = Comparative note on legal forms; poll summary
 template-yields-m06 = Matrix of cooperation links; functional map of the cluster
 template-yields-m07 = List of priority projects; project summaries

@@ -1,4 +1,4 @@
-# Reminders of milestones and rows of my desk.
+# Milestone reminders and tasks.
 
 reminder-soon = { $days ->
         [one] <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” is due in { $days } day: { $due }.</b>
@@ -11,7 +11,7 @@ reminder-overdue = <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $title 
     Responsible: { $responsible }.
 reminder-summary = <b>Milestone reminders: { $count }.</b> Open a milestone to report progress.
     { $lines }
-reminder-more = And { $count } more: see the road map.
+reminder-more = And { $count } more: see the roadmap.
 desk-milestone = milestone { NUMBER($number, useGrouping: 0) }: { $title }
 desk-report-done = confirm that milestone { NUMBER($number, useGrouping: 0) } is done
 desk-report-postponement = answer the request for a new due date for milestone { NUMBER($number, useGrouping: 0) }

@@ -1,4 +1,4 @@
-# Отчёт о доставке: по организациям, кому позвонить, таблица, текст для письма.
+# Delivery reports.
 
 reports-finished = <b>Рассылка объявления № { $number } завершена.</b>
 reports-by-organisation = По организациям
@@ -68,7 +68,7 @@ reports-letter-file = { $files ->
        *[other] К объявлению приложены файлы ({ $files }): вложите их в письмо отдельно.
     }
 
-# Кнопка «Ознакомлен»: кто прочитал объявление, кто нет, напоминание.
+# Acknowledgements.
 
 acknowledgements-acknowledge = Ознакомлен
 acknowledgements-done = ✓ Ознакомлен: { $day }, { $clock }

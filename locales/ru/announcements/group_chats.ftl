@@ -1,4 +1,4 @@
-# Группы и каналы, куда объявления выходят тоже.
+# Posting to groups and channels.
 
 chat-group = группа
 chat-channel = канал

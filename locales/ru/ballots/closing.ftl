@@ -1,4 +1,4 @@
-# Конец голосования по решению организатора: закрыть, отменить открытие, отозвать.
+# Closing, unscheduling and withdrawing a ballot.
 
 ballot-call-off = Отменить открытие
 ballot-called-off = Открытие голосования «{ $title }» отменено. Оно снова среди готовящихся.
@@ -21,7 +21,7 @@ ballot-take-back-done = <b>Голосование № { NUMBER($number, useGroup
 ballot-taken-back = <b>Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }» отозвано организаторами.</b> Голосовать сейчас не нужно. Если его откроют снова, придёт новое сообщение.
 ballot-has-votes = В этом голосовании уже есть голоса, поэтому отозвать его нельзя. Показываем, как обстоят дела сейчас.
 
-# Кворума нет: голосование продлевают один раз. Решения нет: его проводят снова.
+# Extending and repeating a ballot.
 
 ballot-extend = Продлить голосование
 ballot-extend-sure = <b>До какого дня продлить голосование № { NUMBER($number, useGrouping: 0) } «{ $title }»?</b>

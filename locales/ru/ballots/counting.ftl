@@ -1,4 +1,4 @@
-# Подсчёт: что будет считаться принятым и почему итог такой.
+# Counting rules and explanations of results.
 
 decision-by-for_against = Решение будет принято, если «за» { $threshold ->
         [majority] проголосует больше половины

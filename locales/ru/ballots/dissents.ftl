@@ -1,4 +1,4 @@
-# Особое мнение: его записывает тот, кто голосовал против.
+# Dissenting opinions.
 
 dissent-button = Особое мнение
 dissent-button-of = Особое мнение: { $name }

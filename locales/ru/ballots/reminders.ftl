@@ -1,4 +1,4 @@
-# Напоминания о голосовании.
+# Ballot reminders.
 
 ballot-reminder = <b>{ $name }: голоса ещё нет.</b>
 ballot-reminders = { $count ->

@@ -1,4 +1,4 @@
-# Итог, голоса поимённо, реестр решений, второй тур.
+# Results, votes by name, run-offs and the decision register.
 
 ballot-second-round = { $title } (второй тур)
 decision-class-advisory = Решение носит рекомендательный характер.
@@ -58,7 +58,7 @@ register-line = <b>№ { NUMBER($number, useGrouping: 0) } от { $on }: { $titl
 register-meeting = Принято на собрании { $at }, вопрос { $item } повестки.
 register-open = № { NUMBER($number, useGrouping: 0) } / { NUMBER($year, useGrouping: 0) }
 
-# Формулировка решения.
+# Decision wording.
 
 resolution-option = По вопросу «{ $title }» выбрать: { $option }.
 resolution-legal-form = Рекомендовать организационно-правовую форму: { $option }.

@@ -1,4 +1,4 @@
-# Голос: кто и почему не может голосовать, выбор, подтверждение, квитанция.
+# Voting: eligibility, confirmation and receipts.
 
 ballot-closed = Голосование завершено: { $at }. Голос не учтён.
 ballot-closed-counted = Голосование завершено: { $at }. Голос уже не изменить. Учтён голос «{ $choice }»: { $name }.

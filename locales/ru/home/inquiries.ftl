@@ -1,4 +1,4 @@
-# Сообщения организаторам и ответы на них.
+# Inquiries to the organisers and their answers.
 
 questions-ask = Спросить организаторов
 questions-ask-again = Написать ещё
@@ -86,7 +86,7 @@ questions-erased = Сообщение № { $number } стёрто.
 questions-waits = ответить на сообщение № { $number }: { $name }
 questions-waits-open = Сообщение № { $number }
 
-# То, что пишут без вопроса бота, и правки того, что уже отправлено.
+# Free messages and edits to submitted messages.
 
 unasked-offer = <b>Что сделать с этим текстом?</b>
     <blockquote>{ $text }</blockquote>

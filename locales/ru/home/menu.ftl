@@ -1,4 +1,4 @@
-# Меню, справка, команды и роли.
+# Menu, help, commands and roles.
 
 menu-standing = <b>{ $cluster }</b>
     { $name }, { $role }
@@ -42,7 +42,7 @@ role-minute_taker = секретарь собрания
 role-teller = счётная комиссия
 role-invited = приглашённый эксперт
 
-# Меню команд Telegram и строки справки: до 60 знаков, без точки.
+# Command descriptions: up to 60 characters, no full stop.
 command-menu = открыть меню
 command-help = как здесь всё устроено
 command-language = выбрать язык (language)
@@ -59,7 +59,7 @@ command-desk = всё, что ждёт меня
 command-ballots = голосования и решения
 command-roadmap = дорожная карта кластера
 
-# Мой стол: всё, что ждёт человека.
+# My tasks.
 
 desk = <b>Ждёт вас</b>
     { $lines }

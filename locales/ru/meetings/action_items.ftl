@@ -1,4 +1,4 @@
-# Поручения: кто, что и до какого числа.
+# Action items.
 
 duties-button = Поручения
 duties-give = Дать поручение

@@ -1,4 +1,4 @@
-# Регистрация в день собрания и кворум.
+# Check-in and quorum.
 
 attendance-here-in_person = Я на месте
 attendance-here-online = Я на связи
@@ -65,7 +65,7 @@ desk-meeting-start = открыть регистрацию, { $at }: { $title }
 desk-meeting-enter = внести, кто был на собрании, и составить протокол: { $title }
 desk-meeting-close = закрыть собрание и составить протокол: { $title }
 
-# В зале: кто обещал прийти и ещё не отмечен.
+# Checking in expected attendees.
 
 expected-left = Обещали быть и ещё не отмечены: { $count }.
 expected-tick = Ждём: { $name }
@@ -83,7 +83,7 @@ expected-done = <b>Отмечено: { $count }.</b> { $left ->
     }
 expected-nobody = Все, кто обещал быть, уже отмечены.
 
-# Вход в зал: код на экране и QR-код у двери.
+# Check-in codes.
 
 hall-code-button = Код для входа
 hall-code = <b>Код для входа: { $code }</b>

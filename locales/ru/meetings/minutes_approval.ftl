@@ -1,4 +1,4 @@
-# Утверждение протокола: номер, рассылка, подписанный экземпляр, исправления.
+# Approving, signing and correcting minutes.
 
 minutes-body-assembly = общее собрание
 minutes-body-founders = учредительное собрание
@@ -72,7 +72,7 @@ minutes-corrected = <b>Исправление к протоколу № { NUMBER
     { $text }
     { $title }
 
-# Файлы собрания: протокол, лист регистрации, голоса, выписка.
+# Meeting file downloads.
 
 papers = <b>Файлы собрания</b>
     { $title }

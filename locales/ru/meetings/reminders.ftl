@@ -1,4 +1,4 @@
-# Напоминания о собрании.
+# Meeting reminders.
 
 meeting-remind-reply = <b>Напоминаем: ответ нужен до { $until }.</b>
     Ещё не ответили: { $names }
@@ -34,7 +34,7 @@ meeting-replies-missing = <b>Не ответили: { $count }</b>
 meeting-extend = Продлить срок и напомнить
 meeting-extend-until = Если продлить срок, ответить можно будет до { $until }.
 
-# Стол организатора: чего не хватает собранию.
+# Organiser tasks for meetings.
 
 desk-meeting-under-way = идёт собрание: { $title }
 desk-quorum-phone = <b>для кворума не хватает ответов: { $title }, { $at }.</b> Обещали участвовать { $promised }, нужно { $needed }. Позвоните:

@@ -1,4 +1,4 @@
-# Ответы организаций: что можно ответить, кто придёт и кто что ответил.
+# RSVPs.
 
 meeting-answer-in_person = Буду очно
 meeting-answer-online = Буду онлайн

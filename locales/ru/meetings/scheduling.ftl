@@ -1,4 +1,4 @@
-# Собрания глазами организатора: созвать, изменить, отменить; как читается повестка.
+# Scheduling, editing and cancelling a meeting.
 
 form-name-meeting = созыв собрания
 form-send-meeting = Созвать собрание

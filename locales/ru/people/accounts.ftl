@@ -1,4 +1,4 @@
-# Двери: Telegram, почта со страницей участника и то, куда приходят сообщения.
+# Sign-in methods and message delivery.
 menu-doors = Вход и сообщения
 doors = <b>Как вы входите и куда приходят сообщения</b>
 door-telegram = Telegram: { $state }

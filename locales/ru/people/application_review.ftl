@@ -1,4 +1,4 @@
-# Решение по заявке: карточка для тех, кто решает, и что узнаёт заявитель.
+# Application review and notices to the applicant.
 
 admission-organisation = <b>Заявка № { NUMBER($number, useGrouping: 0) }: { $name }</b>
     Новая организация. Состояние: { $status }. Отправлена { $at }.

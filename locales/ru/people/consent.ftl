@@ -1,5 +1,5 @@
-# Согласие на обработку персональных данных (152-ФЗ, ст. 9): отдельный документ.
-# Изменили текст — измените и версию: согласие даётся на этот текст.
+# Consent to personal data processing: a separate document under Russian law 152-FZ, Art. 9.
+# Any change to consent-text requires a new consent version.
 
 consent-text =
     <b>Согласие на обработку персональных данных</b>

@@ -1,4 +1,4 @@
-# Участники кластера: поиск, список и карточка.
+# Participant directory.
 
 participants-list = <b>Участники кластера{ $among }</b>
 participants-among = {": "}{ $role }
@@ -40,7 +40,7 @@ participants-acquaintances = { $count ->
 participants-who-needs = Кому это нужно
 participants-who-offers = Кто это предлагает
 
-# Знакомства: одна организация просит другую связаться с ней.
+# Contact requests.
 
 acquaintance-ask = Попросить связаться
 question-introduction = <b>Что добавить к просьбе?</b> Напишите одним сообщением, чем вы можете быть полезны друг другу. Или нажмите «Пропустить»: просьба уйдёт без слов, с карточкой вашей организации.

@@ -1,4 +1,4 @@
-# Кто молчит: телефоны, напоминание, ответ, полученный не через бот.
+# Non-responders: contacts, reminders and manually entered answers.
 
 silent-whom-to-phone = <b>Позвоните тем, до кого не доходят сообщения: { $count }</b>
     { $lines }

@@ -1,4 +1,4 @@
-# Моя организация: карточка, представители, история, передача роли.
+# Organisation profile, representatives and history.
 
 organisation-which = Какую организацию показать?
 organisation-card = <b>{ $name }</b>
@@ -96,7 +96,7 @@ basis-proxy = По доверенности
 basis-contact = Доверенности нет
 organisation-contact-only = Вы указаны как контактное лицо организации, без полномочий. Чтобы действовать от её имени, укажите, на каком основании вы её представляете: «Указать полномочия».
 
-# Исправление карточки: самой организацией, организатором; разницу «было — станет» проверяет организатор.
+# Editing a profile and reviewing amendments.
 
 amendment-correct = Исправить карточку
 amendment-details = Исправить мои данные

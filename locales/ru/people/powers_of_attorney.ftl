@@ -1,4 +1,4 @@
-# Доверенность: заканчивается, новая, проверка.
+# Powers of attorney: expiry, renewal and review.
 
 power-state = Указать полномочия
 power-renew = Новая доверенность

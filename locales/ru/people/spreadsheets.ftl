@@ -1,4 +1,4 @@
-# Список участников из Excel: образец, проверка, загрузка.
+# Importing participants from a spreadsheet.
 
 list-heading-short_name = Краткое название
 list-heading-full_name = Полное название
@@ -162,7 +162,7 @@ kept-list-read = проверен
 kept-list-kept = загружен
 kept-list-dropped = не загружен
 
-# Таблицы Excel: что организатор забирает из бота файлом.
+# Spreadsheet exports.
 
 menu-tables = Таблицы Excel
 tables = <b>Таблицы Excel.</b> Выберите, что скачать. Список участников можно исправить в Excel и загрузить обратно.

@@ -1,4 +1,4 @@
-# Роли: секретарь кластера, приглашённый эксперт; кто ведёт собрание.
+# Staff and meeting roles.
 
 roles-button = Секретари и эксперты
 roles-list = <b>Секретари и приглашённые эксперты</b>
@@ -58,7 +58,7 @@ kept-roles = Роли, которые вам дали организаторы
 kept-role-since = { $role }, с { $since }
 kept-meeting-roles = Ваши роли на собраниях
 
-# Организаторы: кто они, как их приглашают, как уходят. Отказы видны и на консоли.
+# Managing organisers. The CLI also prints these refusals.
 
 organisers-list = <b>Организаторы</b>
     { $lines }

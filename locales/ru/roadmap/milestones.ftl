@@ -1,4 +1,4 @@
-# Веха: карточка, история и что сообщают ответственные.
+# Milestone card, history and progress reports.
 
 milestone-line = № { NUMBER($number, useGrouping: 0) }. { $title } — { $due }, { $standing }
 milestone-card = <b>№ { NUMBER($number, useGrouping: 0) }. { $title }</b>
@@ -108,7 +108,7 @@ milestone-entered = <b>Организатор отметил со слов ва�
 milestone-by-word = со слов ответственного, { $source }; отметил { $who }
 milestone-not-yet = Ещё не выполнена
 
-# Что организаторы решают о вехах, и кто об этом узнаёт.
+# Organiser actions on milestones.
 
 milestone-confirm = Подтвердить
 milestone-return = Вернуть в работу

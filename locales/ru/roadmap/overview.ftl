@@ -1,4 +1,4 @@
-# Дорожная карта: ближайшее, просроченное, этапы.
+# Roadmap overview.
 
 roadmap = <b>Дорожная карта</b>
 roadmap-empty = <b>Дорожной карты пока нет.</b> Организаторы составляют её по образцу из 14 типовых вех или добавляют вехи по одной.
@@ -48,7 +48,7 @@ roadmap-phases = <b>Дорожная карта по этапам</b>
 roadmap-phase = <b>{ $phase }</b>: выполнено { $done } из { $total }
 roadmap-phase-line = { $phase }: выполнено { $done } из { $total }
 
-# Сводка для руководства.
+# Executive summary.
 
 menu-briefing = Сводка для руководства
 briefing = <b>Сводка для руководства, { $day }</b>

@@ -1,4 +1,4 @@
-# Напоминания о вехах и строки «Моего стола».
+# Milestone reminders and tasks.
 
 reminder-soon = { $days ->
         [one] <b>Через { $days } день, { $due }, срок вехи № { NUMBER($number, useGrouping: 0) } «{ $title }».</b>

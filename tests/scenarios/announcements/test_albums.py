@@ -230,7 +230,7 @@ async def test_album_prompts_in_english(cluster: World) -> None:
     await cluster.presses(ORGANISER, "English")
     assert "You can send photos and documents" in await cluster.says(ORGANISER, "/announce")
     assert "2 files received. There is no text yet" in await send_album(cluster, DOCUMENTS)
-    assert "The files need a text" in await cluster.presses(ORGANISER, "Done")
+    assert "Send some text to go with the files" in await cluster.presses(ORGANISER, "Done")
     assert "The text has been received." in await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
     assert (await cluster.presses(ORGANISER, "Done")).endswith(ANNOUNCEMENT_TEXT)
 

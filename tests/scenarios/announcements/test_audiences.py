@@ -128,7 +128,7 @@ async def test_audience_choice_in_english(cluster: World) -> None:
     await compose_announcement(cluster)
     await cluster.presses(ORGANISER, "Next: recipients", "By expertise")
     await cluster.says(ORGANISER, "имплантаты")
-    assert "Tick the organisations" in cluster.screen(ORGANISER)
+    assert "Select the organisations" in cluster.screen(ORGANISER)
     await cluster.presses(ORGANISER, "Done (1)")
     await cluster.presses(ORGANISER, "Change recipients", "Voting only", "All participants")
     assert "one person from each organisation that has a vote" in cluster.screen(ORGANISER)

@@ -156,7 +156,7 @@ async def test_only_organisers_can_announce(cluster: World) -> None:
     await cluster.starts(users.FOREIGNER)
     assert "announce" not in await cluster.says(users.FOREIGNER, "/announce")
     await forge_organiser_callbacks(cluster, users.FOREIGNER)
-    assert "out of date" in cluster.alert(users.FOREIGNER)
+    assert "has expired" in cluster.alert(users.FOREIGNER)
     assert await cluster.rows("SELECT state, version FROM announcements") == [("composed", 2)]
     assert await cluster.rows("SELECT * FROM announcement_organisations") == []
 

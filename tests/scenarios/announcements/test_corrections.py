@@ -279,9 +279,9 @@ async def test_correction_is_in_the_recipients_language(cluster: World) -> None:
     await correct_announcement(cluster)
     assert cluster.screen(BORIS).startswith("Announcement No. 1\ncorrected 2 March 2026, Monday")
     await cluster.says(ORGANISER, "/language")
-    await cluster.presses(ORGANISER, "English", "Announcements", "No. 1", "Correct the text")
+    await cluster.presses(ORGANISER, "English", "Announcements", "No. 1", "Correct text")
     await cluster.says(ORGANISER, LATEST_TEXT)
-    assert "silently" in await cluster.presses(ORGANISER, "Correct it for everybody")
+    assert "silently" in await cluster.presses(ORGANISER, "Correct it for everyone")
     assert "The text was corrected" in await cluster.presses(ORGANISER, "Yes, correct")
     assert cluster.screen(ANNA).endswith(LATEST_TEXT)
 

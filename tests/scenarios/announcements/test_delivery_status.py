@@ -113,14 +113,12 @@ async def test_spreadsheet_is_in_the_requesters_language(cluster: World) -> None
     await cluster.presses(SECOND_ORGANISER, "English")
     await cluster.says(SECOND_ORGANISER, "/menu")
     await cluster.presses(
-        SECOND_ORGANISER, "Announcements", "No. 1", "By organisation", "Whom to phone"
+        SECOND_ORGANISER, "Announcements", "No. 1", "By organisation", "Who to call"
     )
-    assert "Please phone: messages do not reach them" in cluster.screen(SECOND_ORGANISER)
-    await cluster.presses(
-        SECOND_ORGANISER, "To the announcement", "By organisation", "Table (XLSX)"
-    )
+    assert "Unreachable: please call" in cluster.screen(SECOND_ORGANISER)
+    await cluster.presses(SECOND_ORGANISER, "View announcement", "By organisation", "Table (XLSX)")
     with ZipFile(BytesIO(last_document_content(cluster, SECOND_ORGANISER))) as workbook:
-        assert "out of reach" in workbook.read("xl/sharedStrings.xml").decode()
+        assert "unreachable" in workbook.read("xl/sharedStrings.xml").decode()
 
 
 async def test_email_text_is_shown_and_attached_as_file(cluster: World) -> None:

@@ -210,11 +210,11 @@ async def test_importance_in_english(cluster: World) -> None:
     await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
     card = await cluster.presses(ORGANISER, "Next: recipients", "All participants")
     assert "the announcement will go out on 9 March 2026, Monday, 09:00 (NSK)" in card
-    await cluster.presses(ORGANISER, "Make it urgent", "Send now")
-    assert "2 people will receive it at once, even at night or at a weekend" in cluster.screen(
+    await cluster.presses(ORGANISER, "Mark as urgent", "Send now")
+    assert "2 people will receive it immediately, even at night or at a weekend" in cluster.screen(
         ORGANISER
     )
-    await cluster.presses(ORGANISER, "To the announcement", "Make it normal")
+    await cluster.presses(ORGANISER, "View announcement", "Mark as normal")
     sent_card = await cluster.presses(ORGANISER, "Send after quiet hours")
     assert (
         "is waiting for quiet hours to end: people will receive it on 9 March 2026, Monday"

@@ -84,7 +84,7 @@ async def test_preview_in_english(cluster: World) -> None:
     await cluster.says(ORGANISER, "/language")
     await cluster.presses(ORGANISER, "English")
     await compose_announcement(cluster)
-    await cluster.presses(ORGANISER, "Next: recipients", "All participants", "Send a test to me")
+    await cluster.presses(ORGANISER, "Next: recipients", "All participants", "Send me a test")
     *_, preview, notice = [m["text"] for m in cluster.messages(ORGANISER)]
     assert preview == f"Announcement No. 1\n\n{ANNOUNCEMENT_TEXT}"
     assert "That was a test" in notice

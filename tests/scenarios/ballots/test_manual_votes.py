@@ -99,4 +99,4 @@ async def test_manual_vote_notice_in_english(cluster: World) -> None:
     cluster.telegram.press(users.ORGANISER, last_message_id, "kr:1:2:paper:for")
     await cluster.settle()
     assert f"An organiser has entered a vote: {CERAMICS_NAME} — “For”" in cluster.screen(VOTER_3)
-    assert "It was entered from paper." in cluster.screen(VOTER_3)
+    assert "It was entered from a paper ballot." in cluster.screen(VOTER_3)

@@ -163,7 +163,7 @@ async def test_guide_is_available_in_english_but_not_to_strangers(
     await cluster.says(VOTER_2, "/language")
     await cluster.presses(VOTER_2, "English")
     await cluster.says(VOTER_2, "/ballots")
-    await cluster.presses(VOTER_2, "Guide to forms")
+    await cluster.presses(VOTER_2, "Legal forms")
     assert "not legal advice" in await cluster.presses(VOTER_2, "Association")
     await start_and_consent(cluster, users.STRANGER)
     assert "недоступна" in await cluster.says(users.STRANGER, "/ballots")

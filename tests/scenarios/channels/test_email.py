@@ -167,4 +167,4 @@ async def test_email_uses_the_recipients_language(cluster: EmailWorld) -> None:
     await cluster.presses(ORGANISER, "Отправить сейчас")
     email = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert email["Subject"].startswith("Announcement No. 1: Собрание переносится")
-    assert "You can answer on your page" in email_text(email)
+    assert "To respond or change your notification settings" in email_text(email)

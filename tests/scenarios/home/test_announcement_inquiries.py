@@ -198,7 +198,7 @@ async def test_inquiry_in_english(cluster: World) -> None:
         await cluster.presses(person, "English")
     await cluster.presses(ANNA, "Спросить организаторов")
     assert "The answer will arrive here" in cluster.screen(ANNA)
-    assert "has been passed on to the organisers" in await cluster.says(ANNA, "Do I need a pass?")
+    assert "has been forwarded to the organisers" in await cluster.says(ANNA, "Do I need a pass?")
     await cluster.presses(ORGANISER, "Answer")
     await cluster.says(ORGANISER, "No")
     assert "The organisers’ answer to your message No. 1" in cluster.screen(ANNA)

@@ -184,7 +184,7 @@ async def test_change_notice_in_english(cluster: World) -> None:
     await cluster.says(ORGANISER, "О бюджете")
     await advance_minutes(cluster)
     notice = cluster.screen(REPRESENTATIVES[CERAMICS])
-    assert notice.startswith(f"What has changed before the meeting “{TITLE}”")
+    assert notice.startswith(f"Updates to the meeting “{TITLE}”")
     assert "New items:\n3. О бюджете (added after the notice)" in notice
 
 

@@ -82,7 +82,7 @@ async def test_poster_link_checks_in_until_the_meeting_closes(cluster: World) ->
 async def test_stranger_cannot_check_in_by_link(cluster: World) -> None:
     await cluster.says(users.STRANGER, f"/start {await _link_token(cluster)}")
     await cluster.presses(users.STRANGER, "English", "I agree")
-    assert "you do not represent any participant" in cluster.screen(users.STRANGER)
+    assert "you do not represent any cluster participant" in cluster.screen(users.STRANGER)
     assert await cluster.rows("SELECT COUNT(*) FROM attendance") == [(0,)]
 
 

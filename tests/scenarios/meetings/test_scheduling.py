@@ -288,9 +288,9 @@ async def test_meeting_notice_in_english(cluster: World) -> None:
     await cluster.presses(REPRESENTATIVES[CERAMICS], "English")
     await schedule_meeting(cluster)
     notice = cluster.screen(REPRESENTATIVES[CERAMICS])
-    assert notice.startswith(f"Meeting on 16 March 2026: {TITLE}\n\nPlease reply by 12 March 2026")
-    rsvp_receipt = await cluster.presses(REPRESENTATIVES[CERAMICS], "A colleague will come")
-    assert "— “A colleague will come”" in rsvp_receipt
+    assert notice.startswith(f"Meeting on 16 March 2026: {TITLE}\n\nPlease RSVP by 12 March 2026")
+    rsvp_receipt = await cluster.presses(REPRESENTATIVES[CERAMICS], "Sending a colleague")
+    assert "— “Sending a colleague”" in rsvp_receipt
 
 
 async def test_meeting_is_a_task_until_the_organisation_rsvps(

@@ -103,18 +103,18 @@ async def test_deputy_typing_every_answer_applies_within_fourteen_steps(world: W
 async def test_application_in_english(world: World) -> None:
     await register_organisers(world)
     applicant = users.FOREIGNER
-    assert "finds partners" in await world.starts(applicant)
-    assert "paste all its particulars" in await world.presses(applicant, "I agree")
+    assert "find partners" in await world.starts(applicant)
+    assert "paste all its details" in await world.presses(applicant, "I agree")
     summary = await world.says(applicant, ENGLISH)
     assert "Full name: Limited Liability Company «Ob-Implant»" in summary
     assert "Head: John Smith, General Director" in summary
     await world.presses(applicant, "All correct", "Supplier")
     await world.says(applicant, "Implants")
-    await world.presses(applicant, "That is me")
+    await world.presses(applicant, "That’s me")
     await world.shares_contact(applicant, "+7 383 000-00-02")
     await world.presses(applicant, "office@example.org")
     assert "Check your answers" in world.screen(applicant)
-    await world.presses(applicant, "Send the application")
+    await world.presses(applicant, "Send application")
     assert "Заявка № 1: LLC «Ob-Implant»" in world.screen(users.ORGANISER)
 
 

@@ -186,7 +186,7 @@ async def test_search_in_english(cluster: World) -> None:
     await cluster.says(SEARCHER, "/language")
     await cluster.presses(SEARCHER, "English")
     results = await cluster.says(SEARCHER, "/participants", "испытания")
-    assert "looks for: Испытания на износ" in results
+    assert "needs: Испытания на износ" in results
     card = await cluster.presses(SEARCHER, "1")
     assert "Represented by Человек 513, Директор" in card
     assert await cluster.presses(SEARCHER, "Back to the list") == results

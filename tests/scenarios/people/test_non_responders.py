@@ -258,8 +258,8 @@ async def test_non_responder_list_in_english(cluster: World) -> None:
     await cluster.says(ORGANISER, "/language")
     await cluster.presses(ORGANISER, "English")
     await cluster.says(ORGANISER, "/meetings")
-    await cluster.presses(ORGANISER, "Общее собрание", "Run the meeting")
-    listing = await cluster.presses(ORGANISER, "Who has not answered")
-    assert "Please phone: messages do not reach them\n1. ООО" in listing
+    await cluster.presses(ORGANISER, "Общее собрание", "Manage meeting")
+    listing = await cluster.presses(ORGANISER, "Awaiting response")
+    assert "Unreachable: please call\n1. ООО" in listing
     await cluster.presses(ORGANISER, "Enter an answer", MAKER_NAME, "Online")
     assert "“Online”, by phone" in await cluster.presses(ORGANISER, "By phone")

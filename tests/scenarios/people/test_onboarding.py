@@ -49,7 +49,7 @@ async def test_consent_is_saved_with_version_hash_and_time(world: World) -> None
 async def test_language_defaults_to_telegrams_and_can_be_switched(
     world: World,
 ) -> None:
-    assert "finds partners" in await world.starts(users.FOREIGNER)
+    assert "find partners" in await world.starts(users.FOREIGNER)
     assert "находит партнёров" in await world.presses(users.FOREIGNER, "Русский")
     assert "Consent to" in await world.presses(users.FOREIGNER, "English")
     menu = await world.presses(users.FOREIGNER, "I agree")
@@ -123,7 +123,7 @@ async def test_the_language_can_be_changed_at_any_time(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     await world.says(users.STRANGER, "/language")
     assert "no organisation yet" in await world.presses(users.STRANGER, "English")
-    assert "How things work" in await world.says(users.STRANGER, "/help")
+    assert "How it works" in await world.says(users.STRANGER, "/help")
 
 
 async def test_language_choice_survives_a_restart(world: World) -> None:

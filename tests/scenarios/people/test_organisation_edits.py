@@ -177,9 +177,9 @@ async def test_card_edit_in_english(cluster: World) -> None:
     await cluster.says(DIRECTOR, "/language")
     await cluster.presses(DIRECTOR, "English")
     await cluster.says(DIRECTOR, "/organisation")
-    prompt = await cluster.presses(DIRECTOR, "Correct the card", "Address")
-    assert f"Now (press to copy):\n{MAKER.address}" in prompt
-    assert "The card is corrected" in await cluster.says(DIRECTOR, "Novosibirsk, First Street 1")
+    prompt = await cluster.presses(DIRECTOR, "Edit profile", "Address")
+    assert f"Current (tap to copy):\n{MAKER.address}" in prompt
+    assert "Profile updated" in await cluster.says(DIRECTOR, "Novosibirsk, First Street 1")
 
 
 async def test_organiser_edits_a_contacts_details(world: World) -> None:

@@ -197,4 +197,4 @@ async def test_renewal_in_english(world: World) -> None:
     assert "your power of attorney was valid until 1 March 2026" in world.alert(DEPUTY)
     await world.presses(DEPUTY, f"Authority: {NAME}")
     await world.says(DEPUTY, "8/26", "02.03.2026", "31.12.2026")
-    assert "you can act for" in await world.presses(DEPUTY, "Skip", "Send")
+    assert "you can now act for" in await world.presses(DEPUTY, "Skip", "Send")

@@ -73,7 +73,7 @@ async def test_data_export_in_english(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     await world.says(users.STRANGER, "/language")
     await world.presses(users.STRANGER, "English")
-    assert "What is kept about you" in await download_personal_data(world, users.STRANGER)
+    assert "Your personal data" in await download_personal_data(world, users.STRANGER)
 
 
 async def test_erasure_needs_confirmation_and_removes_all_personal_data(world: World) -> None:

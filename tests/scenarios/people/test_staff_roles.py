@@ -159,7 +159,7 @@ async def test_role_notice_in_english(cluster: World) -> None:
     await cluster.says(CLERK, "/language")
     await cluster.presses(CLERK, "English")
     await assign_staff_role(cluster, "Назначить секретаря")
-    assert "Your new role: secretary of the cluster" in cluster.screen(CLERK)
+    assert "Your new role: cluster secretary" in cluster.screen(CLERK)
 
 
 ACCOUNT_BY_ROLE = {

@@ -109,7 +109,7 @@ def test_invalid_spreadsheet_is_refused_listing_every_bad_row(tmp_path: Path) ->
         participant_row(users.participant(2), inn="12"),
         participant_row(users.participant(3), phone="1"),
     ]
-    with pytest.raises(FatalError, match="2 rows have mistakes") as raised:
+    with pytest.raises(FatalError, match="2 rows have errors") as raised:
         write_and_parse(make_settings(tmp_path), tmp_path, make_xlsx(HEADER_ROW, *invalid_rows))
     assert str(raised.value).count("\n— row") == 2
 

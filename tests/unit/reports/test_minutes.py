@@ -173,7 +173,7 @@ def test_reports_are_translated_into_english():
     assert "MINUTES No. 1 of 5 July 2016" in text_lines(render_minutes(MINUTES, ENGLISH))
     for render in (render_attendance_sheet, render_roll_call):
         assert "Organisation" in " ".join(text_lines(render(MINUTES, ENGLISH)))
-    assert "SUMMARY FOR MANAGEMENT, 5 July 2016" in text_lines(render_briefing(SUMMARY, ENGLISH))
+    assert "EXECUTIVE SUMMARY, 5 July 2016" in text_lines(render_briefing(SUMMARY, ENGLISH))
 
 
 @pytest.mark.parametrize("render", [render_minutes, render_attendance_sheet, render_roll_call])

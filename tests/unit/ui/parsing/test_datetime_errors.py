@@ -260,7 +260,7 @@ def test_invalid_date_only_input_is_refused_with_a_reason(text, fragment, sugges
             "5 July, Friday, 10am",
             "The day of the week does not match: “friday”, but 5 July 2016 is a Tuesday.",
         ),
-        ("soon", "This day and time could not be read: soon. Write, for example,"),
+        ("soon", "This day and time could not be read: soon. Enter, for example,"),
     ],
 )
 def test_errors_are_translated_into_english(text, fragment):
