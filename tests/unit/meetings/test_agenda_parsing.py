@@ -112,7 +112,7 @@ _phrases = st.from_regex(r"[А-Яа-я][А-Яа-я ]{0,20}[а-я]", fullmatch=Tr
 
 
 @given(
-    st.spreadsheet_importer(
+    st.lists(
         st.tuples(_phrases, _phrases, st.integers(1, 600)), min_size=1, max_size=30
     )
 )
